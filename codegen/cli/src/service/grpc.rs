@@ -11,7 +11,7 @@ pub(super) const MANIFEST: &str = include_str!("../../templates/grpc/manifest.tx
 
 /// Files that differ only in names. They are those of a service `my-service` for a contract with
 /// the service `Shop`.
-const TEMPLATES: [(&str, &str); 10] = [
+const TEMPLATES: [(&str, &str); 12] = [
     (".dockerignore", DOCKERIGNORE),
     (".gitignore", "/target\n"),
     (".github/workflows/ci.yml", include_str!("../../templates/service/ci.yml")),
@@ -20,15 +20,18 @@ const TEMPLATES: [(&str, &str); 10] = [
     ("README.md", include_str!("../../templates/grpc/README.md")),
     ("src/lib.rs", include_str!("../../templates/grpc/src/lib.rs")),
     ("src/main.rs", include_str!("../../templates/grpc/src/main.rs")),
+    ("src/services.rs", include_str!("../../templates/grpc/src/services.rs")),
     ("tests/calls.rs", include_str!("../../templates/grpc/tests/calls.rs")),
     ("tests/health.rs", include_str!("../../templates/grpc/tests/health.rs")),
+    ("tests/services.rs", include_str!("../../templates/grpc/tests/services.rs")),
 ];
 
 /// The parts of the templates that depend on the contract.
-const NAMES: &str = "\"shop.v1.Shop\"";
+const METHOD: &str = "shop.v1.Shop/GetOrder";
+const SUGGESTED_SERVICE: &str = "{constructor}(app.clone())";
 const ROUTE: &str = ".add_service(my_service_api::shop::service(app.clone()))";
 const BUILDER: &str = "grpc::server()";
-const DEPENDENCY: &str = "my-service-api = { path = \"api\" }";
+const FEATURES: &str = r#"["metrics"]"#;
 const VARIABLES: &str = "| Variable | Description | Default |";
 const PORT: &str = "ENV ADDRESS=0.0.0.0:8080\nEXPOSE 8080";
 const CLIENT: &str = "my_service_api::shop::Client";
@@ -67,8 +70,6 @@ pub(super) fn code(
 ) -> Result<Code, String> {
     let services = served(contract)?;
     let api = project.library();
-    let names: Vec<String> =
-        services.iter().map(|service| format!("{:?}", service.name.wire)).collect();
     let is_masked = project.interface.has(Difference::MaskedStatuses);
     let masking = if is_masked { "" } else { ".mask_backend_statuses()" };
     let route = |service: &&StandardService| {
@@ -80,8 +81,12 @@ pub(super) fn code(
     });
     let call = call.filter(|_| project.has_simple_client(generation));
 
-    let mut parts = vec![(NAMES, names.join(", ")), (ROUTE, routes.join("\n            "))];
+    let mut parts = vec![
+        (SUGGESTED_SERVICE, format!("{SUGGESTED_SERVICE}{masking}")),
+        (ROUTE, routes.join("\n            ")),
+    ];
     parts.push((PORT, IMAGE_SETTINGS.to_owned()));
+    parts.extend(first_method(&services).map(|method| (METHOD, method)));
     if let Some((service, call)) = &call {
         parts.extend([
             (CLIENT, format!("{api}::{}::Client", service.name.rust)),
@@ -114,10 +119,9 @@ pub(crate) fn serves_rest(contract: &Contract, interface: Interface) -> bool {
 }
 
 fn rest_parts(project: &Service) -> [(&'static str, String); 3] {
-    let folder = toml::Value::from(project.api_folder.as_str());
     [
         (BUILDER, format!("grpc::rest::server({}::REST_BINDINGS)", project.library())),
-        (DEPENDENCY, format!("{} = {{ path = {folder}, features = [\"rest\"] }}", project.api)),
+        (FEATURES, r#"["metrics", "rest"]"#.to_owned()),
         (VARIABLES, format!("{ABOUT_REST}{VARIABLES}")),
     ]
 }
@@ -138,6 +142,13 @@ fn served(contract: &Contract) -> Result<Vec<&StandardService>, String> {
     } else {
         Ok(services)
     }
+}
+
+/// The full name of a method, for the README's example declarations.
+fn first_method(services: &[&StandardService]) -> Option<String> {
+    services.iter().find_map(|service| {
+        Some(format!("{}/{}", service.name.wire, service.methods.first()?.name.wire))
+    })
 }
 
 /// A call with an empty request, if the method is simple enough for a first test.

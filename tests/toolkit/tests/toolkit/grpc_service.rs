@@ -1,9 +1,11 @@
 //! `counterpart new --from shop.proto`: the project passes its own checks, `grpcurl` uses it, it
-//! logs its calls, and it stops in time without losing one. The proto has an edition.
+//! logs and counts its calls, it stops in time without losing one, and its tests notice an unserved
+//! service. The proto has an edition.
 
 #![expect(clippy::unwrap_used, reason = "a test fails by a panic")]
 
 use std::io::{BufRead, BufReader, Read, Write};
+use std::net::TcpStream;
 use std::path::Path;
 use std::process::{Command, Stdio};
 
@@ -77,10 +79,13 @@ fn grpcurl_uses_a_new_service() {
     let address = server.read_address().unwrap();
     let client = Grpcurl { program: &grpcurl, address: &address };
     insta::assert_snapshot!(client.session());
+    let metrics = scrape(&address);
+    assert!(metrics.contains(r#"status="NOT_FOUND",error="OrderNotFound"} 1"#), "{metrics}");
     stops_despite_an_open_stream(&client, &mut server);
 
     let log = std::io::read_to_string(server.stdout.take().unwrap()).unwrap();
     assert!(log.contains("calls are still running"), "{log}");
+    assert_eq!(log.matches("\"OrderNotFound\"").count(), 1, "{log}");
     for status in ["OK", "NOT_FOUND", "INVALID_ARGUMENT"] {
         assert_eq!(logged_calls(&log, status), 1, "{log}");
     }
@@ -88,6 +93,37 @@ fn grpcurl_uses_a_new_service() {
     let delay = sandbox.run("sed -n 's/^ENV SHUTDOWN_DELAY_SECONDS=//p' grpc-shop/Dockerfile");
     assert_eq!(delay.trim(), "5");
     loses_no_call_at_sigterm(Program::start(command.env("SHUTDOWN_DELAY_SECONDS", delay.trim())));
+
+    tests_notice_unserved_services(&sandbox);
+}
+
+/// Adds two services and imports a third, then follows each piece of advice in the test failure.
+fn tests_notice_unserved_services(sandbox: &Sandbox) {
+    let imported = "syntax = 'proto3'; package bank; message Coin {} service Bank {}";
+    let added = "import 'bank.proto';
+        service Stock { rpc Count(Order) returns (bank.Coin); }
+        service Audit {}";
+    sandbox.write("grpc-shop/contract/bank.proto", imported);
+    sandbox.edit("grpc-shop/contract/shop.proto", |text| format!("{text}{added}"));
+    sandbox.run("cd grpc-shop && counterpart generate -o api");
+
+    let failure = sandbox.run("cd grpc-shop && ! cargo test --test services 2>&1");
+    assert_eq!(failure.matches("isn't served").count(), 2, "{failure}");
+    let advice = failure.lines().find(|line| line.contains("::stock::service(")).unwrap();
+
+    sandbox.edit("grpc-shop/src/lib.rs", |text| {
+        text.replace("Services::default()", &format!("Services::default(){advice}"))
+            + "impl grpc_shop_api::stock::PartialHandlers for App {}"
+    });
+    sandbox.edit("grpc-shop/tests/services.rs", |text| text.replace("&[]", "&[\"shop.v1.Audit\"]"));
+    sandbox.run("cd grpc-shop && cargo test --test services");
+}
+
+/// Fetches `/metrics` over HTTP/1.
+fn scrape(address: &str) -> String {
+    let mut connection = TcpStream::connect(address).unwrap();
+    connection.write_all(b"GET /metrics HTTP/1.0\r\n\r\n").unwrap();
+    std::io::read_to_string(connection).unwrap()
 }
 
 /// The number of lines for calls of `GetOrder` with this status.

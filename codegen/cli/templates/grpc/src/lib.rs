@@ -1,6 +1,7 @@
 //! The `my-service` service.
 
 mod handlers;
+mod services;
 
 use std::error::Error;
 use std::time::Duration;
@@ -13,8 +14,14 @@ use tonic_health::ServingStatus;
 use tonic_health::server::HealthReporter;
 use tonic_reflection::server::Builder;
 
-/// Service names, used for health checks and reflection.
-const SERVICES: &[&str] = &["shop.v1.Shop"];
+use crate::services::Services;
+
+/// The services that every server has, in addition to the contract's.
+const BUILT_IN: [&str; 3] = [
+    "grpc.health.v1.Health",
+    "grpc.reflection.v1.ServerReflection",
+    "grpc.reflection.v1alpha.ServerReflection",
+];
 
 /// Shared handler state, such as a database connection pool. Each service gets a clone.
 ///
@@ -22,23 +29,33 @@ const SERVICES: &[&str] = &["shop.v1.Shop"];
 #[derive(Debug, Clone, Default)]
 pub struct App {}
 
-/// Serves the contract's services, plus health checks and reflection.
+/// Serves the contract's services, plus health checks, reflection and metrics.
 #[derive(Debug)]
 pub struct Server {
     routes: Routes,
+    names: Vec<&'static str>,
     health: HealthReporter,
     shutdown_delay: Duration,
 }
 
 impl Server {
     pub async fn new(app: App) -> Result<Self, Box<dyn Error>> {
+        // Add new services here. Each one needs its own `.authenticate(…)` to require credentials.
+        let Services { routes, names } = Services::default()
+            .add_service(my_service_api::shop::service(app.clone()));
+
         let (health, health_service) = tonic_health::server::health_reporter();
-        report(&health, ServingStatus::Serving).await;
-        let routes = Routes::new(health_service)
-            .add_service(my_service_api::shop::service(app.clone()))
-            .add_service(reflection().build_v1()?)
-            .add_service(reflection().build_v1alpha()?);
-        Ok(Self { routes, health, shutdown_delay: Duration::ZERO })
+        report(&health, &names, ServingStatus::Serving).await;
+        let routes = routes
+            .add_service(health_service)
+            .add_service(reflection(&names).build_v1()?)
+            .add_service(reflection(&names).build_v1alpha()?);
+        Ok(Self { routes, names, health, shutdown_delay: Duration::ZERO })
+    }
+
+    /// Returns true if the server has the service with this full name.
+    pub fn has_service(&self, name: &str) -> bool {
+        self.names.contains(&name) || BUILT_IN.contains(&name)
     }
 
     /// Sets how long the server keeps accepting calls after it reports `NotServing`.
@@ -68,12 +85,15 @@ impl Server {
         // Without keepalive pings, a stream would hang forever if the client's network failed.
         let router = grpc::server()
             .http2_keepalive_interval(Some(Duration::from_secs(60)))
+            // These two lines serve `/metrics`, which doesn't require authentication.
+            .accept_http1(true)
+            .layer(grpc::RequestMetrics::default().with_endpoint())
             .add_routes(self.routes);
         let deadline = async {
             stop.await;
-            report(&self.health, ServingStatus::NotServing).await;
+            report(&self.health, &self.names, ServingStatus::NotServing).await;
             tokio::time::sleep(self.shutdown_delay).await;
-            end_watches(self.health).await;
+            end_watches(self.health, &self.names).await;
             stopping.notify_one();
             tokio::time::sleep(grace).await;
         };
@@ -86,30 +106,27 @@ impl Server {
 }
 
 /// Sets the health status of each service and of the server as a whole (the empty name).
-async fn report(health: &HealthReporter, status: ServingStatus) {
-    for service in SERVICES.iter().chain(&[""]) {
+async fn report(health: &HealthReporter, names: &[&str], status: ServingStatus) {
+    for service in names.iter().chain(&[""]) {
         health.set_service_status(service, status).await;
     }
 }
 
 /// Closes `Health/Watch` streams, which would otherwise hold up shutdown.
-async fn end_watches(mut health: HealthReporter) {
-    for service in SERVICES.iter().chain(&[""]) {
+async fn end_watches(mut health: HealthReporter, names: &[&str]) {
+    for service in names.iter().chain(&[""]) {
         health.clear_service_status(service).await;
     }
 }
 
 /// Lets tools such as `grpcurl` call the services without the protos.
-fn reflection() -> Builder<'static> {
+fn reflection(names: &[&str]) -> Builder<'static> {
     let builder = Builder::configure()
         // These descriptors let tools decode error details.
         .register_encoded_file_descriptor_set(tonic_types::pb::FILE_DESCRIPTOR_SET)
         .register_encoded_file_descriptor_set(tonic_health::pb::FILE_DESCRIPTOR_SET)
         .register_encoded_file_descriptor_set(tonic_reflection::pb::v1::FILE_DESCRIPTOR_SET)
         .register_encoded_file_descriptor_set(tonic_reflection::pb::v1alpha::FILE_DESCRIPTOR_SET)
-        .register_encoded_file_descriptor_set(my_service_api::FILE_DESCRIPTOR_SET)
-        .with_service_name("grpc.health.v1.Health")
-        .with_service_name("grpc.reflection.v1.ServerReflection")
-        .with_service_name("grpc.reflection.v1alpha.ServerReflection");
-    SERVICES.iter().copied().fold(builder, Builder::with_service_name)
+        .register_encoded_file_descriptor_set(my_service_api::FILE_DESCRIPTOR_SET);
+    BUILT_IN.iter().chain(names).copied().fold(builder, Builder::with_service_name)
 }

@@ -58,7 +58,8 @@ fn the_code_of_the_pages_works() {
         "[package]\nname = \"grpc-guide\"\nedition = \"2024\"\nbuild = {runs_build_script}\n\
          [workspace]\n[lib]\nname = \"my_service\"\n\
          [build-dependencies]\ncounterpart-build.path = '{0}/build'\n\
-         [dependencies]\napi = {{ package = \"grpc-guide-api\", path = \"api\", features = [\"tls\"] }}\n\
+         [dependencies]\napi = {{ package = \"grpc-guide-api\", path = \"api\", \
+         features = [\"metrics\", \"tls\"] }}\n\
          prost = \"0.14\"\n\
          counterpart-grpc = {{ path = '{0}/runtime-grpc', features = [\"client\", \"server\"] }}\n\
          reqwest = {{ version = \"0.13\", default-features = false }}\ntonic-web = \"0.14\"\n\

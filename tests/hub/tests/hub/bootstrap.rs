@@ -127,6 +127,8 @@ async fn an_upgrade_keeps_the_objects_of_tenants_or_is_refused() {
         (with_versions(&["v2"]), "drops the stored version `v1` of `widgets.example.com`"),
         (with_versions(&["v1"]), "drops the stored version `v2`"),
         (manifest(&own, &[definition("Widget", &["v1"])]), "drops the stored version `v2`"),
+        // The suggested flag would also drop a kept kind, so the refusal has to name it.
+        (manifest(&own, &[definition("Widget", &["v1"])]), "`gadgets.example.com`"),
         (other_plural, "reuses one of its names for `gizmos.example.com`"),
         (namespaced, "changes `scope`"),
         (renamed, "drops the export `widgets`"),

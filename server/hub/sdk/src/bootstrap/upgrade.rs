@@ -101,8 +101,7 @@ impl Consequences {
         }
         let loss = format!("tenants may lose objects, because {}", self.losses.join(", and "));
         if !options.allows_data_loss {
-            let help =
-                "nothing was changed; if no tenant needs these objects, pass `--allow-data-loss`";
+            let help = refusal_help(&kept);
             return Err(Error::invalid("the manifest is refused", format_args!("{loss}; {help}")));
         }
         self.warnings.push(format!("the manifest is applied, although {loss}"));
@@ -147,6 +146,17 @@ impl Consequences {
             }
         }
     }
+}
+
+/// Explains how to override a refusal. It names the kept kinds, since the override drops them too.
+fn refusal_help(kept: &[ExportedResource]) -> String {
+    let help = "nothing was changed; if no tenant needs these objects, pass `--allow-data-loss`";
+    if kept.is_empty() {
+        return help.to_owned();
+    }
+
+    let kinds: Vec<_> = kept.iter().map(|kind| qualified_name(&kind.group, &kind.name)).collect();
+    format!("{help}, which also drops `{}`", kinds.join("` and `"))
 }
 
 /// Finds a kind in the same group that uses one of a removed kind's names, as happens after a

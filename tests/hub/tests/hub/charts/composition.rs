@@ -105,6 +105,16 @@ fn extra_env_overrides_any_variable_in_any_container() {
 }
 
 #[test]
+fn extra_env_rejects_values_that_kubernetes_would_reject() {
+    let Some(helm) = Helm::find() else { return };
+    for (name, mut installation) in all_charts() {
+        installation.values["extraEnv"] = json!([{ "name": "UNQUOTED", "value": true }]);
+        let error = helm.render(&installation).err().expect(name);
+        assert!(error.contains("extraEnv") && error.contains("string"), "{error}");
+    }
+}
+
+#[test]
 fn pods_keep_serving_until_their_service_drops_them() {
     let Some(helm) = Helm::find() else { return };
     for (name, installation) in all_charts() {

@@ -22,9 +22,17 @@ fn generate_selected(arguments: &Generate) -> Result<ExitStatus, String> {
     if arguments.workspace {
         return generate_all(&config::saved_crates(Path::new("."))?, arguments);
     }
-    if arguments.options == CrateOptions::default()
+    if arguments.options.output.is_none()
         && let Some(crates) = project::generated_crates()
     {
+        if arguments.options != CrateOptions::default() {
+            return Err(
+                "these options apply to one crate, so name its directory with `--output`\n  \
+                 help: to change an option permanently, such as `include` for `-I`, edit the \
+                 crate's `counterpart.toml`"
+                    .to_owned(),
+            );
+        }
         return generate_all(&crates, arguments);
     }
 

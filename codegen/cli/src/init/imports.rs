@@ -27,6 +27,7 @@ pub(super) fn vendor(
 
     let imports = project.join(IMPORTS);
     let imports = imports.strip_prefix(".").unwrap_or(&imports);
+    let can_commit_copies = !imports.exists() || is_in_clone(imports, &root);
     let mut remaining: Vec<&ContractFile> =
         generation.contract_files().iter().filter(|file| file.role != Role::Entry).collect();
     let mut saved = Vec::new();
@@ -44,7 +45,10 @@ pub(super) fn vendor(
         let shown = include.folder().display();
         if is_in_clone(include.folder(), &root) {
             saved.push(argument.clone());
-        } else if overlaps(include.folder(), &inputs) || files.iter().any(would_overwrite) {
+        } else if !can_commit_copies
+            || overlaps(include.folder(), &inputs)
+            || files.iter().any(would_overwrite)
+        {
             saved.push(argument.clone());
             messages.push(format!(
                 "warning: `{shown}` isn't part of this repository, so `counterpart generate` will \

@@ -68,6 +68,10 @@ fn init_warns_about_an_include_that_it_cannot_replace() {
         assert!(printed.contains("will fail in a fresh clone"), "{printed}");
         run(&root, "generate --check", 0);
     }
+
+    let root = repository("imports-kept", "imports");
+    git_init(&root.join("imports"));
+    assert!(run(&root, "init shop.proto -I imports", 0).contains("will fail in a fresh clone"));
 }
 
 #[test]
@@ -83,6 +87,7 @@ fn the_advice_for_a_later_import_keeps_the_saved_includes() {
         let printed = run(&root, command, 1).replace('\\', "/");
         assert!(printed.contains(&advice) && !printed.contains("-I "), "{command}: {printed}");
     }
+    assert!(run(&root, "generate -I other", 2).contains("`include` for `-I`"));
 
     let options = read(&root, "api/counterpart.toml").replace(r#"include = "../vendor""#, setting);
     write_if_changed(&root.join("api/counterpart.toml"), &options);

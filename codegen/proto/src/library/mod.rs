@@ -59,12 +59,13 @@ impl Library {
             .find(|library| library.prefixes.iter().any(|prefix| name.starts_with(prefix)))
     }
 
-    /// How to get the files.
+    /// How to get the files. A clone inside the project could be mistaken for part of the contract.
     pub(crate) fn advice(&self) -> String {
         let Self { repository, root, .. } = self;
         let folder = repository.rsplit('/').next().unwrap_or(repository);
         format!(
-            "get it with `git clone https://github.com/{repository}`, and add `-I {folder}{root}`"
+            "get it with `git clone https://github.com/{repository} ../{folder}`, and add \
+             `-I ../{folder}{root}`"
         )
     }
 

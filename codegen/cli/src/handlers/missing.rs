@@ -299,8 +299,9 @@ fn names<'g>(gaps: impl Iterator<Item = &'g Gap<'g>>) -> String {
     let all: BTreeSet<String> = methods.map(|method| format!("`{}`", method.sig.ident)).collect();
     let listed = all.iter().take(NAMED).cloned().collect::<Vec<_>>().join(", ");
     match all.len() {
+        0 => "an `impl` block for a service without methods".to_owned(),
         1 => format!("the handler {listed}"),
-        0..=NAMED => format!("the handlers {listed}"),
+        2..=NAMED => format!("the handlers {listed}"),
         count => format!("the handlers {listed} and {} more", count - NAMED),
     }
 }

@@ -20,7 +20,7 @@ const TEMPLATES: [(&str, &str); 12] = [
     ("README.md", include_str!("../../templates/grpc/README.md")),
     ("src/lib.rs", include_str!("../../templates/grpc/src/lib.rs")),
     ("src/main.rs", include_str!("../../templates/grpc/src/main.rs")),
-    ("src/services.rs", include_str!("../../templates/grpc/src/services.rs")),
+    ("src/service_list.rs", include_str!("../../templates/grpc/src/service_list.rs")),
     ("tests/calls.rs", include_str!("../../templates/grpc/tests/calls.rs")),
     ("tests/health.rs", include_str!("../../templates/grpc/tests/health.rs")),
     ("tests/services.rs", include_str!("../../templates/grpc/tests/services.rs")),
@@ -107,15 +107,18 @@ pub(super) fn code(
     Ok(Code { files, next: NEXT.replacen('\n', protocols, 1) })
 }
 
-/// Returns true if a project should serve REST: a method has a route other than its default one.
+/// Returns true if a project should serve REST: a method has an explicit route.
 pub(crate) fn serves_rest(contract: &Contract, interface: Interface) -> bool {
     let has_routes = |service: &StandardService| {
-        service.methods.iter().any(|method| {
-            let default = format!("/{}/{}", service.name.wire, method.name.wire);
-            method.bindings.iter().any(|binding| binding.template != default)
-        })
+        service.methods.iter().any(|method| has_explicit_route(&service.name.wire, method))
     };
     interface.has(Difference::StrictRest) && contract.standard_services.iter().any(has_routes)
+}
+
+/// Returns true if a method has a route other than its default, `/package.Service/Method`.
+pub(crate) fn has_explicit_route(service: &str, method: &StandardMethod) -> bool {
+    let default = format!("/{service}/{}", method.name.wire);
+    method.bindings.iter().any(|binding| binding.template != default)
 }
 
 fn rest_parts(project: &Service) -> [(&'static str, String); 3] {

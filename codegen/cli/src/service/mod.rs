@@ -18,7 +18,7 @@ use counterpart_build::write::File;
 use counterpart_build::{Generation, Interface, Language};
 use counterpart_model::interface::Difference;
 
-pub(crate) use self::grpc::serves_rest;
+pub(crate) use self::grpc::{has_explicit_route, serves_rest};
 use crate::installation::Installation;
 use crate::project::library_name;
 use crate::shell;

@@ -74,7 +74,24 @@ fn a_second_service_is_reported_until_it_is_added() {
     replace(&root, "api/counterpart.toml", accepting, "document =");
 
     replace(&root, "src/lib.rs", ".add_service(api::", &format!("{line}.add_service(api::"));
-    assert!(!warnings(&root).contains("CP5080"));
+    assert_eq!(warnings(&root), "");
+
+    replace(&root, "shop.proto", STOCK, &format!("{STOCK} service Audit {{}}"));
+    let printed = run(&root, "generate --handlers", 0);
+    for part in ["added an `impl` block", "--> shop.proto:"] {
+        assert!(printed.contains(part), "{printed}");
+    }
+}
+
+#[test]
+fn no_module_hides_a_generated_crate_named_services() {
+    let root = empty("unserved-crate-name");
+    let proto = format!("syntax = 'proto3'; message Item {{}} {STOCK}");
+    write_if_changed(&root.join("shop.proto"), &proto);
+    run(&root, "init shop.proto -o services", 0);
+
+    let server = read(&root, "src/lib.rs");
+    assert!(server.contains("use services::") && !server.contains("mod services;"), "{server}");
 }
 
 #[test]

@@ -12,8 +12,8 @@ async fn start(routes: Routes) -> (shop::Client, RequestMetrics) {
     let metrics = RequestMetrics::default();
     let incoming = TcpIncoming::bind(([127, 0, 0, 1], 0).into()).unwrap().with_nodelay(Some(true));
     let address = incoming.local_addr().unwrap();
-    let router = grpc::server().layer(metrics.clone()).add_routes(routes);
-    tokio::spawn(router.serve_with_incoming(incoming));
+    let server = grpc::server().layer(metrics.clone()).add_routes(routes);
+    tokio::spawn(server.serve_with_incoming(incoming));
     (connect(address).await, metrics)
 }
 

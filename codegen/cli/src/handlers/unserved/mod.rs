@@ -11,7 +11,7 @@ mod references;
 
 use std::path::Path;
 
-use counterpart_build::config::Workspace;
+use counterpart_build::config::{FILE, Workspace};
 use counterpart_build::{Generation, Interface};
 use counterpart_diagnostic::{Diagnostic, Diagnostics, Span, codes};
 use counterpart_model::interface::Difference;
@@ -25,6 +25,7 @@ use super::sources::{Package, workspace_with_dependents};
 use crate::arguments::Format;
 use crate::project::{dependencies, library_name};
 use crate::report;
+use crate::service::has_explicit_route;
 use crate::target::Target;
 
 /// Prints the warnings. They aren't added to the generation, so they can't affect an exit code.
@@ -42,6 +43,7 @@ pub(crate) fn warn_of_unserved(target: &Target, generation: &Generation, format:
     let mut warnings = Vec::new();
     if let Some(references) = References::find(&workspace, &packages, &services) {
         for service in &services {
+            // The file that registers the service, or that should. It may have a `SERVICES` list.
             let mut file = references.registration(service);
             if let Some(implementor) = find_unregistered(service, &implementors, &references)
                 && !target.config.accepts(codes::proto::UNSERVED_SERVICE)
@@ -59,7 +61,9 @@ pub(crate) fn warn_of_unserved(target: &Target, generation: &Generation, format:
 
     let mut diagnostics = Diagnostics::default();
     for warning in warnings.into_iter().filter(|warning| !target.config.accepts(warning.code)) {
-        diagnostics.push(warning);
+        let note =
+            format!("if this is intended, add {:?} to `accept` in `{FILE}`", warning.code.id);
+        diagnostics.push(warning.note(note));
     }
     report::print_diagnostics(&diagnostics, &generation.product().sources, &str::to_owned, format);
 }
@@ -217,10 +221,8 @@ fn may_serve_rest(workspace: &Workspace, packages: &[Package]) -> bool {
 /// Reports a service's first explicit route, given that REST is off.
 fn unserved_routes(implementor: &Implementor<'_>) -> Option<Diagnostic> {
     let Implementor { service, package, .. } = implementor;
-    let method = service.standard_methods?.iter().find(|method| {
-        let default = format!("/{}/{}", service.name, method.name.wire);
-        method.bindings.iter().any(|binding| binding.template != default)
-    })?;
+    let mut methods = service.standard_methods?.iter();
+    let method = methods.find(|method| has_explicit_route(service.name, method))?;
 
     let (key, entry) = &package.dependency;
     let mut features = strings(entry.get("features"));

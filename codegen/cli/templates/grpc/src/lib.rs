@@ -1,7 +1,7 @@
 //! The `my-service` service.
 
 mod handlers;
-mod services;
+mod service_list;
 
 use std::error::Error;
 use std::time::Duration;
@@ -14,7 +14,7 @@ use tonic_health::ServingStatus;
 use tonic_health::server::HealthReporter;
 use tonic_reflection::server::Builder;
 
-use crate::services::Services;
+use crate::service_list::Services;
 
 /// The services that every server has, in addition to the contract's.
 const BUILT_IN: [&str; 3] = [

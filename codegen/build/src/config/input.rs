@@ -8,7 +8,9 @@ use counterpart_model::interface::Difference;
 use counterpart_proto::VendorDirectory;
 
 use super::path::with_stored_names;
-use super::{ClientInterface, Config, FILE, IMPORTS, InterfaceName, Side, is_boundary, own_types};
+use super::{
+    ClientInterface, Config, FILE, IMPORTS, InterfaceName, Owner, Side, is_boundary, own_types,
+};
 use crate::{Build, Enums};
 
 /// Paths from the command line. Each list that is not empty replaces the saved one.
@@ -59,6 +61,22 @@ impl Contract {
             extern_schemas,
             vendor_directory: vendor_directory(saved, folder),
         })
+    }
+
+    /// Like [`new`](Self::new), with the shortest paths for messages: `openapi.yaml`, and not
+    /// `api/../openapi.yaml`.
+    pub fn of_owner(arguments: Inputs<'_>, owner: &Owner) -> Option<Self> {
+        let [documents, overlays] = [owner.documents(), owner.overlays()];
+        let arguments = Inputs {
+            documents: if arguments.documents.is_empty() {
+                &documents
+            } else {
+                arguments.documents
+            },
+            overlay: if arguments.overlay.is_empty() { &overlays } else { arguments.overlay },
+            ..arguments
+        };
+        Self::new(arguments, &owner.options, &owner.folder)
     }
 
     pub fn build(&self) -> Build {

@@ -124,13 +124,7 @@ impl Paths {
 
     /// The paths for this process, if a file in `folder` names them.
     fn in_folder(&self, folder: &Path) -> Vec<PathBuf> {
-        let locate = |saved: &String| {
-            let full = folder.join(saved);
-            // Messages should show the short path, but a symlink can make it a different file.
-            let short = path::shortened(&full);
-            if path::is_same_file(&short, &full) { short } else { full }
-        };
-        self.0.iter().map(locate).collect()
+        self.0.iter().map(|path| folder.join(path)).collect()
     }
 
     /// Like [`relative_to`](Self::relative_to), for include folders, which can have a prefix.

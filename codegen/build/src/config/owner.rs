@@ -5,7 +5,7 @@ use std::path::{Path, PathBuf};
 
 use counterpart_document::load::normalize;
 
-use super::path::{is_same_file, shortened};
+use super::path::is_same_file;
 use super::saved_crate::own_version;
 use super::{
     ClientInterface, Config, Contract, FILE, Inputs, Paths, Side, Unreadable, for_crate,
@@ -73,16 +73,15 @@ impl Owner {
 
     /// Fails if `generate` refuses the options of the crate.
     pub fn check_options(&self) -> Result<(), String> {
-        let Some(files) = Contract::new(Inputs::default(), &self.options, &self.folder) else {
-            return Ok(());
-        };
+        let Some(files) = Contract::of_owner(Inputs::default(), self) else { return Ok(()) };
         let name = self.options.name.clone().unwrap_or_else(|| package_name(&self.folder));
         let package = Package { name, runtime: own_version(), membership: Membership::Plain };
         Ok(for_crate(with_options(files.build(), &self.options)?, package)?.check_options()?)
     }
 
     fn paths(&self, saved: &Paths) -> Vec<PathBuf> {
-        saved.0.iter().map(|path| shortened(&self.folder.join(path))).collect()
+        let short = saved.in_folder(&self.folder).into_iter().map(|path| normalize(&path));
+        short.map(|path| if path == Path::new("") { ".".into() } else { path }).collect()
     }
 }
 

@@ -4,8 +4,6 @@ use std::ffi::{OsStr, OsString};
 use std::io;
 use std::path::{Component, Path, PathBuf};
 
-use counterpart_document::load::normalize;
-
 /// The path of a file or folder relative to `folder`, with `/` between names. Neither has to exist.
 ///
 /// Generated files contain only relative paths, so that they mean the same on every machine.
@@ -20,12 +18,6 @@ pub fn relative(path: &Path, folder: &Path) -> Result<String, String> {
         None => resolve(path).map_err(fault)?,
     };
     relative_resolved(&path, &resolve(folder).map_err(fault)?)
-}
-
-/// Turns `api/../shop.proto` into `shop.proto`, without following symlinks.
-pub(super) fn shortened(path: &Path) -> PathBuf {
-    let short = normalize(path);
-    if short == Path::new("") { ".".into() } else { short }
 }
 
 /// Quotes a path or another argument for a shell, if necessary.

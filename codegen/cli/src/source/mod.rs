@@ -267,7 +267,7 @@ impl Source {
         let saved_overlays = SavedOverlays::of_owners(&owners, role, location.inputs.overlay);
         let owner = owners.into_iter().next();
         let files = match owner.as_ref().filter(|_| role.is_input_of_crate()) {
-            Some(owner) => Contract::new(location.inputs, &owner.options, &owner.folder),
+            Some(owner) => Contract::of_owner(location.inputs, owner),
             None => Contract::new(location.inputs, &Config::default(), Path::new("")),
         };
         let files =

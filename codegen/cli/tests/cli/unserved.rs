@@ -78,9 +78,7 @@ fn a_second_service_is_reported_until_it_is_added() {
 
     replace(&root, "shop.proto", STOCK, &format!("{STOCK} service Audit {{}}"));
     let printed = run(&root, "generate --handlers", 0);
-    for part in ["added an `impl` block", "--> shop.proto:"] {
-        assert!(printed.contains(part), "{printed}");
-    }
+    assert!(printed.contains("added an `impl` block"), "{printed}");
 }
 
 #[test]

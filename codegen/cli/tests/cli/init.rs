@@ -390,7 +390,7 @@ fn a_proto_with_routes_is_served_as_rest() {
         let mentions = |(file, text): (&str, &str)| {
             fs::read_to_string(root.join(file)).is_ok_and(|content| content.contains(text))
         };
-        [("Cargo.toml", "\"rest\"]"), ("src/lib.rs", "rest::server("), ("README.md", "REST")]
+        [("Cargo.toml", "\"rest\"]"), ("src/lib.rs", "rest::server("), ("README.md", "gRPC-Web")]
             .map(mentions)
     };
 

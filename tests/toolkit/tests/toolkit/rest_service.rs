@@ -69,6 +69,8 @@ fn conform_and_chromium_call_a_new_service() {
     let project = Path::new(env!("CARGO_TARGET_TMPDIR")).join("rest-notes");
     create_service(&project);
     let mut command = Command::new(shared_target().join("debug/rest-notes"));
+    // The log would share stdout with the browser's results.
+    command.env("RUST_LOG", "off");
     let mut server = Program::start(command.env("ADDRESS", "127.0.0.1:0").stdout(Stdio::piped()));
     let url = format!("http://{}", server.read_address().unwrap());
 

@@ -65,8 +65,10 @@ pub fn emit_with_outline(
     let header = options.header();
     let features = has_tag_features(options, settings).then(|| Features::new(contract));
     let features = features.as_ref();
-    let mut modules =
-        Modules::new(known, options, &header).with_interface(interface).with_features(features);
+    let mut modules = Modules::new(known, options, &header)
+        .with_interface(interface)
+        .with_runtime(settings.runtime)
+        .with_features(features);
     modules.is_sdk = settings.is_sdk;
     modules.is_tolerant = settings.is_tolerant;
     modules.idempotent = &settings.idempotent;
@@ -153,8 +155,9 @@ fn operation_files(
     let mut files = operations::operation_files(modules.contract, modules);
     files.push(taxonomy::taxonomy_file(modules.contract, modules.header));
     if options.sides.server() && !served.operations.is_empty() {
-        let modules =
-            Modules::new(served, options, modules.header).with_interface(modules.interface);
+        let modules = Modules::new(served, options, modules.header)
+            .with_interface(modules.interface)
+            .with_runtime(modules.runtime);
         files.extend(gate::gate_file(served, &modules, outline));
         files.extend(server::server_files(served, &modules, outline));
         files.extend(surface::surface_files(served, &modules));

@@ -2,6 +2,7 @@
 
 use std::collections::BTreeSet;
 
+use counterpart_model::runtime::TargetRuntime;
 use counterpart_model::{Contract, Operation};
 
 use crate::features::{Condition, Features, Group, Grouping, print_groups};
@@ -27,6 +28,7 @@ pub(crate) struct Modules<'a> {
     /// The types of the earlier versions, such as `V1_0_0`.
     earlier_versions: Vec<String>,
     pub interface: Interface,
+    pub runtime: TargetRuntime,
     pub sides: Sides,
     pub is_sdk: bool,
     pub is_tolerant: bool,
@@ -74,6 +76,7 @@ impl<'a> Modules<'a> {
             is_published: options.evolution.is_some(),
             earlier_versions: versions.map(|version| version.rust.clone()).collect(),
             interface: Interface::default(),
+            runtime: TargetRuntime::Current,
             sides: options.sides,
             is_sdk: false,
             is_tolerant: false,
@@ -88,6 +91,10 @@ impl<'a> Modules<'a> {
 
     pub(crate) fn with_interface(self, interface: Interface) -> Self {
         Self { interface, ..self }
+    }
+
+    pub(crate) fn with_runtime(self, runtime: TargetRuntime) -> Self {
+        Self { runtime, ..self }
     }
 
     pub(crate) fn with_features(self, features: Option<&'a Features>) -> Self {

@@ -4,6 +4,7 @@ use std::collections::BTreeMap;
 
 use counterpart_check::evolution::{Versioned, evolution};
 use counterpart_model::interface::Difference;
+use counterpart_model::runtime::TargetRuntime;
 use counterpart_model::{OwnType, Version};
 
 use crate::interface::Interface;
@@ -120,6 +121,8 @@ pub struct Settings {
     pub shared: SharedTypes,
     /// The document is Swagger 2.0. This changes only warnings, and no code.
     pub is_swagger: bool,
+    /// The runtime that the generated code must compile against.
+    pub runtime: TargetRuntime,
 }
 
 /// Options of [`emit_with_settings`](crate::emit_with_settings).

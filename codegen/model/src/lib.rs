@@ -55,6 +55,7 @@ pub mod references;
 mod remainder;
 mod request_types;
 pub mod rpc;
+pub mod runtime;
 mod security;
 mod types;
 mod visit;

@@ -1,6 +1,7 @@
 //! `Cargo.toml` of a generated crate.
 
 use counterpart_model::rpc::Rules;
+use counterpart_model::runtime::Capability;
 
 use super::Input;
 use super::descriptors::serves_rest;
@@ -31,7 +32,7 @@ fn features(input: Input<'_>) -> Vec<String> {
         .into_iter()
         .chain(["gzip", "serde", "tls"])
         .map(|name| format!("{name} = [\"counterpart-grpc/{name}\"]"));
-    let metrics = serves_rest(input)
+    let metrics = (serves_rest(input) && input.contract.runtime.has(Capability::GrpcMetrics))
         .then(|| "metrics = [\"server\", \"counterpart-grpc/metrics\"]".to_owned());
     let rest = serves_rest(input)
         .then(|| "rest = [\"serde\", \"server\", \"counterpart-grpc/rest\"]".to_owned());

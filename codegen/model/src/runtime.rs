@@ -1,0 +1,75 @@
+//! What generated code may use from the runtime libraries.
+//!
+//! A project can pin a runtime that is older than the generator. Before an emitter uses a recent
+//! addition to a runtime, it asks for that [`Capability`], and omits the code if it's missing.
+//!
+//! ```
+//! use counterpart_model::runtime::{Capability, Release, TargetRuntime};
+//!
+//! assert!(TargetRuntime::Current.has(Capability::GrpcMetrics));
+//! assert!(TargetRuntime::Pinned(Release(0, 1, 7)).has(Capability::GrpcMetrics));
+//! assert!(!TargetRuntime::Pinned(Release(0, 1, 6)).has(Capability::GrpcMetrics));
+//! ```
+
+use std::fmt;
+
+/// Declares [`Capability`], so that a variant and its release share a line.
+macro_rules! capabilities {
+    ($($(#[$docs:meta])* $name:ident = $release:expr,)*) => {
+        /// An addition to a runtime library that generated code uses.
+        #[derive(Debug, Clone, Copy, PartialEq, Eq)]
+        #[non_exhaustive]
+        pub enum Capability {
+            $($(#[$docs])* $name,)*
+        }
+
+        impl Capability {
+            /// Returns the first release that has this capability.
+            pub fn since(self) -> Release {
+                match self {
+                    $(Self::$name => $release,)*
+                }
+            }
+        }
+    };
+}
+
+capabilities! {
+    // The `counterpart` crate.
+
+    // The `counterpart-grpc` crate.
+
+    /// The `metrics` feature.
+    GrpcMetrics = Release(0, 1, 7),
+}
+
+/// A release's major, minor and patch version. All the runtime libraries are released together.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+pub struct Release(pub u64, pub u64, pub u64);
+
+impl fmt::Display for Release {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        let Self(major, minor, patch) = self;
+        write!(f, "{major}.{minor}.{patch}")
+    }
+}
+
+/// The runtime that generated code must compile against.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Default)]
+pub enum TargetRuntime {
+    /// The generator's own release, which is also assumed when the runtime's version is unknown.
+    #[default]
+    Current,
+    /// The release that the project is known to use.
+    Pinned(Release),
+}
+
+impl TargetRuntime {
+    /// Returns true if generated code may use `capability`.
+    pub fn has(self, capability: Capability) -> bool {
+        match self {
+            Self::Current => true,
+            Self::Pinned(release) => release >= capability.since(),
+        }
+    }
+}

@@ -2,8 +2,7 @@
 //!
 //! They need no feature, because the code of a build script cannot know the features of this crate.
 
-/// The ways to call the methods of a contract as REST. A generated crate has them as
-/// `REST_BINDINGS`.
+/// The REST routes for a contract's methods. Generated crates export them as `REST_BINDINGS`.
 #[derive(Debug, Clone, Copy)]
 pub struct RestBindings {
     #[doc(hidden)]

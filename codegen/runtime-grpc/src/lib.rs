@@ -171,24 +171,24 @@ pub use strict::retry_policy::RetryPolicy;
 #[doc(hidden)]
 pub use strict::{client, legacy, server};
 
-/// Limit of a received message, in bytes. tonic's default of 4 MiB is too small for messages that
-/// contain stored state.
+/// The maximum size of an incoming message, in bytes. tonic's default of 4 MiB is too small for
+/// messages that contain stored state.
 pub const MAX_MESSAGE_SIZE: usize = 64 << 20;
 
-/// The bytes of a stream that a peer may send before they are read. Use it together with
-/// [`CONNECTION_WINDOW`].
+/// The HTTP/2 stream window: how many unread bytes a peer may send on one stream. Use it together
+/// with [`CONNECTION_WINDOW`].
 ///
-/// `grpc::server()`, `grpc::endpoint()` and `grpc::connect()` choose windows with which a sender
-/// waits for a slow reader. With tonic's default windows, a reader that falls behind by some
-/// thousand small messages loses its whole connection.
+/// `grpc::server()`, `grpc::endpoint()` and `grpc::connect()` size their windows so that a slow
+/// reader applies backpressure to the sender. With tonic's defaults, a reader that falls a few
+/// thousand small messages behind loses its whole connection.
 ///
-/// A stream carries at most one window in each round trip, which is 2.5 MiB/s if that takes 100 ms.
-/// For large transfers over long distances, raise `initial_stream_window_size` on the builder.
+/// A stream transfers at most one window per round trip, or 2.5 MiB/s at a round-trip time of 100
+/// ms. For large transfers over long distances, raise `initial_stream_window_size` on the builder.
 pub const STREAM_WINDOW: u32 = 256 << 10;
 
 /// The largest flow-control window that HTTP/2 allows for a connection.
 ///
-/// h2 counts each unread frame as at least 256 bytes, and closes the connection if they exceed half
-/// of this window. The smallest message has 5 bytes, so a full [`STREAM_WINDOW`] counts as 13 MB at
-/// most, and 80 such streams fit.
+/// h2 counts each unread frame as at least 256 bytes, and closes the connection if the total
+/// exceeds half of this window. The smallest message is 5 bytes long, so a full [`STREAM_WINDOW`]
+/// counts as at most 13 MB, which leaves room for 80 such streams.
 pub const CONNECTION_WINDOW: u32 = (1 << 31) - 1;

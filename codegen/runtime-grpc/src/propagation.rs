@@ -1,9 +1,9 @@
-//! Carries distributed traces across gRPC.
+//! Distributed trace propagation over gRPC.
 //!
-//! Servers and clients report each call as a span of `tracing` with the name `rpc`, the level
-//! `INFO`, and the fields of OpenTelemetry's semantic conventions. A [`Propagator`] joins these
-//! spans with those of other processes, through metadata such as `traceparent`. With its feature
-//! `grpc`, the crate `counterpart-traces` installs one for OpenTelemetry.
+//! Servers and clients record each call as an `INFO`-level `tracing` span named `rpc`, with fields
+//! that follow OpenTelemetry's semantic conventions. A [`Propagator`] links these spans across
+//! processes, using metadata such as `traceparent`. The `counterpart-traces` crate installs an
+//! OpenTelemetry propagator when its `grpc` feature is enabled.
 
 use std::sync::OnceLock;
 
@@ -12,20 +12,21 @@ use tracing::Span;
 
 static INSTALLED: OnceLock<Box<dyn Propagator>> = OnceLock::new();
 
-/// Reads and writes the metadata that identifies a trace. It is not called for a span that is
-/// disabled.
+/// Extracts and injects trace context metadata. It isn't called for disabled spans.
 pub trait Propagator: Send + Sync + 'static {
-    /// Continues the trace of a request. The span has not been entered yet, and its field
-    /// `trace_id` is empty.
+    /// Continues an incoming request's trace. At this point the span hasn't been entered, and its
+    /// `trace_id` field is empty.
+    #[doc(alias = "extract")]
     fn take_up(&self, span: &Span, metadata: &HeaderMap);
 
-    /// The metadata that makes the server of a call continue the trace of this span. It is not sent
-    /// if the caller has set one of its keys.
+    /// Returns the metadata that lets the called server continue this span's trace. It isn't sent
+    /// if the caller has already set any of the same keys.
+    #[doc(alias = "inject")]
     fn pass_on(&self, span: &Span) -> HeaderMap;
 }
 
-/// Makes all gRPC servers and clients of this process use a propagator. Returns `false` if another
-/// one was installed before.
+/// Sets the propagator for all gRPC servers and clients in this process. Returns `false` if one is
+/// already installed.
 pub fn install(propagator: impl Propagator) -> bool {
     INSTALLED.set(Box::new(propagator)).is_ok()
 }

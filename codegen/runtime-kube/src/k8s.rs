@@ -1,4 +1,4 @@
-//! The types of k8s-openapi that fields of generated structs can have.
+//! The k8s-openapi types that can appear in generated structs.
 
 use k8s_openapi::jiff::Timestamp;
 use serde::Serialize;

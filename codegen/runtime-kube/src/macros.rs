@@ -16,10 +16,9 @@ macro_rules! kind {
         impl $name {
             /// The CustomResourceDefinition, as YAML.
             ///
-            /// It keeps the labels and annotations of your file, such as
-            /// `api-approved.kubernetes.io`. If you saved that file from a cluster, it omits its
-            /// `status` and metadata such as `uid` and `resourceVersion`, so that you can install
-            /// it again.
+            /// The source file's labels and annotations, such as `api-approved.kubernetes.io`, are
+            /// preserved. If the file was exported from a cluster, its `status` and metadata such
+            /// as `uid` and `resourceVersion` are removed so that you can reinstall it.
             pub const DEFINITION: &'static str = $definition;
             /// Creates an object without a status.
             pub fn new(name: impl ::std::convert::Into<::std::string::String> $(, spec: $spec)?) -> Self {
@@ -28,21 +27,21 @@ macro_rules! kind {
                 $(object.spec = ::std::convert::identity::<$spec>(spec);)?
                 object
             }
-            /// Checks the object against its schema. Rules in CEL need the feature `cel`.
+            /// Validates the object against its schema. CEL rules require the `cel` feature.
             pub fn validate(&self) -> ::std::result::Result<(), $crate::Violations> {
                 $crate::__private::validate(self)
             }
-            /// The object as JSON, without the check that serialising does.
+            /// Converts the object to JSON, skipping the validation that serialization performs.
             ///
-            /// It has all required properties, also those that are still empty. For a patch, use
-            /// `merge_patch`.
+            /// The result includes all required properties, even if they're still empty. To build a
+            /// patch, use `merge_patch`.
             pub fn to_json(&self) -> $crate::Value {
                 $crate::__private::to_json(self)
             }
         }
         impl ::std::default::Default for $name {
-            /// An empty object. The struct of an optional `spec` is not written until it is
-            /// replaced or changed.
+            /// Returns an empty object. An optional `spec` struct isn't serialized until you
+            /// replace or modify it.
             fn default() -> Self {
                 Self { $(spec: $crate::__private::default_spec::<Self, $spec>(),)? ..$crate::__private::Part::zero() }
             }
@@ -140,11 +139,11 @@ macro_rules! enumeration {
         #[derive(Debug, Clone, PartialEq, Eq, Hash)]
         pub enum $name {
             $($(#[$doc])* $variant,)*
-            /// A value that this version of the definition does not list.
+            /// A value that isn't listed in this version of the CRD.
             Unrecognized(::std::string::String),
         }
         impl $name {
-            /// The value as it is written in objects.
+            /// Returns the value's serialized form.
             pub fn as_str(&self) -> &str {
                 match self {
                     $(Self::$variant => $value,)*
@@ -215,7 +214,7 @@ macro_rules! __fields {
         #[derive(Debug, Clone)]
         pub struct $name {
             $($(#[$doc])* pub $field: $type,)*
-            /// Everything that the other fields cannot hold. It is written back with them.
+            /// Any data that doesn't fit the other fields. It's preserved on serialization.
             pub unrecognized: $crate::Unrecognized,
         }
         $($(impl $name {
@@ -246,7 +245,7 @@ macro_rules! __fields {
             fn is_placeholder(&self) -> bool { self.unrecognized.is_placeholder() }
         }
         impl ::std::cmp::PartialEq for $name {
-            /// Values are equal if they are written as the same JSON.
+            /// Two values are equal if they serialize to the same JSON.
             fn eq(&self, other: &Self) -> bool {
                 $crate::__private::Part::write(self) == $crate::__private::Part::write(other)
             }

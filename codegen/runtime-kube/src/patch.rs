@@ -7,12 +7,12 @@ use crate::kind::{Kind, to_json};
 /// Returns the JSON merge patch (RFC 7396) that turns `before` into `after`, for kube's
 /// `Patch::Merge`.
 ///
-/// It has only the properties that differ, and `null` for those that were removed. A list that
-/// differs is replaced as a whole, and a merge patch cannot set a property to `null`. The objects
-/// are not checked against their schema.
+/// The patch only contains properties that differ, with `null` for any that were removed. Changed
+/// lists are replaced entirely, and a merge patch can't set a property to `null`. Neither object is
+/// validated against its schema.
 ///
-/// `before` is usually the object as it was read. If it is `Default::default()`, the patch has the
-/// fields of the object and of its `spec` that are not empty in `after`.
+/// `before` is usually the object as you read it. If it's `Default::default()`, the patch contains
+/// the non-empty fields of `after` and its `spec`.
 pub fn merge_patch<K: Kind>(before: &K, after: &K) -> Value {
     let mut old = to_json(before);
     let mut new = to_json(after);

@@ -9,18 +9,18 @@ use crate::Violation;
 use crate::merge::merge;
 use crate::part::{Part, Read};
 
-/// Everything of an object that the fields of its struct cannot hold. It is written back with them.
+/// The parts of an object that don't fit its struct's fields. They're preserved on serialization.
 ///
-/// As a map, it has the properties without a field, and those whose optional field is `None`
-/// because they are `null` or of another type. Insert into it to write such properties. A field
-/// with a value wins over an entry.
+/// It acts as a map of unknown properties, plus optional properties whose field is `None` because
+/// the value was `null` or had the wrong type. Insert entries to write such properties yourself. A
+/// field that's set takes precedence over a map entry.
 ///
-/// It also remembers how fields were spelled: that a required one was missing, or that a type of
-/// k8s-openapi had unknown properties. Assign `Unrecognized::default()` to forget everything.
+/// It also records the original form of known fields: whether a required field was missing, or a
+/// k8s-openapi type had unknown properties. Assign `Unrecognized::default()` to clear everything.
 ///
-/// A required property that is missing or has another type gives an empty value. For example, if
-/// the required string `bucket` is `7` in the cluster, the field is `""`. As long as you leave it
-/// so, the object is written with `7` again. Once you assign another text, that is written.
+/// A required property that's missing or has the wrong type is read as an empty value. For example,
+/// if the required string `bucket` is `7` in the cluster, the field is `""`. If you leave the field
+/// unchanged, `7` is written back. If you assign a different string, that's written instead.
 #[derive(Clone, Default)]
 pub struct Unrecognized {
     properties: Map<String, Value>,

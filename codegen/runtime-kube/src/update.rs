@@ -7,10 +7,10 @@ use serde_json::Value;
 use crate::kind::{Kind, to_json};
 use crate::{Violation, Violations};
 
-/// Checks `after` like its method `validate`, with `before` as the object in the cluster.
+/// Validates `after` like its `validate` method, treating `before` as the object currently in the
+/// cluster.
 ///
-/// With the feature `cel`, this includes the rules with `oldSelf`, such as those for immutable
-/// fields.
+/// With the `cel` feature, this includes rules that use `oldSelf`, such as immutability rules.
 pub fn validate_update<K: Kind>(before: &K, after: &K) -> Result<(), Violations> {
     let new = to_json(after);
     let mut violations = K::schema().violations(new.clone());

@@ -88,7 +88,7 @@ macro_rules! custom_resource {
         $(#[$meta])*
         #[derive(Debug, Clone, PartialEq)]
         pub struct $kind {
-            /// Name, labels and the like.
+            /// The object's metadata, such as its name and labels.
             pub metadata: $crate::ObjectMeta,
             /// The desired state.
             pub spec: $spec,

@@ -6,7 +6,8 @@ use std::ops::Deref;
 
 use serde_json::Value;
 
-/// A value that the API server would reject. It never contains the value, which could be a secret.
+/// Describes a value that the API server would reject. The value itself is never included, since it
+/// could be a secret.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Violation {
     path: String,
@@ -52,13 +53,13 @@ impl Violation {
         self.stops_writing
     }
 
-    /// The place in the object, as the API server writes it: `spec.rules[0].host`. Empty for the
-    /// object itself.
+    /// Returns the field path in the API server's notation, such as `spec.rules[0].host`. It's
+    /// empty for the object itself.
     pub fn path(&self) -> &str {
         &self.path
     }
 
-    /// The rule, as the end of a sentence: `must have at most 63 characters`.
+    /// Returns the error message without the path, such as `must have at most 63 characters`.
     pub fn message(&self) -> &str {
         &self.message
     }
@@ -79,7 +80,7 @@ impl fmt::Display for Violation {
     }
 }
 
-/// All violations of an object, and at least one.
+/// A non-empty list of all validation errors for an object.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Violations(Vec<Violation>);
 

@@ -1,9 +1,9 @@
-//! Exports the traces of generated servers and clients over OTLP.
+//! Exports traces from generated servers and clients over OTLP.
 //!
-//! Servers continue the trace in the header field `traceparent`, and clients pass it on. The
-//! standard variables of OpenTelemetry configure the export, and nothing is exported unless
-//! `OTEL_EXPORTER_OTLP_ENDPOINT` names a collector. gRPC servers and clients need the feature
-//! `grpc` to read and write `traceparent`.
+//! Servers continue the trace from the `traceparent` header, and clients propagate it. The exporter
+//! is configured through the standard OpenTelemetry environment variables, and nothing is exported
+//! unless `OTEL_EXPORTER_OTLP_ENDPOINT` points to a collector. gRPC servers and clients require the
+//! `grpc` feature to read and write `traceparent`.
 //!
 //! ```
 //! use counterpart_traces::Traces;
@@ -43,14 +43,14 @@ use tracing_subscriber::registry::LookupSpan;
 use self::propagator::TraceContext;
 use self::settings::{ServiceName, Settings, export_timeout};
 
-/// The export of this process. Dropping it sends the remaining spans, and waits up to five seconds
-/// for that.
+/// This process's trace exporter. Dropping it flushes any remaining spans, waiting up to five
+/// seconds.
 #[derive(Debug)]
 #[must_use = "the export ends when this is dropped"]
 pub struct Traces(Option<SdkTracerProvider>);
 
 impl Traces {
-    /// Starts the export if the variables ask for it. `service` is the default of
+    /// Starts exporting if the environment variables enable it. `service` is the default for
     /// `OTEL_SERVICE_NAME`.
     pub fn from_env(service: &str) -> Result<Self, InvalidSettings> {
         match Settings::read(&variable)? {
@@ -59,8 +59,8 @@ impl Traces {
         }
     }
 
-    /// Starts the export to a collector, such as `http://localhost:4318`, whatever the variables
-    /// name.
+    /// Starts exporting to the given collector, such as `http://localhost:4318`, regardless of the
+    /// one set in the environment.
     pub fn to_collector(url: &str, service: &str) -> Result<Self, InvalidSettings> {
         Self::start(&Settings::for_collector(url)?, service)
     }
@@ -96,10 +96,12 @@ impl Traces {
         Ok(Self(Some(provider.build())))
     }
 
-    /// The layer that exports spans, or `None`, which is a layer without any cost.
+    /// Returns the layer that exports spans. If exporting is disabled, this is `None`, which acts
+    /// as a zero-cost layer.
     ///
-    /// It exports spans from the level `INFO` on, spans of the level `DEBUG` within these, and
-    /// warnings and errors. The level of the log must therefore be a filter of the log's own layer.
+    /// The layer exports spans at `INFO` level and above, any `DEBUG` spans inside them, and
+    /// warnings and errors. Set your log level as a filter on the logging layer, so that it doesn't
+    /// affect this one.
     pub fn layer<S: Subscriber + for<'s> LookupSpan<'s>>(&self) -> Option<impl Layer<S> + use<S>> {
         let tracer = self.0.as_ref()?.tracer("counterpart");
         let layer = tracing_opentelemetry::layer().with_tracer(tracer);

@@ -55,8 +55,8 @@ impl counterpart_grpc::propagation::Propagator for TraceContext {
     }
 }
 
-/// The value of `traceparent` for the current span, for calls that no generated client makes.
-/// `None` outside a trace.
+/// Returns the `traceparent` value for the current span, or `None` outside a trace. Use this for
+/// calls that don't go through a generated client.
 pub fn traceparent() -> Option<String> {
     let headers = trace_headers(&Span::current());
     Some(headers.get("traceparent")?.to_str().ok()?.to_owned())

@@ -15,7 +15,7 @@ const DEFAULT_TIMEOUT: Duration = Duration::from_secs(10);
 /// The substitute for an unlimited timeout, which the library can't express: about 25 days.
 const NO_TIMEOUT: Duration = Duration::from_millis(i32::MAX as u64);
 
-/// An error in the settings of the export. It omits URLs, because they can contain credentials.
+/// An exporter configuration error. URLs are omitted, because they can contain credentials.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct InvalidSettings(pub(crate) String);
 

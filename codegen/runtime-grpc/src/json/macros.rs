@@ -9,13 +9,14 @@ macro_rules! proto_json {
         messages: [$($message:ty = $message_name:literal,)*],
         enums: [$($enumeration:ty = $enum_name:literal,)*],
     ) => {
-        /// Gives ProtoJSON to a well-known type that is not inside a message, such as `Timestamp`,
-        /// `Any` or `()`.
+        /// Adds ProtoJSON support to a standalone well-known type, such as `Timestamp`, `Any` or
+        /// `()`.
         ///
-        /// These types belong to other crates, so they cannot implement serde's traits themselves.
+        /// These types are defined in other crates, so serde's traits can't be implemented for them
+        /// directly.
         ///
         /// To convert a `Struct` or a `Value` to a `serde_json::Value`, call
-        /// `serde_json::to_value(WellKnown(value))`. The way back is
+        /// `serde_json::to_value(WellKnown(value))`. To convert it back, use
         /// `serde_json::from_value::<WellKnown<Struct>>(json)?.0`.
         #[derive(Debug, Clone, Default, PartialEq)]
         #[allow(dead_code, unreachable_pub, reason = "a program need not use all of a contract")]

@@ -1,4 +1,4 @@
-//! Serves the handlers of gRPC services as REST, by the option `google.api.http` of their methods.
+//! REST transcoding for gRPC services, based on each method's `google.api.http` option.
 //!
 //! ```no_run
 //! # use counterpart_grpc::{RestBindings, standard as grpc};
@@ -8,22 +8,23 @@
 //! # }
 //! ```
 //!
-//! The layer turns each HTTP request into a gRPC request for the service behind it, so
-//! authenticators, interceptors and later layers see only gRPC. The message is read when the
-//! service asks for it: after authentication, and within the deadline. Bodies have the form that
-//! grpc-gateway gives them.
+//! The layer transcodes each HTTP request into a gRPC request for the inner service, so
+//! authenticators, interceptors and later layers only see gRPC. The message isn't read until the
+//! service asks for it, which happens after authentication and counts toward the deadline. Bodies
+//! use the same format as grpc-gateway.
 //!
-//! | request | result |
+//! | Request | Result |
 //! |---|---|
-//! | gRPC or gRPC-Web | a call of its service |
-//! | one that matches a binding | a call of its method, or 400 if a part of it would be [dropped](RestLayer::strict) |
-//! | one with the path of a binding, but another method | 405 |
-//! | any other | it reaches the program's own routes, if tonic's `Routes` has any |
+//! | gRPC or gRPC-Web | Calls the service |
+//! | Matches a binding | Calls the method, or 400 if input would be [dropped](RestLayer::strict) |
+//! | Matches a binding's path, but not its HTTP method | 405 |
+//! | Anything else | Falls through to your own routes in tonic's `Routes`, if any |
 //!
-//! A client of Connect gets its errors in Connect's form. Only its unary calls in JSON are served,
-//! for methods without a route of their own, and the refusal of the others names gRPC-Web.
+//! Connect clients receive errors in Connect's format. Only unary JSON calls are supported, and
+//! only for methods without a custom route. Other Connect calls are rejected with an error that
+//! points to gRPC-Web.
 //!
-//! Crates with an interface before `v4` follow the defaults of grpc-gateway instead.
+//! Crates generated with an interface before `v4` use grpc-gateway's defaults instead.
 
 // A request finds its method in `routes`, or else goes to `own_routes`. `request` and `message`
 // build the call from the body and the `parameters`, with `losses` for a strict server, `masks`
@@ -71,7 +72,8 @@ use crate::shared_port::{bar_from_services, is_grpc};
 
 type Responding<E> = Pin<Box<dyn Future<Output = Result<http::Response<Body>, E>> + Send>>;
 
-/// The layer that [`server`] adds. Use it directly in a test, or with a server other than tonic's.
+/// The transcoding layer added by [`server`]. Use it directly in tests, or with a server other than
+/// tonic's.
 #[derive(Debug, Clone)]
 pub struct RestLayer {
     routes: Arc<Routes>,
@@ -84,7 +86,7 @@ pub struct RestLayer {
 }
 
 impl RestLayer {
-    /// Takes `REST_BINDINGS` of a generated crate.
+    /// Creates a layer from a generated crate's `REST_BINDINGS`.
     pub fn new(bindings: RestBindings) -> Self {
         let layer = Self {
             routes: Arc::default(),
@@ -95,33 +97,33 @@ impl RestLayer {
         layer.with_bindings(bindings)
     }
 
-    /// Adds the routes of another contract. Of two routes that match the same requests, the earlier
-    /// one is served.
+    /// Adds another contract's routes. If two routes match the same requests, the one added first
+    /// wins.
     #[must_use]
     pub fn with_bindings(mut self, bindings: RestBindings) -> Self {
         Arc::make_mut(&mut self.routes).add(bindings);
         self
     }
 
-    /// Limits the time in which the body of a request must arrive. The default is 30 seconds.
+    /// Sets the timeout for receiving a request body. The default is 30 seconds.
     #[must_use]
     pub fn body_timeout(self, body_timeout: Duration) -> Self {
         self.with(|settings| settings.body_timeout = body_timeout)
     }
 
-    /// Limits the time until a service begins its response, for all protocols. The error is
-    /// `DEADLINE_EXCEEDED`.
+    /// Sets how long a service has to start responding before the call fails with
+    /// `DEADLINE_EXCEEDED`. Applies to all protocols.
     #[must_use]
     pub fn timeout(self, timeout: Duration) -> Self {
         self.with(|settings| settings.timeout = Some(timeout))
     }
 
-    /// Responds with 400 to each part of a request that would not reach the handler, such as a
-    /// misspelled name, and to a `PATCH` that names no field to update.
+    /// Responds with 400 if any part of a request wouldn't reach the handler, such as a misspelled
+    /// field, or if a `PATCH` has no fields to update.
     ///
-    /// This is the default, except for crates with an interface before `v4`.
+    /// This is the default, except in crates generated with an interface before `v4`.
     ///
-    /// | request | message |
+    /// | Request | Error message |
     /// |---|---|
     /// | `{"titel": "Emma"}` | `titel: unknown field` |
     /// | `{"access": "STAF_ONLY"}` | ``access: `Access` has no value `STAF_ONLY` `` |
@@ -138,28 +140,29 @@ impl RestLayer {
         self.with(|settings| settings.reading = Some(Reading::Strict))
     }
 
-    /// Drops the parts of a request that [`strict`](Self::strict) refuses, as grpc-gateway does. A
-    /// misspelled `validateOnly` then does the work.
+    /// Ignores the input that [`strict`](Self::strict) would reject, as grpc-gateway does. Note
+    /// that a request with a misspelled `validateOnly` is then carried out for real.
     #[must_use]
     pub fn lenient(self) -> Self {
         self.with(|settings| settings.reading = Some(Reading::Lenient))
     }
 
-    /// Accepts a query parameter that is no field, such as the `key` that a proxy has checked.
+    /// Allows a query parameter that isn't a request field, such as a `key` already checked by a
+    /// proxy.
     #[must_use]
     pub fn ignore_parameter(self, name: impl Into<String>) -> Self {
         self.with(|settings| settings.ignored_parameters.push(name.into()))
     }
 
-    /// Writes `page_size` in place of `pageSize`. Requests can always have both, and the OpenAPI
-    /// document has only the latter.
+    /// Uses proto field names in responses: `page_size` instead of `pageSize`. Requests can always
+    /// use either form, and the OpenAPI document only lists `pageSize`.
     #[must_use]
     pub fn proto_field_names(self) -> Self {
         self.with(|settings| settings.names = Names::Proto)
     }
 
-    /// Sends the metadata `etag` of a response as `Grpc-Metadata-Etag`, as grpc-gateway does, and
-    /// not as `Etag`.
+    /// Prefixes response metadata as grpc-gateway does, so `etag` is sent as `Grpc-Metadata-Etag`
+    /// instead of `Etag`.
     #[must_use]
     pub fn prefix_metadata(self) -> Self {
         self.with(|settings| settings.prefixes_metadata = true)

@@ -17,7 +17,7 @@ use crate::interruption::CancelOnDrop;
 use crate::span::RpcSpan;
 use crate::timeout::MAX_TIMEOUT;
 
-/// Messages that a client sends to a method with a request stream: any `Stream` of them.
+/// The input to a client-streaming method: any `Stream` of request messages.
 pub trait RequestStream<Q>: Stream<Item = Q> + Send + 'static {}
 
 impl<Q, S: Stream<Item = Q> + Send + 'static> RequestStream<Q> for S {}

@@ -13,8 +13,7 @@ use tonic_prost::{ProstCodec, ProstEncoder};
 
 use crate::validation::{Validate, Violations};
 
-/// A received request message, or the reason why it is invalid. Appears in generated server code
-/// only.
+/// An incoming request message, or the reason it's invalid. Only used by generated server code.
 #[derive(Debug)]
 pub struct Inbound<Q>(pub(crate) Result<Q, String>);
 

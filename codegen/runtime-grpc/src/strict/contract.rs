@@ -2,31 +2,31 @@
 
 use std::time::Duration;
 
-/// An error code of the contract.
+/// An error code defined in the contract.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct Code {
     /// The name, such as `NOT_FOUND`.
     pub name: &'static str,
-    /// The number of the enum value.
+    /// The numeric enum value.
     pub number: i32,
-    /// The gRPC status code under which the error is sent.
+    /// The gRPC status code that the error is sent with.
     pub status: i32,
-    /// When the same request may be sent again.
+    /// When the request may be retried.
     pub retry: RetryRule,
 }
 
-/// When the same request may be sent again after an error.
+/// Determines when a failed request may be retried.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum RetryRule {
-    /// Never.
+    /// Never retry.
     Never,
-    /// Always.
+    /// Retrying is always allowed.
     Always,
-    /// If the error is marked as retryable.
+    /// Retry only if the error is marked as retryable.
     PerError,
-    /// If the error is marked as retryable and nothing has changed.
+    /// Retry only if the error is marked as retryable and nothing changed.
     IfUnchanged,
-    /// If the method only reads.
+    /// Retry only if the method is read-only.
     Reads,
 }
 
@@ -43,14 +43,14 @@ impl RetryRule {
     }
 }
 
-/// Whether a method changes anything.
+/// Whether a method has side effects.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Effect {
-    /// It only reads.
+    /// The method is read-only.
     Read,
-    /// It makes changes.
+    /// The method makes changes.
     Mutate,
-    /// It only reads, and may be called before both sides have agreed on a version.
+    /// The method is read-only, and may be called before a version has been negotiated.
     Negotiate,
 }
 
@@ -64,35 +64,35 @@ impl Effect {
     }
 }
 
-/// Whether a failed call has changed anything.
+/// Whether a failed call changed anything.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Outcome {
     /// The call had no effect.
     NothingChanged,
     /// Some of the work was done.
     PartlyChanged,
-    /// Unknown: check the actual state before continuing.
+    /// The outcome is unknown, so check the actual state before continuing.
     Unknown,
 }
 
-/// A method as the contract specifies it.
+/// The contract's description of a method.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct Method {
-    /// The full name of the service, such as `provider.v1.Provider`.
+    /// The fully qualified service name, such as `provider.v1.Provider`.
     pub service: &'static str,
-    /// The name of the method, such as `Apply`.
+    /// The method name, such as `Apply`.
     pub name: &'static str,
-    /// The name of the operation, such as `apply`. It stays the same if the method is renamed.
+    /// The operation name, such as `apply`. It stays the same if the method is renamed.
     pub operation: &'static str,
-    /// Major and minor version of the operation.
+    /// The operation's major and minor version.
     pub version: (u32, u32),
-    /// Whether the method changes anything.
+    /// Whether the method has side effects.
     pub effect: Effect,
-    /// The timeout of calls for which the caller sets none.
+    /// The default timeout, used when the caller doesn't set one.
     pub timeout: Duration,
     /// Every error code that the method can return.
     pub codes: &'static [&'static Code],
-    /// Every error code of the service.
+    /// All of the service's error codes.
     pub service_codes: &'static [&'static Code],
     /// The `domain` of `google.rpc.ErrorInfo`.
     pub domain: &'static str,

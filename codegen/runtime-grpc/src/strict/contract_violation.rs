@@ -1,46 +1,48 @@
 //! Responses that the contract does not allow.
 
-/// A violation of the contract in a response.
+/// The ways in which a response can violate the contract.
 ///
-/// The two sides do not implement the same contract, so such a call is never repeated.
+/// A violation means the client and server disagree about the contract, so the call is never
+/// retried.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub enum ContractViolation {
     /// An error status without details, for example from a proxy.
     MissingDetails {
         /// The gRPC status code.
         status: i32,
-        /// The message of the status.
+        /// The status message.
         message: String,
     },
-    /// The details are not exactly the contract's error message and `google.rpc.ErrorInfo`.
+    /// The details don't consist of exactly the contract's error message and a
+    /// `google.rpc.ErrorInfo`.
     InvalidDetails(String),
-    /// An error code that this version of the contract does not have.
+    /// An error code that isn't defined in this version of the contract.
     UnknownCode(i32),
     /// An error code that the contract does not list for the method.
     UnlistedCode(&'static str),
-    /// The error was sent under another gRPC status than the contract specifies for its code.
+    /// The gRPC status doesn't match the one that the contract specifies for this error code.
     WrongStatus {
         /// The error code.
         code: &'static str,
         /// The received gRPC status code.
         status: i32,
     },
-    /// `google.rpc.ErrorInfo` contains another code or another domain.
+    /// The code or domain in `google.rpc.ErrorInfo` doesn't match.
     WrongErrorInfo(String),
     /// The error does not contain a valid outcome.
     MissingOutcome(&'static str),
-    /// The error's `retryable` contradicts the retry rule of its code.
+    /// The error's `retryable` flag contradicts the retry rule for its code.
     WrongRetryable(&'static str),
-    /// An event without a sequence number or without content.
+    /// An event is missing its sequence number or content.
     IncompleteEvent,
-    /// An event was lost, repeated or sent out of order.
+    /// An event was lost, duplicated or sent out of order.
     WrongSequence {
-        /// The next sequence number.
+        /// The expected sequence number.
         expected: u64,
         /// The received sequence number.
         found: u64,
     },
-    /// The stream ended successfully but without its last event, `done`.
+    /// The stream ended successfully, but without a final `done` event.
     MissingDone,
     /// Another event or an error followed `done`.
     AfterDone,

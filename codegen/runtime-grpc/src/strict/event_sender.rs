@@ -13,7 +13,7 @@ use tonic::Status;
 use super::interrupted::Interrupted;
 use super::message_sender::Part;
 
-/// Sequence number and time of an event.
+/// An event's sequence number and timestamp.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct EventHead {
     /// The position in the stream, starting at one.
@@ -22,11 +22,11 @@ pub struct EventHead {
     pub at: Option<Timestamp>,
 }
 
-/// A generated message that carries the events of an operation.
+/// A generated message type that carries an operation's events.
 pub trait EventMessage: prost::Message + Default + 'static {
-    /// The generated enum of events.
+    /// The generated event enum.
     type Kind: Send + 'static;
-    /// The result of the operation, sent as its last event.
+    /// The operation's result, which is sent as the final event.
     type Done: Send + 'static;
 
     #[doc(hidden)]
@@ -46,9 +46,9 @@ pub trait EventMessage: prost::Message + Default + 'static {
     fn is_done(kind: &Self::Kind) -> bool;
 }
 
-/// Sends the events of one call. Generated senders wrap it with one function per event.
+/// Sends events for a call. Generated senders wrap this type and provide one method per event.
 ///
-/// The last event is not sent through it: it is what the handler returns.
+/// To send the final event, return it from the handler.
 #[derive(Debug)]
 pub struct EventSender<V> {
     channel: Arc<Channel<V>>,

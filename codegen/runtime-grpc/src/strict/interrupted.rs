@@ -2,14 +2,14 @@
 
 use super::problem::{MethodError, invalid_request, runtime_error};
 
-/// The reason why a handler cannot send or receive any more messages.
+/// The error returned when a handler can no longer send or receive messages.
 ///
 /// Every generated error enum implements `From<Interrupted>`, so that handlers can use `?`.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub enum Interrupted {
     /// The caller has disconnected, or the call has already ended.
     Cancelled,
-    /// A message of the caller does not decode, or violates its rules.
+    /// A request message failed to decode or validate.
     InvalidMessage(String),
 }
 

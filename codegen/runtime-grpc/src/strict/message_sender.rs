@@ -18,7 +18,7 @@ pub(crate) enum Part<R> {
     Last(Result<Option<R>, Status>),
 }
 
-/// A response stream in the form that tonic sends. Appears in generated server code only.
+/// A response stream adapted for tonic. Only used by generated server code.
 #[derive(Debug)]
 pub struct ResponseBody<R> {
     parts: mpsc::Receiver<Part<R>>,
@@ -49,7 +49,7 @@ impl<R: Unpin> Stream for ResponseBody<R> {
     }
 }
 
-/// Sends the messages of a response stream, which ends when the handler returns.
+/// The sending half of a response stream. The stream ends when the handler returns.
 #[derive(Debug)]
 pub struct Sender<R> {
     out: mpsc::Sender<Part<R>>,
@@ -66,7 +66,7 @@ impl<R> Sender<R> {
         Self { out }
     }
 
-    /// Sends a message. Waits while the caller is slow to receive.
+    /// Sends a message, waiting if the caller isn't keeping up.
     pub async fn send(&self, message: R) -> Result<(), Interrupted> {
         self.out.send(Part::Message(message)).await.map_err(|_| Interrupted::Cancelled)
     }

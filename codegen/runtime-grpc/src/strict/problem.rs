@@ -18,7 +18,7 @@ pub struct ErrorFields {
     pub retry_after: Option<Duration>,
 }
 
-/// The message of the contract in which errors are sent.
+/// The message type that the contract uses for errors.
 pub trait ErrorDetail: prost::Message + Default + 'static {
     /// The type URL, such as `type.googleapis.com/provider.v1.OperationError`.
     const TYPE_URL: &'static str;
@@ -38,9 +38,9 @@ pub trait ErrorDetail: prost::Message + Default + 'static {
     fn shorten(&mut self) -> bool;
 }
 
-/// An error with a certain code, such as the generated `problem::NotFound`.
+/// An error with a specific code, such as the generated `problem::NotFound`.
 pub trait Problem: Sized {
-    /// The message in which errors are sent.
+    /// The message type used to send errors.
     type Detail: ErrorDetail;
     /// The error code.
     const CODE: &'static Code;
@@ -55,14 +55,14 @@ pub trait Problem: Sized {
     fn fields(&self) -> ErrorFields;
 }
 
-/// Every error that a method can return, such as the generated `operations::PlanError`.
+/// The set of errors that a method can return, such as the generated `operations::PlanError`.
 pub trait MethodError: Debug + Display + Sized + Send + 'static {
-    /// The message in which errors are sent.
+    /// The message type used to send errors.
     type Detail: ErrorDetail;
-    /// The method.
+    /// The method that returns these errors.
     const METHOD: &'static Method;
 
-    /// The error code.
+    /// Returns the error code.
     fn code(&self) -> &'static Code;
 
     #[doc(hidden)]
@@ -75,18 +75,18 @@ pub trait MethodError: Debug + Display + Sized + Send + 'static {
     #[doc(hidden)]
     fn from_detail(code: &'static Code, fields: ErrorFields, detail: Self::Detail) -> Option<Self>;
 
-    /// Whether the failed call has changed anything.
+    /// Returns whether the failed call changed anything.
     fn outcome(&self) -> Outcome {
         self.fields().outcome
     }
 
-    /// Whether the contract allows sending the same request again.
+    /// Returns `true` if the contract allows retrying the request.
     fn is_retryable(&self) -> bool {
         let fields = self.fields();
         self.code().retry.allows(Self::METHOD.effect, fields.retryable, fields.outcome)
     }
 
-    /// The delay before the request may be sent again.
+    /// Returns how long to wait before retrying.
     fn retry_after(&self) -> Option<Duration> {
         self.fields().retry_after
     }

@@ -5,7 +5,7 @@ use tonic::Streaming;
 use super::codec::Inbound;
 use super::interrupted::Interrupted;
 
-/// The messages of a method with a request stream.
+/// The incoming messages for a client-streaming method.
 #[derive(Debug)]
 pub struct Receiver<Q> {
     messages: Streaming<Inbound<Q>>,
@@ -16,8 +16,8 @@ impl<Q> Receiver<Q> {
         Self { messages }
     }
 
-    /// Waits for the next message. Returns `None` after the last one, and an error if the stream is
-    /// cut off.
+    /// Waits for the next message. Returns `None` at the end of the stream, or an error if the
+    /// stream was truncated.
     pub async fn message(&mut self) -> Result<Option<Q>, Interrupted> {
         match self.messages.message().await {
             Ok(Some(Inbound(decoded))) => decoded.map(Some).map_err(Interrupted::InvalidMessage),

@@ -39,7 +39,7 @@ impl<R, E: MethodError> MessageStream<R, E> {
         Self { messages, deadline, ended: false, _requests: requests, span, error: PhantomData }
     }
 
-    /// Waits for the next message. Returns `None` after the last one.
+    /// Waits for the next message. Returns `None` at the end of the stream.
     pub async fn message(&mut self) -> Option<Result<R, CallError<E>>> {
         std::future::poll_fn(|context| Pin::new(&mut *self).poll_next(context)).await
     }
@@ -85,16 +85,16 @@ impl<R, E> std::fmt::Debug for MessageStream<R, E> {
     }
 }
 
-/// An event that a client received.
+/// An event received by a client.
 #[derive(Debug, Clone, PartialEq)]
 pub struct ReceivedEvent<K> {
-    /// Sequence number and time.
+    /// The event's sequence number and timestamp.
     pub head: EventHead,
     /// The event itself: a variant of the generated enum.
     pub event: K,
 }
 
-/// The events of a long-running operation. Dropping it cancels the call.
+/// A stream of events from a long-running operation. Dropping it cancels the call.
 pub struct EventStream<V, E> {
     messages: MessageStream<V, E>,
     last_sequence: u64,
@@ -121,12 +121,12 @@ impl<V: EventMessage, E: MethodError> EventStream<V, E> {
         std::future::poll_fn(|context| Pin::new(&mut *self).poll_next(context)).await
     }
 
-    /// Skips the remaining events, and returns the result of the operation.
+    /// Skips any remaining events and returns the operation's result.
     pub async fn done(self) -> Result<V::Done, CallError<E>> {
         self.done_after(|_| ()).await
     }
 
-    /// Passes the remaining events to `see`, and returns the result of the operation.
+    /// Calls `see` for each remaining event, then returns the operation's result.
     pub async fn done_after(
         mut self,
         mut see: impl FnMut(ReceivedEvent<V::Kind>),

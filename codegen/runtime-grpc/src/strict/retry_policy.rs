@@ -5,17 +5,17 @@ use std::time::Duration;
 use super::call_error::CallError;
 use super::problem::MethodError;
 
-/// The number of attempts for a call, and the delays between them.
+/// Controls how many times a call is attempted, and the backoff between attempts.
 ///
-/// Only errors for which [`CallError::is_retryable`] holds are followed by another attempt.
+/// An error is only retried if [`CallError::is_retryable`] returns `true`.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct RetryPolicy {
-    /// Maximum number of attempts, including the first one. Default: 3.
+    /// The maximum number of attempts, including the first. The default is 3.
     pub max_attempts: u32,
-    /// Delay before the second attempt, doubled for each further one. A delay that the server asks
-    /// for takes precedence. Default: 200 ms.
+    /// The delay before the first retry, which doubles with each subsequent retry. A delay
+    /// requested by the server takes precedence. The default is 200 ms.
     pub first_delay: Duration,
-    /// Upper limit of every delay. Default: 10 s.
+    /// The maximum delay between attempts. The default is 10 seconds.
     pub max_delay: Duration,
 }
 
@@ -30,7 +30,7 @@ impl Default for RetryPolicy {
 }
 
 impl RetryPolicy {
-    /// Calls until a response arrives, an error does not allow a retry, or no attempt is left.
+    /// Runs `call` until it succeeds, fails with a non-retryable error, or runs out of attempts.
     pub async fn run<R, E, F>(self, mut call: impl FnMut() -> F) -> Result<R, CallError<E>>
     where
         E: MethodError,

@@ -17,7 +17,8 @@ pub fn unwrapped<T: Message + Default>(wrapper: &impl Message) -> T {
 #[macro_export]
 macro_rules! extern_validation {
     () => {
-        /// A message of another crate. `Extern(&message).validate()` checks its rules.
+        /// Wraps a message defined in another crate, so you can validate it with
+        /// `Extern(&message).validate()`.
         #[derive(Debug)]
         pub struct Extern<'m, M>(pub &'m M);
 

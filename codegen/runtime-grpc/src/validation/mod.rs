@@ -1,9 +1,9 @@
-//! Checks messages against the rules of their contract: those of [protovalidate], and
-//! `google.api.field_behavior`.
+//! Message validation using the contract's [protovalidate] rules and `google.api.field_behavior`
+//! annotations.
 //!
-//! The generated module `validation` implements [`Validate`] for each message that has rules,
-//! directly or in the messages that it contains. Generated servers check each request before its
-//! handler runs. A client can do so before it calls:
+//! The generated `validation` module implements [`Validate`] for every message that has rules,
+//! either directly or in nested messages. Generated servers validate each request before calling
+//! its handler. Clients can also validate a request before sending it:
 //!
 //! ```
 //! use counterpart_grpc::validation::Validate;
@@ -63,38 +63,37 @@ pub mod prelude {
     pub use super::well_known::{Span, Time};
 }
 
-/// A message with rules. Implemented by generated code.
+/// A message with validation rules. Implemented by generated code.
 pub trait Validate {
-    /// Checks all rules, and returns the violations.
+    /// Checks all rules and returns any violations.
     ///
-    /// A valid message causes no allocation, except for the first uses of a pattern, for `unique`
-    /// on more than 32 items, for wrappers such as `Int32Value` that can be structs, and for rules
-    /// in CEL.
+    /// Validating a valid message doesn't allocate, except for the first uses of a pattern,
+    /// `unique` on more than 32 items, wrappers such as `Int32Value` that can be structs, and CEL
+    /// rules.
     fn validate(&self) -> Result<(), Violations> {
         let mut checker = checker::Checker::default();
         self.check(&mut checker);
         checker.finish()
     }
 
-    /// Like [`validate`](Self::validate), with another budget than 1,000,000 steps for the rules in
-    /// CEL. A step is an operand, an operator, a call, an item of a list or map, or 64 bytes of
-    /// text.
+    /// Like [`validate`](Self::validate), but overrides the default CEL budget of 1,000,000 steps.
+    /// A step is an operand, an operator, a call, a list or map item, or 64 bytes of text.
     ///
-    /// A macro such as `all` pays in advance for each item, by the length of its condition. A
-    /// message is encoded for its rules, at one step for 32 bytes. Each message that a rule gets
-    /// costs at least 5 steps, and deeply nested fields cost more than others. So do `format`, and
-    /// a pattern that comes from the request.
+    /// Macros such as `all` are charged up front for every item, based on the length of the
+    /// condition. Encoding a message for its rules costs one step per 32 bytes. Each message passed
+    /// to a rule costs at least 5 steps. Deeply nested fields, `format` and patterns taken from the
+    /// request cost extra.
     ///
-    /// | rule | the default budget is enough for about |
+    /// | Rule | Approximate limit with the default budget |
     /// |---|---|
     /// | `this.matches('^[a-z]+$')` | 32 MB of text |
     /// | `this.name.matches(this.pattern)` | 190 calls |
     ///
-    /// A server compiles an expression once, when it first uses it. The same holds for a pattern
-    /// that is a literal, or is in `rule`.
+    /// The server compiles each expression once, on first use. The same goes for patterns that are
+    /// literals or come from `rule`.
     ///
-    /// A request stream lets other tasks run between its messages, once they have taken 10,000
-    /// steps, so it holds a thread no longer than one request.
+    /// A request stream yields between messages once they've used 10,000 steps, so it doesn't block
+    /// a thread any longer than a single request does.
     #[cfg(feature = "cel")]
     fn validate_with_budget(&self, steps: usize) -> Result<(), Violations> {
         let mut checker = checker::Checker::with_budget(steps);

@@ -19,11 +19,11 @@ const LONGEST_SUMMARY: usize = 480;
 const LARGEST_DETAILS: usize = 3400;
 
 impl Violations {
-    /// An `INVALID_ARGUMENT` with the details `google.rpc.BadRequest` and
-    /// `buf.validate.Violations`.
+    /// Converts the violations into an `INVALID_ARGUMENT` status with `google.rpc.BadRequest` and
+    /// `buf.validate.Violations` details.
     ///
-    /// The status fits into 8 KiB of headers, which is enough for about 20 violations. Its message
-    /// counts the others.
+    /// The status is limited to 8 KiB of headers, which is enough for about 20 violations. Its
+    /// message says how many were omitted.
     pub fn into_status(self) -> Status {
         let (bad_request, violations) = self.details();
         let mut message = format!("invalid request: {}", self.summary(LONGEST_SUMMARY));

@@ -11,9 +11,9 @@ use super::update_mask;
 /// A rule such as `in` can list thousands of values, and the id of `cel_expression` is its text.
 const LONGEST_MESSAGE: usize = 256;
 
-/// The rules that a message violates; at least one.
+/// A non-empty list of validation errors for a message.
 ///
-/// The text contains nothing from the message, so it can be logged:
+/// The displayed text doesn't include any of the message's data, so it's safe to log:
 /// `name: must be at least 3 characters; labels[...]: value is required`.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Violations {
@@ -22,20 +22,20 @@ pub struct Violations {
 }
 
 impl Violations {
-    /// The first 100 violations.
+    /// Returns an iterator over the first 100 violations.
     pub fn iter(&self) -> std::slice::Iter<'_, Violation> {
         self.found.iter()
     }
 
-    /// The number of further violations.
+    /// Returns the number of violations omitted from the list.
     pub fn omitted(&self) -> usize {
         self.omitted
     }
 
-    /// Keeps the violations for which `keep` returns true, and succeeds if none is left.
+    /// Keeps only the violations for which `keep` returns `true`. Returns `Ok` if none remain.
     ///
-    /// [Omitted](Self::omitted) violations cannot be examined, so a message that has any stays
-    /// invalid.
+    /// [Omitted](Self::omitted) violations can't be filtered, so if there are any, the message
+    /// stays invalid.
     pub fn filter(self, keep: impl FnMut(&Violation) -> bool) -> Result<(), Self> {
         let (kept, dropped): (Vec<_>, Vec<_>) = self.found.into_iter().partition(keep);
         match (kept.is_empty(), self.omitted) {
@@ -45,20 +45,21 @@ impl Violations {
         }
     }
 
-    /// Keeps the violations that concern a partial update, and succeeds if none is left.
+    /// Keeps only the violations that are relevant to a partial update. Returns `Ok` if none
+    /// remain.
     ///
-    /// `resource` is the field in which the paths of the mask begin, such as `user`. It is empty if
-    /// they begin in the validated message itself. Only violations in parts of the resource that
-    /// the mask leaves unchanged are dropped: the mask `address.zip` keeps those of `address.zip`,
-    /// of `address` and of the resource as a whole, but not those of `address.city`. A missing or
-    /// empty mask and `*` keep all.
+    /// `resource` is the field that the mask's paths are relative to, such as `user`. Leave it
+    /// empty if they're relative to the validated message itself. Violations are only dropped if
+    /// they're in a part of the resource that the mask leaves unchanged. For example, the mask
+    /// `address.zip` keeps violations on `address.zip`, `address` and the resource as a whole, but
+    /// drops any on `address.city`. If the mask is missing, empty or `*`, all violations are kept.
     ///
-    /// The mask `labels.env` keeps the violations of that entry and of `labels` as a whole, but not
-    /// those of other entries. A field of a `oneof` in the mask keeps those of that `oneof`, but
-    /// not those of others. A message with more than 100 violations stays invalid under any filter.
+    /// The mask `labels.env` keeps violations on that entry and on `labels` as a whole, but not on
+    /// other entries. Listing a `oneof` field keeps violations on that `oneof`, but not on any
+    /// other. A message with more than 100 violations stays invalid regardless of the filter.
     ///
-    /// A rule over several fields sees only the request. If the mask can name some of them without
-    /// the others, validate the merged resource instead.
+    /// Rules that span several fields only see the request. If a mask can update just some of those
+    /// fields, validate the merged resource instead.
     ///
     /// ```
     /// use counterpart_grpc::validation::{Validate, Violations};
@@ -106,7 +107,7 @@ impl fmt::Display for Violations {
 
 impl std::error::Error for Violations {}
 
-/// One rule that a value violates.
+/// A single validation error.
 #[derive(Clone, PartialEq, Eq)]
 pub struct Violation {
     pub(super) path: Path,
@@ -122,38 +123,38 @@ pub struct Violation {
 }
 
 impl Violation {
-    /// The path of the field, such as `users[0].labels["team"]`. It is empty for a rule of the
-    /// outermost message.
+    /// Returns the field path, such as `users[0].labels["team"]`. It's empty for rules on the
+    /// top-level message.
     ///
-    /// Keys of maps are cut at 64 bytes, and omitted within secret fields.
+    /// Map keys are truncated to 64 bytes, and omitted inside secret fields.
     pub fn field(&self) -> String {
         self.path.text(Keys::Shown)
     }
 
-    /// Returns true if the violation is in the field with this path or inside it, as
-    /// `user.emails[1]` is in `user.emails`.
+    /// Returns `true` if the violation is at or below the given field path. For example,
+    /// `user.emails[1]` is within `user.emails`.
     ///
-    /// For the paths of a `FieldMask`, use [`Violations::filter_by_mask`].
+    /// For `FieldMask` paths, use [`Violations::filter_by_mask`].
     pub fn is_within(&self, path: &str) -> bool {
         self.field()
             .strip_prefix(path)
             .is_some_and(|rest| rest.is_empty() || rest.starts_with(['.', '[']))
     }
 
-    /// Whether the key of a map entry violates the rule, and not its value.
+    /// Returns `true` if the violation applies to a map key rather than its value.
     pub fn is_for_key(&self) -> bool {
         self.part == Some(Part::Keys)
     }
 
-    /// protovalidate's id of the rule, such as `string.min_len` or `required`.
+    /// Returns the protovalidate rule ID, such as `string.min_len` or `required`.
     pub fn rule_id(&self) -> &str {
         &self.id
     }
 
-    /// What the rule demands, such as `must be at least 3 characters`.
+    /// Returns the error message, such as `must be at least 3 characters`.
     ///
-    /// It contains a value of the request only if a rule in CEL computes it from one, outside of
-    /// secret fields. `Display` omits such a message.
+    /// It only contains request data if a CEL rule builds the message from a value outside any
+    /// secret field. `Display` omits such messages.
     pub fn message(&self) -> &str {
         &self.message
     }

@@ -1,4 +1,4 @@
-//! The standard details of errors, from `google/rpc/error_details.proto`.
+//! The standard error details from `google/rpc/error_details.proto`.
 
 pub use prost_types::{Any, Duration};
 pub use tonic_types::pb::{
@@ -6,10 +6,9 @@ pub use tonic_types::pb::{
     RequestInfo, ResourceInfo, RetryInfo, bad_request, help, precondition_failure, quota_failure,
 };
 
-/// A message that can be a detail of an error. Implement it for a message of your own to send or
-/// find that one.
+/// A message that can be used as an error detail. Implement this to send or look up custom details.
 pub trait Detail: prost::Message + Default {
-    /// The full name of the message: `google.rpc.RetryInfo`.
+    /// The fully qualified message name, such as `google.rpc.RetryInfo`.
     const NAME: &'static str;
 }
 

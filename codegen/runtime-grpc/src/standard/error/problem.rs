@@ -16,7 +16,7 @@ use crate::redacted::MetadataKeys;
 const MAX_MESSAGE_SIZE: usize = 1024;
 pub(super) const MAX_DETAILS_SIZE: usize = 6 << 10;
 
-/// The message, details and metadata of an error.
+/// An error's message, details and metadata.
 ///
 /// ```
 /// use counterpart_grpc::standard::details::{Duration, RetryInfo};
@@ -27,10 +27,10 @@ pub(super) const MAX_DETAILS_SIZE: usize = 6 << 10;
 /// assert_eq!(error.find_detail::<RetryInfo>(), Some(retry));
 /// ```
 ///
-/// A server sends the first 1 KiB of the message. If the details exceed 6 KiB, it drops the last
-/// ones and logs that.
+/// Servers truncate the message to 1 KiB. If the details exceed 6 KiB, the last ones are dropped
+/// and the omission is logged.
 ///
-/// `Debug` output of errors has the keys of their metadata, and no values.
+/// An error's `Debug` output includes metadata keys, but not their values.
 #[derive(Clone, Default)]
 pub struct Problem(Box<Content>);
 
@@ -47,7 +47,8 @@ impl Problem {
         Self(Box::new(Content { message: message.into(), ..Content::default() }))
     }
 
-    /// Reads a status. `None` if its details are not a `google.rpc.Status`.
+    /// Creates a problem from a status. Returns `None` if its details aren't a valid
+    /// `google.rpc.Status`.
     pub fn from_status(status: &Status) -> Option<Self> {
         let details = tonic_types::pb::Status::decode(status.details()).ok()?.details;
         Some(Self(Box::new(Content {
@@ -57,37 +58,37 @@ impl Problem {
         })))
     }
 
-    /// Adds a detail.
+    /// Adds an error detail.
     #[must_use]
     pub fn with_detail<D: Detail>(mut self, detail: &D) -> Self {
         self.0.details.push(packed(D::NAME, detail));
         self
     }
 
-    /// Sets the metadata that is sent with the status. That of a response to another call is not
-    /// sent.
+    /// Sets the metadata to send with the status. Metadata received from an upstream call isn't
+    /// forwarded.
     #[must_use]
     pub fn with_metadata(mut self, metadata: MetadataMap) -> Self {
         self.0.metadata = metadata;
         self
     }
 
-    /// The message for the caller.
+    /// Returns the caller-facing error message.
     pub fn message(&self) -> &str {
         &self.0.message
     }
 
-    /// The first detail of this type.
+    /// Returns the first error detail of type `D`.
     pub fn find_detail<D: Detail>(&self) -> Option<D> {
         self.decode_detail(D::NAME)
     }
 
-    /// All details, still encoded.
+    /// Returns all error details, without decoding them.
     pub fn details(&self) -> &[Any] {
         &self.0.details
     }
 
-    /// The metadata. In a client, these are the headers and trailers of the response.
+    /// Returns the metadata. On the client side, this contains the response headers and trailers.
     pub fn metadata(&self) -> &MetadataMap {
         &self.0.metadata
     }
@@ -131,7 +132,7 @@ impl Problem {
     }
 }
 
-/// Details can have secret fields, so only their types are shown.
+/// Only prints the type of each detail, since details can contain secret fields.
 impl fmt::Debug for Problem {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         let detail_types: Vec<&str> =

@@ -17,7 +17,7 @@ macro_rules! status_error {
         }
 
         impl StatusError {
-            /// Creates the variant for a code. `OK` is no error, and becomes `Unknown`.
+            /// Creates the variant for a status code. `OK` isn't an error, so it maps to `Unknown`.
             pub fn new(code: Code, problem: impl Into<Problem>) -> Self {
                 match code {
                     Code::Ok => Self::Unknown(problem.into()),
@@ -25,14 +25,14 @@ macro_rules! status_error {
                 }
             }
 
-            /// The status code.
+            /// Returns the status code.
             pub fn code(&self) -> Code {
                 match self {
                     $(Self::$code(_) => Code::$code,)*
                 }
             }
 
-            /// The message, details and metadata.
+            /// Consumes the error, returning its message, details and metadata.
             pub fn into_problem(self) -> Problem {
                 match self {
                     $(Self::$code(problem))|* => problem,
@@ -55,33 +55,33 @@ macro_rules! status_error {
 status_error! {
     /// The call was cancelled, usually by the caller.
     Cancelled,
-    /// No other code fits.
+    /// An error that no other code describes.
     Unknown,
-    /// The request is wrong, whatever the state of the system is.
+    /// The request is invalid, regardless of the system's state.
     InvalidArgument,
-    /// The deadline passed. The operation may have been completed.
+    /// The deadline expired. The operation may still have completed.
     DeadlineExceeded,
-    /// An entity does not exist.
+    /// The requested entity doesn't exist.
     NotFound,
-    /// The entity that was to be created exists.
+    /// The entity being created already exists.
     AlreadyExists,
-    /// The caller is known, and may not do this.
+    /// The caller is authenticated, but isn't allowed to perform the operation.
     PermissionDenied,
-    /// A quota or another resource is used up.
+    /// A quota or other resource is exhausted.
     ResourceExhausted,
-    /// The state of the system has to change before the request can succeed.
+    /// The request can't succeed until the system's state changes.
     FailedPrecondition,
     /// The operation conflicted with another one.
     Aborted,
-    /// A value is past the range that is valid at present.
+    /// A value is outside the currently valid range.
     OutOfRange,
     /// The server does not implement the operation.
     Unimplemented,
-    /// The server is broken.
+    /// The server encountered an internal error.
     Internal,
-    /// The server cannot respond at present.
+    /// The server is currently unavailable.
     Unavailable,
-    /// Data is lost or corrupt.
+    /// Data was lost or corrupted.
     DataLoss,
     /// The credentials are missing or invalid.
     Unauthenticated,

@@ -2,11 +2,12 @@
 
 use std::sync::Arc;
 
-/// Handlers that the rest of the program uses too:
+/// A wrapper for sharing handlers with the rest of your program:
 /// `service(SharedHandlers(Arc::clone(&handlers)))`.
 ///
-/// It takes the place of tonic's `from_arc`. With the interface `v3`, `service` also takes the
-/// `Arc` itself.
+/// This is the equivalent of tonic's `from_arc`. With the `v3` interface, `service` also accepts
+/// the `Arc` directly.
+#[doc(alias = "from_arc")]
 #[derive(Debug)]
 pub struct SharedHandlers<H>(pub Arc<H>);
 

@@ -11,14 +11,14 @@ use tonic::{Status, Streaming};
 use super::Call;
 use super::exchange::Check;
 
-/// The reason why a handler cannot send or receive any more messages. Pass it on with `?`.
+/// The error returned when a handler can no longer send or receive messages. Propagate it with `?`.
 #[derive(Debug, Clone, PartialEq, Eq)]
 #[non_exhaustive]
 pub enum Interrupted {
-    /// The caller has left, or the call has ended.
+    /// The caller has gone away, or the call has ended.
     Cancelled,
-    /// A message of the caller is invalid, or the stream broke. The call ends with the reason,
-    /// whatever the handler returns.
+    /// The caller sent an invalid message, or the stream broke. The call fails with this reason,
+    /// regardless of what the handler returns.
     Rejected(String),
 }
 
@@ -33,12 +33,13 @@ impl fmt::Display for Interrupted {
 
 impl std::error::Error for Interrupted {}
 
-/// The messages of a request stream. Each is validated before the handler receives it.
+/// A stream of request messages, each of which is validated before it reaches the handler.
 ///
-/// `None` means that the caller has sent everything. A stream that is cut off ends with an error.
+/// `None` means the caller has finished sending. A truncated stream ends with an error instead.
 ///
-/// The cancellation of a request stream can be late: if the caller has sent more than the handler
-/// has read, and has to wait, it only arrives once the handler reads on.
+/// Cancellation can be delayed by backpressure: if the caller is blocked on messages that the
+/// handler hasn't read, the cancellation only arrives once the handler resumes reading.
+#[doc(alias = "Streaming")]
 #[derive(Debug)]
 pub struct Receiver<Q> {
     messages: Streaming<Q>,
@@ -62,8 +63,8 @@ impl<Q> Receiver<Q> {
         }
     }
 
-    /// Waits for the next message. After an error, it returns that error again. It is safe to
-    /// cancel.
+    /// Waits for the next message. Once it fails, it keeps returning the same error. This method is
+    /// cancel safe.
     pub async fn message(&mut self) -> Result<Option<Q>, Interrupted> {
         if let Some(interrupted) = &self.interrupted {
             return Err(interrupted.clone());
@@ -130,11 +131,11 @@ impl<Q> Stream for Receiver<Q> {
     }
 }
 
-/// Sends the messages of a response stream, which ends when the handler returns.
+/// The sending half of a response stream. The stream ends when the handler returns.
 ///
-/// Other tasks can send with clones of a handler's `Sender`, but only while the handler runs. To
-/// keep the stream open for them, let the handler await `closed()`. When the caller leaves, the
-/// handler is dropped. In the other tasks, `send` then fails, and `closed()` completes.
+/// You can clone the `Sender` to send from other tasks, but only while the handler is running. To
+/// keep the stream open for them, await `closed()` in the handler. When the caller goes away, the
+/// handler is dropped. In the other tasks, `send` then fails and `closed()` completes.
 ///
 /// The server sends queued messages as soon as it can, so there is nothing to flush.
 #[derive(Debug)]
@@ -147,13 +148,13 @@ impl<R> Clone for Sender<R> {
 }
 
 impl<R> Sender<R> {
-    /// Sends a message. Waits while the caller is slow to receive.
+    /// Sends a message, waiting if the caller isn't keeping up.
     pub async fn send(&self, message: R) -> Result<(), Interrupted> {
         self.0.send(message).await.map_err(|_| Interrupted::Cancelled)
     }
 
-    /// Waits until the call has ended. Only other tasks need this: the handler itself is dropped
-    /// when the caller leaves.
+    /// Waits for the call to end. Only other tasks need this, since the handler itself is dropped
+    /// when the caller goes away.
     pub async fn closed(&self) {
         self.0.closed().await;
     }

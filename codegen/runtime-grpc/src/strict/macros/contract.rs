@@ -13,7 +13,7 @@ macro_rules! codes {
             retry: $crate::RetryRule::$retry,
         };)*
 
-        /// Every error code.
+        /// All error codes.
         pub static ALL: &[&$crate::Code] = &[$(&$name),*];
     };
 }
@@ -40,13 +40,13 @@ macro_rules! methods {
             domain: $domain,
         };)*
 
-        /// Every method, in the order of the contract.
+        /// All methods, in declaration order.
         pub static METHODS: &[&$crate::Method] = &[$(&$name),*];
 
-        /// Every method with each of its error codes.
+        /// Each method paired with each of its error codes.
         pub static TAXONOMY: &[(&$crate::Method, &$crate::Code)] = &[$($((&$name, &code::$code),)*)*];
 
-        /// The default timeout of every operation, by the operation's name.
+        /// The default timeouts, keyed by operation name.
         pub static TIMEOUTS: &[(&str, ::core::time::Duration)] =
             &[$(($operation, ::core::time::Duration::from_secs($seconds))),*];
     };

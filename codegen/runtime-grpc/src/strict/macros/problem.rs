@@ -72,17 +72,17 @@ macro_rules! problem {
         $(#[$docs])*
         #[derive(Debug, Clone, PartialEq)]
         pub struct $name {
-            /// Explanation for people.
+            /// A human-readable explanation.
             pub message: String,
-            /// Whether the failed call has changed anything.
+            /// Whether the failed call changed anything.
             pub outcome: $crate::Outcome,
-            /// The delay before the request may be sent again.
+            /// How long to wait before retrying.
             pub retry_after: Option<::core::time::Duration>,
             $($(#[$member_docs])* pub $member: $type,)*
         }
 
         impl $name {
-            /// Creates an error; all other fields are empty.
+            /// Creates the error, leaving all other fields empty.
             pub fn new(outcome: $crate::Outcome, message: impl Into<String>) -> Self {
                 Self { message: message.into(), outcome, retry_after: None, $($member: <$type>::default(),)* }
             }
@@ -97,19 +97,19 @@ macro_rules! problem {
         $(#[$docs])*
         #[derive(Debug, Clone, PartialEq)]
         pub struct $name {
-            /// Explanation for people.
+            /// A human-readable explanation.
             pub message: String,
-            /// Whether the failed call has changed anything.
+            /// Whether the failed call changed anything.
             pub outcome: $crate::Outcome,
-            /// Whether the same request may be sent again.
+            /// Whether the request may be retried.
             pub retryable: bool,
-            /// The delay before the request may be sent again.
+            /// How long to wait before retrying.
             pub retry_after: Option<::core::time::Duration>,
             $($(#[$member_docs])* pub $member: $type,)*
         }
 
         impl $name {
-            /// Creates an error that may not be retried; all other fields are empty.
+            /// Creates a non-retryable error, leaving all other fields empty.
             pub fn new(outcome: $crate::Outcome, message: impl Into<String>) -> Self {
                 Self {
                     message: message.into(),

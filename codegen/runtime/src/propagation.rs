@@ -1,8 +1,8 @@
-//! Carries distributed traces across HTTP.
+//! Distributed trace propagation over HTTP.
 //!
-//! Servers and clients report their work as spans of `tracing`. A [`Propagator`] joins these spans
-//! with those of other processes, through header fields such as `traceparent`. The crate
-//! `counterpart-traces` installs one for OpenTelemetry.
+//! Servers and clients record their work as `tracing` spans. A [`Propagator`] links these spans
+//! across processes, using headers such as `traceparent`. The `counterpart-traces` crate installs
+//! an OpenTelemetry propagator.
 
 use crate::message::show::HeaderNames;
 use http::{HeaderMap, Method, StatusCode, Uri, Version};
@@ -13,68 +13,73 @@ use tracing::Span;
 
 static INSTALLED: OnceLock<Box<dyn Propagator>> = OnceLock::new();
 
-/// Reads and writes the header fields that identify a trace. It can also add attributes to the
-/// spans, which then stay out of the log.
+/// Extracts and injects trace context headers. It can also add span attributes that don't appear in
+/// the log.
 pub trait Propagator: Send + Sync + 'static {
-    /// Continues the trace of a request. The span has not been entered yet, and its fields
-    /// `otel.kind` and `trace_id` are empty.
+    /// Continues an incoming request's trace. At this point the span hasn't been entered, and its
+    /// `otel.kind` and `trace_id` fields are empty.
+    #[doc(alias = "extract")]
     fn take_up(&self, span: &Span, request: &IncomingRequest<'_>);
 
-    /// The header fields that make the server of a call continue the trace of this span.
+    /// Returns the headers that let the called server continue this span's trace.
+    #[doc(alias = "inject")]
     fn pass_on(&self, span: &Span) -> HeaderMap;
 
-    /// Describes a call before [`pass_on`](Self::pass_on), unless its span is disabled.
+    /// Called when an outgoing call starts, before [`pass_on`](Self::pass_on). Skipped if the span
+    /// is disabled.
     fn begin_call(&self, _span: &Span, _call: &OutgoingCall) {}
 
-    /// Describes the end of a call, unless its span is disabled. A call that is dropped has no end.
+    /// Called when an outgoing call finishes. Skipped if the span is disabled or the call is
+    /// dropped.
     fn end_call(&self, _span: &Span, _end: &CallEnd) {}
 
-    /// Describes the response of an operation, unless its span is disabled.
+    /// Called when an operation responds. Skipped if the span is disabled.
     fn end_operation(&self, _span: &Span, _status: StatusCode) {}
 }
 
-/// A request that has reached an operation.
+/// A request that has been routed to an operation.
 #[non_exhaustive]
 pub struct IncomingRequest<'r> {
-    /// The method of the operation.
+    /// The operation's HTTP method.
     pub method: &'static str,
-    /// The path of the operation in the contract, such as `/pets/{id}`.
+    /// The operation's path template, such as `/pets/{id}`.
     pub path: &'static str,
-    /// The header fields as they were received.
+    /// The request headers, as received.
     pub headers: &'r HeaderMap,
-    /// The method that was received. It differs from that of the operation for `HEAD` and for
-    /// pass-through operations.
+    /// The request's actual method, which differs from the operation's method for `HEAD` requests
+    /// and pass-through operations.
     pub received_method: &'r Method,
-    /// The target as it was received. Its path and its query can contain credentials.
+    /// The request URI, as received. Its path and query can contain credentials.
     pub uri: &'r Uri,
-    /// The version of HTTP.
+    /// The HTTP version.
     pub version: Version,
-    /// The other end of the connection, if the server states it as `server::serve` does.
+    /// The peer's address, if the server provides it the way `server::serve` does.
     pub peer: Option<SocketAddr>,
 }
 
-/// A call of a client that is about to be sent.
+/// A call that a client is about to send.
 #[non_exhaustive]
 pub struct OutgoingCall {
-    /// The method of the operation.
+    /// The operation's HTTP method.
     pub method: &'static str,
-    /// The path of the operation in the contract, such as `/pets/{id}`.
+    /// The operation's path template, such as `/pets/{id}`.
     pub path: &'static str,
-    /// The base URL, if the transport knows it. Its path can contain a key.
+    /// The base URL, if the transport knows it. Its path can contain an API key.
     pub base_url: Option<Uri>,
 }
 
-/// The end of a call, after all its attempts.
+/// The final outcome of a call, after any retries.
 #[derive(Debug)]
 #[non_exhaustive]
 pub struct CallEnd {
     /// The status of the last response, if one arrived.
     pub status: Option<StatusCode>,
-    /// The reason why there is no documented response: `timeout`, `transport`, `incomplete_body`,
-    /// `token`, `invalid_request`, `invalid_response`, `too_large` or
+    /// Why the call didn't produce a documented response: `timeout`, `transport`,
+    /// `incomplete_body`, `token`, `invalid_request`, `invalid_response`, `too_large` or
     /// `undocumented_response`.
     pub failure: Option<&'static str>,
-    /// The number of attempts after the first.
+    /// The number of retries.
+    #[doc(alias = "retries")]
     pub repetitions: u32,
 }
 
@@ -97,8 +102,8 @@ impl fmt::Debug for IncomingRequest<'_> {
     }
 }
 
-/// Makes all servers and clients of this process use a propagator. Returns `false` if another one
-/// was installed before.
+/// Sets the propagator for all servers and clients in this process. Returns `false` if one is
+/// already installed.
 pub fn install(propagator: impl Propagator) -> bool {
     INSTALLED.set(Box::new(propagator)).is_ok()
 }

@@ -10,35 +10,35 @@ use std::collections::HashSet;
 use std::fmt;
 use std::str::FromStr;
 
-/// Any JSON value, kept as text.
+/// An arbitrary JSON value, stored as text.
 ///
-/// The text is valid: at most 128 levels deep, without duplicate properties, with numbers that fit
-/// into a double and strings that are valid Unicode.
+/// The text is always valid: it's nested at most 128 levels deep and has no duplicate properties,
+/// its numbers fit in a double, and its strings are valid Unicode.
 #[derive(Clone)]
 pub struct Json(SmallString<22>);
 
 impl Json {
-    /// The value `null`.
+    /// Creates a JSON `null`.
     pub fn null() -> Self {
         Self("null".into())
     }
 
-    /// Encodes a value.
+    /// Encodes a value as JSON.
     pub fn of(value: &(impl Encode + ?Sized)) -> Self {
         Self(encode_to_string(value).as_str().into())
     }
 
-    /// The JSON text.
+    /// Returns the raw JSON text.
     pub fn as_raw(&self) -> &str {
         self.0.as_str()
     }
 
-    /// Decodes the value as a type.
+    /// Decodes the value into a `T`.
     pub fn read<T: Decode>(&self) -> Result<T, DecodeError> {
         decode(self.as_raw().as_bytes())
     }
 
-    /// The JSON type of the value.
+    /// Returns the value's JSON type.
     pub fn kind(&self) -> Kind {
         match self.as_raw().as_bytes().first() {
             Some(b'{') => Kind::Object,
@@ -50,38 +50,39 @@ impl Json {
         }
     }
 
-    /// Whether the value is `null`.
+    /// Returns `true` if the value is `null`.
     pub fn is_null(&self) -> bool {
         self.kind() == Kind::Null
     }
 
-    /// The boolean, if the value is one.
+    /// Returns the value as a `bool`, or `None` if it isn't a boolean.
     pub fn as_bool(&self) -> Option<bool> {
         (self.kind() == Kind::Boolean).then(|| self.as_raw().starts_with('t'))
     }
 
-    /// The string, if the value is one.
+    /// Returns the value as a `String`, or `None` if it isn't a string.
     pub fn as_str(&self) -> Option<String> {
         self.look(String::decode)
     }
 
-    /// The integer, if the value is one that fits.
+    /// Returns the value as an `i64`, or `None` if it isn't an integer or is out of range.
     pub fn as_i64(&self) -> Option<i64> {
         self.look(|value| value.i64(i64::MIN, i64::MAX))
     }
 
-    /// The number, if the value is one.
+    /// Returns the value as an `f64`, or `None` if it isn't a number.
     pub fn as_f64(&self) -> Option<f64> {
         self.look(f64::decode)
     }
 
-    /// A property, if the value is an object that has it.
+    /// Looks up a property by name. Returns `None` if it's missing or the value isn't an object.
     pub fn get(&self, member: &str) -> Option<Self> {
         let tape = Tape::new(self.as_raw().as_bytes()).ok()?;
         Value::root(&tape).get(member).map(Self::copy)
     }
 
-    /// The properties in their order, if the value is an object.
+    /// Returns the object's properties in order, or an empty list if the value isn't an object.
+    #[doc(alias = "properties", alias = "entries")]
     pub fn members(&self) -> Vec<(String, Self)> {
         let members = self.look(|value| {
             let keys = (value.kind() == Kind::Object).then(|| value.tape.keys(value.node))?;
@@ -93,7 +94,7 @@ impl Json {
         members.unwrap_or_default()
     }
 
-    /// The items, if the value is an array.
+    /// Returns the array's items, or an empty list if the value isn't an array.
     pub fn items(&self) -> Vec<Self> {
         let items = self.look(|value| {
             let items = (value.kind() == Kind::Array).then(|| value.tape.elements(value.node))?;
@@ -247,28 +248,30 @@ impl Default for Json {
 pub struct JsonObject(Json);
 
 impl JsonObject {
-    /// Creates an object. If a name occurs several times, the last value is used.
+    /// Creates an object from name-value pairs. If a name appears more than once, the last value
+    /// wins.
     pub fn from_members(members: impl IntoIterator<Item = (String, Json)>) -> Self {
         let members: std::collections::BTreeMap<String, Json> = members.into_iter().collect();
         Self(Json::of(&members))
     }
 
-    /// A property.
+    /// Looks up a property by name.
     pub fn get(&self, member: &str) -> Option<Json> {
         self.0.get(member)
     }
 
-    /// The properties in their order.
+    /// Returns the properties in order.
+    #[doc(alias = "properties", alias = "entries")]
     pub fn members(&self) -> Vec<(String, Json)> {
         self.0.members()
     }
 
-    /// The object as a [`Json`] value.
+    /// Borrows the object as a [`Json`] value.
     pub fn as_json(&self) -> &Json {
         &self.0
     }
 
-    /// The object as a [`Json`] value.
+    /// Converts the object into a [`Json`] value.
     pub fn into_json(self) -> Json {
         self.0
     }

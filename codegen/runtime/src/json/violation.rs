@@ -9,7 +9,7 @@ pub(crate) const MAX_VIOLATIONS: usize = 100;
 /// The maximum number of characters of a received name that messages repeat.
 const MAX_ECHO: usize = 64;
 
-/// The fault that a violation belongs to.
+/// The category of a violation, which determines the fault it's reported as.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash, PartialOrd, Ord)]
 pub enum ViolationKind {
     /// A wrong JSON type, an undeclared property, an unexpected null, or a duplicate property.
@@ -18,15 +18,15 @@ pub enum ViolationKind {
     Constraint,
 }
 
-/// A violation: its position, and a message for the caller.
+/// A single validation error, with its location and a caller-facing message.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Violation {
-    /// JSON pointer to the invalid value. For a missing property, it includes the name of the
-    /// property.
+    /// A JSON pointer to the invalid value. For a missing property, it includes the property's
+    /// name.
     pub pointer: String,
-    /// A phrase that follows the name of the value, such as "must hold from 1 to 64 characters".
+    /// The error message, worded to follow the value's name, such as "must be a string".
     pub message: String,
-    /// The fault that it belongs to.
+    /// The violation's category.
     pub kind: ViolationKind,
 }
 
@@ -39,7 +39,8 @@ impl fmt::Display for Violation {
     }
 }
 
-/// All violations of a value, in the order of the text.
+/// All validation errors for a value, in the order they appear in the input.
+#[doc(alias = "ValidationError")]
 #[derive(Debug, Clone, PartialEq, Eq, Default)]
 pub struct Invalid {
     pub(crate) violations: Vec<Violation>,
@@ -50,17 +51,17 @@ pub struct Invalid {
 }
 
 impl Invalid {
-    /// The violations, at most 100 of each kind.
+    /// Returns the violations, up to 100 of each kind.
     pub fn violations(&self) -> &[Violation] {
         &self.violations
     }
 
-    /// The number of violations that are not listed.
+    /// Returns the number of violations omitted from the list.
     pub fn more(&self) -> usize {
         self.more_shape + self.more_constraint
     }
 
-    /// The violations of one kind; `None` if there are none.
+    /// Returns only the violations of the given kind, or `None` if there aren't any.
     pub fn of(&self, kind: ViolationKind) -> Option<Self> {
         let violations: Vec<_> =
             self.violations.iter().filter(|violation| violation.kind == kind).cloned().collect();
@@ -76,14 +77,15 @@ impl Invalid {
         })
     }
 
-    /// A sentence for each violation, and the number of those that are not listed.
+    /// Returns one message per violation, followed by a count of any that were omitted.
+    #[doc(alias = "messages")]
     pub fn sentences(&self) -> Vec<String> {
         let more = self.more();
         let others = (more > 0).then(|| error_text::more(more));
         self.violations.iter().map(ToString::to_string).chain(others).collect()
     }
 
-    /// A list with a single violation.
+    /// Creates an error with a single violation.
     pub fn one(pointer: &str, kind: ViolationKind, message: &str) -> Self {
         let violation =
             Violation { pointer: pointer.to_owned(), message: message.to_owned(), kind };
@@ -99,12 +101,12 @@ impl fmt::Display for Invalid {
 
 impl std::error::Error for Invalid {}
 
-/// The reason why bytes are not valid JSON.
+/// The error returned when the input isn't valid JSON.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct SyntaxError {
-    /// The position at which parsing stopped, in bytes.
+    /// The byte offset where parsing stopped.
     pub at: usize,
-    /// The error at this position.
+    /// A description of the error.
     pub message: &'static str,
 }
 
@@ -116,12 +118,12 @@ impl fmt::Display for SyntaxError {
 
 impl std::error::Error for SyntaxError {}
 
-/// The reason why a body cannot be decoded.
+/// The error returned when a body can't be decoded.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub enum DecodeError {
-    /// It is not valid JSON.
+    /// The input isn't valid JSON.
     Syntax(SyntaxError),
-    /// It is JSON that violates the schema.
+    /// The input is valid JSON, but doesn't match the schema.
     Invalid(Invalid),
 }
 

@@ -5,8 +5,8 @@ use http::request::Parts;
 use http::{Extensions, HeaderMap, Method, Uri};
 use std::fmt;
 
-/// A request as it is sent, for computing and checking signatures. `Debug` shows none of its
-/// content.
+/// A request in its wire format, for computing and verifying signatures. Its contents are omitted
+/// from `Debug` output.
 #[derive(Clone, Copy)]
 pub struct RawRequest<'r> {
     pub(crate) parts: &'r Parts,
@@ -15,39 +15,39 @@ pub struct RawRequest<'r> {
 }
 
 impl<'r> RawRequest<'r> {
-    /// The exact bytes of the body.
+    /// Returns the exact bytes of the body.
     pub fn body(&self) -> &'r [u8] {
         self.body
     }
 
-    /// The value of a header field; `None` if it is missing, occurs several times, or is not ASCII.
+    /// Returns a header's value, or `None` if it's missing, appears more than once or isn't ASCII.
     pub fn header(&self, name: &str) -> Option<&'r str> {
         let mut values = self.parts.headers.get_all(name).iter();
         values.next().filter(|_| values.next().is_none())?.to_str().ok()
     }
 
-    /// All header fields.
+    /// Returns the request headers.
     pub fn headers(&self) -> &'r HeaderMap {
         &self.parts.headers
     }
 
-    /// The method.
+    /// Returns the HTTP method.
     pub fn method(&self) -> &'r Method {
         &self.parts.method
     }
 
-    /// The target, with the whole path and the query.
+    /// Returns the request URI, including the full path and query.
     pub fn uri(&self) -> &'r Uri {
         self.uri
     }
 
-    /// Values that tower layers have added, such as the secret of a tenant.
+    /// Returns the request extensions added by tower layers, such as a tenant's secret.
     pub fn extensions(&self) -> &'r Extensions {
         &self.parts.extensions
     }
 
-    /// A property of the body, if that is a JSON object and the property is a string. Each call
-    /// parses the body.
+    /// Looks up a string property, if the body is a JSON object. This parses the body on every
+    /// call.
     pub fn property(&self, name: &str) -> Option<String> {
         let tape = Tape::new(self.body).ok()?;
         Value::root(&tape).get(name)?.string()

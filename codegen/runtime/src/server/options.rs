@@ -5,7 +5,7 @@ use std::time::Duration;
 /// 64 times the default `body_limit`, and a quarter of what `serve` has for all requests.
 pub(super) const DECODED_LIMIT: usize = 128 << 20;
 
-/// Settings of a service that the contract does not specify.
+/// Service settings that aren't part of the contract.
 ///
 /// ```
 /// use std::time::Duration;
@@ -15,60 +15,65 @@ pub(super) const DECODED_LIMIT: usize = 128 << 20;
 /// options.deadline = Some(Duration::from_secs(10));
 /// ```
 ///
-/// If an operation does not document the status for a request beyond a limit, the request gets a
-/// documented response that fits, such as the 400.
+/// If a request exceeds a limit and the operation doesn't document the corresponding status, the
+/// server sends a suitable documented response instead, such as the 400.
 #[derive(Debug, Clone)]
 #[non_exhaustive]
 pub struct Options {
-    /// The maximum size of request bodies in bytes, for operations whose contract sets none.
+    /// The maximum request body size in bytes, for operations that don't set their own limit in the
+    /// contract.
     ///
-    /// It includes uploads. Beyond the limit, the status is 413. Default: 2 MiB.
+    /// This also applies to uploads. Larger requests are rejected with 413. The default is 2 MiB.
     pub body_limit: u64,
-    /// The maximum memory in bytes for the arrays, maps and boxes of one decoded request, or of one
-    /// item of a stream. A short text can need much: each `{}` in a list takes the size of its Rust
-    /// type. Beyond the limit, the status is 413.
+    /// How many bytes a decoded request or stream item may allocate for arrays, maps and boxes.
+    /// Small inputs can use a lot of memory, because each `{}` in a list takes up the full size of
+    /// its Rust type. Requests over the limit are rejected with 413.
     ///
-    /// For example, 2 MiB of `[{},{},…]` would take 487 MiB if the items have 30 optional strings.
-    /// Such a request gets 413 when it reaches `decoded_limit`, on any server, and the response
-    /// names the limit. With `maxItems: 100`, it gets 400 before any item is decoded.
+    /// For example, 2 MiB of `[{},{},…]` would take 487 MiB if each item has 30 optional strings.
+    /// On any server, such a request is rejected as soon as it reaches `decoded_limit`, with a 413
+    /// that states the limit. With `maxItems: 100`, it's rejected with 400 before any item is
+    /// decoded.
     ///
-    /// With `None`, the limit is 128 MiB. Code with an interface before `v4` then has no limit.
+    /// `None` means 128 MiB, or no limit for code generated with an interface before `v4`.
     pub decoded_limit: Option<usize>,
-    /// The time in which a request body must arrive. For streamed and multipart bodies it is the
-    /// longest pause between two chunks.
+    /// The timeout for receiving a request body. For streaming and multipart bodies, it's the
+    /// maximum gap between chunks.
     ///
-    /// A signed request, such as a webhook, is always held in memory, and must arrive whole within
-    /// that time. Time in which the process is suspended does not count against a caller.
+    /// Signed requests, such as webhooks, are always buffered, and must arrive in full within the
+    /// timeout. Time spent while the process is suspended doesn't count.
     ///
-    /// Beyond the limit, the status is 408. Default: 30 s.
+    /// Requests that time out are rejected with 408. The default is 30 seconds.
     pub body_timeout: Duration,
-    /// The pause after which an event stream gets a comment, so that proxies keep it open and
-    /// vanished callers are noticed. Default: 15 s.
+    /// How long an event stream can be idle before the server sends a keep-alive comment. This
+    /// stops proxies from closing the stream, and detects clients that have gone away. The default
+    /// is 15 seconds.
     ///
-    /// The server also sends events with `Cache-Control: no-cache` and `X-Accel-Buffering: no`, so
-    /// that nginx does not hold them back.
+    /// Event streams are also sent with `Cache-Control: no-cache` and `X-Accel-Buffering: no`, so
+    /// that nginx doesn't buffer them.
+    #[doc(alias = "keep_alive")]
     pub heartbeat: Option<Duration>,
-    /// The time from the arrival of a request until its handler has returned, including the
-    /// authenticator and the authorization check; unlimited if `None`. It does not apply to the
-    /// handler of a pass-through operation.
+    /// The time limit from when a request arrives until its handler returns, including
+    /// authentication and authorization. `None` means no limit. It doesn't apply to pass-through
+    /// handlers.
     ///
-    /// Beyond the limit, the status is 503. Default: `None`.
+    /// Requests that miss the deadline get a 503. The default is `None`.
     pub deadline: Option<Duration>,
     /// Whether to keep the `X-Request-Id` that a caller sends, instead of generating one.
     ///
-    /// Default: `true`. The server keeps the `X-Request-Id` of a request if it has up to 128
-    /// letters, digits and characters of `-_.:+/=`. For any other request, the server generates one
-    /// of 32 hexadecimal digits. The name of the field is fixed, so to use another, such as
-    /// `X-Correlation-Id`, let a layer copy its value.
+    /// The default is `true`. An incoming `X-Request-Id` is kept if it's at most 128 characters
+    /// long, and only contains letters, digits and `-_.:+/=`. Otherwise, the server generates a
+    /// 32-digit hexadecimal ID. The header name isn't configurable, so to use another header such
+    /// as `X-Correlation-Id`, copy its value in a layer.
     pub accepts_request_ids: bool,
     /// The maximum length of the request target in bytes.
     ///
-    /// The target is the path and the query. Beyond the limit, the status is 414. Default: 8 KiB.
+    /// The target consists of the path and query. Longer targets are rejected with 414. The default
+    /// is 8 KiB.
     pub target_limit: usize,
-    /// Whether to check the responses of handlers against their schemas, as clients do. A violation
-    /// is logged, and the caller receives the contract's response for internal errors. By default,
-    /// only debug builds check responses, because it takes as long as checking a request of the
-    /// same size.
+    /// Whether to validate handlers' responses against their schemas, as clients do. Violations are
+    /// logged, and the caller receives the contract's internal error response. By default, this is
+    /// only enabled in debug builds, because it costs as much as validating a request of the same
+    /// size.
     pub checks_responses: bool,
 }
 

@@ -24,11 +24,11 @@ type Selector = dyn Fn(&RawRequest<'_>) -> Option<String> + Send + Sync;
 #[derive(Clone, Copy)]
 pub(super) struct SelectedPath(pub(super) &'static str);
 
-/// Receives webhooks at any path, and passes them to the service of a generated
+/// Receives webhooks at any path, and dispatches them to the service built from a generated
 /// `webhooks::receiver::Router`.
 ///
-/// It is a tower service for `axum::Router::route_service`, and converts into a router that has it
-/// at every path.
+/// This is a tower service that you can mount with `axum::Router::route_service`. You can also
+/// convert it into a router that serves it at every path.
 ///
 /// ```
 /// # use counterpart::server::Service;
@@ -43,10 +43,10 @@ pub(super) struct SelectedPath(pub(super) &'static str);
 /// }
 /// ```
 ///
-/// It receives the whole body within the [`Options`](crate::server::Options) of the service, checks
-/// the signature, and selects the webhook. The service then validates the request like any other.
+/// It buffers the whole body, subject to the service's [`Options`](crate::server::Options),
+/// verifies the signature and selects the webhook. The service then validates the request as usual.
 ///
-/// The service of the webhooks also works without a `Receiver`, and then has each webhook at its
+/// You can also use the webhook service without a `Receiver`. Each webhook is then served under its
 /// name, such as `/order.paid`.
 #[derive(Clone)]
 pub struct Receiver {
@@ -63,15 +63,16 @@ enum Choice {
 }
 
 impl Receiver {
-    /// Receives the webhook with the request `Q`: `Receiver::one::<OrderPaidRequest>(service)`.
+    /// Creates a receiver for the single webhook whose request type is `Q`:
+    /// `Receiver::one::<OrderPaidRequest>(service)`.
     pub fn one<Q: message::Request>(service: Service) -> Self {
         Self { service, choice: Choice::One(Q::SPEC.path), check: None }
     }
 
-    /// Receives all webhooks of the service. `name` returns the key of the webhook in the document,
-    /// or its `operationId`.
+    /// Creates a receiver for all of the service's webhooks. `name` must return either the
+    /// webhook's key in the document or its `operationId`.
     ///
-    /// If there is no such webhook, the response is 404. [`Service::on_refusal`] can replace it.
+    /// Unknown webhooks get a 404, which you can customize with [`Service::on_refusal`].
     pub fn select(
         service: Service,
         name: impl Fn(&RawRequest<'_>) -> Option<String> + Send + Sync + 'static,
@@ -79,11 +80,11 @@ impl Receiver {
         Self { service, choice: Choice::Selected(Arc::new(name)), check: None }
     }
 
-    /// Checks each request before anything in it is parsed. If `is_valid` returns `false`, the
-    /// response is the 401 or else the 403 that the webhooks document.
+    /// Verifies each request's signature before anything is parsed. If `is_valid` returns `false`,
+    /// the receiver sends the webhooks' documented 401 response, falling back to their 403.
     ///
-    /// It is a plain 401 if the webhook documents neither status, or if the webhooks of
-    /// `Receiver::select` differ in that response.
+    /// It sends a plain 401 if the webhook documents neither status, or if the webhooks handled by
+    /// `Receiver::select` define that response differently.
     #[must_use]
     pub fn with_signature_check(
         self,

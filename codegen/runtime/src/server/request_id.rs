@@ -5,7 +5,7 @@ use std::hash::{BuildHasher, RandomState};
 use std::sync::LazyLock;
 use std::sync::atomic::{AtomicU64, Ordering};
 
-/// The header field with the id of a request.
+/// The name of the request ID header.
 pub const NAME: http::HeaderName = http::HeaderName::from_static("x-request-id");
 
 /// The id that the caller sent, if it is accepted and valid; otherwise a new one.
@@ -27,8 +27,8 @@ impl RequestId {
     }
 }
 
-/// Whether an id from a caller is kept: it must be short and consist of characters that are
-/// harmless in logs and shells.
+/// Returns `true` if a caller-supplied request ID is acceptable. It must be short, and only contain
+/// characters that are safe in logs and shells.
 pub fn is_request_id(id: &[u8]) -> bool {
     (1..=128).contains(&id.len()) && id.iter().all(|byte| SANE[usize::from(*byte)])
 }

@@ -1,8 +1,8 @@
-//! Error responses by their status, for functions that serve several operations.
+//! An error response type for each status code, for helpers shared by several operations.
 //!
-//! The error enum of an operation converts from each status that the operation declares. A function
-//! names the statuses that it returns, and the compiler then refuses a call from an operation that
-//! lacks one:
+//! An operation's error enum implements `From` for each status that it declares. A helper lists the
+//! statuses it returns as trait bounds, so calling it from an operation that's missing one is a
+//! compile error:
 //!
 //! ```
 //! use counterpart::server::{Failure, status};
@@ -23,8 +23,8 @@
 //! }
 //! ```
 //!
-//! A response with header fields or several media types has no such conversion. An error with a
-//! code has its own type in the generated module `problem`, which serves the same purpose.
+//! This conversion isn't available for responses with headers or multiple media types. For errors
+//! with a code, use their types in the generated `problem` module the same way.
 
 use super::handling::failure::Failure;
 
@@ -33,7 +33,7 @@ macro_rules! statuses {
         #[doc = concat!("The response `", $text, "`, with a body of type `B` or without one.")]
         #[derive(Debug, Clone, Copy, PartialEq, Eq)]
         pub struct $name<B = ()> {
-            /// The body.
+            /// The response body.
             pub body: B,
         }
 
@@ -42,7 +42,7 @@ macro_rules! statuses {
         pub const $name: $name = $name { body: () };
 
         impl $name {
-            /// The response with a body.
+            /// Adds a body to the response.
             pub fn with<B>(self, body: B) -> $name<B> {
                 $name { body }
             }

@@ -14,36 +14,36 @@ enum State<P> {
     At(P),
 }
 
-/// The start of a page.
+/// A pagination cursor, which marks the start of a page.
 ///
-/// A client holds the text that a server sent and passes it back. A handler holds a position:
-/// either the one that a client asked for, or the one of the next page, which is sealed before it
-/// is sent.
+/// On the client side, it holds an opaque string to pass back to the server. In a handler, it holds
+/// a position: either the one the client requested, or the start of the next page, which is
+/// encrypted before it's sent.
 #[derive(Clone, PartialEq, Eq)]
 pub struct Cursor<P>(State<P>);
 
 impl<P> Cursor<P> {
-    /// A cursor for the next page, which starts at this position.
+    /// Creates a cursor for the next page, starting at the given position.
     pub fn at(position: P) -> Self {
         Self(State::At(position))
     }
 
-    /// A cursor from text that a server sent earlier.
+    /// Creates a cursor from a string previously returned by the server.
     pub fn from_text(text: impl Into<String>) -> Self {
         Self(State::Text(text.into()))
     }
 
-    /// The position, in a handler.
+    /// Returns the position. Only available on the server side.
     pub fn position(&self) -> Option<&P> {
         if let State::At(position) = &self.0 { Some(position) } else { None }
     }
 
-    /// The position, in a handler.
+    /// Consumes the cursor, returning its position. Only available on the server side.
     pub fn into_position(self) -> Option<P> {
         if let State::At(position) = self.0 { Some(position) } else { None }
     }
 
-    /// The text, in a client.
+    /// Returns the opaque cursor string, for use on the client side.
     pub fn as_str(&self) -> Option<&str> {
         match &self.0 {
             State::Text(text) => Some(text),
@@ -91,8 +91,8 @@ impl<P> Decode for Cursor<P> {
 }
 
 impl<P> Encode for Cursor<P> {
-    /// Positions are never sent in plain text. An unsealed one is written as null, which the
-    /// runtime then rejects.
+    /// Positions are never sent in plain text. An unencrypted position is written as null, which
+    /// the runtime then rejects.
     fn encode(&self, w: &mut Writer) {
         w.unsealed |= !self.is_sealed();
         self.as_str().map(str::to_owned).encode(w);

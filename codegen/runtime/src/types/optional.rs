@@ -1,7 +1,7 @@
 //! The argument of a setter for an optional input.
 
-/// What the setter of an optional parameter or property takes: the value, or an `Option` of it,
-/// where `None` means that it is absent.
+/// Lets setters for optional parameters and properties accept either a plain value or an `Option`.
+/// Passing `None` omits the value.
 ///
 /// ```
 /// use counterpart::Optional;
@@ -19,7 +19,7 @@
     label = "expected `{T}` or `Option<{T}>`"
 )]
 pub trait Optional<T> {
-    /// The value; `None` if it is absent.
+    /// Returns the value, or `None` if it's absent.
     fn into_option(self) -> Option<T>;
 }
 

@@ -3,17 +3,17 @@
 use crate::json::{Decode, Encode, Invalid, Value, Violation, Writer};
 use std::fmt;
 
-/// A value that has the right JSON types but may violate constraints. [`check`](Self::check)
-/// returns it or the violations.
+/// A value that has the right JSON types, but may violate other constraints. Call
+/// [`check`](Self::check) to get either the value or its violations.
 #[derive(Clone, PartialEq)]
 pub struct Unchecked<T>(Result<T, ConstraintError>);
 
-/// The constraints that a value violates.
+/// The error returned when a value violates its constraints.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct ConstraintError(Invalid);
 
 impl<T> Unchecked<T> {
-    /// The value, if its constraints hold.
+    /// Returns the value if it satisfies its constraints.
     pub fn check(self) -> Result<T, ConstraintError> {
         self.0
     }
@@ -25,12 +25,14 @@ impl ConstraintError {
         self.0
     }
 
-    /// A sentence for each violation, and the number of those that are not listed.
+    /// Returns one message per violation, followed by a count of any that were omitted.
+    #[doc(alias = "messages")]
     pub fn sentences(&self) -> Vec<String> {
         self.0.sentences()
     }
 
-    /// The violations, at most 100.
+    /// Returns up to 100 violations.
+    #[doc(alias = "violations")]
     pub fn objects(&self) -> &[Violation] {
         self.0.violations()
     }

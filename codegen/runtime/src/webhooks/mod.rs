@@ -1,12 +1,11 @@
-//! Webhooks and callbacks: requests that the owner of an API sends to its callers.
+//! Webhooks and callbacks: requests that an API provider sends to its consumers.
 //!
-//! The module `webhooks` of a generated crate has a `Sender` with a method for each of them, and a
-//! trait for their handlers. A contract specifies neither the URLs nor the signatures, so this
-//! module adds them:
+//! A generated crate's `webhooks` module contains a `Sender` with one method per webhook, and a
+//! handler trait. Contracts don't specify URLs or signatures, so this module handles both:
 //!
-//! - The owner creates a sender for a [`Subscriber`], which has the URL and signs requests.
-//! - A caller mounts its handlers with a [`Receiver`], which checks signatures and tells the
-//!   webhooks apart.
+//! - The provider creates a sender for a [`Subscriber`], which holds the URL and signs requests.
+//! - A consumer mounts its handlers with a [`Receiver`], which verifies signatures and routes each
+//!   webhook.
 
 #[cfg(feature = "client")]
 mod subscriber;

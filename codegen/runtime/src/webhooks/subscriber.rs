@@ -17,7 +17,7 @@ const INVALID_URL: &str = "the URL of the subscriber is invalid: it must begin w
 /// Returns `None` if a name or a value is not allowed in a header field.
 type Signer = dyn Fn(&RawRequest<'_>) -> Option<HeaderMap> + Send + Sync;
 
-/// The URL to which a generated `Sender` sends its webhooks, and the way they are signed.
+/// A webhook destination for a generated `Sender`: the URL, and how to sign requests.
 ///
 /// ```
 /// use counterpart::webhooks::Subscriber;
@@ -27,11 +27,11 @@ type Signer = dyn Fn(&RawRequest<'_>) -> Option<HeaderMap> + Send + Sync;
 ///     .with_signature(|request| [("x-signature", hmac("secret", request.body()))]);
 /// ```
 ///
-/// Path and query are kept as they are given. Query parameters of a webhook follow them. An invalid
-/// URL is reported when a request is sent.
+/// The URL's path and query are used as is, and any webhook query parameters are appended. An
+/// invalid URL causes an error when you send a request.
 ///
-/// Requests go to any host, including those of your own network. Check URLs that callers have
-/// supplied.
+/// Requests can go to any host, including hosts on your internal network, so validate user-supplied
+/// URLs.
 #[derive(Clone)]
 pub struct Subscriber {
     /// `None` if the URL is invalid.
@@ -47,7 +47,8 @@ struct Destination {
 }
 
 impl Subscriber {
-    /// Sends requests like [`ReqwestTransport::new`], which follows no redirects.
+    /// Creates a subscriber that sends requests like [`ReqwestTransport::new`], so it doesn't
+    /// follow redirects.
     #[cfg(feature = "reqwest-no-tls")]
     pub fn new(url: &str) -> Self {
         Self::connect(url, |origin| Arc::new(ReqwestTransport::new(origin)))
@@ -58,8 +59,8 @@ impl Subscriber {
         Self::connect(url, |origin| Arc::new(ReqwestTransport::with_unknown_client(client, origin)))
     }
 
-    /// Sends requests over any transport, such as an `axum::Router` in a test. It gets the path and
-    /// the query of the URL.
+    /// Creates a subscriber with a custom transport, such as an `axum::Router` in tests. The
+    /// transport receives the URL's path and query.
     pub fn with_transport(transport: impl Transport + 'static, url: &str) -> Self {
         Self::connect(url, |_| Arc::new(transport))
     }
@@ -70,11 +71,11 @@ impl Subscriber {
         Self { destination, signer: None }
     }
 
-    /// Adds the header fields that `sign` computes from the encoded request, in place of those with
-    /// the same names.
+    /// Signs requests with the headers that `sign` computes from the encoded request. They replace
+    /// any existing headers with the same names.
     ///
-    /// It is called for each attempt, so timestamps are fresh. A streamed body is collected in
-    /// memory first.
+    /// `sign` is called for each attempt, so timestamps stay fresh. Streaming bodies are buffered
+    /// in memory first.
     #[must_use]
     pub fn with_signature<F, I, N, V>(self, sign: F) -> Self
     where
@@ -93,7 +94,7 @@ impl Subscriber {
     }
 }
 
-/// Creates subscribers that share connections, certificates and your settings of reqwest.
+/// Creates subscribers that share connections, certificates and reqwest settings.
 ///
 /// ```
 /// use counterpart::webhooks::SubscriberPool;
@@ -108,18 +109,18 @@ pub struct SubscriberPool(reqwest::Client);
 
 #[cfg(feature = "reqwest-no-tls")]
 impl SubscriberPool {
-    /// Builds the client like [`ReqwestTransport::with_builder`], so it follows no redirects.
+    /// Builds the client like [`ReqwestTransport::with_builder`], so it doesn't follow redirects.
     pub fn new(builder: reqwest::ClientBuilder) -> reqwest::Result<Self> {
         build_client(builder).map(Self)
     }
 
-    /// The subscriber at this URL.
+    /// Creates a subscriber for the given URL.
     pub fn subscriber(&self, url: &str) -> Subscriber {
         Subscriber::with_built_client(self.0.clone(), url)
     }
 }
 
-/// The client would show its default header fields and its proxies.
+/// Omits the client, which would reveal its default headers and proxies.
 #[cfg(feature = "reqwest-no-tls")]
 impl fmt::Debug for SubscriberPool {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {

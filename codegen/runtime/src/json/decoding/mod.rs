@@ -31,20 +31,20 @@ use crate::json::tape::Scanned;
 use crate::json::{DecodeError, Invalid, SyntaxError, Tape, Value, error_text};
 use std::collections::BTreeMap;
 
-/// A type that [`decode`] can read from JSON. All generated types are.
+/// A type that can be read from JSON with [`decode`]. Implemented by all generated types.
 pub trait Decode: Sized {
     /// Decodes the value; `None` if a violation was recorded.
     #[doc(hidden)]
     fn decode(value: Value<'_>) -> Option<Self>;
 }
 
-/// Decodes a JSON text. The error lists everything that is wrong with it.
+/// Decodes a value from JSON. On failure, the error lists everything that's wrong with the input.
 pub fn decode<T: Decode>(bytes: &[u8]) -> Result<T, DecodeError> {
     read(bytes, T::decode)
 }
 
-/// Decodes a JSON text as a tolerant client does: formats and constraints are not enforced, as far
-/// as the type can hold the value. Use it to read again what such a client has received.
+/// Decodes JSON the way a tolerant client does, ignoring formats and constraints as long as the
+/// type can represent the value. Use this to read back data that a tolerant client received.
 ///
 /// ```
 /// let local: counterpart::DateTime = counterpart::decode_tolerantly(br#""2026-02-28 12:30:00""#)?;

@@ -7,27 +7,26 @@ use crate::json::{Json, Kind, Pin, Tape, Value};
 use std::collections::BTreeMap;
 use std::fmt;
 
-/// A type that [`encode`] can write as JSON. All generated types are.
+/// A type that can be written as JSON with [`encode`]. Implemented by all generated types.
 ///
-/// Clients and servers write JSON without indentation, and no option changes that. The properties
-/// of a struct are in the order of the document, after the required ones with a `const`, and before
-/// undeclared ones.
+/// Clients and servers always write compact JSON. A struct's required `const` properties come
+/// first, then its other properties in document order, and finally any undeclared ones.
 ///
-/// | value | JSON |
+/// | Value | JSON |
 /// |---|---|
-/// | `None` in an optional field | no property |
+/// | `None` in an optional field | omitted |
 /// | `None` in a required and nullable field | `null` |
 /// | `Some(None)` | `null` |
 /// | an empty `Vec` or map | `[]` or `{}` |
-/// | a variant of an enumeration | the value that the document lists, and not the variant's name |
-/// | a variant of a union | the value inside it, with the discriminator if there is one |
-/// | an integer | all its digits, also beyond the 53 bits that JavaScript keeps |
-/// | a whole `f64` | no fraction, as in `300` |
-/// | NaN or an infinity | `null`, but a client does not send such a request |
+/// | an enum variant | the value listed in the document, not the variant's name |
+/// | a union variant | the inner value, plus the discriminator if there is one |
+/// | an integer | every digit, even beyond JavaScript's 53-bit precision |
+/// | a whole `f64` | no fractional part, as in `300` |
+/// | NaN or infinity | `null`, but clients won't send such a request |
 /// | `Base64` | the standard alphabet, with padding |
-/// | `DateTime`, `Decimal` and `Json` | the text that they hold |
+/// | `DateTime`, `Decimal` and `Json` | the stored text |
 ///
-/// Only the bodies of operations are XML: `encode` and `decode` always use JSON.
+/// XML is only used for request and response bodies: `encode` and `decode` always use JSON.
 pub trait Encode {
     /// Writes the value without white space.
     #[doc(hidden)]
@@ -36,13 +35,13 @@ pub trait Encode {
 
 /// Encodes a value as JSON.
 ///
-/// JSON has no way to skip a position, so a tuple with a gap is an error for clients, servers and
-/// serde. This function cannot fail, and moves the later items forward.
+/// JSON arrays can't skip a position, so clients, servers and serde reject a tuple with a gap. This
+/// function is infallible, and shifts the later items to close the gap instead.
 pub fn encode(value: &(impl Encode + ?Sized)) -> Vec<u8> {
     written(value).into_bytes()
 }
 
-/// Encodes a value as a JSON string.
+/// Encodes a value as a `String` of JSON.
 pub fn encode_to_string(value: &(impl Encode + ?Sized)) -> String {
     written(value).into_text()
 }

@@ -25,20 +25,20 @@ const PIECE: usize = 64 << 10;
 /// The number of announced bytes for which memory is reserved, for each byte that has arrived.
 const ADVANCE: usize = 15;
 
-/// The reason why a body is incomplete.
+/// The error returned when a body can't be read in full.
 #[derive(Debug)]
 pub enum BodyError {
-    /// It exceeds this limit in bytes.
+    /// The body exceeds the given limit, in bytes.
     TooLarge(u64),
-    /// No data arrived for too long.
+    /// Timed out waiting for data.
     TimedOut,
-    /// It is a stream that has already been sent.
+    /// The body is a stream that has already been sent.
     Sent,
-    /// Part of it violates the contract.
+    /// Part of the body violates the contract.
     Decode(DecodeError),
-    /// It does not match its media type.
+    /// The body doesn't match its media type.
     Malformed(&'static str),
-    /// The connection or the source of the stream failed.
+    /// The connection or the underlying stream failed.
     Failed(Box<dyn Error + Send + Sync>),
 }
 
@@ -102,7 +102,7 @@ enum Source {
     Sent,
 }
 
-/// The bytes of a request, a response or a part.
+/// The raw body of a request, a response or a multipart field.
 ///
 /// ```
 /// use counterpart::Body;
@@ -122,7 +122,7 @@ struct FileName {
     unchecked: Box<str>,
 }
 
-/// The response of a pass-through operation: any status, any header fields and any body.
+/// A pass-through operation's response, which can have any status, headers and body.
 pub type PassedResponse<B = Body> = http::Response<B>;
 
 impl Body {
@@ -130,12 +130,12 @@ impl Body {
         Self { source: Mutex::new(source), media_type: None, file_name: None, watch: None }
     }
 
-    /// An empty body.
+    /// Creates an empty body.
     pub fn empty() -> Self {
         Self::from(Bytes::new())
     }
 
-    /// A body from a stream of bytes. It can only be sent once.
+    /// Creates a body from a byte stream. It can only be sent once.
     pub fn from_stream<E: Into<Box<dyn Error + Send + Sync>> + 'static>(
         stream: impl Stream<Item = Result<Bytes, E>> + Send + 'static,
     ) -> Self {
@@ -146,7 +146,7 @@ impl Body {
         Self::new(Source::Stream(stream))
     }
 
-    /// A body from another HTTP library.
+    /// Wraps a body from another HTTP library.
     pub fn from_http<B>(body: B) -> Self
     where
         B: http_body::Body<Data = Bytes> + Send + 'static,
@@ -156,14 +156,15 @@ impl Body {
     }
 
     /// Sets the media type.
+    #[doc(alias = "with_content_type")]
     #[must_use]
     pub fn with_media_type(self, media_type: impl Into<Box<str>>) -> Self {
         Self { media_type: Some(media_type.into()), ..self }
     }
 
-    /// Sets the file name, for parts of a multipart body.
+    /// Sets the file name to use when this is part of a multipart body.
     ///
-    /// By default, a part with a file has the name of its property as its file name.
+    /// By default, a file part uses its property name as the file name.
     #[must_use]
     pub fn with_file_name(self, file_name: impl Into<Box<str>>) -> Self {
         let file_name: Box<str> = file_name.into();
@@ -174,26 +175,28 @@ impl Body {
         Self { file_name: Some(Box::new(FileName { checked, unchecked })), ..self }
     }
 
-    /// The media type, if known.
+    /// Returns the media type, if known.
+    #[doc(alias = "content_type")]
     pub fn media_type(&self) -> Option<&str> {
         self.media_type.as_deref()
     }
 
-    /// The file name, for parts of a multipart body.
+    /// Returns the file name, if this is part of a multipart body.
     ///
-    /// A received name has no folders, has `_` in place of control characters, and is never empty,
-    /// `.` or `..`. The sender still chooses it, so it can be that of an existing file.
+    /// Incoming names are sanitized: directories are stripped, control characters are replaced with
+    /// `_`, and the result is never empty, `.` or `..`. The sender still chooses the name, so it
+    /// may collide with an existing file.
     pub fn file_name(&self) -> Option<&str> {
         self.file_name.as_ref()?.checked.as_deref()
     }
 
-    /// The file name as it was sent, for example with the path of a file in an uploaded folder. It
-    /// can contain `../` and line breaks.
+    /// Returns the file name exactly as it was sent, which may include a path within an uploaded
+    /// directory. It can contain `../` and line breaks.
     pub fn unchecked_file_name(&self) -> Option<&str> {
         self.file_name.as_ref().map(|name| &*name.unchecked)
     }
 
-    /// Collects all bytes. Fails if there are more than `limit`.
+    /// Reads the whole body into memory. Fails if it's larger than `limit` bytes.
     pub fn bytes(self, limit: u64) -> impl Future<Output = Result<Bytes, BodyError>> + Send {
         self.collect(limit)
     }
@@ -281,7 +284,7 @@ impl From<&'static str> for Body {
     }
 }
 
-/// Converting the body back returns the same one, with its length and its trailers.
+/// Converting back returns the original body, including its length and trailers.
 #[cfg(feature = "server")]
 impl From<axum::body::Body> for Body {
     fn from(body: axum::body::Body) -> Self {

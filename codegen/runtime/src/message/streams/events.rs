@@ -15,16 +15,16 @@ use std::time::Duration;
 /// A server-sent event.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Event<T> {
-    /// The id, which clients send as `Last-Event-ID` when they reconnect. An event that is received
-    /// without one has the last id before it.
+    /// The event ID, which clients send as `Last-Event-ID` when they reconnect. An incoming event
+    /// without an ID inherits the most recent one.
     pub id: Option<String>,
-    /// The name. Without one, clients call it `message`. If `T` has a variant for each name, that
-    /// of the variant is sent.
+    /// The event name. Clients treat unnamed events as `message`. If `T` has a variant for each
+    /// event name, the variant determines the name that's sent.
     pub name: Option<String>,
-    /// The time after which a disconnected client reconnects, in milliseconds. Like the id, it
-    /// applies until it is replaced.
+    /// How long a disconnected client waits before reconnecting, in milliseconds. Like the ID, it
+    /// stays in effect until it's replaced.
     pub retry: Option<u64>,
-    /// The data.
+    /// The event's payload.
     pub data: T,
 }
 
@@ -34,10 +34,11 @@ impl<T> From<T> for Event<T> {
     }
 }
 
-/// A stream of server-sent events, to be read or to be sent.
+/// An incoming or outgoing stream of server-sent events.
 ///
-/// An event that violates the contract is a [`BodyError::Decode`]. A client can read on after it.
-/// Every other error ends the stream, and so does the data `[DONE]` if JSON is expected.
+/// An event that violates the contract yields a [`BodyError::Decode`], after which a client can
+/// keep reading. Any other error ends the stream. So does a `[DONE]` payload where JSON is
+/// expected.
 ///
 /// ```
 /// use counterpart::{Event, Events};
@@ -58,6 +59,7 @@ impl<T> From<T> for Event<T> {
 /// }
 /// # }
 /// ```
+#[doc(alias = "Sse")]
 #[derive(Debug)]
 pub struct Events<T> {
     items: Once<Event<T>>,
@@ -104,27 +106,27 @@ impl SharedPosition {
 }
 
 impl<T> Events<T> {
-    /// The last id that was received, also without an event or with an invalid one. To resume the
-    /// stream, pass it to `with_last_event_id` of the next call.
+    /// Returns the most recently received ID, even if it arrived with an invalid event or no event
+    /// at all. To resume the stream, pass it to `with_last_event_id` on the next call.
     pub fn last_event_id(&self) -> Option<String> {
         self.position.lock().id.clone()
     }
 
-    /// The time that the server has asked clients to wait before they reconnect.
+    /// Returns how long the server asked clients to wait before reconnecting.
     pub fn retry_delay(&self) -> Option<Duration> {
         self.position.lock().retry.map(Duration::from_millis)
     }
 
-    /// Returns true after the data `[DONE]` was received, with which some servers mark a stream as
-    /// complete.
+    /// Returns `true` once `[DONE]` has been received. Some servers send this payload to mark the
+    /// stream as complete.
     pub fn is_done(&self) -> bool {
         self.position.lock().is_done
     }
 
-    /// Sends the data `[DONE]` after the last event, as OpenAI and compatible servers do, unless
-    /// the stream fails.
+    /// Sends `[DONE]` after the last event, as OpenAI-compatible servers do. It isn't sent if the
+    /// stream fails.
     ///
-    /// With the interface `v3`, a stream whose schema lists `[DONE]` ends with it anyway.
+    /// With the `v3` interface, this happens automatically if the stream's schema lists `[DONE]`.
     #[must_use]
     pub fn with_done(self) -> Self {
         Self { ending: Ending::Done, ..self }
@@ -132,12 +134,13 @@ impl<T> Events<T> {
 }
 
 impl<T: Send + 'static> Events<T> {
-    /// Sends the events of a stream.
+    /// Wraps a stream of events to send.
     pub fn new(events: impl Stream<Item = Event<T>> + Send + 'static) -> Self {
         Self::try_new(Fine(Box::pin(events)))
     }
 
-    /// Sends the events of a stream. An error is logged, and closes the connection.
+    /// Wraps a fallible stream of events to send. If it yields an error, the error is logged and
+    /// the connection is closed.
     pub fn try_new(
         events: impl Stream<Item = Result<Event<T>, BodyError>> + Send + 'static,
     ) -> Self {

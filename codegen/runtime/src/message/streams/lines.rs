@@ -11,20 +11,21 @@ use futures_core::Stream;
 use std::pin::Pin;
 use std::task::{Context, Poll, ready};
 
-/// A stream of values with one JSON text on each line, to be read or to be sent.
+/// An incoming or outgoing stream of newline-delimited JSON values.
 ///
-/// A line that violates the contract is a [`BodyError::Decode`]. A client can read on after it.
-/// Every other error ends the stream.
+/// A line that violates the contract yields a [`BodyError::Decode`], after which a client can keep
+/// reading. Any other error ends the stream.
+#[doc(alias = "ndjson", alias = "jsonl")]
 #[derive(Debug)]
 pub struct Lines<T>(Once<T>);
 
 impl<T: Send + 'static> Lines<T> {
-    /// Sends the values of a stream.
+    /// Wraps a stream of values to send.
     pub fn new(values: impl Stream<Item = T> + Send + 'static) -> Self {
         Self(Once::new(Fine(Box::pin(values))))
     }
 
-    /// Sends the values of a stream. An error closes the connection.
+    /// Wraps a fallible stream of values to send. If it yields an error, the connection is closed.
     pub fn try_new(values: impl Stream<Item = Result<T, BodyError>> + Send + 'static) -> Self {
         Self(Once::new(values))
     }

@@ -31,16 +31,16 @@ macro_rules! problem {
             $($($(#[$header_doc])* pub $header: $header_type,)?)*
         }
         impl $name {
-            /// The status code.
+            /// The HTTP status code.
             pub const STATUS: u16 = $status;
-            /// The code.
+            /// The error code.
             pub const CODE: &'static str = $wire_code;
-            /// The title.
+            /// The problem's title.
             pub const TITLE: Option<&'static str> = [$($(Some($title),)?)* None][0];
             /// The retry policy.
             pub const RETRY: Option<$crate::message::Retry> =
                 [$(Some($crate::message::Retry::$when()$(.$delay($amount))*),)? None][0];
-            /// The effect of the failed call.
+            /// Whether the failed call changed anything.
             pub const EFFECT: Option<$crate::message::Effect> = [$(Some($crate::message::Effect::$effect),)? None][0];
             $crate::__says! { $($says)?; $($($field)?)* $($($header)?)* }
             $($($(

@@ -29,7 +29,7 @@ macro_rules! responses {
             }
         }
         $(impl $name {
-            /// The body of the successful response.
+            /// Consumes the successful response, returning its body.
             #[inline]
             pub fn into_inner(self) -> $body_type {
                 match self { Self::$first { $body: inner, .. } $(| Self::$further { $further_body: inner, .. })* => inner }
@@ -80,7 +80,7 @@ macro_rules! passed_response {
     ($(#[$meta:meta])* pub enum $name:ident;) => {
         $(#[$meta])*
         pub enum $name {
-            /// Any response. A server sends it as it is.
+            /// An arbitrary response, which the server sends unchanged.
             Passed($crate::PassedResponse),
         }
         impl ::std::fmt::Debug for $name {
@@ -90,7 +90,7 @@ macro_rules! passed_response {
             }
         }
         impl $name {
-            /// The response with its status, header fields and body.
+            /// Returns the full response, including its status, headers and body.
             pub fn into_inner(self) -> $crate::PassedResponse {
                 let Self::Passed(response) = self;
                 response

@@ -27,11 +27,11 @@ macro_rules! string_enum {
         pub enum $name { $($(#[$doc])* $variant,)* }
         impl Eq for $name {}
         impl $name {
-            /// The values as written in JSON, in the order of the contract.
+            /// The JSON values, in declaration order.
             pub const NAMES: &'static [&'static str] = &[$($wire),*];
-            /// All variants, in the order of the contract.
+            /// All variants, in declaration order.
             pub const VALUES: &'static [Self] = &[$(Self::$variant),*];
-            /// The value as written in JSON.
+            /// Returns the value as it appears in JSON.
             pub const fn as_str(self) -> &'static str { Self::NAMES[self as usize] }
         }
         impl ::std::fmt::Display for $name {
@@ -78,11 +78,11 @@ macro_rules! integer_enum {
         pub enum $name { $($(#[$doc])* $variant,)* }
         impl Eq for $name {}
         impl $name {
-            /// The values as written in JSON, in the order of the contract.
+            /// The JSON values, in declaration order.
             pub const NUMBERS: &'static [i64] = &[$($number),*];
-            /// All variants, in the order of the contract.
+            /// All variants, in declaration order.
             pub const VALUES: &'static [Self] = &[$(Self::$variant),*];
-            /// The value as written in JSON.
+            /// Returns the value as it appears in JSON.
             pub const fn as_i64(self) -> i64 { Self::NUMBERS[self as usize] }
         }
         impl ::std::fmt::Display for $name {
@@ -144,15 +144,15 @@ macro_rules! open_string_enum {
         #[derive(Debug, Clone, PartialEq, Eq, Hash)]
         pub enum $name {
             $($(#[$doc])* $variant,)*
-            /// A value that the contract does not list.
+            /// A value that isn't listed in the contract.
             $other(Box<str>),
         }
         impl $name {
-            /// The listed values as written in JSON, in the order of the contract.
+            /// The known JSON values, in declaration order.
             pub const NAMES: &'static [&'static str] = &[$($wire),*];
-            /// The variants of the listed values, in the order of the contract.
+            /// The variants for all known values, in declaration order.
             pub const VALUES: &'static [Self] = &[$(Self::$variant),*];
-            /// The value as written in JSON.
+            /// Returns the value as it appears in JSON.
             pub fn as_str(&self) -> &str {
                 match self {
                     $(Self::$variant => $wire,)*
@@ -204,15 +204,15 @@ macro_rules! open_integer_enum {
         #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
         pub enum $name {
             $($(#[$doc])* $variant,)*
-            /// A value that the contract does not list.
+            /// A value that isn't listed in the contract.
             $other(i64),
         }
         impl $name {
-            /// The listed values as written in JSON, in the order of the contract.
+            /// The known JSON values, in declaration order.
             pub const NUMBERS: &'static [i64] = &[$($number),*];
-            /// The variants of the listed values, in the order of the contract.
+            /// The variants for all known values, in declaration order.
             pub const VALUES: &'static [Self] = &[$(Self::$variant),*];
-            /// The value as written in JSON.
+            /// Returns the value as it appears in JSON.
             pub const fn as_i64(self) -> i64 {
                 match self {
                     $(Self::$variant => $number,)*
@@ -263,11 +263,11 @@ macro_rules! literal_enum {
         pub enum $name { $($(#[$doc])* $variant,)* }
         impl Eq for $name {}
         impl $name {
-            /// The JSON text of each value, in the order of the contract.
+            /// Each value as JSON text, in declaration order.
             pub const TEXTS: &'static [&'static str] = &[$($json),*];
-            /// All variants, in the order of the contract.
+            /// All variants, in declaration order.
             pub const VALUES: &'static [Self] = &[$(Self::$variant),*];
-            /// The JSON text of the value.
+            /// Returns the value as JSON text.
             pub const fn as_json(self) -> &'static str { Self::TEXTS[self as usize] }
         }
         impl $crate::Decode for $name {

@@ -29,11 +29,11 @@ macro_rules! named_events {
         pub enum $name {
             $($(#[$doc])* $variant($type),)*
             $(
-                /// An event with a name that the contract does not list.
+                /// An event whose name isn't listed in the contract.
                 $other {
-                    /// The name of the event.
+                    /// The event name.
                     name: String,
-                    /// The data as it was received.
+                    /// The raw event data.
                     data: String,
                 },
             )?

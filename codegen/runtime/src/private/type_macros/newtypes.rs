@@ -26,13 +26,13 @@ macro_rules! newtype {
             fn deref(&self) -> &$target { &self.0 }
         })?
         impl $name {
-            /// Creates the value if it satisfies the constraints of the contract.
+            /// Creates a new value, validating it against the contract's constraints.
             pub fn new(value: $crate::__argument_of_new!($type $(, $target)?)) -> Result<Self, $crate::Invalid> {
                 $crate::__private::checked($(&<$view as $crate::own::View<_>>::view)?(&Into::<$type>::into(value)))
             }
-            /// The value.
+            /// Returns a reference to the inner value.
             pub fn get(&self) -> &$type { &self.0 }
-            /// The value.
+            /// Consumes the wrapper, returning the inner value.
             pub fn into_inner(self) -> $type { self.0 }
         }
         impl TryFrom<$type> for $name {
@@ -82,7 +82,7 @@ macro_rules! text_type {
             pub struct $name(String) = $read $(($($arg),*))? $(where [$($rule)*])? $(, $secret)?;
         }
         impl $name {
-            /// The text.
+            /// Returns the value as a string slice.
             pub fn as_str(&self) -> &str { &self.0 }
         }
         impl AsRef<str> for $name {

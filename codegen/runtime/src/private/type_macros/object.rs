@@ -132,7 +132,7 @@ macro_rules! tuple {
 macro_rules! __constructor {
     ($name:ident [$($presence:ident $field:ident)*] [$($rest:ident)?] new() into()) => {
         impl $name {
-            /// Creates the value with nothing set.
+            /// Creates a new value with no fields set.
             #[inline]
             pub fn new() -> Self {
                 Self { $($field: $crate::__initial!($presence $field),)* $($rest: Default::default(),)? }
@@ -152,8 +152,8 @@ macro_rules! __constructor {
             $(pub $given: $type,)+
         }
         impl $name {
-            /// Creates the value from everything that is required. The fields are passed by name,
-            /// since the compiler would not notice if some of them were swapped.
+            /// Creates a new value from its required fields. They're passed by name, because the
+            /// compiler wouldn't catch swapped arguments.
             #[inline]
             pub fn new(fields: $fields) -> Self {
                 let $fields { $($given),+ } = fields;
@@ -180,7 +180,7 @@ macro_rules! __constructor {
     };
     ($name:ident [$($presence:ident $field:ident)*] [$($rest:ident)?] new($($given:ident: $type:ty),+) $(into($($converted:ident),* $(,)?))?) => {
         impl $name {
-            /// Creates the value from everything that is required.
+            /// Creates a new value from its required fields.
             #[inline]
             #[allow(clippy::too_many_arguments, reason = "the contract requires all of them")]
             pub fn new($($given: $type),+) -> Self {
@@ -236,7 +236,7 @@ macro_rules! __setters {
         impl $name {$(
             $(#$attribute)*
             ///
-            /// Sets the value; with `None`, it is absent.
+            /// Sets this field. Pass `None` to omit it.
             #[must_use]
             #[inline]
             pub fn $setter(mut self, $field: impl $crate::Optional<$type>) -> Self {
@@ -271,7 +271,7 @@ macro_rules! __null_setter {
     ($field:ident $name:ident; $(#[doc = $doc:literal])* $(#[deprecated])?) => {
         $(#[doc = $doc])*
         ///
-        /// Sends `null` as the value.
+        /// Sets this field to an explicit `null`.
         #[must_use]
         #[inline]
         pub fn $name(mut self) -> Self {

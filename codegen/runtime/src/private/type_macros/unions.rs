@@ -42,7 +42,8 @@ macro_rules! tagged_union {
         pub enum $name {
             $($(#[$doc])* $variant($type),)*
             $(
-                /// A variant that the contract does not list, with its discriminator.
+                /// The raw JSON for a variant that isn't listed in the contract, including its
+                /// discriminator.
                 $other($crate::Json),
             )?
         }
@@ -162,12 +163,12 @@ macro_rules! untagged_union {
         pub enum $name {
             $($(#[$doc])* $variant($type),)*
             $(
-                /// A value that satisfies several of the other variants, each of which holds a part
-                /// of its properties.
+                /// A value that matches several of the other variants, each of which holds some of
+                /// its properties.
                 $several(::std::vec::Vec<$name>),
             )?
             $(
-                /// A value that is none of the variants that the contract lists.
+                /// A value that doesn't match any variant listed in the contract.
                 $other($crate::Json),
             )?
         }

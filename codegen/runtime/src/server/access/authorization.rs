@@ -7,11 +7,11 @@ use std::pin::Pin;
 /// A permission to check for a single object.
 #[derive(Debug, Clone, Copy)]
 pub struct Check<'a> {
-    /// The type of the object.
+    /// The object type.
     pub object: &'static str,
-    /// The id of the object.
+    /// The object ID.
     pub id: &'a str,
-    /// The permission.
+    /// The required permission.
     pub permission: &'static str,
     /// The operation that needs the permission.
     pub operation: &'static str,
@@ -20,23 +20,23 @@ pub struct Check<'a> {
 /// A permission to check for several objects.
 #[derive(Debug, Clone, Copy)]
 pub struct RowCheck<'a> {
-    /// The type of the objects.
+    /// The object type.
     pub object: &'static str,
-    /// The ids of the objects, in the order of the rows.
+    /// The object IDs, in row order.
     pub ids: &'a [String],
-    /// The permission.
+    /// The required permission.
     pub permission: &'static str,
     /// The operation that needs the permission.
     pub operation: &'static str,
 }
 
-/// A component that is needed for the decision cannot be reached. The reason is logged, not sent to
-/// the caller.
+/// The error returned when a backend needed for an access decision is unreachable. The reason is
+/// logged, but not sent to the caller.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Unavailable(String);
 
 impl Unavailable {
-    /// Creates the error with a reason for the log.
+    /// Creates the error with a reason to log.
     pub fn new(reason: impl Into<String>) -> Self {
         Self(reason.into())
     }

@@ -14,8 +14,8 @@ struct Inner {
     more: Extensions,
 }
 
-/// The authenticated caller. An authenticator creates it; authorization checks, audit entries and
-/// handlers receive it.
+/// The authenticated caller. It's created by an authenticator, and passed to authorization checks,
+/// audit entries and handlers.
 ///
 /// ```
 /// use counterpart::server::Caller;
@@ -27,11 +27,12 @@ struct Inner {
 /// assert_eq!(caller.subject(), "ada");
 /// assert_eq!(caller.get::<Tenant>(), Some(&Tenant("acme")));
 /// ```
+#[doc(alias = "Principal")]
 #[derive(Clone, Default)]
 pub struct Caller(Option<Arc<Inner>>);
 
 impl Caller {
-    /// A caller with a kind (`user`, `service_identity`) and an id.
+    /// Creates a caller from a kind, such as `user` or `service_identity`, and an ID.
     pub fn new(kind: impl Into<String>, subject: impl Into<String>) -> Self {
         Self(Some(Arc::new(Inner {
             kind: kind.into(),
@@ -40,12 +41,12 @@ impl Caller {
         })))
     }
 
-    /// A caller that presented no valid credentials.
+    /// Creates an anonymous caller, for requests without valid credentials.
     pub fn anonymous() -> Self {
         Self::default()
     }
 
-    /// Attaches a value, such as a tenant or a set of roles. There can be one value of each type.
+    /// Attaches a value, such as a tenant or a set of roles. Only one value of each type is stored.
     #[must_use]
     pub fn with<T: Clone + Send + Sync + 'static>(self, value: T) -> Self {
         let mut inner = self.0.map(Arc::unwrap_or_clone).unwrap_or_default();
@@ -53,8 +54,8 @@ impl Caller {
         Self(Some(Arc::new(inner)))
     }
 
-    /// States the scopes that the credentials grant. If the operation requires another one, the
-    /// response is 403.
+    /// Adds the scopes granted by the caller's credentials. If a scope that the operation requires
+    /// is missing, the server responds with 403.
     ///
     /// ```
     /// # use counterpart::server::Caller;
@@ -62,8 +63,8 @@ impl Caller {
     /// assert!(caller.has_scope("orders.read") && !caller.has_scope("orders"));
     /// ```
     ///
-    /// With the interface `v2` or a later one, a caller without `with_scopes` has no scopes, and
-    /// the log explains its first 403.
+    /// With the `v2` interface or later, a caller has no scopes unless you call `with_scopes`. The
+    /// first time this causes a 403, the server logs an explanation.
     #[must_use]
     pub fn with_scopes(self, scopes: impl IntoIterator<Item = impl AsRef<str>>) -> Self {
         let mut inner = self.0.map(Arc::unwrap_or_clone).unwrap_or_default();
@@ -74,7 +75,7 @@ impl Caller {
         Self(Some(Arc::new(inner)))
     }
 
-    /// Returns true if the authenticator has granted this scope with
+    /// Returns `true` if the authenticator granted this scope using
     /// [`with_scopes`](Self::with_scopes).
     pub fn has_scope(&self, scope: &str) -> bool {
         self.scopes().is_some_and(|scopes| scopes.contains(scope))
@@ -84,22 +85,22 @@ impl Caller {
         self.0.as_ref()?.scopes.as_ref()
     }
 
-    /// Whether the caller presented no valid credentials.
+    /// Returns `true` if the caller didn't present valid credentials.
     pub fn is_anonymous(&self) -> bool {
         self.kind().is_empty()
     }
 
-    /// The kind of caller; empty if it is anonymous.
+    /// Returns the kind of caller, or an empty string for anonymous callers.
     pub fn kind(&self) -> &str {
         self.0.as_ref().map_or("", |inner| &inner.kind)
     }
 
-    /// The id of the caller; empty if it is anonymous.
+    /// Returns the caller's ID, or an empty string for anonymous callers.
     pub fn subject(&self) -> &str {
         self.0.as_ref().map_or("", |inner| &inner.subject)
     }
 
-    /// A value that the authenticator attached with [`with`](Self::with).
+    /// Returns a value that the authenticator attached using [`with`](Self::with).
     pub fn get<T: Send + Sync + 'static>(&self) -> Option<&T> {
         self.0.as_ref()?.more.get()
     }

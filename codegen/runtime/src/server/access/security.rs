@@ -52,7 +52,7 @@ pub struct Scheme {
     pub kind: SchemeKind,
 }
 
-/// A secret that a caller has sent, such as a bearer token or a password. `Debug` output hides it.
+/// A secret sent by a caller, such as a bearer token or password. It's redacted in `Debug` output.
 #[derive(Clone, PartialEq, Eq)]
 pub struct Token(String);
 
@@ -62,7 +62,8 @@ impl Token {
         Self(token.into())
     }
 
-    /// The secret.
+    /// Returns the secret as plain text.
+    #[doc(alias = "expose_secret")]
     pub fn reveal(&self) -> &str {
         &self.0
     }
@@ -74,11 +75,11 @@ impl fmt::Debug for Token {
     }
 }
 
-/// The user name and password of `Authorization: Basic`. `Debug` output hides both, since many APIs
-/// take a key as the name.
+/// The username and password from an `Authorization: Basic` header. Both are redacted in `Debug`
+/// output, since many APIs use a key as the username.
 #[derive(Clone, PartialEq, Eq)]
 pub struct Basic {
-    /// The user name.
+    /// The username.
     pub user: String,
     /// The password.
     pub password: Token,
@@ -90,22 +91,23 @@ impl fmt::Debug for Basic {
     }
 }
 
-/// The operation and the scopes that a caller is authenticated for.
+/// The operation and scopes that a caller is being authenticated for.
 #[derive(Debug, Clone, Copy)]
 pub struct SecurityRequirement {
-    /// The id of the operation.
+    /// The operation ID.
     pub operation: &'static str,
-    /// The scopes that the contract requires, of all schemes whose credentials are presented
-    /// together. The service compares them with [`Caller::with_scopes`].
+    /// The scopes required by the contract, combined across all schemes whose credentials are
+    /// presented together. The service checks them against [`Caller::with_scopes`].
     pub scopes: &'static [&'static str],
 }
 
-/// The reason why credentials are not valid. It is logged, not sent to the caller.
+/// The error returned when credentials are invalid. The reason is logged, but not sent to the
+/// caller.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Unauthenticated(String);
 
 impl Unauthenticated {
-    /// Creates the error with a reason for the log.
+    /// Creates the error with a reason to log.
     pub fn new(reason: impl Into<String>) -> Self {
         Self(reason.into())
     }

@@ -23,14 +23,13 @@ use std::pin::Pin;
 use std::sync::Arc;
 use std::task::Poll;
 
-/// Takes the place of an implementation in a generated router with several services, for example in
-/// tests. Its operations respond like those that [`Service::without`](crate::server::Service::without)
-/// disables, by default with status 501.
+/// A placeholder implementation for a generated router with several services, useful in tests. Its
+/// operations respond as if disabled by [`Service::without`](crate::server::Service::without), with
+/// a 501 by default.
 #[derive(Debug, Clone, Copy, Default)]
 pub struct Unimplemented;
 
-/// The request of a pass-through operation as the service received it, with its extensions and its
-/// unread body.
+/// The original request for a pass-through operation, including its extensions and unread body.
 pub type OriginalRequest = http::Request<axum::body::Body>;
 
 /// A request that has passed the phases before its handler. Generated code selects the handler by

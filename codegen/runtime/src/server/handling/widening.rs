@@ -4,9 +4,11 @@
 //! enum implements [`HasVariant`] once for each variant, and [`Widen`] once for all enums that
 //! implement the same. `problems!` writes both.
 
-/// The errors of an operation, if `F` has each of them with the same status and content.
+/// An error enum that can be converted to `F`, because `F` contains all of its errors with the same
+/// status and content.
 ///
-/// Generated error enums implement it for [`Failure::widen`](crate::server::Failure::widen).
+/// Generated error enums implement this to support
+/// [`Failure::widen`](crate::server::Failure::widen).
 #[diagnostic::on_unimplemented(
     message = "`{F}` does not have every error of `{Self}`",
     label = "the calling operation has to declare each of them, with the same content",

@@ -15,30 +15,30 @@ use std::time::SystemTime;
 pub enum AuditOutcome {
     /// The operation responded with a success status.
     Succeeded,
-    /// The operation responded with a problem that has this status.
+    /// The operation responded with the given error status.
     Failed(u16),
 }
 
-/// An entry for the audit log.
+/// An audit log entry.
 #[derive(Debug, Clone)]
 pub struct AuditEntry {
-    /// The relation that the contract names, such as `provider_bundle.update`.
+    /// The relation specified in the contract, such as `provider_bundle.update`.
     pub relation: &'static str,
-    /// The id of the operation.
+    /// The operation ID.
     pub operation: &'static str,
     /// The authenticated caller.
     pub caller: Caller,
-    /// The type of the object; empty if the contract names none.
+    /// The object type, or an empty string if the contract doesn't specify one.
     pub object: &'static str,
-    /// The id of the object, if there is one.
+    /// The object ID, if any.
     pub id: Option<String>,
     /// The outcome of the call.
     pub outcome: AuditOutcome,
-    /// The id of the request, which is also in the response and in the log.
+    /// The request ID, which also appears in the response and the log.
     pub request_id: String,
-    /// The time of the call.
+    /// When the call happened.
     pub at: SystemTime,
-    /// The additional context that the contract asks for, as a JSON object.
+    /// Any additional context required by the contract, as a JSON object.
     pub context: Json,
     /// The problem that the caller received, if access was denied.
     pub problem: Option<Json>,
@@ -83,16 +83,16 @@ impl AuditEntry {
     }
 }
 
-/// An event for other systems.
+/// An event to publish to other systems.
 #[derive(Debug, Clone)]
 pub struct EventEntry {
-    /// The name of the event, such as `ProviderBundleUpdated`.
+    /// The event name, such as `ProviderBundleUpdated`.
     pub name: &'static str,
-    /// The id of the object that changed.
+    /// The ID of the object that changed.
     pub aggregate: String,
     /// The event as JSON.
     pub event: Json,
-    /// The id of the request that caused the event.
+    /// The ID of the request that caused the event.
     pub request_id: String,
 }
 

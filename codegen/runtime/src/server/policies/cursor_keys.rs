@@ -24,11 +24,11 @@ struct Key {
     cipher: XChaCha20Poly1305,
 }
 
-/// The keys that protect cursors. The first one seals new cursors; all of them open existing ones,
-/// so keys can be rotated.
+/// The encryption keys for pagination cursors. To support key rotation, new cursors are encrypted
+/// with the first key, and existing cursors can be decrypted with any of them.
 pub struct CursorKeys(Vec<Key>);
 
-/// The reason why keys cannot be used.
+/// The error returned when cursor keys can't be parsed or generated.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct InvalidKeys(String);
 
@@ -41,7 +41,7 @@ impl fmt::Display for InvalidKeys {
 impl std::error::Error for InvalidKeys {}
 
 impl CursorKeys {
-    /// Parses keys, with one `id:base64url(32 bytes)` on each line.
+    /// Parses a list of keys, one per line, in the format `id:base64url(32 bytes)`.
     pub fn parse(text: &str) -> Result<Self, InvalidKeys> {
         let mut keys: Vec<Key> = Vec::new();
         for (index, line) in text.lines().enumerate().filter(|(_, line)| !line.trim().is_empty()) {
@@ -63,7 +63,7 @@ impl CursorKeys {
         }
     }
 
-    /// Generates a key as text, to be stored and [parsed](Self::parse) later.
+    /// Generates a new key as a string that you can store and [parse](Self::parse) later.
     pub fn generate(id: &str) -> Result<String, InvalidKeys> {
         let mut bytes = [0; 32];
         getrandom::fill(&mut bytes)

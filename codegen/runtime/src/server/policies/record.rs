@@ -4,8 +4,8 @@ use super::audit::{AuditEntry, EventEntry};
 use crate::json::Encode;
 use crate::message::{Draft, Read, Reader, Response, ResponseSpec, Write};
 
-/// A response whose audit entry and event are part of the transaction of the change. It can only be
-/// created by [`Call::record`](crate::server::Call::record).
+/// A response whose audit entry and event were written in the same transaction as the change. It
+/// can only be created by [`Call::record`](crate::server::Call::record).
 #[derive(Debug)]
 pub struct Recorded<R>(R);
 
@@ -14,7 +14,7 @@ impl<R> Recorded<R> {
         Self(response)
     }
 
-    /// The response.
+    /// Returns the inner response.
     pub fn response(&self) -> &R {
         &self.0
     }
@@ -37,16 +37,16 @@ impl<R: Response> Response for Recorded<R> {
     const SPECS: &'static [ResponseSpec] = R::SPECS;
 }
 
-/// The audit context and the event that belong to a response. [`Nothing`] stands for those that the
-/// contract does not ask for.
+/// Associates a response with its audit context and event types. Either type is [`Nothing`] if the
+/// contract doesn't require it.
 pub trait Record {
-    /// The context of the audit entry.
+    /// The audit entry's context type.
     type Audit: Encode + Send;
-    /// The event.
+    /// The event type.
     type Event: Encode + Send;
 }
 
-/// No audit context, or no event.
+/// A placeholder for when there's no audit context or event.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct Nothing;
 
@@ -57,8 +57,8 @@ impl Encode for Nothing {
     }
 }
 
-/// The transaction of a change. Applications implement it for the transaction type of their
-/// database.
+/// A transaction that can store audit entries and events alongside a change. Implement this for
+/// your database's transaction type.
 ///
 /// A handler makes its change, passes the transaction to
 /// [`Call::record`](crate::server::Call::record), and then commits it. If the type is from another
@@ -98,10 +98,10 @@ impl Encode for Nothing {
 /// }
 /// ```
 pub trait Transaction: Send {
-    /// The error of the database.
+    /// The database's error type.
     type Error;
 
-    /// Adds the audit entry and the event, if the contract asks for them.
+    /// Writes the audit entry and event, if the contract requires them.
     fn append(
         &mut self,
         audit: Option<AuditEntry>,

@@ -7,33 +7,35 @@ use axum::body::Body;
 use http::{Response, StatusCode};
 use std::fmt;
 
-/// A request that the service is about to reject, or whose handler failed. [`Service::on_refusal`]
-/// passes it to the application.
+/// Describes a request that's about to be rejected, or whose handler failed. Passed to the
+/// [`Service::on_refusal`] callback.
 ///
 /// [`Service::on_refusal`]: crate::server::Service::on_refusal
+#[doc(alias = "Rejection")]
 pub struct Refusal<'r> {
     pub(crate) context: &'r ErrorContext<'r>,
     pub(crate) rejection: &'r Rejection,
-    /// The status of the response that is sent otherwise.
+    /// The status of the default response.
     pub status: StatusCode,
 }
 
-/// The reason why a request is rejected.
+/// The reason a request was rejected.
+#[doc(alias = "RejectionReason")]
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum RefusalReason {
-    /// A check of the operation failed, or its handler.
+    /// The request failed one of the operation's checks, or the handler failed.
     Fault(Fault),
-    /// No operation handles the request.
+    /// The error occurred outside of any operation.
     Service(ServiceError),
 }
 
 impl Refusal<'_> {
-    /// The operation, if the request has one.
+    /// Returns the operation that the request matched, if any.
     pub fn operation(&self) -> Option<&'static Operation> {
         self.context.operation
     }
 
-    /// The reason.
+    /// Returns the reason for the rejection.
     pub fn reason(&self) -> RefusalReason {
         match self.rejection.kind {
             RejectionKind::Prepared(_, fault) | RejectionKind::Fault(fault) => {
@@ -44,22 +46,22 @@ impl Refusal<'_> {
         }
     }
 
-    /// A text for the caller. It contains all violations.
+    /// Returns a caller-facing message that includes all violations.
     pub fn detail(&self) -> String {
         self.rejection.detail()
     }
 
-    /// The violations of the contract in the request, at most 100 of each kind.
+    /// Returns the request's validation errors, up to 100 of each kind.
     pub fn violations(&self) -> &[RequestViolation] {
         &self.rejection.violations
     }
 
-    /// The path of the request.
+    /// Returns the request path.
     pub fn path(&self) -> &str {
         self.context.instance
     }
 
-    /// The id of the request.
+    /// Returns the request ID.
     pub fn request_id(&self) -> &str {
         self.context.request_id
     }

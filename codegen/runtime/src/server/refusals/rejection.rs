@@ -183,17 +183,17 @@ impl Rejection {
     }
 }
 
-/// A violation of the contract in a request. `Display` writes it as a sentence.
+/// A validation error in a request. `Display` formats it as a sentence.
 #[derive(Debug, Clone)]
 pub struct RequestViolation {
     /// The location, as it is written in a sentence.
     place: String,
-    /// JSON pointer to the invalid value: `/user/email` in the body, `/query/limit` for a
-    /// parameter.
+    /// A JSON pointer to the invalid value, such as `/user/email` for a body property or
+    /// `/query/limit` for a parameter.
     pub pointer: String,
     /// The first step to the value, if `pointer` does not contain it.
     root: Option<&'static str>,
-    /// A phrase that follows the name of the value, such as "must be a string".
+    /// The error message, worded to follow the value's name, such as "must be a string".
     pub message: String,
 }
 
@@ -238,14 +238,15 @@ impl RequestViolation {
         )
     }
 
-    /// The location and the names that lead to the value: `["body", "user", "email"]`,
-    /// `["query", "limit"]`.
+    /// Returns the path to the value, starting with its location in the request:
+    /// `["body", "user", "email"]` or `["query", "limit"]`.
+    #[doc(alias = "segments")]
     pub fn steps(&self) -> Vec<String> {
         let steps = self.pointer.split('/').skip(1).map(json_pointer::unescape);
         self.root.map(str::to_owned).into_iter().chain(steps).collect()
     }
 
-    /// The name of the invalid property or parameter: `user.email`, `limit`.
+    /// Returns the name of the invalid property or parameter, such as `user.email` or `limit`.
     pub fn property(&self) -> String {
         let steps = self.steps();
         match &steps[..] {

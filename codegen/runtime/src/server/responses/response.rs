@@ -90,10 +90,11 @@ impl HandlerResponse {
     }
 }
 
-/// The code of the problem in a response, stored in the response's extensions so that layers can
-/// count problems without parsing bodies.
+/// A response extension that holds the problem's error code, so layers can count problems without
+/// parsing bodies.
 ///
-/// Responses outside any operation carry it as well. Responses that are not coded problems do not.
+/// It's present on every problem response that has a code, including those produced outside of any
+/// operation, and absent otherwise.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct ProblemCode(pub &'static str);
 

@@ -22,19 +22,20 @@ const ACCEPT_PAUSE: Duration = Duration::from_millis(50);
 /// Time for cancelled requests to be dropped. Only one that blocks its thread needs more.
 const CANCELLATION: Duration = Duration::from_secs(1);
 
-/// The extension of requests beyond the limits. They should get the status 503.
+/// A request extension that marks requests exceeding the server's limits. Respond to them with 503.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct Overloaded;
 
-/// Only the loop of [`serve`](super::serve), for programs with their own signals, log and pages.
+/// Runs just the connection loop from [`serve`](super::serve), for programs that provide their own
+/// signal handling, logging and built-in endpoints.
 ///
-/// `respond` has to refuse requests with the extension [`Overloaded`]. If there is no room for its
-/// response to a `GET`, it is called again with that extension, for the same target, and with the
-/// `X-Request-Id` of that response. The limits are not fitted to the limit on open files, and a
-/// header section beyond them gets a 431 without a body.
+/// `respond` must reject requests that have the [`Overloaded`] extension. If there's no room to
+/// buffer its response to a `GET`, it's called again with that extension, the same URI and that
+/// response's `X-Request-Id`. The limits aren't adjusted to fit the open file limit, and requests
+/// that exceed the header limits get a 431 with no body.
 ///
-/// The future completes after `shutdown`, when all requests have ended. If it is dropped, they end
-/// at once.
+/// The future completes once `shutdown` has resolved and all requests have finished. Dropping it
+/// aborts them immediately.
 pub async fn serve_connections<R, F>(
     listener: TcpListener,
     limits: ConnectionLimits,

@@ -4,15 +4,15 @@ use crate::server::{Operation, ProblemCode, REQUEST_ID};
 use http::{Method, Response};
 use std::time::Duration;
 
-/// Properties of a response that metrics record.
+/// The details of a response that are recorded in metrics.
 #[derive(Debug, Clone, Copy)]
 #[non_exhaustive]
 pub struct LoggedResponse {
-    /// The id of the operation, or `none`.
+    /// The operation ID, or `none`.
     pub operation: &'static str,
     /// The status code.
     pub status: u16,
-    /// The code of the problem, or `none`.
+    /// The problem's error code, or `none`.
     pub code: &'static str,
 }
 
@@ -26,8 +26,8 @@ impl LoggedResponse {
     }
 }
 
-/// Writes the line that [`serve`](super::serve) logs for a request. `duration` is the time until
-/// the response began.
+/// Logs a request the same way [`serve`](super::serve) does. `duration` is how long it took to
+/// start responding.
 pub fn log_response<B>(
     method: &Method,
     response: &Response<B>,

@@ -25,8 +25,8 @@ const BOUNDS: [f64; 12] =
 /// A prime, which spreads addresses evenly.
 const SLOTS: usize = 509;
 
-/// The number and the duration of requests by operation, for a server that is built on
-/// [`serve_connections`](super::serve_connections). Clones share their values.
+/// Per-operation request counts and durations, for servers built on
+/// [`serve_connections`](super::serve_connections). Clones share the same metrics.
 ///
 /// ```
 /// use counterpart::server::{RequestMetrics, log_response};
@@ -40,7 +40,7 @@ const SLOTS: usize = 509;
 pub struct RequestMetrics(Arc<Table>);
 
 impl RequestMetrics {
-    /// Counts a response. `duration` is the time until it began.
+    /// Records a response. `duration` is how long it took to start responding.
     pub fn count(&self, response: LoggedResponse, duration: Duration) {
         let LoggedResponse { operation, status, code } = response;
         let series = self.0.series(Labels { operation, status, code });
@@ -55,8 +55,8 @@ impl RequestMetrics {
             .fetch_add(u64::try_from(duration.as_micros()).unwrap_or(0), Ordering::Relaxed);
     }
 
-    /// The text of `/metrics`. `others` has further metrics in the same format, without the line
-    /// `# EOF`.
+    /// Renders the body for `/metrics`. Pass any additional metrics in `others`, using the same
+    /// format but without the `# EOF` line.
     pub fn render(&self, others: &str) -> String {
         let mut registry = Registry::default();
         let mut out = String::new();
@@ -68,7 +68,7 @@ impl RequestMetrics {
         out
     }
 
-    /// The response with the text of [`render`](Self::render).
+    /// Returns the output of [`render`](Self::render) as an HTTP response.
     pub fn response(&self, others: &str) -> Response<Body> {
         uncached(MEDIA_TYPE, self.render(others))
     }

@@ -136,45 +136,46 @@ type Boxed<T> = Pin<Box<dyn Future<Output = T> + Send>>;
 /// # }
 /// ```
 ///
-/// - It speaks HTTP/1.1, and HTTP/2 with clients that begin with it. It does not terminate TLS.
-/// - Connections that are slow or idle are closed, and buffers are limited, according to the
+/// - It supports HTTP/1.1, and HTTP/2 with prior knowledge. It doesn't terminate TLS.
+/// - It closes slow or idle connections and limits buffering, as configured by
 ///   [`ConnectionLimits`].
-/// - If a caller disconnects, the handler of a safe method such as `GET` is dropped. All others run
-///   to their end.
-/// - Each request is logged with its id, operation, status and duration, at the level `INFO`.
-/// - At shutdown, the event streams of safe methods are cut at once, and other requests get
-///   [`shutdown_timeout`](ConnectionLimits::shutdown_timeout). A second signal cuts them too. The
-///   caller of a response that is cut sees an error.
-/// - Requests have the extension [`ConnectInfo<SocketAddr>`](axum::extract::ConnectInfo).
+/// - If the client disconnects, handlers for safe methods such as `GET` are dropped. All other
+///   handlers run to completion.
+/// - Each request is logged at `INFO` level with its ID, operation, status and duration.
+/// - On shutdown, event streams for safe methods are aborted immediately. Other requests have
+///   [`shutdown_timeout`](ConnectionLimits::shutdown_timeout) to finish, unless a second signal
+///   arrives. Clients see an aborted response as an error.
+/// - Requests carry the [`ConnectInfo<SocketAddr>`](axum::extract::ConnectInfo) extension.
 ///
 /// It fails only if it cannot listen for signals.
 ///
-/// You bind tokio's `TcpListener` yourself, so it can have IPv6, a free port, or a socket from
-/// systemd.
+/// You bind the tokio `TcpListener` yourself, so you can use IPv6, an ephemeral port or a socket
+/// passed by systemd.
 ///
-/// For several ports, call `serve` for each listener, with clones of one service or with different
-/// ones, and await all calls together. Each has its own limits and metrics.
+/// To listen on several ports, call `serve` once per listener and await the results concurrently.
+/// You can use clones of one service or different services. Each server has its own limits and
+/// metrics.
 pub fn serve(listener: TcpListener, app: impl Into<axum::Router>) -> Serve {
     let (app, contract) = App::new(app);
     let site = Site { app, contract, health: None, docs: None, metrics: None };
     Serve { listener, site, limits: ConnectionLimits::default(), shutdown: None }
 }
 
-/// A server that runs when it is awaited. [`serve`] creates it.
+/// A server that runs when awaited. Created by [`serve`].
 ///
-/// Its pages are public. Those of the documentation and the metrics take the place of responses
-/// with the status 404, so routes of the application have precedence.
+/// The built-in endpoints don't require authentication. The docs and metrics endpoints are
+/// fallbacks for 404 responses, so your own routes take precedence.
 ///
-/// The pages are outside of your router, and get no headers from a layer. But `serve` sends the
-/// metrics and the documentation only after the router has responded with 404, so a layer that
-/// refuses requests blocks them too.
+/// These endpoints live outside your router, so its layers can't add headers to them. However,
+/// `serve` only sends metrics and docs after the router has responded with 404, so a layer that
+/// rejects requests blocks them too.
 ///
-/// Requests for the health page and the metrics are logged too, with the operation `none`. No
-/// setting excludes single paths.
+/// Health and metrics requests are logged like any other, with the operation set to `none`. There's
+/// no setting to exclude individual paths.
 ///
-/// The paths of the documentation and the metrics are fixed, and lie outside a base path or the
-/// prefix of a nested service. To keep them private, block them in your proxy, or call `with_docs`
-/// only in development. A layer of the router can also require a password for these paths.
+/// The docs and metrics paths are fixed, and aren't affected by a base path or nesting prefix. To
+/// keep them private, block them at your proxy, or only call `with_docs` in development. You can
+/// also add a router layer that requires a password for these paths.
 #[must_use = "a server runs when it is awaited"]
 pub struct Serve {
     listener: TcpListener,
@@ -189,9 +190,10 @@ impl Serve {
         Self { limits, ..self }
     }
 
-    /// Refuses requests during overload, and those with too large header sections, with the
-    /// responses of this service's contract. A service that is passed to [`serve`] needs no such
-    /// call, but one within a router does.
+    /// Uses this service's contract for the rejections sent when the server is overloaded or a
+    /// request's headers are too large. You only need this if the service is inside a router,
+    /// rather than passed directly to [`serve`].
+    #[doc(alias = "with_rejections_of")]
     pub fn with_refusals_of(mut self, service: Service) -> Self {
         self.site.contract = Some(service);
         self
@@ -200,58 +202,61 @@ impl Serve {
     /// Serves an OpenAPI document at `/openapi.json`, and a viewer for it at `/docs`. Generated
     /// crates contain the document: `include_str!("../api/openapi.json")`.
     ///
-    /// The viewer loads nothing from other hosts, and adds 2 MB to the program.
+    /// The viewer doesn't load anything from other hosts, and adds 2 MB to your binary.
     ///
-    /// It is Swagger UI, and has no settings. Its button "Authorize" takes the credentials of the
-    /// document's `securitySchemes`, and forgets them when the page is reloaded. Its links are
-    /// relative, so it also works behind a reverse proxy that removes a prefix. It has no page for
-    /// OAuth's redirect, so it cannot log a user in at an identity provider. For Redoc, Scalar or
-    /// another path, serve `api/openapi.json` and the viewer's page on routes of your own.
+    /// The viewer is Swagger UI, and isn't configurable. Its "Authorize" button accepts credentials
+    /// for the document's `securitySchemes`, and forgets them when the page is reloaded. It uses
+    /// relative links, so it works behind a reverse proxy that strips a prefix. There's no OAuth
+    /// redirect page, so users can't log in through an identity provider. To use Redoc, Scalar or a
+    /// different path, serve `api/openapi.json` and the viewer from your own routes.
     ///
-    /// If you generate only a part of a document, `openapi.json` lacks the other operations. It
-    /// still shows those that the generator has skipped, and those that respond with 501. To hide
-    /// operations that you serve, pass a document without them to `with_docs`.
+    /// If you only generate part of a document, the other operations are left out of
+    /// `openapi.json`. It still includes operations that the generator skipped or that respond
+    /// with 501. To hide operations that you serve, remove them from the document you pass to
+    /// `with_docs`.
     pub fn with_docs(mut self, document: &'static str) -> Self {
         self.site.docs = Some(Docs { document, find_page: DocsPage::find });
         self
     }
 
-    /// Responds to `GET` and `HEAD` of this path, such as `/healthz`, with 200 and the text `ok`.
+    /// Adds a health endpoint at the given path, such as `/healthz`. It responds to `GET` and
+    /// `HEAD` with a 200 and the body `ok`.
     ///
-    /// The application does not see these requests, so that an operation such as `GET /{name}`
-    /// cannot fail a probe. Like all requests, they are refused while the server is overloaded.
+    /// These requests bypass your application, so an operation such as `GET /{name}` can't cause a
+    /// probe to fail. Like all requests, they're rejected while the server is overloaded.
     ///
-    /// Only a `GET` operation with exactly this path takes precedence. In a router, that needs
-    /// [`with_refusals_of`](Self::with_refusals_of), which names the service.
+    /// Only a `GET` operation with exactly this path takes precedence. For that to work when the
+    /// service is inside a router, pass it to [`with_refusals_of`](Self::with_refusals_of).
     ///
-    /// If the service is below a base path or nested under a prefix, the operation is too, so point
-    /// the probe there. A probe without the base path gets `ok`, although your handler has not run.
-    /// A probe without the prefix goes to your router, where a layer can refuse it, and gets that
-    /// `ok` if the router responds with 404.
+    /// If the service has a base path or is nested under a prefix, include that in the probe's URL
+    /// to reach the operation. A probe that omits the base path gets `ok` without running your
+    /// handler. A probe that omits the prefix goes to your router, where a layer can reject it, and
+    /// gets `ok` if the router responds with 404.
     pub fn with_health(mut self, path: impl Into<String>) -> Self {
         let path = format!("/{}", path.into().trim_start_matches('/'));
         self.site.health = Some(Health { path, is_declared: false });
         self
     }
 
-    /// Serves `/metrics` for Prometheus, with the number and duration of requests by operation.
+    /// Serves per-operation request counts and durations at `/metrics`, for Prometheus.
     ///
-    /// The metric `counterpart_http_requests_total` counts requests by operation, status and
-    /// problem code. `counterpart_http_request_duration_seconds` is a histogram of the time until
-    /// the response begins, by operation, with buckets from 5 ms to 10 s. Routes of your own and
-    /// unknown paths count as the operation `none`.
+    /// `counterpart_http_requests_total` counts requests by operation, status and problem code.
+    /// `counterpart_http_request_duration_seconds` is a per-operation histogram of the time taken
+    /// to start responding, with buckets from 5 ms to 10 s. For your own routes and unknown paths,
+    /// the operation is `none`.
     ///
-    /// Names, labels and buckets are fixed, and the metrics are on the port of the API. To change
-    /// any of that, or to use OpenTelemetry's metrics, omit `with_metrics`, and record each
+    /// The names, labels and buckets are fixed, and metrics are served on the same port as the API.
+    /// To change any of that, or to use OpenTelemetry metrics, omit `with_metrics` and record each
     /// request's operation in a layer.
     ///
-    /// `/metrics` takes no metrics of yours, so serve those on a route with another path.
+    /// You can't add custom metrics to `/metrics`, so serve them at a different path.
     pub fn with_metrics(mut self) -> Self {
         self.site.metrics = Some(RequestMetrics::default());
         self
     }
 
-    /// Shuts down when this future completes, and leaves signals to the program.
+    /// Shuts down when the given future completes, leaving signal handling to you.
+    #[doc(alias = "with_graceful_shutdown")]
     pub fn with_shutdown(self, shutdown: impl Future<Output = ()> + Send + 'static) -> Self {
         Self { shutdown: Some(Box::pin(shutdown)), ..self }
     }

@@ -11,8 +11,7 @@ const POLICY: HeaderValue = HeaderValue::from_static(
      'self'; base-uri 'none'; form-action 'none'; frame-ancestors 'none'",
 );
 
-/// A page of the documentation, for a server that is built on
-/// [`serve_connections`](super::serve_connections).
+/// An API documentation page, for servers built on [`serve_connections`](super::serve_connections).
 ///
 /// ```
 /// let page = counterpart::server::DocsPage::find("/openapi.json").unwrap();
@@ -30,7 +29,7 @@ enum Content {
 }
 
 impl DocsPage {
-    /// The page with this path: `/openapi.json`, `/docs`, or one below it.
+    /// Looks up the page for a path: `/openapi.json`, `/docs` or one of its subpaths.
     pub fn find(path: &str) -> Option<Self> {
         match path {
             "/openapi.json" => Some(Self(Content::Document)),
@@ -39,7 +38,7 @@ impl DocsPage {
         }
     }
 
-    /// The response with the page. `document` is the OpenAPI document as JSON.
+    /// Returns the page as an HTTP response. `document` is the OpenAPI document as JSON.
     pub fn response(self, document: &'static str) -> Response<Body> {
         match self.0 {
             Content::Document => uncached("application/json", document),
@@ -53,7 +52,7 @@ pub(super) fn uncached(media_type: &'static str, body: impl IntoResponse) -> Res
     ([(CONTENT_TYPE, media_type), (CACHE_CONTROL, "no-store")], body).into_response()
 }
 
-/// A file of the viewer that displays `/openapi.json`.
+/// A static file used by the viewer for `/openapi.json`.
 #[derive(Debug, PartialEq, Eq)]
 pub struct ViewerFile {
     path: &'static str,
@@ -85,12 +84,12 @@ static FILES: [ViewerFile; 6] = [
 ];
 
 impl ViewerFile {
-    /// The file with this path: `/docs`, or one below it.
+    /// Looks up the file for a path: `/docs` or one of its subpaths.
     pub fn find(path: &str) -> Option<&'static Self> {
         FILES.iter().find(|file| file.path == path)
     }
 
-    /// The response with the file.
+    /// Returns the file as an HTTP response.
     pub fn response(&self) -> Response<Body> {
         let mut response = Response::new(Body::from(self.content));
         let headers = response.headers_mut();

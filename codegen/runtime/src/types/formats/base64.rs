@@ -5,7 +5,7 @@ use base64::Engine;
 use base64::engine::general_purpose::STANDARD;
 use counterpart_formats::Format;
 
-/// Bytes that are sent as base64 with padding (RFC 4648).
+/// Binary data that's sent as padded base64 (RFC 4648).
 #[derive(Debug, Clone, PartialEq, Eq, Hash, PartialOrd, Ord, Default)]
 pub struct Base64(pub Vec<u8>);
 

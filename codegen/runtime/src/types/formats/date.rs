@@ -5,20 +5,21 @@ use counterpart_formats::Format;
 use counterpart_formats::date_time::{is_date, is_time, parse_date};
 
 super::validated_string! {
-    /// A date without a time, such as `2026-02-28`. From a tolerant client, it can have a time.
+    /// A calendar date, such as `2026-02-28`. Values received by a tolerant client may also include
+    /// a time.
     pub struct Date: Format::Date, is_date, is_timestamp;
 }
 
 super::validated_string! {
-    /// A time of day with its offset from UTC, such as `12:30:00Z`. From a tolerant client, it can
-    /// be any text.
+    /// A time of day with a UTC offset, such as `12:30:00Z`. Values received by a tolerant client
+    /// can be any string.
     ///
     /// For a local time without an offset, such as `12:30`, remove `format: time` from the schema.
     pub struct Time: Format::Time, is_time, super::any_text;
 }
 
 impl Date {
-    /// Year, month and day. Months and days start at 1.
+    /// Returns the year, month and day. Months and days start at 1.
     pub fn parts(&self) -> (u32, u32, u32) {
         parse_date(self.0.as_bytes())
             .or_else(|| Some(Timestamp::parse(&self.0)?.date))

@@ -9,10 +9,9 @@ use std::cmp::Ordering;
 use std::hash::{Hash, Hasher};
 use std::time::{Duration, SystemTime, UNIX_EPOCH};
 
-/// An instant, such as `2026-02-28T12:30:00Z`.
+/// A point in time, such as `2026-02-28T12:30:00Z`.
 ///
-/// It keeps the string that it was parsed from, but two values are equal if they are the same
-/// instant.
+/// The original string is preserved, but two values are equal if they represent the same instant.
 ///
 /// ```
 /// let berlin: counterpart::DateTime = "2026-02-28T13:30:00+01:00".parse()?;
@@ -21,8 +20,8 @@ use std::time::{Duration, SystemTime, UNIX_EPOCH};
 /// # Ok::<(), counterpart::Invalid>(())
 /// ```
 ///
-/// A value from `DateTime::now()` or a `SystemTime` is in UTC, with up to nine digits after the
-/// second.
+/// Values created from `DateTime::now()` or a `SystemTime` are in UTC, with up to nine fractional
+/// digits.
 #[derive(Clone)]
 pub struct DateTime {
     /// Milliseconds with an offset, and nanoseconds in UTC, need no allocation, which saves about
@@ -43,23 +42,23 @@ impl DateTime {
             .map(|timestamp| Self { text: text.into(), instant: timestamp.instant })
     }
 
-    /// The current time of the system clock.
+    /// Returns the current system time.
     pub fn now() -> Self {
         Self::try_from(crate::clock::system_time()).unwrap_or_else(|_| Self::of(0, 0))
     }
 
-    /// The string as it was received or written.
+    /// Returns the original string.
     pub fn as_str(&self) -> &str {
         self.text.as_str()
     }
 
-    /// Returns true if the string has an offset from UTC. Only tolerant clients accept one without,
-    /// which then counts as UTC in conversions and comparisons.
+    /// Returns `true` if the string includes a UTC offset. Only tolerant clients accept timestamps
+    /// without one, which are treated as UTC in conversions and comparisons.
     pub fn has_offset(&self) -> bool {
         Timestamp::parse(self.as_str()).is_none_or(|timestamp| timestamp.has_offset)
     }
 
-    /// Whole seconds since 1970-01-01T00:00:00Z.
+    /// Returns the number of whole seconds since 1970-01-01T00:00:00Z.
     pub fn unix_seconds(&self) -> i64 {
         self.instant.0
     }
@@ -103,7 +102,7 @@ fn digit(number: i64) -> char {
 impl TryFrom<SystemTime> for DateTime {
     type Error = Invalid;
 
-    /// Fails outside of the years 0 to 9999, which RFC 3339 cannot represent.
+    /// Fails if the year is outside the range that RFC 3339 can represent (0 to 9999).
     fn try_from(time: SystemTime) -> Result<Self, Invalid> {
         let range = -62_167_219_200..=253_402_300_799;
         let (seconds, nanoseconds) = match time.duration_since(UNIX_EPOCH) {

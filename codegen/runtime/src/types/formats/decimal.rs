@@ -11,10 +11,11 @@ use crate::json::scan::number_len;
 use crate::json::{Decode, Encode, Invalid, Number, Value, ViolationKind, Writer};
 use crate::types::own::{AsNumber, View};
 
-/// A number that keeps all of its digits, such as an amount of money.
+/// An arbitrary-precision number, such as an amount of money.
 ///
-/// It is compared by its value, and written as it was received. For arithmetic, parse its text into
-/// the type of a library such as `rust_decimal`, or choose that type in `counterpart.toml`.
+/// Values are compared numerically, but written exactly as they were received. For arithmetic,
+/// parse the string with a library such as `rust_decimal`, or configure that library's type in
+/// `counterpart.toml`.
 ///
 /// ```
 /// use counterpart::Decimal;
@@ -29,12 +30,12 @@ use crate::types::own::{AsNumber, View};
 pub struct Decimal(Box<str>);
 
 impl Decimal {
-    /// The number in the notation of JSON, which can have an exponent.
+    /// Returns the number in JSON notation, which may include an exponent.
     pub fn as_str(&self) -> &str {
         &self.0
     }
 
-    /// The nearest `f64`, which is infinite for a number beyond its range.
+    /// Returns the nearest `f64`, which is infinite if the number is out of range.
     pub fn to_f64(&self) -> f64 {
         self.0.parse().unwrap_or(f64::NAN)
     }
@@ -53,7 +54,7 @@ impl Default for Decimal {
 impl FromStr for Decimal {
     type Err = Invalid;
 
-    /// Accepts the numbers of JSON.
+    /// Parses a number in JSON notation.
     fn from_str(text: &str) -> Result<Self, Invalid> {
         if number_len(text.as_bytes()) == Some(text.len()) {
             Ok(Self(text.into()))
@@ -78,7 +79,7 @@ from_integers!(i32, i64, u32, u64);
 impl TryFrom<f64> for Decimal {
     type Error = Invalid;
 
-    /// The shortest number that is read as this `f64`. Fails unless it is finite.
+    /// Returns the shortest decimal that round-trips to this `f64`. Fails for NaN and infinities.
     fn try_from(number: f64) -> Result<Self, Invalid> {
         number.to_string().parse()
     }

@@ -4,24 +4,24 @@ use counterpart_formats::Format;
 use counterpart_formats::duration::is_duration;
 
 super::validated_string! {
-    /// A duration, such as `P1DT12H`. From a tolerant client, it can be any text.
+    /// A duration, such as `P1DT12H`. Values received by a tolerant client can be any string.
     ///
-    /// A `duration` follows RFC 3339, which allows neither fractions nor a gap between units, so
-    /// `PT1H5S` has to be `PT1H0M5S`.
+    /// The `duration` format follows RFC 3339, which doesn't allow fractions or skipped units, so
+    /// `PT1H5S` must be written as `PT1H0M5S`.
     pub struct Duration: Format::Duration, is_duration, super::any_text;
 }
 
 impl Duration {
-    /// Converts the duration, unless it contains years or months, which have no fixed length, or is
-    /// too long.
+    /// Converts to a standard library duration. Returns `None` if it's too long, or contains years
+    /// or months, which have no fixed length.
     ///
-    /// Of the texts that only tolerant clients accept, it converts ISO 8601 (`PT1H0.5S`) and the
-    /// `TimeSpan` of .NET (`1.02:03:04.5`), unless they are negative.
+    /// This also supports two formats that only tolerant clients accept, as long as the value isn't
+    /// negative: ISO 8601 (`PT1H0.5S`) and .NET's `TimeSpan` (`1.02:03:04.5`).
     pub fn to_std(&self) -> Option<std::time::Duration> {
         super::spellings::duration(&self.0)
     }
 
-    /// Creates a duration of whole seconds. The format has no fractions.
+    /// Creates a duration from whole seconds. The format doesn't support fractions.
     pub fn from_secs(seconds: u64) -> Self {
         Self(format!("PT{seconds}S").into())
     }

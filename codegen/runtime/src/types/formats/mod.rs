@@ -41,7 +41,7 @@ macro_rules! validated_string {
         #[derive(Clone, PartialEq, Eq, Hash, PartialOrd, Ord)]
         pub struct $name(Box<str>);
         impl $name {
-            /// The string as it was received or written.
+            /// Returns the original string.
             pub fn as_str(&self) -> &str {
                 &self.0
             }

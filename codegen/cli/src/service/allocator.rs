@@ -6,13 +6,13 @@ use super::Service;
 
 /// The comment on the allocator in an HTTP service. `docs/measurements.md` has the figures.
 pub(super) const HTTP_COMMENT: &str = "\
-/// With mimalloc, a large request takes a third fewer instructions than with glibc's allocator.
-/// It requires a C compiler and uses about 7 MB more memory under sustained load.";
+/// With mimalloc, a large request takes fewer instructions than with glibc's allocator.
+/// It requires a C compiler and uses more memory under sustained load.";
 
 /// The comment on the allocator in a gRPC service.
 pub(super) const GRPC_COMMENT: &str = "\
-/// In a client and server benchmark, mimalloc uses 4 to 12% less CPU time than glibc's allocator.
-/// It requires a C compiler and uses about 13 MB more memory.";
+/// In a client and server benchmark, mimalloc uses less CPU time than glibc's allocator.
+/// It requires a C compiler and uses more memory.";
 
 const CRATE: &str = "mimalloc";
 

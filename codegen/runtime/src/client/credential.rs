@@ -29,7 +29,7 @@ enum Kind {
     Transport,
 }
 
-/// A credential for a security scheme. `Debug` output hides it.
+/// A credential for a security scheme. It's redacted in `Debug` output.
 #[derive(Clone)]
 pub struct Credential(Kind);
 
@@ -50,7 +50,7 @@ pub struct OAuth2Flows {
 }
 
 impl Credential {
-    /// `Authorization: Bearer ...`
+    /// Sends a token as `Authorization: Bearer ...`.
     pub fn bearer(token: impl Into<TokenSource>) -> Self {
         Self::http("Bearer", token)
     }
@@ -75,7 +75,7 @@ impl Credential {
         self
     }
 
-    /// `Authorization: Basic ...`
+    /// Sends a username and password as `Authorization: Basic ...`.
     pub fn basic(user: &str, password: &str) -> Self {
         Self::http(
             "Basic",
@@ -83,31 +83,31 @@ impl Credential {
         )
     }
 
-    /// `Authorization` with another scheme.
+    /// Sends an `Authorization` header with a custom scheme.
     pub fn http(scheme: &str, value: impl Into<TokenSource>) -> Self {
         Self::in_header(AUTHORIZATION, format!("{scheme} "), value.into())
     }
 
-    /// An API key in a header field.
+    /// Sends an API key in a header.
     ///
     /// # Panics
     ///
-    /// If `name` is not a valid header name.
+    /// Panics if `name` isn't a valid header name.
     pub fn header(name: &'static str, value: impl Into<TokenSource>) -> Self {
         let name = HeaderName::from_bytes(name.as_bytes()).expect("contracts name header fields");
         Self::in_header(name, String::new(), value.into())
     }
 
-    /// An API key in the query.
+    /// Sends an API key as a query parameter.
     pub fn query(name: &str, value: impl Into<String>) -> Self {
         Self(Kind::Query(name.to_owned(), encoded(&value.into(), Keep::Unreserved)))
     }
 
-    /// An API key in a cookie. It is sent as it is, unless it has characters that cookies do not
-    /// allow, such as `;`. Then it is percent-encoded.
+    /// Sends an API key in a cookie. The value is only percent-encoded if it contains characters
+    /// that aren't allowed in cookies, such as `;`.
     ///
-    /// To send a cookie that the document lacks, pass this to `with_credential` of the client. It
-    /// is sent next to the cookie parameters.
+    /// To send a cookie that isn't in the document, pass this to the client's `with_credential`
+    /// method. It's sent alongside any cookie parameters.
     pub fn cookie(name: &str, value: impl Into<String>) -> Self {
         let value = value.into();
         let value =
@@ -115,7 +115,7 @@ impl Credential {
         Self(Kind::Cookie(name.to_owned(), value))
     }
 
-    /// A client certificate, which the transport presents.
+    /// Indicates that the transport presents a client certificate.
     pub fn mutual_tls() -> Self {
         Self(Kind::Transport)
     }

@@ -3,11 +3,11 @@
 use super::Transport;
 use std::sync::Arc;
 
-/// The server of a client: its base URL, or any [`Transport`].
+/// Where a client sends its requests: a base URL, or any [`Transport`].
 ///
-/// A URL selects `ReqwestTransport` if the feature `reqwest` or `reqwest-no-tls` is enabled, and
-/// otherwise `PlainHttpTransport` with the feature `plain-http`. An invalid URL is reported when a
-/// request is sent.
+/// A URL uses `ReqwestTransport` if the `reqwest` or `reqwest-no-tls` feature is enabled. Otherwise
+/// it uses `PlainHttpTransport`, which requires the `plain-http` feature. An invalid URL causes an
+/// error when you send a request.
 #[diagnostic::on_unimplemented(
     message = "a client cannot send its requests to `{Self}`",
     label = "expected a URL as `&str` or `String`, or a transport",

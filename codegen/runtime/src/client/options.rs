@@ -90,46 +90,51 @@ impl fmt::Debug for ClientOptions {
     }
 }
 
-/// The treatment of responses that depart from the contract.
+/// How a client handles responses that don't match the contract.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Default)]
 #[non_exhaustive]
 pub enum Tolerance {
-    /// Tolerant if the client was generated with `--tolerant`, and otherwise strict.
+    /// Tolerant if the client was generated with `--tolerant`, and strict otherwise.
     #[default]
     AsGenerated,
-    /// They are errors.
+    /// Treat mismatched responses as errors.
     Strict,
-    /// They are accepted as far as the generated types can hold them:
+    /// Accept mismatched responses, as long as the generated types can represent them:
     ///
-    /// - Values may exceed limits, spell formats in other ways, and have undeclared properties.
-    /// - `null` stands for an absent optional property, and otherwise for an empty array, map or
-    ///   `byte` string.
-    /// - JSON may repeat a property with an equal value, or have another media type. Broken
-    ///   characters become U+FFFD.
-    /// - The only body of a status may have any media type, and a string may lack its quotes.
-    ///   A web page or a problem is not taken for that body.
-    /// - A header field may be ISO-8859-1, or repeated with an equal value. An optional one that
-    ///   cannot be read is absent.
-    /// - An unlisted 2xx status other than 206 and 207 is read as a documented success that can
-    ///   hold its body.
+    /// - Values may exceed limits, use alternative notations for formats, and include undeclared
+    ///   properties.
+    /// - `null` is treated as absent for an optional property, and otherwise as an empty array, map
+    ///   or `byte` string.
+    /// - JSON may contain duplicate properties with equal values, or use a different media type.
+    ///   Invalid characters become U+FFFD.
+    /// - If a status has only one documented body, any media type is accepted, and a string may be
+    ///   unquoted. Web pages and problem documents are never treated as that body.
+    /// - Headers may be ISO-8859-1, or duplicated with equal values. An optional header that can't
+    ///   be parsed is treated as absent.
+    /// - An unlisted 2xx status other than 206 or 207 is decoded as a documented success response
+    ///   that fits its body.
     ///
-    /// Values that an enumeration does not list need open enumerations, which `--tolerant`
-    /// generates.
+    /// Accepting unlisted enum values requires open enums, which `--tolerant` generates.
     ///
-    /// A 2xx status that is not listed stays an error if its meaning is unclear. That is the case
-    /// if successes with different types can hold its body, or if the error for `default` can.
+    /// An unlisted 2xx status is still an error if it's ambiguous: that is, if its body fits
+    /// success responses of different types, or fits the `default` error.
     ///
-    /// These are the special cases of a body under another media type, where `Undocumented` is the
-    /// kind of the error:
+    /// Bodies with an unexpected media type have a few special cases. In this table, `Undocumented`
+    /// is the error kind:
     ///
-    /// | case | result |
+    /// | Response | Result |
     /// |---|---|
-    /// | a web page without `Content-Disposition`, such as the sign-in page of a proxy | `Undocumented` |
+    /// | a web page without `Content-Disposition`, such as a proxy's sign-in page | `Undocumented` |
     /// | `application/problem+json` or `application/problem+xml` | `Undocumented` |
-    /// | a file or JSON lines that are labelled `text/html`, without `Content-Disposition` | read into memory first, to check that they are no web page, so `with_body_limit` applies |
-    /// | the error for `default` lists the media type, and can hold the body | that error |
-    /// | a form or a stream of events that does not look like one | `Undocumented` |
-    /// | a stream of events under another media type | delivered only after it has ended, which must be within the timeout |
-    /// | `application/json; version=3`, if the status lists `application/json` only with other versions | `Undocumented` |
+    /// | a file or JSON Lines labeled `text/html`, without `Content-Disposition` | buffered first |
+    /// | a body and media type that fit the `default` error | that error |
+    /// | a form or event stream that doesn't look like one | `Undocumented` |
+    /// | an event stream with a different media type | delivered only once it has ended |
+    /// | `application/json; version=3`, if the status only lists other versions | `Undocumented` |
+    ///
+    /// A body labeled `text/html` is buffered to check that it isn't a web page, so
+    /// `with_body_limit` applies. An event stream with a different media type must end within the
+    /// timeout.
+    #[doc(alias = "Lenient")]
     Tolerant,
 }

@@ -25,11 +25,10 @@ const NO_TLS: &str = "`PlainHttpTransport` has no TLS: for `https`, use `Reqwest
 const INVALID: &str =
     "the base URL must look like `http://host:port/path`, without credentials, query or fragment";
 
-/// Sends requests over HTTP/1.1 without TLS, for tests and for servers on the same machine or in a
-/// trusted network.
+/// A transport that uses HTTP/1.1 without TLS, for tests, local servers and trusted networks.
 ///
-/// It reuses connections and follows no redirects. For `https`, proxies, compression and requests
-/// of OAuth2 tokens, use `ReqwestTransport` with the feature `reqwest`.
+/// It reuses connections and doesn't follow redirects. For `https`, proxies, compression or OAuth2
+/// token requests, enable the `reqwest` feature and use `ReqwestTransport`.
 #[derive(Clone)]
 pub struct PlainHttpTransport {
     client: Client<HttpConnector, Body>,
@@ -38,10 +37,10 @@ pub struct PlainHttpTransport {
 }
 
 impl PlainHttpTransport {
-    /// Creates a transport for the server at this base URL. A path in the URL precedes the path of
-    /// every operation.
+    /// Creates a transport for the given base URL. Any path in the URL is prepended to each
+    /// operation's path.
     ///
-    /// An invalid base URL, or one with `https`, is reported when a request is sent.
+    /// An invalid or `https` base URL causes an error when you send a request.
     pub fn new(base: impl Into<String>) -> Self {
         let mut connector = HttpConnector::new();
         connector.set_connect_timeout(Some(CONNECT_TIMEOUT));
@@ -72,7 +71,7 @@ fn checked_base(base: &str) -> Result<String, &'static str> {
     Ok(format!("http://{authority}{}", url.path().trim_end_matches('/')))
 }
 
-/// Some APIs have their key in the path, so only host and port are shown.
+/// Only prints the host and port, because some APIs put their key in the path.
 impl fmt::Debug for PlainHttpTransport {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         let base = self.base_url();

@@ -14,8 +14,8 @@ use http::header::HOST;
 use std::borrow::Cow;
 use std::pin::Pin;
 
-/// Sends a request that the contract lacks, or describes wrongly. Every generated client of the
-/// interface `v4` implements it.
+/// Sends requests that the contract omits or describes incorrectly. Implemented by every client
+/// generated with the `v4` interface.
 ///
 /// ```
 /// use counterpart::client::{Error, SendRaw};
@@ -26,19 +26,20 @@ use std::pin::Pin;
 /// }
 /// ```
 ///
-/// If the client has an operation of this name, write `SendRaw::send_raw(&client, request)`.
+/// If the client has an operation with the same name, call it as
+/// `SendRaw::send_raw(&client, request)`.
 pub trait SendRaw {
-    /// Sends a request with the base URL, header fields, timeouts and repetition of the client, and
-    /// with all its credentials. A header field of the request replaces any other with its name.
+    /// Sends a request using the client's base URL, headers, timeouts, retry policy and all of its
+    /// credentials. Headers on the request override any others with the same name.
     ///
-    /// The URI is a path with an optional query, which follows the base URL. A URI with a host is
-    /// refused with [`InvalidRequest`](super::ErrorKind::InvalidRequest), and so is a segment `..`.
-    /// A header field `Host` is not sent. So credentials never go to another server.
+    /// The URI must be a path with an optional query, and is appended to the base URL. To keep
+    /// credentials from reaching another server, a URI with a host or a `..` segment is rejected
+    /// with [`InvalidRequest`](super::ErrorKind::InvalidRequest), and any `Host` header is dropped.
     ///
-    /// A response with any status is `Ok`, and is not checked. The body of a success arrives like a
-    /// download, and any other body within the client's limit for bodies.
+    /// Returns `Ok` for any status, without validating the response. A successful response's body
+    /// is streamed like a download, while other bodies are subject to the client's body limit.
     ///
-    /// A token from `OAuth2` has only the scopes that your program names.
+    /// `OAuth2` tokens only include the scopes that you request explicitly.
     fn send_raw(
         &self,
         request: http::Request<impl Into<Body>>,

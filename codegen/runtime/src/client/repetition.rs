@@ -5,13 +5,13 @@ use std::time::Duration;
 /// The statuses that count as temporary, unless a [`Repetition`] has others.
 pub(crate) const TEMPORARY_STATUSES: &[u16] = &[408, 429, 502, 503, 504];
 
-/// Repeats calls after temporary failures: a broken connection, a timeout, a failed request for a
-/// token, or a response with one of the [statuses](Self::statuses).
+/// A retry policy for transient failures: broken connections, timeouts, failed token requests and
+/// [certain statuses](Self::statuses).
 ///
-/// Every client has one, which its method `with_repetition` replaces.
+/// Every client has a default policy, which you can replace using `with_repetition`.
 ///
-/// A request is only repeated if that cannot do the work twice. It must meet one of these
-/// conditions:
+/// A request is only retried if doing so can't perform the operation twice. One of the following
+/// must be true:
 ///
 /// - Its method is idempotent: `GET`, `HEAD`, `PUT`, `DELETE`, `OPTIONS` or `TRACE`.
 /// - It has an `Idempotency-Key`, which the client can [generate](Self::idempotency_keys).
@@ -19,8 +19,8 @@ pub(crate) const TEMPORARY_STATUSES: &[u16] = &[408, 429, 502, 503, 504];
 ///   call](super::CallOptions::idempotent).
 /// - The failed attempt certainly had no effect, for example because it was never sent or got 429.
 ///
-/// A problem with `retry` in the contract is repeated as the contract specifies, within the budget
-/// and the deadline. A request with a streamed body is never repeated.
+/// Problems that specify `retry` in the contract are retried accordingly, within the budget and
+/// deadline. Requests with a streaming body are never retried.
 ///
 /// ```
 /// # use std::time::Duration;
@@ -42,23 +42,22 @@ pub struct Repetition {
     pub(super) keys: IdempotencyKeys,
 }
 
-/// The requests for which a client generates an `Idempotency-Key`, unless the caller has set one
-/// that is not empty.
+/// Controls which requests get a generated `Idempotency-Key`. A non-empty key set by the caller is
+/// always kept.
 ///
-/// A key is a random UUID. All attempts of a call have the same key, and every call has another
-/// one.
+/// Each call gets a new random UUID, which is reused for its retries.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Default)]
 #[non_exhaustive]
 pub enum IdempotencyKeys {
-    /// The client generates no keys.
+    /// Never generate keys.
     Never,
-    /// Requests get a key if their operation documents this header parameter as optional.
+    /// Generate a key if the operation documents the header as optional.
     ///
-    /// A required one is an argument of the client's method, so the caller passes the key.
+    /// If the header is required, you pass the key as an argument to the client method.
     #[default]
     Documented,
-    /// Every `POST` and `PATCH` gets a key too, for APIs that honour keys without documenting them.
-    /// **A server that ignores the key may do the work twice.**
+    /// Also generate a key for every `POST` and `PATCH`, for APIs that support keys without
+    /// documenting them. **A server that ignores the key may perform the operation twice.**
     Always,
 }
 
@@ -77,34 +76,33 @@ impl Default for Repetition {
 }
 
 impl Repetition {
-    /// Sets the maximum number of attempts of a call, including the first one. Default: 3.
+    /// Sets the maximum number of attempts per call, including the first. The default is 3.
     #[must_use]
     pub fn attempts(self, attempts: u32) -> Self {
         Self { attempts, ..self }
     }
 
-    /// Sets the limit of the delay before the second attempt, which doubles for each further one up
-    /// to `longest`. The delay is chosen at random below the limit, so that clients do not return
-    /// all at once. Default: 500 ms and 20 s.
+    /// Configures exponential backoff. The maximum delay starts at `first` and doubles with each
+    /// retry, up to `longest`. The actual delay is a random value below that maximum, so clients
+    /// don't all retry at once. The defaults are 500 ms and 20 seconds.
     ///
-    /// `Retry-After` can extend a delay, up to the limit of the client's `with_longest_delay`.
+    /// `Retry-After` can extend the delay, up to the client's `with_longest_delay` limit.
     #[must_use]
     pub fn backoff(self, first: Duration, longest: Duration) -> Self {
         Self { first_delay: first, longest_delay: longest, ..self }
     }
 
-    /// Replaces the statuses of errors that count as temporary. Default: 408, 429, 502, 503
-    /// and 504.
+    /// Sets which error statuses count as transient. The defaults are 408, 429, 502, 503 and 504.
     #[must_use]
     pub fn statuses(self, statuses: impl IntoIterator<Item = u16>) -> Self {
         Self { statuses: statuses.into_iter().collect(), ..self }
     }
 
-    /// Limits the repetitions that a client and its clones make without success, so that they do
-    /// not multiply the load of a server that is down. Default: 100.
+    /// Sets the retry budget: how many unsuccessful retries a client and its clones may make. This
+    /// avoids multiplying the load on a server that's down. The default is 100.
     ///
-    /// A call that succeeds after a repetition earns one repetition back, and so do five calls that
-    /// succeed at once. The first attempt of a call is always made.
+    /// One retry is refunded for each call that succeeds after retrying, and for every five calls
+    /// that succeed on the first attempt. The budget never blocks a call's first attempt.
     #[must_use]
     pub fn budget(self, repetitions: u32) -> Self {
         Self { budget: repetitions, ..self }
@@ -117,7 +115,8 @@ impl Repetition {
         Self { deadline: Some(deadline), ..self }
     }
 
-    /// Selects the requests that get a generated key. Default: [`IdempotencyKeys::Documented`].
+    /// Sets which requests get a generated idempotency key. The default is
+    /// [`IdempotencyKeys::Documented`].
     #[must_use]
     pub fn idempotency_keys(self, keys: IdempotencyKeys) -> Self {
         Self { keys, ..self }

@@ -6,8 +6,9 @@ use bytes::Bytes;
 use http::{HeaderMap, StatusCode};
 use std::fmt;
 
-/// A successful response with its status, header fields and body. `Debug` output omits the values
-/// of the header fields, and the body.
+/// A successful response, including its status, headers and body. `Debug` output omits header
+/// values and the body.
+#[doc(alias = "Response")]
 #[derive(Clone)]
 pub struct Reply<R> {
     value: R,
@@ -23,27 +24,27 @@ impl<R> Reply<R> {
         Reply { value: (), response: self.response }
     }
 
-    /// The status code.
+    /// Returns the status code.
     pub fn status(&self) -> StatusCode {
         self.response.status
     }
 
-    /// All header fields, also those that the contract does not document.
+    /// Returns all response headers, including undocumented ones.
     pub fn headers(&self) -> &HeaderMap {
         &self.response.headers
     }
 
-    /// The body as it arrived. It is empty if the value has the body as a stream.
+    /// Returns the raw body. It's empty if the decoded value exposes the body as a stream.
     pub fn body(&self) -> &Bytes {
         &self.response.body
     }
 
-    /// The decoded response, with the header fields that the contract documents.
+    /// Returns the decoded response, including its documented headers.
     pub fn value(&self) -> &R {
         &self.value
     }
 
-    /// Returns the decoded response, and drops the rest.
+    /// Consumes the reply, returning the decoded response.
     pub fn into_value(self) -> R {
         self.value
     }

@@ -6,22 +6,23 @@
 use super::{Client, Inner, Transport};
 use std::sync::Arc;
 
-/// A server that the contract names for some of its operations. The generated module `client` has a
-/// constant for each.
+/// A server that the contract specifies for particular operations. The generated `client` module
+/// has a constant for each one.
 ///
-/// A client that you create with `Client::new(url)` sends such an operation to the first of its
-/// servers, by these rules:
+/// A client created with `Client::new(url)` uses the first server listed for the operation, as
+/// follows:
 ///
-/// | the operation's server | the request goes to |
+/// | The operation's server | Where the request goes |
 /// |---|---|
 /// | a relative URL | that URL, resolved against `url` |
 /// | an absolute URL, if `url` is the document's first server, `SERVERS[0]` | that URL |
 /// | an absolute URL, with any other `url` | `url` |
 ///
-/// All servers get the same credentials, which is why a client for a staging host or a mock stays
-/// there. A client that you create from a transport sends all operations to that transport.
+/// All servers receive the same credentials, which is why a client pointed at a staging host or a
+/// mock doesn't switch hosts. A client created from a transport sends every operation through that
+/// transport.
 ///
-/// To choose yourself, pass the server's constant to `with_server`, as in
+/// To override this, pass the server's constant to `with_server`, as in
 /// `client.with_server(SERVER_UPLOADS_GITHUB_COM, transport)`.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct OperationServer(&'static str);
@@ -32,7 +33,8 @@ impl OperationServer {
         Self(url)
     }
 
-    /// The URL in the contract, with the default value of each variable. It can be relative.
+    /// Returns the URL from the contract, with variables replaced by their defaults. It may be
+    /// relative.
     pub const fn url(self) -> &'static str {
         self.0
     }

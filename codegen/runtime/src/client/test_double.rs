@@ -15,7 +15,7 @@ use std::collections::VecDeque;
 use std::fmt;
 use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 
-/// A transport that responds without a network, for tests of code that calls an API.
+/// A mock transport that returns canned responses, for testing code that calls an API.
 ///
 /// ```
 /// use counterpart::client::TestDouble;
@@ -35,17 +35,17 @@ use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 /// # }
 /// ```
 ///
-/// The client repeats a call after a prepared failure as usual, but without a delay.
+/// The client retries simulated failures as usual, but without waiting.
 ///
-/// The client checks responses as usual, so a response that violates the contract fails the test.
-/// To test against handlers, use a service as the transport instead.
+/// The client validates responses as usual, so a response that violates the contract fails the
+/// test. To test against real handlers, use a service as the transport instead.
 ///
-/// A test double responds at once. To test a timeout, write a transport whose `send` gives
+/// A test double responds immediately. To test a timeout, write a transport whose `send` returns
 /// `Err(TransportError::TimedOut)`.
 ///
-/// A double chooses its response only by the operation, and not by parameters or the body. A call
-/// of an operation without a prepared response fails with the kind `Transport`, and is not in
-/// `requests`.
+/// Responses are matched by operation only, not by parameters or body. Calling an operation that
+/// has no queued response fails with a `Transport` error, and isn't recorded in `requests`.
+#[doc(alias = "Mock", alias = "Stub")]
 #[derive(Clone, Default)]
 pub struct TestDouble(Arc<Mutex<Vec<Calls>>>);
 
@@ -63,15 +63,15 @@ enum Step {
 }
 
 impl TestDouble {
-    /// Adds a success for the operation with the request type `Q`, whose call then gives `body`.
-    /// Several responses are sent one after the other; the last one is repeated.
+    /// Queues a successful response containing `body` for the operation whose request type is `Q`.
+    /// Queued responses are returned in order, and the last one repeats.
     ///
-    /// For a success with required header fields or a stream, use
+    /// For a response with required headers or a streaming body, use
     /// [`respond_with`](Self::respond_with).
     ///
     /// # Panics
     ///
-    /// If the value cannot be sent in the media type of the response.
+    /// Panics if the value can't be encoded in the response's media type.
     pub fn succeed<Q: Operation<Output: Encode>>(&self, body: Q::Output) {
         let first = Q::Response::SPECS.first();
         let mut draft = Draft::default();
@@ -97,12 +97,12 @@ impl TestDouble {
         self.respond_with_draft::<Q>(draft);
     }
 
-    /// Adds a response with any status and any JSON body. For responses without a body, the value
-    /// does not matter.
+    /// Queues a response with an arbitrary status and JSON body. For responses that have no body,
+    /// you can pass any value.
     ///
     /// # Panics
     ///
-    /// If `status` is not a status code.
+    /// Panics if `status` isn't a valid status code.
     pub fn respond<Q: Request>(&self, status: u16, body: &(impl Encode + ?Sized)) {
         let status = StatusCode::from_u16(status).expect("a status code has three digits");
         self.respond_with_http::<Q>(http_response(
@@ -112,12 +112,12 @@ impl TestDouble {
         ));
     }
 
-    /// Adds a value of the operation's response or error enum, with the status, header fields and
-    /// body that a generated server would send. A streamed body can be sent only once.
+    /// Queues a variant of the operation's response or error enum, with the status, headers and
+    /// body that a generated server would send. A streaming body can only be sent once.
     ///
     /// # Panics
     ///
-    /// If the value cannot be sent, for example because a header field has a line break.
+    /// Panics if the value can't be sent, for example because a header contains a line break.
     pub fn respond_with<Q: Request>(&self, response: &(impl Response + Write)) {
         let mut draft = Draft::default();
         response.write(&mut draft);
@@ -139,17 +139,17 @@ impl TestDouble {
         self.respond_with_http::<Q>(http_response(status, draft.take_headers(), body));
     }
 
-    /// Adds any HTTP response, such as one with header fields that the contract does not document.
+    /// Queues an arbitrary HTTP response, such as one with undocumented headers.
     pub fn respond_with_http<Q: Request>(&self, response: http::Response<impl Into<Body>>) {
         self.add::<Q>(Step::Response(Box::new(response.map(Into::into))));
     }
 
-    /// Breaks the connection instead of sending a response.
+    /// Queues a simulated connection failure instead of a response.
     pub fn fail<Q: Request>(&self) {
         self.add::<Q>(Step::Failure);
     }
 
-    /// The requests that an operation has received so far.
+    /// Returns the requests that an operation has received so far.
     pub fn requests<Q: Request>(&self) -> Vec<http::Request<Bytes>> {
         self.calls()
             .iter()

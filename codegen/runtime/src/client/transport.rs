@@ -5,25 +5,25 @@ use crate::message::body::Body;
 use std::pin::Pin;
 use std::sync::Arc;
 
-/// The future of a response.
+/// The response future returned by a transport.
 pub type TransportFuture<'t> =
     Pin<Box<dyn Future<Output = Result<http::Response<Body>, TransportError>> + Send + 't>>;
 
-/// Sends requests to a server. The request target contains no host, because the transport knows its
-/// server.
+/// Sends HTTP requests to a server. Request URIs don't include a host, because the transport
+/// already knows where to send them.
 ///
-/// Implement it to use hyper, a tower service or the HTTP functions of a WebAssembly host, or to
-/// return prepared responses in tests. Pass your value to `Client::new`. The generated crate then
-/// needs only its feature `client`.
+/// Implement this trait to use hyper, a tower service or a WebAssembly host's HTTP functions, or to
+/// return canned responses in tests. Pass your transport to `Client::new`. The generated crate then
+/// only needs its `client` feature.
 ///
-/// `Body` is an `http_body::Body`, and `Body::from_http` converts that of your library. Return a
-/// failure as `TransportError::new(error)`, or as `TransportError::not_sent(error)` if nothing was
-/// sent, so that even a `POST` is repeated.
+/// `Body` implements `http_body::Body`, and `Body::from_http` wraps your library's body type.
+/// Report failures with `TransportError::new(error)`. If nothing was sent, use
+/// `TransportError::not_sent(error)`, which allows even a `POST` to be retried.
 ///
-/// In a browser, write a transport for other options of `fetch`, such as cookies for another
-/// origin. Its future has to be `Send`, so wrap it in a `SendWrapper` of the crate `send_wrapper`.
+/// In a browser, write a transport if you need other `fetch` options, such as cross-origin cookies.
+/// Its future must be `Send`, so wrap it in a `SendWrapper` from the `send_wrapper` crate.
 ///
-/// This transport logs the requests of another one:
+/// This example wraps another transport to log its requests:
 ///
 /// ```
 /// use counterpart::Body;
@@ -54,26 +54,25 @@ pub type TransportFuture<'t> =
 /// let client = gitea::client::Client::new(transport);
 /// ```
 pub trait Transport: Send + Sync {
-    /// Sends a request. The future completes as soon as the header fields of the response have
-    /// arrived.
+    /// Sends a request. The future completes as soon as the response headers arrive.
     fn send(&self, request: http::Request<Body>) -> TransportFuture<'_>;
 
-    /// The scheme, host, port and path that precede every request target, without credentials and
-    /// query.
+    /// Returns the scheme, host, port and path that are prepended to every request, without any
+    /// credentials or query.
     ///
-    /// A [list](super::ListItems) compares the URL of the next page with it. Without it, a list
-    /// only takes the query from an absolute URL, and refuses one with another path. A transport
-    /// that wraps another one should pass it on.
+    /// [Pagination](super::ListItems) checks next-page URLs against this. If it's `None`, only the
+    /// query of an absolute URL is used, and URLs with a different path are rejected. Wrapper
+    /// transports should delegate this method.
     fn base_url(&self) -> Option<http::Uri> {
         None
     }
 
-    /// Returns true if [`send`](Self::send) can make several requests, because it repeats them or
+    /// Returns `true` if [`send`](Self::send) may make more than one request, because it retries or
     /// follows redirects.
     ///
-    /// The last response then proves nothing about the first request, so no
-    /// [`Verdict`](super::Verdict) rules out an effect. A transport that wraps another one should
-    /// pass it on.
+    /// In that case, the last response says nothing about the first request, so a
+    /// [`Verdict`](super::Verdict) can't rule out side effects. Wrapper transports should delegate
+    /// this method.
     fn may_send_again(&self) -> bool {
         false
     }

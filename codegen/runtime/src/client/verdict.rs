@@ -12,24 +12,25 @@ use crate::message::body::BodyError;
 use crate::message::{Effect, ResponseSpec, RetryWhen};
 use http::StatusCode;
 
-/// The advice to the caller after a call has failed.
+/// Advice on what to do after a failed call.
 ///
-/// It follows from `retry` and `effect` of a problem in the contract, from the status, and from all
-/// attempts of the call.
+/// It's based on the problem's `retry` and `effect` in the contract, the status, and every attempt
+/// that the call made.
 ///
-/// For example, if the first attempt of a `DELETE` times out and the second one gets 404, the first
-/// one may have deleted the thing, so the outcome is unknown.
+/// For example, if a `DELETE` times out and its retry gets a 404, the first attempt may have
+/// deleted the resource, so the outcome is unknown.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
 pub enum Verdict {
-    /// The same call may succeed later, and making it again does no harm: it had no effect, it is
-    /// idempotent, or the contract allows it.
+    /// The call may succeed later, and is safe to retry: it had no effect, it's idempotent, or the
+    /// contract allows retries.
+    #[doc(alias = "Retry")]
     Repeat,
-    /// The request rests on an outdated state, or only a part of it was carried out. Read the
-    /// current state, and make a new request.
+    /// The request was based on stale state, or was only partly applied. Read the current state,
+    /// then make a new request.
     ReadFirst,
-    /// The server may have done the work. Find out before you make the call again.
+    /// The server may have performed the operation. Check before retrying.
     OutcomeUnknown,
-    /// Nothing has changed, and there is no sign that the same call would succeed later.
+    /// Nothing changed, and there's no sign that a retry would succeed.
     Final,
 }
 

@@ -11,8 +11,8 @@ use std::time::Duration;
 /// Anything longer is a sentence, which can quote the request.
 const LONGEST_CODE: usize = 64;
 
-/// The reason why [`OAuth2`](super::OAuth2) has no token. Neither `Display` nor `Debug` shows
-/// secrets or tokens.
+/// The error returned when [`OAuth2`](super::OAuth2) fails to obtain a token. Neither `Display` nor
+/// `Debug` reveals secrets or tokens.
 ///
 /// ```
 /// use std::error::Error;
@@ -58,18 +58,18 @@ pub(super) struct Head {
 }
 
 impl OAuth2Error {
-    /// The status code, if the server has responded without a token.
+    /// Returns the status code, if the server responded but didn't issue a token.
     pub fn status(&self) -> Option<StatusCode> {
         Some(self.refusal()?.status)
     }
 
-    /// The property `error` of the response, such as `invalid_client`.
+    /// Returns the response's `error` property, such as `invalid_client`.
     pub fn code(&self) -> Option<&str> {
         self.refusal()?.code.as_deref()
     }
 
-    /// The property `error_description` of the response. Some servers quote the secret or the token
-    /// in it.
+    /// Returns the response's `error_description` property. Note that some servers include the
+    /// secret or token in it.
     pub fn description(&self) -> Option<&str> {
         self.refusal()?.description.as_deref()
     }

@@ -17,11 +17,11 @@ use std::sync::Arc;
 
 type Storing = Pin<Box<dyn Future<Output = Result<(), BoxError>> + Send>>;
 
-/// Requests access tokens with client credentials or with a refresh token.
+/// Fetches access tokens using client credentials or a refresh token.
 ///
-/// Pass it wherever a client accepts a token. For a security scheme with OAuth flows, a generated
-/// client supplies the URL and the scopes from its document, so
-/// `client.with_login(OAuth2::client_credentials(id, secret))` is enough.
+/// Pass it wherever a client accepts a token. If the security scheme defines OAuth flows, the
+/// generated client fills in the URL and scopes from the document, so
+/// `client.with_login(OAuth2::client_credentials(id, secret))` is all you need.
 ///
 /// ```
 /// use billing::client::Client;
@@ -32,11 +32,11 @@ type Storing = Pin<Box<dyn Future<Output = Result<(), BoxError>> + Send>>;
 /// let client = Client::new("http://localhost:8080").with_login(login);
 /// ```
 ///
-/// Tokens are renewed as by [`TokenSource::renewable`]. If that fails, the call fails with the kind
-/// [`Token`](super::ErrorKind::Token), and the source of its error is an [`OAuth2Error`].
+/// Tokens are renewed as described in [`TokenSource::renewable`]. If renewal fails, the call
+/// returns an error of kind [`Token`](super::ErrorKind::Token) whose source is an [`OAuth2Error`].
 ///
-/// To share the tokens among several clients, convert this into a [`TokenSource`] and clone that.
-/// The first client then supplies the URL and the transport.
+/// To share tokens between clients, convert this into a [`TokenSource`] and clone it. The first
+/// client then supplies the URL and transport.
 pub struct OAuth2 {
     client_id: String,
     client_secret: Option<String>,
@@ -51,10 +51,10 @@ pub struct OAuth2 {
 }
 
 impl OAuth2 {
-    /// Requests tokens for the program itself.
+    /// Uses the client credentials flow, which authenticates the application itself.
     ///
-    /// The defaults come from the flow `clientCredentials` of the document: its `tokenUrl`, and
-    /// the scopes that the operation of a call requires. Each set of scopes gets its own token.
+    /// By default, this uses the `tokenUrl` from the document's `clientCredentials` flow, and
+    /// requests the scopes that each operation requires. Each set of scopes gets its own token.
     pub fn client_credentials(
         client_id: impl Into<String>,
         client_secret: impl Into<String>,
@@ -62,11 +62,11 @@ impl OAuth2 {
         Self::new(client_id.into()).with_client_secret(client_secret)
     }
 
-    /// Requests tokens for a user who has signed in before.
+    /// Uses a refresh token to act on behalf of a user who has already signed in.
     ///
-    /// The default URL is the `refreshUrl` of the document, or else its `tokenUrl`. By default, the
-    /// tokens have the scopes that the user has granted. If the server replaces the refresh token,
-    /// the new one is used from then on, and passed to [`on_rotation`](Self::on_rotation).
+    /// The URL defaults to the document's `refreshUrl`, falling back to its `tokenUrl`. By default,
+    /// tokens have the scopes that the user granted. If the server rotates the refresh token, the
+    /// new one is passed to [`on_rotation`](Self::on_rotation) and used from then on.
     pub fn refresh_token(client_id: impl Into<String>, refresh_token: impl Into<String>) -> Self {
         Self { refresh_token: Some(refresh_token.into()), ..Self::new(client_id.into()) }
     }
@@ -85,59 +85,59 @@ impl OAuth2 {
         }
     }
 
-    /// Sets the secret of a confidential client. It is sent with Basic authentication
+    /// Sets the secret for a confidential client. It's sent using Basic authentication
     /// (`client_secret_basic`).
     #[must_use]
     pub fn with_client_secret(self, client_secret: impl Into<String>) -> Self {
         Self { client_secret: Some(client_secret.into()), ..self }
     }
 
-    /// Sends the client's ID and secret in the body instead (`client_secret_post`).
+    /// Sends the client ID and secret in the request body instead (`client_secret_post`).
     #[must_use]
     pub fn with_secret_in_body(self) -> Self {
         Self { sends_secret_in_body: true, ..self }
     }
 
-    /// Replaces the URL of the document.
+    /// Overrides the document's token URL.
     ///
-    /// Like that one, it can be relative to the base URL of the client: for
-    /// `https://api.example/v1`, `token` is `https://api.example/v1/token`, and `/token` is
-    /// `https://api.example/token`.
+    /// As in the document, it can be relative to the client's base URL. Given
+    /// `https://api.example/v1`, `token` resolves to `https://api.example/v1/token`, and `/token`
+    /// resolves to `https://api.example/token`.
     ///
-    /// `OAuth2` has no discovery, so a scheme `openIdConnect` always needs this method.
+    /// `OAuth2` doesn't support discovery, so this method is required for `openIdConnect` schemes.
     #[must_use]
     pub fn with_token_url(self, url: impl Into<String>) -> Self {
         Self { token_url: Some(url.into()), ..self }
     }
 
-    /// Asks for these scopes for all calls. Without any, the server chooses them.
+    /// Requests these scopes for every call. If the list is empty, the server chooses the scopes.
     #[must_use]
     pub fn with_scopes(self, scopes: impl IntoIterator<Item = impl Into<String>>) -> Self {
         Self { scopes: Some(scopes.into_iter().map(Into::into).collect()), ..self }
     }
 
-    /// Adds a parameter to each request for a token, such as `audience` or `resource`.
+    /// Adds a parameter to every token request, such as `audience` or `resource`.
     #[must_use]
     pub fn with_parameter(mut self, name: impl Into<String>, value: impl Into<String>) -> Self {
         self.parameters.push((name.into(), value.into()));
         self
     }
 
-    /// Requests tokens over this transport, which gets the path and the query of the URL.
+    /// Sends token requests through the given transport, which receives the URL's path and query.
     ///
-    /// By default, they are requested with the settings of the client's transport, but without its
-    /// middleware. That requires a transport over reqwest from `new` or `with_builder`. Any other
-    /// has no connection to the authorization server, or might follow a redirect with the secret.
+    /// By default, token requests use the same settings as the client's transport, but skip its
+    /// middleware. This requires a reqwest transport created with `new` or `with_builder`. Other
+    /// transports either can't reach the authorization server, or might leak the secret by
+    /// following a redirect.
     #[must_use]
     pub fn with_transport(self, transport: impl Transport + 'static) -> Self {
         Self { transport: Some(Arc::new(transport)), ..self }
     }
 
-    /// Calls `store` with each refresh token that replaces the previous one, before the new access
-    /// token is used.
+    /// Calls `store` whenever the refresh token is rotated, before the new access token is used.
     ///
-    /// It is also called if the call that needed the token has been cancelled. If it fails, the
-    /// renewal fails; the new refresh token is kept in memory, and the next renewal calls `store`
+    /// `store` runs even if the call that needed the token was cancelled. If it fails, so does the
+    /// renewal, but the new refresh token is kept in memory and the next renewal calls `store`
     /// again.
     #[must_use]
     pub fn on_rotation<F, E>(self, store: impl Fn(String) -> F + Send + Sync + 'static) -> Self

@@ -7,14 +7,12 @@ use crate::message::body::Body;
 use reqwest_middleware::{ClientBuilder, ClientWithMiddleware, RequestBuilder};
 use std::fmt;
 
-/// Like [`ReqwestTransport`], but each request passes through the middleware of
-/// [`reqwest_middleware`].
+/// Like [`ReqwestTransport`], but sends each request through a [`reqwest_middleware`] stack.
 ///
-/// Middleware can send a request several times, so a failure never counts as [not
-/// sent](TransportError::is_not_sent), and a [`Verdict`](crate::client::Verdict) never rules out an
-/// effect.
-/// Middleware also sees the credentials, and its own errors are passed on as they are, even if they
-/// contain a URL.
+/// Middleware can send a request more than once, so failures never count as [not
+/// sent](TransportError::is_not_sent), and a [`Verdict`](crate::client::Verdict) never rules out
+/// side effects. Middleware can also see credentials, and its errors are returned unchanged, even
+/// if they contain a URL.
 #[derive(Clone)]
 pub struct MiddlewareTransport {
     pub(crate) client: ClientWithMiddleware,
@@ -23,8 +21,8 @@ pub struct MiddlewareTransport {
 }
 
 impl MiddlewareTransport {
-    /// Builds the client like [`ReqwestTransport::with_builder`], so it follows no redirects.
-    /// `add_middleware` completes it:
+    /// Builds the client like [`ReqwestTransport::with_builder`], so it doesn't follow redirects.
+    /// Attach your middleware in `add_middleware`:
     ///
     /// ```no_run
     /// # use counterpart::client::MiddlewareTransport;
@@ -86,7 +84,7 @@ fn failure(error: reqwest_middleware::Error) -> TransportError {
     TransportError::new(error.without_url())
 }
 
-/// The client would show its default header fields and its proxies.
+/// Omits the client, which would reveal its default headers and proxies.
 impl fmt::Debug for MiddlewareTransport {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         f.debug_struct("MiddlewareTransport")

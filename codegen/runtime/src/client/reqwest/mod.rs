@@ -31,60 +31,62 @@ use std::error::Error;
 use std::fmt;
 use std::sync::Arc;
 
-/// Sends requests to a server with [reqwest](::reqwest).
+/// A transport that sends requests using [reqwest](::reqwest).
 ///
-/// In a browser (`wasm32-unknown-unknown`), the base URL can be relative to the page, and a
-/// streamed upload is collected in memory first. **The browser follows redirects**, and an error
-/// never tells whether the request was sent.
+/// In a browser (`wasm32-unknown-unknown`), the base URL can be relative to the page, and streaming
+/// uploads are buffered in memory first. **The browser follows redirects**, and errors never
+/// indicate whether the request was sent.
 ///
 /// # Defaults and proxies
 ///
-/// A transport from a URL waits 10 seconds for a connection, and sends `counterpart/` and its
-/// version as `User-Agent`. [`with_builder`](Self::with_builder) takes both from your builder
-/// instead. To change only `User-Agent`, the client's `with_header` is enough.
+/// A transport created from a URL has a 10-second connect timeout, and a `User-Agent` of
+/// `counterpart/` followed by the version. [`with_builder`](Self::with_builder) uses your builder's
+/// settings for both instead. To change just the `User-Agent`, use the client's `with_header`
+/// method.
 ///
-/// The transport follows the variables `HTTPS_PROXY`, `HTTP_PROXY`, `ALL_PROXY` and `NO_PROXY`. The
-/// runtime does not enable reqwest's features `socks`, `system-proxy` and `http2`, so add those
-/// that you need to your program.
+/// The transport respects the `HTTPS_PROXY`, `HTTP_PROXY`, `ALL_PROXY` and `NO_PROXY` environment
+/// variables. The runtime doesn't enable reqwest's `socks`, `system-proxy` or `http2` features, so
+/// enable any that you need in your own crate.
 ///
-/// # The connection pool
+/// # Connection pooling
 ///
-/// A transport and its clones share one pool, which keeps an idle connection for 90 seconds. If the
-/// server closes idle connections sooner, a call can fail with "connection closed before message
-/// completed", and a `POST` is then not repeated. Set `pool_idle_timeout` of reqwest's builder
-/// below the server's keep-alive time, or turn reuse off with `pool_max_idle_per_host(0)`.
+/// A transport and its clones share one pool, which keeps idle connections for 90 seconds. If the
+/// server closes them sooner, a call can fail with "connection closed before message completed",
+/// and a `POST` won't be retried. Set `pool_idle_timeout` on the reqwest builder to less than the
+/// server's keep-alive timeout, or disable reuse with `pool_max_idle_per_host(0)`.
 ///
-/// With `block_on` of a current-thread runtime, that happens after every such pause, since nothing
-/// notices a closed connection between calls. Use a multi-thread runtime there.
+/// If you use `block_on` with a current-thread runtime, this happens whenever the server closes a
+/// connection between calls, because nothing is running to notice. Use a multi-thread runtime
+/// instead.
 ///
-/// The pool has no maximum size, and with HTTP/1.1 each concurrent call needs a connection. So
-/// after "too many open files", make fewer calls at once.
+/// The pool has no size limit, and with HTTP/1.1 each concurrent call needs its own connection. If
+/// you see "too many open files", reduce your concurrency.
 ///
 /// # Compression
 ///
-/// The transport asks for gzip, and decompresses responses. If you set `Accept-Encoding` or
-/// `Range`, you get the bytes as they were sent, unless your program enables reqwest's own feature
-/// for their coding. So for brotli, enable the feature `brotli` of reqwest, and write
-/// `client.with_header("accept-encoding", "br")`. Requests are never compressed, unless you wrap
-/// this transport in one that does it.
+/// The transport requests gzip and decompresses responses automatically. If you set
+/// `Accept-Encoding` or `Range`, you get the bytes as they were sent, unless you've enabled
+/// reqwest's own feature for that encoding. For example, to use brotli, enable reqwest's `brotli`
+/// feature and call `client.with_header("accept-encoding", "br")`. Requests aren't compressed, but
+/// you can wrap this transport in one that does so.
 ///
 /// # TLS
 ///
-/// With the feature `reqwest`, the client trusts the certificates that the operating system trusts.
-/// On Linux, the variable `SSL_CERT_FILE` names a file to use in their place. A container image
-/// needs one of the two, or each HTTPS call fails.
+/// With the `reqwest` feature, the client uses the operating system's root certificates. On Linux,
+/// set `SSL_CERT_FILE` to use a different file instead. Container images need one or the other, or
+/// every HTTPS call will fail.
 ///
-/// `https` works with rustls. To use another TLS library, replace the feature `reqwest` by
-/// `reqwest-no-tls`, and enable a TLS feature of the crate `reqwest`.
+/// `https` support uses rustls. To use another TLS library, replace the `reqwest` feature with
+/// `reqwest-no-tls`, and enable one of the `reqwest` crate's TLS features.
 ///
-/// rustls uses aws-lc-rs, so cross-compiling, as for musl, needs a C compiler for the target. If
-/// your program uses ring and should not compile both, enable `reqwest-no-tls`, reqwest's feature
-/// `rustls-no-provider`, and the feature `ring` of rustls without its defaults. Then call
-/// `rustls::crypto::ring::default_provider().install_default()` before you create a client, which
-/// panics otherwise.
+/// rustls uses aws-lc-rs, so cross-compiling (to musl, for example) requires a C compiler for the
+/// target. If you already use ring and don't want to compile both, enable `reqwest-no-tls`,
+/// reqwest's `rustls-no-provider` feature, and rustls's `ring` feature with its default features
+/// off. Then call `rustls::crypto::ring::default_provider().install_default()` first, or creating a
+/// client will panic.
 ///
-/// On Android, initialize rustls-platform-verifier before the first call, or name your authorities
-/// with `tls_certs_only` of reqwest's builder.
+/// On Android, initialize rustls-platform-verifier before the first call, or pass your CA
+/// certificates to `tls_certs_only` on the reqwest builder.
 #[derive(Debug, Clone)]
 pub struct ReqwestTransport {
     /// An invalid base URL is reported when a request is sent.
@@ -128,13 +130,13 @@ impl fmt::Debug for Server {
 }
 
 impl ReqwestTransport {
-    /// Creates a transport for the server at this base URL. A path in the URL precedes the path of
-    /// every operation. Its query parameters and credentials are added to each request, unless the
-    /// request sets them.
+    /// Creates a transport for the given base URL. Any path in the URL is prepended to each
+    /// operation's path. Its query parameters and credentials are added to every request that
+    /// doesn't set its own.
     ///
-    /// Redirects are not followed, because the credentials are meant for this server only; they
-    /// reach the caller like any other response. reqwest's own retries are disabled, because the
-    /// contract decides which calls may be retried.
+    /// Redirects are returned like any other response rather than followed, because the credentials
+    /// are only meant for this server. reqwest's own retries are disabled, because the contract
+    /// determines which calls may be retried.
     pub fn new(base: impl Into<String>) -> Self {
         Self {
             server: base_url(&base.into())
@@ -142,8 +144,8 @@ impl ReqwestTransport {
         }
     }
 
-    /// Like [`new`](Self::new), with your settings of reqwest, such as a proxy or another
-    /// certificate authority:
+    /// Like [`new`](Self::new), but with custom reqwest settings, such as a proxy or certificate
+    /// authority:
     ///
     /// ```no_run
     /// # use counterpart::client::ReqwestTransport;
@@ -156,9 +158,8 @@ impl ReqwestTransport {
     /// # }
     /// ```
     ///
-    /// Redirects and reqwest's own retries are disabled, whatever the builder specifies. All its
-    /// other settings apply, so `User-Agent` and the timeout for connecting are those of the
-    /// builder. The error is that of building the client.
+    /// Redirects and reqwest's own retries are always disabled. All other builder settings apply,
+    /// including its `User-Agent` and connect timeout. Fails if the reqwest client can't be built.
     pub fn with_builder(
         builder: ::reqwest::ClientBuilder,
         base: impl Into<String>,

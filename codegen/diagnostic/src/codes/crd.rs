@@ -1,9 +1,11 @@
 //! CP6xxx: CustomResourceDefinitions.
 
 crate::code::codes! {
-    /// The input has no CustomResourceDefinition, or one that the API server would refuse.
+    /// The input doesn't contain a CustomResourceDefinition, or contains one that the API server
+    /// would reject.
     ///
-    /// A definition has the API version `apiextensions.k8s.io/v1`, and at least these properties:
+    /// A definition must use the `apiextensions.k8s.io/v1` API version, and have at least these
+    /// properties:
     ///
     /// ```yaml
     /// spec:
@@ -15,22 +17,21 @@ crate::code::codes! {
     ///       schema: { openAPIV3Schema: { type: object } }
     /// ```
     ///
-    /// Each version of a kind has only one definition.
+    /// Each version of a kind can only be defined once.
     INVALID = "CP6001" "incomplete CustomResourceDefinition";
-    /// Generated code does not check a part of a CustomResourceDefinition.
+    /// Part of a CustomResourceDefinition isn't enforced by the generated code.
     ///
     /// ```yaml
     /// x-kubernetes-validations:
     ///   - rule: self.min <= self.max
     /// ```
     ///
-    /// Rules in CEL are left to the API server, unless the feature `cel` of the generated crate or
-    /// of `counterpart-kube` is enabled; it has no effect on types of the interface `v1`. A few
-    /// formats are always left to the API server. Unknown keywords and invalid patterns are
-    /// ignored.
-    /// There is one diagnostic for each of these reasons, at the first place.
+    /// CEL rules are left to the API server unless you enable the `cel` feature on the generated
+    /// crate or on `counterpart-kube`. The feature has no effect with the `v1` interface. A few
+    /// formats are always left to the API server, and unknown keywords and invalid patterns are
+    /// ignored. Each cause is only reported at its first occurrence.
     UNSUPPORTED = "CP6002" "unsupported part of a CustomResourceDefinition";
-    /// The types of the interface `v1` cannot hold everything that a CustomResourceDefinition
+    /// The `v1` interface's types can't represent everything that this CustomResourceDefinition
     /// allows.
     ///
     /// ```yaml
@@ -39,8 +40,8 @@ crate::code::codes! {
     /// x-kubernetes-preserve-unknown-fields: true
     /// ```
     ///
-    /// The struct has only the field `name`, so reading an object and replacing it deletes all
-    /// other properties. Set `interface = "v4"` in `counterpart.toml`. Its types keep everything,
-    /// and have other names.
+    /// The struct only has a `name` field, so reading an object and then replacing it deletes all
+    /// its other properties. Set `interface = "v4"` in `counterpart.toml`. The new types preserve
+    /// everything, but have different names.
     INTERFACE_LOSES = "CP6003" "the interface cannot hold all objects of a kind";
 }

@@ -1,8 +1,8 @@
 //! CP29xx: recommendations.
 
 crate::code::codes! {
-    /// Other errors of this operation have codes, but this response does not specify any. Callers
-    /// only get its status, and cannot match on the reason.
+    /// The operation's other errors have codes, but this response doesn't list any. Callers only
+    /// get its status, and can't match on the reason.
     ///
     /// ```yaml
     /// '409':
@@ -17,9 +17,9 @@ crate::code::codes! {
     /// schema: { type: object, required: [code], properties: { code: { enum: [STALE, CONFLICT] } } }
     /// ```
     OPEN_ERROR = "CP2901" "error response without codes";
-    /// A value can satisfy several schemas of this `anyOf`, and none of them declares all of its
-    /// properties. With the interfaces `v1` and `legacy` it becomes one variant, and loses the
-    /// properties of the others.
+    /// A value can match several schemas in this `anyOf`, and no single schema declares all its
+    /// properties. The `v1` and `legacy` interfaces decode it as one variant, and drop the other
+    /// variants' properties.
     ///
     /// ```yaml
     /// anyOf:
@@ -28,8 +28,8 @@ crate::code::codes! {
     /// ```
     ///
     /// Set `interface = "v4"` in `counterpart.toml`, or call `interface(Interface::V4)` in a build
-    /// script. The enum then has a variant `Several` for such values. Or declare all properties in
-    /// one object:
+    /// script. This adds a `Several` variant for such values. Alternatively, declare all the
+    /// properties in one object:
     ///
     /// ```yaml
     /// type: object
@@ -37,23 +37,23 @@ crate::code::codes! {
     /// anyOf: [{ required: [mail] }, { required: [phone] }]
     /// ```
     LOSSY_UNION = "CP2902" "`anyOf` drops properties";
-    /// An operation requires scopes. With the interfaces `v1` and `legacy`, the server compares
-    /// them only if the authenticator reports the caller's scopes with `Caller::with_scopes`. Any
-    /// other authenticated caller passes.
+    /// An operation requires scopes, but the `v1` and `legacy` interfaces only check them if the
+    /// authenticator reports the caller's scopes with `Caller::with_scopes`. Otherwise, any
+    /// authenticated caller is allowed in.
     ///
     /// ```yaml
     /// security: [{ oauth: [staff] }]
     /// ```
     ///
     /// Set `interface = "v4"` in `counterpart.toml`, or call `interface(Interface::V4)` in a build
-    /// script. Such a caller then has no scopes, and gets 403. To keep the interface, call
-    /// `require_scopes()` on the service, or compare `SecurityRequirement::scopes` in the
-    /// authenticator; the generator cannot see that, and still warns.
+    /// script. Callers with no reported scopes then get a 403. To stay on your current interface,
+    /// call `require_scopes()` on the service, or check `SecurityRequirement::scopes` in the
+    /// authenticator. The generator can't detect either fix, so the warning remains.
     UNCHECKED_SCOPES = "CP2903" "callers without scopes pass";
-    /// Requests and responses share a schema with `writeOnly` or required `readOnly` properties, so
-    /// it has a type for each. With the interfaces before `v3`, a schema that only requests use
-    /// contains the type for responses. Requests then lose the `writeOnly` properties, and need the
-    /// `readOnly` ones.
+    /// A schema with `writeOnly` or required `readOnly` properties gets separate request and
+    /// response types if it's used in both. With interfaces before `v3`, a request-only schema that
+    /// refers to it incorrectly uses the response type. Requests then drop the `writeOnly`
+    /// properties and require the `readOnly` properties.
     ///
     /// ```yaml
     /// Signup: { properties: { user: { $ref: '#/components/schemas/User' } } }
@@ -61,11 +61,11 @@ crate::code::codes! {
     /// ```
     ///
     /// Set `interface = "v4"` in `counterpart.toml`, or call `interface(Interface::V4)` in a build
-    /// script. `Signup` then contains `UserRequest`. To keep the interface, give requests a schema
-    /// of their own.
+    /// script. `Signup` then contains `UserRequest`. To stay on your current interface, use a
+    /// separate schema for requests.
     RESPONSE_TYPE_IN_REQUEST = "CP2904" "a request contains a type for responses";
-    /// With the interface `v3`, an optional and nullable property that only responses have is one
-    /// `Option`. A server omits it for `None`, and cannot send `null`.
+    /// The `v3` interface uses a single `Option` for an optional, nullable property that only
+    /// appears in responses. `None` omits the property, so the server has no way to send `null`.
     ///
     /// ```yaml
     /// properties: { assignee: { type: [string, 'null'] } }
@@ -74,9 +74,10 @@ crate::code::codes! {
     /// Set `interface = "v4"` in `counterpart.toml`, or call `interface(Interface::V4)` in a build
     /// script. If the property is always sent, you can also list it in `required`.
     NULL_NOT_SENT = "CP2905" "a server cannot send `null`";
-    /// Generators of Swagger 2.0 write `type: object` for any value. Before the interface `v4`,
-    /// even a tolerant client refuses a response with another value there. In any document, it
-    /// also has no field for a property whose schemas contradict each other in `allOf`.
+    /// Tools that generate Swagger 2.0 use `type: object` to mean any value. With interfaces before
+    /// `v4`, even a tolerant client rejects a response if that value isn't an object. In any
+    /// OpenAPI version, the client also gets no field for a property that has conflicting schemas
+    /// in an `allOf`.
     ///
     /// ```yaml
     /// allOf:
@@ -86,56 +87,59 @@ crate::code::codes! {
     ///
     /// Set `interface = "v4"` in `counterpart.toml`, or remove `type: object` with an overlay.
     TOLERANCE_LIMIT = "CP2906" "a tolerant client loses a value";
-    /// A schema is a secret or contains one, and has a type of yours. Generated structs and enums
-    /// hide such a value in their `Debug` output. But the schema itself becomes a type alias, so a
-    /// value that you print by itself shows whatever your type shows.
+    /// A schema that is or contains a secret is mapped to a custom type. Generated structs and
+    /// enums redact the value in their `Debug` output. However, the schema itself becomes a type
+    /// alias, so printing the value directly shows whatever your type prints.
     ///
     /// ```yaml
     /// Pin: { type: string, x-counterpart: { secret: true } }
     /// ```
     ///
-    /// With `Pin = "String"` in `[schemas]`, `format!("{pin:?}")` has the secret.
+    /// With `Pin = "String"` in `[schemas]`, `format!("{pin:?}")` reveals the secret.
     ///
-    /// Remove that entry, so that the generated type hides the value. Or choose a type whose
-    /// `Debug` hides it. The generator cannot see that, so then add this code to `accept` in
-    /// `counterpart.toml`.
+    /// Remove that entry to use the generated type, which redacts the value. Alternatively, choose
+    /// a type whose `Debug` implementation redacts it. The generator can't detect this, so you'll
+    /// also need to add this code to `accept` in `counterpart.toml`.
     SECRET_IN_ALIAS = "CP2907" "a type alias cannot hide a secret";
-    /// Several problems would have the same name in Rust, so a number tells them apart. The numbers
-    /// follow the alphabet of the codes. A further code can therefore take the name of another one.
-    /// Handlers and callers then still compile, but send and match the wrong code.
+    /// Several problems would have the same Rust name, so they're numbered in alphabetical order of
+    /// their codes. A new code can therefore take over an existing name. Handlers and callers would
+    /// still compile, but would send and match the wrong code.
     ///
     /// ```yaml
     /// code: { enum: [/problems/coupon/expired, /problems/order/expired] }
     /// ```
     ///
-    /// These are `Expired` and `Expired2`. With `/problems/card/expired`, `Expired` is the card.
+    /// These become `Expired` and `Expired2`. If you add `/problems/card/expired`, `Expired` refers
+    /// to the card instead of the coupon.
     ///
-    /// Run `counterpart publish`: the names of a published version stay, and cause no warning. Or
-    /// let the codes differ in their last part, as `/problems/order-expired` does. If one code has
-    /// several bodies or sets of header fields with one status, let its responses agree.
+    /// Run `counterpart publish`: names in a published version are stable, and don't trigger this
+    /// warning. Alternatively, make each code's last segment unique, as in
+    /// `/problems/order-expired`. If one code has different bodies or headers for the same status,
+    /// make those responses consistent.
     ///
-    /// If the document is another party's, check the names after each update of it, and add this
-    /// code to `accept` in `counterpart.toml`.
+    /// For a third-party document, check the names after every update, and add this code to
+    /// `accept` in `counterpart.toml`.
     NUMBERED_PROBLEM = "CP2908" "the name of a problem has a number";
-    /// An example of a schema, a parameter or a JSON body is not a value that its schema allows.
-    /// Readers who copy it get an error, and `counterpart mock` replaces it. Generated code is not
+    /// An example for a schema, parameter or JSON body doesn't match its schema. Anyone who copies
+    /// it gets an error, and `counterpart mock` uses a different value. Generated code isn't
     /// affected, so only `counterpart check` reports this.
     ///
     /// ```yaml
     /// age: { type: integer, example: '7' }
     /// ```
     ///
-    /// Correct the example, here to `7`, or the schema if the example shows what the server does.
+    /// Fix the example (here, use `7`). If the example reflects what the server really does, fix
+    /// the schema instead.
     ///
-    /// `check` validates the examples of schemas, properties, parameters and JSON bodies. Each
-    /// invalid value in an example gets a warning of its own. If one object both lacks a property
-    /// and has an unknown one, only the first is reported. The example of a request may omit
-    /// `readOnly` properties, and that of a response `writeOnly` ones. The example of a schema may
-    /// show either. The example of a parameter may be the text that a request has, such as
-    /// `limit=5`. If the parameter is an array or an object, such a text is not validated.
+    /// `check` validates examples on schemas, properties, parameters and JSON bodies, with a
+    /// separate warning for each invalid value. If an object has both a missing property and an
+    /// unknown one, only the first is reported. Request examples may omit `readOnly` properties,
+    /// response examples may omit `writeOnly` properties, and schema examples may take either form.
+    /// A parameter example may be in serialized form, such as `limit=5`, but serialized arrays and
+    /// objects aren't validated.
     ///
-    /// `check` does not validate examples of other bodies than JSON, of header fields in responses,
-    /// of error responses with codes, or in `externalValue`.
+    /// `check` doesn't validate `externalValue`, or examples for non-JSON bodies, response headers
+    /// or error responses with codes.
     INVALID_EXAMPLE = "CP2920" "an example violates its schema";
     /// A `GET` operation doesn't describe its response body, so the generated method doesn't return
     /// it. The bytes are still available: call `.reply()`, and read `reply.body()`.

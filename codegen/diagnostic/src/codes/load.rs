@@ -1,14 +1,14 @@
 //! CP0xxx: reading documents.
 
 crate::code::codes! {
-    /// Counterpart reads Swagger 2.0, and OpenAPI 3.0, 3.1 and 3.2. This document has another
-    /// version, or it has both `swagger` and `openapi`.
+    /// Counterpart supports Swagger 2.0 and OpenAPI 3.0, 3.1 and 3.2. This document uses a
+    /// different version, or specifies both `swagger` and `openapi`.
     ///
     /// ```yaml
     /// openapi: 2.0.0
     /// ```
     ///
-    /// Version 2.0 has a property of its own:
+    /// For version 2.0, use the `swagger` property:
     ///
     /// ```yaml
     /// swagger: "2.0"
@@ -29,11 +29,11 @@ crate::code::codes! {
     /// paths: {}
     /// ```
     ///
-    /// If the file is only a part of a larger document, pass the root document instead.
+    /// If the file is part of a larger document, pass the root document instead.
     ///
-    /// Other descriptions of an API, such as AsyncAPI, Swagger 1.2 or a Postman collection, are an
-    /// error too, so convert them to OpenAPI first. The same holds for a language such as TypeSpec:
-    /// pass the OpenAPI document that its compiler writes.
+    /// Other API formats, such as AsyncAPI, Swagger 1.2 and Postman collections, also cause this
+    /// error. Convert them to OpenAPI first. If you use a language such as TypeSpec, pass the
+    /// OpenAPI document that its compiler emits.
     NO_VERSION = "CP0002" "missing `openapi` version";
     /// The OpenAPI version must be a string with three numbers.
     ///
@@ -47,38 +47,38 @@ crate::code::codes! {
     /// openapi: 3.1.0
     /// ```
     VERSION_FORM = "CP0003" "incomplete `openapi` version";
-    /// A file does not exist, is a folder, or cannot be read.
+    /// A file doesn't exist, is a directory, or can't be read.
     ///
     /// ```yaml
     /// $ref: schemas/Bundel.yaml
     /// ```
     ///
-    /// Paths in references are relative to the folder of the file that contains the reference:
+    /// A reference's path is relative to the directory of the file it appears in:
     ///
     /// ```yaml
     /// $ref: schemas/Bundle.yaml
     /// ```
     ///
-    /// A `counterpart.toml` with invalid syntax, an unknown key or a wrong value cannot be read
-    /// either.
+    /// This error is also reported if `counterpart.toml` has a syntax error, an unknown key or an
+    /// invalid value.
     FILE = "CP0010" "file cannot be read";
-    /// Documents must be encoded as UTF-8. This file contains other bytes: it was probably saved as
-    /// UTF-16, or in an 8-bit encoding such as Latin-1.
+    /// The file isn't valid UTF-8. It was probably saved as UTF-16, or in an 8-bit encoding such as
+    /// Latin-1.
     ///
     /// Save the file as UTF-8.
     ENCODING = "CP0011" "file is not encoded as UTF-8";
-    /// The files of one contract are limited to 10,000 files, 64 MiB and 4,000,000 values, so that
-    /// a hostile document cannot exhaust memory.
+    /// A contract is limited to 10,000 files, 64 MiB and 4,000,000 values in total, so that a
+    /// malicious document can't exhaust memory.
     ///
-    /// Check that the reference names the intended file. If the contract really is that large,
-    /// divide it into several.
+    /// Check that the reference points to the right file. If the contract really is that large,
+    /// split it into several contracts.
     LIMIT = "CP0012" "contract exceeds a size limit";
     /// JSON documents must not begin with a byte order mark (RFC 8259, section 8.1).
     ///
     /// Counterpart skips the mark, but other tools reject the file. Save it as UTF-8 without a byte
     /// order mark.
     BYTE_ORDER_MARK = "CP0013" "JSON document begins with a byte order mark";
-    /// The file contains only white space and comments.
+    /// The file contains only whitespace and comments.
     ///
     /// The smallest valid document is:
     ///
@@ -92,8 +92,7 @@ crate::code::codes! {
     ///
     /// Move inner schemas to `components` and refer to them with `$ref`.
     TOO_DEEP = "CP0015" "arrays and objects are nested too deeply";
-    /// An object contains the same name twice. Tools disagree about which of the two values they
-    /// use.
+    /// An object contains the same key twice. Tools disagree about which value wins.
     ///
     /// ```yaml
     /// properties:
@@ -109,14 +108,14 @@ crate::code::codes! {
     ///   number: { type: integer }
     /// ```
     ///
-    /// Like invalid JSON or YAML, a duplicate name stops the generator. An overlay cannot correct
-    /// these, so edit the file.
+    /// Like a JSON or YAML syntax error, a duplicate key stops the generator. Overlays can't fix
+    /// these errors, so edit the file itself.
     DUPLICATE_MEMBER = "CP0016" "duplicate name in an object";
-    /// The file contains HTML or XML. This happens if the address of a download leads to a page
-    /// that shows the document, to a login form, or to an error.
+    /// The file contains HTML or XML. This usually means that the download URL pointed to a
+    /// document viewer, a login form or an error page.
     ///
-    /// Download the document itself. On code hosting sites, that is the link to the raw file.
-    /// Swagger UI has the address below the title of the API.
+    /// Download the document itself. On code hosting sites, use the link to the raw file. Swagger
+    /// UI shows the URL under the API's title.
     MARKUP = "CP0017" "file is HTML or XML";
     /// The document is not valid JSON (RFC 8259).
     ///
@@ -124,8 +123,8 @@ crate::code::codes! {
     /// { "openapi": "3.1.0", }
     /// ```
     ///
-    /// Frequent causes are a comma before a closing brace, comments, single quotes, and truncated
-    /// files:
+    /// Common causes are trailing commas, comments, single quotes and truncated files. Here, remove
+    /// the comma:
     ///
     /// ```json
     /// { "openapi": "3.1.0" }
@@ -151,17 +150,16 @@ crate::code::codes! {
     /// description: Note: this needs quotes
     /// ```
     ///
-    /// Frequent causes are a colon followed by a space in an unquoted value, tabs as indentation,
-    /// entries of one object in different columns, and unquoted values that begin with `@` or a
-    /// backtick. Quote the value, or write it as a block with `|`:
+    /// Common causes are a colon followed by a space in an unquoted value, tabs used for
+    /// indentation, misaligned keys, and unquoted values that start with `@` or a backtick. Quote
+    /// the value, or write it as a block with `|`:
     ///
     /// ```yaml
     /// description: "Note: this needs quotes"
     /// ```
     YAML_SYNTAX = "CP0030" "invalid YAML";
-    /// A YAML alias (`*name`) repeats the value of an anchor (`&name`) that comes earlier in the
-    /// same file. This anchor is missing, comes later, or marks a value that contains the alias
-    /// itself.
+    /// A YAML alias (`*name`) refers to an anchor (`&name`) defined earlier in the same file. Here,
+    /// the anchor is missing, is defined later, or marks a value that contains the alias itself.
     ///
     /// ```yaml
     /// maximum: *limit
@@ -174,13 +172,13 @@ crate::code::codes! {
     /// maximum: *limit
     /// ```
     YAML_ALIAS = "CP0031" "undefined YAML alias";
-    /// Aliases that contain other aliases multiply: a few lines can expand to billions of values. A
-    /// document can add up to 500,000 values in this way.
+    /// Nested aliases grow exponentially, so a few lines can expand to billions of values. Aliases
+    /// can add at most 500,000 values to a document.
     ///
     /// Use `$ref` for values that are needed in many places.
     ALIAS_EXPANSION = "CP0032" "YAML aliases expand to too many values";
-    /// Only the tags `!!str`, `!!int`, `!!float`, `!!bool`, `!!null`, `!!map` and `!!seq` are
-    /// supported, each before a value of that type.
+    /// The only supported tags are `!!str`, `!!int`, `!!float`, `!!bool`, `!!null`, `!!map` and
+    /// `!!seq`, and the tag must match the value's type.
     ///
     /// ```yaml
     /// Pet: !include pet.yaml
@@ -192,21 +190,20 @@ crate::code::codes! {
     /// Pet: { $ref: pet.yaml }
     /// ```
     YAML_TAG = "CP0033" "unsupported YAML tag";
-    /// YAML allows arrays and objects as names of object entries. JSON does not, and neither does
-    /// OpenAPI.
+    /// YAML allows arrays and objects as keys, but JSON and OpenAPI don't.
     ///
     /// ```yaml
     /// {id}: { type: string }
     /// ```
     ///
-    /// Here, YAML reads `{id}` as an object. Quote the name:
+    /// Here, YAML reads `{id}` as an object. Quote the key:
     ///
     /// ```yaml
     /// "{id}": { type: string }
     /// ```
     YAML_NAME = "CP0034" "name of an object entry is not a string";
-    /// A file must contain one YAML document. Only the first one is read. Empty ones, as after a
-    /// last line `---`, do not count.
+    /// A file must contain a single YAML document, and only the first is read. Empty documents,
+    /// such as the one after a trailing `---`, don't count.
     ///
     /// ```yaml
     /// openapi: 3.1.0
@@ -214,7 +211,7 @@ crate::code::codes! {
     /// openapi: 3.1.0
     /// ```
     ///
-    /// Move each document to a file of its own.
+    /// Move each document to its own file.
     SEVERAL_DOCUMENTS = "CP0035" "file contains several YAML documents";
     /// The merge key `<<` copies the entries of other objects. Its value must be an object, or an
     /// array of objects.
@@ -223,7 +220,8 @@ crate::code::codes! {
     /// <<: [1, 2]
     /// ```
     ///
-    /// Use an alias of an object. To define an entry that is named `<<`, quote the name.
+    /// Use an alias that refers to an object. If you need a key that's literally named `<<`, quote
+    /// it.
     ///
     /// ```yaml
     /// <<: *defaults
@@ -238,20 +236,20 @@ crate::code::codes! {
     ///
     /// Remove the limit, or write a finite number. Quote the value if it is meant as a string.
     YAML_NUMBER = "CP0037" "number is not finite";
-    /// An extension for another tool has YAML that JSON cannot express: a tag, a number that is not
-    /// finite, or a name that is no string. The contract does not depend on that extension.
+    /// Another tool's extension uses YAML that has no JSON equivalent: a tag, a non-finite number
+    /// or a non-string key. The contract itself isn't affected.
     ///
     /// ```yaml
     /// x-amazon-apigateway-integration:
     ///   credentials: !GetAtt Role.Arn
     /// ```
     ///
-    /// The `openapi.json` of a crate or a mock has the value without its tag, `null` for the
-    /// number, and no entry for the name. Give the other tool the original file, and accept this
-    /// warning.
+    /// In a crate's or mock's `openapi.json`, tags are stripped, non-finite numbers become `null`,
+    /// and entries with non-string keys are dropped. Give the other tool the original file, and
+    /// accept this warning.
     YAML_IN_EXTENSION = "CP0038" "an extension has YAML that JSON cannot express";
-    /// A file that `--overlay` names must have the format OpenAPI Overlay 1.0 or 1.1. Each action
-    /// has a `target`, and one of `update`, `copy` and `remove: true`.
+    /// A file passed to `--overlay` must be an OpenAPI Overlay 1.0 or 1.1 document. Each action
+    /// needs a `target`, plus one of `update`, `copy` or `remove: true`.
     ///
     /// ```yaml
     /// overlay: 1.0.0
@@ -260,17 +258,17 @@ crate::code::codes! {
     ///   - { target: "$.paths['/pets'].get", update: { operationId: listPets } }
     /// ```
     ///
-    /// Targets are JSONPath (RFC 9535), without slices and functions.
+    /// Targets use JSONPath (RFC 9535), but slices and functions aren't supported.
     OVERLAY = "CP0040" "invalid overlay";
-    /// The `target` of an action selects nothing, so the action has no effect. The path may be
-    /// misspelt, or the document may have changed. Overlays apply to the root document, and do not
+    /// An action's `target` doesn't match anything, so the action has no effect. The path may be
+    /// misspelled, or the document may have changed. Overlays apply to the root document, and don't
     /// follow references.
     ///
     /// ```yaml
     /// { target: $.info.description, update: All about pets. }
     /// ```
     ///
-    /// To add a property, update the object that gets it:
+    /// To add a property, target its parent object:
     ///
     /// ```yaml
     /// { target: $.info, update: { description: All about pets. } }
@@ -292,31 +290,31 @@ crate::code::codes! {
     ///
     /// If you do mean the first value, write `@.tags[0]`.
     OVERLAY_COMPARISON = "CP0042" "overlay compares only the first of several values";
-    /// Swagger 2.0 is converted to OpenAPI 3.0, which cannot express all formats of arrays:
+    /// Swagger 2.0 is converted to OpenAPI 3.0, which can't express these array formats:
     ///
-    /// - `tsv`;
-    /// - `ssv`, `pipes` and `multi` in a path or a header field;
-    /// - all formats except `multi` in `multipart/form-data`, including the default `csv`;
-    /// - arrays inside arrays.
+    /// - `tsv`
+    /// - `ssv`, `pipes` and `multi` in a path or header
+    /// - anything but `multi` in `multipart/form-data`, including the default, `csv`
+    /// - nested arrays
     ///
     /// ```yaml
     /// { name: ids, in: query, type: array, items: { type: string }, collectionFormat: tsv }
     /// ```
     ///
-    /// Such an array becomes a string, which your code joins or splits. If the server accepts
-    /// another format, write that:
+    /// The array becomes a string, which you have to join or split yourself. If the server accepts
+    /// a supported format, use that instead:
     ///
     /// ```yaml
     /// { name: ids, in: query, type: array, items: { type: string }, collectionFormat: multi }
     /// ```
     COLLECTION_FORMAT = "CP0050" "format of an array cannot be converted";
-    /// The conversion of Swagger 2.0 to OpenAPI 3.0 leaves out these parts:
+    /// The following are dropped when converting Swagger 2.0 to OpenAPI 3.0:
     ///
-    /// - parameters `in: body` or `in: formData` of an operation that already has a parameter
-    ///   `in: body`;
-    /// - `schemes` of an operation, since a client has one base URL;
-    /// - the operations under `x-ms-paths`, before the interface `v4`;
-    /// - invalid values of properties that OpenAPI 3.0 lacks, such as `host: 5`.
+    /// - `in: body` and `in: formData` parameters, if the operation already has an `in: body`
+    ///   parameter
+    /// - an operation's `schemes`, since a client has a single base URL
+    /// - operations under `x-ms-paths`, with interfaces before `v4`
+    /// - invalid values for properties that don't exist in OpenAPI 3.0, such as `host: 5`
     ///
     /// ```yaml
     /// parameters:
@@ -324,12 +322,12 @@ crate::code::codes! {
     ///   - { name: photo, in: formData, type: file }
     /// ```
     ///
-    /// A request has one body. Describe it with one parameter `in: body`, or only with parameters
-    /// `in: formData`.
+    /// A request can only have one body. Use either a single `in: body` parameter or `in: formData`
+    /// parameters, but not both.
     NOT_CONVERTED = "CP0051" "part of a Swagger document is ignored";
-    /// Without `schemes`, a Swagger 2.0 document has the scheme of the URL from which it was
-    /// downloaded. A file has no such URL, so Counterpart assumes `https` for the address of the
-    /// server.
+    /// If a Swagger 2.0 document omits `schemes`, it defaults to the scheme of the URL it was
+    /// downloaded from. A local file has no URL, so Counterpart assumes that the server uses
+    /// `https`.
     ///
     /// ```yaml
     /// host: api.example.com

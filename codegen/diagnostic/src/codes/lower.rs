@@ -8,7 +8,7 @@ crate::code::codes! {
     ///   name: string
     /// ```
     ///
-    /// The value is read as a schema without restrictions, which accepts everything. Write a
+    /// Anything else is treated as an empty schema, which accepts every value. Replace it with a
     /// schema:
     ///
     /// ```yaml
@@ -16,7 +16,7 @@ crate::code::codes! {
     ///   name: { type: string }
     /// ```
     NOT_A_SCHEMA = "CP1101" "expected a schema";
-    /// The value of a keyword has the wrong type, so the keyword is ignored.
+    /// A keyword's value has the wrong type, so the keyword is ignored.
     ///
     /// ```yaml
     /// type: string
@@ -33,31 +33,31 @@ crate::code::codes! {
     /// `exclusiveMinimum` and `exclusiveMaximum` are booleans in OpenAPI 3.0 and numbers in OpenAPI
     /// 3.1.
     ///
-    /// A file of JSON Schema is read as a schema of OpenAPI, whatever draft its `$schema` names.
-    /// These forms of earlier drafts are reported and ignored:
+    /// JSON Schema files are read as OpenAPI schemas, regardless of the draft in `$schema`. The
+    /// following syntax from earlier drafts is reported and ignored:
     ///
-    /// - For a list in `items`, with `additionalItems`, write `prefixItems`, with `items`.
-    /// - For `exclusiveMinimum: true` or `exclusiveMaximum: true`, in a file with `$schema`, write
-    ///   the limit itself, as in `exclusiveMinimum: 0`.
+    /// - An array in `items`, with `additionalItems`. Use `prefixItems` and `items` instead.
+    /// - `exclusiveMinimum: true` or `exclusiveMaximum: true` in a file with `$schema`. Specify the
+    ///   limit directly instead, as in `exclusiveMinimum: 0`.
     MISTYPED_KEYWORD = "CP1102" "invalid value for a keyword";
-    /// This version of OpenAPI does not have the keyword, so it is ignored. It may be misspelt, or
-    /// a keyword of OpenAPI 3.1 in a document of version 3.0.
+    /// The keyword doesn't exist in this version of OpenAPI, so it's ignored. It may be misspelled,
+    /// or it may be an OpenAPI 3.1 keyword in a 3.0 document.
     ///
     /// ```yaml
     /// openapi: 3.0.3
     /// components: { schemas: { Kind: { const: cat } } }
     /// ```
     ///
-    /// Use what this version offers, or switch to OpenAPI 3.1:
+    /// Use an equivalent that your version supports, or switch to OpenAPI 3.1:
     ///
     /// ```yaml
     /// Kind: { type: string, enum: [cat] }
     /// ```
     ///
-    /// Names of extensions begin with `x-` and are not reported.
+    /// Extensions, which start with `x-`, aren't reported.
     UNKNOWN_KEYWORD = "CP1103" "unknown keyword in a schema";
-    /// The types are `string`, `number`, `integer`, `boolean`, `array` and `object`. OpenAPI 3.1
-    /// also has `null`, and lists of types.
+    /// The valid types are `string`, `number`, `integer`, `boolean`, `array` and `object`. OpenAPI
+    /// 3.1 also allows `null` and lists of types.
     ///
     /// ```yaml
     /// type: date
@@ -70,8 +70,8 @@ crate::code::codes! {
     /// format: date
     /// ```
     UNKNOWN_TYPE = "CP1104" "unknown `type`";
-    /// Counterpart does not know this format, or the format does not apply to the type of the
-    /// schema. All values are accepted.
+    /// Counterpart doesn't recognize this format, or it doesn't apply to the schema's type. Values
+    /// aren't checked against it.
     ///
     /// ```yaml
     /// type: string
@@ -87,15 +87,15 @@ crate::code::codes! {
     ///
     /// Supported formats:
     ///
-    /// - of strings: `uuid`, `date-time`, `date`, `time`, `duration`, `uri`, `ipv4`, `ipv6`,
+    /// - for strings: `uuid`, `date-time`, `date`, `time`, `duration`, `uri`, `ipv4`, `ipv6`,
     ///   `email`, `idn-email`, `hostname`, `uri-reference`, `iri`, `iri-reference`, `uri-template`,
     ///   `json-pointer`, `relative-json-pointer`, `regex`, `byte`, `base64`, `password`, `binary`
-    /// - of integers: `int8`, `int16`, `int32`, `int64`, `uint8`, `uint16`, `uint32`, `uint64`,
+    /// - for integers: `int8`, `int16`, `int32`, `int64`, `uint8`, `uint16`, `uint32`, `uint64`,
     ///   `uint`
-    /// - of numbers: `float`, `double`
+    /// - for numbers: `float`, `double`
     ///
-    /// Numbers with a format such as `decimal` are exact. Those with another one are rounded to
-    /// `f64`. To keep all digits, or to check any other format, choose a Rust type for it in
+    /// Numbers with a format such as `decimal` are exact, and other numbers are rounded to `f64`.
+    /// To keep every digit, or to validate any other format, map the format to a Rust type in
     /// `counterpart.toml`:
     ///
     /// ```toml
@@ -103,16 +103,16 @@ crate::code::codes! {
     /// money = "rust_decimal::Decimal"
     /// ```
     ///
-    /// Unsigned formats can also have a hyphen, such as `u-int8`.
+    /// Unsigned formats can also be spelled with a hyphen, as in `u-int8`.
     ///
-    /// `regex` accepts regular expressions of ECMA-262 with the flag `u`. `idn-hostname` is not
+    /// `regex` accepts ECMA-262 regular expressions with the `u` flag. `idn-hostname` isn't
     /// supported because it needs large Unicode tables.
     ///
-    /// The values have the plain type, so a string with `format: int64`, `decimal` or `base64url`
-    /// is a `String`, and an integer with `format: int128` is an `i64`.
+    /// An unsupported format doesn't affect the Rust type. A string with `format: int64`, `decimal`
+    /// or `base64url` is a `String`, and an integer with `format: int128` is an `i64`.
     UNKNOWN_FORMAT = "CP1105" "`format` is not enforced";
-    /// Only `contentEncoding: base64` is decoded. Strings in other encodings are passed on as they
-    /// are.
+    /// Only `contentEncoding: base64` is decoded. Strings in other encodings are passed through
+    /// unchanged.
     ///
     /// ```yaml
     /// type: string
@@ -121,22 +121,21 @@ crate::code::codes! {
     ///
     /// Use `base64`, or decode the string in your handler.
     UNKNOWN_ENCODING = "CP1106" "`contentEncoding` is not decoded";
-    /// The keyword is valid, but Counterpart does not support it here. It influences neither the
-    /// generated types nor the validation.
+    /// The keyword is valid, but Counterpart doesn't support it here. It has no effect on the
+    /// generated types or on validation.
     ///
     /// ```yaml
     /// type: object
     /// xml: { name: bundle }
     /// ```
     ///
-    /// `xml` only has an effect on schemas of XML requests and responses, not on those of JSON.
-    /// Nothing needs to be done if no other tool relies on the keyword.
+    /// `xml` only affects XML requests and responses, not JSON. You don't need to do anything
+    /// unless another tool relies on the keyword.
     ///
-    /// For an XML body, `xml` is reported if a part of it is ignored: `nodeType`, another unknown
-    /// property, or a `prefix` without a `namespace`. Its other properties still apply.
+    /// In an XML body, `xml` is reported if part of it is ignored: `nodeType`, any other unknown
+    /// property, or a `prefix` without a `namespace`. The rest still applies.
     UNSUPPORTED_KEYWORD = "CP1107" "keyword is not supported here";
-    /// Keywords such as `maxLength` only restrict values of one type. For schemas of another type,
-    /// they have no effect.
+    /// Keywords such as `maxLength` only apply to one type, and have no effect on any other.
     ///
     /// ```yaml
     /// type: integer
@@ -150,7 +149,7 @@ crate::code::codes! {
     /// maximum: 99999
     /// ```
     INEFFECTIVE_KEYWORD = "CP1108" "keyword has no effect on this type";
-    /// OpenAPI 3.1 replaced `nullable` with the type `null`. Counterpart still reads it as in
+    /// OpenAPI 3.1 replaced `nullable` with the `null` type. Counterpart still honors it as in
     /// OpenAPI 3.0, but other tools ignore it.
     ///
     /// ```yaml
@@ -164,8 +163,8 @@ crate::code::codes! {
     /// Name: { type: [string, 'null'] }
     /// ```
     NULLABLE = "CP1109" "`nullable` does not exist in OpenAPI 3.1";
-    /// A `pattern` must be a regular expression as in JavaScript (ECMA-262). This one is invalid
-    /// and not enforced.
+    /// A `pattern` must be a JavaScript (ECMA-262) regular expression. This pattern is invalid, so
+    /// it isn't enforced.
     ///
     /// ```yaml
     /// type: string
@@ -179,9 +178,9 @@ crate::code::codes! {
     /// pattern: '([a-z])'
     /// ```
     PATTERN_SYNTAX = "CP1110" "invalid regular expression";
-    /// Look-around and back-references can take exponential time, which lets any caller block the
-    /// server. Patterns that use them are not enforced. The exception is a look-ahead at the
-    /// beginning, such as `^(?!admin)`.
+    /// Lookarounds and backreferences can take exponential time, which would let any caller stall
+    /// the server. Patterns that use them aren't enforced. The exception is a leading lookahead,
+    /// such as `^(?!admin)`.
     ///
     /// ```yaml
     /// type: string
@@ -212,12 +211,11 @@ crate::code::codes! {
     /// maxLength: 100000
     /// ```
     ///
-    /// A class such as `\p{L}` can be repeated about 200 times, and with the interface `v3` about
-    /// 1,000 times.
+    /// A character class such as `\p{L}` can be repeated about 200 times, or about 1,000 times with
+    /// the `v3` interface and later.
     PATTERN_TOO_LARGE = "CP1112" "regular expression is too large";
-    /// `properties` cannot be a reference. Strictly read, this would be a property that is named
-    /// `$ref`. Since some tools accept it, Counterpart uses the properties that the reference
-    /// names.
+    /// `properties` can't be a reference. Strictly speaking, this declares a property named `$ref`.
+    /// Since some tools accept it, Counterpart uses the referenced properties anyway.
     ///
     /// ```yaml
     /// type: object
@@ -231,9 +229,9 @@ crate::code::codes! {
     /// allOf: [{ $ref: common.yaml }]
     /// ```
     PROPERTIES = "CP1113" "reference in place of `properties`";
-    /// `components.schemas` cannot be a reference; only each schema in it can. The reference is
-    /// ignored. Schemas that operations refer to by their file still get types. Interfaces before
-    /// `v3` also have a useless type `Ref`.
+    /// Individual schemas can be references, but `components.schemas` itself can't, so the
+    /// reference is ignored. Types are still generated for schemas that operations reference by
+    /// file. Interfaces before `v3` also generate a useless `Ref` type.
     ///
     /// ```yaml
     /// components:
@@ -248,21 +246,22 @@ crate::code::codes! {
     ///     Pet: { $ref: pet.yaml }
     /// ```
     SCHEMAS_REFERENCE = "CP1114" "`components.schemas` is a reference";
-    /// A `$ref` in place of a schema leads to a response, a request body, a parameter or a header.
-    /// The interface `v4` uses the schema in it. Earlier ones accept any JSON value.
+    /// A schema was expected, but the `$ref` points to a response, request body, parameter or
+    /// header. The `v4` interface uses that component's schema. Earlier interfaces accept any JSON
+    /// value.
     ///
     /// ```yaml
     /// schema: { $ref: '#/components/responses/Started' }
     /// ```
     ///
-    /// Refer to the schema, or put the reference in place of the whole response:
+    /// Refer to the schema directly, or use the reference for the whole response:
     ///
     /// ```yaml
     /// '202': { $ref: '#/components/responses/Started' }
     /// ```
     SCHEMA_HOLDER = "CP1115" "reference to another component in place of a schema";
-    /// In OpenAPI 3.0 and Swagger 2.0, `exclusiveMinimum` and `exclusiveMaximum` only exclude the
-    /// number in `minimum` or `maximum` of the same schema. Without it, there is no limit.
+    /// In OpenAPI 3.0 and Swagger 2.0, `exclusiveMinimum` and `exclusiveMaximum` only modify the
+    /// same schema's `minimum` or `maximum`. On their own, they don't set a limit.
     ///
     /// ```yaml
     /// type: number
@@ -293,8 +292,7 @@ crate::code::codes! {
     /// maximum: 10
     /// ```
     EMPTY_RANGE = "CP1120" "minimum is greater than maximum";
-    /// The format of an integer restricts it to a range, and this limit is outside of the range. It
-    /// has no effect.
+    /// The limit is outside the range of the integer's format, so it has no effect.
     ///
     /// ```yaml
     /// type: integer
@@ -310,29 +308,30 @@ crate::code::codes! {
     /// maximum: 4294967295
     /// ```
     LIMIT_BEYOND = "CP1121" "limit is outside the range of the format";
-    /// `multipleOf` of an integer must fit into 64 bits. This one is not enforced.
+    /// An integer's `multipleOf` must fit in 64 bits. This value doesn't, so it isn't enforced.
     ///
     /// ```yaml
     /// type: integer
     /// multipleOf: 1e30
     /// ```
     MULTIPLE = "CP1122" "`multipleOf` is too large";
-    /// Before the interface `v4`, a decimal number is an `f64`, which keeps about 15 digits.
+    /// Interfaces before `v4` represent decimals as `f64`, which only keeps about 15 digits.
     ///
     /// ```yaml
     /// price: { type: number, format: decimal }
     /// ```
     ///
-    /// Set `interface = "v4"` in `counterpart.toml`, which gives it the exact type `Decimal`. Or
-    /// choose a type of yours there:
+    /// Set `interface = "v4"` in `counterpart.toml` to get the exact `Decimal` type, or configure a
+    /// custom type:
     ///
     /// ```toml
     /// [formats]
     /// decimal = "rust_decimal::Decimal"
     /// ```
     ROUNDED_DECIMAL = "CP1123" "decimal is rounded";
-    /// Schemas in `allOf`, or next to `$ref`, must all be satisfied. No value satisfies these two,
-    /// so every request or response with such a value is rejected.
+    /// A value must match every schema in an `allOf`, or both a `$ref` and the keywords next to it.
+    /// Nothing can match both of these schemas, so any request or response that includes the value
+    /// is rejected.
     ///
     /// ```yaml
     /// allOf:
@@ -348,8 +347,8 @@ crate::code::codes! {
     ///   - type: integer
     /// ```
     CONFLICT = "CP1130" "schemas contradict each other";
-    /// `additionalProperties: false` only knows the `properties` next to it. Inside `allOf`, it
-    /// therefore forbids the properties of all other schemas in the list.
+    /// `additionalProperties: false` only considers the `properties` in the same schema. Inside an
+    /// `allOf`, it therefore forbids the other schemas' properties.
     ///
     /// ```yaml
     /// allOf:
@@ -357,7 +356,7 @@ crate::code::codes! {
     ///   - { properties: { b: { type: string } } }
     /// ```
     ///
-    /// In OpenAPI 3.1, forbid further properties with `unevaluatedProperties` next to `allOf`:
+    /// In OpenAPI 3.1, use `unevaluatedProperties` next to the `allOf` instead:
     ///
     /// ```yaml
     /// allOf:
@@ -366,10 +365,12 @@ crate::code::codes! {
     /// unevaluatedProperties: false
     /// ```
     ///
-    /// It also forbids a name in `required` that `properties` lacks, which is often misspelt. No
-    /// object is valid then. Correct the name, or remove it with the overlay in the help.
+    /// `additionalProperties: false` also forbids a property that's in `required` but not in
+    /// `properties`, which makes every object invalid. This is often a typo. Correct the name, or
+    /// remove it with the suggested overlay.
     CLOSED_PART = "CP1131" "`additionalProperties: false` forbids a property of another schema";
-    /// Another keyword of the schema excludes this value of `enum`. Generated servers reject it.
+    /// This `enum` value is ruled out by another keyword in the schema, so generated servers reject
+    /// it.
     ///
     /// ```yaml
     /// type: string
@@ -398,15 +399,15 @@ crate::code::codes! {
     /// enum: [small, large]
     /// ```
     ENUM_REPEATED = "CP1133" "duplicate value in `enum`";
-    /// `x-enum-varnames` and `x-enum-descriptions` must contain one text per value of `enum`, in
-    /// the same order. The texts are ignored.
+    /// `x-enum-varnames` and `x-enum-descriptions` must have one entry for each `enum` value, in
+    /// the same order. Otherwise, they're ignored.
     ///
     /// ```yaml
     /// enum: [1, 2]
     /// x-enum-varnames: [Small]
     /// ```
     ///
-    /// Add the missing texts:
+    /// Add the missing entries:
     ///
     /// ```yaml
     /// enum: [1, 2]
@@ -429,7 +430,7 @@ crate::code::codes! {
     /// ```
     DEFAULT = "CP1140" "invalid default value";
     /// A schema refers to itself through `$ref` or `allOf`, with no property or array in between.
-    /// It describes no value and is read as any JSON value.
+    /// Since it doesn't describe anything, it accepts any JSON value.
     ///
     /// ```yaml
     /// A: { allOf: [{ $ref: '#/components/schemas/B' }] }
@@ -442,8 +443,8 @@ crate::code::codes! {
     /// A: { type: object, properties: { next: { $ref: '#/components/schemas/A' } } }
     /// ```
     CIRCLE = "CP1150" "schema refers only to itself";
-    /// Each value would have to contain another value of the same schema, without end. No request
-    /// or response can do that.
+    /// Every value of this schema must contain another one, so no finite request or response can be
+    /// valid.
     ///
     /// ```yaml
     /// Node:
@@ -461,9 +462,9 @@ crate::code::codes! {
     /// ```
     INFINITE = "CP1151" "infinitely recursive schema";
     /// Inline schemas can be nested up to 100 levels deep. Each component, parameter and body can
-    /// have 2,000 inline schemas and properties, and half of what the others have left of a further
-    /// 200,000. A document can have 800,000. Schemas that are repeated by `allOf` or a union count
-    /// each time. Beyond these limits, any JSON value is accepted.
+    /// contain 2,000 inline schemas and properties, plus half of what remains in a shared pool of
+    /// 200,000. The limit for the whole document is 800,000. A schema that's repeated by `allOf` or
+    /// a union counts each time. Schemas beyond these limits accept any JSON value.
     ///
     /// Move schemas to `components` and refer to them with `$ref`.
     ///
@@ -476,9 +477,9 @@ crate::code::codes! {
     ///     parent: { allOf: [{ $ref: '#/components/schemas/Category' }, { required: [code] }] }
     /// ```
     ///
-    /// Make `parent` a component to get one recursive type; the overlay in the help does that.
+    /// To get a single recursive type, make `parent` a component, as the suggested overlay does.
     BOUND = "CP1152" "too many or too deeply nested schemas";
-    /// A `oneOf` or `anyOf` without schemas accepts no value.
+    /// An empty `oneOf` or `anyOf` doesn't accept any value.
     ///
     /// ```yaml
     /// oneOf: []
@@ -486,8 +487,9 @@ crate::code::codes! {
     ///
     /// Add schemas, or remove the keyword.
     EMPTY_UNION = "CP1160" "empty `oneOf` or `anyOf`";
-    /// A value must satisfy exactly one schema of `oneOf`. Two schemas accept the same values, so
-    /// none of these values would be valid. Counterpart treats the two as one.
+    /// A value must match exactly one schema in a `oneOf`. Two of these schemas accept the same
+    /// values, which would make all those values invalid. Counterpart treats the two schemas as
+    /// one.
     ///
     /// ```yaml
     /// oneOf:
@@ -503,9 +505,9 @@ crate::code::codes! {
     ///   - { type: array, items: { type: integer } }
     /// ```
     IDENTICAL_VARIANTS = "CP1161" "identical schemas in `oneOf`";
-    /// The discriminator must be a property of each schema in the union, with different values in
-    /// each. Otherwise, decoding tries one schema after the other, which is slower and gives less
-    /// precise errors.
+    /// Every schema in the union must have the discriminator property, each with different values.
+    /// Otherwise, the decoder tries each schema in turn, which is slower and produces less precise
+    /// errors.
     ///
     /// ```yaml
     /// oneOf:
@@ -514,8 +516,8 @@ crate::code::codes! {
     /// discriminator: { propertyName: kind }
     /// ```
     ///
-    /// Move the schemas to `components`, whose names are then the values, or give the property a
-    /// constant value:
+    /// Move the schemas to `components`, so that their names become the discriminator values, or
+    /// give the property a constant value:
     ///
     /// ```yaml
     /// oneOf:
@@ -534,7 +536,7 @@ crate::code::codes! {
     ///   mapping: { cat: '#/components/schemas/Horse' }
     /// ```
     ///
-    /// Name a schema of the union:
+    /// Refer to one of the union's schemas:
     ///
     /// ```yaml
     /// discriminator:
@@ -542,9 +544,9 @@ crate::code::codes! {
     ///   mapping: { cat: '#/components/schemas/Cat' }
     /// ```
     MAPPING = "CP1163" "invalid `mapping` of a discriminator";
-    /// A value must satisfy exactly one schema of `oneOf`, but some values satisfy two of these.
-    /// They are rejected in requests. Clients accept them in responses, and use the schema that
-    /// declares most of the value.
+    /// A value must match exactly one schema in a `oneOf`, but some values match two of these.
+    /// Servers reject those values in requests. Clients accept them in responses, and pick the
+    /// schema that covers the most data.
     ///
     /// ```yaml
     /// oneOf:
@@ -560,31 +562,31 @@ crate::code::codes! {
     ///   - { type: object, required: [size], properties: { size: { type: integer } } }
     /// ```
     ///
-    /// A `discriminator` tells schemas apart, too. If a value may satisfy several schemas, use
-    /// `anyOf`.
+    /// You can also distinguish the schemas with a `discriminator`. If a value is allowed to match
+    /// several schemas, use `anyOf`.
     OVERLAP = "CP1164" "schemas of `oneOf` accept the same values";
-    /// The schema allows a value that its Rust type cannot hold, so generated code rejects it.
-    /// Correcting the type would break programs, so the interfaces before `v3` keep it.
+    /// The schema allows a value that its Rust type can't represent, so generated code rejects the
+    /// value. Interfaces before `v3` keep this type, because fixing it would break existing code.
     ///
     /// ```yaml
     /// type: [string, 'null']
     /// anyOf: [{ minLength: 3 }, { maxLength: 0 }]
     /// ```
     ///
-    /// Set `interface = "v4"` in `counterpart.toml`, or give the value a schema of its own:
+    /// Set `interface = "v4"` in `counterpart.toml`, or give the value its own schema:
     ///
     /// ```yaml
     /// anyOf: [{ type: string, minLength: 3 }, { type: string, maxLength: 0 }, { type: 'null' }]
     /// ```
     ///
-    /// The same happens to a value that two schemas of a `oneOf` list in `enum`, if another keyword
-    /// excludes it from one of them. Remove it there.
+    /// This also happens if two `oneOf` schemas list the same `enum` value, and another keyword
+    /// rules it out in one of them. Remove the value from that schema.
     LOST_VALUE = "CP1165" "the Rust type lacks a valid value";
 
-    /// The fields of a type come from `properties` and `required`, also through `$ref`, `allOf`
-    /// and the variants of a union. Keywords such as `then`, `else`, `dependentSchemas` and
-    /// `contains` are only checked. A property that only they declare has no field, so a received
-    /// value is dropped, and none can be sent.
+    /// A type's fields come from `properties` and `required`, including through `$ref`, `allOf` and
+    /// union variants. Keywords such as `then`, `else`, `dependentSchemas` and `contains` are only
+    /// used for validation. A property that's only declared there gets no field, so it's dropped
+    /// when received and can't be sent.
     ///
     /// ```yaml
     /// properties: { by: { enum: [cash, bank] } }
@@ -598,26 +600,26 @@ crate::code::codes! {
     /// properties: { by: { enum: [cash, bank] }, iban: { type: string } }
     /// ```
     ///
-    /// The overlay in the help lists it as `{}`, which allows the same values as before, and gives
-    /// a field of the type `Json`. Replace `{}` with a schema to get a more precise type. For
-    /// properties without a name, as those of `patternProperties`, set `additionalProperties`.
-    /// Next to `unevaluatedProperties` or `additionalProperties: false`, both changes exempt the
-    /// properties from that keyword.
+    /// The suggested overlay declares the property as `{}`, which allows the same values as before
+    /// and generates a `Json` field. Replace `{}` with a schema to get a more precise type. For
+    /// properties without fixed names, such as `patternProperties`, set `additionalProperties`. If
+    /// the schema has `unevaluatedProperties` or `additionalProperties: false`, either change
+    /// exempts the properties from that keyword.
     ///
-    /// A multipart body also lacks the parts that only the variants of a union declare. There, the
-    /// overlay lists each part with its declared schema.
+    /// Similarly, a multipart body has no fields for parts that are only declared in union
+    /// variants. In that case, the overlay lists each part with its declared schema.
     UNHELD_PROPERTY = "CP1170" "a declared property has no field";
-    /// `readOnly` and `writeOnly` take effect in the schema of a property, also through `$ref` and
-    /// `allOf`. They have none in a variant of a union, in a condition, or in the schema of items.
-    /// Responses then have a `writeOnly` property, so a handler can send a secret back, and
-    /// requests need a required `readOnly` one.
+    /// `readOnly` and `writeOnly` only work on a property's own schema, including through `$ref`
+    /// and `allOf`. They're ignored in union variants, conditions and array items. As a result, a
+    /// `writeOnly` property appears in responses, where a handler could leak a secret, and a
+    /// required `readOnly` property must be sent in requests.
     ///
     /// ```yaml
     /// password:
     ///   anyOf: [{ type: string, writeOnly: true }, { type: 'null' }]
     /// ```
     ///
-    /// pydantic writes this for `Optional[SecretStr]`. Add the keyword to the outermost schema:
+    /// pydantic generates this for `Optional[SecretStr]`. Add the keyword to the outermost schema:
     ///
     /// ```yaml
     /// password:
@@ -627,35 +629,36 @@ crate::code::codes! {
     ///
     /// If a property has both keywords, neither takes effect. Remove the wrong one.
     UNHELD_DIRECTION = "CP1171" "`readOnly` or `writeOnly` has no effect";
-    /// Kubernetes describes a value that is an integer or a string as a string with a format. Its
-    /// type is `String`, so `"targetPort": 6443` can be neither read nor sent.
+    /// Kubernetes uses a string format to describe values that can be either integers or strings.
+    /// The generated type is `String`, so `"targetPort": 6443` can't be received or sent.
     ///
     /// ```yaml
     /// IntOrString: { type: string, format: int-or-string }
     /// ```
     ///
-    /// Allow both types, which gives an enum. OpenAPI 3.0 needs `anyOf` for that.
+    /// Allow both types to get an enum (in OpenAPI 3.0, use `anyOf`):
     ///
     /// ```yaml
     /// IntOrString: { type: [integer, string] }
     /// ```
     INT_OR_STRING = "CP1172" "`int-or-string` is only a string";
-    /// An OData service such as Microsoft Graph sends `@odata.type` only where the type of a value
-    /// differs from the declared one. If the document requires it, ordinary responses fail. This is
-    /// reported once, for a tolerant client.
+    /// OData services such as Microsoft Graph only send `@odata.type` when a value's type differs
+    /// from its declared type. If the document requires the property, ordinary responses fail to
+    /// decode. This is reported once, and only for tolerant clients.
     ///
     /// ```yaml
     /// required: [id, '@odata.type']
     /// ```
     ///
-    /// Remove it from `required`. The overlay in the help does so in all schemas.
+    /// Remove it from `required`. The suggested overlay does this for every schema.
     ///
     /// ```yaml
     /// required: [id]
     /// ```
     ODATA_TYPE = "CP1173" "responses require `@odata.type`";
-    /// A `writeOnly` property has no field in responses, so a client drops its value. This is
-    /// reported if an example of a response has the property, or if no field remains.
+    /// Response types have no fields for `writeOnly` properties, so clients drop their values. This
+    /// is reported if a response example includes the property, or if the type would have no fields
+    /// left.
     ///
     /// ```yaml
     /// schema: { properties: { name: { type: string, writeOnly: true } } }
@@ -668,7 +671,7 @@ crate::code::codes! {
     /// schema: { properties: { name: { type: string } } }
     /// ```
     ///
-    /// If it is a secret, keep `writeOnly`, and correct the example or the response. A property
-    /// that is marked as one, as with `format: password`, is not reported.
+    /// If the property is a secret, keep `writeOnly` and fix the example or the response.
+    /// Properties marked as secret, for example with `format: password`, aren't reported.
     WRITE_ONLY_RESPONSE = "CP1174" "a response has `writeOnly` properties";
 }

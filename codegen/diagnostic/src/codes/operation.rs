@@ -1,19 +1,19 @@
 //! CP15xx: paths, operations, parameters, request bodies, responses and security.
 
 crate::code::codes! {
-    /// A part of the document has a different JSON type than OpenAPI requires, and is ignored.
+    /// Part of the document has the wrong JSON type, so it's ignored.
     ///
     /// ```yaml
     /// parameters: { name: limit, in: query }
     /// ```
     ///
-    /// `parameters` is an array:
+    /// `parameters` must be an array:
     ///
     /// ```yaml
     /// parameters: [{ name: limit, in: query }]
     /// ```
     WRONG_TYPE = "CP1501" "wrong type in the document";
-    /// OpenAPI requires a property that is missing here. The object without it is ignored.
+    /// An object is missing a property that OpenAPI requires, so the object is ignored.
     ///
     /// ```yaml
     /// parameters: [{ in: query, schema: { type: string } }]
@@ -25,41 +25,41 @@ crate::code::codes! {
     /// parameters: [{ name: filter, in: query, schema: { type: string } }]
     /// ```
     MISSING_MEMBER = "CP1502" "missing required property";
-    /// This version of OpenAPI does not define the property for this object, so it is ignored. It
-    /// may be misspelt, or belong to another version.
+    /// This version of OpenAPI doesn't define the property on this object, so it's ignored. It may
+    /// be misspelled, or belong to a different version.
     ///
     /// ```yaml
     /// get:
     ///   produces: [application/json]
     /// ```
     ///
-    /// `produces` is a property of Swagger 2.0. OpenAPI 3 lists media types per response:
+    /// `produces` is a Swagger 2.0 property. OpenAPI 3 lists media types per response:
     ///
     /// ```yaml
     /// get:
     ///   responses: { '200': { description: Found., content: { application/json: {} } } }
     /// ```
     ///
-    /// Names of extensions begin with `x-` and are not reported.
+    /// Extensions, which start with `x-`, aren't reported.
     UNKNOWN_MEMBER = "CP1503" "unknown property";
-    /// These features of OpenAPI 3.2 are not supported yet: `query` operations,
-    /// `additionalOperations`, `itemEncoding`, `prefixEncoding`, parameters with `in: querystring`,
-    /// and `itemSchema` for other media types than JSON lines and event streams.
+    /// These OpenAPI 3.2 features aren't supported yet: `query` operations, `additionalOperations`,
+    /// `itemEncoding`, `prefixEncoding`, `in: querystring` parameters, and `itemSchema` for media
+    /// types other than JSON Lines and event streams.
     ///
     /// The parts that use them are skipped. Everything else is generated.
     NEWER_CONSTRUCT = "CP1504" "feature of OpenAPI 3.2";
-    /// The document has no operations in `paths`. Only types are generated, no server and no
+    /// The document has no operations in `paths`, so types are generated without a server or
     /// client.
     ///
-    /// With `--only types`, the file has no schemas, so the crate is empty. They have to be in
-    /// `components.schemas`, `$defs` or `definitions`, or at the top of the file.
+    /// With `--only types`, this means that the file has no schemas, so the crate is empty. Schemas
+    /// must be in `components.schemas`, `$defs` or `definitions`, or at the file's top level.
     ///
-    /// The generator infers no types from sample data, such as `{"name": "Tom"}`. With
-    /// `--only types`, such a file gives diagnostics, and either no types or only aliases of
-    /// `Json`. Without that option it is an error (CP0002). Write a schema for the data first.
+    /// The generator doesn't infer types from sample data such as `{"name": "Tom"}`. With
+    /// `--only types`, a data file produces diagnostics and, at most, aliases for `Json`. Without
+    /// that option, it's an error (CP0002). Write a schema for the data first.
     NO_OPERATIONS = "CP1505" "no operations, or no schemas";
-    /// Schemas are always read by the rules of OpenAPI 3.1, which is JSON Schema 2020-12. Other
-    /// dialects are not supported.
+    /// Schemas are always interpreted as JSON Schema 2020-12, the dialect that OpenAPI 3.1 uses.
+    /// Other dialects aren't supported.
     ///
     /// ```yaml
     /// jsonSchemaDialect: https://json-schema.org/draft-07/schema
@@ -74,11 +74,11 @@ crate::code::codes! {
     /// parameters: [{ name: filter, in: query, style: form, content: { application/json: {} } }]
     /// ```
     ///
-    /// A parameter with `content` has no `style`. Remove the property.
+    /// `style` doesn't apply to a parameter with `content`, so remove it.
     UNUSED_MEMBER = "CP1507" "property has no effect";
 
-    /// A path must begin with `/`, and each `{` needs a `}` with a name in between. All operations
-    /// of this path are skipped.
+    /// A path must start with `/`, and each `{` must be followed by a name and a `}`. All
+    /// operations on this path are skipped.
     ///
     /// ```yaml
     /// paths:
@@ -92,10 +92,11 @@ crate::code::codes! {
     ///   /bundles/{id}: { get: … }
     /// ```
     ///
-    /// A parameter with a pattern, as in `/v1/{parent=projects/*}/notes`, needs the interface `v4`.
+    /// Parameters with a pattern, as in `/v1/{parent=projects/*}/notes`, require the `v4`
+    /// interface.
     PATH_TEMPLATE = "CP1510" "invalid path";
-    /// Two path parameters follow each other directly, so it is unclear where the first value ends.
-    /// All operations of this path are skipped.
+    /// Two path parameters are adjacent, so there's no way to tell where the first value ends. All
+    /// operations on this path are skipped.
     ///
     /// ```yaml
     /// paths:
@@ -139,28 +140,28 @@ crate::code::codes! {
     /// parameters: [{ name: id, in: path, required: true, schema: { type: string } }]
     /// ```
     PATH_UNUSED = "CP1513" "path parameter does not occur in the path";
-    /// Two operations have the same method, and paths that only differ in the names of parameters
-    /// or in a fragment (`#…`). A server cannot tell their requests apart.
+    /// Two operations have the same method, and their paths only differ in parameter names or a
+    /// fragment (`#…`). A server can't tell their requests apart.
     ///
     /// ```yaml
     /// /bundles/{id}: { get: … }
     /// /bundles/{name}: { get: … }
     /// ```
     ///
-    /// The server implements one of them: the one without a fragment or, if neither has one, the
-    /// first. The other operation is generated for clients only, and the server handles its
-    /// requests as those of the first. It is skipped completely if the contract uses
-    /// `x-counterpart`, since a policy such as `gate` would not be enforced. It is also skipped if
-    /// a path item and its `$ref` both define the method.
+    /// The server implements the operation without a fragment, or the first operation if neither
+    /// has one, and routes all the requests to it. The other operation is only generated for
+    /// clients. It's skipped entirely if the contract uses `x-counterpart`, since policies such as
+    /// `gate` wouldn't be enforced. It's also skipped if a path item and its `$ref` both define the
+    /// method.
     ///
-    /// Give each operation a path of its own:
+    /// Give each operation its own path:
     ///
     /// ```yaml
     /// /bundles/{id}: { get: … }
     /// /bundles/by-name/{name}: { get: … }
     /// ```
     PATH_CONFLICT = "CP1514" "operations with the same path";
-    /// Clients do not send the fragment of a URL (`#…`) to the server, so it is removed from the
+    /// Clients don't send URL fragments (`#…`) to the server, so the fragment is removed from the
     /// path.
     ///
     /// ```yaml
@@ -169,15 +170,15 @@ crate::code::codes! {
     ///
     /// Some documents use fragments to define several operations for one path: see CP1514.
     PATH_FRAGMENT = "CP1515" "path contains a fragment";
-    /// `x-ms-skip-url-encoding` asks a client to send the value of a parameter as it is, with its
-    /// slashes and escapes. That is done for path parameters with the interface `v4`.
+    /// `x-ms-skip-url-encoding` tells clients to send a parameter's value verbatim, including
+    /// slashes and escapes. Counterpart only honors it for path parameters with the `v4` interface.
     ///
     /// ```yaml
     /// { name: scope, in: path, required: true, type: string, x-ms-skip-url-encoding: true }
     /// ```
     ///
-    /// An earlier interface sends `subscriptions/7` as `subscriptions%2F7`, which most servers do
-    /// not find. Set `interface = "v4"` in `counterpart.toml`.
+    /// Earlier interfaces send `subscriptions/7` as `subscriptions%2F7`, which most servers won't
+    /// recognize. Set `interface = "v4"` in `counterpart.toml`.
     ///
     /// A query parameter is always encoded, so pass its value without percent-encoding.
     PATH_SEGMENTS = "CP1516" "parameter is percent-encoded although it should not be";
@@ -208,15 +209,16 @@ crate::code::codes! {
     /// /orders: { get: { operationId: get, … } }
     /// ```
     ///
-    /// Give each operation a name of its own:
+    /// Give each operation a unique ID:
     ///
     /// ```yaml
     /// /pets: { get: { operationId: listPets, … } }
     /// /orders: { get: { operationId: listOrders, … } }
     /// ```
     ///
-    /// If they are one method under several paths, let one of them keep the name, with a line in
-    /// `counterpart.toml`. It is the one with the shortest path, preferably below this one:
+    /// If they're really one operation served at several paths, you can let one of them keep the
+    /// name. Set a path prefix in `counterpart.toml`. The operation with the shortest path keeps
+    /// the name, and paths under the prefix take priority:
     ///
     /// ```toml
     /// keep-repeated-ids = "/api/v1"
@@ -230,7 +232,7 @@ crate::code::codes! {
     ///   '404': { description: Not found. }
     /// ```
     ///
-    /// Add a response for success:
+    /// Add a successful response:
     ///
     /// ```yaml
     /// responses:
@@ -238,27 +240,27 @@ crate::code::codes! {
     ///   '404': { description: Not found. }
     /// ```
     NO_SUCCESS = "CP1521" "no successful response";
-    /// Callbacks are requests from the server to its clients. The interfaces from `v2` on have a
-    /// sender and a receiver for those of operations under `paths`. Clients for progenitor have
-    /// none.
+    /// Callbacks are requests from the server to its clients. The `v2` and later interfaces
+    /// generate a sender and a receiver for callbacks on operations under `paths`. progenitor
+    /// clients don't support them.
     ///
-    /// Write `interface = "v4"` in `counterpart.toml`. This can also change the names and shapes of
+    /// Set `interface = "v4"` in `counterpart.toml`. This may also change the names and shapes of
     /// other types.
     CALLBACKS = "CP1522" "callbacks are not generated";
-    /// Webhooks are requests from the server to its clients. The interfaces from `v2` on have a
-    /// sender and a receiver for them. Clients for progenitor have none.
+    /// Webhooks are requests from the server to its clients. The `v2` and later interfaces generate
+    /// a sender and a receiver for them. progenitor clients don't support them.
     ///
-    /// Write `interface = "v4"` in `counterpart.toml`. This can also change the names and shapes of
+    /// Set `interface = "v4"` in `counterpart.toml`. This may also change the names and shapes of
     /// other types.
     WEBHOOKS = "CP1523" "webhooks are not generated";
     /// Counterpart does not generate code for `links` between responses and operations. They are
     /// ignored.
     LINKS = "CP1524" "links are not supported";
-    /// Only the `servers` of the whole document are used. Those of a single path or operation are
-    /// ignored: the client sends all requests to its base URL.
+    /// Only the top-level `servers` list is used. Overrides on a path or operation are ignored, so
+    /// the client sends every request to its base URL.
     ///
-    /// With `interface = "v4"` in `counterpart.toml`, clients can use them. Those of webhooks are
-    /// always ignored.
+    /// Set `interface = "v4"` in `counterpart.toml` to let clients use the overrides. A webhook's
+    /// servers are always ignored.
     OWN_SERVERS = "CP1525" "`servers` of a path or operation are not supported";
 
     /// An operation declares two parameters with the same name and location. The second one is
@@ -272,8 +274,8 @@ crate::code::codes! {
     ///
     /// Remove one of them.
     PARAMETER_TWICE = "CP1530" "duplicate parameter";
-    /// The `style` of a parameter is not allowed for its location, or cannot represent its type.
-    /// The operation is skipped.
+    /// A parameter's `style` isn't allowed in its location, or can't represent its type. The
+    /// operation is skipped.
     ///
     /// ```yaml
     /// - name: filter
@@ -290,27 +292,28 @@ crate::code::codes! {
     ///   content: { application/json: { schema: { type: object } } }
     /// ```
     ///
-    /// If you do not know how the server reads it, use the overlay in the help. It makes the
-    /// parameter a string, whose text the caller writes.
+    /// If you don't know how the server parses the parameter, use the suggested overlay. It turns
+    /// the parameter into a string that the caller formats.
     ///
-    /// Parameters can have several types, such as `anyOf` with a string and an array. The form of
-    /// the request then decides: a single value, a list (a repeated parameter, or `name[0]=` with
-    /// `deepObject`), or an object (`name[property]=`). A single value is read as the first type
-    /// that fits, in this order: values of an `enum`, numbers, booleans, other strings. If only
-    /// lists are allowed, it is a list with one item.
+    /// A parameter can have several types, such as an `anyOf` with a string and an array. The
+    /// request's syntax then determines whether it's a single value, a list (a repeated parameter,
+    /// or `name[0]=` with `deepObject`) or an object (`name[property]=`). A single value is parsed
+    /// as the first matching type, in this order: `enum` values, numbers, booleans, other strings.
+    /// If only lists are allowed, it becomes a one-item list.
     ///
-    /// A parameter is rejected if its form can be ambiguous:
+    /// These combinations are ambiguous, so they're rejected:
     ///
-    /// - an object and another type, separated by commas or next to properties of any name
-    /// - a list and a map with `deepObject`, since a number in brackets can be an index or a name
-    /// - two objects with the same property, which is text in one and a number or boolean in the
+    /// - an object and another type, if the value is comma-separated or the object allows arbitrary
+    ///   property names
+    /// - a list and a map with `deepObject`, since a number in brackets could be an index or a key
+    /// - two objects that share a property, if it's a string in one and a number or boolean in the
     ///   other
-    /// - lists in lists and objects in objects, except with `deepObject` up to a depth of 16
+    /// - nested lists or objects, except with `deepObject`, which allows up to 16 levels
     ///
-    /// `style: cookie` of OpenAPI 3.2 needs the interface `v3` or later.
+    /// OpenAPI 3.2's `style: cookie` requires the `v3` interface or later.
     ///
-    /// For an object inside an object or an array, give the parameter `style: deepObject` or
-    /// `content`, whichever the server reads.
+    /// To nest an object inside an object or array, use `style: deepObject` or `content`, depending
+    /// on what the server expects.
     PARAMETER_STYLE = "CP1531" "parameter cannot be serialized";
     /// OpenAPI ignores header parameters that are named `Accept`, `Content-Type` or
     /// `Authorization`.
@@ -319,7 +322,7 @@ crate::code::codes! {
     /// parameters: [{ name: Authorization, in: header, schema: { type: string } }]
     /// ```
     ///
-    /// Media types and security schemes describe these headers:
+    /// Use media types and security schemes to describe these headers:
     ///
     /// ```yaml
     /// security: [{ token: [] }]
@@ -328,8 +331,8 @@ crate::code::codes! {
     /// If you can't change the document, set the `Authorization` header with the client's
     /// `with_credential` method. Operations with `security: []` need `with_header` instead.
     PARAMETER_RESERVED = "CP1532" "header parameter is ignored";
-    /// Path parameters are always required, and OpenAPI demands `required: true` for them.
-    /// Counterpart treats the parameter as required.
+    /// OpenAPI says that path parameters must have `required: true`. Counterpart treats the
+    /// parameter as required anyway.
     ///
     /// ```yaml
     /// parameters: [{ name: id, in: path, schema: { type: string } }]
@@ -341,8 +344,8 @@ crate::code::codes! {
     /// parameters: [{ name: id, in: path, required: true, schema: { type: string } }]
     /// ```
     PARAMETER_OPTIONAL_PATH = "CP1533" "path parameter without `required: true`";
-    /// A parameter with `content` must have exactly one media type, which is JSON or text. The
-    /// operation is skipped.
+    /// A parameter's `content` must have exactly one media type, either JSON or text. Otherwise,
+    /// the operation is skipped.
     ///
     /// ```yaml
     /// parameters: [{ name: filter, in: query, content: { application/xml: {} } }]
@@ -355,8 +358,8 @@ crate::code::codes! {
     /// ```
     PARAMETER_CONTENT = "CP1534" "unsupported `content` of a parameter";
 
-    /// The schema of an XML media type cannot be represented as XML. The media type is skipped, or
-    /// the whole operation if it has no other media type.
+    /// The schema can't be represented as XML, so the XML media type is skipped. If it's the only
+    /// media type, the whole operation is skipped.
     ///
     /// ```yaml
     /// application/xml:
@@ -370,12 +373,11 @@ crate::code::codes! {
     ///   schema: { type: array, xml: { name: tags }, items: { type: string, xml: { name: tag } } }
     /// ```
     ///
-    /// These schemas have no XML representation: a root that is one of several objects, tuples, any
-    /// JSON value, objects as attributes, and two properties with the same element name. `null` is
-    /// written as `xsi:nil`, which is not possible for attributes and for lists without
-    /// `wrapped: true`.
+    /// XML can't represent a union of objects at the root, tuples, arbitrary JSON values, objects
+    /// as attributes, or two properties with the same element name. `null` is written as `xsi:nil`,
+    /// which doesn't work for attributes or for lists without `wrapped: true`.
     MEDIA_TYPE = "CP1540" "schema cannot be represented as XML";
-    /// A media type consists of a type and a subtype. This one is skipped.
+    /// A media type must have both a type and a subtype. Invalid media types are skipped.
     ///
     /// ```yaml
     /// content: { json: { schema: … } }
@@ -387,8 +389,8 @@ crate::code::codes! {
     /// content: { application/json: { schema: … } }
     /// ```
     MEDIA_SYNTAX = "CP1541" "invalid media type";
-    /// The schema of a form or multipart body must be an object, whose properties are the fields.
-    /// The media type is skipped.
+    /// A form or multipart body needs an object schema, with a property for each field. Otherwise,
+    /// the media type is skipped.
     ///
     /// ```yaml
     /// multipart/form-data:
@@ -405,11 +407,11 @@ crate::code::codes! {
     /// To handle a multipart body yourself, use `type: string` with `format: binary`: the handler
     /// then gets the raw bytes.
     ///
-    /// An operation whose multipart body is only a `oneOf` is skipped, so list the parts of all
-    /// alternatives as optional properties. The overlay in the help does that.
+    /// If a multipart body's schema is just a `oneOf`, the operation is skipped. List the parts
+    /// from all the alternatives as optional properties, as the suggested overlay does.
     BODY_FIELDS = "CP1542" "form without fields";
-    /// A field of a form, or a part of a multipart body, cannot be serialized as its `encoding`
-    /// specifies. The media type is skipped.
+    /// A form field or multipart part can't be serialized with the specified `encoding`. The media
+    /// type is skipped.
     ///
     /// ```yaml
     /// schema: { type: object, properties: { range: { type: array, items: { type: array } } } }
@@ -423,8 +425,8 @@ crate::code::codes! {
     /// encoding: { range: { style: deepObject, explode: true } }
     /// ```
     BODY_FIELD = "CP1543" "form field cannot be serialized";
-    /// An `encoding`, or a part of it, has no effect: the schema does not have this property, or
-    /// the media type does not use the setting.
+    /// All or part of an `encoding` has no effect. Either the property isn't in the schema, or the
+    /// setting doesn't apply to the media type.
     ///
     /// ```yaml
     /// multipart/form-data:
@@ -434,7 +436,7 @@ crate::code::codes! {
     ///
     /// Correct the name, or remove the encoding.
     ENCODING_UNUSED = "CP1544" "`encoding` has no effect";
-    /// The body is passed on as bytes or text, without validation against this schema.
+    /// The body is passed through as bytes or text, and isn't validated against this schema.
     ///
     /// ```yaml
     /// application/pdf:
@@ -448,15 +450,15 @@ crate::code::codes! {
     ///   schema: { type: string, format: binary }
     /// ```
     BINARY_SCHEMA = "CP1545" "schema of a binary body is not enforced";
-    /// The parts of a multipart body are validated separately. Keywords that apply to all parts
-    /// together, such as `minProperties` and `oneOf`, are not enforced, nor are those of a list of
-    /// parts, such as `maxItems`. Parts that `properties` does not list are dropped. Only with
-    /// `additionalProperties: false` and the interface `v4` does a server refuse them.
+    /// Each part of a multipart body is validated separately. Keywords that apply to the whole
+    /// body, such as `minProperties` and `oneOf`, or to a list of parts, such as `maxItems`, aren't
+    /// enforced. Parts that aren't listed in `properties` are dropped. The server only rejects them
+    /// if you use `additionalProperties: false` and the `v4` interface.
     ///
-    /// Check the keywords in the handler, and list each part that it needs.
+    /// Check these constraints in the handler, and declare every part that it needs.
     BODY_ASSERTIONS = "CP1546" "keyword is not enforced for multipart bodies";
-    /// In OpenAPI 3.0, request bodies of `GET`, `HEAD` and `TRACE` must be ignored. Counterpart
-    /// still reads the request body of `DELETE`, since many contracts rely on it.
+    /// OpenAPI 3.0 says to ignore request bodies on `GET`, `HEAD` and `TRACE`. Counterpart still
+    /// reads `DELETE` bodies, since many contracts rely on them.
     ///
     /// ```yaml
     /// openapi: 3.0.3
@@ -465,9 +467,9 @@ crate::code::codes! {
     ///
     /// Use `POST`, or OpenAPI 3.1, which allows the body.
     BODY_IGNORED = "CP1547" "request body is ignored";
-    /// Before the interface `v4`, two kinds of streams lack their type. The `data` of an event is a
-    /// `String` if its schema is a union, a number or a boolean. A stream of grpc-gateway, whose
-    /// schema has the title `Stream result of …`, is read as one value.
+    /// Interfaces before `v4` generate the wrong type for two kinds of streams. An event's `data`
+    /// is a `String` if its schema is a union, number or boolean. A grpc-gateway stream, whose
+    /// schema is titled `Stream result of …`, is read as a single value.
     ///
     /// ```yaml
     /// itemSchema:
@@ -475,11 +477,13 @@ crate::code::codes! {
     ///     data: { oneOf: [{ $ref: '#/components/schemas/Circle' }, { $ref: '#/components/schemas/Square' }] }
     /// ```
     ///
-    /// Set `interface = "v4"` in `counterpart.toml`. To keep the interface, move the schema of
-    /// `data` into `contentSchema`, or give the lines the media type `application/jsonl`.
+    /// Set `interface = "v4"` in `counterpart.toml`. To stay on your current interface, move the
+    /// `data` schema into `contentSchema`, or use the `application/jsonl` media type for the
+    /// grpc-gateway stream.
     STREAM_TYPE = "CP1548" "stream lacks its type";
-    /// A part or a body is only read as bytes if its schema allows nothing but a file. If a file is
-    /// one of several alternatives, it is read as a string, and one that is not UTF-8 is refused.
+    /// A part or body is only read as bytes if its schema describes a file and nothing else. If the
+    /// file is one of several alternatives, it's read as a string, and rejected unless it's valid
+    /// UTF-8.
     ///
     /// ```yaml
     /// anyOf: [{ type: string, format: binary }, { type: string }]
@@ -497,21 +501,22 @@ crate::code::codes! {
     /// `text/plain` or `application/json`.
     UNHELD_FILE = "CP1549" "a file is read as a string";
 
-    /// The keys of `responses` are statuses such as `'404'`, ranges such as `4XX`, and `default`.
-    /// This response is ignored.
+    /// Each key in `responses` must be a status such as `'404'`, a range such as `4XX`, or
+    /// `default`. Responses with other keys are ignored.
     ///
     /// ```yaml
     /// responses: { ok: { description: Found. } }
     /// ```
     ///
-    /// Write the status:
+    /// Use a status code:
     ///
     /// ```yaml
     /// responses: { '200': { description: Found. } }
     /// ```
     STATUS = "CP1550" "invalid status";
-    /// A response header is ignored: it is `Content-Type`, which the media type describes, it uses
-    /// `content` instead of `schema`, or its type cannot be represented in a header.
+    /// A response header is ignored if it uses `content` instead of `schema`, or if its type can't
+    /// be represented in a header. `Content-Type` is also ignored, since the media type determines
+    /// it.
     ///
     /// ```yaml
     /// headers: { X-Limits: { schema: { type: object, properties: { hour: { type: object } } } } }
@@ -526,8 +531,8 @@ crate::code::codes! {
     /// An error response with problem codes has several media types. The server only sends the
     /// first JSON media type.
     PROBLEM_MEDIA = "CP1552" "error response with several media types";
-    /// HTTP does not allow a response body for `HEAD` requests and for the statuses `1XX`, `204`
-    /// and `304`. The `content` is ignored.
+    /// HTTP doesn't allow a body in responses to `HEAD`, or in `1XX`, `204` and `304` responses.
+    /// The `content` is ignored.
     ///
     /// ```yaml
     /// '204': { description: Deleted., content: { application/json: {} } }
@@ -539,12 +544,12 @@ crate::code::codes! {
     /// '204': { description: Deleted. }
     /// ```
     STATUS_BODY = "CP1553" "response cannot have a body";
-    /// The properties of a problem are validated separately. Keywords that combine them, such as
-    /// `if`, and patterns for names are not enforced.
+    /// Each of a problem's properties is validated separately. Keywords that span properties, such
+    /// as `if`, aren't enforced, and neither are patterns for property names.
     PROBLEM_SCHEMA = "CP1554" "keywords of a problem are not enforced";
-    /// A schema lists several problem codes and describes responses of several statuses. It does
-    /// not specify which code belongs to which status, so the generated errors have no variant per
-    /// code.
+    /// A schema lists several problem codes, and is shared by responses with different statuses. It
+    /// doesn't say which code goes with which status, so the generated errors don't get a variant
+    /// for each code.
     ///
     /// ```yaml
     /// Error:
@@ -575,10 +580,10 @@ crate::code::codes! {
     ///   securitySchemes: { token: { type: http, scheme: bearer } }
     /// ```
     ///
-    /// The overlay action in the help assumes a bearer token. If the API expects something else,
-    /// edit the action, or pass the credential to the client's `with_credential` method.
+    /// The suggested overlay assumes a bearer token. If the API expects something else, edit the
+    /// overlay, or pass the credential to the client's `with_credential` method.
     SECURITY_UNKNOWN = "CP1560" "undefined security scheme";
-    /// The type of a security scheme is unknown, or a required property is missing. Operations that
+    /// A security scheme has an unknown type, or is missing a required property. Operations that
     /// require the scheme are skipped.
     ///
     /// ```yaml
@@ -592,9 +597,9 @@ crate::code::codes! {
     /// ```
     SECURITY_SCHEME = "CP1561" "unsupported security scheme";
 
-    /// A rule in `[[pages]]` counts pages or items, but neither the rule nor the document shows the
-    /// first number. Some servers count from 0, and others from 1. With the wrong number a pager
-    /// loses or repeats items, and the responses do not always reveal that.
+    /// A `[[pages]]` rule uses page numbers or offsets, but neither the rule nor the document says
+    /// whether they start at 0 or 1. With the wrong starting number, the pager skips or duplicates
+    /// items, and the responses don't always reveal this.
     ///
     /// ```toml
     /// [[pages]]
@@ -602,24 +607,26 @@ crate::code::codes! {
     /// parameter = "page"
     /// ```
     ///
-    /// Look the number up in the API's documentation. Or request a list without the parameter, with
-    /// 0 and with 1: the first number is 1 if that gives the same items as the request without it.
-    /// Then add it to the rule, or call `first` on the `PageRule` of a build script:
+    /// Look up the starting number in the API's documentation. Alternatively, request a list with
+    /// 0, with 1 and without the parameter. If passing 1 returns the same items as omitting it,
+    /// numbering starts at 1. Add the number to the rule, or call `first` on the `PageRule` in a
+    /// build script:
     ///
     /// ```toml
     /// first = 1
     /// ```
     ///
-    /// Without the number, the interface `v4` generates nothing. Earlier ones guess it, and warn.
+    /// Without it, generation fails with the `v4` interface. Earlier interfaces guess, and print a
+    /// warning.
     ///
-    /// A document shows the number by a `default` of 0 or 1, or for pages by `minimum: 1`. There is
-    /// also a warning if the rule's `first` differs from that or is below the `minimum`, unless the
-    /// rule names the operation in `operation`. `counterpart conform URL --pages counterpart.toml`
-    /// finds the number on a running server.
+    /// A document can specify the starting number with a `default` of 0 or 1, or with `minimum: 1`
+    /// for page numbers. You also get a warning if the rule's `first` contradicts this or is below
+    /// the `minimum`, unless the rule lists the operation in `operation`. To detect the number on a
+    /// running server, use `counterpart conform URL --pages counterpart.toml`.
     FIRST_POSITION = "CP1570" "uncertain first page or offset";
-    /// A rule in `[[pages]]` has no `items`, so the pager reads the only array at the top of the
-    /// response. But an object in the response has another array, or a map could hold the items. If
-    /// the server fills that one, the pager delivers an empty list without an error.
+    /// A `[[pages]]` rule doesn't set `items`, so the pager reads the response's only top-level
+    /// array. However, the items could also be in a nested array or a map. If the server puts them
+    /// there, the pager silently returns an empty list.
     ///
     /// ```yaml
     /// properties:
@@ -627,27 +634,28 @@ crate::code::codes! {
     ///   raw: { type: array }
     /// ```
     ///
-    /// Name the array in the rule, or call `items` on the `PageRule` of a build script:
+    /// Specify the array in the rule, or call `items` on the `PageRule` in a build script:
     ///
     /// ```toml
     /// items = "/log/entries"
     /// ```
     ///
-    /// If the operations of the rule have different arrays, put a rule with `items` and
-    /// `operation` before it. `counterpart conform URL --pages counterpart.toml` finds the array on
-    /// a running server.
+    /// If the rule's operations use different arrays, add a more specific rule before it, with
+    /// `items` and `operation`. To detect the array on a running server, use
+    /// `counterpart conform URL --pages counterpart.toml`.
     ///
-    /// A pager cannot read a map. If the items are there, name the operation in `except`.
+    /// Pagers can't read maps. If the items are in a map, list the operation in `except`.
     UNCERTAIN_ITEMS = "CP1571" "uncertain array of items";
 
-    /// `contentEncoding: binary` allows any bytes, but a part is only a file with `format: binary`.
-    /// This part is a `String` that is sent as text, so it cannot hold an image.
+    /// `contentEncoding: binary` allows arbitrary bytes, but a part is only treated as a file if it
+    /// has `format: binary`. This part becomes a `String` and is sent as text, so it can't hold
+    /// binary data such as an image.
     ///
     /// ```yaml
     /// file: { type: string, contentEncoding: binary }
     /// ```
     ///
-    /// Add the format. The overlay in the help does so for all such properties.
+    /// Add the format. The suggested overlay does this for every affected property.
     ///
     /// ```yaml
     /// file: { type: string, contentEncoding: binary, format: binary }

@@ -1,8 +1,8 @@
 //! CP2xxx: problems, faults and policies in `x-counterpart`.
 
 crate::code::codes! {
-    /// `x-counterpart` does not have this property at this place. This is an error because a
-    /// misspelt policy would silently not be enforced.
+    /// This property isn't allowed in this part of `x-counterpart`. It's an error because a
+    /// misspelled policy would otherwise be silently ignored.
     ///
     /// ```yaml
     /// x-counterpart: { body_limit: 8192 }
@@ -14,7 +14,7 @@ crate::code::codes! {
     /// x-counterpart: { body-limit: 8192 }
     /// ```
     UNKNOWN_MEMBER = "CP2001" "unknown property in `x-counterpart`";
-    /// A property of `x-counterpart` has an invalid value. The message names what is expected.
+    /// An `x-counterpart` property has an invalid value. The message says what was expected.
     ///
     /// ```yaml
     /// x-counterpart: { body-limit: 8 KiB }
@@ -26,7 +26,7 @@ crate::code::codes! {
     /// x-counterpart: { body-limit: 8192 }
     /// ```
     VALUE = "CP2002" "invalid value in `x-counterpart`";
-    /// A required property of `x-counterpart` is missing.
+    /// A required `x-counterpart` property is missing.
     ///
     /// ```yaml
     /// x-counterpart: { gate: { object: bundle, permission: manage } }
@@ -44,7 +44,8 @@ crate::code::codes! {
     /// x-counterpart: { problems: … }
     /// ```
     ///
-    /// Add the current version. It allows later versions to change the meaning of a property.
+    /// Specify the current version, so that future versions can safely change what a property
+    /// means:
     ///
     /// ```yaml
     /// x-counterpart: { notation: 1, problems: … }
@@ -82,8 +83,9 @@ crate::code::codes! {
     ///   codes: { internal: { status: 500 } }
     /// ```
     NO_ENVELOPE = "CP2012" "problem without a schema";
-    /// The schema of a problem must be an object with a property for the code. It must allow the
-    /// code and its status and, if the code defines `members`, further properties.
+    /// A problem's schema must be an object with a property for the code. The schema must allow the
+    /// problem's code and status. If the code defines `members`, it must also allow additional
+    /// properties.
     ///
     /// ```yaml
     /// Problem: { type: object, properties: { message: { type: string } } }
@@ -104,10 +106,10 @@ crate::code::codes! {
     ///     bundle_in_use: { status: 409, members: { detail: { schema: { type: string } } } }
     /// ```
     ///
-    /// Rename the property, or give the code a `schema` of its own.
+    /// Rename the property, or give the code its own `schema`.
     MEMBER_CLASH = "CP2014" "duplicate property of a problem";
-    /// The schema of an error response requires a `status` that differs from the status of the
-    /// response. The operation is skipped.
+    /// An error response's schema requires a `status` value that doesn't match its HTTP status. The
+    /// operation is skipped.
     ///
     /// ```yaml
     /// '403':
@@ -116,14 +118,14 @@ crate::code::codes! {
     ///       schema: { properties: { status: { const: 404 }, code: { const: DENIED } } }
     /// ```
     ///
-    /// Use the status of the response:
+    /// Use the response's HTTP status:
     ///
     /// ```yaml
     /// schema: { properties: { status: { const: 403 }, code: { const: DENIED } } }
     /// ```
     STATUS_PIN = "CP2015" "`status` differs from the status of the response";
-    /// An operation lists a problem code twice: in its own list, in the list and in `everywhere`,
-    /// or in the list and in `responses`.
+    /// An operation lists a problem code twice, or lists a code that's already in `everywhere` or
+    /// `responses`.
     ///
     /// ```yaml
     /// problems: [internal, bundle_stale, internal]
@@ -136,8 +138,8 @@ crate::code::codes! {
     /// ```
     CODE_TWICE = "CP2016" "duplicate problem code";
 
-    /// The server answers a fault with a code or status that the operation does not document, so
-    /// callers would not expect it.
+    /// `faults` tells the server to respond with a code or status that the operation doesn't
+    /// document, so callers won't expect it.
     ///
     /// ```yaml
     /// faults: { too-large: body_too_large }
@@ -153,8 +155,8 @@ crate::code::codes! {
     /// x-counterpart: { body-limit: 8192, problems: [invalid_body, body_too_large] }
     /// ```
     FAULT_UNDOCUMENTED = "CP2020" "undocumented response to a fault";
-    /// The server rejects some requests of an operation without calling its handler. No response
-    /// that the operation documents fits, so callers receive one that they do not expect.
+    /// The server rejects some requests before they reach the handler. None of the operation's
+    /// documented responses is suitable for this, so callers get an undocumented response.
     ///
     /// ```yaml
     /// paths:
@@ -164,16 +166,16 @@ crate::code::codes! {
     ///       responses: { '200': … }
     /// ```
     ///
-    /// Here, nothing specifies the response to an invalid id. Add one:
+    /// Here, there's no response for an invalid ID. Add one:
     ///
     /// ```yaml
     /// responses: { '200': …, '400': { description: The id is invalid. } }
     /// ```
     ///
-    /// The server uses a documented response if it can fill all required properties. It knows a
-    /// sentence (`message`, `detail`), the status, the path, and lists of violations. It knows
-    /// general codes such as `invalid_request` and `unauthenticated`. Name any other code in
-    /// `x-counterpart`:
+    /// The server uses a documented response if it can fill in all the required properties. It can
+    /// supply a description (`message` or `detail`), the status, the path and a list of violations.
+    /// It also recognizes generic codes such as `invalid_request` and `unauthenticated`. To use any
+    /// other code, specify it in `x-counterpart`:
     ///
     /// ```yaml
     /// faults: { parameter: { id: invalid_id } }
@@ -181,11 +183,11 @@ crate::code::codes! {
     ///
     /// To write such responses yourself, call `on_refusal` on the service, and accept this warning.
     ///
-    /// If the fault `denied` or `gate-unavailable` can occur and no response fits, this diagnostic
-    /// is an error, which cannot be accepted.
+    /// If there's no suitable response for a possible `denied` or `gate-unavailable` fault, this
+    /// diagnostic is an error, and you can't accept it.
     FAULT_UNANSWERED = "CP2021" "no response for a fault";
-    /// Generated code responds to faults by itself. It cannot do so here because the response has a
-    /// required property or header without a known value.
+    /// Generated code responds to faults automatically. It can't build this response, because it
+    /// has no value for a required property or header.
     ///
     /// ```yaml
     /// faults: { shape: invalid_body }
@@ -211,32 +213,32 @@ crate::code::codes! {
     /// faults: { parameter: { limit: invalid_limit, '*': invalid_parameter } }
     /// ```
     FAULT_PARAMETER = "CP2023" "unknown parameter in `faults`";
-    /// `violations.into` names the property of an error response that lists everything wrong with a
-    /// request. No response to a fault has this property, or its type cannot hold the list.
+    /// `violations.into` specifies which property of an error response lists the validation errors.
+    /// Either no rejection response has this property, or its type can't hold the list.
     ///
     /// ```yaml
     /// violations: { into: errors, form: objects }
     /// ```
     ///
-    /// Add the property to the schema of the problem. It can be a string, an array of strings or,
-    /// with `form: objects`, an array of objects with `pointer` and `detail`.
+    /// Add the property to the problem's schema. It can be a string, an array of strings or, with
+    /// `form: objects`, an array of objects with `pointer` and `detail`.
     VIOLATIONS = "CP2024" "no property for violations";
-    /// `order` contains a phase twice, or before another phase that it depends on.
+    /// `order` lists a phase twice, or lists it before a phase that it depends on.
     ///
     /// ```yaml
     /// order: [parameter, shape, unreadable]
     /// ```
     ///
-    /// The properties of a body can only be checked after the body was parsed, so `unreadable`
-    /// comes before `shape`:
+    /// A body has to be parsed before its properties can be checked, so `unreadable` must come
+    /// before `shape`:
     ///
     /// ```yaml
     /// order: [parameter, unreadable, shape]
     /// ```
     ORDER = "CP2025" "invalid order of phases";
-    /// The server sends some errors by itself, such as the 403 for a missing scope, or the 500 for
-    /// a handler that fails. The operation documents a response for that status, but the server
-    /// cannot fill it. Callers receive a problem document instead, which breaks the contract.
+    /// The server sends some errors automatically, such as a 403 for a missing scope or a 500 when
+    /// a handler fails. The operation documents a response for that status, but the server can't
+    /// fill it in. Callers get a problem document instead, which violates the contract.
     ///
     /// ```yaml
     /// '403':
@@ -245,7 +247,7 @@ crate::code::codes! {
     ///       schema: { required: [code], properties: { code: { enum: [not_a_member, suspended] } } }
     /// ```
     ///
-    /// Here, neither code is true of every caller without a scope. Add a general one:
+    /// Here, neither code applies to every caller who's missing a scope. Add a generic code:
     ///
     /// ```yaml
     /// code: { enum: [forbidden, not_a_member, suspended] }
@@ -276,14 +278,14 @@ crate::code::codes! {
     /// page: { items: /itmes, next: /next_cursor }
     /// ```
     ///
-    /// Write a slash and the name of a property of the response or, for `rows.id`, of a row:
+    /// Use a slash followed by the name of a response property (or a row property, for `rows.id`):
     ///
     /// ```yaml
     /// page: { items: /items, next: /next_cursor }
     /// ```
     POINTER = "CP2031" "unknown property in a policy";
-    /// A policy for the request body is used at an operation without one, or whose request body is
-    /// not only JSON.
+    /// An operation has a request body policy, but it either has no request body or accepts
+    /// non-JSON bodies.
     ///
     /// ```yaml
     /// get:
@@ -292,7 +294,7 @@ crate::code::codes! {
     ///
     /// Remove the policy, or add a `requestBody`.
     BODY = "CP2032" "policy for a missing request body";
-    /// A policy for the response is used at an operation without a successful JSON response.
+    /// An operation has a response policy, but no successful JSON response.
     ///
     /// ```yaml
     /// delete:
@@ -302,7 +304,7 @@ crate::code::codes! {
     ///
     /// Remove the policy, or add `content` to the response.
     RESPONSE = "CP2033" "policy for a missing response";
-    /// `reject` forbids a property that the schema of the request body defines.
+    /// `reject` forbids a property that's defined in the request body's schema.
     ///
     /// ```yaml
     /// reject: [{ member: slug, problem: slug_immutable }]
@@ -311,15 +313,15 @@ crate::code::codes! {
     /// Remove `slug` from the schema to reject it with this problem, or remove it from `reject` to
     /// accept it.
     REJECT = "CP2034" "rejected property is part of the schema";
-    /// The property or parameter cannot contain a cursor.
+    /// This property or parameter can't be used as a cursor.
     ///
     /// ```yaml
     /// BundleList: { required: [items, next_cursor] }
     /// ```
     ///
-    /// There is no cursor for the first page and none after the last, so neither the parameter nor
-    /// the property can be required, unless the property allows `null`. Both must be strings
-    /// without `pattern`, `format` and `default`, since only the server creates cursors.
+    /// The first request and the last response have no cursor, so the parameter must be optional,
+    /// and the property must be optional or allow `null`. Both must be strings with no `pattern`,
+    /// `format` or `default`, since only the server creates cursors.
     ///
     /// ```yaml
     /// BundleList: { required: [items] }
@@ -334,10 +336,10 @@ crate::code::codes! {
     /// operation: { poll: { operation: getJob, parameter: id, every: PT10S } }
     /// ```
     ///
-    /// Write the `operationId` of the operation that returns the state of the work.
+    /// Use the `operationId` of the operation that reports the job's status.
     POLL = "CP2036" "unknown operation in `poll`";
-    /// An operation with `pass-through` declares something that its handler would bypass, or `rest`
-    /// names a parameter that cannot take the rest of a path.
+    /// A `pass-through` operation declares something that its handler would bypass, or its `rest`
+    /// parameter can't capture the remainder of the path.
     ///
     /// ```yaml
     /// /proxy/{path}/raw:
@@ -345,8 +347,9 @@ crate::code::codes! {
     ///     x-counterpart: { pass-through: { rest: path } }
     /// ```
     ///
-    /// The parameter must be a string that fills the last segment of the path. The operation has no
-    /// `requestBody`, no `content` in its successful responses, and neither `audit` nor `event`.
+    /// The parameter must be a string that takes up the whole last path segment. The operation
+    /// can't have a `requestBody`, `audit` or `event`, and its successful responses can't have
+    /// `content`.
     ///
     /// ```yaml
     /// /proxy/raw/{path}:

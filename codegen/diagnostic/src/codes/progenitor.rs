@@ -8,11 +8,11 @@ crate::code::codes! {
     /// parameters: [{ name: session, in: cookie, required: true, schema: { type: string } }]
     /// ```
     ///
-    /// Set the cookie in the `reqwest::Client`, or use the client of Counterpart.
+    /// Set the cookie on the `reqwest::Client`, or use Counterpart's own client.
     COOKIE = "CP4501" "cookie parameters are not supported by progenitor";
-    /// progenitor supports single values in paths and headers. In queries, it also supports lists
-    /// that repeat the parameter, and objects without nested values. Other styles and `content` are
-    /// not supported.
+    /// progenitor only supports single values in paths and headers. In query strings, it also
+    /// supports flat objects and lists sent as repeated parameters. Other styles and `content`
+    /// aren't supported.
     ///
     /// ```yaml
     /// parameters: [{ name: ids, in: query, explode: false, schema: { type: array, items: { type: string } } }]
@@ -20,8 +20,9 @@ crate::code::codes! {
     ///
     /// An optional parameter is ignored; an operation with a required one is skipped.
     PARAMETER_STYLE = "CP4502" "parameter style is not supported by progenitor";
-    /// Two parameters of an operation have the same name in Rust, or one has a name that progenitor
-    /// uses itself. progenitor would silently drop one of them, so the operation is skipped.
+    /// Two of an operation's parameters have the same Rust name, or a parameter has a name that
+    /// progenitor reserves. progenitor would silently drop one of them, so the operation is
+    /// skipped.
     ///
     /// ```yaml
     /// parameters:
@@ -32,11 +33,11 @@ crate::code::codes! {
     /// Rename one of them.
     PARAMETER_NAME = "CP4503" "parameter name conflicts in progenitor's client";
     /// progenitor can send `application/json`, `application/octet-stream`, `text/plain`,
-    /// `text/x-markdown`, and `application/x-www-form-urlencoded` without nested values. An
-    /// operation with only other media types, such as multipart bodies, is skipped.
+    /// `text/x-markdown`, and flat `application/x-www-form-urlencoded` bodies. Operations that
+    /// accept none of these, such as multipart uploads, are skipped.
     REQUEST_MEDIA = "CP4504" "request media type is not supported by progenitor";
-    /// Methods of progenitor return one type. An operation with different bodies for its successful
-    /// responses is skipped.
+    /// Each progenitor method has a single return type, so an operation is skipped if its
+    /// successful responses have different bodies.
     ///
     /// ```yaml
     /// responses:
@@ -44,18 +45,18 @@ crate::code::codes! {
     ///   '204': { description: Nothing found. }
     /// ```
     SUCCESS_BODIES = "CP4505" "responses with different bodies are not supported by progenitor";
-    /// progenitor does not support streams of events or JSON lines. The operation is skipped.
+    /// progenitor doesn't support event streams or JSON Lines. The operation is skipped.
     STREAM = "CP4506" "streams are not supported by progenitor";
-    /// progenitor cannot send `OPTIONS` and `TRACE` requests. The operation is skipped.
+    /// progenitor can't send `OPTIONS` or `TRACE` requests. The operation is skipped.
     METHOD = "CP4507" "method is not supported by progenitor";
-    /// progenitor cannot represent this path, and would send requests to another one. The operation
-    /// is skipped. This concerns repeated slashes, braces that are no parameters, and paths with a
-    /// query. Operations that have the same path as another one, and are generated for clients only
-    /// (see CP1514), are skipped as well, and so are pass-through operations, because progenitor
-    /// would encode the slashes in the rest of their path.
+    /// progenitor can't represent this path and would send requests to the wrong URL, so the
+    /// operation is skipped. This affects paths with repeated slashes, literal braces or a query
+    /// string. Client-only operations that share another operation's path (see CP1514) are also
+    /// skipped. So are pass-through operations, because progenitor would encode the slashes in the
+    /// rest of the path.
     PATH = "CP4508" "path is not supported by progenitor";
-    /// Two operations have the same method name in progenitor's client, or one has a name that the
-    /// client uses itself. The later one is skipped.
+    /// Two operations have the same method name in progenitor's client, or an operation's name
+    /// clashes with one of the client's own methods. The later operation is skipped.
     ///
     /// ```yaml
     /// operationId: new
@@ -63,11 +64,11 @@ crate::code::codes! {
     ///
     /// Rename the operation.
     OPERATION_NAME = "CP4509" "operation name conflicts in progenitor's client";
-    /// progenitor cannot generate a valid type for this schema. The schema is skipped, with
+    /// progenitor can't generate a valid type for this schema. The schema is skipped, along with
     /// everything that uses it.
     ///
-    /// This concerns properties or `enum` values with the same name in Rust, `enum` values that are
-    /// neither strings nor integers, and unions whose schemas cannot contain the discriminator.
+    /// This affects properties or `enum` values whose Rust names collide, `enum` values that aren't
+    /// strings or integers, and unions whose schemas can't contain the discriminator.
     TYPE = "CP4510" "schema is not supported by progenitor";
     /// The operation uses a schema that was skipped, so it is skipped as well. Another diagnostic
     /// explains the reason.
@@ -80,57 +81,57 @@ crate::code::codes! {
     MEDIA_IGNORED = "CP4521" "only one media type is used by progenitor";
     /// progenitor only decodes `application/json`. This response is returned as a stream of bytes.
     BYTES = "CP4522" "response is returned as bytes";
-    /// progenitor has no types for response headers. Read them by name:
+    /// progenitor doesn't generate types for response headers. Look them up by name, as in
     /// `response.headers().get("location")`.
     HEADERS = "CP4523" "response headers have no type";
     /// progenitor has no type for this status. The call returns `Error::UnexpectedResponse`, which
     /// contains the response.
     ///
-    /// This concerns redirects, protocol switches, and errors without a body if other errors of the
-    /// operation have one.
+    /// This affects redirects and protocol upgrades. It also affects errors without a body, if the
+    /// operation has other errors with one.
     STATUS = "CP4524" "status is returned as an unexpected response";
-    /// progenitor has one error type per operation. If the bodies of several errors differ in a
-    /// property, its type is any JSON value. If they are not objects, the type of the whole body is
-    /// any JSON value. Other media types than JSON are returned as `Error::InvalidResponsePayload`.
+    /// progenitor has one error type per operation. If the error bodies disagree about a property,
+    /// it becomes an untyped JSON value. If they aren't objects, the whole body does. Non-JSON
+    /// errors are returned as `Error::InvalidResponsePayload`.
     ERROR_BODIES = "CP4525" "errors are merged into one type";
 
-    /// progenitor sends `Accept: application/json`, but errors of this contract have another media
-    /// type, such as `application/problem+json`. The client can decode them. A server that checks
-    /// `Accept` must accept `application/json` for them.
+    /// progenitor sends `Accept: application/json`, but this contract's errors use a different
+    /// media type, such as `application/problem+json`. The client can still decode them. If the
+    /// server checks `Accept`, it must allow `application/json` for these errors.
     ACCEPT = "CP4526" "`Accept` header does not cover errors";
 
-    /// An optional property can also be `null`, which has another meaning than omitting it.
-    /// progenitor uses one `Option` for both and never sends `null`, so a patch cannot reset the
-    /// property.
+    /// An optional property is also nullable, and `null` means something different from omitting
+    /// it. progenitor uses a single `Option` for both and never sends `null`, so a patch can't
+    /// reset the property.
     NULL = "CP4530" "`null` cannot be sent by progenitor";
     /// progenitor omits optional lists and maps that are empty, so a patch cannot clear the
     /// property.
     EMPTY = "CP4531" "empty lists cannot be sent by progenitor";
-    /// progenitor's document cannot contain this restriction, because OpenAPI 3.0 does not have it
-    /// or progenitor does not support it. The client does not check it; the server still does.
+    /// This constraint is left out of the document passed to progenitor, because either OpenAPI 3.0
+    /// or progenitor doesn't support it. The client doesn't check it, but the server still does.
     ///
-    /// This concerns conditions, patterns for names, tuples, uniqueness by properties, and lengths
-    /// that allow a single value.
+    /// This affects conditions, property name patterns, tuples, uniqueness by property, and fixed
+    /// array lengths.
     NOT_CHECKED = "CP4532" "restriction is not checked by the client";
     /// Secrets are visible in the `Debug` output of progenitor's types. Do not log them.
     SECRET = "CP4533" "secret is visible in debug output";
-    /// progenitor would read this regular expression differently, since it does not set the flag
-    /// `u`. Property classes such as `\p{L}` and `\u{…}` need this flag. The client does not check
-    /// the pattern; the server still does.
+    /// progenitor would interpret this regular expression differently, because it doesn't set the
+    /// `u` flag that `\p{L}` and `\u{…}` require. The client doesn't check the pattern, but the
+    /// server still does.
     PATTERN = "CP4534" "pattern is not checked by the client";
     /// progenitor cannot generate this default value. The property is optional and has no default.
     DEFAULT = "CP4535" "default value is ignored by progenitor";
-    /// progenitor's client does not send credentials. Set them as default headers of the
+    /// progenitor's client doesn't send credentials. Set them as default headers on the
     /// `reqwest::Client`, or in a hook.
     CREDENTIALS = "CP4536" "credentials are not sent by progenitor";
-    /// progenitor sends the version of the contract in a header. Characters that a header cannot
-    /// contain are removed.
+    /// progenitor sends the contract's version in a header. Characters that aren't valid in a
+    /// header are removed.
     VERSION = "CP4537" "version contains invalid characters for a header";
     /// progenitor ignores `allowReserved: true` and percent-encodes reserved characters.
     RESERVED = "CP4538" "`allowReserved` is ignored by progenitor";
 
-    /// progenitor rejected this operation for a reason that Counterpart does not know. The
-    /// operation is skipped. The note contains progenitor's message.
+    /// progenitor rejected this operation for a reason that Counterpart doesn't recognize, so the
+    /// operation is skipped. See the note for progenitor's error message.
     REJECTED = "CP4540" "operation rejected by progenitor";
     /// progenitor generated invalid Rust for the whole document, although each operation works
     /// separately. No client is generated.

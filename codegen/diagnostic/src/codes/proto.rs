@@ -1,8 +1,8 @@
 //! CP5xxx: Protocol Buffers.
 
 crate::code::codes! {
-    /// A document is not valid Protocol Buffers, or uses an undefined name. The message comes from
-    /// the compiler.
+    /// A proto file is invalid, or uses an undefined name. The message comes from the protobuf
+    /// compiler.
     ///
     /// ```proto
     /// message Plan { StoredPlam plan = 1; }
@@ -14,20 +14,21 @@ crate::code::codes! {
     /// message Plan { StoredPlan plan = 1; }
     /// ```
     SYNTAX = "CP5001" "invalid Protocol Buffers document";
-    /// A document, or one that it imports, does not exist or cannot be read, or an import can mean
-    /// two different files.
+    /// A proto file or one of its imports is missing or unreadable, or an import could refer to two
+    /// different files.
     ///
-    /// Imports are relative to the folders that `-I` names, or `Build::include` in a build script.
-    /// For `import "shop/v1/prices.proto";` and the file `protos/shop/v1/prices.proto`, add
-    /// `-I protos`. For an existing crate, add the directory to `include` in `counterpart.toml`.
+    /// Imports are resolved against the directories passed to `-I`, or to `Build::include` in a
+    /// build script. For example, to resolve `import "shop/v1/prices.proto";` to
+    /// `protos/shop/v1/prices.proto`, add `-I protos`. For an existing crate, add the directory to
+    /// `include` in `counterpart.toml`.
     ///
-    /// `google/protobuf/…`, `status.proto`, `code.proto` and `error_details.proto` of `google/rpc`,
-    /// and `counterpart/v1/options.proto` are always available.
+    /// `google/protobuf/…` and `counterpart/v1/options.proto` are always available, as are
+    /// `status.proto`, `code.proto` and `error_details.proto` in `google/rpc`.
     IMPORT = "CP5002" "document cannot be read";
     /// The input files define no service, message or enum, so there is nothing to generate.
     ///
-    /// Imported files contribute only the types that the input files use. Name the files that you
-    /// need.
+    /// Types from imported files are only generated if the input files use them. Pass every file
+    /// you need as an input.
     NO_SERVICE = "CP5004" "nothing to generate";
     /// Two types, methods or fields have the same name in Rust.
     ///
@@ -38,19 +39,19 @@ crate::code::codes! {
     ///
     /// Rename one of them.
     NAME_CLASH = "CP5005" "names are identical in Rust";
-    /// Protocol Buffers have no version, and publishing needs one. For `shop.proto`, write it at
-    /// the top of `shop.counterpart.toml`. If the contract has a `contract.toml`, write it there:
+    /// Publishing requires a version, but proto files don't have one. For `shop.proto`, set it at
+    /// the top of `shop.counterpart.toml`, or in `contract.toml` if the contract has that file:
     ///
     /// ```toml
     /// version = "1.0.0"
     /// ```
     ///
-    /// CustomResourceDefinitions take it from the label `app.kubernetes.io/version`, or from
+    /// For CustomResourceDefinitions, set the `app.kubernetes.io/version` label, or run
     /// `counterpart publish --version 1.0.0`.
     NO_VERSION = "CP5006" "contract without a version";
 
-    /// If methods have `error` or `event_stream` in their option, their service must specify its
-    /// error codes, the message that describes an error, and the protocol version:
+    /// If any method's options set `error` or `event_stream`, the service must specify its error
+    /// codes, its error message type and its protocol version:
     ///
     /// ```proto
     /// option (counterpart.v1.service) = {
@@ -60,13 +61,14 @@ crate::code::codes! {
     /// };
     /// ```
     SERVICE_OPTION = "CP5010" "service without the option `counterpart.v1.service`";
-    /// `errors_from` must be the full name of the enum with all error codes, including its package.
+    /// `errors_from` must be the fully qualified name of the error code enum, including its
+    /// package.
     ///
     /// ```proto
     /// errors_from: "provider.v1.ErrorCode"
     /// ```
     ERRORS_FROM = "CP5011" "`errors_from` is not an enum";
-    /// `error_detail` must be the full name of the message that describes an error, including its
+    /// `error_detail` must be the fully qualified name of the error message type, including its
     /// package:
     ///
     /// ```proto
@@ -85,7 +87,7 @@ crate::code::codes! {
     /// }
     /// ```
     ///
-    /// The other fields become fields of the generated errors.
+    /// Any other fields are included in the generated errors.
     ERROR_DETAIL = "CP5012" "`error_detail` is not an error message";
     /// Each error code, except the value 0, must specify its gRPC status (1 to 16) and whether
     /// callers may retry:
@@ -107,9 +109,9 @@ crate::code::codes! {
     /// };
     /// ```
     METHOD_OPTION = "CP5020" "method without the option `counterpart.v1.method`";
-    /// A method lists an error code that the enum of `errors_from` does not have.
+    /// A method lists an error code that isn't in the `errors_from` enum.
     ///
-    /// Write codes without the prefix of the enum: `NOT_FOUND` for `ERROR_CODE_NOT_FOUND`.
+    /// Omit the enum's prefix: write `NOT_FOUND`, not `ERROR_CODE_NOT_FOUND`.
     UNKNOWN_CODE = "CP5021" "undefined error code";
     /// A method lists an error code twice. Remove one of them.
     CODE_TWICE = "CP5022" "duplicate error code";
@@ -120,8 +122,8 @@ crate::code::codes! {
     /// error: ["INVALID", "TIMEOUT", "CANCELLED", "INTERNAL"]
     /// ```
     MISSING_CODE = "CP5023" "missing error code";
-    /// Each method must specify its effect, on which retries depend: `EFFECT_READ`, `EFFECT_MUTATE`
-    /// or `EFFECT_NEGOTIATE`.
+    /// Each method must specify its effect as `EFFECT_READ`, `EFFECT_MUTATE` or `EFFECT_NEGOTIATE`.
+    /// The effect determines when a call can be retried.
     EFFECT = "CP5024" "method without an effect";
     /// Each method must specify its timeout in seconds, such as `timeout_seconds: 60`.
     TIMEOUT = "CP5025" "method without a timeout";
@@ -149,8 +151,8 @@ crate::code::codes! {
     /// ```
     EVENT_STREAM = "CP5031" "`event_stream` without a stream";
 
-    /// A file with declarations, such as `shop.counterpart.toml`, is not valid TOML, has an unknown
-    /// key, or contradicts itself. These are all of its keys:
+    /// A declarations file, such as `shop.counterpart.toml`, has invalid TOML, an unknown key or
+    /// conflicting entries. This example shows every supported key:
     ///
     /// ```toml
     /// version = "1.0.0"
@@ -171,18 +173,18 @@ crate::code::codes! {
     /// "shop.v1.BuyRequest.card" = { secret = true, required = true }
     /// ```
     DECLARATIONS = "CP5032" "invalid declarations";
-    /// A file with declarations names a service, method, field, message, status or error that does
-    /// not exist.
+    /// A declarations file refers to a service, method, field, message, status or error that
+    /// doesn't exist.
     ///
-    /// Write names with their package, and methods behind a slash:
+    /// Include the package in each name, and put a slash before the method name:
     ///
     /// ```toml
     /// [methods."shop.v1.Shop/Buy"]
     /// errors = ["NotFound"]
     /// ```
     UNDEFINED_NAME = "CP5033" "undefined name in declarations";
-    /// Two errors of a method are sent in the same way, so that a client could not tell which one
-    /// it received.
+    /// Two of a method's errors look the same on the wire, so a client can't tell which one it
+    /// received.
     ///
     /// ```toml
     /// NoOrder = { status = "NOT_FOUND" }
@@ -195,36 +197,36 @@ crate::code::codes! {
     /// NoCustomer = { status = "NOT_FOUND", reason = "NO_CUSTOMER" }
     /// ```
     ALIKE_ERRORS = "CP5034" "errors that cannot be told apart";
-    /// A standard option or a construct of proto2 has no effect on generated code. Everything else
-    /// is generated.
+    /// A standard option or proto2 construct has no effect on the generated code. Everything else
+    /// is still generated.
     ///
     /// ```proto
     /// rpc GetOrder(GetOrderRequest) returns (Order) { option idempotency_level = NO_SIDE_EFFECTS; }
     /// ```
     ///
-    /// The note of the diagnostic names the consequence. The proto can stay as it is.
+    /// The diagnostic's note explains the consequences. You don't need to change the proto.
     ///
-    /// An extension of proto2 gets no field. Its value is dropped like an unknown field, so neither
-    /// a handler nor a client sees it. This does not concern custom options, or the predefined
-    /// rules of protovalidate.
+    /// No fields are generated for proto2 extensions. Their values are dropped like unknown fields,
+    /// so handlers and clients never see them. Custom options and protovalidate's predefined rules
+    /// aren't affected.
     ///
     /// To use an extension, declare it as an ordinary field in your copy of the message, with the
-    /// same number and type. Remove it from the `extend`, and its number from the range of
-    /// `extensions`. The binary encoding is the same, so other programs can keep their protos.
+    /// same number and type. Remove it from the `extend` block, and exclude its number from the
+    /// `extensions` range. The binary encoding is the same, so other programs don't need to change
+    /// their protos.
     ///
-    /// If you have the bytes of a message, prost-reflect can also read its extensions, since
-    /// `FILE_DESCRIPTOR_SET` describes them. Decode a `DynamicMessage`, and call its
-    /// `get_extension`.
+    /// If you have the encoded message, you can also read its extensions with prost-reflect, since
+    /// `FILE_DESCRIPTOR_SET` describes them. Decode a `DynamicMessage` and call `get_extension`.
     IGNORED = "CP5035" "option without effect";
 
-    /// A file has an edition other than 2023 and 2024. A later edition can change the meaning of a
-    /// file, so it is not read as an earlier one.
+    /// Only editions 2023 and 2024 are supported. A newer edition can change a file's meaning, so
+    /// Counterpart doesn't fall back to an older one.
     ///
     /// ```proto
     /// edition = "2026";
     /// ```
     ///
-    /// If the file uses nothing that is new in its edition, name a supported one:
+    /// If the file doesn't rely on anything new, switch to a supported edition:
     ///
     /// ```proto
     /// edition = "2024";
@@ -232,80 +234,83 @@ crate::code::codes! {
     EDITION = "CP5040" "edition is not supported";
     /// A file is neither UTF-8 nor UTF-16. Save it as UTF-8.
     ///
-    /// In a comment this is a warning, and the documentation has `�` in place of the character.
-    /// Anywhere else it is an error, because a default value or a rule would change.
+    /// An invalid character in a comment is only a warning, and appears as `�` in the
+    /// documentation. Anywhere else it's an error, because it would change a default value or a
+    /// rule.
     ENCODING = "CP5041" "file is not UTF-8";
-    /// A file with declarations is next to the entry files, but is not named after a proto, so it
-    /// has no effect.
+    /// There's a declarations file next to the input files, but its name doesn't match any proto,
+    /// so it's ignored.
     ///
-    /// The declarations of `shop.proto` or `shop.binpb` are in `shop.counterpart.toml`. Rename the
+    /// Declarations for `shop.proto` or `shop.binpb` belong in `shop.counterpart.toml`. Rename the
     /// file.
     STRAY_DECLARATIONS = "CP5042" "declarations are not read";
-    /// A file that ends with `.binpb`, `.pb`, `.desc` or `.protoset` must be a binary
-    /// `google.protobuf.FileDescriptorSet` with at least one file, not compressed. These commands
-    /// write one:
+    /// A `.binpb`, `.pb`, `.desc` or `.protoset` file must be an uncompressed, binary
+    /// `google.protobuf.FileDescriptorSet` containing at least one file. You can create one with
+    /// either of these commands:
     ///
     /// ```sh
     /// protoc --include_imports --include_source_info --descriptor_set_out=api.binpb api.proto
     /// buf build --output api.binpb
     /// ```
     DESCRIPTOR_SET = "CP5043" "invalid descriptor set";
-    /// An imported file has services. Unlike tonic's generator, Counterpart generates only those of
-    /// the files that are named as inputs, and takes from imports the types that these use.
+    /// An imported file defines services. Unlike tonic's generator, Counterpart only generates
+    /// services from the input files. From imports, it only generates the types that the inputs
+    /// use.
     ///
     /// ```proto
     /// import "orders.proto";  // has `service Orders`
     /// ```
     ///
-    /// If you need the services, name that file too, or the folder of both:
+    /// If you need the services, pass the imported file too, or a directory that contains both
+    /// files:
     ///
     /// ```sh
     /// counterpart generate all.proto orders.proto --output api
     /// ```
     ///
-    /// This is a warning if the file has the package of an input. Nothing is reported for extern
-    /// packages, and for well-known libraries such as `google/longrunning`.
+    /// This is a warning if the file is in the same package as an input. Extern packages and
+    /// well-known libraries such as `google/longrunning` aren't reported.
     IMPORTED_SERVICES = "CP5044" "imported services are not generated";
-    /// prost knows only proto2 and proto3, so a file with an edition is generated as one of them.
-    /// Two uses of features fit neither.
+    /// prost only supports proto2 and proto3, so files that use editions are converted to one or
+    /// the other. There are two cases that neither can express.
     ///
-    /// The first is `features.message_encoding = DELIMITED`. Declare such a field as a `group` in a
-    /// file of proto2, which has the same encoding.
+    /// The first is `features.message_encoding = DELIMITED`. Declare the field as a `group` in a
+    /// proto2 file instead, which is encoded the same way.
     ///
-    /// The second is implicit presence in a file that needs proto2. Those are the files with a
-    /// default value, `LEGACY_REQUIRED`, a closed enum or a field of one, or extensions other than
-    /// options.
+    /// The second is implicit presence in a file that requires proto2. A file requires proto2 if it
+    /// has a default value, `LEGACY_REQUIRED`, a closed enum, a field with a closed enum type, or
+    /// extensions other than options.
     ///
     /// ```proto
     /// int32 size = 1 [features.field_presence = IMPLICIT];
     /// int32 limit = 2 [default = 10];
     /// ```
     ///
-    /// Move one of the two to another file, or give the field explicit presence. It is then an
-    /// `Option`, and a zero that is set is also sent.
+    /// Move the conflicting definitions into separate files, or give the field explicit presence.
+    /// The field then becomes an `Option`, and is sent even when it's set to zero.
     ///
     /// ```proto
     /// int32 size = 1;
     /// int32 limit = 2 [default = 10];
     /// ```
     FEATURE = "CP5045" "feature cannot be generated";
-    /// A file of proto2 or proto3 has the option `features`, which belongs to editions. It has no
-    /// effect on generated code, and `protoc` refuses the file.
+    /// A proto2 or proto3 file uses the `features` option, which is only valid with editions. It
+    /// has no effect on the generated code, and `protoc` rejects the file.
     ///
     /// ```proto
     /// syntax = "proto3";
     /// message Page { int32 size = 1 [features.field_presence = EXPLICIT]; }
     /// ```
     ///
-    /// Convert the file to an edition, or use the words of its syntax:
+    /// Convert the file to an edition, or use the equivalent proto2 or proto3 syntax:
     ///
     /// ```proto
     /// syntax = "proto3";
     /// message Page { optional int32 size = 1; }
     /// ```
     STRAY_FEATURES = "CP5046" "`features` without an edition";
-    /// A file with an edition has an open enum, and also something that needs proto2, such as a
-    /// default value. Generated code and `counterpart diff` treat the enum as open.
+    /// A file that uses editions contains both an open enum and something that requires proto2,
+    /// such as a default value. Generated code and `counterpart diff` treat the enum as open.
     ///
     /// ```proto
     /// edition = "2023";
@@ -313,25 +318,25 @@ crate::code::codes! {
     /// message Page { int32 size = 1 [default = 10]; }
     /// ```
     ///
-    /// But `FILE_DESCRIPTOR_SET` has the file as proto2, whose enums are closed. A client of
-    /// reflection may then drop a number that the enum does not list, or refuse a file of proto3
-    /// that uses the enum. To avoid that, move the open enums to a file of their own.
+    /// However, `FILE_DESCRIPTOR_SET` describes the file as proto2, where enums are closed. A
+    /// reflection client may then drop unknown enum values, or reject a proto3 file that uses the
+    /// enum. To avoid this, move open enums to a separate file.
     OPEN_ENUM = "CP5047" "open enum is closed in reflection";
 
-    /// The rules of `(buf.validate.field)` must be those for the type of the field. Lists and maps
-    /// have rules of their own, and `unique` does not apply to messages.
+    /// `(buf.validate.field)` rules must match the field's type. Repeated fields and maps have
+    /// their own rules, and `unique` doesn't apply to messages.
     ///
     /// ```proto
     /// repeated string tags = 1 [(buf.validate.field).string.min_len = 1];
     /// ```
     ///
-    /// Write the rules for the type:
+    /// Use the rules for the field's type:
     ///
     /// ```proto
     /// repeated string tags = 1 [(buf.validate.field).repeated.items.string.min_len = 1];
     /// ```
     RULE_TYPE = "CP5060" "rule for another type";
-    /// A `pattern` must have the syntax of RE2, which has no look-around and no backreferences.
+    /// A `pattern` must use RE2 syntax, which doesn't support lookarounds or backreferences.
     ///
     /// ```proto
     /// string name = 1 [(buf.validate.field).string.pattern = "^(?!admin$)[a-z]+$"];
@@ -343,8 +348,8 @@ crate::code::codes! {
     /// string name = 1 [(buf.validate.field).string = { pattern: "^[a-z]+$", not_in: ["admin"] }];
     /// ```
     RULE_PATTERN = "CP5061" "invalid pattern in a rule";
-    /// `(buf.validate.message).oneof` must list at least one field of its message, and each only
-    /// once.
+    /// `(buf.validate.message).oneof` must list at least one of the message's fields, with no
+    /// duplicates.
     ///
     /// ```proto
     /// message Owner {
@@ -354,71 +359,76 @@ crate::code::codes! {
     /// }
     /// ```
     ONEOF_RULE = "CP5062" "invalid `oneof` rule";
-    /// Generated servers enforce the rules of protovalidate. They do not enforce the options of
-    /// protoc-gen-validate, or rules that are newer than Counterpart. In a message of another
-    /// crate, they enforce no rule if one is invalid, and do not look into fields whose message has
-    /// a package that is not extern. Check such a condition in the handler.
+    /// Generated servers enforce protovalidate rules, but not protoc-gen-validate options or rules
+    /// that are newer than Counterpart. If a message from another crate has an invalid rule, none
+    /// of its rules are enforced. Validation also doesn't descend from such a message into messages
+    /// from non-extern packages. Check these conditions in the handler.
     ///
-    /// Interfaces before `v4` enforce no rule in CEL, and no predefined rule:
+    /// Interfaces before `v4` don't enforce CEL rules or predefined rules:
     ///
     /// ```proto
     /// int32 size = 1 [(buf.validate.field).cel_expression = "this % 2 == 0"];
     /// ```
     ///
-    /// With `v4`, a build script needs the feature `cel` of `counterpart-build` for these rules,
-    /// and the program that of `counterpart-grpc`. Without the first, this is an error.
+    /// To use these rules with `v4` and a build script, enable the `cel` feature on both
+    /// `counterpart-build` and `counterpart-grpc`. If it's missing from `counterpart-build`, this
+    /// diagnostic is an error.
     RULE_NOT_ENFORCED = "CP5063" "rule is not enforced";
-    /// `google.api.field_behavior = REQUIRED` is not enforced where that could reject a legitimate
-    /// request: on a number, boolean or enum whose zero is a value, on some of the fields of a
-    /// `oneof`, and on a field whose comment limits it to the first message of a stream.
+    /// `google.api.field_behavior = REQUIRED` isn't enforced where it could reject a legitimate
+    /// request. This applies to numbers, booleans and enums for which zero is meaningful, to a
+    /// `oneof` with only some fields marked, and to fields documented as belonging only in a
+    /// stream's first message.
     ///
     /// ```proto
     /// int32 count = 1 [(google.api.field_behavior) = REQUIRED];
     /// ```
     ///
-    /// With presence, zero differs from no value:
+    /// Give the field explicit presence to distinguish zero from unset:
     ///
     /// ```proto
     /// optional int32 count = 1 [(google.api.field_behavior) = REQUIRED];
     /// ```
     ///
-    /// Without `optional`, zero is not sent, and can be meant: Pub/Sub's `ack_deadline_seconds = 0`
-    /// releases a message. The zero of an enum counts as a value unless its name contains
-    /// `UNSPECIFIED`.
+    /// Without `optional`, zero is never sent, even if it's intentional. For example, Pub/Sub uses
+    /// `ack_deadline_seconds = 0` to release a message. An enum's zero value is considered
+    /// meaningful unless its name contains `UNSPECIFIED`.
     ///
-    /// If only some fields of a `oneof` are marked, the others are alternatives.
+    /// If only some fields in a `oneof` are marked as required, the others are still valid
+    /// alternatives.
     ///
-    /// A field of a streamed request is exempt if its comment contains "first request", "first
-    /// message" or "initial request": later messages of Pub/Sub's `StreamingPull` must not set
-    /// `subscription`. That case depends on comments, which a descriptor set has only if it
-    /// includes source information.
+    /// A field in a streaming request is exempt if its comment contains "first request", "first
+    /// message" or "initial request". For example, in Pub/Sub's `StreamingPull`, only the first
+    /// message may set `subscription`. This relies on comments, so a descriptor set must include
+    /// source information for it to work.
     REQUIRED_NOT_ENFORCED = "CP5064" "`REQUIRED` is not enforced";
-    /// A rule in CEL has a syntax error, uses a field, variable or function that does not exist,
-    /// combines types that do not fit, or has a result that is neither `bool` nor `string`.
+    /// A CEL rule has a syntax error, uses an undefined field, variable or function, mixes
+    /// incompatible types, or doesn't return a `bool` or `string`.
     ///
     /// ```proto
     /// uint32 size = 1 [(buf.validate.field).cel_expression = "this % 2 == 0"];
     /// ```
     ///
-    /// CEL does not convert numbers for arithmetic, and `2` is an `int`:
+    /// CEL arithmetic doesn't convert between numeric types, and `2` is an `int`:
     ///
     /// ```proto
     /// uint32 size = 1 [(buf.validate.field).cel_expression = "this % 2u == 0u"];
     /// ```
     ///
-    /// `this` is the value of the field. In a rule of a message, its fields are `this.size`.
+    /// In a field rule, `this` is the field's value. In a message rule, access fields as in
+    /// `this.size`.
     ///
-    /// A rule that builds or names a message, or has more than 24 levels, is valid but not
-    /// enforced. That is no error; check its condition in the handler.
+    /// A rule that constructs or names a message type, or is nested more than 24 levels deep, is
+    /// valid but isn't enforced. This isn't an error, but you need to check the condition in the
+    /// handler.
     ///
-    /// The generator also finds invalid patterns, durations, times and time zones. The types of
-    /// `dyn(x)`, and of the contents of a `Struct` or an `Any`, are only known with the request.
+    /// The generator also detects invalid patterns, durations, timestamps and time zones. It can't
+    /// type-check `dyn(x)` or the contents of a `Struct` or `Any`, since those depend on the
+    /// request.
     ///
-    /// `counterpart check` finds these faults in the protos of a crate. For such a fault in a proto
-    /// without a crate, it only reports that the expressions are not enforced
-    /// (CP5063).
+    /// `counterpart check` reports these errors for protos that belong to a crate. For a standalone
+    /// proto, it only reports that the expressions aren't enforced (CP5063).
     ///
-    /// These functions exist:
+    /// The following functions are available:
     ///
     /// - the operators, macros and standard functions of CEL
     /// - for strings: `charAt`, `format`, `indexOf`, `join`, `lastIndexOf`, `lowerAscii`,
@@ -431,25 +441,25 @@ crate::code::codes! {
     /// - for messages: `getField`
     RULE_EXPRESSION = "CP5065" "rule in CEL cannot be compiled";
 
-    /// A rule of `google.api.http` is invalid, so it is not served as REST. The method keeps its
-    /// other rules, and gRPC is not affected.
+    /// A `google.api.http` rule is invalid, so its REST route isn't served. The method's other
+    /// routes and gRPC aren't affected.
     ///
     /// ```proto
     /// rpc GetOrder(GetOrderRequest) returns (Order) { option (google.api.http) = { get: "orders/{id}" }; }
     /// ```
     ///
-    /// A path begins with `/`. Its variables name fields of the request that are not repeated and
-    /// have a form as text. `body` and `response_body` name a field of the message itself, and a
-    /// `GET` has no `body`.
+    /// The path must start with `/`. Path variables must refer to non-repeated request fields that
+    /// can be written as a string. `body` and `response_body` must refer to top-level fields, and a
+    /// `GET` can't have a `body`.
     HTTP_RULE = "CP5070" "invalid rule of `google.api.http`";
-    /// Two rules of `google.api.http` match the same requests. Only the first is served as REST.
+    /// Two `google.api.http` rules match the same requests. Only the first is served over REST.
     ///
     /// ```proto
     /// rpc GetOrder(GetOrderRequest) returns (Order) { option (google.api.http) = { get: "/orders/{id}" }; }
     /// rpc FindOrder(FindOrderRequest) returns (Order) { option (google.api.http) = { get: "/orders/{code}" }; }
     /// ```
     ///
-    /// Give one of them another path, or a verb: `/orders/{code}:find`.
+    /// Change one of the paths, or add a custom verb, as in `/orders/{code}:find`.
     HTTP_CONFLICT = "CP5071" "rules of `google.api.http` match the same requests";
 
     /// Your workspace implements a service's trait, but never calls its constructor, so calls fail
@@ -472,19 +482,21 @@ crate::code::codes! {
     /// service, or change its package.
     UNLISTED_SERVICE = "CP5082" "service is missing from health checks and reflection";
 
-    /// A name consists only of underscores, from which no Rust name can be made, or the code of
-    /// prost would not compile with it: a map of enums that is named like a keyword of Rust, or an
-    /// enum `Inner` next to a message that uses it. Rename it.
+    /// A name can't be used in Rust, so you need to rename it. Either it consists entirely of
+    /// underscores, or prost would generate code that doesn't compile. That happens if a map of
+    /// enums is named after a Rust keyword, or if an enum named `Inner` is declared next to a
+    /// message that uses it.
     ///
     /// ```proto
     /// message Plan { string __ = 1; }
     /// ```
     ///
-    /// If the document has no such name, the generator of messages failed on a valid document.
-    /// Please report this as a bug of Counterpart, with the message.
+    /// If there's no such name, code generation failed on a valid document. Please report this as a
+    /// Counterpart bug, and include the error message.
     ///
-    /// If the message names tonic-build, its version writes a server that Counterpart cannot adapt.
-    /// Select an earlier one with `cargo update tonic-build --precise VERSION`.
+    /// If the error mentions tonic-build, Counterpart can't adapt the server code that your
+    /// tonic-build version generates. Downgrade it with
+    /// `cargo update tonic-build --precise VERSION`.
     MESSAGES = "CP5090" "messages cannot be generated";
 }
 

@@ -1,7 +1,7 @@
 //! CP10xx: following references.
 
 crate::code::codes! {
-    /// The target of a reference does not exist.
+    /// A reference points to something that doesn't exist.
     ///
     /// ```yaml
     /// schema: { $ref: '#/components/schemas/Bundel' }
@@ -13,12 +13,12 @@ crate::code::codes! {
     /// schema: { $ref: '#/components/schemas/Bundle' }
     /// ```
     ///
-    /// Within a name, write `~1` for `/` and `~0` for `~`: the path `/pets/{id}` is
-    /// `#/paths/~1pets~1{id}`. A path does not continue through other references. Refer to their
-    /// target directly.
+    /// Inside a name, escape `/` as `~1` and `~` as `~0`. For example, the `/pets/{id}` path is
+    /// `#/paths/~1pets~1{id}`. A pointer can't pass through another reference, so refer to that
+    /// reference's target directly.
     DANGLING = "CP1001" "target of a reference does not exist";
-    /// A reference is a string. The part after `#` is a JSON pointer or, in OpenAPI 3.1, the name
-    /// of an `$anchor`.
+    /// A reference must be a string. The part after `#` must be a JSON pointer or, in OpenAPI 3.1,
+    /// an `$anchor` name.
     ///
     /// ```yaml
     /// schema: { $ref: '#components/schemas/Bundle' }
@@ -30,7 +30,7 @@ crate::code::codes! {
     /// schema: { $ref: '#/components/schemas/Bundle' }
     /// ```
     REFERENCE_FORM = "CP1002" "invalid reference";
-    /// A chain of references leads back to its start, and none of them describes a value.
+    /// A chain of references loops back to its start without ever reaching a definition.
     ///
     /// ```yaml
     /// A: { $ref: '#/components/schemas/B' }
@@ -44,8 +44,8 @@ crate::code::codes! {
     /// Tree: { type: object, properties: { left: { $ref: '#/components/schemas/Tree' } } }
     /// ```
     CIRCLE = "CP1003" "references form a cycle";
-    /// Counterpart does not download documents: the same contract must give the same code
-    /// everywhere and at any time.
+    /// Counterpart doesn't download referenced documents, because a contract must always generate
+    /// the same code on every machine.
     ///
     /// ```yaml
     /// schema: { $ref: 'https://example.com/schemas/bundle.yaml' }
@@ -57,9 +57,9 @@ crate::code::codes! {
     /// schema: { $ref: schemas/bundle.yaml }
     /// ```
     REMOTE = "CP1004" "reference to a remote document";
-    /// More than 100 references follow each other before the first definition.
+    /// A chain contains more than 100 references before it reaches a definition.
     ///
-    /// Let the first reference name the final target.
+    /// Point the first reference directly at the final target.
     CHAIN = "CP1005" "chain of references is too long";
     /// These entries have no effect next to `$ref`.
     ///
@@ -82,10 +82,10 @@ crate::code::codes! {
     /// In OpenAPI 3.1, schemas can have any keyword next to `$ref`. Parameters, responses and other
     /// objects still cannot.
     ///
-    /// In OpenAPI 3.0, `{ $ref: …, nullable: true }` does not allow `null`. Write
-    /// `{ allOf: [{ $ref: … }], nullable: true }`, which gives an `Option`.
+    /// In OpenAPI 3.0, `{ $ref: …, nullable: true }` doesn't allow `null`. To get an `Option`,
+    /// write `{ allOf: [{ $ref: … }], nullable: true }`.
     IGNORED_SIBLINGS = "CP1006" "property next to `$ref` is ignored";
-    /// Several schemas of a document have the same `$anchor`, so a reference to it is ambiguous.
+    /// Several schemas in a document have the same `$anchor`, so references to it are ambiguous.
     ///
     /// ```yaml
     /// A: { $anchor: item }
@@ -93,15 +93,15 @@ crate::code::codes! {
     /// C: { $ref: '#item' }
     /// ```
     ///
-    /// Give each schema an anchor of its own, or refer to the schema by its path:
+    /// Give each schema a unique anchor, or refer to the schema by its path:
     ///
     /// ```yaml
     /// C: { $ref: '#/components/schemas/A' }
     /// ```
     AMBIGUOUS_ANCHOR = "CP1007" "ambiguous `$anchor`";
-    /// A `$dynamicRef` has a different target depending on the schemas that lead to it. A Rust type
-    /// has one definition, so `$dynamicRef` is only supported if there is exactly one
-    /// `$dynamicAnchor` of its name.
+    /// The target of a `$dynamicRef` depends on how the schema was reached, but a Rust type can
+    /// only have one definition. `$dynamicRef` is therefore only supported if exactly one
+    /// `$dynamicAnchor` has that name.
     ///
     /// ```yaml
     /// items: { $dynamicRef: '#item' }
@@ -113,8 +113,8 @@ crate::code::codes! {
     /// items: { $ref: '#/components/schemas/Pet' }
     /// ```
     DYNAMIC_REFERENCE = "CP1008" "`$dynamicRef` with several possible targets";
-    /// Relative references inside a schema with an `$id` are relative to this `$id`, not to the
-    /// document.
+    /// Inside a schema that has an `$id`, relative references are resolved against the `$id`, not
+    /// the document.
     ///
     /// ```yaml
     /// Bundle:
@@ -122,8 +122,8 @@ crate::code::codes! {
     ///   properties: { cloud: { $ref: cloud } }
     /// ```
     ///
-    /// Here, `cloud` is `https://example.com/schemas/cloud`. Add this `$id` to the schema that is
-    /// meant, or remove the `$id` of the outer schema and refer by path:
+    /// Here, `cloud` resolves to `https://example.com/schemas/cloud`. Give the intended schema that
+    /// `$id`, or remove the outer schema's `$id` and use a path:
     ///
     /// ```yaml
     /// Bundle:

@@ -30,9 +30,9 @@ mod tests {
     #[test]
     fn explain_page_lists_all_formats() {
         let page = counterpart_diagnostic::codes::lower::UNKNOWN_FORMAT.page.concat();
-        let (_, known) = page.split_once("- of strings:").expect("formats of strings");
-        let (strings, others) = known.split_once("- of integers:").expect("formats of integers");
-        let (integers, _) = others.split_once("- of numbers:").expect("formats of numbers");
+        let (_, known) = page.split_once("- for strings:").expect("formats of strings");
+        let (strings, others) = known.split_once("- for integers:").expect("formats of integers");
+        let (integers, _) = others.split_once("- for numbers:").expect("formats of numbers");
         let names =
             |text: &'static str| -> Vec<&str> { text.split('`').skip(1).step_by(2).collect() };
         let mut listed = names(String::leak(strings.to_owned()));

@@ -124,7 +124,7 @@ pub enum Tolerance {
     ///
     /// | Response | Result |
     /// |---|---|
-    /// | a web page without `Content-Disposition`, such as a proxy's sign-in page | `Undocumented` |
+    /// | a web page without `Content-Disposition`, like a proxy's login page | `Undocumented` |
     /// | `application/problem+json` or `application/problem+xml` | `Undocumented` |
     /// | a file or JSON Lines labeled `text/html`, without `Content-Disposition` | buffered first |
     /// | a body and media type that fit the `default` error | that error |

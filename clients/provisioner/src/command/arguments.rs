@@ -11,17 +11,18 @@ use counterpart_clients::console::{
 };
 use counterpart_clients::journal::Location;
 
-/// Plans and applies the resources of an application through provisioners
+/// Plan and apply an application's resources through provisioners
 ///
-/// The exit code is 0 for success, also with pending changes or drift. It is 1 if the work has
-/// failed, a change is not possible, the state of a resource is unknown, or you have answered no.
-/// It is 2 if the command line or a file is wrong, a saved plan is stale, or a confirmation is
-/// needed; nothing was changed then. It is 3 if `drift --exit-code` finds drift.
+/// Exits with 0 on success, even if there are pending changes or drift. Exits with 1 if an
+/// operation failed, a change isn't possible, a resource's state is unknown, or you declined a
+/// prompt. Exits with 2, without changing anything, if the command line or a file is invalid, a
+/// saved plan is stale, or confirmation is required. Exits with 3 if `drift --exit-code` finds
+/// drift.
 ///
-/// `drift`, `status` and `history` end with 2 if the state does not know the application, since
+/// `drift`, `status` and `history` exit with 2 if the application isn't in the state, since
 /// `--state` may be mistyped.
 ///
-/// A missing value of `!env` or `!file` stops only the commands that need it.
+/// A missing `!env` or `!file` value only affects the commands that need it.
 #[derive(Debug, Parser)]
 #[command(name = "counterpart-control", version, max_term_width = 110)]
 pub(super) struct CommandLine {
@@ -39,131 +40,132 @@ pub(super) struct CommandLine {
 
 #[derive(Debug, Subcommand)]
 pub(super) enum Command {
-    /// Ask the provisioners for the present state, and show the changes that `apply` would make
+    /// Fetch the current state from the provisioners, and show what `apply` would change
     ///
-    /// The earlier value of a changed secret cannot be found, since only its digest is stored. The
-    /// provisioner's text of the plan is then left out, unless the provisioner has named that
-    /// setting in `x-sensitive`.
+    /// When a secret changes, its old value can't be redacted, because only a digest is stored. The
+    /// provisioner's plan output is then omitted, unless the provisioner lists that setting in
+    /// `x-sensitive`.
     ///
-    /// If the state has no record of a resource, the provisioner is also asked for its earlier
-    /// names from `moved`, unless another resource uses them.
+    /// If a resource isn't in the state, it's also looked up under its previous names from `moved`,
+    /// unless another resource uses them.
     ///
-    /// If an inspection fails, the resource is unknown. The effect of its update is unknown too,
-    /// and a successful change makes it known. If the inspection of a new resource fails, nothing
-    /// shows whether it exists already. So its creation is "not possible", even without protection.
-    /// Try again when the provisioner can inspect it, or pass `--allow-unknown-effect`.
+    /// If inspecting a resource fails, both its state and the effect of updating it are unknown. A
+    /// successful change makes its state known again. If inspecting a new resource fails, there's
+    /// no way to tell whether it already exists, so creating it is reported as "not possible", even
+    /// without protection. Try again once the provisioner can inspect it, or pass
+    /// `--allow-unknown-effect`.
     ///
-    /// If a provisioner has no `inspect`, its resources are planned from the state alone. `plan`
-    /// and `apply` report that they were not checked and end with 0, while `drift` ends with 1.
-    /// Tools cannot be inspected, and are only counted.
+    /// If a provisioner doesn't implement `inspect`, its resources are planned from the state
+    /// alone. `plan` and `apply` report them as unchecked and exit with 0, while `drift` exits
+    /// with 1. Tools can't be inspected, so they're only counted.
     Plan {
         #[command(flatten)]
         planning: PlanningFlags,
-        /// Save the plan for `apply FILE`, unless it has an error
+        /// Save the plan for `apply FILE`, unless it contains errors
         #[arg(long, value_name = "FILE")]
         out: Option<PathBuf>,
     },
-    /// Make the changes; ask before data is deleted
+    /// Apply the changes, asking for confirmation before deleting data
     ///
-    /// Every change is written to the state before it is sent, so a kill or a power failure loses
-    /// nothing. The next `apply` first continues accepted operations, and repeats the changes
-    /// without a response; provisioners must accept that.
+    /// Every change is recorded in the state before it's sent, so nothing is lost if the process is
+    /// killed or the power fails. The next `apply` first resumes any accepted operations and
+    /// retries changes that got no response, which provisioners must support.
     ///
-    /// An `apply` that has waited for your answer to a question checks the provisioners'
-    /// fingerprints as for a saved plan. With `--yes` or without a question, it does not.
+    /// After waiting at a confirmation prompt, `apply` checks the provisioners' fingerprints, as it
+    /// does for a saved plan. It skips this check with `--yes`, or if there was no prompt.
     ///
-    /// An update that refers to the output of another resource is planned again once that output is
-    /// known. If its effect is then worse than the one that the plan has shown, it is not sent.
+    /// An update that depends on another resource's output is replanned once that output is known.
+    /// If it turns out to be more destructive than the plan showed, it isn't sent.
     ///
-    /// `--allow-loss` covers neither a removal, nor a resource that has vanished as a whole, nor a
-    /// type with `updates: may-delete-data`. A saved plan needs it again.
+    /// `--allow-loss` doesn't cover removals, resources that are missing entirely, or types with
+    /// `updates: may-delete-data`. You must pass it again when applying a saved plan.
     Apply(ApplyFlags),
-    /// Show resources that were changed or removed by others
+    /// Show resources that were changed or removed externally
     ///
     /// A failed change is listed as unfinished, not as drift.
     ///
-    /// Besides a changed setting, a provisioner can report another defect, such as a role that
-    /// cannot log in. That is drift too, and `apply` sends an update.
+    /// Provisioners can also report problems other than changed settings, such as a role that can't
+    /// log in. These count as drift too, and cause `apply` to send an update.
     Drift {
         #[command(flatten)]
         environment: EnvironmentFlag,
-        /// End with the exit code 3 if a resource has drifted
+        /// Exit with 3 if any resource has drifted
         #[arg(long)]
         exit_code: bool,
     },
-    /// Show the recorded resources with their outputs, without asking the provisioners
+    /// Show the recorded resources and their outputs, without contacting the provisioners
     ///
-    /// `status --json` hides the settings that a provisioner names as sensitive once a change of
-    /// the resource has been sent, such as by `apply --refresh`.
+    /// `status --json` hides settings that a provisioner marks as sensitive, but only after a
+    /// change has been sent for that resource, for example by `apply --refresh`.
     Status(EnvironmentFlag),
-    /// Show the latest changes with their outcomes
+    /// Show recent changes and their outcomes
     ///
-    /// Each has its author (`COUNTERPART_AUTHOR`, or `user@machine`), and the reason if it has
-    /// `failed`, was `refused` unsent, or was `blocked` by another.
+    /// Each entry shows its author (`COUNTERPART_AUTHOR`, or `user@machine`). It also gives the
+    /// reason if the change `failed`, was `refused` before being sent, or was `blocked` by another
+    /// change.
     History {
-        /// The number of changes
+        /// Number of changes to show
         #[arg(long, default_value_t = 50)]
         limit: u32,
     },
-    /// Record a declared resource that exists already, without changing it
+    /// Add a declared resource that already exists to the state, without changing it
     ///
-    /// The provisioner has to find it. The next `apply` updates it.
+    /// The provisioner must be able to find the resource. The next `apply` updates it.
     Import {
         #[arg(value_name = "ENVIRONMENT/ID")]
         resource: String,
-        /// The name by which the provisioner knows it, if that is another one
+        /// Name that the provisioner knows the resource by, if different
         #[arg(long, value_name = "[ENVIRONMENT/]ID")]
         known_as: Option<String>,
     },
-    /// Delete the record of a resource, and leave the resource and its data as they are
+    /// Remove a resource from the state, without touching the resource or its data
     ///
-    /// Delete it from the file too, or `apply` demands `--take-over`.
+    /// Remove it from the application file too, or `apply` will require `--take-over`.
     Forget {
-        /// The name as `status` shows it
+        /// Resource name, as shown by `status`
         #[arg(value_name = "ENVIRONMENT/ID")]
         resource: String,
         #[command(flatten)]
         yes: YesFlag,
     },
-    /// Copy the state of the application, for a backup or to move it, or return to an earlier one
+    /// Back up, move or roll back the application's state
     ///
-    /// `export` and `import` copy the records and history of one application; a state can hold
-    /// several.
+    /// A state can hold several applications. `export` and `import` copy the records and history
+    /// for just one.
     #[command(subcommand)]
     State(StateCommand),
 }
 
 #[derive(Debug, Subcommand)]
 pub(super) enum StateCommand {
-    /// Write the records and the history as JSON; they can contain secrets
+    /// Export the records and history as JSON, which may contain secrets
     Export {
-        /// A new file; standard output by default
+        /// File to create [default: stdout]
         file: Option<PathBuf>,
     },
-    /// Read the output of `state export`
+    /// Import the output of `state export`
     Import {
-        /// The file, or `-` for standard input
+        /// File to import, or `-` for stdin
         file: PathBuf,
-        /// Overwrite the records that the state has for the application, after saving them in
-        /// `.counterpart`
+        /// Overwrite the application's existing records, after backing them up in `.counterpart`
         ///
-        /// If the state has changes that are newer than the export, it lists them and asks, as for
-        /// an unknown effect. If the import would end the protection of a resource, it also needs
-        /// `--end-protection`.
+        /// If the state has changed since the export, this lists the changes and requires the same
+        /// confirmation as a change with unknown effects. If the import would remove a resource's
+        /// protection, you also need `--end-protection`.
         #[arg(long)]
         replace: bool,
         #[command(flatten)]
         flags: ImportFlags,
     },
-    /// List the earlier states that are kept
+    /// List the saved versions of the state
     Versions,
-    /// Return to an earlier state, and leave the resources as they are
+    /// Roll back the state to an earlier version, without touching any resources
     ///
-    /// A rollback first lists the changes that are newer than the copy, and asks. A protected
-    /// resource stays protected. If the copy lacks a protected resource, the rollback is refused,
-    /// since the state would forget that resource.
+    /// Lists the changes made since that version and asks for confirmation. Protected resources
+    /// stay protected. The rollback fails if a protected resource is missing from that version,
+    /// since it would no longer be tracked.
     Rollback {
-        /// The number as `state versions` shows it
+        /// Version number, as listed by `state versions`
         #[arg(value_name = "VERSION")]
         number: i64,
         #[command(flatten)]
@@ -173,25 +175,25 @@ pub(super) enum StateCommand {
 
 #[derive(Debug, Args)]
 pub(super) struct ApplyFlags {
-    /// A file of `plan --out`; it is applied without a question, or refused if anything has changed
-    /// since
+    /// Plan file saved by `plan --out`. It's applied without confirmation, or rejected if anything
+    /// has changed since
     ///
-    /// `apply` refuses the plan for another state, or if files, settings, state, resources or
-    /// effects have changed; the provisioners' wording may differ. With `plan --environment`, only
-    /// the state of that environment and of its tools counts, so the plan can wait while others are
-    /// applied. An edit of the application file still makes it stale, also one for another
-    /// environment.
+    /// `apply` rejects the plan if it was made for a different state, or if any files, settings,
+    /// state, resources or effects have changed. Differences in the provisioners' wording are
+    /// ignored. A plan made with `plan --environment` only depends on the state of that environment
+    /// and its tools, so it stays valid while you apply other environments. Any edit to the
+    /// application file still makes it stale, even if the edit is for another environment.
     #[arg(value_name = "PLAN", conflicts_with_all = ["environment", "refresh"])]
     pub(super) saved: Option<PathBuf>,
     #[command(flatten)]
     pub(super) planning: PlanningFlags,
     #[command(flatten)]
     pub(super) yes: YesFlag,
-    /// Accept a plan that looks like a rename: it removes a resource and creates an empty one of
-    /// the same type
+    /// Allow a plan that looks like a rename, because it removes a resource and creates an empty
+    /// one of the same type
     #[arg(long)]
     pub(super) allow_delete: bool,
-    /// Manage resources that exist already, although the state does not know them
+    /// Adopt existing resources that aren't in the state
     #[arg(long)]
     pub(super) take_over: bool,
 }
@@ -200,7 +202,7 @@ pub(super) struct ApplyFlags {
 pub(super) struct PlanningFlags {
     #[command(flatten)]
     environment: EnvironmentFlag,
-    /// Also update the resources without a difference, to renew their outputs
+    /// Also update unchanged resources, to refresh their outputs
     #[arg(long)]
     refresh: bool,
     #[command(flatten)]
@@ -211,14 +213,14 @@ pub(super) struct PlanningFlags {
 
 #[derive(Debug, Args)]
 pub(super) struct EnvironmentFlag {
-    /// Only this environment, and the tools that it refers to
+    /// Only include this environment and the tools it references
     #[arg(long, value_name = "NAME")]
     environment: Option<String>,
 }
 
 #[derive(Debug, Args)]
 pub(super) struct FileFlags {
-    /// The application: its resources and their settings
+    /// Application file, which declares the resources and their settings
     #[arg(
         long,
         global = true,
@@ -227,7 +229,7 @@ pub(super) struct FileFlags {
         value_name = "FILE"
     )]
     pub(super) application: PathBuf,
-    /// The catalogue: the known types and their provisioners
+    /// Catalog file, which lists the known types and their provisioners
     #[arg(
         long,
         global = true,
@@ -236,8 +238,8 @@ pub(super) struct FileFlags {
         value_name = "FILE"
     )]
     pub(super) catalogue: PathBuf,
-    /// The record of what was applied: a file, or a `postgres://` URL for a team; `apply` creates
-    /// it [default: `state` in the application file, or .counterpart/control.db]
+    /// State file, or a `postgres://` URL to share state with a team. Created by `apply` to record
+    /// what was applied [default: `state` in the application file, or .counterpart/control.db]
     #[arg(
         long,
         global = true,
@@ -250,7 +252,7 @@ pub(super) struct FileFlags {
 
 #[derive(Debug, Args)]
 pub(super) struct PollingFlags {
-    /// The time between two requests for the progress of an operation
+    /// How often to poll an operation's progress
     #[arg(
         long,
         global = true,
@@ -259,7 +261,7 @@ pub(super) struct PollingFlags {
         value_name = "TIME"
     )]
     poll_interval: humantime::Duration,
-    /// The longest time that an operation may take
+    /// Timeout for each operation
     #[arg(
         long,
         global = true,
@@ -268,10 +270,10 @@ pub(super) struct PollingFlags {
         value_name = "TIME"
     )]
     operation_limit: humantime::Duration,
-    /// Keep polling if a provisioner does not respond properly, instead of giving up its operation
+    /// Keep polling if a provisioner doesn't respond properly, instead of abandoning the operation
     ///
-    /// Without it, if a request for the progress fails, the change has failed, although the
-    /// provisioner may still complete it. The flag is for provisioners that restart often.
+    /// Without this flag, a failed poll marks the change as failed, even though the provisioner may
+    /// still complete it. Use it for provisioners that restart often.
     #[arg(long, global = true)]
     keep_polling: bool,
 }

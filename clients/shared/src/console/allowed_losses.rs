@@ -4,13 +4,13 @@
 /// no others. It never covers the removal of a whole resource or stack.
 #[derive(Debug, Clone, Default, PartialEq, Eq, clap::Args)]
 pub struct AllowedLosses {
-    /// Accept that this part, such as `terraform_data.migrate`, is replaced, deleted, or missing,
-    /// even under protection; can be repeated
+    /// Allow this part, such as `terraform_data.migrate`, to be replaced, deleted or missing, even
+    /// if it's protected. Can be repeated
     ///
-    /// A refusal prints the flags that it lacks. A name such as `terraform_data.migrate` also
-    /// covers its instances, such as `terraform_data.migrate[0]`, but the address of a module does
-    /// not include its contents. A terminal still asks, but a script needs no `--yes` for these
-    /// parts.
+    /// When a change is rejected, the error lists the flags you need. A name such as
+    /// `terraform_data.migrate` also covers its instances, such as `terraform_data.migrate[0]`, but
+    /// a module address doesn't cover the module's contents. You're still prompted in a terminal,
+    /// but scripts don't need `--yes` for these parts.
     #[arg(long = "allow-loss", value_name = "ADDRESS")]
     allowed_losses: Vec<String>,
 }

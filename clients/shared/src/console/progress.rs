@@ -11,7 +11,7 @@ use indicatif::{MultiProgress, ProgressBar, ProgressStyle};
 /// The flag `--json`, for commands with a result that programs read.
 #[derive(Debug, Clone, Copy, Default, clap::Args)]
 pub struct JsonFlag {
-    /// Print the result as JSON, and no progress
+    /// Print the result as JSON, without progress output
     #[arg(long, global = true)]
     pub json: bool,
 }

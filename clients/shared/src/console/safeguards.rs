@@ -41,16 +41,15 @@ pub enum UnknownEffects {
 /// The flags for risks that `--yes` does not cover under protection.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq, clap::Args)]
 pub struct RiskFlags {
-    /// Accept changes whose effect is unknown, even if they may delete protected data
+    /// Allow changes with unknown effects, even if they may delete protected data
     ///
-    /// A script that passes it needs no `--yes` for an unknown effect. In `counterpart-control`, it
-    /// still needs `--yes` if the provisioner's text suggests a loss.
+    /// With this flag, scripts don't need `--yes` for unknown effects. `counterpart-control` still
+    /// requires `--yes` if the provisioner's output suggests data loss.
     #[arg(long)]
     pub allow_unknown_effect: bool,
-    /// Accept that resources which are not found are created again without their data, even if they
-    /// are protected
+    /// Allow recreating missing resources without their data, even if they're protected
     ///
-    /// A script that passes it needs no `--yes` to recreate what is not found.
+    /// With this flag, scripts don't need `--yes` to recreate missing resources.
     #[arg(long)]
     pub allow_missing: bool,
 }

@@ -17,7 +17,7 @@ pub struct LockFlag {
 pub struct ImportFlags {
     #[command(flatten)]
     pub yes: YesFlag,
-    /// Accept that the import ends a protection which the present state has
+    /// Allow the import to remove protection that's set in the current state
     #[arg(long)]
     pub end_protection: bool,
 }

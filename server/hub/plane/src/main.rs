@@ -8,29 +8,29 @@ use std::net::SocketAddr;
 use std::path::{Path, PathBuf};
 use std::process::ExitCode;
 
-/// A small control plane that answers like kcp, for trying and testing
+/// A small kcp-like control plane for evaluation and testing
 ///
-/// It has no TLS and no replicas, and leaves out much of Kubernetes. Use a real kcp for everything
-/// that matters.
+/// It doesn't support TLS, replicas or much of Kubernetes. Use real kcp for anything important.
 #[derive(Debug, Parser)]
 #[command(name = "counterpart-plane", version, max_term_width = 110)]
 struct Flags {
     /// Address to listen on
     #[arg(long, env = "COUNTERPART_PLANE_LISTEN", default_value = "127.0.0.1:6443")]
     listen: SocketAddr,
-    /// Address that clients use, if it differs, such as `http://plane:6443`
+    /// Address that clients connect to, such as `http://plane:6443`, if it differs from the listen
+    /// address
     #[arg(long, env = "COUNTERPART_PLANE_URL", hide_env_values = true)]
     url: Option<String>,
-    /// File that keeps all objects; without it they are lost when the program ends
+    /// File to store objects in. Without it, they're lost on exit
     ///
-    /// The data file survives a killed process, but not necessarily a power failure. It contains
-    /// secrets in plain text, and is compacted at each start.
+    /// The data file survives the process being killed, but not necessarily a power failure. It
+    /// contains secrets in plain text, and is compacted at startup.
     #[arg(long, env = "COUNTERPART_PLANE_DATA")]
     data: Option<PathBuf>,
     /// File to write the administrator's kubeconfig to, for `kubectl --kubeconfig`
     #[arg(long, env = "COUNTERPART_PLANE_KUBECONFIG")]
     kubeconfig: Option<PathBuf>,
-    /// Token of the administrator; by default a random one
+    /// Administrator token [default: randomly generated]
     #[arg(long, env = "COUNTERPART_PLANE_TOKEN", hide_env_values = true)]
     token: Option<String>,
 }

@@ -17,9 +17,9 @@ const MOUNTED: &str = "/var/run/secrets/kedge/kedge-provider-kubeconfig";
 /// The place at which images usually have their schemas.
 const BAKED: &str = "/etc/kedge/schemas";
 
-/// A provider for a platform with a Counterpart hub. Without a command, it serves
+/// A provider for a Counterpart hub. Runs `serve` if no command is given
 ///
-/// An empty variable counts as not set.
+/// Empty environment variables are treated as unset.
 #[derive(Parser)]
 #[command(max_term_width = 110)]
 struct CommandLine {
@@ -31,63 +31,62 @@ struct CommandLine {
 
 #[derive(Args)]
 struct CommonFlags {
-    /// Kubeconfig of the provider, which `counterpart-hub kubeconfig PROVIDER` prints
+    /// Provider's kubeconfig, as printed by `counterpart-hub kubeconfig PROVIDER`
     #[arg(long, global = true, env = "KEDGE_PROVIDER_KUBECONFIG", value_name = "FILE", default_value = MOUNTED)]
     kubeconfig: PathBuf,
-    /// CatalogEntry that replaces the one in the program
+    /// CatalogEntry to use instead of the built-in one
     #[arg(long, global = true, env = "KEDGE_CATALOGENTRY_FILE", value_name = "FILE")]
     catalog_entry: Option<PathBuf>,
-    /// Name of the provider [default: the name in the catalogue entry]
+    /// Provider name [default: the name in the catalog entry]
     #[arg(long, global = true, env = "KEDGE_PROVIDER_NAME")]
     name: Option<String>,
 }
 
 #[derive(Subcommand)]
 enum Command {
-    /// Create or update the API of the provider, and enter the catalogue. It is safe to run this
-    /// again
+    /// Create or update the provider's API and register it in the catalog. Safe to run more than
+    /// once
     Init(InitFlags),
-    /// Run controllers, user interface and backend until SIGTERM or SIGINT
+    /// Run the controllers, user interface and backend until SIGTERM or SIGINT
     ///
-    /// If there is no kubeconfig at the default path, this command logs a warning and serves pages
-    /// and public routes. Until the file appears, controllers wait, handlers with `Caller` and
-    /// tools respond with 503, and heartbeats need `KEDGE_HUB_TOKEN`. A missing file at any other
-    /// path is an error.
+    /// If there's no kubeconfig at the default path, this logs a warning and serves only pages and
+    /// public routes. Until the file appears, controllers wait, tools and handlers that take a
+    /// `Caller` respond with 503, and heartbeats require `KEDGE_HUB_TOKEN`. A missing file at any
+    /// other path is an error.
     ///
-    /// If the hub rejects `KEDGE_HUB_TOKEN`, the provider also tries the token of its kubeconfig.
+    /// If the hub rejects `KEDGE_HUB_TOKEN`, the provider also tries the token in its kubeconfig.
     Serve(ServeFlags),
 }
 
 #[derive(Args)]
 struct InitFlags {
-    /// Folder whose `*.yaml` and `*.yml` files replace the schemas in the program:
-    /// CustomResourceDefinitions or APIResourceSchemas. Only the default folder may be missing or
-    /// empty
+    /// Directory of CustomResourceDefinitions or APIResourceSchemas (`*.yaml` and `*.yml`) to use
+    /// instead of the built-in schemas. Only the default directory may be missing or empty
     #[arg(long, env = "KEDGE_SCHEMAS_DIR", value_name = "FOLDER", default_value = BAKED)]
     schemas: PathBuf,
-    /// Address at which the hub reaches this provider [default: the addresses in the catalogue
+    /// Address that the hub uses to reach this provider [default: the addresses in the catalog
     /// entry]
     #[arg(long, env = "KEDGE_PROVIDER_URL", hide_env_values = true)]
     url: Option<String>,
-    /// Groups that may bind the API directly, without the checks of the hub, such as
+    /// Groups that may bind the API directly, bypassing the hub's checks, such as
     /// `system:authenticated`
     ///
-    /// The grant to bind the export is empty unless you pass this flag each time: the hub needs
-    /// none, and users who bind directly bypass its checks.
+    /// Pass this flag on every run, or no groups are granted permission to bind the export. The hub
+    /// doesn't need this grant, and users who bind directly bypass its checks.
     #[arg(long, env = "KEDGE_BIND_GROUPS", value_name = "GROUPS", value_delimiter = ',')]
     bind_groups: Vec<String>,
-    /// How long to try again while the control plane or the workspace of the provider is not ready
+    /// How long to keep retrying while the control plane or the provider's workspace isn't ready
     #[arg(long, env = "KEDGE_INIT_WAIT", value_name = "SECONDS", default_value_t = 120)]
     wait: u64,
-    /// Go on although tenants may lose objects, for example because a kind or a stored version is
-    /// dropped
+    /// Continue even if tenants may lose objects, for example because a kind or stored version is
+    /// removed
     ///
-    /// If a version is removed in which objects are stored, kcp can no longer list the kind. A
-    /// removed kind stays in the workspaces of tenants, but your controllers cannot reach its
-    /// objects, nor remove their finalizers.
+    /// If you remove a version that objects are stored in, kcp can no longer list the kind. A
+    /// removed kind stays in tenants' workspaces, but your controllers can't reach its objects or
+    /// remove their finalizers.
     ///
-    /// Without this flag, `init` refuses such a change even if no tenant has such objects, and
-    /// changes nothing.
+    /// Without this flag, `init` fails without changing anything, even if no tenant has any
+    /// affected objects.
     #[arg(long, env = "KEDGE_ALLOW_DATA_LOSS", value_parser = BoolishValueParser::new())]
     allow_data_loss: bool,
     /// Keep exporting kinds that this release doesn't define, and warn instead of failing
@@ -106,15 +105,15 @@ struct ServeFlags {
     /// Port to listen on
     #[arg(long, env = "PORT", default_value_t = 8081)]
     port: u16,
-    /// Address of the hub. Without it, no heartbeats are sent. They have the token in
-    /// KEDGE_HUB_TOKEN, or else that of the kubeconfig
+    /// Hub URL. If unset, no heartbeats are sent. Heartbeats authenticate with KEDGE_HUB_TOKEN,
+    /// falling back to the kubeconfig's token
     #[arg(long, env = "KEDGE_HUB_URL", hide_env_values = true, value_name = "URL")]
     hub_url: Option<String>,
-    /// Certificates of the hub's authority, as PEM [default: those of the system, or of
-    /// SSL_CERT_FILE]. Without it, that of the kubeconfig is trusted too, if its server is the hub
+    /// PEM file with the hub's CA certificates. If unset, the kubeconfig's CA is also trusted when
+    /// its server is the hub [default: the system's certificates, or SSL_CERT_FILE]
     #[arg(long, env = "KEDGE_HUB_CA_FILE", value_name = "FILE")]
     hub_ca_file: Option<PathBuf>,
-    /// Do not verify the certificate of the hub. Only for development
+    /// Skip verifying the hub's certificate. For development only
     #[arg(long, env = "KEDGE_HUB_INSECURE", value_parser = BoolishValueParser::new())]
     hub_insecure: bool,
 }

@@ -26,13 +26,13 @@ use std::pin::pin;
 use std::process::ExitCode;
 use std::time::{Duration, SystemTime};
 
-/// Shows the life of a provider on a hub, and keeps the hub running
+/// Demonstrate a provider's lifecycle on a hub, then keep the hub running
 #[derive(Debug, Parser)]
 struct Flags {
-    /// Address of the hub
+    /// Address for the hub to listen on
     #[arg(long)]
     listen: SocketAddr,
-    /// Folder for kubeconfigs and the secret of tokens
+    /// Directory for kubeconfigs and the token signing secret
     #[arg(long)]
     data: PathBuf,
 }

@@ -19,8 +19,8 @@ pub struct TokenFlag {
         hide_env_values = true,
         value_name = "FILE"
     )]
-    #[arg(help = "File with the bearer token that callers of the provisioner send. Without it, \
-                  the token is the value of COUNTERPART_PROVISIONER_TOKEN, if that is set")]
+    #[arg(help = "File containing the bearer token for calls to the provisioner. Without it, \
+                  the token is read from COUNTERPART_PROVISIONER_TOKEN, if that's set")]
     provisioner_token_file: Option<PathBuf>,
 }
 

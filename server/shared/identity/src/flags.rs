@@ -22,11 +22,11 @@ pub trait Audience {
 /// For commands that sign or verify tokens.
 #[derive(Debug, Clone, clap::Args)]
 pub struct TokenFlags<A: Audience> {
-    /// File with the secret that signs tokens (HS256), at least 32 bytes long; a line end does not
-    /// count. Reloaded when it changes
+    /// File containing the token signing secret (HS256), which must be at least 32 bytes long,
+    /// excluding a trailing newline. Reloaded when it changes
     #[arg(long, env = "COUNTERPART_JWT_SECRET_FILE", value_name = "FILE")]
     jwt_secret_file: Option<String>,
-    /// Issuer that tokens must have (claim `iss`)
+    /// Required token issuer (the `iss` claim)
     #[arg(
         long,
         env = "COUNTERPART_JWT_ISSUER",
@@ -34,7 +34,7 @@ pub struct TokenFlags<A: Audience> {
         default_value = "counterpart"
     )]
     jwt_issuer: String,
-    /// Audience that tokens must have (claim `aud`)
+    /// Required token audience (the `aud` claim)
     #[arg(long, env = "COUNTERPART_JWT_AUDIENCE", value_name = "TEXT", default_value = A::NAME)]
     jwt_audience: String,
     #[arg(skip)]
@@ -44,29 +44,29 @@ pub struct TokenFlags<A: Audience> {
 /// For servers that verify tokens.
 #[derive(Debug, Clone, clap::Args)]
 pub struct RuleFlags {
-    /// Claim that tells whether a token belongs to a `user` or a `service_identity`; tokens without
-    /// it belong to users [default: principal_type]
+    /// Claim that says whether a token belongs to a `user` or a `service_identity`. Tokens without
+    /// it are treated as user tokens [default: principal_type]
     #[arg(long, env = "COUNTERPART_PRINCIPAL_TYPE_CLAIM", value_name = "NAME")]
     principal_type_claim: Option<String>,
-    /// Other spellings of the issuer that its tokens may have, separated by commas
+    /// Comma-separated alternative spellings of the issuer to accept in tokens
     #[arg(long, env = "COUNTERPART_JWT_ISSUER_ALIASES", value_name = "TEXTS")]
     jwt_issuer_aliases: Option<String>,
-    /// Type that tokens must have (header `typ`); `at+jwt` refuses ID tokens [default: any]
+    /// Required token type (the `typ` header). Use `at+jwt` to reject ID tokens [default: any]
     #[arg(long, env = "COUNTERPART_JWT_TYPE", value_name = "any|at+jwt")]
     jwt_type: Option<String>,
-    /// Claim that tokens must have with exactly this text, such as `hd=example.com`. For several
-    /// claims, repeat the flag, or give the variable one on each line
+    /// Require a claim to have an exact value, such as `hd=example.com`. For several claims, repeat
+    /// the flag, or put one per line in the environment variable
     ///
-    /// A token gets 401 if it lacks the claim, or if the claim is not a string with exactly this
-    /// text. So a list that contains the text is refused, and so is the boolean `true`, as in
-    /// Kubernetes. The tokens of the command `token` have no such claims, and are refused too.
+    /// A token is rejected with 401 unless the claim is a string with exactly this value. As in
+    /// Kubernetes, a list containing the value doesn't match, and neither does the boolean `true`.
+    /// Tokens from the `token` command don't include these claims, so they're rejected too.
     ///
-    /// A token must have all required claims. A comma separates nothing, so
-    /// `hd=example.com,team=web` is one claim with a long value, and no token would match it.
+    /// A token must have all required claims. Commas aren't separators, so
+    /// `hd=example.com,team=web` is a single claim with a long value that no token would match.
     ///
-    /// The key `required_claim` of a settings file and the value `issuer.requiredClaims` of the
-    /// charts take a list. Keep all claims in one of these places: the flag replaces all claims of
-    /// the variable, and the variable replaces all claims of the file.
+    /// `required_claim` in a settings file and `issuer.requiredClaims` in the Helm charts both take
+    /// a list. Set all claims in one place, because they aren't merged: the flag overrides the
+    /// environment variable, which overrides the file.
     #[arg(long, env = "COUNTERPART_REQUIRED_CLAIM", value_name = "NAME=VALUE")]
     required_claim: Vec<String>,
 }
@@ -125,10 +125,10 @@ fn parse_required_claims(texts: &[String]) -> Result<Vec<RequiredClaim>, String>
 
 #[derive(Debug, clap::Args)]
 pub struct GrantFlags {
-    /// Id of the holder of the token, such as `alice`
+    /// Token holder's ID, such as `alice`
     #[arg(long, value_name = "ID", value_parser = parse_subject)]
     subject: String,
-    /// Lifetime of the token, such as `1h` or `30m`
+    /// Token lifetime, such as `1h` or `30m`
     #[arg(long, value_name = "DURATION", default_value = "1h", value_parser = humantime::parse_duration)]
     ttl: Duration,
 }

@@ -13,7 +13,7 @@ use plugin::types::DataClass;
 use self::providers::ProviderCommand;
 use self::state::{ExportState, ImportState, StateCommand};
 
-/// Installs provider plugins, and manages stacks with them.
+/// Install provider plugins and use them to manage stacks
 #[derive(Parser)]
 #[command(name = "counterpart-plugins", version, disable_help_subcommand = true)]
 pub(crate) struct Arguments {
@@ -26,15 +26,15 @@ pub(crate) struct Arguments {
 // Without `Debug`, since `state` can contain a password.
 #[derive(Clone, Args)]
 pub(crate) struct Common {
-    /// Configuration file. The lock file of the providers and the folder `.counterpart` are next to
+    /// Configuration file. The provider lock file and `.counterpart` directory are stored next to
     /// it
     #[arg(long, global = true, value_name = "FILE", default_value = "counterpart.yaml")]
     pub(crate) file: PathBuf,
-    /// Trusted certificate authorities and logs, as in Sigstore's `trusted_root.json` [default: the
-    /// one in the lock file, or that of Sigstore]
+    /// Trusted certificate authorities and logs, in Sigstore's `trusted_root.json` format [default:
+    /// the trust root in the lock file, or Sigstore's]
     #[arg(long, global = true, value_name = "FILE")]
     pub(crate) trust_root: Option<PathBuf>,
-    /// Where the state is kept: a file, or a `postgres://` URL for a team [default: `state` in the
+    /// State file, or a `postgres://` URL to share state with a team [default: `state` in the
     /// configuration, or .counterpart/stacks.db]
     #[arg(
         long,
@@ -57,126 +57,127 @@ pub(crate) enum Command {
     Providers(ProviderCommand),
     /// Check the configuration
     ///
-    /// The check includes the settings of providers.
+    /// Provider settings are checked too.
     ///
-    /// `validate`, `plan`, `preview`, `cost` and `apply` need the values of `!env` and `!file` of
-    /// the environment that they are called for, and `validate` without a name needs all. A
-    /// variable or file that is missing or empty is an error.
+    /// `validate`, `plan`, `preview`, `cost` and `apply` need the `!env` and `!file` values for the
+    /// selected environment. If you don't select one, `validate` needs them for all environments. A
+    /// missing or empty variable or file is an error.
     Validate {
-        /// Only this environment
+        /// Only check this environment
         environment: Option<String>,
     },
-    /// Plan a stack, without changing anything
+    /// Plan a stack without changing anything
     Plan(Plan),
     /// Show what `apply` would change
     ///
-    /// For an OpenTofu module, the list of changes also has the words `import`, `move` and
-    /// `forget`. With `--json`, their `action` is `update`, and OpenTofu's text of the plan arrives
-    /// as events.
+    /// For OpenTofu modules, changes can also be listed as `import`, `move` or `forget`. With
+    /// `--json`, their `action` is `update`, and OpenTofu's own plan output is printed as events.
     Preview(Preview),
-    /// List the expected items of the cloud's bill
+    /// List the expected line items on the cloud bill
     Cost(Stack),
-    /// Create a stack, or change it to match the configuration
+    /// Create a stack, or update it to match the configuration
     ///
-    /// An empty value of `--state` or `COUNTERPART_STATE` is an error, so a CI job without its
-    /// secret cannot start an empty state. Only `apply` and `state import` create a state.
+    /// An empty `--state` or `COUNTERPART_STATE` is an error, so a CI job that's missing its secret
+    /// can't start over with an empty state. Only `apply` and `state import` create a new state.
     ///
-    /// `--allow-loss` has no effect if the provider does not name all resources that are lost or
-    /// missing.
+    /// `--allow-loss` only works if the provider lists every lost or missing resource.
     ///
-    /// While there is a live stack that is no longer in the configuration, `apply` in a terminal
-    /// asks before it creates a new one. If the new stack would use the domain of the old one, a
-    /// script needs `--yes` too.
+    /// If a live stack is no longer in the configuration, an interactive `apply` asks for
+    /// confirmation before creating a new one. If the new stack would reuse the old stack's domain,
+    /// scripts need `--yes` as well.
     ///
-    /// A state contains secrets, so only the provider that made it receives it. Before you select
-    /// another provider for a stack, run `destroy` and `teardown --delete-backups`.
+    /// State contains secrets, so it's only sent to the provider that created it. Before switching
+    /// a stack to another provider, run `destroy` and `teardown --delete-backups`.
     Apply(Apply),
-    /// Read the present state of a stack from the cloud
+    /// Read a stack's current state from the cloud
     ///
-    /// It asks before it forgets resources that are not found. If you decline, nothing changes.
+    /// Asks for confirmation before removing missing resources from the state. If you decline,
+    /// nothing changes.
     Refresh(Refresh),
-    /// Delete all resources of a stack
+    /// Delete all of a stack's resources
     ///
-    /// Before it asks, it shows the regions, the number of resources, those that a dry run of
-    /// `teardown` finds, and the latest backup of each kind of data.
+    /// Before asking for confirmation, this shows the regions, the number of resources, the
+    /// resources found by a `teardown` dry run, and the latest backup of each kind of data.
     ///
-    /// If the plan of an incomplete `apply` has another region, runtime or `state_backend`,
-    /// resources may exist in both the old and the new place. So the host keeps the previous plan
-    /// too, and `destroy` and `teardown` delete in both places. `teardown` also covers the regions
-    /// of known backups.
+    /// If an incomplete `apply` changed the region, runtime or `state_backend`, resources may exist
+    /// in both the old and new locations. The host keeps the previous plan for this reason, and
+    /// `destroy` and `teardown` clean up both locations. `teardown` also covers any regions with
+    /// known backups.
     Destroy(Destroy),
-    /// Delete what remains after a stack was destroyed
+    /// Delete anything left over after a stack is destroyed
     ///
-    /// Before it asks, it shows the resources that its dry run deletes and keeps.
+    /// Before asking for confirmation, this does a dry run and shows which resources would be
+    /// deleted or kept.
     Teardown(Teardown),
-    /// Show the health of a stack
+    /// Show a stack's health
     ///
-    /// `status` exits with 0 if the health is known, even if it is bad. With `--check`, it exits
-    /// with 0 only if the stack is healthy.
+    /// `status` exits with 0 whenever it can determine the health, even if the stack is unhealthy.
+    /// With `--check`, it only exits with 0 if the stack is healthy.
     ///
-    /// After a crash, each command that reads the stack tells which operation is incomplete.
-    /// `outputs` and `status` exit with 1; the stack is not called healthy.
+    /// After a crash, every command that reads the stack reports the incomplete operation.
+    /// `outputs` and `status` exit with 1, and the stack isn't reported as healthy.
     Status(Status),
-    /// Show the logs of a stack
+    /// Show a stack's logs
     Logs(Logs),
     /// Run a command in a workload
     ///
-    /// The history has each `exec`, but not its command. Secrets in the output of `exec` are not
-    /// redacted.
+    /// Each `exec` is recorded in the history, but the command itself isn't. Secrets in the output
+    /// aren't redacted.
     ///
-    /// `exec` exits with the code of its command, or with 128 plus the number of the signal that
-    /// ended it.
+    /// `exec` exits with the command's exit code, or 128 plus the signal number if the command was
+    /// killed by a signal.
     Exec(Exec),
-    /// Run a phase of a deployment, such as a migration
+    /// Run a deployment phase, such as a migration
     ///
-    /// It locks the stack and runs a step that the provider defines. It asks no question, but
-    /// needs `--allow-unknown-effect` on a protected stack.
+    /// Locks the stack and runs a provider-defined step. There's no confirmation prompt, but
+    /// protected stacks require `--allow-unknown-effect`.
     Deploy(Deploy),
-    /// Show the outputs of a stack, such as its URL
+    /// Show a stack's outputs, such as its URL
     ///
-    /// A table shows each value on one line and without control characters; `--json` gives it
-    /// exactly.
+    /// The table shows each value on one line, without control characters. Use `--json` to get the
+    /// exact values.
     Outputs(Outputs),
     /// Create short-lived credentials
     Credentials(Credentials),
-    /// Back up the data of a stack
+    /// Back up a stack's data
     Backup(Backup),
-    /// List the backups of a stack
+    /// List a stack's backups
     Backups(Stack),
-    /// Replace the data of a stack by that of backups
+    /// Restore backups, replacing a stack's current data
     ///
-    /// Before it asks, it shows the backups, after the provider has verified them.
+    /// The provider verifies the backups first, and they're listed before you're asked to confirm.
     Restore(Restore),
-    /// List the operations on a stack
+    /// List the operations performed on a stack
     ///
-    /// Locks and `history` show `COUNTERPART_AUTHOR`, or else `user@machine`.
+    /// The author shown for locks and in `history` is `COUNTERPART_AUTHOR`, or `user@machine` if
+    /// that's not set.
     History(History),
     /// List the stacks in the state
     Stacks,
     /// Export, import or edit the state
     #[command(subcommand)]
     State(StateCommand),
-    /// Manage the resources in a state file of OpenTofu as a new stack
+    /// Import an OpenTofu state file as a new stack
     ///
-    /// It changes no resource, and is refused if the stack exists.
+    /// This doesn't change any resources, and fails if the stack already exists.
     ImportState(ImportState),
-    /// Write the state file of OpenTofu for a stack
+    /// Export a stack as an OpenTofu state file
     ///
-    /// It writes a new file with all secrets, from the host's state, so it works on any machine.
+    /// The new file includes all secrets. It's built from the host's state, so you can run this on
+    /// any machine.
     ExportState(ExportState),
 }
 
 #[derive(Debug, Args)]
 pub(crate) struct Stack {
-    /// Environment, as named in the configuration file, or `PROJECT.ENVIRONMENT` as `stacks` lists
-    /// it
+    /// Environment name from the configuration file, or `PROJECT.ENVIRONMENT` as listed by `stacks`
     pub(crate) environment: String,
 }
 
 #[derive(Debug, Clone, Copy, Args)]
 pub(crate) struct Limit {
-    /// Limit for each long call of the provider, such as `6h` [default: that of the contract, 10 to
-    /// 60 minutes]
+    /// Timeout for each long-running provider call, such as `6h` [default: 10 to 60 minutes, as set
+    /// by the contract]
     #[arg(long, value_name = "DURATION", value_parser = timeout)]
     pub(crate) timeout: Option<Duration>,
 }
@@ -185,13 +186,14 @@ pub(crate) struct Limit {
 pub(crate) struct Plan {
     #[command(flatten)]
     pub(crate) stack: Stack,
-    /// Show the changes, and save them for `apply ENVIRONMENT FILE`
+    /// Show the changes and save them for `apply ENVIRONMENT FILE`
     ///
-    /// A plan that was saved with `--upgrade-modules` upgrades them when it is applied, and is
-    /// stale if they have other changes by then.
+    /// A plan saved with `--upgrade-modules` performs the upgrade when it's applied. It becomes
+    /// stale if the upgraded modules would make different changes by then.
     #[arg(long, value_name = "FILE")]
     pub(crate) out: Option<PathBuf>,
-    /// Take the newest modules and providers that an OpenTofu module allows, not the applied ones
+    /// Use the newest module and provider versions that an OpenTofu module allows, instead of the
+    /// last applied versions
     #[arg(long, requires = "out")]
     pub(crate) upgrade_modules: bool,
     #[command(flatten)]
@@ -206,11 +208,13 @@ pub(crate) struct Preview {
     pub(crate) stack: Stack,
     /// Exit with 3 if the stack differs from the configuration
     ///
-    /// The exit code is 0 for an edit of an OpenTofu module that changes no resource, such as
-    /// `prevent_destroy`, although only `apply` takes it in. A warning names such an edit.
+    /// If an edit to an OpenTofu module doesn't change any resources, such as adding
+    /// `prevent_destroy`, this prints a warning but exits with 0. The edit still needs an `apply`
+    /// to take effect.
     #[arg(long)]
     pub(crate) exit_code: bool,
-    /// Take the newest modules and providers that an OpenTofu module allows, not the applied ones
+    /// Use the newest module and provider versions that an OpenTofu module allows, instead of the
+    /// last applied versions
     #[arg(long)]
     pub(crate) upgrade_modules: bool,
     #[command(flatten)]
@@ -221,21 +225,22 @@ pub(crate) struct Preview {
 pub(crate) struct Apply {
     #[command(flatten)]
     pub(crate) stack: Stack,
-    /// A file of `plan --out`; it is applied without a question, or refused if anything has changed
-    /// since
+    /// Plan file saved by `plan --out`. It's applied without confirmation, or rejected if anything
+    /// has changed since
     ///
-    /// `apply` refuses it for another state, or if the state, the settings, the provider's version
-    /// or the preview has changed.
+    /// `apply` rejects the plan if it was made for a different state, or if the state, settings,
+    /// provider version or preview has changed.
     #[arg(value_name = "PLAN")]
     pub(crate) saved: Option<PathBuf>,
-    /// Manage resources that exist already, although the state does not know the stack
+    /// Adopt existing resources for a stack that isn't in the state
     ///
-    /// If the preview finds resources of a stack that the state does not know, another checkout
-    /// probably manages them with its own state. `apply` is then refused, even with `--yes`. Use
-    /// the same state as that checkout, or pass `--take-over` if its state is lost.
+    /// If the preview finds resources for a stack that isn't in the state, another checkout
+    /// probably manages them with its own state, so `apply` fails even with `--yes`. Use the same
+    /// state as that checkout, or pass `--take-over` if its state is lost.
     #[arg(long)]
     pub(crate) take_over: bool,
-    /// Take the newest modules and providers that an OpenTofu module allows, not the applied ones
+    /// Use the newest module and provider versions that an OpenTofu module allows, instead of the
+    /// last applied versions
     #[arg(long, conflicts_with = "saved")]
     pub(crate) upgrade_modules: bool,
     #[command(flatten)]
@@ -252,9 +257,9 @@ pub(crate) struct Apply {
 pub(crate) struct Refresh {
     #[command(flatten)]
     pub(crate) stack: Stack,
-    /// Accept that the state forgets resources which are not found, even if the stack is protected
+    /// Allow removing missing resources from the state, even if the stack is protected
     ///
-    /// A script that passes it needs no `--yes` for these resources.
+    /// With this flag, scripts don't need `--yes` for these resources.
     #[arg(long)]
     pub(crate) allow_missing: bool,
     #[command(flatten)]
@@ -272,7 +277,8 @@ pub(crate) struct Status {
     /// Exit with 1 unless the stack is healthy
     #[arg(long)]
     pub(crate) check: bool,
-    /// Limit for the provider, such as `30m` [default: 1 minute, or 10 for an OpenTofu module]
+    /// Timeout for the provider, such as `30m` [default: 1 minute, or 10 minutes for an OpenTofu
+    /// module]
     #[arg(long, value_name = "DURATION", value_parser = timeout)]
     pub(crate) timeout: Option<Duration>,
 }
@@ -281,10 +287,12 @@ pub(crate) struct Status {
 pub(crate) struct Destroy {
     #[command(flatten)]
     pub(crate) stack: Stack,
-    /// Delete what the state has without reading it first, as when a data source is gone
+    /// Delete the resources in the state without refreshing first, for example when a data source
+    /// no longer exists
     ///
-    /// For an OpenTofu module, `destroy` otherwise first reads all resources and data sources, and
-    /// fails if it cannot, as when the file of a `data "local_file"` is gone.
+    /// For OpenTofu modules, `destroy` normally reads all resources and data sources first, and
+    /// fails if it can't. This happens when the file behind a `data "local_file"` is missing, for
+    /// example.
     #[arg(long)]
     pub(crate) no_refresh: bool,
     #[command(flatten)]
@@ -300,22 +308,22 @@ pub(crate) struct Teardown {
     /// Delete backups as well
     #[arg(long)]
     pub(crate) delete_backups: bool,
-    /// Delete a stack that is not known to be destroyed, with its live data
+    /// Delete the stack and its live data, even if it isn't known to have been destroyed
     ///
-    /// The OpenTofu provider's `teardown` deletes no resources: it only empties the stack's folder
-    /// after `destroy`. So `teardown --without-destroy` is refused, on every machine, while the
-    /// stack has resources. Run `destroy` first, or use `state forget` to leave the resources where
-    /// they are, unmanaged.
+    /// With the OpenTofu provider, `teardown` doesn't delete resources: it only empties the stack's
+    /// directory after `destroy`. `teardown --without-destroy` therefore fails on any machine while
+    /// the stack still has resources. Run `destroy` first, or use `state forget` to leave the
+    /// resources in place, unmanaged.
     #[arg(long)]
     pub(crate) without_destroy: bool,
     /// Only list what would be deleted
     #[arg(long)]
     pub(crate) dry_run: bool,
-    /// Look only in this region [default: all regions in which the state knows the stack]
+    /// Only search this region [default: all of the stack's regions in the state]
     ///
-    /// An incomplete `apply` can leave resources in several places. If one of these places cannot
-    /// be reached, run `teardown --without-destroy --region REGION` for each of the others. Then
-    /// remove the stack from the state with `state forget`.
+    /// An incomplete `apply` can leave resources in several locations. If one is unreachable, run
+    /// `teardown --without-destroy --region REGION` for each of the others. Then remove the stack
+    /// from the state with `state forget`.
     #[arg(long)]
     pub(crate) region: Option<String>,
     #[command(flatten)]
@@ -328,15 +336,15 @@ pub(crate) struct Teardown {
 pub(crate) struct Logs {
     #[command(flatten)]
     pub(crate) stack: Stack,
-    /// Only this workload
+    /// Only show logs for this workload
     pub(crate) workload: Option<String>,
-    /// Age of the oldest entry
+    /// Only show entries newer than this
     #[arg(long, value_name = "DURATION", default_value = "1h")]
     pub(crate) since: humantime::Duration,
     /// Maximum number of entries
     #[arg(long, value_name = "NUMBER", default_value_t = 100, value_parser = clap::value_parser!(u32).range(1..=10_000))]
     pub(crate) limit: u32,
-    /// Filter in the syntax of the cloud
+    /// Filter expression, in the cloud provider's syntax
     #[arg(long, value_name = "TEXT", default_value = "", hide_default_value = true)]
     pub(crate) filter: String,
     /// Print new entries as they arrive
@@ -351,16 +359,16 @@ pub(crate) struct Exec {
     /// Workload to run the command in
     #[arg(long, short, default_value = "", hide_default_value = true)]
     pub(crate) workload: String,
-    /// Container of the workload
+    /// Container to run the command in
     #[arg(long, default_value = "", hide_default_value = true)]
     pub(crate) container: String,
-    /// Limit for the duration of the command
+    /// Timeout for the command
     #[arg(long, value_name = "DURATION", default_value = "10m", value_parser = timeout)]
     pub(crate) timeout: Duration,
-    /// Give the command a terminal, as a shell or an editor needs it
+    /// Allocate a terminal, for interactive programs such as shells and editors
     #[arg(long, short)]
     pub(crate) tty: bool,
-    /// The command with its arguments, after `--`
+    /// Command to run and its arguments, after `--`
     #[arg(last = true, required = true)]
     pub(crate) command: Vec<String>,
 }
@@ -369,11 +377,11 @@ pub(crate) struct Exec {
 pub(crate) struct Outputs {
     #[command(flatten)]
     pub(crate) stack: Stack,
-    /// Only these outputs
+    /// Only show these outputs
     pub(crate) names: Vec<String>,
     /// Print secret values
     ///
-    /// Add `--json` to get values with several lines unchanged.
+    /// Add `--json` to preserve multi-line values.
     #[arg(long)]
     pub(crate) show_secrets: bool,
 }
@@ -382,7 +390,7 @@ pub(crate) struct Outputs {
 pub(crate) struct Credentials {
     #[command(flatten)]
     pub(crate) stack: Stack,
-    /// What the credentials are for, such as the name of a registry
+    /// What the credentials are for, such as a registry name
     #[arg(required = true)]
     pub(crate) audiences: Vec<String>,
     /// Print the credentials themselves
@@ -394,12 +402,12 @@ pub(crate) struct Credentials {
 pub(crate) struct Deploy {
     #[command(flatten)]
     pub(crate) stack: Stack,
-    /// Name of the phase, which the provider defines
+    /// Phase name, as defined by the provider
     pub(crate) phase: String,
-    /// File that the provider receives unchanged, up to 16 MiB; `-` is the standard input
+    /// File to pass to the provider unchanged, up to 16 MiB. Use `-` for stdin
     #[arg(long, value_name = "FILE")]
     pub(crate) inputs: Option<PathBuf>,
-    /// Run the phase on a protected stack, although it may delete data
+    /// Run the phase on a protected stack, even though it may delete data
     #[arg(long)]
     pub(crate) allow_unknown_effect: bool,
     #[command(flatten)]
@@ -413,7 +421,7 @@ pub(crate) struct Backup {
     /// Data to back up
     #[arg(value_enum, default_value = "database")]
     pub(crate) classes: Vec<Class>,
-    /// Time after which the backups can be deleted
+    /// How long to keep the backups before they can be deleted
     #[arg(long, value_name = "DURATION", default_value = "30d")]
     pub(crate) keep: humantime::Duration,
     #[command(flatten)]
@@ -443,7 +451,7 @@ impl From<Class> for DataClass {
 pub(crate) struct Restore {
     #[command(flatten)]
     pub(crate) stack: Stack,
-    /// IDs of the backups, as `backups` lists them
+    /// Backup IDs, as listed by `backups`
     #[arg(required = true)]
     pub(crate) backups: Vec<String>,
     /// Only check that the backups are complete

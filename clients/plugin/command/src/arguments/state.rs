@@ -10,54 +10,54 @@ use super::Stack;
 
 #[derive(Debug, Subcommand)]
 pub(crate) enum StateCommand {
-    /// Write the stacks and their history as JSON, with all secrets
+    /// Export the stacks and their history as JSON, including all secrets
     ///
-    /// From a server it takes only the stacks of this project. Exports do not contain earlier
-    /// states.
+    /// If the state is on a server, only this project's stacks are exported. Earlier state versions
+    /// aren't included.
     Export {
-        /// A new file, which only you can read [default: standard output]
+        /// File to create, readable only by you [default: stdout]
         #[arg(id = "export", value_name = "FILE")]
         path: Option<PathBuf>,
     },
-    /// Add the stacks of an export to the state
+    /// Add exported stacks to the state
     ///
-    /// It adds all stacks of an export, or none. It is refused if the state has one of them, unless
-    /// you pass `--replace`. Histories are merged. `-` reads standard input.
+    /// The import is all or nothing. It fails if any of the stacks is already in the state, unless
+    /// you pass `--replace`. Histories are merged. Use `-` to read from stdin.
     Import {
-        /// The output of `state export`, or a result that could not be stored
+        /// Output of `state export`, or a result that couldn't be saved to the state
         #[arg(id = "export", value_name = "FILE")]
         path: PathBuf,
-        /// Replace stacks that the state has already
+        /// Replace stacks that are already in the state
         ///
-        /// It first exports what it removes to `.counterpart/previous-….json`. If the state has
-        /// changes that are newer than the export, `--replace` lists them and asks, as for an
-        /// unknown effect. If the import would end the protection of a stack, it also needs
-        /// `--end-protection`.
+        /// The replaced stacks are first backed up to `.counterpart/previous-….json`. If the state
+        /// has changed since the export, `--replace` lists the changes and requires the same
+        /// confirmation as a change with unknown effects. If the import would remove a stack's
+        /// protection, you also need `--end-protection`.
         #[arg(long)]
         replace: bool,
         #[command(flatten)]
         flags: ImportFlags,
     },
-    /// Remove a stack from the state, and leave its resources as they are
+    /// Remove a stack from the state without touching its resources
     ///
-    /// It is refused for a protected stack. It first exports what it removes to
+    /// Fails if the stack is protected. The removed data is first backed up to
     /// `.counterpart/previous-….json`.
     Forget(Edit),
-    /// End the protection of a stack without `apply`, after it was removed from the configuration
+    /// Remove a stack's protection without running `apply`
     ///
-    /// It ends the protection in the state, once the file no longer asks for it. It is for a stack
-    /// on which every `apply` would delete something.
+    /// Turn off protection in the configuration file first, then run this to update the state. It's
+    /// meant for stacks where any `apply` would delete something.
     Unprotect(Edit),
-    /// List the earlier states of a stack that are kept
+    /// List the saved versions of a stack's state
     Versions(Stack),
-    /// Return to an earlier state of a stack, and leave its resources as they are
+    /// Roll back a stack's state to an earlier version, without touching its resources
     ///
-    /// A rollback lists the changes that are newer than the copy, and asks. It also brings back a
-    /// stack that was forgotten.
+    /// Lists the changes made since that version and asks for confirmation. You can also use this
+    /// to bring back a forgotten stack.
     Rollback {
         #[command(flatten)]
         edit: Edit,
-        /// The number as `state versions` lists it
+        /// Version number, as listed by `state versions`
         #[arg(value_name = "VERSION")]
         number: i64,
     },
@@ -75,7 +75,7 @@ pub(crate) struct Edit {
 pub(crate) struct ImportState {
     #[command(flatten)]
     pub(crate) stack: Stack,
-    /// A `terraform.tfstate`, or the output of `tofu state pull`
+    /// A `terraform.tfstate` file, or the output of `tofu state pull`
     #[arg(value_name = "FILE")]
     pub(crate) path: PathBuf,
 }
@@ -84,7 +84,7 @@ pub(crate) struct ImportState {
 pub(crate) struct ExportState {
     #[command(flatten)]
     pub(crate) stack: Stack,
-    /// A new file, which only you can read
+    /// File to create, readable only by you
     #[arg(value_name = "FILE")]
     pub(crate) path: PathBuf,
 }

@@ -12,7 +12,7 @@ use counterpart_process::command::{CommandResult, exit_code};
 use counterpart_process::settings::{self, ConfigFlag};
 use std::process::ExitCode;
 
-/// The hub of a platform whose APIs come from independent providers
+/// The hub for a platform whose APIs come from independent providers
 #[derive(Debug, Parser)]
 #[command(name = "counterpart-hub", version, max_term_width = 110)]
 struct CommandLine {
@@ -24,16 +24,16 @@ struct CommandLine {
 
 #[derive(Debug, Subcommand)]
 enum Command {
-    /// Run the hub until SIGTERM or SIGINT, then complete running requests for up to 30 seconds
+    /// Run the hub until SIGTERM or SIGINT, then give in-flight requests up to 30 seconds to finish
     Serve(Box<ServeFlags>),
-    /// Print the kubeconfig of a provider, which its pods need as a Secret
+    /// Print a provider's kubeconfig, which its pods need as a Secret
     Kubeconfig {
         #[command(flatten)]
         control_plane: ControlPlaneFlag,
-        /// Name of the provider
+        /// Provider name
         provider: String,
     },
-    /// Print a token for a user, signed with the secret for development
+    /// Print a user token signed with the development secret
     ///
     /// To try the hub without an issuer, pass `--jwt-secret-file` to `serve`, and get tokens from
     /// this command.

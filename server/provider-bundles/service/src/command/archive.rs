@@ -19,7 +19,7 @@ pub(super) struct Flags {
     author: AuthorFlag,
     #[command(flatten)]
     selection: Selection,
-    /// File to write; it must not exist yet, and cannot be `-` or a pipe
+    /// File to create. It must not already exist, and can't be `-` or a pipe
     #[arg(value_parser = new_file::parser())]
     file: PathBuf,
 }
@@ -30,7 +30,7 @@ struct Selection {
     /// Archive the rows up to this sequence number
     #[arg(long, value_name = "SEQUENCE", value_parser = clap::value_parser!(i64).range(1..))]
     through: Option<i64>,
-    /// Archive the rows before the first one that is younger than this, such as `90d`
+    /// Archive rows older than this, such as `90d`, stopping at the first newer row
     #[arg(long, value_name = "AGE", value_parser = humantime::parse_duration)]
     older_than: Option<Duration>,
 }

@@ -16,34 +16,37 @@ pub(super) const BATCH: u32 = 500;
 
 #[derive(Debug, clap::Subcommand)]
 pub(super) enum Command {
-    /// Check the hash chain; exit status 0: sound, 1: broken, 2: unreadable
+    /// Verify the hash chain. Exits with 0 if it's intact, 1 if it's broken, or 2 if it's
+    /// unreadable
     ///
-    /// The output `sound: 1204 rows, head 5f0c…` means that no row was changed, removed or
-    /// inserted. With `broken at 817: …`, row 817 is the first that does not match its hash.
-    /// `audit list --after 810` prints the rows around it.
+    /// `sound: 1204 rows, head 5f0c…` means that no row was changed, removed or inserted.
+    /// `broken at 817: …` means that row 817 is the first that doesn't match its hash. Run
+    /// `audit list --after 810` to see the surrounding rows.
     Verify {
         #[command(flatten)]
         database: DatabaseFlag,
-        /// Also check these archives, oldest first, and that the database continues the last one
+        /// Archives to verify as well, oldest first. The database must pick up where the last one
+        /// ends
         archives: Vec<PathBuf>,
     },
-    /// Check archives without a database; the exit status is that of `verify`
+    /// Verify archives without a database. Uses the same exit codes as `verify`
     VerifyArchives {
-        /// Oldest first; each has to continue the one before it. `-` is not standard input; pass a
-        /// compressed file as `<(zcat FILE)`
+        /// Consecutive archives, oldest first. `-` for stdin isn't supported, so pass a compressed
+        /// file as `<(zcat FILE)`
         #[arg(required = true)]
         archives: Vec<PathBuf>,
     },
     /// Verify the log, write its oldest rows to a new file, and remove them from the database
     Archive(archive::Flags),
     /// Print rows as tab-separated columns: sequence, time, decision, relation, subject, object,
-    /// number of items, changed properties, correlation id, request id
+    /// item count, changed properties, correlation ID, request ID
     ///
-    /// The subject of a grant or a revocation is `file:PATH` for the relationships file. For a
-    /// command, it is `operator:` followed by `user@machine` or the value of `--author`. Nothing
-    /// authenticates that name.
+    /// For grants and revocations made by the relationships file, the subject is `file:PATH`. For
+    /// those made by a command, it's `operator:` followed by `user@machine` or the value of
+    /// `--author`. That name isn't authenticated.
     ///
-    /// `relationships take-over` first writes one row, and one for each difference.
+    /// `relationships take-over` starts by writing one row for itself, plus one for each
+    /// difference.
     List {
         #[command(flatten)]
         database: DatabaseFlag,
@@ -54,7 +57,7 @@ pub(super) enum Command {
         #[arg(long, default_value_t = 100)]
         limit: u32,
     },
-    /// Print all rows, each as a JSON object on its own line
+    /// Print all rows as JSON, one object per line
     Export(DatabaseFlag),
 }
 

@@ -5,7 +5,7 @@ use std::process::Command;
 
 #[derive(Debug, clap::Args)]
 pub(super) struct AuthorFlag {
-    /// Your name in the audit log [default: user@machine]
+    /// Name to record in the audit log [default: user@machine]
     #[arg(long, env = "COUNTERPART_AUTHOR", value_name = "NAME")]
     author: Option<String>,
 }

@@ -11,7 +11,7 @@ use std::path::PathBuf;
 pub(super) struct Flags {
     #[command(flatten)]
     database: DatabaseFlag,
-    /// File to write; it must not exist yet, and cannot be `-` or a pipe
+    /// File to create. It must not already exist, and can't be `-` or a pipe
     #[arg(value_parser = new_file::parser())]
     file: PathBuf,
 }

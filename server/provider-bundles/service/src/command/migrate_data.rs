@@ -16,11 +16,11 @@ const PROGRESS_INTERVAL: Duration = Duration::from_secs(2);
 
 #[derive(Debug, clap::Args)]
 pub(super) struct Flags {
-    /// The database to copy, as `sqlite://path`
+    /// Source database, as `sqlite://path`
     #[arg(long, value_name = "URL")]
     from: String,
-    /// The empty database, as `postgres://user@host/name`; the variable PGPASSWORD can contain the
-    /// password
+    /// Empty destination database, as `postgres://user@host/name`. You can pass the password in
+    /// PGPASSWORD
     #[arg(long, value_name = "URL")]
     to: String,
 }

@@ -41,19 +41,19 @@ struct CommandLine {
 
 #[derive(Debug, Subcommand)]
 enum Command {
-    /// Run the server until SIGTERM or SIGINT, then complete running requests for up to 30 seconds
+    /// Run the server until SIGTERM or SIGINT, then give in-flight requests up to 30 seconds to
+    /// finish
     ///
-    /// The server prints its address when it is listening, and logs to standard error. If it cannot
-    /// start, it exits with status 2 for invalid settings, and otherwise with 1. After SIGTERM or
-    /// SIGINT, it exits with status 0.
+    /// The server prints its address once it's listening, and logs to stderr. If it fails to start,
+    /// it exits with 2 for invalid settings, or 1 for anything else. After SIGTERM or SIGINT, it
+    /// exits with 0.
     ///
-    /// SIGHUP loads the relationships file again. SIGUSR1 repeats the delivery of dead events.
+    /// SIGHUP reloads the relationships file. SIGUSR1 retries dead events.
     ///
-    /// Behind PgBouncer, the lock of a killed server lasts for up to 15 seconds. Replicas share
-    /// that lock, so a new replica starts at once. If the killed or the new server uses the
-    /// embedded checker, and so must be the only one, the new server waits until the lock has
-    /// expired. It logs `waiting until the lock of a silent server expires`, and then starts by
-    /// itself.
+    /// Behind PgBouncer, a killed server's lock lingers for up to 15 seconds. Replicas share that
+    /// lock, so a new replica starts immediately. The embedded checker requires a single server, so
+    /// if either the killed or the new server uses it, the new server waits for the lock to expire.
+    /// It logs `waiting until the lock of a silent server expires`, and then starts automatically.
     Serve(Box<ServeFlags>),
     /// Print a token for a user or a service
     Token {
@@ -61,39 +61,38 @@ enum Command {
         flags: TokenFlags<ProviderBundles>,
         #[command(flatten)]
         grant: GrantFlags,
-        /// Kind of the subject: `user` or `service_identity`
+        /// Subject type: `user` or `service_identity`
         #[arg(long, value_name = "TYPE", default_value = "user", value_parser = parse_principal_type)]
         principal_type: PrincipalType,
     },
-    /// Print the id that the subject of a token has in relationships and in the audit log
+    /// Print the ID used for a token's subject in relationships and the audit log
     ///
-    /// An ID in a relationship can only have the characters `A-Z a-z 0-9 / _ | = + -`. A subject
-    /// that has only these is used as it is. Any other subject is encoded: it gets the prefix `==`,
-    /// and each other byte becomes `=` with two hexadecimal digits. A subject that is itself such
-    /// an encoding is encoded again, so no two subjects share an ID.
+    /// IDs in relationships can only contain the characters `A-Z a-z 0-9 / _ | = + -`. A subject
+    /// that meets this rule is used as is. Any other subject is prefixed with `==`, and each
+    /// disallowed byte is encoded as `=` followed by two hexadecimal digits. A subject that's
+    /// already in this encoded form is encoded again, so no two subjects share an ID.
     Subject {
-        /// The claim `sub`, such as `ada@example.com`
+        /// Value of the `sub` claim, such as `ada@example.com`
         text: String,
-        /// Take an id, and print its subject
+        /// Convert an ID back to its subject
         #[arg(long)]
         decode: bool,
     },
     /// Grant, revoke or print relationships; works while a server is running
     #[command(subcommand)]
     Relationships(relationships::Command),
-    /// Create the database, or update its schema to this version of the program
+    /// Create the database, or migrate its schema to the current version
     Migrate(DatabaseFlag),
-    /// Copy a SQLite database to an empty PostgreSQL database, completely or not at all. Stop the
-    /// server first
+    /// Atomically copy a SQLite database to an empty PostgreSQL database. Stop the server first
     ///
-    /// The command copies everything, including the cursor keys, in one transaction, and checks the
-    /// numbers of rows and the audit chain before it commits.
+    /// Everything is copied in one transaction, including the cursor keys. Row counts and the audit
+    /// chain are verified before committing.
     ///
-    /// The copy leaves a `.moved` file next to the SQLite file, and commands that still use the
-    /// SQLite file warn until you delete it.
+    /// This leaves a `.moved` file next to the SQLite file. Until you delete that marker, commands
+    /// that still use the SQLite file print a warning.
     ///
-    /// If a server has already used the PostgreSQL database, the copy is refused. Create that
-    /// database anew, and copy before you start a server.
+    /// The copy fails if a server has already used the PostgreSQL database. In that case, recreate
+    /// the database and copy the data before starting a server.
     MigrateData(migrate_data::Flags),
     /// Print, verify or archive the audit log; works while a server is running
     #[command(subcommand)]
@@ -104,7 +103,7 @@ enum Command {
     /// Copy a SQLite database to a file; works while a server is running. For PostgreSQL, use
     /// `pg_dump`
     Backup(backup::Flags),
-    /// Print completions for a shell
+    /// Print shell completions
     Completions { shell: Shell },
 }
 

@@ -7,9 +7,9 @@ use counterpart_store::{Event, EventState, Outbox};
 
 #[derive(Debug, clap::Subcommand)]
 pub(super) enum Command {
-    /// Print undelivered events, oldest first, as tab-separated columns: id, state, failed
-    /// attempts, time, name, id of the bundle or Cloud, request id, last error. Works while a
-    /// server is running
+    /// Print undelivered events, oldest first, as tab-separated columns: ID, state, failed
+    /// attempts, time, name, bundle or Cloud ID, request ID, last error. Works while a server is
+    /// running
     List {
         #[command(flatten)]
         database: DatabaseFlag,
@@ -24,7 +24,7 @@ pub(super) enum Command {
     Redrive {
         #[command(flatten)]
         database: DatabaseFlag,
-        /// Id of a single event [default: all dead events]
+        /// ID of the event to retry [default: all dead events]
         id: Option<i64>,
     },
 }

@@ -22,46 +22,44 @@ const SPELLING_HELP: &str = "compare its spelling with `relationships export`";
 
 #[derive(Debug, clap::Subcommand)]
 pub(super) enum Command {
-    /// Grant the relationships of a file, even if they were revoked
+    /// Grant the relationships in a file, even if they were previously revoked
     Touch(FileFlags),
-    /// Revoke the relationships of a file, at once and on all servers. Only `touch` grants them
-    /// again
+    /// Revoke the relationships in a file, immediately and on all servers. Only `touch` can grant
+    /// them again
     ///
-    /// A relationship also stays revoked if the server only now gets to grant it to the creator of
-    /// a new bundle or Cloud.
+    /// A revocation also overrides a pending grant to the creator of a new bundle or Cloud.
     ///
-    /// The command warns about each Cloud that has lost its last administrator, and about the
-    /// platform. A group counts as an administrator only while it has a member, so you also get the
-    /// warning when its last member leaves.
+    /// Prints a warning if the platform or any Cloud loses its last administrator. An empty group
+    /// doesn't count as an administrator, so you also get the warning when a group's last member
+    /// leaves.
     Delete(FileFlags),
-    /// Revoke all relationships of a subject, including those that it is about to get as a creator,
-    /// and print them
+    /// Revoke and print all of a subject's relationships, including pending grants for objects it
+    /// created
     RemoveSubject {
         #[command(flatten)]
         database: DatabaseFlag,
         #[command(flatten)]
         author: AuthorFlag,
-        /// As in relationships, such as `user:ada` or `group:operators`
+        /// Subject as written in relationships, such as `user:ada` or `group:operators`
         #[arg(value_parser = parse_subject)]
         subject: Subject,
     },
     /// Print all relationships, in the format that `touch` reads
     Export(DatabaseFlag),
-    /// Print the revoked relationships, in the same format
+    /// Print revoked relationships, in the format that `touch` reads
     Revoked(DatabaseFlag),
-    /// Print the differences between the database and SpiceDB; the exit status is 3 if there are
-    /// any
+    /// Print the differences between the database and SpiceDB, and exit with 3 if there are any
     Compare(spicedb::Flags),
-    /// Make SpiceDB equal to the database, as after a restore. Prints the differences, and asks
-    /// first
+    /// Make SpiceDB match the database, for example after a restore. Prints the differences and
+    /// asks for confirmation first
     ///
-    /// The command deletes what the database lacks, and copies everything again; running servers
-    /// then recover.
+    /// Deletes relationships that aren't in the database, then copies everything again. Running
+    /// servers then recover.
     ///
     /// If SpiceDB has no relationships at all, or the database can tell that SpiceDB was emptied or
-    /// restored, a missing relationship is no sign of a revocation. This command and `compare` then
-    /// count nothing as revoked. If such a take-over is interrupted, run it again: it remembers
-    /// that finding.
+    /// restored, a missing relationship doesn't imply a revocation. In that case, neither this
+    /// command nor `compare` treats anything as revoked. This is remembered, so if the takeover is
+    /// interrupted, just run it again.
     TakeOver(spicedb::TakeOverFlags),
 }
 
@@ -71,14 +69,14 @@ pub(super) struct FileFlags {
     database: DatabaseFlag,
     #[command(flatten)]
     author: AuthorFlag,
-    /// Relationships file (SpiceDB YAML, or one relationship per line); `-` reads standard input
+    /// Relationships file (SpiceDB YAML, or one relationship per line), or `-` for stdin
     ///
-    /// `schema`, or the file in `schemaFile`, is optional and must mean the same as the schema of
-    /// the service. A file can also contain only the lines, as in the YAML form or as
-    /// `zed relationship read` prints them. If one line is invalid, nothing is added.
+    /// A `schema` or `schemaFile` is optional, but must be equivalent to the service's schema. The
+    /// file can also be a plain list of relationships, written as in the YAML form or as printed by
+    /// `zed relationship read`. If any line is invalid, nothing is added.
     ///
-    /// A file is also refused if a line names a bundle or a Cloud by its slug, or names another
-    /// platform.
+    /// The file is also rejected if a line refers to a bundle or Cloud by its slug, or refers to
+    /// another platform.
     file: PathBuf,
 }
 

@@ -30,8 +30,8 @@ pub(super) struct TakeOverFlags {
     engines: Flags,
     #[command(flatten)]
     author: AuthorFlag,
-    /// Revoke what SpiceDB lacks although the database had copied it there. Recommended; without
-    /// it, rights that were revoked since the backup are in force again
+    /// Revoke relationships that were copied to SpiceDB but are now missing from it. Recommended,
+    /// because otherwise access revoked since the backup is restored
     #[arg(long)]
     keep_revocations: bool,
     /// Do not ask for confirmation

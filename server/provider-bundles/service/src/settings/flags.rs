@@ -14,8 +14,8 @@ impl Audience for ProviderBundles {
 /// For commands that only need the database.
 #[derive(Debug, Clone, clap::Args)]
 pub(crate) struct DatabaseFlag {
-    /// Database, as `sqlite://path` or `postgres://user:password@host/name`; `serve` and `migrate`
-    /// create the file or the tables if they are missing [required]
+    /// Database URL, as `sqlite://path` or `postgres://user:password@host/name`. `serve` and
+    /// `migrate` create the file or tables if needed [required]
     #[arg(long, env = "COUNTERPART_DATABASE_URL", value_name = "URL", hide_env_values = true)]
     pub(super) database_url: Option<String>,
 }
@@ -30,12 +30,12 @@ pub(crate) struct ServeFlags {
     pub(super) connection: ConnectionFlags,
     #[command(flatten)]
     pub(super) database: DatabaseFlag,
-    /// Maximum number of connections of this server to PostgreSQL [default: 16]
+    /// Maximum number of PostgreSQL connections for this server [default: 16]
     ///
-    /// If a request times out while PostgreSQL is still running its statement, that session stays
-    /// in use until the statement ends. So a slow database never gets more than this number of
-    /// sessions for requests from one server. Each server has one further session for its lock on
-    /// the database.
+    /// If a request times out while PostgreSQL is still running its statement, the session stays in
+    /// use until the statement finishes. This means that one server's requests never open more
+    /// sessions than this, even if the database is slow. Each server uses one additional session
+    /// for its database lock.
     #[arg(long, env = "COUNTERPART_DATABASE_CONNECTIONS", value_name = "NUMBER")]
     pub(super) database_connections: Option<String>,
     #[command(flatten)]
@@ -44,49 +44,49 @@ pub(crate) struct ServeFlags {
     pub(super) token: TokenFlags<ProviderBundles>,
     #[command(flatten)]
     pub(super) rules: RuleFlags,
-    /// File with the public keys that verify tokens: a JSON Web Key Set whose keys each have a
-    /// `kid`. Reloaded when it changes. Without this file and a secret, the keys of an issuer that
-    /// is a URL are found by OpenID Connect Discovery; the variable SSL_CERT_FILE can name its
-    /// private authority
+    /// JSON Web Key Set file with the public keys for verifying tokens. Each key needs a `kid`.
+    /// Reloaded when it changes. If neither this file nor a secret is set and the issuer is a URL,
+    /// keys are fetched through OpenID Connect Discovery. Set SSL_CERT_FILE if the issuer uses a
+    /// private CA
     #[arg(long, env = "COUNTERPART_JWKS_FILE", value_name = "FILE")]
     pub(super) jwks_file: Option<String>,
-    /// File with the keys that encrypt pagination cursors, one `id:base64url(32 bytes)` per line;
-    /// the first key encrypts, all of them decrypt [default: the database file with `.cursor-keys`
-    /// appended, created if it is missing; keys in the database on PostgreSQL]
+    /// File of encryption keys for pagination cursors, one `id:base64url(32 bytes)` per line. The
+    /// first key encrypts, and any key can decrypt [default: the database path plus `.cursor-keys`,
+    /// created if missing; with PostgreSQL, keys are stored in the database]
     ///
-    /// To rotate the cursor keys, add a first line to their file and restart; the other keys still
+    /// To rotate keys, add a new key at the top of the file and restart. The other keys can still
     /// decrypt old cursors.
     #[arg(long, env = "COUNTERPART_CURSOR_KEYS_FILE", value_name = "FILE")]
     pub(super) cursor_keys_file: Option<String>,
     /// Relationships file (SpiceDB YAML); loaded at startup and on SIGHUP
     ///
-    /// If a line names a bundle or a Cloud by its slug, or names another platform, the server logs
-    /// the line, and adds the other lines.
+    /// If a line refers to a bundle or Cloud by its slug, or refers to another platform, the server
+    /// logs that line and loads the rest.
     #[arg(long, env = "COUNTERPART_RELATIONSHIPS_FILE", value_name = "FILE")]
     pub(super) relationships_file: Option<String>,
-    /// Pause between polls of an empty outbox, such as `200ms` or `1s` [default: 200ms]
+    /// How often to poll an empty outbox, such as `200ms` or `1s` [default: 200ms]
     #[arg(long, env = "COUNTERPART_OUTBOX_INTERVAL", value_name = "DURATION")]
     pub(super) outbox_interval: Option<String>,
     /// Whether the API is available; with `off`, every operation responds with 501 [default: on]
     #[arg(long, env = "COUNTERPART_PROVIDER_BUNDLES", value_name = "on|off")]
     pub(super) provider_bundles: Option<String>,
-    /// Beginning of the `type` of each problem, to which its code is appended with `-` for `_`,
-    /// such as the address of your documentation [default: `https://errors.example.com/`]
+    /// Prefix for each problem's `type`, such as your documentation URL. The error code is
+    /// appended, with `_` replaced by `-` [default: `https://errors.example.com/`]
     ///
-    /// The setting also applies to `/openapi.json`. Generated clients read only `code`, so the
-    /// setting does not affect them. Before you change it, tell the callers that compare `type`, or
-    /// that validate responses against the contract's file.
+    /// This also applies to `/openapi.json`. Generated clients only read `code`, so they aren't
+    /// affected. Before changing it, notify any callers that compare `type` or validate responses
+    /// against the contract file.
     #[arg(long, env = "COUNTERPART_PROBLEM_TYPE_BASE", value_name = "URL")]
     pub(super) problem_type_base: Option<String>,
-    /// Format of the log on standard error: `text` or `json` [default: text]
+    /// Log format on stderr: `text` or `json` [default: text]
     #[arg(long, env = "COUNTERPART_LOG", value_name = "FORMAT")]
     pub(super) log: Option<String>,
 }
 
 #[derive(Debug, Clone, clap::Args)]
 pub(crate) struct SpiceDbFlags {
-    /// gRPC address of a SpiceDB that decides access, such as `https://spicedb:50051`; several
-    /// replicas need it [default: the embedded checker]
+    /// gRPC address of the SpiceDB server to use for authorization, such as
+    /// `https://spicedb:50051`. Required for multiple replicas [default: the embedded checker]
     #[arg(
         id = "spicedb_url",
         long = "spicedb-url",
@@ -95,9 +95,9 @@ pub(crate) struct SpiceDbFlags {
         hide_env_values = true
     )]
     pub(super) url: Option<String>,
-    /// File with the preshared key of SpiceDB
+    /// File containing the SpiceDB preshared key
     ///
-    /// The key is read at the start.
+    /// The key is read at startup.
     #[arg(
         id = "spicedb_token_file",
         long = "spicedb-token-file",
@@ -105,8 +105,7 @@ pub(crate) struct SpiceDbFlags {
         value_name = "FILE"
     )]
     pub(super) token_file: Option<String>,
-    /// File with the authority (PEM) that has signed the certificate of SpiceDB [default: those of
-    /// the system]
+    /// PEM file with the CA certificate for verifying SpiceDB [default: the system's certificates]
     #[arg(
         id = "spicedb_ca_file",
         long = "spicedb-ca-file",
@@ -114,7 +113,7 @@ pub(crate) struct SpiceDbFlags {
         value_name = "FILE"
     )]
     pub(super) ca_file: Option<String>,
-    /// Time after which a check with SpiceDB fails with `authz_unavailable` [default: 5s]
+    /// Timeout for a SpiceDB check, after which it fails with `authz_unavailable` [default: 5s]
     #[arg(
         id = "spicedb_timeout",
         long = "spicedb-timeout",

@@ -8,28 +8,27 @@ use counterpart_provisioner_starter::Target;
 use super::backend::BackendFlags;
 
 const HELP: &str = "\
-The provisioner only changes and removes databases that it has created or adopted. Adoption keeps the data. It gives the
-database, and what its owner or the administrator owns in it, to the role of the resource. Removing the resource then
-deletes the database.
+The provisioner only changes and removes databases that it created or adopted. Adopting a database
+keeps its data, and transfers it to the resource's role, along with any objects in it that belong to
+its previous owner or the administrator. From then on, removing the resource deletes the database.
 
 Use the same `--postgres`, `--secrets` and `--secrets-url` as for `serve`.";
 
 #[derive(Debug, clap::Args)]
 #[command(after_help = HELP)]
 pub(super) struct Flags {
-    /// Id of the application
+    /// Application ID
     #[arg(long, value_name = "UUID")]
     application: Uuid,
-    /// Environment of the resource, such as `prod`
+    /// Resource's environment, such as `prod`
     #[arg(long, value_name = "NAME")]
     environment: String,
-    /// Id of the resource, such as `shop-db`
+    /// Resource ID, such as `shop-db`
     #[arg(long, value_name = "ID")]
     id: String,
-    /// Present name of the database, which is renamed [default: the name that the resource's
-    /// database has]
+    /// Current name of the database, which will be renamed [default: the resource's database name]
     ///
-    /// The database must have no connections. Omit the flag if the name is right.
+    /// The database must have no open connections. Omit this flag if it already has the right name.
     #[arg(long, value_name = "DATABASE")]
     from: Option<String>,
     #[command(flatten)]

@@ -12,20 +12,20 @@ use crate::secrets::Secrets;
 
 #[derive(Debug, clap::Args)]
 pub(super) struct BackendFlags {
-    /// PostgreSQL server for resources of the type `managed-resource/postgres`, such as
+    /// PostgreSQL server for `managed-resource/postgres` resources, such as
     /// `postgres://admin:password@db.example.com`. The user must be allowed to create databases and
     /// roles
     ///
-    /// Without a database in the URL, the provisioner connects to `postgres`.
+    /// If the URL doesn't specify a database, the provisioner connects to `postgres`.
     #[arg(long, env = "COUNTERPART_POSTGRES_URL", hide_env_values = true, value_name = "URL")]
     postgres: Option<String>,
-    /// Folder for generated passwords and keys, one file for each; created if it is missing
+    /// Directory for generated passwords and keys, one per file. Created if missing
     ///
-    /// If the file of an existing database or directory is missing, as with a wrong `--secrets`,
-    /// its state is unknown and `apply` fails.
+    /// If the secret file for an existing database or directory is missing, for example because
+    /// `--secrets` is wrong, the resource's state is unknown and `apply` fails.
     ///
-    /// In a file, a byte order mark and line ends at the end are ignored. A file that is empty, has
-    /// several lines or is not UTF-8 is refused.
+    /// A byte order mark and trailing newlines are ignored. Files that are empty, have several
+    /// lines or aren't UTF-8 are rejected.
     #[arg(
         long,
         env = "COUNTERPART_SECRETS",
@@ -34,16 +34,16 @@ pub(super) struct BackendFlags {
         default_value = "secrets"
     )]
     secrets: PathBuf,
-    /// Address at which you serve that folder, such as `https://vault.example.com/provisioner`.
-    /// Required for `--postgres` and `--module`; without it, directories have no keys
+    /// URL where you serve the secrets directory, such as `https://vault.example.com/provisioner`.
+    /// Required for `--postgres` and `--module`. Without it, directory resources don't get keys
     #[arg(long, env = "COUNTERPART_SECRETS_URL", hide_env_values = true, value_name = "URL")]
     secrets_url: Option<String>,
-    /// Do not log in as the roles of the databases, for a server that only admits the administrator
-    /// from this machine. A changed password is then not noticed
+    /// Don't try logging in as each database's role. Use this if the server only accepts admin
+    /// logins from this machine. Changed passwords then go undetected
     ///
-    /// Without it, if PostgreSQL refuses the login for another reason than the password, such as
-    /// too many connections, the state of the resource is unknown. With `--skip-login-check`,
-    /// neither passwords nor tables are checked.
+    /// Without this flag, a resource's state is unknown if the login fails for any reason other
+    /// than the password, such as too many connections. With `--skip-login-check`, neither
+    /// passwords nor tables are checked.
     #[arg(long, env = "COUNTERPART_SKIP_LOGIN_CHECK", hide_env_values = true)]
     skip_login_check: bool,
 }

@@ -12,16 +12,18 @@ use counterpart_provisioner_kit::{Format, Rule, Run, check_rules};
 use counterpart_provisioner_starter::TokenFlag;
 
 const HELP: &str = "\
-The checks create, change and remove resources of one type, with names that contain `kit-`. They also send invalid
-requests. Use them on a provisioner for tests. Each failure has a `curl` command that shows it again.
+The checks create, change and remove resources of one type, using names that contain `kit-`. They
+also send invalid requests, so run them against a test instance. Each failure includes a `curl`
+command that reproduces it.
 
-Without `--fixture`, the type is `managed-resource/directory` of `counterpart-provisioner serve`. A fixture is a YAML file:
+Without `--fixture`, the checks use the `managed-resource/directory` type provided by
+`counterpart-provisioner serve`. A fixture is a YAML file:
   kind: managed-resource
   type: postgres
   good: { flavor: small, version: '16' }       # settings to create a resource
   second: { flavor: large, version: '16' }     # settings to change it to
-  failing: { flavor: small, version: '1' }     # optional: settings with which the work fails
-  refused: { flavor: none, version: '16' }     # optional: settings with which the plan fails
+  failing: { flavor: small, version: '1' }     # optional: settings that make the apply fail
+  refused: { flavor: none, version: '16' }     # optional: settings that make the plan fail
   environment: test                            # optional
   second-environment: staging                  # optional
   sensitive: [password]                        # optional: outputs that are secrets
@@ -32,40 +34,40 @@ Without `--fixture`, the type is `managed-resource/directory` of `counterpart-pr
     start-backend: systemctl start postgresql
 
 Exit codes:
-  0  no rule is broken that a provisioner must keep
-  1  such a rule is broken
-  2  wrong usage, no connection, a failed hook, or an interruption";
+  0  no `must` rule was violated
+  1  a `must` rule was violated
+  2  invalid usage, a connection failure, a failed hook or an interruption";
 
 #[derive(Debug, clap::Args)]
 #[command(after_help = HELP)]
 pub(super) struct Flags {
-    /// Address that control planes use, such as `http://localhost:8080`
+    /// Provisioner URL, as used by control planes, such as `http://localhost:8080`
     url: String,
-    /// File that describes the resource type to work with
+    /// File describing the resource type to test
     ///
-    /// By default, `second-environment` is the first followed by `-2`. The outputs in `sensitive`
-    /// must be https references, and `outputs` is a JSON schema as in the catalogue. Each hook
-    /// returns when its work is complete.
+    /// `second-environment` defaults to the first environment with a `-2` suffix. Outputs listed in
+    /// `sensitive` must be https references, and `outputs` is a JSON schema, as in the catalog.
+    /// Hooks must not return until their work is complete.
     #[arg(long, value_name = "FILE")]
     fixture: Option<PathBuf>,
-    /// Only send the requests that this rule needs, such as `P-17`. Can be repeated
+    /// Only send the requests needed to check this rule, such as `P-17`. Can be repeated
     #[arg(long, value_name = "RULE", value_parser = super::parse_rule)]
     rule: Vec<&'static Rule>,
-    /// Header field for each request, such as credentials. Can be repeated
+    /// Header to add to every request, for example for credentials. Can be repeated
     #[arg(short = 'H', long, value_name = "NAME: VALUE", value_parser = parse_header)]
     header: Vec<(String, String)>,
     #[command(flatten)]
     token: TokenFlag,
-    /// Time after which an operation has to end
+    /// Timeout for each operation
     #[arg(long, value_name = "DURATION", default_value = "30m")]
     operation_limit: humantime::Duration,
-    /// Time after which a response has to arrive
+    /// Timeout for each response
     #[arg(long, value_name = "DURATION", default_value = "60s")]
     timeout: humantime::Duration,
-    /// Form of the report: `text`, `json` or `junit`
+    /// Report format: `text`, `json` or `junit`
     ///
-    /// The result of a rule is `pass`, `skip` if it was not checked, `warn` if a rule of the level
-    /// `should` is broken, `fail` if one of the level `must` is, or `error` if a hook has failed.
+    /// Each rule's result is `pass`, `skip` (not checked), `warn` (a `should` rule was violated),
+    /// `fail` (a `must` rule was violated) or `error` (a hook failed).
     ///
     /// `--format junit` prints XML for CI systems, and `--format json` prints
     /// `{"checks": [{"id", "level", "result", "message", "curl"}]}`.

@@ -19,13 +19,13 @@ const HELP: &str = "Use the same settings and the same working directory as for 
 #[derive(Debug, clap::Args)]
 #[command(after_help = HELP)]
 pub(super) struct ImportFlags {
-    /// A `terraform.tfstate`, or the output of `tofu state pull`
+    /// A `terraform.tfstate` file, or the output of `tofu state pull`
     file: PathBuf,
     #[command(flatten)]
     resource: ResourceFlags,
-    /// The value that the module's `name_variable` has had; the resource keeps it
+    /// Existing value of the module's `name_variable`, which the resource will keep
     ///
-    /// Leave it out if the type has no such variable.
+    /// Omit this if the type doesn't have such a variable.
     #[arg(long, value_name = "TEXT")]
     name: Option<String>,
     #[command(flatten)]
@@ -35,15 +35,15 @@ pub(super) struct ImportFlags {
 #[derive(Debug, clap::Args)]
 #[command(after_help = HELP)]
 pub(super) struct ExportFlags {
-    /// A new file for the state, which contains secrets
+    /// File to create for the state, which contains secrets
     file: PathBuf,
     #[command(flatten)]
     resource: ResourceFlags,
-    /// A new file for the variables of the last apply, such as `terraform.tfvars.json`
+    /// File to create for the variables from the last apply, such as `terraform.tfvars.json`
     #[arg(long, value_name = "PATH")]
     variables_file: Option<PathBuf>,
-    /// Then delete the provisioner's copy of the state, and the files of the sensitive outputs.
-    /// What the module has created stays
+    /// After exporting, delete the provisioner's copy of the state and the sensitive output files.
+    /// Anything the module created is left in place
     #[arg(long)]
     release: bool,
     #[command(flatten)]
@@ -53,7 +53,7 @@ pub(super) struct ExportFlags {
 #[derive(Debug, clap::Args)]
 #[command(after_help = HELP)]
 pub(super) struct UpgradeFlags {
-    /// Only the module with this `type`
+    /// Only upgrade the module with this `type`
     #[arg(long = "type", value_name = "TYPE")]
     resource_type: Option<String>,
     #[command(flatten)]
@@ -63,16 +63,16 @@ pub(super) struct UpgradeFlags {
 /// A resource, by the names that the provisioner gets from the control plane.
 #[derive(Debug, clap::Args)]
 struct ResourceFlags {
-    /// The `type` of the module
+    /// Module's `type`
     #[arg(long = "type", value_name = "TYPE")]
     resource_type: String,
-    /// Id of the application
+    /// Application ID
     #[arg(long, value_name = "UUID")]
     application: Uuid,
-    /// Environment of the resource, such as `prod`; a tool has none
+    /// Resource's environment, such as `prod`. Omit this for tools
     #[arg(long, value_name = "NAME")]
     environment: Option<String>,
-    /// Id of the resource, such as `shop-db`
+    /// Resource ID, such as `shop-db`
     #[arg(long, value_name = "ID")]
     id: String,
 }
@@ -82,7 +82,7 @@ struct ResourceFlags {
 struct ServedFlags {
     #[command(flatten)]
     modules: ModuleFlags,
-    /// The database of `serve`; the list of resources with a state is next to it
+    /// Database used by `serve`. The list of resources that have state is stored next to it
     #[arg(long, env = "COUNTERPART_DATABASE", hide_env_values = true, value_name = "FILE")]
     #[arg(default_value = "provisioner.db")]
     database: PathBuf,

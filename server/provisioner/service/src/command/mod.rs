@@ -28,40 +28,40 @@ struct CommandLine {
 
 #[derive(Debug, Subcommand)]
 enum Command {
-    /// Run the provisioner until SIGTERM or SIGINT. Unfinished work continues after the next start
+    /// Run the provisioner until SIGTERM or SIGINT. Unfinished work resumes on the next start
     ///
-    /// In the file of `--config`, repeatable flags take arrays.
+    /// In the `--config` file, use arrays for repeatable flags.
     Serve(Box<serve::Flags>),
-    /// Make an existing PostgreSQL database, such as a restored one, that of a resource
+    /// Adopt an existing PostgreSQL database, such as a restored backup, as a resource
     ///
-    /// The password file is kept, or created if it is missing.
+    /// An existing password file is kept. Otherwise, one is created.
     Adopt(Box<adopt::Flags>),
-    /// Give a module's resource the state of plain OpenTofu, so that nothing is created anew
+    /// Import existing OpenTofu state into a module resource, so that nothing is recreated
     ///
-    /// The import is refused if the resource has a state already, or if another resource of the
-    /// type has a version of the same state.
+    /// Fails if the resource already has state, or if another resource of the same type uses a
+    /// version of the same state.
     ImportState(Box<maintenance::ImportFlags>),
-    /// Write the OpenTofu state of a module's resource, for plain OpenTofu
+    /// Export a module resource's state for use with standalone OpenTofu
     ExportState(Box<maintenance::ExportFlags>),
-    /// Download the newest modules and providers that the modules allow, like `tofu init -upgrade`
+    /// Download the newest allowed module and provider versions, like `tofu init -upgrade`
     ///
-    /// The commits and versions in use are in `pins.json` in the type's folder in
+    /// The commits and versions in use are recorded in `pins.json`, in the type's subdirectory of
     /// `--module-states`.
     UpgradeModules(Box<maintenance::UpgradeFlags>),
-    /// Check whether a provisioner, in any language, keeps to the provisioner API
+    /// Check whether a provisioner, written in any language, conforms to the provisioner API
     ///
-    /// Each run has its own application ids and names.
+    /// Each run uses its own application IDs and names.
     ///
-    /// Each failure has its request as a `curl` command. The run's resources are gone by then: for
-    /// a rule about repetition, run the command twice. Large or unprintable bodies are in temporary
-    /// files.
+    /// Each failure includes its request as a `curl` command. The run's resources are already
+    /// deleted by then, so to reproduce a rule about repeated requests, run the command twice.
+    /// Large or unprintable bodies are saved to temporary files.
     ///
-    /// Reports hide the token, and values of `--header` and of settings whose names contain a word
+    /// Reports redact the token, `--header` values, and any settings whose names contain a word
     /// such as `password`, `secret`, `token`, `credential` or `key`.
     Check(check::Flags),
-    /// Print a rule that `check` checks, or all of them
+    /// Explain one or all of the rules used by `check`
     Explain {
-        /// For example `P-30`
+        /// Rule ID, such as `P-30`
         #[arg(value_parser = parse_rule)]
         rule: Option<&'static Rule>,
     },

@@ -18,26 +18,28 @@ const LOCK_LIMIT: Duration = Duration::from_mins(30);
 
 #[derive(Debug, clap::Args)]
 pub(super) struct ModuleFlags {
-    /// OpenTofu module to serve as a type of resource. Write a table `[[module]]` in the settings
-    /// file, or the same as JSON here: `type`, `folder`, and optionally `kind`, `variables` that
-    /// users cannot set, and a `name_variable` that gets a unique name. Can be repeated. Runs
-    /// COUNTERPART_TOFU, or else `tofu`
+    /// OpenTofu module to serve as a resource type. Use a `[[module]]` table in the settings file,
+    /// or pass the same keys here as JSON. `type` and `folder` are required. The optional keys are
+    /// `kind`, `variables` (which users can't override) and `name_variable` (which receives a
+    /// unique name). Can be repeated. Runs the program in COUNTERPART_TOFU, or `tofu` by default
     #[arg(long, value_name = "TABLE")]
     module: Vec<Table>,
-    /// Folder for the OpenTofu states of these resources; created if it is missing. Back it up
+    /// Directory for module resources' OpenTofu state, created if missing. Be sure to back it up
     ///
-    /// The key of the fingerprints is `fingerprint.key` in the type's folder.
+    /// The fingerprint key is stored as `fingerprint.key` in each type's subdirectory.
     ///
-    /// The folder `provisioner.db.modules`, next to `--database`, lists the resources that have a
-    /// state. If that state is missing, the resource is unknown and its changes fail, until you
-    /// restore the state or delete the file that the message names.
+    /// The `provisioner.db.modules` directory, next to `--database`, tracks which resources have
+    /// state. If that state goes missing, the resource is reported as unknown and changes to it
+    /// fail, until you restore the state or delete the file named in the error.
     #[arg(long, env = "COUNTERPART_MODULE_STATES", hide_env_values = true, value_name = "FOLDER")]
     #[arg(default_value = "module-states")]
     module_states: PathBuf,
-    /// The time for inspecting all resources of modules in one request, eight at a time
+    /// Total time limit for inspecting all module resources in one request. They're inspected eight
+    /// at a time
     ///
-    /// A resource is unknown if its inspection takes longer, together with the others of its type
-    /// and environment. `counterpart-control` learns the limit from the provisioner.
+    /// A resource is reported as unknown if inspecting it, along with the others of the same type
+    /// and environment, takes longer than this. `counterpart-control` gets the limit from the
+    /// provisioner.
     #[arg(long, env = "COUNTERPART_MODULE_INSPECTION_LIMIT", hide_env_values = true)]
     #[arg(value_name = "TIME", default_value = "5m", value_parser = parse_limit)]
     module_inspection_limit: Duration,

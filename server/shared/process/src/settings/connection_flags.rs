@@ -10,14 +10,14 @@ const MOST_HEADER_BYTES: usize = 64 << 10;
 /// The flags `--idle-timeout` and `--header-bytes`, for [`clap`].
 #[derive(Debug, Clone, clap::Args)]
 pub struct ConnectionFlags {
-    /// Time after which a connection without a request is closed, from `1s` to `24h`. Behind a load
-    /// balancer, choose more than its own idle time, such as `75s` [default: 10s]
+    /// How long to keep an idle connection open, from `1s` to `24h`. Behind a load balancer, use a
+    /// value above its idle timeout, such as `75s` [default: 10s]
     ///
-    /// A request that has begun still has only 10 seconds for its header section.
+    /// Once a request starts, its headers must still arrive within 10 seconds.
     #[arg(long, env = "COUNTERPART_IDLE_TIMEOUT", value_name = "DURATION")]
     idle_timeout: Option<String>,
-    /// Maximum size of the header section of a request, up to 65536. Raise it if tokens with many
-    /// groups get status 431 [default: 16384]
+    /// Maximum total size of a request's headers in bytes, up to 65536. Raise this if tokens with
+    /// many groups cause 431 errors [default: 16384]
     #[arg(long, env = "COUNTERPART_HEADER_BYTES", value_name = "NUMBER")]
     header_bytes: Option<String>,
 }

@@ -12,9 +12,9 @@ use toml::{Table, Value};
 /// The flag `--config`, for [`clap`].
 #[derive(Debug, Clone, clap::Args)]
 pub struct ConfigFlag {
-    /// Settings file (TOML). A key is the name of a flag with `_` for `-`, or that of its variable
-    /// in lower case without COUNTERPART_. Flags override variables, and variables override the
-    /// file. A relative path is looked up in the working directory, then next to the file
+    /// Settings file (TOML). Keys are flag names with `-` replaced by `_`, or lowercase variable
+    /// names without the COUNTERPART_ prefix. Flags override environment variables, which override
+    /// the file. Relative paths are looked up in the working directory, then next to the file
     #[arg(long, value_name = "FILE", global = true)]
     pub config: Option<PathBuf>,
 }

@@ -3,15 +3,15 @@
 use counterpart_emit::Runtime;
 use serde::{Deserialize, Serialize};
 
-/// The version of Kubernetes for the types of k8s-openapi. A program can have only one.
+/// How to select the Kubernetes version for k8s-openapi. A program can only use one version.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "kebab-case")]
 #[non_exhaustive]
 pub enum KubernetesVersion {
-    /// The generated crate enables the feature `latest`.
+    /// The generated crate enables the `latest` feature.
     #[default]
     Latest,
-    /// The generated crate enables no version, so the program has to, for example with the feature
+    /// The generated crate doesn't select a version, so your program must enable a feature such as
     /// `v1_33`.
     Program,
 }

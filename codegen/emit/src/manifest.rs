@@ -189,7 +189,8 @@ fn extra(name: &str, needs: &str) -> String {
 }
 
 impl Runtime {
-    /// The line of `[dependencies]` for a crate from this source, with only these features.
+    /// Formats a `[dependencies]` entry for a crate from this source, enabling only the given
+    /// features.
     pub fn dependency(&self, name: &str, features: &[&str]) -> String {
         let features = joined(features.iter().map(|feature| toml(feature)));
         let features =

@@ -19,16 +19,16 @@ pub struct File {
     pub text: String,
 }
 
-/// The files around the generated modules.
+/// How the generated modules are packaged.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub enum Layout {
     /// A crate with `Cargo.toml` and `src/lib.rs`.
     Crate(Package),
-    /// A `mod.rs`, for a crate whose build script generates code, and which includes it.
+    /// A `mod.rs` file, for a crate that generates code in its build script and then includes it.
     Modules,
 }
 
-/// The package of a generated crate.
+/// Package settings for a generated crate.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Package {
     pub name: String,
@@ -36,38 +36,37 @@ pub struct Package {
     pub membership: Membership,
 }
 
-/// The workspace of a generated crate.
+/// How a generated crate relates to its workspace.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Membership {
-    /// A workspace that defines version, edition, licence and the dependency `counterpart`.
+    /// The workspace defines the version, edition, license and `counterpart` dependency.
     Inheriting,
-    /// The same, for a crate that is published to a registry. Its library has the name of the
-    /// contract, while the name of its package has to be unique in the registry.
+    /// Like `Inheriting`, but for a crate that's published to a registry. The library is named
+    /// after the contract, while the package name must be unique in the registry.
     Published,
-    /// Any workspace that lists the crate, or none.
+    /// The crate works on its own, or in any workspace that lists it.
     Plain,
-    /// The crate is a workspace of its own, because the workspace around its folder does not list
-    /// it.
+    /// The crate is its own workspace, because the enclosing workspace doesn't list it.
     Alone,
 }
 
-/// Source of the dependency `counterpart` in a generated `Cargo.toml`.
+/// The source of the `counterpart` dependency in a generated `Cargo.toml`.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub enum Runtime {
-    /// A folder, relative to the generated crate.
+    /// A path relative to the generated crate.
     Path(String),
     /// A version requirement, resolved by the registry.
     Version(String),
     /// A git repository, at a revision or at its default branch.
     Git { url: String, revision: Option<String> },
-    /// The entry in the `[workspace.dependencies]` around the crate.
+    /// The entry in the enclosing workspace's `[workspace.dependencies]`.
     Workspace,
 }
 
-/// The sides of a contract that are generated.
+/// Whether to generate a client, a server or both.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Default)]
 pub enum Sides {
-    /// Client and server, each behind a feature of a generated crate.
+    /// Both a client and a server. In a generated crate, each is behind its own feature.
     #[default]
     Both,
     Client,
@@ -84,13 +83,14 @@ impl Sides {
     }
 }
 
-/// The treatment of values that an enumeration does not list.
+/// How to handle enum values that aren't listed in the contract.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Default)]
 pub enum Enums {
-    /// They are errors.
+    /// Unlisted values are errors.
     #[default]
     Closed,
-    /// Clients keep those in responses, in a variant `Unrecognized`. In requests they are errors.
+    /// Clients keep unlisted response values in an `Unrecognized` variant. They're still errors in
+    /// requests.
     Open,
 }
 

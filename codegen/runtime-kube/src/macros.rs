@@ -218,7 +218,7 @@ macro_rules! __fields {
             pub unrecognized: $crate::Unrecognized,
         }
         $($(impl $name {
-            #[doc = concat!("`", stringify!($field), "`, or the default that the API server gives it.")]
+            #[doc = concat!("Returns `", stringify!($field), "`, or the API server's default.")]
             pub fn $method(&self) -> $inner { $crate::__private::or_default(self.$field.as_ref(), $default) }
         })?)*
         impl $crate::__private::Part for $name {

@@ -7,11 +7,11 @@ use std::collections::BTreeMap;
 
 use serde::{Deserialize, Serialize};
 
-/// The table `[progenitor]` of `counterpart.toml`: progenitor's settings as data, and what is
-/// generated besides the client.
+/// The `[progenitor]` table in `counterpart.toml`: progenitor's settings as data, plus any extra
+/// files to generate alongside the client.
 ///
-/// Only the latter has methods, because a program can use
-/// [`GenerationSettings`](crate::GenerationSettings) for the rest.
+/// Only the extra files have builder methods. Use [`GenerationSettings`](crate::GenerationSettings)
+/// for everything else.
 ///
 /// ```
 /// use counterpart_progenitor::ProgenitorOptions;
@@ -45,13 +45,13 @@ pub struct ProgenitorOptions {
 }
 
 impl ProgenitorOptions {
-    /// Options that change nothing.
+    /// Creates the default options.
     pub fn new() -> Self {
         Self::default()
     }
 
-    /// Also generates progenitor's commands for clap, as `cli.rs`. They need the builder interface,
-    /// and the types then derive `schemars::JsonSchema`.
+    /// Also generates progenitor's clap commands, as `cli.rs`. This requires the builder interface,
+    /// and makes the types derive `schemars::JsonSchema`.
     ///
     /// As with progenitor, the CLI needs schemars 0.8.
     #[must_use]
@@ -65,30 +65,31 @@ impl ProgenitorOptions {
         Self { httpmock: true, ..self }
     }
 
-    /// Gives a generated crate the module `extra` for handwritten code, such as hooks.
+    /// Adds an `extra` module to the generated crate, for handwritten code such as hooks.
     #[must_use]
     pub fn extra(self) -> Self {
         Self { extra: true, ..self }
     }
 
-    /// Sets the module in which `cli.rs` and `mock.rs` find the client, if they are generated as
-    /// modules. The default is `crate`.
+    /// Sets the module that `cli.rs` and `mock.rs` import the client from, when they're generated
+    /// as modules. The default is `crate`.
     #[must_use]
     pub fn client_path(self, path: impl Into<String>) -> Self {
         Self { client_path: Some(path.into()), ..self }
     }
 
-    /// Returns true after [`extra`](Self::extra).
+    /// Returns `true` if [`extra`](Self::extra) is set.
     pub fn has_extra(&self) -> bool {
         self.extra
     }
 
-    /// Returns true after [`client_path`](Self::client_path).
+    /// Returns `true` if [`client_path`](Self::client_path) is set.
     pub fn has_client_path(&self) -> bool {
         self.client_path.is_some()
     }
 
-    /// The types, traits and hooks that generated code will refer to, as they are written.
+    /// Returns the paths of the types, traits and hooks that generated code will refer to, exactly
+    /// as written.
     pub fn rust_paths(&self) -> impl Iterator<Item = &str> {
         let hooks = [&self.pre_hook, &self.pre_hook_async, &self.post_hook, &self.post_hook_async];
         let single = [&self.inner_type, &self.map_type].into_iter().chain(hooks).flatten();

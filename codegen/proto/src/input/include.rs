@@ -5,7 +5,7 @@ use std::path::{Path, PathBuf};
 
 use super::naming::{is_relative_name, name_below};
 
-/// A folder in which imports are looked up.
+/// A directory to search for imports.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Include {
     /// The names of its files begin with this path, which is usually empty.
@@ -14,12 +14,12 @@ pub struct Include {
 }
 
 impl Include {
-    /// Reads `FOLDER` or `PREFIX=FOLDER`.
+    /// Parses `FOLDER` or `PREFIX=FOLDER`.
     pub fn new(argument: &Path) -> Self {
         Self::in_folder(Path::new(""), argument)
     }
 
-    /// Like [`new`](Self::new), for a folder that is relative to `base`.
+    /// Like [`new`](Self::new), but resolves the directory relative to `base`.
     pub fn in_folder(base: &Path, argument: &Path) -> Self {
         let whole = base.join(argument);
         // The name of a folder can contain an equals sign too.
@@ -36,7 +36,7 @@ impl Include {
         &self.folder
     }
 
-    /// The argument for the same prefix and this folder.
+    /// Builds an argument with the same prefix, but the given directory.
     pub fn argument_for(&self, folder: &Path) -> PathBuf {
         if self.prefix.is_empty() {
             return folder.to_owned();
@@ -46,7 +46,8 @@ impl Include {
         argument.into()
     }
 
-    /// The path that a file of this name would have. `None` if the name lacks the prefix.
+    /// Returns the path that an import would resolve to, or `None` if it doesn't start with the
+    /// prefix.
     pub fn locate(&self, name: &Path) -> Option<PathBuf> {
         Some(self.folder.join(name.strip_prefix(&self.prefix).ok()?))
     }

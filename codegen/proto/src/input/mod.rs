@@ -72,7 +72,7 @@ pub struct InputFile {
     pub role: Role,
 }
 
-/// The reason why a file was read.
+/// Why a file was read.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 #[non_exhaustive]
 pub enum Role {

@@ -132,7 +132,7 @@ pub enum Tolerance {
     /// | an event stream with a different media type | delivered only once it has ended |
     /// | `application/json; version=3`, if the status only lists other versions | `Undocumented` |
     ///
-    /// A body labeled `text/html` is buffered to check that it isn't a web page, so
+    /// In the `text/html` case, the body is buffered to check that it isn't a web page, so
     /// `with_body_limit` applies. An event stream with a different media type must end within the
     /// timeout.
     #[doc(alias = "Lenient")]

@@ -30,14 +30,14 @@ use super::handling::failure::Failure;
 
 macro_rules! statuses {
     ($($name:ident = $text:literal,)*) => {$(
-        #[doc = concat!("The response `", $text, "`, with a body of type `B` or without one.")]
+        #[doc = concat!("A `", $text, "` response, optionally with a body of type `B`.")]
         #[derive(Debug, Clone, Copy, PartialEq, Eq)]
         pub struct $name<B = ()> {
             /// The response body.
             pub body: B,
         }
 
-        #[doc = concat!("The response `", $text, "` without a body.")]
+        #[doc = concat!("A `", $text, "` response without a body.")]
         #[expect(non_upper_case_globals, reason = "it is written like a unit struct")]
         pub const $name: $name = $name { body: () };
 

@@ -5,12 +5,12 @@ use counterpart_formats::json_pointer::is_json_pointer;
 use counterpart_model::{ListEnd, PageInput};
 use serde::{Deserialize, Deserializer, Serialize};
 
-/// A rule that gives a pager to every operation that fits it: a table `[[pages]]` of
-/// `counterpart.toml`.
+/// A pagination rule, which adds a pager to every matching operation. It corresponds to a
+/// `[[pages]]` table in `counterpart.toml`.
 ///
-/// An operation fits if it has every parameter and property that the rule names. A *parameter* is
-/// the name of a query parameter, a property of a `deepObject` such as `page[number]`, or a JSON
-/// pointer into the request body. All other places are JSON pointers into the response.
+/// An operation matches if it has every parameter and property that the rule refers to. A
+/// *parameter* is a query parameter name, a `deepObject` property such as `page[number]`, or a JSON
+/// pointer into the request body. All other locations are JSON pointers into the response.
 ///
 /// ```
 /// # use counterpart_openapi::PageRule;
@@ -116,71 +116,74 @@ impl PageRule {
         }
     }
 
-    /// The response has a cursor at `next`, which the next request sends as `parameter`.
+    /// Paginates by cursor. The cursor is read from `next` in the response, and sent as `parameter`
+    /// in the next request.
     pub fn cursor(parameter: impl Into<String>, next: impl Into<String>) -> Self {
         Self { next: Some(next.into()), ..Self::new(Style::Cursor).parameter(parameter) }
     }
 
-    /// Like [`cursor`](Self::cursor), for a cursor in a header field of the response. `parameter`
-    /// may be a header field too.
+    /// Like [`cursor`](Self::cursor), but reads the cursor from a response header. `parameter` may
+    /// also be a header.
     pub fn header_cursor(parameter: impl Into<String>, header: impl Into<String>) -> Self {
         Self { next_header: Some(header.into()), ..Self::new(Style::Cursor).parameter(parameter) }
     }
 
-    /// The next request sends the id of the last item as `parameter`. `id` points into an item.
+    /// Paginates by sending the last item's ID as `parameter`. `id` is a pointer into an item.
     pub fn last_item(parameter: impl Into<String>, id: impl Into<String>) -> Self {
         Self::new(Style::LastItem).parameter(parameter).id(id)
     }
 
-    /// `parameter` is the number of the page. Also set [`first`](Self::first).
+    /// Paginates by sending the page number as `parameter`. Set [`first`](Self::first) as well.
     pub fn page_number(parameter: impl Into<String>) -> Self {
         Self::new(Style::PageNumber).parameter(parameter)
     }
 
-    /// `parameter` is the position of the first item of a page. Also set [`first`](Self::first).
+    /// Paginates by sending the offset of the page's first item as `parameter`. Set
+    /// [`first`](Self::first) as well.
     pub fn offset(parameter: impl Into<String>) -> Self {
         Self::new(Style::Offset).parameter(parameter)
     }
 
-    /// The header field `Link` has the URL of the next page. The operation has to document it,
-    /// unless the rule has a [`parameter`](Self::parameter) or names the
+    /// Follows the next-page URL in the `Link` header. The operation must document that header,
+    /// unless the rule specifies a [`parameter`](Self::parameter) or the
     /// [`operation`](Self::operation).
     pub fn link() -> Self {
         Self::new(Style::Link)
     }
 
-    /// The response has the URL of the next page at `next`.
+    /// Follows the next-page URL found at `next` in the response.
     pub fn next_url(next: impl Into<String>) -> Self {
         Self { next: Some(next.into()), ..Self::new(Style::NextUrl) }
     }
 
-    /// A header field has the URL of the next page, and nothing else. As for [`link`](Self::link),
-    /// the operation has to document it, unless the rule has a parameter or names the operation.
+    /// Follows a header that contains just the next page's URL. As with [`link`](Self::link), the
+    /// operation must document the header, unless the rule specifies a parameter or the operation.
     pub fn header_url(header: impl Into<String>) -> Self {
         Self { next_header: Some(header.into()), ..Self::new(Style::NextUrl) }
     }
 
-    /// Limits a rule with URLs to the operations that have this parameter.
+    /// Limits a URL-based rule to operations that have this parameter.
     pub fn parameter(self, parameter: impl Into<String>) -> Self {
         Self { parameter: Some(parameter.into()), ..self }
     }
 
-    /// Sets the number of the first page, or the offset of the first item. The first request has
-    /// it, unless the caller starts elsewhere.
+    /// Sets the first page number or offset. It's sent in the first request, unless the caller
+    /// starts elsewhere.
     ///
-    /// It is needless if the parameter has the `default` 0 or 1, or a page number the `minimum` 1.
-    /// Otherwise a rule without it causes a warning, since a wrong number loses or repeats items.
+    /// You can omit this if the parameter has a `default` of 0 or 1, or is a page number with a
+    /// `minimum` of 1. Otherwise, omitting it causes a warning, since the wrong number would skip
+    /// or duplicate items.
     pub fn first(self, number: u64) -> Self {
         Self { first: Some(number), ..self }
     }
 
-    /// Sets the place of the items. The default is the response if it is an array, and else its
-    /// only array.
+    /// Sets where to find the items. The default is the response itself if it's an array, or
+    /// otherwise the only array in it.
     pub fn items(self, pointer: impl Into<String>) -> Self {
         Self { items: Some(pointer.into()), ..self }
     }
 
-    /// Recognizes a repeated page by this part of its items, so that the other parts can change
+    /// Sets the item property used to detect a repeated page, so that other properties can change
     /// between requests.
     pub fn id(self, pointer: impl Into<String>) -> Self {
         Self { id: Some(pointer.into()), ..self }
@@ -206,8 +209,8 @@ impl PageRule {
         Self { page_count: Some(pointer.into()), ..self }
     }
 
-    /// Ends the list at a page with fewer items than this parameter asks for. Items are lost if the
-    /// server caps the size.
+    /// Ends the list when a page has fewer items than this parameter requested. Items are lost if
+    /// the server caps the page size.
     pub fn limit(self, parameter: impl Into<String>) -> Self {
         Self { limit: Some(parameter.into()), ..self }
     }
@@ -218,24 +221,24 @@ impl PageRule {
         Self { end: Some(End::EmptyPage), ..self }
     }
 
-    /// Ends the list at a page that has the cursor or the URL by which it was requested.
+    /// Ends the list when a page returns the same cursor or URL that was used to request it.
     pub fn ends_with_repeated_cursor(self) -> Self {
         Self { end: Some(End::RepeatedCursor), ..self }
     }
 
-    /// Limits the rule to the operations with this tag, and to those that further calls select.
+    /// Limits the rule to operations with this tag. Additional calls extend the selection.
     pub fn tag(mut self, tag: impl Into<String>) -> Self {
         self.tags.push(tag.into());
         self
     }
 
-    /// Like [`tag`](Self::tag), for one operation: its `operationId`, or the name of its method.
+    /// Like [`tag`](Self::tag), but selects a single operation by its `operationId` or method name.
     pub fn operation(mut self, name: impl Into<String>) -> Self {
         self.operations.push(name.into());
         self
     }
 
-    /// Keeps the rule from an operation that fits it, so that a later rule or none applies.
+    /// Excludes a matching operation, leaving it to any later rule.
     pub fn except(mut self, name: impl Into<String>) -> Self {
         self.except.push(name.into());
         self

@@ -15,18 +15,18 @@ use std::cmp::Reverse;
 /// After the user has added these, the next run suggests rules for the rest.
 const MOST_RULES: usize = 5;
 
-/// A rule for pages that the user may want to add.
+/// A suggested pagination rule.
 #[derive(Debug, Clone, PartialEq, Eq)]
 #[non_exhaustive]
 pub struct PageSuggestion {
-    /// The rule, which belongs after the present ones and the earlier suggestions.
+    /// The rule to add, after any existing rules and earlier suggestions.
     pub rule: PageRule,
     /// The names of the operations that would get a pager from it. Never empty.
     pub operations: Vec<String>,
-    /// The extension that the rule was read from; `None` if it follows from names.
+    /// The extension that the rule came from, or `None` if it was inferred from names.
     pub extension: Option<&'static str>,
-    /// Set if the document does not show the first page or offset, so that the rule still needs
-    /// [`first`](PageRule::first). It completes the sentence "find out …".
+    /// Set if the document doesn't specify the first page or offset, so the rule still needs
+    /// [`first`](PageRule::first). The text completes the sentence "find out …".
     pub open_question: Option<String>,
 }
 

@@ -44,7 +44,7 @@ macro_rules! problem {
             pub const EFFECT: Option<$crate::message::Effect> = [$(Some($crate::message::Effect::$effect),)? None][0];
             $crate::__says! { $($says)?; $($($field)?)* $($($header)?)* }
             $($($(
-                #[doc = concat!("`", stringify!($field), "`, or its default value.")]
+                #[doc = concat!("Returns `", stringify!($field), "`, or its default value.")]
                 pub fn $field(&self) -> $default_type { $crate::__private::OrDefault::or_default(&self.$field, || $default) }
             )?)?)*
             $crate::__with_serde! {

@@ -27,7 +27,9 @@ macro_rules! request {
         pub struct $name { $($(#[$doc])* pub $field: $type,)* }
         $crate::__constructor!($name [$($presence $field)*] [] $(new($($required: $required_type),*) $(into $converted)?)?);
         $($(impl $name {
-            #[doc = concat!("`", stringify!($field), "`, or its default value", $(" ", $shown,)? ".")]
+            #[doc = concat!(
+                "Returns `", stringify!($field), "`, or its default value", $(" ", $shown,)? "."
+            )]
             #[inline]
             pub fn $field(&self) -> $default_type { $crate::__private::OrDefault::or_default(&self.$field, || $default) }
         })?)*

@@ -40,7 +40,9 @@ macro_rules! object {
         $crate::__constructor!($name [$($presence $field)*] [$($rest)?] $(new($($required: $required_type),*) $(into $converted)?)?);
         $($crate::__setters!($name $setters);)?
         $($(impl $name {
-            #[doc = concat!("`", stringify!($field), "`, or its default value", $(" ", $shown,)? ".")]
+            #[doc = concat!(
+                "Returns `", stringify!($field), "`, or its default value", $(" ", $shown,)? "."
+            )]
             #[inline]
             pub fn $field(&self) -> $given { $crate::__private::OrDefault::or_default(&self.$field, || $default) }
         })?)*
@@ -146,7 +148,7 @@ macro_rules! __constructor {
         }
     };
     ($name:ident [$($presence:ident $field:ident)*] [$($rest:ident)?] new($($given:ident: $type:ty),+) into $fields:ident) => {
-        #[doc = concat!("The required fields of `", stringify!($name), "`, for its `new`.")]
+        #[doc = concat!("The required fields of `", stringify!($name), "`, passed to `new`.")]
         #[allow(missing_docs, missing_debug_implementations, reason = "it only names arguments")]
         pub struct $fields {
             $(pub $given: $type,)+

@@ -328,6 +328,12 @@ pub(crate) const PEERS: &[Component] = &[
                 `kubernetes-server=1.34`, `kubernetes-client=1.34` and `etcd=3.4`",
     },
     Component {
+        name: "Helm 3",
+        variable: "COUNTERPART_HELM_3",
+        program: None,
+        needs: "the `helm` binary from conda-forge's `kubernetes-helm=3.19`",
+    },
+    Component {
         name: "Kinto",
         variable: "COUNTERPART_KINTO",
         program: None,

@@ -47,6 +47,10 @@ const ALL: &[Template] = &[
             ("README.md", include_str!("../../templates/provider/README.md")),
             ("chart/Chart.yaml", include_str!("../../templates/provider/chart/Chart.yaml")),
             (
+                "chart/templates/_env.tpl",
+                include_str!("../../templates/provider/chart/templates/_env.tpl"),
+            ),
+            (
                 "chart/templates/_parts.tpl",
                 include_str!("../../templates/provider/chart/templates/_parts.tpl"),
             ),

@@ -5,6 +5,7 @@ mod composition;
 mod front;
 mod kubernetes;
 mod node;
+mod overrides;
 mod rollbacks;
 
 use self::front::Front;

@@ -1,13 +1,18 @@
 {{- $kcp := required "set kubeconfig.secretName to a Secret with the kubeconfig of an administrator of kcp" .Values.kubeconfig.secretName }}
 {{- $secrets := dict "kcp" $kcp "client" .Values.issuer.clientSecret.secretName "pods" .Values.providers.cluster.secretName }}
 {{- $variables := include "hub.variables" . | fromYaml }}
-{{- $overridden := list }}
-{{- range .Values.extraEnv }}{{ $overridden = append $overridden .name }}{{ end }}
-{{- with $variables.Error }}{{ fail . }}{{ end -}}
+{{- with $variables.Error }}{{ fail . }}{{ end }}
+{{- $env := list }}
+{{- range $name, $value := $variables }}
+{{- if $value }}{{ $env = append $env (dict "name" $name "value" (toString $value)) }}{{ end }}
+{{- end -}}
 apiVersion: apps/v1
 kind: Deployment
 metadata:
   {{- include "hub.metadata" . | nindent 2 }}
+  annotations:
+    # Tells the next upgrade that this chart hides no duplicate variables. See `_env.tpl`.
+    counterpart/extra-env: replaces
 spec:
   replicas: {{ .Values.replicas }}
   selector:
@@ -43,20 +48,10 @@ spec:
             matchLabels:
               {{- include "hub.selector" . | nindent 14 }}
       containers:
-        - name: hub
-          image: {{ required "set image to the image that you have built from the hub's Containerfile" .Values.image | quote }}
+        - image: {{ required "set image to the image that you have built from the hub's Containerfile" .Values.image | quote }}
           imagePullPolicy: {{ .Values.imagePullPolicy }}
           args: ["serve"]
-          env:
-            {{- range $name, $value := $variables }}
-            {{- if and $value (not (has $name $overridden)) }}
-            - name: {{ $name }}
-              value: {{ $value | quote }}
-            {{- end }}
-            {{- end }}
-            {{- with .Values.extraEnv }}
-            {{- toYaml . | nindent 12 }}
-            {{- end }}
+          {{- include "hub.nameAndEnv" (dict "context" . "name" "hub" "before" $env) | nindent 10 }}
           ports:
             - { name: http, containerPort: 8080 }
           # A restart does not help while kcp is down, so this probe does not depend on kcp.

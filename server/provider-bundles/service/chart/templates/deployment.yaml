@@ -1,13 +1,22 @@
 {{- include "bundles.check" . }}
 {{- $secrets := dict "spicedb" .Values.spicedb.token.secretName "cursors" .Values.cursorKeys.secretName }}
 {{- $variables := include "bundles.variables" . | fromYaml }}
-{{- $overridden := list }}
-{{- range .Values.extraEnv }}{{ $overridden = append $overridden .name }}{{ end }}
-{{- with $variables.Error }}{{ fail . }}{{ end -}}
+{{- with $variables.Error }}{{ fail . }}{{ end }}
+{{- $env := list }}
+{{- with .Values.database.secretName }}
+{{- $source := dict "secretKeyRef" (dict "name" . "key" $.Values.database.key) }}
+{{- $env = append $env (dict "name" "COUNTERPART_DATABASE_URL" "valueFrom" $source) }}
+{{- end }}
+{{- range $name, $value := $variables }}
+{{- if $value }}{{ $env = append $env (dict "name" $name "value" (toString $value)) }}{{ end }}
+{{- end -}}
 apiVersion: apps/v1
 kind: Deployment
 metadata:
   {{- include "bundles.metadata" . | nindent 2 }}
+  annotations:
+    # Tells the next upgrade that this chart hides no duplicate variables. See `_env.tpl`.
+    counterpart/extra-env: replaces
 spec:
   replicas: {{ .Values.replicas }}
   {{- if include "bundles.allowsReplicas" . }}
@@ -51,25 +60,10 @@ spec:
             matchLabels:
               {{- include "bundles.selector" . | nindent 14 }}
       containers:
-        - name: server
-          image: {{ required "set image to the image that you have built from the service's Containerfile" .Values.image | quote }}
+        - image: {{ required "set image to the image that you have built from the service's Containerfile" .Values.image | quote }}
           imagePullPolicy: {{ .Values.imagePullPolicy }}
           args: ["serve"]
-          env:
-            {{- if and .Values.database.secretName (not (has "COUNTERPART_DATABASE_URL" $overridden)) }}
-            - name: COUNTERPART_DATABASE_URL
-              valueFrom:
-                secretKeyRef: { name: {{ quote .Values.database.secretName }}, key: {{ quote .Values.database.key }} }
-            {{- end }}
-            {{- range $name, $value := $variables }}
-            {{- if and $value (not (has $name $overridden)) }}
-            - name: {{ $name }}
-              value: {{ $value | quote }}
-            {{- end }}
-            {{- end }}
-            {{- with .Values.extraEnv }}
-            {{- toYaml . | nindent 12 }}
-            {{- end }}
+          {{- include "bundles.nameAndEnv" (dict "context" . "name" "server" "before" $env) | nindent 10 }}
           ports:
             - { name: http, containerPort: 8080 }
           # A start can take minutes if it migrates a large database or copies its relationships to SpiceDB.

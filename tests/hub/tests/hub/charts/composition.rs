@@ -8,6 +8,9 @@ use counterpart_test_support::root;
 use serde_json::{Value, json};
 use std::path::{Path, PathBuf};
 
+pub(super) const RELEASE_0_1_6: &str = "73bfd134";
+pub(super) const RELEASE_0_1_7: &str = "38fd8646";
+
 pub(super) fn bundles(changes: &Value) -> Installation {
     let values = json!({
         "image": "server",
@@ -18,9 +21,9 @@ pub(super) fn bundles(changes: &Value) -> Installation {
     Installation { name: "bundles", namespace: "counterpart", chart, values: with(values, changes) }
 }
 
-/// A chart as version 0.1.6 shipped it.
-pub(super) fn released_chart(name: &str) -> PathBuf {
-    root().join("tests/compatibility/fixtures/73bfd134/charts").join(name)
+/// A chart as a release shipped it.
+pub(super) fn released_chart(release: &str, name: &str) -> PathBuf {
+    root().join("tests/compatibility/fixtures").join(release).join("charts").join(name)
 }
 
 /// An installation of each current chart, with the name for [`released_chart`].
@@ -73,18 +76,36 @@ pub(super) fn parent_chart(folder: &Path) -> Installation {
     Installation { name: "umbrella", namespace: "counterpart", chart: folder.to_owned(), values }
 }
 
+/// The fields by which other objects and tools find an object.
+fn identity(object: &Value) -> Value {
+    let metadata = ["name", "namespace", "labels"].map(|field| &object["metadata"][field]);
+    json!([object["kind"], metadata, object["spec"]["selector"]])
+}
+
 #[test]
 fn default_names_and_selectors_match_the_released_charts() {
     let Some(helm) = Helm::find() else { return };
     let identities = |installation: &Installation| -> Vec<Value> {
         let release = helm.render(installation).unwrap();
-        let objects = release.objects().iter();
-        objects.map(|it| json!([it["kind"], it["metadata"], it["spec"]["selector"]])).collect()
+        release.objects().iter().map(identity).collect()
     };
     for (name, current) in all_charts() {
-        let released = Installation { chart: released_chart(name), ..current.clone() };
-        assert_eq!(identities(&current), identities(&released));
+        let expected = identities(&current);
+        for release in [RELEASE_0_1_6, RELEASE_0_1_7] {
+            let released = Installation { chart: released_chart(release, name), ..current.clone() };
+            assert_eq!(identities(&released), expected);
+        }
     }
+}
+
+/// Each chart is installed on its own, so each needs a copy.
+#[test]
+fn the_charts_have_the_same_env_template() {
+    let [hub, bundles, provider] = all_charts().map(|(_, installation)| {
+        std::fs::read_to_string(installation.chart.join("templates/_env.tpl")).unwrap()
+    });
+    assert_eq!(bundles.replace("\"bundles.", "\"hub."), hub);
+    assert_eq!(provider.replace("\"quickstart.provider.", "\"hub."), hub);
 }
 
 #[test]
@@ -134,7 +155,7 @@ fn the_charts_can_share_a_parent() {
     // An older provider's templates must not replace those of the current chart.
     let templates = folder.path().join("templates");
     std::fs::create_dir(&templates).unwrap();
-    let older = released_chart("provider").join("templates/_parts.tpl");
+    let older = released_chart(RELEASE_0_1_6, "provider").join("templates/_parts.tpl");
     std::fs::copy(older, templates.join("_parts.tpl")).unwrap();
 
     let release = helm.render(&parent).unwrap();

@@ -49,6 +49,15 @@ impl Kubernetes {
         Some(cluster)
     }
 
+    /// Selects the Helm binary for later commands.
+    pub(super) fn use_helm(&mut self, helm: &Path) {
+        helm.clone_into(&mut self.helm);
+    }
+
+    pub(super) fn uses_helm_3(&self) -> bool {
+        run_client(&mut self.command(&self.helm, "version --short")).unwrap().starts_with("v3.")
+    }
+
     /// Runs a Helm command that takes a chart and values, such as `upgrade --reuse-values`.
     #[track_caller]
     pub(super) fn deploy(&self, command: &str, installation: &Installation) {
@@ -62,6 +71,12 @@ impl Kubernetes {
     pub(super) fn roll_back(&self, installation: &Installation, revision: u32) {
         let Installation { name, namespace, .. } = installation;
         let arguments = format!("rollback --namespace={namespace} {name} {revision}");
+        run_client(&mut self.command(&self.helm, &arguments)).unwrap();
+    }
+
+    pub(super) fn uninstall(&self, installation: &Installation) {
+        let Installation { name, namespace, .. } = installation;
+        let arguments = format!("uninstall --namespace={namespace} {name}");
         run_client(&mut self.command(&self.helm, &arguments)).unwrap();
     }
 

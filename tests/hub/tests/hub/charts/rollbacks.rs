@@ -1,7 +1,7 @@
 //! Installs, upgrades and rolls back all three charts against a real Kubernetes API server.
 
 use super::composition::{
-    all_charts, bundles, containers, override_all, parent_chart, released_chart,
+    RELEASE_0_1_6, all_charts, bundles, containers, override_all, parent_chart, released_chart,
 };
 use super::kubernetes::Kubernetes;
 use counterpart_test_support::charts::helm::{Helm, Installation};
@@ -22,7 +22,10 @@ fn the_charts_install_upgrade_and_roll_back() {
 /// Goes from the released chart to the current one, overrides its variables, and rolls back to
 /// each revision.
 fn upgrade_from_release(cluster: &Kubernetes, name: &str, current: &Installation) {
-    cluster.deploy("install", &Installation { chart: released_chart(name), ..current.clone() });
+    cluster.deploy(
+        "install",
+        &Installation { chart: released_chart(RELEASE_0_1_6, name), ..current.clone() },
+    );
     let released = cluster.finish_rollout(current);
 
     // `--reuse-values` also reuses the old chart's defaults, so new values are missing.
@@ -63,7 +66,8 @@ fn move_to_spicedb_and_back(cluster: &Kubernetes) {
 /// The released chart didn't set `rollingUpdate`, so Helm has to own it before it can remove it.
 fn move_back_from_released_chart(cluster: &Kubernetes) {
     let release = Installation { name: "moved", ..bundles(&with_spicedb()) };
-    let released = Installation { chart: released_chart("bundles"), ..release.clone() };
+    let released =
+        Installation { chart: released_chart(RELEASE_0_1_6, "bundles"), ..release.clone() };
     cluster.deploy("install", &released);
     cluster.finish_rollout(&release);
 

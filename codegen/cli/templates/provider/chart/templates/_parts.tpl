@@ -36,7 +36,7 @@ labels:
 {{ (include "quickstart.provider.entry" . | fromYaml).metadata.name }}
 {{- end }}
 
-{{/* What both containers have in common. It ends with `env`, to which each adds its own variables. */}}
+{{/* What both containers have in common. */}}
 {{- define "quickstart.provider.container" -}}
 image: {{ required "set image to the image that you have built from the Containerfile" .Values.image | quote }}
 imagePullPolicy: {{ .Values.imagePullPolicy }}
@@ -52,23 +52,6 @@ volumeMounts:
   {{- with .Values.extraVolumeMounts }}
   {{- toYaml . | nindent 2 }}
   {{- end }}
-env:
-  {{- include "quickstart.provider.env" (list . "quickstart.provider.commonVariables") | nindent 2 }}
-  {{- with .Values.extraEnv }}
-  {{- toYaml . | nindent 2 }}
-  {{- end }}
-{{- end }}
-
-{{/* Renders a list of variables without those that `extraEnv` overrides. Takes the context and the list's template. */}}
-{{- define "quickstart.provider.env" -}}
-{{- $context := first . }}
-{{- $overridden := list }}
-{{- range $context.Values.extraEnv }}{{ $overridden = append $overridden .name }}{{ end }}
-{{- $variables := list }}
-{{- range include (last .) $context | fromYamlArray }}
-{{- if not (has .name $overridden) }}{{ $variables = append $variables . }}{{ end }}
-{{- end }}
-{{- with $variables }}{{ toYaml . }}{{ end }}
 {{- end }}
 
 {{- define "quickstart.provider.commonVariables" -}}

@@ -1,7 +1,13 @@
+{{- $common := include "quickstart.provider.commonVariables" . | fromYamlArray }}
+{{- $init := include "quickstart.provider.initVariables" . | fromYamlArray }}
+{{- $serve := include "quickstart.provider.serveVariables" . | fromYamlArray -}}
 apiVersion: apps/v1
 kind: Deployment
 metadata:
   {{- include "quickstart.provider.metadata" . | nindent 2 }}
+  annotations:
+    # Tells the next upgrade that this chart hides no duplicate variables. See `_env.tpl`.
+    counterpart/extra-env: replaces
 spec:
   replicas: {{ .Values.replicas }}
   selector:
@@ -29,15 +35,13 @@ spec:
       tolerations: {{ toJson .Values.tolerations }}
       affinity: {{ toJson .Values.affinity }}
       initContainers:
-        - name: init
-          args: ["init"]
+        - args: ["init"]
+          {{- include "quickstart.provider.nameAndEnv" (dict "context" . "name" "init" "before" $common "after" $init) | nindent 10 }}
           {{- include "quickstart.provider.container" . | nindent 10 }}
-            {{- include "quickstart.provider.env" (list . "quickstart.provider.initVariables") | nindent 12 }}
       containers:
-        - name: provider
-          args: ["serve"]
+        - args: ["serve"]
+          {{- include "quickstart.provider.nameAndEnv" (dict "context" . "name" "provider" "before" $common "after" $serve) | nindent 10 }}
           {{- include "quickstart.provider.container" . | nindent 10 }}
-            {{- include "quickstart.provider.env" (list . "quickstart.provider.serveVariables") | nindent 12 }}
           ports:
             - { name: http, containerPort: 8081 }
           livenessProbe:

@@ -127,3 +127,17 @@ pub mod release_73bfd134 {
 pub mod crates_73bfd134 {
     include!(concat!(env!("OUT_DIR"), "/crates_73bfd134.rs"));
 }
+
+/// The code that the current generator writes for the build script of `38fd8646`.
+#[allow(rustdoc::all)]
+pub mod release_38fd8646 {
+    generated!(library, "38fd8646/library");
+    generated!(fines, "38fd8646/fines");
+}
+
+/// The crates that `38fd8646` generated.
+#[allow(rustdoc::all)]
+#[allow(unused_attributes, reason = "`library` allows lints that only apply to a whole crate")]
+pub mod crates_38fd8646 {
+    include!(concat!(env!("OUT_DIR"), "/crates_38fd8646.rs"));
+}

@@ -18,7 +18,7 @@ use crate::sample::{Sample, fixture, output};
 #[test]
 fn the_scripts_generate_the_same_interfaces() {
     let sample = Sample::copy(&fixture(""));
-    for release in ["50d1d47", "29a69570", "6d36906d", "b3994ddc", "73bfd134"] {
+    for release in ["50d1d47", "29a69570", "6d36906d", "b3994ddc", "73bfd134", "38fd8646"] {
         let crates = sample.path(release).join("crates");
         fs::remove_dir_all(&crates).unwrap();
 
@@ -34,17 +34,29 @@ fn the_scripts_generate_the_same_interfaces() {
 /// The script writes a new `counterpart.toml`, while a user has the one that the release wrote.
 #[test]
 fn stored_options_generate_the_same_interfaces() {
-    let sample = Sample::copy(&fixture("29a69570"));
-    for entry in fs::read_dir(sample.path("crates")).unwrap().map(Result::unwrap) {
-        fs::remove_dir_all(entry.path().join("src")).unwrap();
-        sample
-            .run(&format!("counterpart generate --output crates/{}", entry.file_name().display()));
-    }
+    let sample = regenerate_from_stored_options("29a69570");
 
     // The code of the owner is not generated.
     let own_code = sample.read("programs/orchard_extra.rs");
     fs::write(sample.path("crates/orchard/src/extra.rs"), own_code).unwrap();
     compare_crates("29a69570", &sample.path("crates"));
+}
+
+#[test]
+fn stored_interface_and_recursive_types_keys_keep_their_meaning() {
+    let sample = regenerate_from_stored_options("38fd8646");
+    compare_crates("38fd8646", &sample.path("crates"));
+}
+
+/// Copies a release's fixtures, and regenerates each crate from its `counterpart.toml` alone.
+fn regenerate_from_stored_options(release: &str) -> Sample {
+    let sample = Sample::copy(&fixture(release));
+    for entry in fs::read_dir(sample.path("crates")).unwrap().map(Result::unwrap) {
+        fs::remove_dir_all(entry.path().join("src")).unwrap();
+        sample
+            .run(&format!("counterpart generate --output crates/{}", entry.file_name().display()));
+    }
+    sample
 }
 
 /// Checks that a folder has each crate of a release, with all its public items and features.

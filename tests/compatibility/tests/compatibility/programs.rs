@@ -4,9 +4,9 @@ use std::process::Command;
 
 use counterpart::server::{Caller, Check, Failure, SecurityRequirement, Unauthenticated};
 use counterpart_compatibility::{
-    crates_6d36906d, crates_29a69570, crates_50d1d47, crates_73bfd134, crates_b3994ddc,
-    release_6d36906d, release_29a69570, release_50d1d47, release_58d03e5, release_73bfd134,
-    release_b3994ddc, release_f3c8d93,
+    crates_6d36906d, crates_29a69570, crates_38fd8646, crates_50d1d47, crates_73bfd134,
+    crates_b3994ddc, release_6d36906d, release_29a69570, release_38fd8646, release_50d1d47,
+    release_58d03e5, release_73bfd134, release_b3994ddc, release_f3c8d93,
 };
 use tonic::transport::server::TcpIncoming;
 use tonic::transport::{Endpoint, Server};
@@ -146,6 +146,9 @@ frozen_tests!(
 frozen_tests!(lockers, "73bfd134/programs/lockers.rs", release_73bfd134::lockers);
 frozen_tests!(lockers_on_released_crate, "73bfd134/programs/lockers.rs", crates_73bfd134::lockers);
 
+frozen_tests!(service, "38fd8646/programs/service.rs", release_38fd8646);
+frozen_tests!(service_on_released_crates, "38fd8646/programs/service.rs", crates_38fd8646);
+
 mod xtask {
     include!("../../fixtures/29a69570/programs/xtask.rs");
 }
@@ -179,4 +182,11 @@ fn messages_of_a_released_crate_are_written_as_proto_json() {
         serde_json::from_value(json.clone()).unwrap();
     assert_eq!(note.view_count, 3);
     assert_eq!(serde_json::to_value(note).unwrap(), json);
+}
+
+/// Only crates have this constant, so the program that also runs on modules can't use it.
+#[test]
+fn a_released_crate_lists_its_services() {
+    let expected = [("library.v1.Till", "till::service")];
+    assert_eq!(crates_38fd8646::fines::SERVICE_CONSTRUCTORS, expected);
 }

@@ -30,6 +30,8 @@ pub mod decimal;
 pub mod duration;
 pub mod email;
 #[doc(hidden)]
+pub mod forwarding;
+#[doc(hidden)]
 pub mod go_duration;
 #[doc(hidden)]
 pub mod go_url;

@@ -23,7 +23,8 @@
 // How the files fit together, in the order of a call:
 //
 // - This file has the part of the client that generated clients wrap, and `settings.rs` its
-//   setters. `into_transport.rs` turns a URL into a transport.
+//   setters. `into_transport.rs` turns a URL into a transport, and `forwarding.rs` applies a
+//   handler's deadline and token.
 // - `call.rs` is what the caller awaits, with the settings of `call_options.rs`. It encodes the
 //   request, and `outgoing.rs` converts that to HTTP.
 // - `send.rs` is the loop of attempts. It adds credentials (`credential.rs`, and `renewal.rs` for
@@ -48,6 +49,7 @@ mod decoding;
 mod ended;
 pub(crate) mod error;
 mod exchange;
+mod forwarding;
 mod idempotency_key;
 #[cfg(feature = "server")]
 mod in_process;
@@ -93,6 +95,8 @@ pub(crate) use self::reqwest::build_client;
 pub use crate::message::ProblemStatus;
 pub use call::{Operation, ReplyFuture};
 pub use call_options::CallOptions;
+#[doc(inline)]
+pub use counterpart_formats::forwarding::IncomingCall;
 pub use credential::{Credential, OAuth2Flows};
 pub use error::{
     AnyProblem, DecodeFailure, Error, ErrorKind, TransportError, UndocumentedResponse,
@@ -144,6 +148,8 @@ struct Inner {
     defaults: Defaults,
     /// The time for all attempts of a call, if the program has set it.
     deadline: Option<Duration>,
+    /// The time by which every call must end, whatever its own deadline is.
+    forwarded_deadline: Option<crate::clock::Instant>,
     decoded_limit: Option<DecodedLimit>,
     /// The reasons why no request can be sent, such as an invalid header field.
     faults: Vec<String>,
@@ -189,6 +195,7 @@ impl Client {
             options: ClientOptions::default(),
             defaults: Defaults::Legacy,
             deadline: None,
+            forwarded_deadline: None,
             decoded_limit: None,
             faults: Vec::new(),
             documented_path: None,

@@ -2,6 +2,7 @@
 
 use super::Client;
 use super::credential::{Credential, RenewableHeader, WITHOUT_SCHEME};
+use super::forwarding::FORWARDED;
 use super::incoming::{ExpectedResponses, Failure};
 use crate::message::body::{Body, LARGE};
 use crate::message::draft::{Draft, Payload, correct_length, header_value};
@@ -173,7 +174,7 @@ impl Client {
         let satisfied =
             |schemes: &&&[&'static str]| !schemes.is_empty() && schemes.iter().all(known);
         let otherwise: &[&str] =
-            if matches!(spec.security, [[]]) { &[] } else { &[WITHOUT_SCHEME] };
+            if matches!(spec.security, [[]]) { &[] } else { &[WITHOUT_SCHEME, FORWARDED] };
         let chosen = spec.security.iter().find(satisfied).copied();
         if self.0.options.sends_all_credentials {
             let named = spec.security.iter().copied().flatten();

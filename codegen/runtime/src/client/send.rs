@@ -131,19 +131,22 @@ impl<'c> UnsentCall<'c> {
         let repetition = self.client.0.options.repetition.as_ref();
         let statuses =
             repetition.map_or(TEMPORARY_STATUSES, |repetition| repetition.statuses.as_slice());
-        let deadline = Deadline::after(self.time_for_all_attempts(outgoing));
+        let forwarded = Deadline(self.client.0.forwarded_deadline);
+        let deadline = Deadline::after(forwarded.cut(self.time_for_all_attempts(outgoing)));
         let mut has_replaced_token = false;
         // Unlike the history, this trusts the transport, so that a failure to get a token after a
         // 401 keeps its variant.
         let mut may_have_effect = false;
         let outcome = loop {
-            let tokens = if outgoing.has_renewable_tokens() {
+            let readiness = if forwarded.remaining() == Some(Duration::ZERO) {
+                Err(Failure::Transport(TransportError::TimedOut))
+            } else if outgoing.has_renewable_tokens() {
                 within(deadline.cut(self.timeout), outgoing.set_tokens()).await
             } else {
                 Ok(())
             };
             let mut has_discarded_token = false;
-            let outcome = if let Err(failure) = tokens {
+            let outcome = if let Err(failure) = readiness {
                 *history = history.after(Attempt::unsent(&failure));
                 if repetition.is_none() {
                     break Err(failure);

@@ -119,6 +119,7 @@ impl<Q: Operation, P: Operation> Wait<Q, P> {
         let interval = Duration::from_millis(self.polling.interval_ms);
         let longest = Duration::from_millis(self.polling.wait_ms);
         let until = *self.until.get_or_insert_with(|| Instant::now() + longest);
+        let until = self.client.0.forwarded_deadline.map_or(until, |end| end.min(until));
         if Instant::now() + interval > until {
             let start = CallName { contract: self.client.0.contract, spec: Q::SPEC };
             return Err(Error::unfinished(start));

@@ -2,6 +2,7 @@
 
 use crate::client::Client;
 use crate::client::credential::WITHOUT_SCHEME;
+use crate::client::forwarding::FORWARDED;
 use crate::client::reply::RawResponse;
 use crate::client::server_message::one_line;
 use crate::message::RequestSpec;
@@ -49,7 +50,7 @@ fn missing_credential(client: &Client, spec: &RequestSpec) -> Option<String> {
     let credentials = &client.0.credentials;
     let mut schemes: Vec<&str> = spec.security.iter().copied().flatten().copied().collect();
     let is_set = |scheme: &&str| credentials.contains_key(scheme);
-    if schemes.is_empty() || schemes.iter().any(is_set) || is_set(&WITHOUT_SCHEME) {
+    if schemes.is_empty() || schemes.iter().chain(&[WITHOUT_SCHEME, FORWARDED]).any(is_set) {
         return None;
     }
 

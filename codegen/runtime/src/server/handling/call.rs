@@ -7,11 +7,12 @@ use crate::server::context::Context;
 use crate::server::policies::audit::{AuditEntry, AuditOutcome, EventEntry};
 use crate::server::policies::record::{Record, Recorded, Transaction};
 use crate::server::responses::response::write_response;
+use counterpart_formats::forwarding::IncomingCall;
 use http::{HeaderMap, Uri};
 use std::fmt;
 use std::marker::PhantomData;
 use std::sync::Arc;
-use std::time::Instant;
+use std::time::{Duration, Instant};
 
 /// A permission on a type of object. Generated code implements it for each permission that the
 /// contract names.
@@ -124,6 +125,14 @@ impl<W> Call<W> {
         self.context.handler_deadline()
     }
 
+    /// Returns the time until the [deadline](Self::deadline), or zero if it has passed.
+    ///
+    /// To apply the deadline to upstream calls, use the client's `with_deadline_from(&call)`.
+    pub fn time_left(&self) -> Option<Duration> {
+        // The server enforces the deadline with tokio's clock, which tests can pause.
+        Some(self.deadline()?.saturating_duration_since(tokio::time::Instant::now().into_std()))
+    }
+
     /// The proof of earlier phases.
     pub fn witness(&self) -> &W {
         &self.witness
@@ -214,6 +223,16 @@ impl<W> Call<W> {
         let outcome = AuditOutcome::Failed(response.status());
         let entry = AuditEntry::of(&self.context, &self.caller, Some(id.into()), outcome)?;
         Some(AuditEntry { object, ..entry }.with_problem(&response))
+    }
+}
+
+impl<W> IncomingCall for Call<W> {
+    fn time_left(&self) -> Option<Duration> {
+        self.time_left()
+    }
+
+    fn authorization(&self) -> Option<&str> {
+        self.headers().get(http::header::AUTHORIZATION)?.to_str().ok()
     }
 }
 

@@ -153,6 +153,12 @@ macro_rules! method_error {
                 }
             }
 
+            fn declared_error(error: &Self) -> ::core::option::Option<&dyn ::core::any::Any> {
+                match *error {
+                    $(Self::$variant(ref error) => ::core::option::Option::Some(error),)*
+                }
+            }
+
             fn variant_name(error: &Self) -> ::core::option::Option<&'static str> {
                 match *error {
                     $(Self::$variant(_) => ::core::option::Option::Some(::core::stringify!($variant)),)*

@@ -11,6 +11,7 @@
 //! | `<Method>Error` | The errors that are declared for a method, or else [`StatusError`]. |
 //!
 //! A [`Server`] is a [`Transport`] too, so tests need no socket: `Client::new(service(handlers))`.
+//! To get the same client type as in production, use `service(handlers).into_channel()`.
 //!
 //! | feature | adds |
 //! |---|---|
@@ -50,12 +51,21 @@ pub use crate::metrics::RequestMetrics;
 #[cfg(feature = "rest")]
 pub use crate::rest;
 
+/// Types for calling other services: pagers, erased errors and forwarding.
+// They have their own module because programs glob-import `grpc::*` next to their messages.
+pub mod upstream {
+    #[doc(inline)]
+    pub use counterpart_formats::forwarding::IncomingCall;
+
+    pub use super::client::{AnyProblem, ListItems, ListPages};
+}
+
 /// Only for generated code. What a release has generated keeps compiling with all of 0.1.
 #[doc(hidden)]
 pub mod __private {
     pub use tonic::codegen::http::Uri;
 
-    pub use super::client::{Client, Method};
+    pub use super::client::{Client, Method, PageFields};
     pub use super::decoded_size::MessageSizes;
     pub use super::error::{Candidate, Declared, Identity, recognize};
     pub use super::server::{Exchange, ResponseFuture, Routes, unimplemented};

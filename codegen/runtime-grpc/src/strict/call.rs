@@ -3,6 +3,7 @@
 use std::sync::Arc;
 use std::time::Duration;
 
+use counterpart_formats::forwarding::IncomingCall;
 use tokio::sync::watch;
 use tokio::time::Instant;
 use tonic::Extensions;
@@ -36,6 +37,16 @@ struct Shared {
     deadline: Instant,
     respond_by: Instant,
     cancelled: watch::Sender<bool>,
+}
+
+impl IncomingCall for Call {
+    fn time_left(&self) -> Option<Duration> {
+        Some(self.respond_by().saturating_duration_since(Instant::now()))
+    }
+
+    fn authorization(&self) -> Option<&str> {
+        self.metadata().get("authorization")?.to_str().ok()
+    }
 }
 
 /// Keeps [`Call`] unwind safe, as programs may rely on. Only the extensions lack the trait, and

@@ -57,6 +57,11 @@ impl TransportError {
 }
 
 impl<E: MethodError> CallError<E> {
+    /// Returns the method's error, if the server reported one.
+    pub fn problem(&self) -> Option<&E> {
+        if let Self::Problem(problem) = self { Some(problem) } else { None }
+    }
+
     /// Whether the failed call has changed anything.
     ///
     /// [`Outcome::Unknown`] unless the server reported it in a valid problem.

@@ -6,6 +6,7 @@ use std::fmt;
 use tokio::time::Instant;
 use tonic::{Code, Status, TimeoutExpired};
 
+use super::AnyProblem;
 use super::observed::take_server_mark;
 use crate::interruption::is_local;
 use crate::redacted::ShownStatus;
@@ -13,10 +14,12 @@ use crate::standard::error::received::mark_as_received;
 use crate::standard::{MethodError, Problem};
 
 /// The reason why a call returned no response. `E` is the error type of the method.
-pub enum CallError<E> {
+///
+/// Without a type parameter, it's the [erased](Self::erase) error of any method.
+pub enum CallError<E = AnyProblem> {
     /// The server reported one of the method's errors.
     ///
-    /// Its metadata is in `error.problem().metadata()`, with the trait `MethodError`.
+    /// [`MethodError::problem`] returns its details and metadata.
     Problem(E),
     /// Any other status, unchanged: of a proxy, of the validation of the request, or of a newer
     /// server. The client's own status for a message that is too large or does not decode is one
@@ -34,6 +37,42 @@ pub enum CallError<E> {
 }
 
 impl<E: MethodError> CallError<E> {
+    /// Returns the method's error, if the server reported one.
+    pub fn problem(&self) -> Option<&E> {
+        if let Self::Problem(problem) = self { Some(problem) } else { None }
+    }
+
+    /// Like [`problem`](Self::problem), but by value. Any other error is returned unchanged.
+    pub fn into_problem(self) -> Result<E, Self> {
+        if let Self::Problem(problem) = self { Ok(problem) } else { Err(self) }
+    }
+
+    /// Erases the method's error type, so that one function can handle every method's errors.
+    ///
+    /// `?` doesn't do this for you. An HTTP router's `map_error` function for `CallError` only
+    /// receives errors that you've erased.
+    ///
+    /// ```
+    /// use spicedb::grpc::CallError;
+    /// use spicedb::schema_service::Client;
+    /// use spicedb::types::authzed::api::v1::ReadSchemaRequest;
+    ///
+    /// async fn schema(client: &Client) -> Result<String, CallError> {
+    ///     let response = client.read_schema(ReadSchemaRequest {}).await;
+    ///     Ok(response.map_err(CallError::erase)?.into_inner().text)
+    /// }
+    /// ```
+    pub fn erase(self) -> CallError
+    where
+        E: Sync,
+    {
+        match self {
+            Self::Problem(error) => CallError::Problem(AnyProblem::new(error)),
+            Self::Status(status) => CallError::Status(status),
+            Self::Transport(status) => CallError::Transport(status),
+        }
+    }
+
     /// The status code, whatever the variant is.
     pub fn code(&self) -> Code {
         match self {

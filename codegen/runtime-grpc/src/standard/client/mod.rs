@@ -1,14 +1,17 @@
 //! The part of a client that is the same for every service.
 
+mod any_problem;
 mod call_error;
 mod messages;
 mod observed;
+mod paging;
 
 use std::fmt;
 use std::pin::{Pin, pin};
 use std::time::Duration;
 
 use bytes::Bytes;
+use counterpart_formats::forwarding::{IncomingCall, upstream_time};
 use futures_core::Stream;
 use prost::Message;
 use tokio::time::Instant;
@@ -18,11 +21,13 @@ use tonic::codegen::http::uri::{PathAndQuery, Uri};
 use tonic::codegen::{Body as HttpBody, StdError};
 use tonic::metadata::errors::InvalidMetadataValue;
 use tonic::metadata::{AsciiMetadataKey, AsciiMetadataValue};
-use tonic::{Code, GrpcMethod, Request, Response, Status};
+use tonic::{Code, GrpcMethod, Request, Response, Status, TimeoutExpired};
 
+pub use self::any_problem::AnyProblem;
 pub use self::call_error::CallError;
 pub use self::messages::Messages;
 use self::observed::{Observed, Oversize};
+pub use self::paging::{ListItems, ListPages, PageFields};
 use super::MethodError;
 use super::codec::Shape;
 use super::decoded_size::{DEFAULT_LIMIT, DecodedLimit, MessageSizes};
@@ -81,6 +86,8 @@ pub struct Client<T> {
     /// Set if `grpc` limits the size of requests.
     pub has_request_limit: bool,
     decoded_limit: Option<DecodedLimit>,
+    /// The time by which every call must end, whatever its own timeout is.
+    forwarded_deadline: Option<Instant>,
     metadata: Vec<(AsciiMetadataKey, AsciiMetadataValue)>,
     /// Names the server in spans. It is empty for a channel, which does not reveal its address.
     origin: Uri,
@@ -95,6 +102,7 @@ impl<T: Transport> Client<T> {
             timeout: None,
             has_request_limit: false,
             decoded_limit: None,
+            forwarded_deadline: None,
             metadata: Vec::new(),
             origin,
         }
@@ -105,6 +113,26 @@ impl<T: Transport> Client<T> {
     pub fn with_decoded_limit(self, sizes: &'static MessageSizes, bytes: Option<usize>) -> Self {
         let limit = DecodedLimit { sizes, bytes: bytes.unwrap_or(DEFAULT_LIMIT) };
         Self { decoded_limit: Some(limit), ..self }
+    }
+
+    /// Returns a client whose calls all end shortly before `call`'s deadline.
+    #[must_use]
+    pub fn with_deadline_from(&self, call: &impl IncomingCall) -> Self {
+        let deadline = upstream_time(call).map(|time| Instant::now() + time.min(MAX_TIMEOUT));
+        Self { forwarded_deadline: deadline, ..self.clone() }
+    }
+
+    /// Returns a client that sends `call`'s `authorization` value instead of its own.
+    #[must_use]
+    pub fn with_token_from(&self, call: &impl IncomingCall) -> Self {
+        let mut client = self.clone();
+        // An anonymous caller must not gain the service's own privileges.
+        client.metadata.retain(|(key, _)| key != "authorization");
+        if let Some(token) = call.authorization() {
+            // A value that arrived in a header is always valid metadata.
+            let _ = client.set_metadata("authorization", token);
+        }
+        client
     }
 
     /// Sends a value with every request that has none for this key.
@@ -221,12 +249,7 @@ impl<T: Transport> Client<T> {
         // Layers for tracing and metrics read this.
         let (service, name) = full_name.split_once('/').unwrap_or_default();
         request.extensions_mut().insert(GrpcMethod::new(service, name));
-        let timeout = requested_timeout(request.metadata()).or_else(|| {
-            let timeout =
-                self.timeout.or(method.timeout).filter(|timeout| *timeout < MAX_TIMEOUT)?;
-            request.set_timeout(timeout);
-            Some(timeout)
-        });
+        let timeout = self.apply_timeout(method, request);
         let oversize = self.has_request_limit.then(Oversize::default);
         if let Some(oversize) = &oversize {
             request.extensions_mut().insert(oversize.clone());
@@ -234,7 +257,25 @@ impl<T: Transport> Client<T> {
         Limits { deadline: timeout.map(|timeout| Instant::now() + timeout), oversize, span }
     }
 
+    /// Returns the call's timeout, and sets it on the request.
+    fn apply_timeout<Q>(&self, method: Method, request: &mut Request<Q>) -> Option<Duration> {
+        let requested = requested_timeout(request.metadata());
+        let default = self.timeout.or(method.timeout).filter(|timeout| *timeout < MAX_TIMEOUT);
+        let timeout = requested.or(default).into_iter().chain(self.time_left()).min()?;
+        if requested != Some(timeout) {
+            request.set_timeout(timeout);
+        }
+        Some(timeout)
+    }
+
+    fn time_left(&self) -> Option<Duration> {
+        Some(self.forwarded_deadline?.saturating_duration_since(Instant::now()))
+    }
+
     async fn ready(&self) -> Result<Grpc<Observed<T>>, Status> {
+        if self.time_left() == Some(Duration::ZERO) {
+            return Err(Status::from_error(Box::new(TimeoutExpired(()))));
+        }
         let mut grpc = self.grpc.clone();
         grpc.ready().await.map_err(|error| Status::from_error(error.into()))?;
         Ok(grpc)

@@ -7,6 +7,7 @@ mod problem;
 pub(super) mod received;
 mod status_error;
 
+use std::any::Any;
 use std::fmt::{Debug, Display};
 
 use tonic::{Code, Status};
@@ -40,6 +41,12 @@ pub trait MethodError: Debug + Display + Sized + Send + 'static {
     /// the user.
     #[doc(hidden)]
     fn variant_name(_error: &Self) -> Option<&'static str> {
+        None
+    }
+
+    /// Returns the struct from the `problem` module that a declared error holds.
+    #[doc(hidden)]
+    fn declared_error(_error: &Self) -> Option<&dyn Any> {
         None
     }
 }

@@ -6,6 +6,7 @@ use std::ops::Deref;
 use std::sync::{Arc, Mutex, MutexGuard, OnceLock, PoisonError};
 use std::time::Duration;
 
+use counterpart_formats::forwarding::IncomingCall;
 use tokio::time::Instant;
 use tonic::codegen::http::Uri;
 use tonic::metadata::{KeyAndValueRef, MetadataMap};
@@ -85,11 +86,15 @@ impl Call {
 
     /// The instant at which the caller stops waiting, if it has set one. The handler is dropped
     /// then.
-    ///
-    /// The calls that a handler makes do not inherit its deadline. To propagate it, call
-    /// `client.with_timeout(deadline.duration_since(Instant::now()))`.
     pub fn deadline(&self) -> Option<Instant> {
         self.0.deadline
+    }
+
+    /// Returns the time until the [deadline](Self::deadline), or zero if it has passed.
+    ///
+    /// To apply the deadline to upstream calls, use the client's `with_deadline_from(&call)`.
+    pub fn time_left(&self) -> Option<Duration> {
+        Some(self.deadline()?.saturating_duration_since(Instant::now()))
     }
 
     /// The value that the [authenticator](super::Server::authenticate) returned. `None` if it has
@@ -192,6 +197,16 @@ impl Call {
 
     fn reply(&self) -> MutexGuard<'_, Reply> {
         self.0.reply.lock().unwrap_or_else(PoisonError::into_inner)
+    }
+}
+
+impl IncomingCall for Call {
+    fn time_left(&self) -> Option<Duration> {
+        self.time_left()
+    }
+
+    fn authorization(&self) -> Option<&str> {
+        self.metadata().get("authorization")?.to_str().ok()
     }
 }
 

@@ -3,6 +3,8 @@
 mod call;
 mod exchange;
 mod failure;
+#[cfg(all(feature = "client", feature = "server"))]
+mod in_process;
 mod response;
 mod shared;
 mod streams;

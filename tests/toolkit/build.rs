@@ -60,6 +60,7 @@ fn shared_types() {
 
 fn grpc_services() {
     shop("shop").input("grpc/protos/ledger.proto").compile();
+    Build::new("grpc/catalog/catalog.proto").interface(Interface::V4).compile();
     Build::new("grpc/desk/desk.proto").name("office").interface(Interface::V4).compile();
     Build::new("grpc/sizes/sizes.proto").interface(Interface::V4).compile();
 }

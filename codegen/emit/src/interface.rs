@@ -111,6 +111,7 @@ const ADDITIONS: &[(Interface, &[Difference])] = &[
             Difference::DecodedMessageLimit,
             Difference::StrictRest,
             Difference::MaskedStatuses,
+            Difference::UpstreamCalls,
             Difference::EvolvingDocuments,
             Difference::RustVersion,
             Difference::OneWayParts,

@@ -36,6 +36,7 @@ mod deprecation;
 mod emit;
 mod example;
 mod features;
+mod forwarding;
 mod front_page;
 mod gate;
 mod interface;

@@ -146,6 +146,9 @@ pub enum Difference {
     StrictRest,
     /// A gRPC server treats the status of another call as an internal failure.
     MaskedStatuses,
+    /// Clients can forward a handler's deadline and token. Crates generated from protos also have
+    /// pagers, `because` constructors and an enum of all declared errors.
+    UpstreamCalls,
     /// The OpenAPI document of protos also describes the responses of their compatible versions.
     EvolvingDocuments,
     /// The manifest of a crate from OpenAPI states the oldest Rust that compiles it.

@@ -41,6 +41,8 @@ capabilities! {
 
     /// The `metrics` feature.
     GrpcMetrics = Release(0, 1, 7),
+    /// The `standard::upstream` module, and deadline and token forwarding in both runtimes.
+    UpstreamCalls = Release(0, 1, 8),
 }
 
 /// A release's major, minor and patch version. All the runtime libraries are released together.

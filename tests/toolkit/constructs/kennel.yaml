@@ -65,6 +65,7 @@ paths:
     put: { operationId: into, responses: { '204': { description: Done. } } }
     post: { operationId: new, responses: { '204': { description: Done. } } }
     patch: { operationId: tryInto, responses: { '204': { description: Done. } } }
+    delete: { operationId: withTokenFrom, responses: { '204': { description: Done. } } }
   /photos:
     put:
       operationId: putPhoto

@@ -31,8 +31,10 @@ pub(crate) use names::{credential_setter_name, method_name};
 use std::collections::BTreeSet;
 
 use counterpart_model::interface::Difference;
+use counterpart_model::runtime::Capability;
 use counterpart_model::{Contract, Docs};
 
+use crate::forwarding::print_forwarding_methods;
 use crate::layout::{Modules, Part};
 use crate::options::File;
 use crate::print::Sheet;
@@ -154,6 +156,15 @@ fn print_client(modules: &Modules<'_>, scope: &mut Scope<'_>, sheet: &mut Sheet)
     print_credential_methods(contract, scope, sheet);
     if !constants.is_empty() {
         servers::print_setter("with_server", scope, sheet);
+    }
+    if modules.interface.has(Difference::UpstreamCalls)
+        && modules.runtime.has(Capability::UpstreamCalls)
+    {
+        print_forwarding_methods(
+            "counterpart::client",
+            |name| names::is_from_document(name, contract, modules.interface),
+            sheet,
+        );
     }
     sheet.close("}");
 

@@ -73,6 +73,15 @@ pub(super) fn setter_name(field: &str, operation: &Operation) -> String {
     with_underscores(field, |name| operation.parameters.iter().any(|other| other.name.rust == name))
 }
 
+/// Returns true if an operation or a security scheme gives the client a method with this name.
+pub(super) fn is_from_document(name: &str, contract: &Contract, interface: Interface) -> bool {
+    has_operation(name, contract)
+        || contract
+            .schemes
+            .iter()
+            .any(|one| credential_setter_name(one, contract, interface) == name)
+}
+
 fn has_operation(name: &str, contract: &Contract) -> bool {
     contract.operations.iter().any(|operation| operation.names.method == name)
 }

@@ -94,7 +94,7 @@ pub fn emit_with_outline(
         (!input.contract.services.is_empty())
             .then(|| transport::transport_file(input, diagnostics)),
     );
-    files.extend(standard::problem_file(input));
+    files.extend(standard::problem_file(input, interface));
     for service in &input.contract.standard_services {
         files.extend(standard::service_files(input, service, interface, &mut outline));
     }

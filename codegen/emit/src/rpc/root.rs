@@ -4,7 +4,7 @@ use counterpart_model::interface::Difference;
 use counterpart_model::rpc::Service;
 
 use super::folder::{ServiceFolder, feature_gate, is_compact, path, sheet};
-use super::{Input, descriptors, redacted};
+use super::{Input, descriptors, redacted, standard};
 use crate::interface::Interface;
 use crate::options::{File, Layout};
 use crate::print::Sheet;
@@ -35,6 +35,7 @@ pub(super) fn root_files(input: Input<'_>, interface: Interface) -> Vec<File> {
     let mut sheet = root_sheet(input);
     print_modules(input, &modules, &mut sheet);
     print_exports(input, interface, &mut sheet);
+    files.extend(standard::documented_error_file(input, interface, &mut sheet));
     super::json::print_include(input, &mut sheet);
     sheet.blank();
     sheet.line(runtime_check("counterpart-grpc", input.options));

@@ -27,7 +27,7 @@ pub(super) fn is_generated(name: &TypeName) -> bool {
 
 /// The type of a field. `holder` is the message that has it.
 pub(super) fn field(contract: &Contract, holder: &str, field: &Field) -> String {
-    let one = element(contract, &name_of_values(holder, field), &field.kind);
+    let one = item(contract, holder, field);
     match &field.cardinality {
         Cardinality::Repeated => format!("Vec<{one}>"),
         Cardinality::Map(key) => {
@@ -46,6 +46,11 @@ pub(super) fn field(contract: &Contract, holder: &str, field: &Field) -> String 
         Cardinality::Required => boxed(contract, holder, &field.kind, one),
         Cardinality::Implicit => one,
     }
+}
+
+/// The type of a repeated field's elements. `holder` is the message that has the field.
+pub(super) fn item(contract: &Contract, holder: &str, field: &Field) -> String {
+    element(contract, &name_of_values(holder, field), &field.kind)
 }
 
 /// The type of one kind of event. `holder` is the message of the events.

@@ -24,6 +24,10 @@ pub(crate) mod v1 {
     impl shop::PartialHandlers for std::sync::Arc<Idle> {}
 }
 
+pub(crate) mod catalog {
+    include!(concat!(env!("OUT_DIR"), "/catalog/mod.rs"));
+}
+
 pub(crate) mod office {
     include!(concat!(env!("OUT_DIR"), "/office/mod.rs"));
 }

@@ -19,3 +19,4 @@ mod streams;
 mod strict;
 #[cfg(feature = "full")]
 mod tls;
+mod upstreams;

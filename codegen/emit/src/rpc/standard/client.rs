@@ -2,10 +2,13 @@
 
 use counterpart_model::rpc::{Input as Sent, Output, StandardMethod, StandardService};
 
-use super::{Input, call_kind, method_docs, rust_type, shared_uses, sheet};
+use super::paging::print_pagers;
+use super::{Input, call_kind, has_upstream_calls, method_docs, rust_type, shared_uses, sheet};
+use crate::forwarding::print_forwarding_methods;
 use crate::interface::Interface;
 use crate::print::Sheet;
 use crate::print::docs::Paragraphs;
+use crate::print::free_name::with_suffix;
 use crate::print::literal::string;
 use crate::rpc::descriptors::message_sizes;
 
@@ -23,7 +26,7 @@ pub(super) fn client_sheet(
     );
     let version = if input.options.evolution.is_some() { " for version::Current" } else { "" };
     let limit = message_sizes(interface)
-        .map(|sizes| format!(", {} by {sizes}", limit_setter(service)))
+        .map(|sizes| format!(", {} by {sizes}", free_name(service, "with_decoded_limit")))
         .unwrap_or_default();
     sheet.line(format!("Client{version}{limit}"));
     sheet.close("}");
@@ -31,16 +34,32 @@ pub(super) fn client_sheet(
     sheet.open("impl<T: grpc::Transport> Client<T> {");
     service.methods.iter().for_each(|method| print_method(service, method, &mut sheet));
     sheet.close("}");
+
+    if has_upstream_calls(input, interface) {
+        print_pagers(input.contract, service, &mut sheet);
+        sheet.blank();
+        sheet.open("impl<T: grpc::Transport> Client<T> {");
+        print_forwarding_methods("grpc::upstream", |name| has_method(service, name), &mut sheet);
+        sheet.close("}");
+    }
     sheet
 }
 
-/// A method of the service keeps its name, which it also has in other interfaces.
-fn limit_setter(service: &StandardService) -> String {
-    let mut name = "with_decoded_limit".to_owned();
-    while service.methods.iter().any(|method| method.client_function == name) {
-        name.push('_');
-    }
-    name
+/// Returns a name for an additional client method. The service's own methods keep their names.
+pub(super) fn free_name(service: &StandardService, name: &str) -> String {
+    with_suffix(name, "_", |name| has_method(service, name))
+}
+
+/// Returns the expression that describes a method to the runtime.
+pub(super) fn runtime_method(service: &StandardService, method: &StandardMethod) -> String {
+    let path = string(&format!("/{}/{}", service.name.wire, method.name.wire));
+    let timeout =
+        method.timeout.map(|timeout| format!(" within {}", timeout.as_secs())).unwrap_or_default();
+    format!("counterpart_grpc::method!({path}{timeout})")
+}
+
+fn has_method(service: &StandardService, name: &str) -> bool {
+    service.methods.iter().any(|method| method.client_function == name)
 }
 
 fn print_method(service: &StandardService, method: &StandardMethod, sheet: &mut Sheet) {
@@ -61,9 +80,6 @@ fn print_method(service: &StandardService, method: &StandardMethod, sheet: &mut 
         Output::One(_) => response,
         Output::Stream(_) | Output::Events(_) => format!("grpc::Messages<{response}, {error}>"),
     };
-    let path = string(&format!("/{}/{}", service.name.wire, method.name.wire));
-    let timeout =
-        method.timeout.map(|timeout| format!(" within {}", timeout.as_secs())).unwrap_or_default();
     sheet.blank();
     sheet.docs(&method_docs(service, method));
     if method.deprecated {
@@ -74,7 +90,7 @@ fn print_method(service: &StandardService, method: &StandardMethod, sheet: &mut 
         "pub async fn {}(&self, {parameter}) -> {result} {{",
         method.client_function
     ));
-    sheet.line(format!("let method = counterpart_grpc::method!({path}{timeout});"));
+    sheet.line(format!("let method = {};", runtime_method(service, method)));
     sheet.line(format!("self.0.{}(method, {argument}).await", call_kind(method)));
     sheet.close("}");
 }

@@ -5,11 +5,16 @@
 //! So no name in a proto can clash with one of ours.
 
 mod client;
+mod documented_error;
+mod paging;
 mod problem;
 mod server;
 
+use counterpart_model::interface::Difference;
 use counterpart_model::rpc::{Input as Sent, Output, StandardMethod, StandardService};
+use counterpart_model::runtime::Capability;
 
+pub(super) use self::documented_error::documented_error_file;
 pub(super) use self::problem::problem_file;
 use super::folder::{feature_gate, file, file_stem, sheet};
 use super::{Input, rust_type};
@@ -80,6 +85,12 @@ fn print_error(input: Input<'_>, method: &StandardMethod, sheet: &mut Sheet) {
     }
     sheet.close("}");
     sheet.close("}");
+}
+
+/// Returns true if the crate gets pagers, forwarding methods and a contract-wide error enum.
+fn has_upstream_calls(input: Input<'_>, interface: Interface) -> bool {
+    interface.has(Difference::UpstreamCalls)
+        && input.contract.runtime.has(Capability::UpstreamCalls)
 }
 
 /// The imports of a client or a server.

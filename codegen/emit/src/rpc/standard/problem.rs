@@ -2,14 +2,15 @@
 
 use counterpart_model::rpc::DeclaredError;
 
-use super::{Input, file, rust_type, sheet};
+use super::{Input, file, has_upstream_calls, rust_type, sheet};
+use crate::interface::Interface;
 use crate::options::File;
 use crate::print::Sheet;
 use crate::print::docs::Paragraphs;
 use crate::print::literal::string;
 
 /// The file, if errors are declared.
-pub(in crate::rpc) fn problem_file(input: Input<'_>) -> Option<File> {
+pub(in crate::rpc) fn problem_file(input: Input<'_>, interface: Interface) -> Option<File> {
     if input.contract.errors.is_empty() {
         return None;
     }
@@ -17,7 +18,12 @@ pub(in crate::rpc) fn problem_file(input: Input<'_>) -> Option<File> {
         input,
         "The declared errors. `?` converts one into the error of each method that lists it.",
     );
-    input.contract.errors.iter().for_each(|error| print_error(error, &mut sheet));
+    for error in &input.contract.errors {
+        print_error(error, &mut sheet);
+        if error.message.is_none() && has_upstream_calls(input, interface) {
+            print_because(error, &mut sheet);
+        }
+    }
     Some(file(input, "problem.rs", sheet))
 }
 
@@ -47,5 +53,23 @@ fn print_error(error: &DeclaredError, sheet: &mut Sheet) {
         .as_ref()
         .map(|detail| format!(" with {}", rust_type::message_in("super::types", detail)));
     sheet.line(format!("new({message}){}", detail.unwrap_or_default()));
+    sheet.close("}");
+}
+
+/// Prints `because`, which is what HTTP problems call the constructor that takes a message.
+fn print_because(error: &DeclaredError, sheet: &mut Sheet) {
+    let mut parameters = "message: impl ::core::convert::Into<::std::string::String>".to_owned();
+    let mut arguments = "message";
+    if let Some(detail) = &error.detail {
+        parameters += &format!(", detail: {}", rust_type::message_in("super::types", detail));
+        arguments = "message, detail";
+    }
+
+    sheet.blank();
+    sheet.open(format!("impl {} {{", error.name));
+    sheet.line("/// Creates the error. This is an alias for [`new`](Self::new).");
+    sheet.open(format!("pub fn because({parameters}) -> Self {{"));
+    sheet.line(format!("Self::new({arguments})"));
+    sheet.close("}");
     sheet.close("}");
 }

@@ -33,7 +33,19 @@ const ROWS: &[Row] = &[
         name: "an added error",
         edits: &[("\"NotFound\", ", "\"NotFound\", \"Aborted\", ")],
         server: &[Nothing],
-        client: &[Code("E0004", "OpenError::Aborted(_)", "fn coins")],
+        client: &[
+            Code("E0004", "OpenError::Aborted(_)", "fn coins"),
+            Code("E0004", "DocumentedError::Aborted(_)", "fn http_status"),
+        ],
+    },
+    Row {
+        name: "an upstream gains an error in a method whose errors nobody matches",
+        edits: &[(
+            "[methods.",
+            "[methods.\"vault.Vault/Lock\"]\nerrors = [\"Aborted\"]\n[methods.",
+        )],
+        server: &[Nothing],
+        client: &[Code("E0004", "DocumentedError::Aborted(_)", "fn http_status")],
     },
     Row {
         name: "a removed error",

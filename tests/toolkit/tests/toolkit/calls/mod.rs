@@ -3,6 +3,7 @@
 #![expect(clippy::unwrap_used, reason = "a test fails by a panic")]
 
 mod errors;
+mod forwarding;
 mod legacy;
 mod lists;
 mod raw;

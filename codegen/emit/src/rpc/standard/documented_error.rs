@@ -1,0 +1,100 @@
+//! `DocumentedError`, an exhaustive enum of every error that the contract's methods declare.
+
+use std::collections::BTreeSet;
+
+use counterpart_model::rpc::{Contract, DeclaredError};
+
+use super::problem::error_docs;
+use super::{Input, file, has_upstream_calls, sheet};
+use crate::interface::Interface;
+use crate::options::File;
+use crate::print::Sheet;
+use crate::print::docs::Paragraphs;
+use crate::print::free_name::with_suffix;
+
+/// Returns the enum's file and exports it from `root`, if a client has declared errors.
+pub(in crate::rpc) fn documented_error_file(
+    input: Input<'_>,
+    interface: Interface,
+    root: &mut Sheet,
+) -> Option<File> {
+    let errors = method_errors(input.contract);
+    if errors.is_empty() || !input.options.sides.client() || !has_upstream_calls(input, interface) {
+        return None;
+    }
+
+    let module = with_suffix("documented_error", "_", |name| has_service(input.contract, name));
+    root.blank();
+    root.line(
+        "#[allow(clippy::all, dead_code, unreachable_pub, reason = \"it depends on the contract\")]",
+    );
+    root.line(format!("mod {module};"));
+    root.line("#[allow(unreachable_pub, unused_imports, reason = \"a program may not need it\")]");
+    // With a glob, an item that the user declares next to an `include!` keeps its name.
+    root.line(format!("pub use self::{module}::*;"));
+
+    let name = with_suffix("DocumentedError", "Enum", |name| has_type(input.contract, name));
+    let mut sheet = sheet(input, "The declared errors of all methods.");
+    sheet.line("use super::{grpc, problem};");
+    print_enum(&name, &errors, &mut sheet);
+    print_conversion(&name, &errors, &mut sheet);
+    Some(file(input, &format!("{module}.rs"), sheet))
+}
+
+fn print_enum(name: &str, errors: &[&DeclaredError], sheet: &mut Sheet) {
+    sheet.blank();
+    sheet.docs(&Paragraphs::sentence(
+        "A declared error from any method. An exhaustive `match` stops compiling when the contract \
+         gains or loses an error.",
+    ));
+    sheet.line("#[derive(Debug, Clone)]");
+    sheet.open(format!("pub enum {name} {{"));
+    for error in errors {
+        sheet.docs(&error_docs(error));
+        sheet.line(format!("{0}(problem::{0}),", error.name));
+    }
+    sheet.close("}");
+}
+
+fn print_conversion(name: &str, errors: &[&DeclaredError], sheet: &mut Sheet) {
+    sheet.blank();
+    sheet.open(format!("impl {name} {{"));
+    sheet.docs(&Paragraphs::sentence(
+        "Returns the declared error of a failed call, even if it was erased. Returns `None` for \
+         an undeclared status, a transport failure or another contract's error.",
+    ));
+    sheet.open(
+        "pub fn from_error<E: grpc::MethodError>(error: &grpc::CallError<E>) -> Option<Self> {",
+    );
+    sheet.line("let declared = E::declared_error(error.problem()?)?;");
+    for DeclaredError { name, .. } in errors {
+        sheet.open(format!("if let Some(found) = declared.downcast_ref::<problem::{name}>() {{"));
+        sheet.line(format!("return Some(Self::{name}(found.clone()));"));
+        sheet.close("}");
+    }
+    sheet.line("None");
+    sheet.close("}");
+    sheet.close("}");
+}
+
+/// Returns the errors that at least one method can report.
+fn method_errors(contract: &Contract) -> Vec<&DeclaredError> {
+    let methods = contract.standard_services.iter().flat_map(|service| &service.methods);
+    let indices: BTreeSet<_> = methods.flat_map(|method| method.errors.iter().flatten()).collect();
+    indices.into_iter().filter_map(|index| contract.errors.get(*index)).collect()
+}
+
+fn has_service(contract: &Contract, module: &str) -> bool {
+    contract.standard_services.iter().any(|service| service.name.rust == module)
+        || contract.services.iter().any(|service| service.snake == module)
+}
+
+/// Returns true if glob imports could make `name` ambiguous with one of the contract's types.
+fn has_type(contract: &Contract, name: &str) -> bool {
+    let messages = contract.messages.iter().map(|one| &one.name.rust);
+    let enums = contract.enums.iter().map(|one| &one.name.rust);
+    let errors = contract.errors.iter().map(|one| &one.name);
+    let methods = contract.standard_services.iter().flat_map(|service| &service.methods);
+    let mut paths = messages.chain(enums).chain(errors).chain(methods.map(|one| &one.error_type));
+    paths.any(|path| path.rsplit("::").next() == Some(name))
+}

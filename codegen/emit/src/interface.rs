@@ -2,32 +2,33 @@
 
 use counterpart_model::interface::Difference;
 
-/// The shapes and names of generated code. Programs that are written for an interface keep
-/// compiling with it.
+/// The codegen edition, which determines the shapes and names of generated code. Programs written
+/// for an interface keep compiling with that interface.
 ///
 /// Later interfaces compare as greater.
+#[doc(alias = "Edition")]
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Default)]
 #[non_exhaustive]
 pub enum Interface {
-    /// For programs of the first release. Handlers return their error enum without `Failure`, and
-    /// handlers and clients name a version of the contract even if none is published.
+    /// For programs written against the first release. Handlers return their error enum without
+    /// `Failure`, and both handlers and clients must specify a contract version, even if none is
+    /// published.
     Legacy,
     /// Handlers return `Failure`. This stays the default when newer interfaces are added.
     #[default]
     V1,
-    /// Types from CustomResourceDefinitions read every object and keep all of it. For OpenAPI,
-    /// `anyOf` keeps the properties of all matching schemas, and optional parameters and parts have
-    /// no `Option` for `null`. What FastAPI, ASP.NET and NSwag write is read as it is meant, types
-    /// have more traits, webhooks are generated, and a caller whose scopes the authenticator does
-    /// not report has none. For protos it equals `V1`.
+    /// CRD types can read any object without losing data. For OpenAPI, `anyOf` keeps the properties
+    /// of all matching schemas, and optional parameters and parts don't get an extra `Option` for
+    /// `null`. Documents from FastAPI, ASP.NET and NSwag are interpreted as intended, types
+    /// implement more traits, and webhooks are generated. A caller has no scopes unless the
+    /// authenticator reports them. For protos, this is the same as `V1`.
     V2,
-    /// With open enumerations, unions keep unknown variants. Events are typed, types are plainer,
-    /// and deprecated operations have `#[deprecated]`. The handlers of a gRPC service can be in an
-    /// `Arc`. For CustomResourceDefinitions it equals `V2`.
+    /// With open enums, unions preserve unknown variants. Events are typed, types are simpler, and
+    /// deprecated operations are marked `#[deprecated]`. gRPC handlers can be wrapped in an `Arc`.
+    /// For CRDs, this is the same as `V2`.
     V3,
-    /// The interface for new programs, on both sides. Handlers return the body of their response,
-    /// and a client has a call with setters for each operation. Its defaults are the recommended
-    /// ones.
+    /// The interface for new clients and servers, with the recommended defaults. Handlers return
+    /// the response body directly, and each client method returns a call with setters.
     V4,
 }
 
@@ -123,7 +124,8 @@ const ADDITIONS: &[(Interface, &[Difference])] = &[
 ];
 
 impl Interface {
-    /// All that distinguishes this interface from the first one, for the stages of the generator.
+    /// Returns every difference between this interface and the first, for use by the generator's
+    /// stages.
     pub fn differences(self) -> impl Iterator<Item = Difference> {
         ADDITIONS
             .iter()

@@ -15,15 +15,17 @@ use super::RestLayer;
 use super::own_routes::RestoreVersion;
 use crate::RestBindings;
 
-/// Returns a builder with the settings of [`standard::server`](crate::standard::server()), for gRPC,
-/// gRPC-Web and REST.
+/// Returns a builder for a gRPC, gRPC-Web and REST server, with the same settings as
+/// [`standard::server`](crate::standard::server()).
 pub fn server(bindings: RestBindings) -> Builder {
     let transport = crate::standard::server().accept_http1(true);
     Builder { transport, rest: RestLayer::new(bindings), layers: Identity::new() }
 }
 
-/// Takes the place of tonic's builder, whose `timeout` and `load_shed` act in front of all layers:
-/// a REST caller would receive their refusals as an empty response with the HTTP status 200.
+/// A REST-aware replacement for tonic's server builder.
+///
+/// tonic applies `timeout` and `load_shed` before any layer, so a REST client would see their
+/// rejections as an empty HTTP 200 response.
 ///
 /// To shed load, pass tower's `LoadShedLayer` and then its `GlobalConcurrencyLimitLayer` to
 /// [`Builder::layer`].
@@ -68,8 +70,8 @@ impl<L, F> Builder<L, F> {
         with_bindings(bindings: RestBindings),
     }
 
-    /// Adds a layer behind the translation, where each call is gRPC. Requests for the program's own
-    /// routes pass it too. Earlier layers receive a request first.
+    /// Adds a layer that runs after transcoding, so it sees every call as gRPC. Requests to your
+    /// own routes also pass through it. Layers run in the order they're added.
     pub fn layer<N>(self, layer: N) -> Builder<Stack<N, L>, F> {
         // The metrics layer accepts HTTP/1. Hiding the version costs 800 instructions per call.
         #[cfg(feature = "metrics")]
@@ -85,16 +87,16 @@ impl<L, F> Builder<L, F> {
         }
     }
 
-    /// Adds a layer in front of the translation, which sees requests and responses as the caller
-    /// does. CORS needs that. Earlier layers receive a request first.
+    /// Adds a layer that runs before transcoding, so it sees requests and responses as the client
+    /// does. Use this for CORS. Layers run in the order they're added.
     pub fn front_layer<N>(self, layer: N) -> Builder<L, Stack<N, F>> {
         Builder { transport: self.transport.layer(layer), rest: self.rest, layers: self.layers }
     }
 
-    /// Serves all protocols over TLS. The handshake offers only HTTP/2 by ALPN, so it fails for a
-    /// client that offers only HTTP/1.1.
+    /// Serves all protocols over TLS. Only HTTP/2 is advertised via ALPN, so the handshake fails
+    /// for clients that only offer HTTP/1.1.
     ///
-    /// For such clients, end TLS in a proxy.
+    /// To support those clients, terminate TLS at a proxy.
     #[cfg(feature = "tls")]
     pub fn tls_config(
         self,
@@ -123,7 +125,8 @@ impl<L, F> Builder<L, F> {
 }
 
 impl<L: Clone, F: Clone> Builder<L, F> {
-    /// Returns tonic's router with this service. It takes more services, and serves them.
+    /// Creates a tonic router containing this service. Use the router to add more services and
+    /// start serving.
     pub fn add_service<S, B>(self, service: S) -> Router<Stack<L, Stack<RestLayer, F>>>
     where
         S: Service<http::Request<Body>, Response = http::Response<B>, Error = Infallible>,
@@ -135,8 +138,8 @@ impl<L: Clone, F: Clone> Builder<L, F> {
         self.add_routes(Routes::new(service))
     }
 
-    /// Returns tonic's router with these services. `Routes::from(axum_router)` adds routes of the
-    /// program's own, which receive the requests whose path has no binding.
+    /// Creates a tonic router containing these services. Use `Routes::from(axum_router)` to add
+    /// your own routes, which receive any request whose path has no REST binding.
     pub fn add_routes(self, routes: Routes) -> Router<Stack<L, Stack<RestLayer, F>>> {
         let routes = if self.rest.hides_versions() {
             routes.into_axum_router().layer(RestoreVersion(())).into()

@@ -4,19 +4,19 @@
 pub use self::channel::{ConnectError, connect, endpoint};
 use crate::{CONNECTION_WINDOW, STREAM_WINDOW};
 
-/// Returns tonic's builder for a server, with [`STREAM_WINDOW`] and [`CONNECTION_WINDOW`].
+/// Returns a tonic server builder configured with [`STREAM_WINDOW`] and [`CONNECTION_WINDOW`].
 ///
-/// With tonic's own defaults, a handler that is slow to read many small messages loses the
-/// connection.
+/// With tonic's defaults, the connection is dropped if a handler falls behind on many small
+/// messages.
 ///
-/// To serve on a tokio `TcpListener` that you have bound, pass
+/// To serve on an existing tokio `TcpListener`, pass
 /// `TcpIncoming::from(listener).with_nodelay(Some(true))` to `serve_with_incoming`. `TcpIncoming`
-/// is in `tonic::transport::server`. `serve_with_incoming` ignores the builder's settings for TCP,
-/// and without `with_nodelay` a small call can take 40 ms longer. No setting closes a connection
-/// because it is idle.
+/// is in `tonic::transport::server`. `serve_with_incoming` ignores the builder's TCP settings, and
+/// without `with_nodelay` a small call can take 40 ms longer. There's no idle timeout setting for
+/// connections.
 ///
-/// For a Unix socket, pass a stream of connections to `serve_with_incoming`. For several addresses,
-/// run a server for each, with clones of the services, which share their handlers.
+/// For a Unix socket, pass a stream of connections to `serve_with_incoming`. To listen on several
+/// addresses, run one server per address and clone the services. Clones share their handlers.
 #[cfg(feature = "server")]
 pub fn server() -> tonic::transport::Server {
     tonic::transport::Server::builder()
@@ -35,9 +35,9 @@ mod channel {
 
     /// Connects to a server such as `http://127.0.0.1:50051`. See [`endpoint`].
     ///
-    /// It fails if the server is not running yet. To connect with the first call instead, use
-    /// `grpc::endpoint(url)?.connect_lazy()`. No option makes a call wait until the server is
-    /// ready. Each call tries to connect once, without a backoff, so repeat it after a pause.
+    /// Fails if the server isn't running yet. To connect on the first call instead, use
+    /// `grpc::endpoint(url)?.connect_lazy()`. There's no wait-for-ready option: each call makes one
+    /// connection attempt with no backoff, so wait before you retry.
     pub async fn connect(url: impl Into<String>) -> Result<Channel, ConnectError> {
         endpoint(url)?
             .connect()
@@ -45,17 +45,17 @@ mod channel {
             .map_err(|cause| ConnectError::new("cannot connect to the server", cause))
     }
 
-    /// Returns tonic's builder for a channel, with [`STREAM_WINDOW`] and [`CONNECTION_WINDOW`].
+    /// Returns a tonic channel builder configured with [`STREAM_WINDOW`] and [`CONNECTION_WINDOW`].
     ///
-    /// With tonic's own defaults, a caller that is slow to read many small messages loses the
-    /// connection. `https://` needs the feature `tls`, and trusts the certificates of the system.
+    /// With tonic's defaults, the connection is dropped if the client falls behind on many small
+    /// messages. `https://` URLs require the `tls` feature, and use the system's root certificates.
     ///
-    /// A Unix socket has a URL such as `unix:///run/shop.sock`. Connecting has no time limit unless
-    /// you set one, as in `grpc::endpoint(url)?.connect_timeout(time).connect().await?`.
+    /// For a Unix socket, use a URL such as `unix:///run/shop.sock`. There's no connect timeout
+    /// unless you set one, as in `grpc::endpoint(url)?.connect_timeout(time).connect().await?`.
     ///
-    /// A channel does not tell whether it is connected, so make a call to find out, such as a
-    /// health check. It has no `close` either: the connection ends when you have dropped all its
-    /// clones, clients and streams.
+    /// A channel doesn't expose its connection state, so test it with a call such as a health
+    /// check. There's no `close` method either: the connection closes once all of the channel's
+    /// clones, clients and streams are dropped.
     pub fn endpoint(url: impl Into<String>) -> Result<Endpoint, ConnectError> {
         let url = url.into();
         if !["http://", "https://", "unix:"].iter().any(|scheme| url.starts_with(scheme)) {
@@ -85,7 +85,7 @@ mod channel {
         Err(ConnectError { reason: "`https://` needs the Cargo feature `tls`", cause: None })
     }
 
-    /// A URL is invalid, or its server cannot be reached.
+    /// The error returned when a URL is invalid or the server is unreachable.
     #[derive(Debug)]
     pub struct ConnectError {
         reason: &'static str,

@@ -33,20 +33,20 @@ macro_rules! declared_error {
             }
 
             $(
-                /// The detail that identifies the error.
+                /// Returns the detail that identifies this error.
                 pub fn detail(&self) -> &$detail {
                     &self.detail
                 }
             )?
 
-            /// Adds a further detail.
+            /// Adds another error detail.
             #[must_use]
             pub fn with_detail(mut self, detail: &impl $crate::standard::details::Detail) -> Self {
                 self.problem = self.problem.with_detail(detail);
                 self
             }
 
-            /// Sets the metadata that is sent with the status.
+            /// Sets the metadata to send with the status.
             #[must_use]
             pub fn with_metadata(mut self, metadata: $crate::standard::MetadataMap) -> Self {
                 self.problem = self.problem.with_metadata(metadata);
@@ -88,7 +88,7 @@ macro_rules! declared_error {
             }
         }
 
-        /// For methods without declared errors.
+        /// Allows returning this error from methods that don't declare any errors.
         impl ::core::convert::From<$name> for $crate::standard::StatusError {
             fn from(error: $name) -> Self {
                 $crate::standard::__private::Declared::into_status_error(error)
@@ -190,7 +190,7 @@ macro_rules! method_error {
 #[macro_export]
 macro_rules! routes {
     ($service:literal { $($method:literal => $kind:ident $handler:ident $check:ident,)* }) => {
-        /// Chooses the handler for each method.
+        /// Routes each method to its handler.
         #[derive(Debug)]
         pub struct Routes<H>(H);
 
@@ -237,20 +237,20 @@ macro_rules! standard_client {
         pub struct Client<T = $crate::standard::Channel>($crate::standard::__private::Client<T>);
 
         impl<T: $crate::standard::Transport> Client<T> {
-            /// Creates a client that sends its requests over a channel, or over another transport.
+            /// Creates a client that sends requests over a channel or another transport.
             pub fn new(transport: T $(, _version: impl $current)?) -> Self {
                 Self($crate::standard::__private::Client::new(transport, ::core::default::Default::default())
                     $(.with_decoded_limit(&$sizes, ::core::option::Option::None))?)
             }
 
-            /// Like `new`, for a transport that needs the scheme and authority in each request.
+            /// Like `new`, but for transports that require a scheme and authority on every request.
             pub fn with_origin(transport: T, origin: $crate::standard::__private::Uri $(, _version: impl $current)?) -> Self {
                 Self($crate::standard::__private::Client::new(transport, origin)
                     $(.with_decoded_limit(&$sizes, ::core::option::Option::None))?)
             }
 
-            /// Returns a client whose calls, streams included, end after this time. `Duration::MAX`
-            /// means never.
+            /// Returns a client with the given timeout for all calls, including streams. Pass
+            /// `Duration::MAX` for no timeout.
             #[must_use]
             pub fn with_timeout(&self, timeout: ::core::time::Duration) -> Self {
                 let mut client = ::core::clone::Clone::clone(self);
@@ -258,15 +258,15 @@ macro_rules! standard_client {
                 client
             }
 
-            /// Returns a client that sends a value, such as a token, with each request.
+            /// Returns a client that adds a metadata entry, such as a token, to every request.
             ///
             /// # Errors
             ///
-            /// The value contains control characters.
+            /// Fails if the value contains control characters.
             ///
             /// # Panics
             ///
-            /// If `key` is not a valid name for text metadata.
+            /// Panics if `key` isn't a valid key for text metadata.
             pub fn with_metadata(
                 &self,
                 key: &'static str,
@@ -276,21 +276,21 @@ macro_rules! standard_client {
                 client.0.set_metadata(key, value).map(|()| client)
             }
 
-            /// Compresses requests. The server has to accept this encoding.
+            /// Compresses requests with the given encoding, which the server must accept.
             #[must_use]
             pub fn send_compressed(mut self, encoding: $crate::standard::CompressionEncoding) -> Self {
                 self.0.grpc = self.0.grpc.send_compressed(encoding);
                 self
             }
 
-            /// Accepts responses that are compressed in this way.
+            /// Accepts responses compressed with the given encoding.
             #[must_use]
             pub fn accept_compressed(mut self, encoding: $crate::standard::CompressionEncoding) -> Self {
                 self.0.grpc = self.0.grpc.accept_compressed(encoding);
                 self
             }
 
-            /// Limits the size of a received message, in bytes. The default is 4 MiB.
+            /// Sets the maximum size of an incoming message, in bytes. The default is 4 MiB.
             #[must_use]
             pub fn max_decoding_message_size(mut self, limit: usize) -> Self {
                 self.0.grpc = self.0.grpc.max_decoding_message_size(limit);
@@ -298,16 +298,16 @@ macro_rules! standard_client {
             }
 
             $(
-                /// Limits the memory for the lists, maps and boxes of a received message, in bytes.
-                /// A larger one fails with `OUT_OF_RANGE` before it is decoded. The default is
-                /// 128 MiB.
+                /// Limits how many bytes an incoming message may allocate for lists, maps and
+                /// boxes. Messages over the limit fail with `OUT_OF_RANGE` before they're decoded.
+                /// The default is 128 MiB.
                 #[must_use]
                 pub fn $set_limit(self, bytes: usize) -> Self {
                     Self(self.0.with_decoded_limit(&$sizes, ::core::option::Option::Some(bytes)))
                 }
             )?
 
-            /// Limits the size of a sent message, in bytes. By default there is no limit.
+            /// Sets the maximum size of an outgoing message, in bytes. There's no limit by default.
             #[must_use]
             pub fn max_encoding_message_size(mut self, limit: usize) -> Self {
                 self.0.grpc = self.0.grpc.max_encoding_message_size(limit);

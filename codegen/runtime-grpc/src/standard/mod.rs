@@ -1,19 +1,21 @@
-//! Servers and clients of ordinary protos, whose errors are the standard statuses of gRPC.
+//! Servers and clients for ordinary protos, which report errors as standard gRPC statuses.
 //!
-//! A generated crate exports this module as `grpc`, and has a module for each service:
+//! A generated crate re-exports this module as `grpc`. It also contains one module per service,
+//! with these items:
 //!
-//! | item of a service's module | purpose |
+//! | Item | Purpose |
 //! |---|---|
-//! | `Handlers` | The trait to implement. Each function receives a [`Call`], and returns the response or a [`Failure`]. |
-//! | `PartialHandlers` | The same with defaults, which respond with `UNIMPLEMENTED`. |
-//! | `service(handlers)` | A [`Server`], to add to the builder of tonic that `server()` returns. |
-//! | `Client` | Calls the service over a [`Transport`], such as the channel that `connect()` returns. |
-//! | `<Method>Error` | The errors that are declared for a method, or else [`StatusError`]. |
+//! | `Handlers` | The trait to implement. Methods take a [`Call`] and can return a [`Failure`]. |
+//! | `PartialHandlers` | The same trait, but methods default to returning `UNIMPLEMENTED`. |
+//! | `service(handlers)` | Creates a [`Server`] to add to the tonic builder from `server()`. |
+//! | `Client` | Calls the service over a [`Transport`], such as a channel from `connect()`. |
+//! | `<Method>Error` | The method's declared errors, or [`StatusError`] if there are none. |
 //!
-//! A [`Server`] is a [`Transport`] too, so tests need no socket: `Client::new(service(handlers))`.
+//! [`Server`] also implements [`Transport`], so tests can skip the network with
+//! `Client::new(service(handlers))`.
 //! To get the same client type as in production, use `service(handlers).into_channel()`.
 //!
-//! | feature | adds |
+//! | Feature | Adds |
 //! |---|---|
 //! | `client` | `connect` and `endpoint` |
 //! | `server` | `server` |

@@ -12,18 +12,18 @@ use tonic::metadata::MetadataMap;
 use super::contract::Method;
 use crate::timeout::{MAX_TIMEOUT, requested_timeout};
 
-/// The call that a handler serves: its method, metadata, deadline and cancellation.
+/// The context of the call being handled: its method, metadata, deadline and cancellation state.
 ///
 /// Cloning is cheap, and every clone refers to the same call.
 ///
-/// A handler of a strict service cannot set response metadata. If it panics, the message is left to
-/// the panic hook, so that a plugin can keep it from its host.
+/// Handlers in a strict service can't set response metadata. If a handler panics, reporting the
+/// message is left to the panic hook, so a plugin can hide it from its host.
 #[derive(Clone)]
 pub struct Call {
     shared: Arc<Shared>,
 }
 
-/// Without the metadata, which has the caller's credentials.
+/// Omits the metadata, because it contains the caller's credentials.
 impl std::fmt::Debug for Call {
     fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
         f.debug_struct("Call").field("method", self.shared.method).finish_non_exhaustive()
@@ -78,28 +78,28 @@ impl Call {
         Self { shared: Arc::new(shared) }
     }
 
-    /// The called method, as the contract specifies it.
+    /// Returns the contract's description of the method being called.
     pub fn method(&self) -> &'static Method {
         self.shared.method
     }
 
-    /// The metadata that the caller sent with the request.
+    /// Returns the request metadata.
     pub fn metadata(&self) -> &MetadataMap {
         &self.shared.metadata
     }
 
-    /// The values that the connection and layers have added, such as tonic's `TcpConnectInfo` with
-    /// the peer's address.
+    /// Returns the request extensions added by the connection and layers, such as tonic's
+    /// `TcpConnectInfo`, which holds the peer address.
     pub fn extensions(&self) -> &Extensions {
         &self.shared.extensions
     }
 
-    /// The instant at which the caller stops waiting.
+    /// Returns the caller's deadline.
     pub fn deadline(&self) -> Instant {
         self.shared.deadline
     }
 
-    /// Whether the caller has disconnected or the deadline has passed.
+    /// Returns `true` if the caller has disconnected or the deadline has expired.
     pub fn is_cancelled(&self) -> bool {
         *self.shared.cancelled.borrow()
     }

@@ -7,14 +7,14 @@ use super::contract_violation::ContractViolation;
 use super::problem::MethodError;
 use crate::redacted::ShownStatus;
 
-/// The reason why a call returned no response.
+/// The error returned by a failed call.
 ///
-/// A request above the `max_encoding_message_size` of tonic's client, which `from_tonic_client`
-/// takes, fails as `CallError::Transport`, without `OUT_OF_RANGE` and the sizes, because tonic
-/// reports it as a broken connection.
+/// If a request exceeds the `max_encoding_message_size` of a client passed to `from_tonic_client`,
+/// tonic reports a broken connection. The result is `CallError::Transport`, rather than an
+/// `OUT_OF_RANGE` error that includes the sizes.
 ///
-/// Details that are not base64 make tonic panic; the client reports a `ContractViolation`, but with
-/// `panic = "abort"` the program aborts.
+/// tonic panics on error details that aren't valid base64. The client reports this as a
+/// `ContractViolation`, but with `panic = "abort"` the program aborts.
 #[derive(Debug)]
 pub enum CallError<E> {
     /// The server reported a problem that the contract lists for the method.
@@ -25,7 +25,7 @@ pub enum CallError<E> {
     Transport(TransportError),
 }
 
-/// The connection failed, or the deadline passed.
+/// A connection failure or an expired deadline.
 pub struct TransportError {
     status: Box<tonic::Status>,
 }
@@ -45,12 +45,12 @@ impl TransportError {
         Self::new(tonic::Status::deadline_exceeded("no response before the deadline"))
     }
 
-    /// Whether the deadline passed.
+    /// Returns `true` if the deadline expired.
     pub fn is_timeout(&self) -> bool {
         self.status.code() == tonic::Code::DeadlineExceeded
     }
 
-    /// The status that tonic reports for the failure.
+    /// Returns the underlying tonic status.
     pub fn status(&self) -> &tonic::Status {
         &self.status
     }
@@ -62,9 +62,9 @@ impl<E: MethodError> CallError<E> {
         if let Self::Problem(problem) = self { Some(problem) } else { None }
     }
 
-    /// Whether the failed call has changed anything.
+    /// Returns whether the failed call changed anything.
     ///
-    /// [`Outcome::Unknown`] unless the server reported it in a valid problem.
+    /// This is [`Outcome::Unknown`] unless the server reported the outcome in a valid problem.
     pub fn outcome(&self) -> Outcome {
         match self {
             Self::Problem(problem) => problem.outcome(),
@@ -72,7 +72,7 @@ impl<E: MethodError> CallError<E> {
         }
     }
 
-    /// Whether the contract allows sending the same request again.
+    /// Returns `true` if the contract allows retrying the request.
     pub fn is_retryable(&self) -> bool {
         match self {
             Self::Problem(problem) => problem.is_retryable(),
@@ -81,7 +81,7 @@ impl<E: MethodError> CallError<E> {
         }
     }
 
-    /// The delay after which the server allows the next attempt.
+    /// Returns how long the server asked the client to wait before retrying.
     pub fn retry_after(&self) -> Option<Duration> {
         match self {
             Self::Problem(problem) => problem.retry_after(),

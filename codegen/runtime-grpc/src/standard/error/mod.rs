@@ -16,25 +16,26 @@ pub use self::declared::{Candidate, Declared, Identity, recognize};
 pub use self::problem::Problem;
 pub use self::status_error::StatusError;
 
-/// The errors of a method: a generated enum, or [`StatusError`].
+/// A method's error type: either a generated enum or [`StatusError`].
 ///
-/// These types do not implement `std::error::Error`, so that `?` in a handler can tell them from
-/// internal failures.
+/// These types don't implement `std::error::Error`, which lets `?` in a handler distinguish them
+/// from internal errors.
 pub trait MethodError: Debug + Display + Sized + Send + 'static {
-    /// The status code.
+    /// Returns the status code.
     fn code(&self) -> Code;
 
-    /// The message, details and metadata.
+    /// Returns the error's message, details and metadata.
     fn problem(&self) -> &Problem;
 
-    /// The most specific error that a status fits. Further details, and their order, do not matter.
+    /// Returns the most specific error that matches a status. Extra details are ignored, as is
+    /// their order.
     ///
-    /// Among the keys of a declared error, `reason` counts most, then `detail`, `message` and
-    /// `domain`.
+    /// When several declared errors match, `reason` takes priority, followed by `detail`, `message`
+    /// and `domain`.
     fn from_status(status: &Status) -> Option<Self>;
 
-    /// The status that a server sends. `service` is the domain of a `reason` that is declared
-    /// without one.
+    /// Converts the error into the status that the server sends. If a `reason` is declared without
+    /// a domain, `service` is used.
     fn into_status(self, service: &str) -> Status;
 
     /// The name of a declared error. It takes no `self`, so that it cannot collide with a method of

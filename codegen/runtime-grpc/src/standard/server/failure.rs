@@ -15,15 +15,16 @@ use crate::validation::Violations;
 
 type Cause = Box<dyn Error + Send + Sync>;
 
-/// The reason why a handler did not succeed. `E` is the error type of the method.
+/// The error returned by a handler. `E` is the method's error type.
 ///
-/// `?` and `.into()` create it from an error of the method, and from any other error, such as one
-/// of a database. The latter is logged with its location, and the caller receives `INTERNAL`
+/// `?` and `.into()` accept both the method's own errors and any other error, such as a database
+/// error. Other errors are logged with their source location, and the caller receives `INTERNAL`
 /// without the cause.
-/// A `tonic::Status` is sent, with details of any form, if it is one of the method's errors.
-/// Otherwise it is an internal failure.
-/// So is a `tonic::Status` [from another call](super::Server::mask_backend_statuses). A problem
-/// from another call is sent without its metadata.
+///
+/// A `tonic::Status` that matches one of the method's errors is sent with its details, whatever
+/// their format. Any other status is treated as an internal error, as is a `tonic::Status` [from an
+/// upstream call](super::Server::mask_backend_statuses). A problem from an upstream call is sent
+/// without its metadata.
 ///
 /// ```
 /// use counterpart_grpc::standard::{Failure, StatusError};
@@ -38,14 +39,14 @@ type Cause = Box<dyn Error + Send + Sync>;
 #[derive(Debug)]
 #[non_exhaustive]
 pub enum Failure<E> {
-    /// An error of the method.
+    /// One of the method's errors.
     Problem(E),
     /// The server does not implement the method.
     Unimplemented,
     /// Any other failure.
     Internal(Internal),
-    /// The request violates its rules. The caller receives the same `INVALID_ARGUMENT` as from the
-    /// server's own check, even if the method does not declare it.
+    /// The request failed validation. The caller receives the same `INVALID_ARGUMENT` that the
+    /// server's own validation produces, even if the method doesn't declare it.
     Invalid(Violations),
 }
 
@@ -96,14 +97,14 @@ pub(super) enum BackendStatuses {
     Masked,
 }
 
-/// An internal failure: its cause, and the line that returned it.
+/// An internal error, along with the source location that returned it.
 pub struct Internal {
     cause: Cause,
     place: &'static Location<'static>,
 }
 
 impl Internal {
-    /// The cause.
+    /// Returns the underlying error.
     pub fn cause(&self) -> &(dyn Error + Send + Sync + 'static) {
         &*self.cause
     }

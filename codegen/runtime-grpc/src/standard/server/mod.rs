@@ -43,26 +43,26 @@ pub trait Routes: Send + Sync + 'static {
     fn route(self: Arc<Self>, exchange: Exchange) -> ResponseFuture;
 }
 
-/// A service with its handlers. It is a service of tower, so layers and tonic's interceptors can
-/// wrap it.
+/// A gRPC service backed by your handlers. It's a tower service, so you can wrap it in layers and
+/// tonic interceptors.
 ///
-/// A handler is dropped when its caller leaves or the deadline passes. Spawn a task for work that
-/// has to be completed.
+/// A handler is dropped when the caller goes away or the deadline expires. Spawn a task for work
+/// that must run to completion.
 ///
 /// A generated server sends these statuses whether or not a method declares them:
 ///
-/// | status | cause |
+/// | Status | Cause |
 /// |---|---|
-/// | that of the authenticator | it refused the call, before anything was decoded |
-/// | `INVALID_ARGUMENT` | a message of the request violates its rules |
+/// | the authenticator's status | the authenticator rejected the call, before any decoding |
+/// | `INVALID_ARGUMENT` | a request message failed validation |
 /// | `OUT_OF_RANGE` | a message exceeds its size limit |
 /// | `ABORTED` | the request stream was cut off |
 /// | `DEADLINE_EXCEEDED` | the caller's deadline has passed |
-/// | `UNIMPLEMENTED` | the method is unknown or has no handler, or the compression is refused |
-/// | `INTERNAL` | a message does not decode |
+/// | `UNIMPLEMENTED` | the method is unknown or has no handler, or the compression is rejected |
+/// | `INTERNAL` | a message failed to decode |
 /// | `INTERNAL` | the handler panicked or failed with an undeclared error |
 ///
-/// The caller never receives the message of a panic. The server logs it.
+/// Panic messages are logged, but never sent to the caller.
 pub struct Server<R> {
     routes: Arc<R>,
     settings: Arc<Settings>,
@@ -99,8 +99,9 @@ impl<R: Routes> Server<R> {
         self.with(|settings| settings.decoded_limit = Some(limit))
     }
 
-    /// Runs a function before the request is decoded. Handlers get its value from [`Call::caller`],
-    /// and its error ends the call, also for methods that do not declare that error.
+    /// Sets an authenticator, which runs before the request is decoded. Handlers can read its
+    /// result with [`Call::caller`]. If it returns an error, the call fails with that error, even
+    /// if the method doesn't declare it.
     #[must_use]
     pub fn authenticate<C, F>(
         self,
@@ -120,57 +121,60 @@ impl<R: Routes> Server<R> {
         self.with(|settings| settings.authenticator = Some(Arc::new(erased)))
     }
 
-    /// Treats a `tonic::Status` from another call as an internal failure: it is logged, and the
-    /// caller receives `INTERNAL`. This is the default, except for crates with an interface before
-    /// `v4`.
+    /// Treats a `tonic::Status` from an upstream call as an internal error: it's logged, and the
+    /// caller receives `INTERNAL`. This is the default, except in crates generated with an
+    /// interface before `v4`.
     ///
-    /// Otherwise `?` passes on the code and message of a backend, whose `UNAUTHENTICATED` is not
-    /// about this caller. Every `Status` with metadata or a source counts as received, because
-    /// tonic does not mark them. To send metadata of your own, use [`Call::edit_trailers`] or
+    /// Without masking, `?` forwards the backend's code and message, even though a backend's
+    /// `UNAUTHENTICATED` has nothing to do with your caller. tonic doesn't mark received statuses,
+    /// so any `Status` with metadata or a source is assumed to come from upstream. To send your own
+    /// metadata, use [`Call::edit_trailers`] or
     /// [`Problem::with_metadata`](super::Problem::with_metadata).
     #[must_use]
     pub fn mask_backend_statuses(self) -> Self {
         self.with(|settings| settings.backend_statuses = BackendStatuses::Masked)
     }
 
-    /// Sends the code, message and details of a `tonic::Status` from another call, if it is one of
-    /// the method's errors. That suits a proxy, whose callers are those of the backend.
+    /// Forwards the code, message and details of a `tonic::Status` from an upstream call, if it
+    /// matches one of the method's errors. This is useful for a proxy that calls the backend on its
+    /// callers' behalf.
     ///
-    /// The headers and trailers of the other call are not sent. There is one exception: in tonic's
-    /// own client, a status that ends a response stream or follows a response message looks exactly
-    /// like a constructed one, so its trailers are sent.
+    /// The upstream call's headers and trailers aren't forwarded, with one exception. In tonic's
+    /// own client, a status that ends a response stream or follows a response message is
+    /// indistinguishable from a locally created status, so its trailers are forwarded.
     ///
-    /// A `Status` that the handler has constructed is sent with its metadata. A `CallError` of a
-    /// generated client stays `INTERNAL`.
+    /// A `Status` created by the handler is sent with its metadata. A generated client's
+    /// `CallError` still becomes `INTERNAL`.
     #[must_use]
     pub fn forward_backend_statuses(self) -> Self {
         self.with(|settings| settings.backend_statuses = BackendStatuses::Sent)
     }
 
-    /// Accepts requests that are compressed in this way.
+    /// Accepts requests compressed with the given encoding.
     #[must_use]
     pub fn accept_compressed(self, encoding: CompressionEncoding) -> Self {
         self.with(|settings| settings.accepted_encodings.push(encoding))
     }
 
-    /// Compresses responses in this way for callers that accept it.
+    /// Compresses responses with the given encoding, if the caller accepts it.
     ///
-    /// The service then compresses all its messages, whatever the method or the size.
+    /// This applies to all of the service's messages, regardless of method or size.
     #[must_use]
     pub fn send_compressed(self, encoding: CompressionEncoding) -> Self {
         self.with(|settings| settings.sent_encodings.push(encoding))
     }
 
-    /// Limits the size of a received message, in bytes. The default is 4 MiB.
+    /// Sets the maximum size of an incoming message, in bytes. The default is 4 MiB.
     #[must_use]
     pub fn max_decoding_message_size(self, limit: usize) -> Self {
         self.with(|settings| settings.max_request_size = Some(limit))
     }
 
-    /// Limits the memory for the lists, maps and boxes of a received message, in bytes. A larger
-    /// one gets `OUT_OF_RANGE` before it is decoded. The default is 128 MiB.
+    /// Limits how many bytes an incoming message may allocate for lists, maps and boxes. Messages
+    /// over the limit are rejected with `OUT_OF_RANGE` before they're decoded. The default is 128
+    /// MiB.
     ///
-    /// Code that is generated for an interface before `v4` has no such limit.
+    /// The limit doesn't apply to code generated with an interface before `v4`.
     #[must_use]
     pub fn decoded_limit(self, bytes: usize) -> Self {
         self.with(|settings| {
@@ -182,7 +186,7 @@ impl<R: Routes> Server<R> {
         })
     }
 
-    /// Limits the size of a sent message, in bytes. By default there is no limit.
+    /// Sets the maximum size of an outgoing message, in bytes. There's no limit by default.
     #[must_use]
     pub fn max_encoding_message_size(self, limit: usize) -> Self {
         self.with(|settings| settings.max_response_size = Some(limit))

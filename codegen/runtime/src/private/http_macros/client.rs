@@ -20,24 +20,25 @@ macro_rules! generated_client {
             }
         }
         impl $name {
-            /// Makes the call of an operation from its whole request.
+            /// Creates a call from an operation's request struct.
             pub fn call<Q: $crate::client::Operation<Client = Self>>(&self, request: Q) -> Q::Call {
                 (Q::CONVERSIONS.into_call)($crate::client::PendingCall::new(&self.0, request))
             }
 
-            /// Sets the timeout of each attempt, or removes it with `None`. Default: 30 seconds.
+            /// Sets the per-attempt timeout. Pass `None` to disable it. The default is 30 seconds.
             ///
-            /// It lasts until the response is complete, and for a stream until its header fields
-            /// have arrived. For uploads and downloads, it starts again with each chunk.
+            /// The timeout applies until the response is complete or, for a stream, until the
+            /// headers arrive. For uploads and downloads, it resets with each chunk.
             ///
-            /// `None` removes only the timeout. A deadline still applies, and so does the longest
-            /// pause in a stream of events or lines, which `with_stream_timeout` sets.
+            /// `None` only disables this timeout. Any deadline still applies, as does the idle
+            /// timeout for event and line streams, which is set by `with_stream_timeout`.
             #[must_use]
             pub fn with_timeout(self, timeout: impl $crate::Optional<::std::time::Duration>) -> Self {
                 Self(self.0.with_timeout($crate::Optional::into_option(timeout)))
             }
 
-            /// Limits each call with all its attempts, delays and requests for tokens.
+            /// Sets the total time limit for each call, including retries, backoff and token
+            /// requests.
             ///
             /// The default is three times the timeout, and does not apply to uploads.
             #[must_use]
@@ -45,65 +46,67 @@ macro_rules! generated_client {
                 Self(self.0.with_deadline(deadline))
             }
 
-            /// Sets the longest pause in a stream of events or lines, or removes the limit with
-            /// `None`. A heartbeat ends a pause. Default: 5 minutes.
+            /// Sets the idle timeout for event and line streams. Pass `None` to disable it.
+            /// Heartbeats reset the timer. The default is 5 minutes.
             #[must_use]
             pub fn with_stream_timeout(self, timeout: impl $crate::Optional<::std::time::Duration>) -> Self {
                 Self(self.0.with_stream_timeout($crate::Optional::into_option(timeout)))
             }
 
-            /// Sets how calls are repeated after temporary failures. By default, a call has three
-            /// attempts, if repeating it cannot do the work twice.
+            /// Sets the retry policy for transient failures. By default, a call is attempted up to
+            /// three times, as long as a retry can't perform the operation twice.
             #[doc(alias = "retry", alias = "with_retry")]
             #[must_use]
             pub fn with_repetition(self, repetition: $crate::client::Repetition) -> Self {
                 Self(self.0.with_repetition(repetition))
             }
 
-            /// Repeats no call after a failure, even if the contract allows it.
+            /// Disables retries, even where the contract allows them.
             #[doc(alias = "retry", alias = "without_retry")]
             #[must_use]
             pub fn without_repetition(self) -> Self {
                 Self(self.0.without_repetition())
             }
 
-            /// Sets the longest delay before another attempt. If the server asks for more, the call
-            /// fails instead. Default: 1 minute.
+            /// Sets the maximum delay before a retry. If the server asks for a longer delay, the
+            /// call fails instead. The default is 1 minute.
+            #[doc(alias = "with_max_delay")]
             #[must_use]
             pub fn with_longest_delay(self, delay: ::std::time::Duration) -> Self {
                 Self(self.0.with_longest_delay(delay))
             }
 
-            /// Sets the maximum size of a response body, except for streams. Default: 64 MiB.
+            /// Sets the maximum size of a non-streaming response body. The default is 64 MiB.
             #[must_use]
             pub fn with_body_limit(self, bytes: u64) -> Self {
                 Self(self.0.with_body_limit(bytes))
             }
 
-            /// Sets the maximum memory for the arrays, maps and boxes of one decoded response, or
-            /// of one item of a stream. They can be far larger than their text. Default: 512 MiB.
+            /// Limits how much memory a decoded response or stream item may allocate for arrays,
+            /// maps and boxes. This can be far more than its encoded size. The default is 512 MiB.
             #[must_use]
             pub fn with_decoded_limit(self, bytes: usize) -> Self {
                 Self(self.0.with_decoded_limit(bytes))
             }
 
-            /// Sets the treatment of responses that depart from the contract.
+            /// Sets how to handle responses that don't match the contract.
             #[must_use]
             pub fn with_tolerance(self, tolerance: $crate::client::Tolerance) -> Self {
                 Self(self.0.with_tolerance(tolerance))
             }
 
-            /// Checks each request against limits such as `maximum`, and fails instead of sending
-            /// one that violates them. Streamed bodies are not checked.
+            /// Validates each request against constraints such as `maximum`, so that invalid
+            /// requests fail without being sent. Streaming bodies aren't validated.
             #[must_use]
             pub fn with_request_validation(self) -> Self {
                 Self(self.0.with_request_validation())
             }
 
-            /// Sets a header field of every request that does not set it itself. An invalid name or
-            /// value is reported by each call.
+            /// Sets a default header for every request. If the name or value is invalid, every call
+            /// returns an error.
             ///
-            /// It yields to a parameter, a credential or a `Content-Type` with the same name.
+            /// A header set on the request takes precedence, as does a parameter, credential or
+            /// `Content-Type` with the same name.
             #[must_use]
             pub fn with_header(
                 self,
@@ -115,10 +118,11 @@ macro_rules! generated_client {
 
             /// Sets a credential that the document does not describe.
             ///
-            /// It is sent with every operation except those with `security: []`, unless the
-            /// credential of a security scheme needs the same header field, parameter or cookie.
+            /// It's sent with every operation except those marked `security: []`. If a security
+            /// scheme's credential uses the same header, parameter or cookie, that credential is
+            /// sent instead.
             ///
-            /// A second `with_credential` replaces the first.
+            /// Calling `with_credential` again replaces the previous credential.
             #[must_use]
             pub fn with_credential(self, credential: $crate::client::Credential) -> Self {
                 Self(self.0.with_undocumented_credential(credential))
@@ -159,20 +163,21 @@ macro_rules! call {
                 if let Some(request) = self.0.request() { request.$field = $crate::Optional::into_option(value)$(.map($convert))?; }
                 self
             })*
-            /// Gives the status and the header fields of the response too, and not only its body.
+            /// Returns the response's status and headers along with its body.
             #[inline]
             pub fn reply(self) -> $crate::client::ReplyFuture<$response, $error> { self.0.reply() }
-            /// Replaces the client's timeout of each attempt.
+            /// Overrides the client's per-attempt timeout for this call.
             #[inline]
             pub fn with_timeout(self, timeout: ::std::time::Duration) -> Self { Self(self.0.with_timeout(timeout)) }
-            /// Limits the whole call, with all attempts. The default is three times the timeout.
+            /// Sets the total time limit for this call, including retries. The default is three
+            /// times the timeout.
             #[inline]
             pub fn with_deadline(self, deadline: ::std::time::Duration) -> Self { Self(self.0.with_deadline(deadline)) }
-            /// Sets a header field, in place of one with the same name.
+            /// Sets a header, replacing any existing header with the same name.
             pub fn with_header(self, name: impl ::std::convert::TryInto<$crate::__private::HeaderName>, value: impl ::std::convert::TryInto<$crate::__private::HeaderValue>) -> Self {
                 Self(self.0.with_header(name, value))
             }
-            /// Sets what few calls need, such as the id of the last event.
+            /// Sets less common options, such as the last event ID.
             #[inline]
             pub fn with_options(self, options: $crate::client::CallOptions) -> Self { Self(self.0.with_options(options)) }
         }

@@ -17,15 +17,16 @@ const LOG_TARGET: &str = "counterpart::server::failure";
 
 type Cause = Box<dyn Error + Send + Sync>;
 
-/// The reason why a handler did not succeed. `E` is the error enum of the operation.
+/// The error returned by a handler. `E` is the operation's error enum.
 ///
-/// `?` creates it from a problem that the operation documents, from the error enum of an operation
-/// that documents no others, and from any other error, such as one of a database. The last
-/// becomes [`Failure::Internal`]: the cause is logged together with its location, and the caller
-/// receives the contract's response to internal errors, or status 500. But if reading the body of
-/// the request has failed, that is the caller's fault, and the status is 413, 408 or 400.
-/// [`map_error`](crate::server::MappedRouter::map_error) turns errors of the application into problems.
-/// The failure of another handler needs [`widen`](Self::widen) before the `?`.
+/// `?` accepts any of the operation's documented problems, another operation's error enum if it
+/// only contains such problems, and any other error, such as a database error. Other errors become
+/// [`Failure::Internal`]: the cause is logged with its source location, and the caller receives the
+/// contract's internal error response, or a 500. The exception is a failure to read the request
+/// body, which is the caller's fault and results in a 413, 408 or 400.
+///
+/// Use [`map_error`](crate::server::MappedRouter::map_error) to turn application errors into
+/// problems. To propagate another handler's failure, call [`widen`](Self::widen) before `?`.
 ///
 /// ```
 /// use api::prelude::*;
@@ -38,8 +39,8 @@ type Cause = Box<dyn Error + Send + Sync>;
 /// }
 /// ```
 ///
-/// A function that several handlers call names the problems that it needs, by their type or their
-/// [`status`](crate::server::status). It can be used in every operation that documents them:
+/// A helper shared by several handlers can list the problems it returns as trait bounds, either by
+/// type or by [`status`](crate::server::status). Any operation that documents them can call it:
 ///
 /// ```
 /// # use api::prelude::*;
@@ -53,9 +54,9 @@ type Cause = Box<dyn Error + Send + Sync>;
 /// ```
 #[derive(Debug)]
 pub enum Failure<E> {
-    /// A problem that the operation documents.
+    /// One of the operation's documented problems.
     Problem(E),
-    /// The request violates constraints that the contract leaves to the handler.
+    /// The request violates constraints that the contract leaves for the handler to check.
     Invalid(ConstraintError),
     /// Any other failure.
     Internal(Internal),
@@ -86,10 +87,11 @@ impl<E> From<ConstraintError> for Failure<E> {
 }
 
 impl<E> Failure<E> {
-    /// Turns the failure of one handler into that of another, whose operation documents all of its
-    /// problems too: `self.get_ticket(call, request).await.map_err(Failure::widen)?`.
+    /// Converts another handler's failure for an operation that documents all the same problems:
+    /// `self.get_ticket(call, request).await.map_err(Failure::widen)?`.
     ///
-    /// If it lacks one, or gives it another body, use [`map_problem`](Self::map_problem).
+    /// If the calling operation is missing one of the problems, or declares it with a different
+    /// body, use [`map_problem`](Self::map_problem).
     ///
     /// Your own errors pass through unchanged, and are mapped for the calling operation.
     pub fn widen<F>(self) -> Failure<F>
@@ -99,7 +101,8 @@ impl<E> Failure<E> {
         self.map_problem(E::into_wider)
     }
 
-    /// Converts a problem, and keeps any other failure with its cause and its location.
+    /// Applies a function to the problem, if this is one. Other failures keep their cause and
+    /// source location.
     pub fn map_problem<F>(self, convert: impl FnOnce(E) -> F) -> Failure<F> {
         match self {
             Self::Problem(problem) => Failure::Problem(convert(problem)),
@@ -142,8 +145,8 @@ impl<E> Failure<E> {
     }
 }
 
-/// An internal failure: its cause, and the line that returned it. Functions that document no
-/// problems return it.
+/// An internal error, along with the source location that returned it. This is the error type for
+/// functions with no documented problems.
 pub struct Internal {
     cause: Cause,
     place: &'static Location<'static>,
@@ -157,7 +160,7 @@ impl<C: Into<Cause>> From<C> for Internal {
 }
 
 impl Internal {
-    /// The cause.
+    /// Returns the underlying error.
     pub fn cause(&self) -> &(dyn Error + Send + Sync + 'static) {
         &*self.cause
     }

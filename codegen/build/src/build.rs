@@ -68,7 +68,8 @@ pub struct Build {
     /// Values of `[package]` in TOML, by key.
     pub(crate) package: BTreeMap<String, String>,
     pub(crate) is_sdk: bool,
-    pub(crate) recursive_types: bool,
+    /// The default depends on the sides and the layout.
+    pub(crate) recursive_types: Option<bool>,
     pub(crate) sides: Sides,
     /// The default depends on `is_tolerant`.
     pub(crate) enums: Option<Enums>,
@@ -148,7 +149,7 @@ impl Build {
             layout: Layout::Modules,
             package: BTreeMap::new(),
             is_sdk: false,
-            recursive_types: false,
+            recursive_types: None,
             sides: Sides::Both,
             enums: None,
             is_tolerant: false,

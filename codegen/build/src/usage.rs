@@ -79,7 +79,7 @@ pub(crate) fn check_options(build: &Build, language: Language) -> Result<(), Usa
         ("idempotent", !build.idempotent.is_empty(), &[OpenApi]),
         ("words", !build.naming.words.is_empty(), &[OpenApi]),
         ("keep-repeated-ids", build.naming.keep_repeated_ids.is_some(), &[OpenApi]),
-        ("recursive-types", build.recursive_types, &[OpenApi]),
+        ("recursive-types", build.recursive_types == Some(true), &[OpenApi]),
         ("--interface legacy", build.interface == Interface::Legacy, &[OpenApi, Proto]),
     ];
     if let Some((flag, ..)) =

@@ -75,8 +75,7 @@ pub struct Config {
     #[serde(default, skip_serializing_if = "Paths::is_empty")]
     pub(crate) words: Paths,
     pub(crate) keep_repeated_ids: Option<String>,
-    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
-    pub recursive_types: bool,
+    pub recursive_types: Option<bool>,
     /// Codes of diagnostics.
     #[serde(default, skip_serializing_if = "Paths::is_empty")]
     pub(crate) accept: Paths,
@@ -236,8 +235,8 @@ impl Config {
 
     /// Applies the keys that choose names.
     pub fn with_names(&self, build: Build) -> Build {
-        let build = self.words.0.iter().fold(build, Build::word);
-        let build = if self.recursive_types { build.recursive_types() } else { build };
+        let mut build = self.words.0.iter().fold(build, Build::word);
+        build.recursive_types = self.recursive_types.or(build.recursive_types);
         self.keep_repeated_ids.iter().fold(build, Build::keep_repeated_ids)
     }
 

@@ -273,7 +273,7 @@ fn lower(
     }
     let (mut lowered, mut diagnostics) = lower_with_options(resolver, &settings, &options);
     if let Some(Lowered { contract, .. }) = &lowered
-        && (build.recursive_types || !unrolled::has_workaround(build))
+        && unrolled::wants_recursive_types(build)
         && unrolled::breaks_client(contract, &diagnostics, &options, build.sides)
     {
         options.finite_cycles = true;

@@ -3,7 +3,8 @@
 //! A `v4` client requires its requests and errors to be `Send`, and rustc can't prove that for a
 //! hundred nested types within its default limit. A crate that can't be built without that client
 //! gets finite types. Programs may depend on the unrolled types of any other crate, so it keeps
-//! them and gets a higher limit, unless it sets `recursive-types`. `init` sets that for new crates.
+//! them and gets a higher limit. `recursive-types` overrides either default, and `init` enables it
+//! for new crates.
 
 use std::collections::HashSet;
 
@@ -21,16 +22,21 @@ impl Build {
     /// to itself (CP1152), if a `v4` client uses it in a request or an error.
     #[must_use]
     pub fn recursive_types(mut self) -> Self {
-        self.recursive_types = true;
+        self.recursive_types = Some(true);
         self
     }
+}
+
+/// Returns the `recursive-types` setting, or its default for this kind of crate.
+pub(super) fn wants_recursive_types(build: &Build) -> bool {
+    build.recursive_types.unwrap_or_else(|| !has_workaround(build))
 }
 
 /// Returns true if a program can use the unrolled types even though they break the client.
 ///
 /// It can disable the `client` feature of a crate with both sides, or some of an SDK's tags. With a
 /// build script, it can raise its own `recursion_limit`.
-pub(super) fn has_workaround(build: &Build) -> bool {
+fn has_workaround(build: &Build) -> bool {
     // `check` and `publish` also use the module layout, but report on a generated crate.
     let is_build_script = build.layout == Layout::Modules && !build.is_judged;
     build.sides == Sides::Both || build.is_sdk || is_build_script

@@ -55,7 +55,7 @@ pub(crate) fn run(arguments: &Init) -> Result<ExitStatus, String> {
         return Ok(ExitStatus::Failure);
     };
     // Few contracts need the key, so it's only saved if it had an effect.
-    target.config.recursive_types = generation.uses_recursive_types();
+    target.config.recursive_types = generation.uses_recursive_types().then_some(true);
 
     let mut changes = Changes::default();
     let import_notes = if is_copied {

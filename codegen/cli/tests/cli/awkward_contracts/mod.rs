@@ -229,6 +229,22 @@ fn only_a_new_service_gets_recursive_types() {
 }
 
 #[test]
+fn a_client_can_keep_its_unrolled_types() {
+    let root = package("self-refining-client");
+    write_if_changed(&root.join("openapi.json"), &documents::self_refining().to_string());
+    let options = "document = '../openapi.json'\ninterface = 'v4'\nonly = 'client'\n";
+    for (line, is_unrolled) in [("", false), ("recursive-types = false", true)] {
+        write_if_changed(&root.join("api/counterpart.toml"), &format!("{options}{line}"));
+
+        run(&root, "generate --output api", 0);
+
+        assert_eq!(read(&root, "api/src/types.rs").contains("CategoryParent99"), is_unrolled);
+        assert_eq!(read(&root, "api/src/lib.rs").contains("recursion_limit"), is_unrolled);
+        assert_eq!(run(&root, "check", 0).contains("CP1152"), is_unrolled);
+    }
+}
+
+#[test]
 fn an_existing_crate_is_told_about_the_recursion_limit_until_it_has_it() {
     const LINE: &str = "#![recursion_limit = \"256\"]";
     let root = package("ring-existing");

@@ -7,9 +7,11 @@ use counterpart_diagnostic::Diagnostics;
 use counterpart_document::resolve::Resolver;
 use counterpart_emit::{Enums, Evolution, Interface, Layout, Options, Settings, Sides};
 use counterpart_model::Contract;
+use counterpart_model::runtime::TargetRuntime;
 use counterpart_openapi::{Naming, PageOptions, Selection};
 use counterpart_proto::Include;
 
+use crate::config::OlderRuntime;
 use crate::language::Language;
 use crate::own_types::{self, OwnTypes};
 use crate::product::{Generation, Stage};
@@ -65,6 +67,7 @@ pub struct Build {
     pub(crate) version: Option<String>,
     pub(crate) kubernetes_version: Option<counterpart_crd::KubernetesVersion>,
     pub(crate) layout: Layout,
+    pub(crate) older_runtime: Option<OlderRuntime>,
     /// Values of `[package]` in TOML, by key.
     pub(crate) package: BTreeMap<String, String>,
     pub(crate) is_sdk: bool,
@@ -147,6 +150,7 @@ impl Build {
             version: None,
             kubernetes_version: None,
             layout: Layout::Modules,
+            older_runtime: None,
             package: BTreeMap::new(),
             is_sdk: false,
             recursive_types: None,
@@ -506,7 +510,13 @@ impl Build {
         settings.schema_types = self.own.schema_types();
         settings.derives.clone_from(&self.own.derives);
         settings.schema_derives.clone_from(&self.own.schema_derives);
+        settings.runtime = self.target_runtime();
         settings
+    }
+
+    pub(crate) fn target_runtime(&self) -> TargetRuntime {
+        let older = self.older_runtime.as_ref();
+        older.map_or(TargetRuntime::Current, |older| TargetRuntime::Pinned(older.release))
     }
 
     pub(crate) fn options(&self, evolution: Option<Evolution>) -> Options {

@@ -8,8 +8,8 @@ use counterpart_diagnostic::render::{self, Style};
 
 use crate::build::Build;
 use crate::config::{
-    PinChange, SavedCrate, mixed_runtimes_warning, runtime_warning, saved_crates,
-    source_of_this_library,
+    PinChange, SavedCrate, check_saved_runtimes, mixed_runtimes_warning, runtime_warning,
+    saved_crates, source_of_this_library,
 };
 use crate::product::Product;
 use crate::write::{self, File};
@@ -21,7 +21,8 @@ use crate::write::{self, File};
 /// ignores, and the folders in `exclude` of `[workspace.metadata.counterpart]`. A crate whose
 /// options name no `runtime` keeps the folder or git revision in its `Cargo.toml`; a version
 /// becomes that of this library. [`diagnostics`](GeneratedWorkspace::diagnostics) warns if that
-/// runtime may be older than this library, or if the workspace has several runtimes.
+/// runtime may be older than this library, or if the workspace has several runtimes. If the runtime
+/// is known to be older, additions that need a newer one are omitted.
 ///
 /// ```no_run
 /// let workspace = counterpart_build::generate_workspace(".")?;
@@ -35,9 +36,14 @@ use crate::write::{self, File};
 /// There is no workspace, it has no `counterpart.toml`, or one of its folders cannot be read. A
 /// broken contract does not keep the others from being generated; the methods of the result report
 /// it.
+///
+/// It also fails if a crate's runtime is too old for code that can't be omitted. The message has
+/// the command that moves the runtime.
 pub fn generate_workspace(folder: impl AsRef<Path>) -> Result<GeneratedWorkspace, WorkspaceError> {
     let found = saved_crates(folder.as_ref()).map_err(WorkspaceError)?;
     let generator = source_of_this_library(folder.as_ref());
+    check_saved_runtimes(&found, &generator).map_err(WorkspaceError)?;
+
     let mut workspace =
         GeneratedWorkspace { crates: Vec::new(), notes: Vec::new(), warnings: Vec::new() };
     let mut changes = Vec::new();

@@ -64,6 +64,7 @@ pub(crate) fn note_earlier_interface(format: Format) {
 }
 
 fn generate_all(crates: &[SavedCrate], arguments: &Generate) -> Result<ExitStatus, String> {
+    config::check_saved_runtimes(crates, &installation::generator())?;
     project::for_each_crate(crates, "generating", |saved| {
         let config = project::owner_in(&saved.folder, arguments.format)?.map(|owner| owner.options);
         generate_crate(&Target::of_saved(saved, config.unwrap_or_default())?, arguments, &|| ())

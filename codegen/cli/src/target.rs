@@ -66,6 +66,7 @@ impl Target {
         }
 
         let build = for_crate(config::with_options(build, &options)?, package)?;
+        let build = config::with_pinned_runtime(build, &folder);
         Ok(Self { folder, build, config: options, is_new })
     }
 
@@ -100,6 +101,8 @@ impl Target {
         }
         let product = generation.product();
         if !product.has_errors() {
+            let generator = installation::generator();
+            config::check_runtime(&self.build, &self.folder, &product.files, &generator)?;
             return Ok(Some(generation));
         }
 

@@ -52,7 +52,7 @@ pub fn emit_for_version(
     let taken: Vec<&str> = earlier.iter().map(|kind| kind.module.as_str()).collect();
     let tree = v2::Tree::new(&resources, &copies, &taken);
 
-    let mut files = tree.files(&header);
+    let mut files = tree.files(&header, model.runtime);
     files.extend(earlier.iter().flat_map(v1::Kind::files));
     let definitions = if resources.is_empty() { String::new() } else { definitions(&copies) };
     if let Some(package) = package {

@@ -1,6 +1,7 @@
 //! The files of a contract.
 
 use counterpart_model::interface::Difference;
+use counterpart_model::runtime::TargetRuntime;
 use counterpart_model::{Contract, Node, Type};
 
 use crate::arrange::{arrange_for, loose_objects};
@@ -80,6 +81,7 @@ pub fn emit_with_outline(
         enums: options.enums,
         interface,
         sides: options.sides,
+        runtime: settings.runtime,
         is_sdk: settings.is_sdk,
         features,
     };
@@ -139,6 +141,7 @@ pub(crate) fn only_types(contract: &Contract, header: &str, serde: Serde) -> Vec
         enums: Enums::Closed,
         interface: Interface::V1,
         sides: Sides::Both,
+        runtime: TargetRuntime::Current,
         is_sdk: false,
         features: None,
     };

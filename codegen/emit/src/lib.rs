@@ -54,6 +54,8 @@ mod page;
 mod patterns;
 mod prelude;
 mod print;
+#[doc(hidden)]
+pub mod required_runtime;
 pub mod rpc;
 mod scope;
 mod sdk;

@@ -5,6 +5,7 @@ use std::collections::BTreeSet;
 use std::rc::Rc;
 
 use counterpart_model::interface::Difference;
+use counterpart_model::runtime::TargetRuntime;
 use counterpart_model::{
     Contract, Definition, Format, IntegerRepr, Map, Pattern, Shape, Text, Tuple, Type, TypeId,
 };
@@ -32,6 +33,8 @@ pub(crate) struct Scope<'a> {
     pub contract: &'a Contract,
     pub interface: Interface,
     pub sides: Sides,
+    /// Only set in the `operations` and `problem` modules. Elsewhere, ask `Modules`.
+    pub runtime: TargetRuntime,
     pub is_sdk: bool,
     /// The path of definitions: `types::`, or nothing inside that module.
     prefix: &'static str,
@@ -68,6 +71,7 @@ impl<'a> Scope<'a> {
             contract,
             interface: Interface::default(),
             sides: Sides::default(),
+            runtime: TargetRuntime::Current,
             is_sdk: false,
             prefix,
             declared,

@@ -35,10 +35,26 @@ macro_rules! capabilities {
 }
 
 capabilities! {
+    // The `counterpart-kube` crate.
+
+    /// Doc comments on the variants in `enumeration!`.
+    KubeVariantDocs = Release(0, 1, 6),
+
     // The `counterpart` crate.
+
+    /// `json_kind` on parameters and multipart parts.
+    JsonKinds = Release(0, 1, 5),
+    /// Setters in `constructor!`.
+    ProblemSetters = Release(0, 1, 5),
+    /// `Kind::Commaless`.
+    CommalessKind = Release(0, 1, 6),
+    /// `Kind::Enclosing`.
+    EnclosingKind = Release(0, 1, 6),
 
     // The `counterpart-grpc` crate.
 
+    /// `Checker::missing_one_among`, which lists the fields of a required `oneof`.
+    OneofFieldNames = Release(0, 1, 5),
     /// The `metrics` feature.
     GrpcMetrics = Release(0, 1, 7),
     /// The `standard::upstream` module, and deadline and token forwarding in both runtimes.

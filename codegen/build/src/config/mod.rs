@@ -6,6 +6,8 @@
 
 mod choices;
 mod input;
+mod lock_file;
+mod older_runtime;
 mod own_types;
 mod owner;
 mod package;
@@ -27,12 +29,14 @@ use toml::de::DeTable;
 
 pub use self::choices::{ClientInterface, EnumKind, InterfaceName, Side};
 pub use self::input::{Contract, Inputs, for_inspection, with_options};
+pub(crate) use self::older_runtime::OlderRuntime;
+pub use self::older_runtime::with_pinned_runtime;
 use self::own_types::Choice;
 pub use self::owner::{Owner, owners, owners_in_workspace};
 pub use self::package::{for_crate, package_name};
 pub use self::pages::SavedPages;
 pub(crate) use self::pairing::source_of_this_library;
-pub use self::pairing::{names_version, runtime_warning};
+pub use self::pairing::{check_runtime, check_saved_runtimes, names_version, runtime_warning};
 pub(crate) use self::path::with_stored_name;
 pub use self::path::{relative, shell_word};
 pub use self::pins::{PinChange, mixed_runtimes_warning};

@@ -1,20 +1,23 @@
-//! Warns of a runtime that may be older than the generator.
-//!
-//! Generated code calls what the runtime of the same commit has. With an earlier one, it lacks the
-//! fixes since, or does not compile.
+//! Warns of a runtime that may be older than the generator, and refuses one that is too old.
 
 use std::path::Path;
 use std::process::Command;
 
+use counterpart_emit::required_runtime::{may_be_too_old, required_release};
 use semver::{Version, VersionReq};
 
+use super::lock_file::{Locked, locked_packages};
 use super::path::is_same_file;
 use super::runtime::named_release;
 use super::saved_crate::RUNTIMES;
-use super::{Config, FILE, RuntimeSource, shell_word};
+use super::{Config, FILE, OlderRuntime, PinChange, RuntimeSource, SavedCrate, shell_word};
+use crate::write::File;
 use crate::{Build, Layout, Runtime};
 
-const OWN_VERSION: &str = env!("CARGO_PKG_VERSION");
+pub(super) const OWN_VERSION: &str = env!("CARGO_PKG_VERSION");
+
+/// The instruction that moves a runtime from the registry.
+const UPDATE: &str = "run `cargo update`, and regenerate";
 
 /// The warning for a crate in `folder`, with its help in a second line. `generator` is the source
 /// of the program that generates the crate.
@@ -24,23 +27,29 @@ pub fn runtime_warning(build: &Build, folder: &Path, generator: &RuntimeSource) 
         return None;
     }
 
+    let headline = format!("the runtime of `{}` is not that of the generator", folder.display());
+    if let Some(older) = &build.older_runtime {
+        return Some(format!(
+            "{headline}, but {}; the crate may lack fixes, and additions that need a newer runtime \
+             are omitted\n  help: {}",
+            older.description(),
+            older.remedies(folder, generator)
+        ));
+    }
+
     let locked = Locked::find(folder, &RUNTIMES.map(|(name, _)| name));
     let (found, help) = match &package.runtime {
-        Runtime::Workspace => return None,
+        Runtime::Workspace | Runtime::Path(_) => return None,
         Runtime::Version(requirement) => {
-            let version = locked.filter(|locked| locked.repository.is_none())?.version;
+            let version = locked.filter(|locked| locked.repository().is_none())?.version;
             // Otherwise cargo chooses a later version by itself.
             let stays = VersionReq::parse(requirement).ok()?.matches(&version);
             let found = format!("version {version}, which `Cargo.lock` names");
-            (stays && is_older(&version)).then(|| (found, "run `cargo update`".to_owned()))?
-        }
-        Runtime::Path(path) => {
-            let version = version_in(&folder.join(path)).filter(is_older)?;
-            let pinned = RuntimeSource::Folder(folder.join(path));
-            (format!("version {version} in `{path}`"), remedies(folder, &pinned, generator))
+            (stays && is_older(&version)).then(|| (found, UPDATE.to_owned()))?
         }
         Runtime::Git { url, revision: Some(revision) } => {
-            let locked = locked.filter(|locked| locked.is_for(revision));
+            let locked =
+                locked.filter(|locked| locked.is_from_git(&format!("{url}?rev={revision}")));
             if is_of_generator(revision, locked.as_ref(), generator) {
                 return None;
             }
@@ -48,7 +57,7 @@ pub fn runtime_warning(build: &Build, folder: &Path, generator: &RuntimeSource) 
             (format!("the revision `{revision}`"), remedies(folder, &pinned, generator))
         }
         Runtime::Git { url, revision: None } => {
-            let locked = locked?;
+            let locked = locked.filter(|locked| locked.is_from_git(url))?;
             let commit = locked.commit()?;
             if is_of_generator(commit, Some(&locked), generator) {
                 return None;
@@ -59,10 +68,77 @@ pub fn runtime_warning(build: &Build, folder: &Path, generator: &RuntimeSource) 
         }
     };
     Some(format!(
-        "the runtime of `{}` is not that of the generator, but {found}; the crate may lack fixes, \
-         or fail to compile\n  help: {help}",
-        folder.display()
+        "{headline}, but {found}; the crate may lack fixes, or fail to compile\n  help: {help}"
     ))
+}
+
+/// Fails if writing `files` to `folder` would add code that the crate's runtime can't compile.
+pub fn check_runtime(
+    build: &Build,
+    folder: &Path,
+    files: &[File],
+    generator: &RuntimeSource,
+) -> Result<(), String> {
+    let Some(older) = doubtful_runtime(build) else { return Ok(()) };
+    // A project that already has such code may build without the feature that enables it.
+    let keeps_pin = PinChange::find(folder, files).is_none();
+    let added = files.iter().filter_map(|file| {
+        let required = required_release(file).filter(|required| *required > older.release)?;
+        let text = std::fs::read_to_string(folder.join(&file.path)).unwrap_or_default();
+        let before = required_release(&File { path: file.path.clone(), text });
+        (!keeps_pin || before < Some(required)).then_some(required)
+    });
+    let Some(required) = added.max() else { return Ok(()) };
+
+    Err(format!(
+        "the code for `{}` needs runtime {required} or later, but the crate uses {}; nothing was \
+         written\n  help: {}",
+        folder.display(),
+        older.description(),
+        older.remedies(folder, generator)
+    ))
+}
+
+/// Runs [`check_runtime`] for all crates. Call it before writing any, since crates that share types
+/// have to be regenerated together. Other errors are left for that run to report.
+pub fn check_saved_runtimes(
+    crates: &[SavedCrate],
+    generator: &RuntimeSource,
+) -> Result<(), String> {
+    let mut refusals = Vec::new();
+    for saved in crates {
+        if let Ok(build) = saved.build()
+            && doubtful_runtime(&build).is_some()
+            && let Ok(generation) = build.generate(&mut |_| ())
+        {
+            let files = &generation.product().files;
+            refusals.extend(check_runtime(&build, &saved.folder, files, generator).err());
+        }
+    }
+    if refusals.is_empty() { Ok(()) } else { Err(refusals.join("\n")) }
+}
+
+/// The build's runtime, if it's too old for some contracts.
+fn doubtful_runtime(build: &Build) -> Option<&OlderRuntime> {
+    build.older_runtime.as_ref().filter(|older| may_be_too_old(older.release))
+}
+
+impl OlderRuntime {
+    fn description(&self) -> String {
+        if self.first_step.is_some() || matches!(self.source, RuntimeSource::Version(_)) {
+            return format!("version {}", self.release);
+        }
+        format!("version {} in `{}`", self.release, String::from(self.source.clone()))
+    }
+
+    fn remedies(&self, folder: &Path, generator: &RuntimeSource) -> String {
+        match (&self.first_step, &self.source) {
+            (None, RuntimeSource::Version(_)) => UPDATE.to_owned(),
+            (Some(first), RuntimeSource::Version(_)) => format!("{first}, then {UPDATE}"),
+            (None, source) => remedies(folder, source, generator),
+            (Some(first), _) => format!("{first}, then {}", upgrade_step(folder, generator)),
+        }
+    }
 }
 
 /// Returns true if the crate of a build takes its runtime from the registry.
@@ -75,7 +151,7 @@ pub fn names_version(build: &Build) -> bool {
 pub(crate) fn source_of_this_library(folder: &Path) -> RuntimeSource {
     let locked = Locked::find(folder, &[env!("CARGO_PKG_NAME")]);
     let of_git = locked.as_ref().and_then(|locked| {
-        let url = locked.repository.as_ref()?.split(['?', '#']).next()?.to_owned();
+        let url = locked.repository()?.split(['?', '#']).next()?.to_owned();
         Some(RuntimeSource::Git { url, revision: locked.commit().map(str::to_owned) })
     });
     let checkout = Path::new(env!("CARGO_MANIFEST_DIR")).with_file_name("runtime");
@@ -131,9 +207,9 @@ pub(super) fn is_locked_to_registry(folder: &Path, name: &str) -> bool {
     })
 }
 
-/// Both ways to make the runtime and the generator match: move one, or move the other.
-fn remedies(folder: &Path, pinned: &RuntimeSource, generator: &RuntimeSource) -> String {
-    let step = match generator {
+/// The instruction that moves the crate in `folder` to the generator's runtime.
+fn upgrade_step(folder: &Path, generator: &RuntimeSource) -> String {
+    match generator {
         // A copy of the command knows only its version, which crates.io may not have.
         RuntimeSource::Version(_) => {
             let placeholder = RuntimeSource::Git { url: "URL#COMMIT".to_owned(), revision: None };
@@ -141,7 +217,12 @@ fn remedies(folder: &Path, pinned: &RuntimeSource, generator: &RuntimeSource) ->
             format!("{step}, filling in the git URL and commit of version {OWN_VERSION}")
         }
         _ => regeneration_step(folder, generator),
-    };
+    }
+}
+
+/// Both ways to make the runtime and the generator match: move one, or move the other.
+fn remedies(folder: &Path, pinned: &RuntimeSource, generator: &RuntimeSource) -> String {
+    let step = upgrade_step(folder, generator);
     let mut help = format!("to move the crate to the generator's runtime, {step}");
     if let Ok(install) = pinned.install_command(Path::new(".")) {
         help += &format!("\n  help: to keep its runtime, run `{install}`, and regenerate");
@@ -174,58 +255,10 @@ fn checked_out_commit(folder: &Path) -> Option<String> {
     output.status.success().then(|| String::from_utf8_lossy(&output.stdout).trim().to_owned())
 }
 
-fn is_older(version: &Version) -> bool {
+pub(super) fn is_older(version: &Version) -> bool {
     Version::parse(OWN_VERSION).is_ok_and(|own| *version < own)
-}
-
-/// The version of the crate in a folder, which can inherit it from its workspace.
-fn version_in(folder: &Path) -> Option<Version> {
-    let folder = folder.canonicalize().ok()?;
-    let mut manifests = folder.ancestors().filter_map(|above| table(&above.join("Cargo.toml")));
-    manifests.find_map(|manifest| {
-        let package = manifest.get("workspace").and_then(|workspace| workspace.get("package"));
-        let package = package.or(manifest.get("package"))?;
-        Version::parse(package.get("version")?.as_str()?).ok()
-    })
 }
 
 pub(super) fn table(file: &Path) -> Option<toml::Table> {
     std::fs::read_to_string(file).ok()?.parse().ok()
-}
-
-/// The packages in the nearest `Cargo.lock`.
-fn locked_packages(folder: &Path) -> Option<Vec<toml::Value>> {
-    let folder = std::path::absolute(folder).ok()?;
-    let lock = folder.ancestors().find_map(|above| table(&above.join("Cargo.lock")))?;
-    lock.get("package")?.as_array().cloned()
-}
-
-/// A package in `Cargo.lock`.
-struct Locked {
-    version: Version,
-    /// `https://git.example/counterpart?rev=v0.1.3#3f2a…`
-    repository: Option<String>,
-}
-
-impl Locked {
-    /// The oldest package with one of these names, in the nearest lock file.
-    fn find(folder: &Path, names: &[&str]) -> Option<Self> {
-        let packages = locked_packages(folder)?.into_iter().filter_map(|package| {
-            let text = |key: &str| package.get(key)?.as_str();
-            text("name").filter(|name| names.contains(name))?;
-            let repository = text("source").and_then(|source| source.strip_prefix("git+"));
-            let version = Version::parse(text("version")?).ok()?;
-            Some(Self { version, repository: repository.map(str::to_owned) })
-        });
-        packages.min_by(|one, other| one.version.cmp(&other.version))
-    }
-
-    fn commit(&self) -> Option<&str> {
-        Some(self.repository.as_ref()?.rsplit_once('#')?.1)
-    }
-
-    /// Returns false if the manifest has changed since cargo wrote the lock file.
-    fn is_for(&self, revision: &str) -> bool {
-        self.repository.as_ref().is_some_and(|source| source.contains(&format!("?rev={revision}#")))
-    }
 }

@@ -5,9 +5,12 @@
 
 use std::path::{Path, PathBuf};
 
+use semver::VersionReq;
 use toml::{Table, Value};
 
-use super::pairing::{is_locked_to_registry, is_source_of_generator, regeneration_step, table};
+use super::pairing::{
+    OWN_VERSION, is_locked_to_registry, is_source_of_generator, regeneration_step, table,
+};
 use super::path::resolve;
 use super::saved_crate::RUNTIMES;
 use super::{Config, FILE, RuntimeSource, Workspace, relative, shell_word};
@@ -90,6 +93,35 @@ pub fn mixed_runtimes_warning(
     Some(warning)
 }
 
+/// Finds a handwritten requirement on one of `packages` that excludes the generator's version, such
+/// as `=0.1.6`, and returns it with its file. Cargo selects one version for the whole workspace.
+pub(super) fn capping_requirement(
+    folder: &Path,
+    packages: &[&str],
+) -> Option<(VersionReq, String)> {
+    let own = OWN_VERSION.parse().ok()?;
+    let mut pins = workspace_pins(folder)?;
+    pins.retain(|pin| pin.origin != Origin::Generator && packages.contains(&pin.package.as_str()));
+    pins.iter().find_map(|pin| match &pin.source {
+        RuntimeSource::Version(cap) if !cap.matches(&own) => Some((cap.clone(), pin.file())),
+        _ => None,
+    })
+}
+
+/// The source of a manifest entry. A tag or branch becomes the URL's query, as in `Cargo.lock`.
+pub(super) fn dependency_source(entry: &Value) -> Option<RuntimeSource> {
+    let text = |key: &str| entry.get(key)?.as_str();
+    if let Some(url) = text("git") {
+        let query = |key| Some(format!("{url}?{key}={}", text(key)?));
+        let url = query("tag").or_else(|| query("branch")).unwrap_or_else(|| url.to_owned());
+        Some(RuntimeSource::Git { url, revision: text("rev").map(str::to_owned) })
+    } else if let Some(path) = text("path") {
+        Some(RuntimeSource::Folder(path.into()))
+    } else {
+        Some(RuntimeSource::Version(entry.as_str().or(text("version"))?.parse().ok()?))
+    }
+}
+
 /// The distinct sources of the generated crates, or else the source of a handwritten dependency.
 fn suggested_sources(pins: &[Pin]) -> Vec<RuntimeSource> {
     let mut candidates = pins.iter().filter(|pin| pin.can_be_suggested());
@@ -130,21 +162,14 @@ enum Origin {
 
 impl Pin {
     fn parse(folder: &Path, key: &str, entry: &Value, origin: Origin) -> Option<Self> {
-        let text = |key: &str| entry.get(key)?.as_str();
-        let package = text("package").unwrap_or(key);
+        let package = entry.get("package").and_then(Value::as_str).unwrap_or(key);
         let (package_suffix, runtime_suffix) = path_suffixes(package)?;
 
-        let source = if let Some(url) = text("git") {
-            let query = |key| Some(format!("{url}?{key}={}", text(key)?));
-            let url = query("tag").or_else(|| query("branch")).unwrap_or_else(|| url.to_owned());
-            RuntimeSource::Git { url, revision: text("rev").map(str::to_owned) }
-        } else if let Some(path) = text("path") {
-            let runtime = path.trim_end_matches('/').strip_suffix(package_suffix)?.to_owned()
-                + runtime_suffix;
-            RuntimeSource::Folder(shortened(&resolve(&folder.join(runtime)).ok()?))
-        } else {
-            RuntimeSource::Version(entry.as_str().or(text("version"))?.parse().ok()?)
-        };
+        let mut source = dependency_source(entry)?;
+        if let RuntimeSource::Folder(path) = &mut source {
+            let prefix = path.to_str()?.trim_end_matches('/').strip_suffix(package_suffix)?;
+            *path = shortened(&resolve(&folder.join(format!("{prefix}{runtime_suffix}"))).ok()?);
+        }
         Some(Self {
             folder: shortened(folder),
             key: key.to_owned(),
@@ -333,7 +358,7 @@ fn path_suffixes(package: &str) -> Option<(&'static str, &'static str)> {
 }
 
 /// The location and revision by which Cargo tells sources apart.
-fn cargo_source(source: &RuntimeSource) -> (&str, Option<&str>) {
+pub(super) fn cargo_source(source: &RuntimeSource) -> (&str, Option<&str>) {
     match source {
         RuntimeSource::Version(_) => ("crates-io", None),
         RuntimeSource::Git { url, revision } => (canonical_url(url), revision.as_deref()),
@@ -341,10 +366,10 @@ fn cargo_source(source: &RuntimeSource) -> (&str, Option<&str>) {
     }
 }
 
-fn canonical_url(url: &str) -> &str {
+pub(super) fn canonical_url(url: &str) -> &str {
     url.trim_end_matches('/').trim_end_matches(".git")
 }
 
-fn shortened(path: &Path) -> PathBuf {
+pub(super) fn shortened(path: &Path) -> PathBuf {
     relative(path, Path::new(".")).map_or_else(|_| path.to_owned(), PathBuf::from)
 }

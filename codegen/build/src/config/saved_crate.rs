@@ -2,11 +2,12 @@
 
 use std::path::{Path, PathBuf};
 
+use super::older_runtime::{is_held_back, with_pinned_runtime};
 use super::{
     ClientInterface, Config, Contract, FILE, Inputs, for_crate, package_name, relative,
     with_options,
 };
-use crate::{Build, Membership, Package, Runtime};
+use crate::{Build, Language, Membership, Package, Runtime};
 
 /// The packages of the runtime, with what their folders add to that of `counterpart`. That one is
 /// last, because the user can add it to a crate for protos.
@@ -45,13 +46,11 @@ impl SavedCrate {
         let language = build.language()?;
         let runtime = match saved.runtime.clone() {
             Some(source) => source.in_folder(folder).dependency(folder, language)?,
-            None => present_runtime(folder, &saved)?,
+            None => present_runtime(folder, &saved, language)?,
         };
         let name = saved.name.as_ref().unwrap_or(&self.default_name).clone();
-        for_crate(
-            with_options(build, &saved)?,
-            Package { name, runtime, membership: Membership::Plain },
-        )
+        let package = Package { name, runtime, membership: Membership::Plain };
+        Ok(with_pinned_runtime(for_crate(with_options(build, &saved)?, package)?, folder))
     }
 }
 
@@ -60,9 +59,10 @@ impl SavedCrate {
 /// The default of `counterpart generate` is the source that the command was installed from. The
 /// library has no such source, and it differs between the members of a team, so every run would
 /// change the manifest.
-fn present_runtime(folder: &Path, saved: &Config) -> Result<Runtime, String> {
+fn present_runtime(folder: &Path, saved: &Config, language: Language) -> Result<Runtime, String> {
     let manifest = std::fs::read_to_string(folder.join("Cargo.toml")).unwrap_or_default();
     match runtime_in(&manifest) {
+        Some(Runtime::Version(_)) if !is_held_back(folder, language) => Ok(own_version()),
         Some(runtime) => Ok(runtime),
         // A client of progenitor does not depend on the runtime.
         None if saved.client.is_some_and(|client| client != ClientInterface::Counterpart) => {
@@ -86,7 +86,7 @@ fn runtime_in(manifest: &str) -> Option<Runtime> {
         .and_then(|path| path.strip_suffix(suffix).map(str::to_owned))
         .map(Runtime::Path);
     let repository = text("git").map(|url| Runtime::Git { url, revision: text("rev") });
-    folder.or(repository).or_else(|| text("version").map(|_| own_version()))
+    folder.or(repository).or_else(|| text("version").map(Runtime::Version))
 }
 
 /// Generated code needs the runtime of its generator, so the version in a manifest rises with an
@@ -107,7 +107,7 @@ mod tests {
             revision: Some("3f2a".to_owned()),
         });
         let cases = [
-            ("counterpart = { version = '0.1.0' }", Some(own_version())),
+            ("counterpart = { version = '0.1.0' }", Some(Runtime::Version("0.1.0".to_owned()))),
             ("counterpart = { version = '0.1', path = '../runtime' }", folder.clone()),
             (
                 "counterpart-kube-any-version = { path = '../runtime-kube/any-version' }",

@@ -90,6 +90,12 @@ impl Workspace {
     }
 }
 
+/// The root of the workspace around a directory, which doesn't have to exist yet.
+pub(super) fn root_around(folder: &Path) -> Option<PathBuf> {
+    let folder = super::path::resolve(folder).ok()?;
+    workspace_root(&folder).ok().map(|(root, _)| root.to_owned())
+}
+
 /// The nearest folder whose manifest has `[workspace]`, and else that of the outermost package.
 ///
 /// Cargo cannot be asked, because it fails as long as a member is not generated.

@@ -93,6 +93,7 @@ impl Stages for Definitions {
 
     fn emit(&mut self, build: &Build, options: &Options, product: &mut Product) -> Outline {
         let version = build.kubernetes_version.unwrap_or_default();
+        self.0.runtime = build.target_runtime();
         product.files = counterpart_crd::emit_for_version(
             &self.0,
             options,

@@ -112,7 +112,7 @@ impl Stages for Protos {
     }
 
     fn emit(&mut self, build: &Build, options: &Options, product: &mut Product) -> Outline {
-        let contract = self.0.contract();
+        let contract = &Contract { runtime: build.target_runtime(), ..self.0.contract().clone() };
         let descriptors = self.0.descriptors();
         let input = rpc::Input { contract, descriptors, options: &with_grpc_runtime(options) };
         let (files, outline) =

@@ -94,7 +94,7 @@ pub(crate) fn complete_manifest(build: &Build, generation: &mut Generation) {
         if !build.package.contains_key("include") {
             manifest.set("package", "include", include);
         }
-        add_runtime_version(&mut manifest);
+        add_runtime_version(build, &mut manifest);
         generation.publishing_notes = notes::publishing_notes(&manifest.parsed());
     }
     file.text = manifest.text();
@@ -120,13 +120,18 @@ fn packaged_paths(generated: &[File]) -> Vec<String> {
 
 /// A package takes its dependencies from the registry, so cargo refuses one that has only a folder
 /// or a git repository.
-fn add_runtime_version(manifest: &mut ManifestText) {
+fn add_runtime_version(build: &Build, manifest: &mut ManifestText) {
+    // Cargo also checks the version against the directory or repository.
+    let version = match &build.older_runtime {
+        Some(older) => older.release.to_string(),
+        None => env!("CARGO_PKG_VERSION").to_owned(),
+    };
     for line in manifest.lines_mut("dependencies") {
         let Some((name, source)) = line.split_once(" = { ") else { continue };
         if RUNTIMES.contains(&name)
             && (source.starts_with("path = ") || source.starts_with("git = "))
         {
-            *line = format!("{name} = {{ version = \"{}\", {source}", env!("CARGO_PKG_VERSION"));
+            *line = format!("{name} = {{ version = \"{version}\", {source}");
         }
     }
 }

@@ -72,6 +72,7 @@ fn create_service(arguments: &New) -> Result<ExitStatus, String> {
     let build = given.map_or_else(|| example(folder).map_err(fault), Ok)?;
     // The service has its own history. Only the present version of the contract is copied.
     let build = for_crate(build.interface(service.interface).published(Vec::new()), package)?;
+    let build = config::with_pinned_runtime(build, &folder.join(API));
     let generation = report::with_progress(&build)?;
     report::print(&generation, arguments.format);
     let product = generation.product();

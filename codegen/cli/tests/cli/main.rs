@@ -16,6 +16,7 @@ mod init;
 mod losses;
 mod mock;
 mod names;
+mod older_runtimes;
 mod overlay_scope;
 mod own_types;
 mod pages;

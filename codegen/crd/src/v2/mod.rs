@@ -14,6 +14,7 @@ mod types;
 use std::collections::{BTreeMap, BTreeSet};
 
 use counterpart_emit::File;
+use counterpart_model::runtime::TargetRuntime;
 use counterpart_openapi::identifiers::{self, Candidates};
 
 use crate::definition::Definition;
@@ -97,7 +98,7 @@ impl<'m> Tree<'m> {
     }
 
     /// All files below the root module.
-    pub(crate) fn files(&self, header: &str) -> Vec<File> {
+    pub(crate) fn files(&self, header: &str, runtime: TargetRuntime) -> Vec<File> {
         let mut files = Vec::new();
         for of_group in self.leaves.chunk_by(|one, other| one.group == other.group) {
             let mut versions = String::new();
@@ -130,7 +131,7 @@ impl<'m> Tree<'m> {
         files.extend(self.leaves.iter().map(
             |Leaf { resource, group, version, module, name, .. }| File {
                 path: format!("{group}/{version}/{module}.rs"),
-                text: print::module(*resource, name),
+                text: print::module(*resource, name, runtime),
             },
         ));
         files

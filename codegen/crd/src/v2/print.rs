@@ -3,6 +3,7 @@
 use std::collections::{BTreeSet, HashMap};
 
 use counterpart_emit::doc_comment;
+use counterpart_model::runtime::{Capability, TargetRuntime};
 use counterpart_openapi::identifiers;
 
 use super::types::{Declared, Field, Presence, Shape, Type, Types};
@@ -21,12 +22,16 @@ pub(super) fn file_head(title: &str, header: &str) -> String {
 }
 
 /// The text of the file. `name` is the struct of the kind.
-pub(super) fn module(resource: Resource<'_>, name: &str) -> String {
+pub(super) fn module(resource: Resource<'_>, name: &str, runtime: TargetRuntime) -> String {
     let Definition { group, kind, .. } = resource.copied.definition;
     let types = Types::new(&resource.version.schema, name);
     let names = names::of_types(&types.declared, name);
-    let mut printer =
-        Printer { names: &names, imports: BTreeSet::from(["k8s", "kind"]), text: String::new() };
+    let mut printer = Printer {
+        names: &names,
+        runtime,
+        imports: BTreeSet::from(["k8s", "kind"]),
+        text: String::new(),
+    };
     printer.kind(resource, name, &types.fields);
     // Outer types come first. Of those with the same shape, the one nearest to the root is the
     // struct.
@@ -61,6 +66,7 @@ pub(super) fn module(resource: Resource<'_>, name: &str) -> String {
 struct Printer<'n> {
     /// Of the declared types.
     names: &'n [String],
+    runtime: TargetRuntime,
     imports: BTreeSet<&'static str>,
     text: String,
 }
@@ -120,9 +126,11 @@ impl Printer<'_> {
                 for (variant, value) in
                     identifiers::variants(&values, &["Unrecognized"]).iter().zip(values)
                 {
-                    // A backtick would end the code in Markdown.
-                    let shown = format!("{value:?}").replace('`', r"\x60");
-                    self.text.push_str(&doc_comment(&format!("`{shown}`"), 2));
+                    if self.runtime.has(Capability::KubeVariantDocs) {
+                        // A backtick would end the code in Markdown.
+                        let shown = format!("{value:?}").replace('`', r"\x60");
+                        self.text.push_str(&doc_comment(&format!("`{shown}`"), 2));
+                    }
                     self.text.push_str(&format!("        {variant} = {value:?},\n"));
                 }
             }

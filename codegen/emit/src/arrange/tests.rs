@@ -26,6 +26,7 @@ fn check(fill: impl FnOnce(&mut Contract)) -> String {
         sides: crate::Sides::Both,
         is_sdk: false,
         features: None,
+        runtime: counterpart_model::runtime::TargetRuntime::Current,
     };
     crate::types::type_files(&super::arrange_for(&contract, Interface::V1, around.sides), around)
         .into_iter()

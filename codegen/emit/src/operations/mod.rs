@@ -47,6 +47,7 @@ pub(crate) fn operation_files(contract: &Contract, modules: &Modules<'_>) -> Vec
             part.operations.iter().flat_map(|operation| main_types(operation)).collect();
         let mut scope = Scope::beside_types(contract, declared).with_interface(modules.interface);
         scope.sides = modules.sides;
+        scope.runtime = modules.runtime;
         scope.is_sdk = modules.is_sdk;
         let mut sheet = Sheet::default();
         for operation in part.operations {

@@ -1,5 +1,6 @@
 //! Values outside of a JSON body: parameters, header fields and fields of forms.
 
+use counterpart_model::runtime::Capability;
 use counterpart_model::{
     HeaderField, Kind, Operation, Parameter, ParameterStyle, Place, Presence, Type,
 };
@@ -135,7 +136,7 @@ pub(super) fn form_field(
 /// The builder call that tells a server the kind of the value in a parameter, field or part with
 /// JSON.
 pub(super) fn json_kind(kind: Option<&Kind>, scope: &mut Scope<'_>) -> String {
-    match kind {
+    match kind.filter(|_| scope.runtime.has(Capability::JsonKinds)) {
         Some(kind) if scope.sides.server() && *kind != Kind::Guess => {
             format!(".json_kind(&{})", kind_value(kind, scope))
         }
@@ -203,6 +204,10 @@ pub(super) fn kind_value(kind: &Kind, scope: &mut Scope<'_>) -> String {
         }
         Kind::Boolean => format!("{name}::Boolean"),
         Kind::Number => format!("{name}::Number"),
+        Kind::Commaless if !scope.runtime.has(Capability::CommalessKind) => format!("{name}::Text"),
+        Kind::Enclosing(_) if !scope.runtime.has(Capability::EnclosingKind) => {
+            format!("{name}::Guess")
+        }
         Kind::Commaless => format!("{name}::Commaless"),
         Kind::Enclosing(level) => format!("{name}::Enclosing({level})"),
         Kind::Words(words) => {

@@ -57,6 +57,7 @@ fn file_text(contract: &Contract, problems: &[&Problem], root: &str, around: Aro
     let declared = contract.problems.iter().map(|problem| problem.rust.as_str()).collect();
     let mut scope = Scope::beside_types(contract, declared).with_interface(around.interface);
     scope.is_sdk = around.is_sdk;
+    scope.runtime = around.runtime;
     scope.import_macro("problem");
     let mut sheet = Sheet::default();
     for problem in problems {

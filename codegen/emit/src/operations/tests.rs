@@ -169,6 +169,7 @@ fn problem_types() {
         sides: crate::Sides::Both,
         is_sdk: false,
         features: None,
+        runtime: counterpart_model::runtime::TargetRuntime::Current,
     };
     insta::assert_snapshot!(
         super::problem::problem_files(&bundles(), "crate", around).remove(0).text

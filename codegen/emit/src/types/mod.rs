@@ -19,6 +19,7 @@ mod tests;
 use std::collections::{BTreeMap, BTreeSet};
 
 use counterpart_model::interface::Difference;
+use counterpart_model::runtime::TargetRuntime;
 use counterpart_model::{
     Contract, Definition, Docs, Literal, Name, Presence, Shape, Type, UnionVariant,
 };
@@ -62,6 +63,7 @@ pub(crate) struct Around<'a> {
     pub enums: Enums,
     pub interface: Interface,
     pub sides: Sides,
+    pub runtime: TargetRuntime,
     pub is_sdk: bool,
     /// Set if the crate has a feature for each tag.
     pub features: Option<&'a Features>,

@@ -28,6 +28,7 @@ fn check_with(enums: Enums, fill: impl FnOnce(&mut Contract)) -> String {
         sides: crate::Sides::Both,
         is_sdk: false,
         features: None,
+        runtime: counterpart_model::runtime::TargetRuntime::Current,
     };
     let files = super::type_files(&contract, around);
     files.into_iter().map(|file| file.text).collect()

@@ -21,6 +21,7 @@ mod rule;
 use counterpart_model::rpc::{
     Contract, ExclusiveFields, Message, MessageRules, Requirement, TypeName, Validation,
 };
+use counterpart_model::runtime::{Capability, TargetRuntime};
 use prost_types::FileDescriptorSet;
 
 use self::field::FieldPrinter;
@@ -82,7 +83,7 @@ pub(super) fn validation_file(input: Input<'_>, set: &FileDescriptorSet) -> Opti
     let mut patterns = Patterns::default();
     for message in input.contract.messages.iter().chain(externs) {
         if let Some(rules) = all.get(&message.name.wire) {
-            print_message(message, rules, &mut patterns, &mut sheet);
+            print_message(message, rules, input.contract.runtime, &mut patterns, &mut sheet);
         }
     }
     sheet.blank();
@@ -93,6 +94,7 @@ pub(super) fn validation_file(input: Input<'_>, set: &FileDescriptorSet) -> Opti
 fn print_message(
     message: &Message,
     rules: &MessageRules,
+    runtime: TargetRuntime,
     patterns: &mut Patterns,
     sheet: &mut Sheet,
 ) {
@@ -115,7 +117,12 @@ fn print_message(
         let name = literal::string(&oneof.name.wire);
         let fields = message.fields.iter().filter(|field| field.oneof == Some(*index));
         let names = literal::string(&literal::joined(fields.map(|field| field.name.wire.clone())));
-        sheet.line(format!("if {condition} {{ at.missing_one_among({name}, {names}); }}"));
+        let report = if runtime.has(Capability::OneofFieldNames) {
+            format!("missing_one_among({name}, {names})")
+        } else {
+            format!("missing_oneof({name})")
+        };
+        sheet.line(format!("if {condition} {{ at.{report}; }}"));
     }
     for (index, rules) in &rules.fields {
         let Some(field) = message.fields.get(*index) else { continue };

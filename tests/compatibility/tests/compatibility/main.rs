@@ -6,6 +6,7 @@ mod contracts;
 mod frozen_strings;
 mod hidden;
 mod interfaces;
+mod older_runtimes;
 mod opentofu;
 mod paths;
 mod programs;

@@ -1,0 +1,37 @@
+# Triggers the HTTP code that depends on a runtime capability.
+openapi: 3.1.0
+info: { title: Additions, version: 1.0.0 }
+paths:
+  /items:
+    get:
+      operationId: listItems
+      tags: [items]
+      parameters:
+        - name: ids
+          in: query
+          explode: false
+          schema: { type: array, items: { type: string, format: uuid } }
+        - name: filter
+          in: query
+          content:
+            application/json:
+              schema: { $ref: '#/components/schemas/Filter' }
+      responses:
+        '204': { description: Nothing matches. }
+        '409':
+          description: The list is locked.
+          content:
+            application/problem+json:
+              schema:
+                type: object
+                required: [code]
+                properties:
+                  code: { type: string, enum: [locked, moved] }
+                  owner: { type: string }
+components:
+  schemas:
+    Filter:
+      type: object
+      properties:
+        size: { type: integer }
+        not: { $ref: '#/components/schemas/Filter' }

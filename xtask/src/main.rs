@@ -97,7 +97,7 @@ enum Command {
     /// Build the optimised command, the plugin host or a provider, and pack it into an archive with
     /// a checksum.
     Dist(release::dist::Arguments),
-    /// Build the manual as a book with search and the rustdoc of the runtimes, and check its links.
+    /// Build the toolkit and systems books, with search and rustdoc, and check their links.
     Book(book::Arguments),
     #[command(hide = true)]
     #[cfg(unix)]

@@ -1,8 +1,10 @@
-//! `cargo xtask book`: builds the manual as a book with mdBook, and checks its links.
+//! `cargo xtask book`: builds the manual with mdBook, and checks its links.
+//!
+//! The toolkit and the systems are separate books, so that each has its own search index.
 //!
 //! The pages are written to be read in the repository, so they also link to source files, and some
-//! are outside `docs/`. mdBook gets copies of the pages that `docs/SUMMARY.md` lists, at the same
-//! paths. In these, a link to anything but a page leads to the repository, or to
+//! are outside `docs/`. mdBook gets copies of the pages in a book's summary, at the same paths.
+//! Links that leave the book are rewritten to point to the other book, the repository or
 //! [`rustdoc`].
 
 mod anchors;
@@ -17,7 +19,6 @@ use self::links::Destination;
 use self::rustdoc::Rustdoc;
 use crate::workspace::{self, Outcome, root, target};
 
-const SUMMARY: &str = "docs/SUMMARY.md";
 const SETTINGS: &str = "docs/book.toml";
 const STYLES: &str = "docs/theme/head.hbs";
 
@@ -32,11 +33,22 @@ pub(crate) struct Arguments {
     rustdoc: Option<PathBuf>,
 }
 
-/// The pages of the book, as paths from the root of the repository.
 struct Book {
-    pages: BTreeSet<String>,
+    title: &'static str,
+    /// The path of the table of contents.
+    summary: &'static str,
+    /// The book's directory within the output, with a trailing slash unless it's the root.
+    prefix: &'static str,
+    /// The pages in reading order, as paths from the repository root.
+    pages: Vec<String>,
+}
+
+/// The books, and everything else that their pages can link to.
+struct Manual {
+    /// The outer book comes first, because mdBook empties its output directory.
+    books: [Book; 2],
+    rustdoc: Rustdoc,
     files_url: String,
-    problems: Vec<String>,
 }
 
 pub(crate) fn run(arguments: &Arguments) -> Outcome {
@@ -57,73 +69,133 @@ pub(crate) fn run(arguments: &Arguments) -> Outcome {
     };
     let rustdoc = Rustdoc::read(&rustdoc_folder)?;
 
-    let mut book = Book::from_summary(files_url, &folder.join("src"))?;
-    for page in book.pages.clone() {
-        book.copy_page(&page, &rustdoc, &folder.join("src"))?;
-    }
-    book.report_unlisted_pages();
-    write(&folder.join("book.toml"), read(SETTINGS)?.as_bytes())?;
-    write(&folder.join("theme/head.hbs"), read(STYLES)?.as_bytes())?;
-    workspace::run(Command::new("mdbook").arg("build").arg(&folder).env("MDBOOK_LOG", "warn"))?;
-    let html = folder.join("html");
-    copy_folder(&rustdoc_folder, &html.join(rustdoc::FOLDER))
-        .map_err(|error| format!("{} cannot be copied: {error}", rustdoc_folder.display()))?;
-    book.problems.extend(anchors::check(&html, &book.pages)?);
+    let books = [
+        Book::read("Counterpart", "docs/SUMMARY.md", "")?,
+        Book::read("Counterpart systems", "docs/SUMMARY-systems.md", "systems/")?,
+    ];
+    let manual = Manual { books, rustdoc, files_url };
 
-    if !book.problems.is_empty() {
-        return Err(book.problems.join("\n"));
+    let html = folder.join("html");
+    let mut problems = manual.check_unlisted_pages();
+    let mut pages = BTreeSet::new();
+    for book in &manual.books {
+        let staging = folder.join(book.prefix);
+        for page in &book.pages {
+            problems.extend(manual.copy_page(book, page, &staging.join("src"))?);
+            pages.insert(format!("{}{page}", book.prefix));
+        }
+        book.build(&staging, &html.join(book.prefix))?;
     }
-    println!("{} pages: open {}", book.pages.len(), html.join("index.html").display());
+    copy_folder(&rustdoc_folder, &html.join(rustdoc::FOLDER))
+        .map_err(|error| format!("failed to copy {}: {error}", rustdoc_folder.display()))?;
+    problems.extend(anchors::check(&html, &pages)?);
+
+    if !problems.is_empty() {
+        return Err(problems.join("\n"));
+    }
+    for book in &manual.books {
+        let index = html.join(book.prefix).join("index.html");
+        println!("{}, {} pages: open {}", book.title, book.pages.len(), index.display());
+    }
     Ok(())
 }
 
 impl Book {
-    /// Also writes the summary to the root of `source`, where mdBook expects it.
-    fn from_summary(files_url: String, source: &Path) -> Outcome<Self> {
-        let mut pages = BTreeSet::new();
-        let summary = links::rewrite(&read(SUMMARY)?, |link, _| {
-            let page = Destination::resolve(SUMMARY, link)?.path;
-            pages.insert(page.clone());
-            Some(page)
+    fn read(title: &'static str, summary: &'static str, prefix: &'static str) -> Outcome<Self> {
+        let mut pages = Vec::new();
+        links::rewrite(&read(summary)?, |link, _| {
+            pages.push(Destination::resolve(summary, link)?.path);
+            None
         });
-        write(&source.join("SUMMARY.md"), summary.as_bytes())?;
-        Ok(Self { pages, files_url, problems: Vec::new() })
+        Ok(Self { title, summary, prefix, pages })
     }
 
-    fn copy_page(&mut self, page: &str, rustdoc: &Rustdoc, source: &Path) -> Outcome {
-        let to_root = "../".repeat(page.matches('/').count());
+    fn contains(&self, path: &str) -> bool {
+        self.pages.iter().any(|page| page == path)
+    }
+
+    /// Runs mdBook on the pages that were copied into `staging`.
+    fn build(&self, staging: &Path, html: &Path) -> Outcome {
+        let summary = links::rewrite(&read(self.summary)?, |link, _| {
+            Some(Destination::resolve(self.summary, link)?.path)
+        });
+        write(&staging.join("src/SUMMARY.md"), summary.as_bytes())?;
+        write(&staging.join("book.toml"), read(SETTINGS)?.as_bytes())?;
+        write(&staging.join("theme/head.hbs"), read(STYLES)?.as_bytes())?;
+
+        let mut mdbook = Command::new("mdbook");
+        mdbook.arg("build").arg(staging).arg("--dest-dir").arg(html);
+        workspace::run(mdbook.env("MDBOOK_LOG", "warn").env("MDBOOK_BOOK__TITLE", self.title))?;
+
+        // mdBook copies the first page to `index.html` without adjusting its relative links.
+        if let Some(first) = self.pages.first().filter(|page| page.contains('/')) {
+            let url = Path::new(first).with_extension("html");
+            let redirect =
+                format!(r#"<meta http-equiv="refresh" content="0; url={}">"#, url.display());
+            write(&html.join("index.html"), redirect.as_bytes())?;
+        }
+        Ok(())
+    }
+}
+
+impl Manual {
+    /// Copies a page and its images into `source`, and returns a message for each broken link.
+    fn copy_page(&self, book: &Book, page: &str, source: &Path) -> Outcome<Vec<String>> {
+        let to_root = "../".repeat(book.prefix.matches('/').count() + page.matches('/').count());
+        let mut problems = Vec::new();
         let mut images = Vec::new();
         let text = links::rewrite(&read(page)?, |link, code| {
-            let Destination { path, fragment } = Destination::resolve(page, link)?;
-            if !root().join(&path).exists() {
-                self.problems.push(format!("{page}: the link `{link}` leads to no file"));
-            } else if is_image(&path) {
-                images.push(path);
-            } else if !self.pages.contains(&path) {
-                let files_url = self.files_url.trim_end_matches('/');
-                match rustdoc.find(&path, code) {
-                    Ok(Some(item)) => return Some(format!("{to_root}{}/{item}", rustdoc::FOLDER)),
-                    Ok(None) => return Some(format!("{files_url}/{path}{fragment}")),
-                    Err(problem) => self.problems.push(format!("{page}: {problem}")),
+            let destination = Destination::resolve(page, link)?;
+            if !root().join(&destination.path).exists() {
+                problems.push(format!("{page}: the link `{link}` leads to no file"));
+            } else if is_image(&destination.path) {
+                images.push(destination.path);
+            } else if !book.contains(&destination.path) {
+                match self.outside_url(&destination, code, &to_root) {
+                    Ok(url) => return Some(url),
+                    Err(problem) => problems.push(format!("{page}: {problem}")),
                 }
             }
             None
         });
+
         for image in images {
             let bytes =
                 std::fs::read(root().join(&image)).map_err(|error| format!("{image}: {error}"))?;
             write(&source.join(image), &bytes)?;
         }
-        write(&source.join(page), text.as_bytes())
+        write(&source.join(page), text.as_bytes())?;
+        Ok(problems)
     }
 
-    fn report_unlisted_pages(&mut self) {
+    /// Returns the URL for a link that leaves its book. `code` is the link's text, if that's code.
+    fn outside_url(
+        &self,
+        destination: &Destination<'_>,
+        code: &str,
+        to_root: &str,
+    ) -> Outcome<String> {
+        let Destination { path, fragment } = destination;
+        if let Some(other) = self.books.iter().find(|book| book.contains(path)) {
+            return Ok(format!("{to_root}{}{path}{fragment}", other.prefix));
+        }
+        Ok(match self.rustdoc.find(path, code)? {
+            Some(item) => format!("{to_root}{}/{item}", rustdoc::FOLDER),
+            None => format!("{}/{path}{fragment}", self.files_url.trim_end_matches('/')),
+        })
+    }
+
+    /// Returns a message for each page in `docs/` that isn't in either book.
+    fn check_unlisted_pages(&self) -> Vec<String> {
+        let summaries = self.books.each_ref().map(|book| book.summary).join(" or ");
+        let mut problems = Vec::new();
         for file in workspace::files(&root().join("docs"), "md") {
             let page = file.strip_prefix(root()).unwrap_or(&file).to_string_lossy();
-            if page != SUMMARY && !self.pages.contains(page.as_ref()) {
-                self.problems.push(format!("{page}: the page is not in {SUMMARY}"));
+            if !self.books.iter().any(|book| page == book.summary || book.contains(&page)) {
+                problems.push(format!("{page}: the page is not in {summaries}"));
             }
         }
+        problems
     }
 }
 

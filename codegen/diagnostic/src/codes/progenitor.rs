@@ -110,8 +110,8 @@ crate::code::codes! {
     /// This constraint is left out of the document passed to progenitor, because either OpenAPI 3.0
     /// or progenitor doesn't support it. The client doesn't check it, but the server still does.
     ///
-    /// This affects conditions, property name patterns, tuples, uniqueness by property, and fixed
-    /// array lengths.
+    /// This affects conditions, property name patterns, tuples, uniqueness by property, and the
+    /// `maxItems` of long fixed-length arrays.
     NOT_CHECKED = "CP4532" "restriction is not checked by the client";
     /// Secrets are visible in the `Debug` output of progenitor's types. Do not log them.
     SECRET = "CP4533" "secret is visible in debug output";

@@ -551,6 +551,7 @@ impl Inner {
             || Rejection::service(ServiceError::PathNotFound, response_text::PATH_NOT_FOUND);
         let path = match selected {
             Some(selected) => selected.0,
+            None if entrance.hides_doubled_slash(parts) => return Err(not_found()),
             None => self.path_in_contract(&parts.method, &parts.uri).ok_or_else(not_found)?,
         };
         let may_run = |index: usize, captures: &Captures| {

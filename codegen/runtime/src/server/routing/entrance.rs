@@ -3,6 +3,7 @@
 //! axum picks a route, and with it the middleware, from the path as it was sent. The service also
 //! understands other spellings. If it ran `/users/export` for `/users/%65xport`, the request would
 //! have passed through the middleware of `/users/{id}` instead, so such a request gets a 404.
+//! So does `/api//users/export`, which `nest("/api", …)` passes on as `/users/export`.
 
 use super::captures::Captures;
 use super::route::Routes;
@@ -45,6 +46,16 @@ impl Entrance {
         }
     }
 
+    /// Returns true if axum's `nest` stripped a doubled slash along with its prefix, after routing
+    /// the request as if it were for another path.
+    #[inline]
+    pub(crate) fn hides_doubled_slash(self, parts: &Parts) -> bool {
+        self != Self::Direct
+            && parts.extensions.get::<NestedPath>().is_some_and(|prefix| {
+                lost_empty_segment(prefix.as_str(), sent_path(parts), parts.uri.path())
+            })
+    }
+
     /// Returns true if the request may run the operation.
     #[inline]
     pub(crate) fn admits(self, routes: &Routes, found: &Match<'_>, parts: &Parts) -> bool {
@@ -72,7 +83,6 @@ impl Entrance {
         let matched = parts.extensions.get().map(MatchedPath::as_str);
         let nested = parts.extensions.get().map(NestedPath::as_str);
         let Some(route) = matched.or(nested) else { return false };
-        let depth = |path: &str| path.matches('/').count();
         let sent_depth = depth(sent_path(parts));
 
         // Generated routes cover every spelling. If their router is itself the target of a
@@ -87,6 +97,29 @@ impl Entrance {
         let mut segments = route_segments.skip(prefix_depth).zip(template.split('/'));
         segments.any(|(routed, declared)| captures_encoded_text(routed, declared))
     }
+}
+
+/// Returns true if the sent path has an empty segment within or directly after the nested prefixes,
+/// other than those that the prefixes themselves have.
+fn lost_empty_segment(prefix: &str, sent: &str, received: &str) -> bool {
+    if !sent.contains("//") || sent == received {
+        return false;
+    }
+
+    // Middleware may have added or removed segments too, so take the longer of two estimates.
+    let prefix = prefix.strip_suffix('/').unwrap_or(prefix);
+    let length = usize::max(depth(prefix) + 1, depth(sent).saturating_sub(depth(received)));
+    let leading = sent.split_terminator('/').skip(1).take(length);
+    count_empty(leading) > count_empty(prefix.split('/').skip(1))
+}
+
+fn count_empty<'a>(segments: impl Iterator<Item = &'a str>) -> usize {
+    segments.filter(|segment| segment.is_empty()).count()
+}
+
+/// The number of segments in a path.
+fn depth(path: &str) -> usize {
+    path.matches('/').count()
 }
 
 /// Returns true if the parameter in a route's segment covers encoded text at the start of the

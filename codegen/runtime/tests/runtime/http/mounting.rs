@@ -129,6 +129,39 @@ fn an_encoded_literal_does_not_skip_the_guard_of_a_sibling_route() {
 }
 
 #[test]
+fn a_doubled_slash_after_a_prefix_does_not_skip_a_guard() {
+    let converted = ("merge", "", Router::from(service()));
+    let mounts = parameter_mounts().into_iter().chain(subtree_mounts()).chain([converted]);
+    for (name, inner_prefix, router) in mounts {
+        for prefix in ["/api", "/api/"] {
+            let nested = Router::new().nest(prefix, router.clone());
+            for app in [nested, Router::new().nest_service(prefix, router.clone())] {
+                let name = format!("{name} under {prefix}");
+                let path = format!("/api{inner_prefix}/users/7");
+                check(&name, app.clone(), "", &[(&path, "user")]);
+
+                for (slash, _) in path.match_indices('/') {
+                    let (before, after) = path.split_at(slash);
+                    let doubled = format!("{before}/{after}");
+                    let tripled = format!("{before}//{after}");
+                    check(&name, app.clone(), "", &[(&doubled, "404"), (&tripled, "404")]);
+                }
+            }
+        }
+    }
+
+    let export = guarded(Router::new().route("/users/export", get_service(service())));
+    let app = Router::new().nest("/api", export.fallback_service(service()));
+    check("fallback", app, "/api", &[("/users/export", "403"), ("//users/export", "404")]);
+}
+
+#[test]
+fn a_prefix_may_contain_a_doubled_slash() {
+    let app = Router::new().nest_service("/api//v1", service());
+    check("nest_service", app, "/api//v1", &[("/users/7?a=//", "user"), ("//users/7", "404")]);
+}
+
+#[test]
 fn a_sibling_that_is_not_generated_keeps_its_guard() {
     let sibling = Router::new().route("/users/import", get(async || "not migrated"));
     let app = guarded(sibling).route("/users/{id}", get_service(service()));

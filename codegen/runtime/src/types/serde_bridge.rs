@@ -1,16 +1,26 @@
 //! serde support for generated types. Values pass through JSON text, so that deserialising enforces
 //! the same rules as decoding.
 
+use super::own::is_number;
 use crate::json::encoding::written;
 use crate::json::{Decode, Encode, Kind, Mode, Tape, Value, Writer};
 use serde::de::{DeserializeSeed, Error as _, MapAccess, SeqAccess, Visitor};
 use serde::ser::{Error as _, SerializeMap, SerializeSeq};
+use std::borrow::Cow;
 use std::fmt;
 
 pub use serde::{Deserialize, Deserializer, Serialize, Serializer};
 
 /// The maximum depth of values from other deserialisers.
 const MAX_DEPTH: usize = 128;
+
+/// The only property of the object that serde_json passes in place of a number such as `1.5`, if
+/// any crate in the program enables its `arbitrary_precision` feature.
+///
+/// This module doesn't depend on serde_json, so it can't ask whether that feature is on. It
+/// recognizes the wrapper by its borrowed name and its digits that aren't borrowed. For a real
+/// property with this name and plain digits, serde_json borrows both or neither.
+const NUMBER_WRAPPER: &str = "$serde_json::private::Number";
 
 /// Deserialises a generated type. A response that was accepted can be stored and read again.
 pub fn deserialize<'de, T: Decode, D: Deserializer<'de>>(deserializer: D) -> Result<T, D::Error> {
@@ -27,7 +37,7 @@ pub fn deserialize_with<'de, T, D: Deserializer<'de>>(
 
 fn text<'de, D: Deserializer<'de>>(deserializer: D) -> Result<String, D::Error> {
     let mut w = Writer::default();
-    Text { w: &mut w, depth: 0 }.deserialize(deserializer)?;
+    Text { w: &mut w, depth: 0, wrapped_digits: None }.deserialize(deserializer)?;
     Ok(w.into_text())
 }
 
@@ -52,6 +62,8 @@ pub fn serialize<S: Serializer>(value: &dyn Encode, serializer: S) -> Result<S::
 struct Text<'w> {
     w: &'w mut Writer,
     depth: usize,
+    /// Receives the digits instead of the writer, if this value is inside a [`NUMBER_WRAPPER`].
+    wrapped_digits: Option<&'w mut Option<String>>,
 }
 
 impl Text<'_> {
@@ -61,8 +73,48 @@ impl Text<'_> {
         if depth > MAX_DEPTH {
             Err(E::custom("values nest too deeply"))
         } else {
-            Ok(Text { w: self.w, depth })
+            Ok(Text { w: self.w, depth, wrapped_digits: None })
         }
+    }
+
+    /// Writes a number with all of its digits, provided that it's within the range of an `f64`.
+    fn write_digits<E: serde::de::Error>(self, digits: &str) -> Result<(), E> {
+        if !digits.parse().is_ok_and(f64::is_finite) {
+            return Err(E::custom("number out of range"));
+        }
+        self.w.raw(digits);
+        Ok(())
+    }
+}
+
+/// Reads a property name, and borrows it whenever the deserializer allows.
+struct Name;
+
+impl<'de> DeserializeSeed<'de> for Name {
+    type Value = Cow<'de, str>;
+
+    fn deserialize<D: Deserializer<'de>>(self, deserializer: D) -> Result<Self::Value, D::Error> {
+        deserializer.deserialize_string(self)
+    }
+}
+
+impl<'de> Visitor<'de> for Name {
+    type Value = Cow<'de, str>;
+
+    fn expecting(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        f.write_str("a string")
+    }
+
+    fn visit_borrowed_str<E>(self, name: &'de str) -> Result<Self::Value, E> {
+        Ok(Cow::Borrowed(name))
+    }
+
+    fn visit_str<E>(self, name: &str) -> Result<Self::Value, E> {
+        Ok(Cow::Owned(name.to_owned()))
+    }
+
+    fn visit_bytes<E: serde::de::Error>(self, name: &[u8]) -> Result<Self::Value, E> {
+        self.visit_str(str::from_utf8(name).map_err(E::custom)?)
     }
 }
 
@@ -108,6 +160,14 @@ impl<'de> Visitor<'de> for Text<'_> {
         Ok(())
     }
 
+    fn visit_i128<E: serde::de::Error>(self, value: i128) -> Result<(), E> {
+        self.write_digits(&value.to_string())
+    }
+
+    fn visit_u128<E: serde::de::Error>(self, value: u128) -> Result<(), E> {
+        self.write_digits(&value.to_string())
+    }
+
     fn visit_f64<E: serde::de::Error>(self, value: f64) -> Result<(), E> {
         if !value.is_finite() {
             return Err(E::custom("a number is not finite"));
@@ -117,6 +177,14 @@ impl<'de> Visitor<'de> for Text<'_> {
     }
 
     fn visit_str<E>(self, value: &str) -> Result<(), E> {
+        match self.wrapped_digits {
+            Some(digits) if is_number(value) => *digits = Some(value.to_owned()),
+            _ => self.w.string(value),
+        }
+        Ok(())
+    }
+
+    fn visit_borrowed_str<E>(self, value: &'de str) -> Result<(), E> {
         self.w.string(value);
         Ok(())
     }
@@ -146,10 +214,29 @@ impl<'de> Visitor<'de> for Text<'_> {
     }
 
     fn visit_map<A: MapAccess<'de>>(mut self, mut members: A) -> Result<(), A::Error> {
-        self.w.begin();
-        while let Some(name) = members.next_key::<String>()? {
+        let mut next_name = members.next_key_seed(Name)?;
+        if let Some(Cow::Borrowed(NUMBER_WRAPPER)) = next_name {
+            let mut digits = None;
+            let mut other_value = Writer::default();
+            let depth = self.within()?.depth;
+            let value = Text { w: &mut other_value, depth, wrapped_digits: Some(&mut digits) };
+            members.next_value_seed(value)?;
+            if let Some(digits) = digits {
+                return self.write_digits(&digits);
+            }
+
+            self.w.begin();
+            self.w.name(NUMBER_WRAPPER);
+            self.w.raw(&other_value.into_text());
+            next_name = members.next_key_seed(Name)?;
+        } else {
+            self.w.begin();
+        }
+
+        while let Some(name) = next_name {
             self.w.name(&name);
             members.next_value_seed(self.within()?)?;
+            next_name = members.next_key_seed(Name)?;
         }
         self.w.end();
         Ok(())

@@ -18,6 +18,8 @@ mod open_unions;
 mod overlapping;
 mod round_trips;
 mod serde;
+mod serde_features;
+mod serde_numbers;
 mod syntax;
 mod tolerant_values;
 mod verdicts;

@@ -184,6 +184,6 @@ fn write_unfit(text: &str, w: &mut Writer) {
     w.string(text);
 }
 
-fn is_number(text: &str) -> bool {
+pub(super) fn is_number(text: &str) -> bool {
     number_len(text.as_bytes()) == Some(text.len())
 }

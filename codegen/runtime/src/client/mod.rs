@@ -46,6 +46,7 @@ mod closest;
 mod credential;
 mod decoded_limit;
 mod decoding;
+mod detach;
 mod ended;
 pub(crate) mod error;
 mod exchange;

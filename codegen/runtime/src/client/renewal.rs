@@ -7,6 +7,7 @@
 //! If calls ask for their own scopes, each set of scopes has such a token.
 
 use super::credential::OAuth2Flows;
+use super::detach::DetachOnDrop;
 use super::error::TransportError;
 use super::token_source::AccessToken;
 use super::transport::Transport;
@@ -51,7 +52,7 @@ impl<F: Fn() -> Renewal + Send + Sync> Renew for F {
 pub(super) struct Renewable {
     pub(super) source: Box<dyn Renew>,
     /// It is locked during a renewal.
-    turn: tokio::sync::Mutex<()>,
+    turn: Arc<tokio::sync::Mutex<()>>,
     state: Mutex<State>,
     by_scopes: Mutex<BTreeMap<Scopes, Arc<Self>>>,
 }
@@ -85,12 +86,7 @@ impl Renewable {
     }
 
     fn boxed(source: Box<dyn Renew>) -> Self {
-        Self {
-            source,
-            turn: tokio::sync::Mutex::default(),
-            state: Mutex::default(),
-            by_scopes: Mutex::default(),
-        }
+        Self { source, turn: Arc::default(), state: Mutex::default(), by_scopes: Mutex::default() }
     }
 
     /// The tokens for calls that need these scopes.
@@ -124,7 +120,7 @@ impl Renewable {
     }
 
     /// Returns a valid token.
-    pub(super) async fn token(&self) -> Result<String, TransportError> {
+    pub(super) async fn token(self: &Arc<Self>) -> Result<String, TransportError> {
         let earlier_renewals = {
             let mut state = self.state();
             if let Some(text) = state.token.as_mut().and_then(Kept::use_or_claim_renewal) {
@@ -132,13 +128,19 @@ impl Renewable {
             }
             state.renewals
         };
-        let _turn = self.turn.lock().await;
+        let turn = Arc::clone(&self.turn).lock_owned().await;
         let shared = self.state().outcome_since(earlier_renewals);
         if let Some(outcome) = shared {
             return outcome;
         }
-        let outcome = self.source.renew().await;
-        self.state().finish_renewal(outcome)
+
+        let tokens = Arc::clone(self);
+        let renewal = async move {
+            let _turn = turn;
+            let outcome = tokens.source.renew().await;
+            tokens.state().finish_renewal(outcome)
+        };
+        DetachOnDrop::new(renewal).await
     }
 
     fn state(&self) -> MutexGuard<'_, State> {
@@ -252,7 +254,7 @@ mod tests {
     use tokio::time::{advance, sleep, timeout};
 
     /// Each renewal takes a second. The tokens `t1`, `t2` and so on are valid for 1,000 seconds.
-    fn failing_at(failing: &'static [usize]) -> (Renewable, Arc<AtomicUsize>) {
+    fn failing_at(failing: &'static [usize]) -> (Arc<Renewable>, Arc<AtomicUsize>) {
         let renewals = Arc::new(AtomicUsize::new(0));
         let counter = Arc::clone(&renewals);
         let renew = move || -> Renewal {
@@ -265,11 +267,11 @@ mod tests {
                 Ok(AccessToken::new(format!("t{number}")).valid_for(Duration::from_secs(1000)))
             })
         };
-        (Renewable::new(renew), renewals)
+        (Arc::new(Renewable::new(renew)), renewals)
     }
 
     /// The token, or the innermost cause of the error.
-    async fn get(tokens: &Renewable) -> String {
+    async fn get(tokens: &Arc<Renewable>) -> String {
         let cause = |error: TransportError| error.source().unwrap().source().unwrap().to_string();
         tokens.token().await.unwrap_or_else(cause)
     }
@@ -324,9 +326,44 @@ mod tests {
     }
 
     #[tokio::test(start_paused = true)]
-    async fn a_waiting_call_takes_over_from_a_cancelled_one() {
+    async fn a_waiting_call_gets_the_token_of_a_cancelled_one() {
         let (tokens, _) = failing_at(&[]);
         let impatient = async { timeout(Duration::from_millis(500), get(&tokens)).await.is_ok() };
-        assert_eq!(tokio::join!(impatient, get(&tokens)), (false, "t2".to_owned()));
+        assert_eq!(tokio::join!(impatient, get(&tokens)), (false, "t1".to_owned()));
+    }
+
+    #[tokio::test(start_paused = true)]
+    async fn a_login_finishes_while_no_call_waits() {
+        let (tokens, _) = failing_at(&[]);
+        assert!(timeout(Duration::from_millis(250), get(&tokens)).await.is_err());
+        sleep(Duration::from_secs(2)).await;
+        assert_eq!(tokens.state().valid_token().as_deref(), Some("t1"));
+    }
+
+    /// The first login takes an hour, and later ones finish at once.
+    fn slow_at_first() -> Arc<Renewable> {
+        let logins = AtomicUsize::new(0);
+        Arc::new(Renewable::new(move || -> Renewal {
+            let number = logins.fetch_add(1, Ordering::Relaxed) + 1;
+            Box::pin(async move {
+                if number == 1 {
+                    sleep(Duration::from_secs(3600)).await;
+                }
+                Ok(AccessToken::new(format!("t{number}")))
+            })
+        }))
+    }
+
+    #[tokio::test(start_paused = true)]
+    async fn a_hung_login_is_abandoned_once_its_call_is_gone() {
+        let tokens = slow_at_first();
+        assert!(timeout(Duration::from_secs(1), get(&tokens)).await.is_err());
+        assert!(timeout(Duration::from_secs(19), get(&tokens)).await.is_err());
+        assert_eq!(timeout(Duration::from_secs(2), get(&tokens)).await.unwrap(), "t2");
+    }
+
+    #[tokio::test(start_paused = true)]
+    async fn a_login_may_take_as_long_as_its_call_waits() {
+        assert_eq!(get(&slow_at_first()).await, "t1");
     }
 }

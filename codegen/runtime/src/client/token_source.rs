@@ -66,12 +66,18 @@ pub(super) enum Source {
 }
 
 impl TokenSource {
-    /// Calls `renew` for the first token, whenever a token is about to expire, and once more if a
-    /// server responds with 401.
-    /// If it fails while the previous token is still valid, calls use that one.
+    /// Calls `renew` to get the first token, whenever a token is about to expire, and once more if
+    /// a server responds with 401. If `renew` fails while the previous token is still valid, calls
+    /// keep using that token.
     ///
-    /// Concurrent calls share the result. Only one of them can get the original error, so the
-    /// others get its messages.
+    /// Concurrent calls share one login. If it fails, the call that started it gets the original
+    /// error, and the others get a copy of its messages.
+    ///
+    /// # Cancellation
+    ///
+    /// If the call that started a login is dropped or times out, the login continues in a
+    /// background task, and later calls use its token. If it's still running 20 seconds later, it's
+    /// dropped, and the next call logs in again. Outside a browser, the task needs a tokio runtime.
     pub fn renewable<F, E>(renew: impl Fn() -> F + Send + Sync + 'static) -> Self
     where
         F: Future<Output = Result<AccessToken, E>> + Send + 'static,

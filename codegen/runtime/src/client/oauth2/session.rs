@@ -3,9 +3,10 @@
 use super::OAuth2;
 use super::error::{Cause, OAuth2Error};
 use super::token_endpoint::TokenEndpoint;
+use crate::client::detach::Executor;
 use crate::client::renewal::{BoxError, Renew, Renewal, Scopes};
 use crate::client::{AccessToken, OAuth2Flows, Transport, TransportError};
-use crate::clock::{Instant, timeout};
+use crate::clock::timeout;
 use std::sync::{Arc, OnceLock};
 use std::time::Duration;
 use tokio::sync::{Mutex, oneshot};
@@ -20,8 +21,6 @@ pub(super) struct Session {
     shared: Arc<Shared>,
     /// `None` stands for the scopes of the settings, or else for those of all operations.
     scopes: Option<Scopes>,
-    /// The renewal whose outcome no call has received yet.
-    unclaimed: Arc<Mutex<Option<oneshot::Receiver<Finished>>>>,
 }
 
 struct Shared {
@@ -31,11 +30,6 @@ struct Shared {
     /// It is locked during a renewal, because a server may revoke the grant if a refresh token is
     /// used twice.
     refresh_token: Mutex<Option<RefreshToken>>,
-}
-
-struct Finished {
-    outcome: Result<AccessToken, OAuth2Error>,
-    at: Instant,
 }
 
 struct RefreshToken {
@@ -52,41 +46,15 @@ impl Session {
             .map(|token| RefreshToken { current: token.clone(), stored: token });
         let refresh_token = Mutex::new(first);
         let shared = Arc::new(Shared { settings, endpoint: OnceLock::new(), refresh_token });
-        Self { shared, scopes: None, unclaimed: Arc::default() }
+        Self { shared, scopes: None }
     }
 
-    /// Takes over the renewal of a cancelled call, or starts one. Otherwise, calls that give up
-    /// sooner than the server responds would queue up requests and never get a token.
+    /// Requests a token in a separate task. The steps have their own timeouts, and must not be
+    /// abandoned between receiving a refresh token and storing it.
     async fn next_token(self) -> Result<AccessToken, OAuth2Error> {
-        let mut unclaimed = self.unclaimed.lock().await;
-        let start = Instant::now();
-        loop {
-            let finished = unclaimed.get_or_insert_with(|| self.start_renewal()).await;
-            *unclaimed = None;
-            let Finished { outcome, at } = finished.map_err(|_| Cause::Interrupted)?;
-            let age = start.saturating_duration_since(at);
-            if age.is_zero() {
-                return outcome;
-            }
-            if let Ok(mut token) = outcome
-                && token.lifetime.is_none_or(|lifetime| age < lifetime / 2)
-            {
-                token.lifetime = token.lifetime.map(|lifetime| lifetime.saturating_sub(age));
-                return Ok(token);
-            }
-        }
-    }
-
-    /// The renewal is a task of its own. If it ended with a cancelled call, the only valid refresh
-    /// token could be lost.
-    fn start_renewal(&self) -> oneshot::Receiver<Finished> {
-        let session = self.clone();
         let (sender, receiver) = oneshot::channel();
-        spawn(async move {
-            let outcome = session.request_token().await;
-            drop(sender.send(Finished { outcome, at: Instant::now() }));
-        });
-        receiver
+        Executor::current().spawn(async move { drop(sender.send(self.request_token().await)) });
+        receiver.await.map_err(|_| Cause::Interrupted)?
     }
 
     async fn request_token(self) -> Result<AccessToken, OAuth2Error> {
@@ -139,18 +107,11 @@ impl Renew for Session {
             return None;
         }
         let shared = Arc::clone(&self.shared);
-        Some(Box::new(Self { shared, scopes: Some(scopes), unclaimed: Arc::default() }))
+        Some(Box::new(Self { shared, scopes: Some(scopes) }))
     }
 
     fn renew(&self) -> Renewal {
         let session = self.clone();
         Box::pin(async move { session.next_token().await.map_err(BoxError::from) })
     }
-}
-
-fn spawn(task: impl Future<Output = ()> + Send + 'static) {
-    #[cfg(all(target_arch = "wasm32", target_os = "unknown"))]
-    wasm_bindgen_futures::spawn_local(task);
-    #[cfg(not(all(target_arch = "wasm32", target_os = "unknown")))]
-    tokio::spawn(task);
 }

@@ -610,9 +610,9 @@ crate::code::codes! {
     /// variants. In that case, the overlay lists each part with its declared schema.
     UNHELD_PROPERTY = "CP1170" "a declared property has no field";
     /// `readOnly` and `writeOnly` only work on a property's own schema, including through `$ref`
-    /// and `allOf`. They're ignored in union variants, conditions and array items. As a result, a
-    /// `writeOnly` property appears in responses, where a handler could leak a secret, and a
-    /// required `readOnly` property must be sent in requests.
+    /// and `allOf`. They're ignored in conditions, and when set directly on a union variant or an
+    /// `items` schema. As a result, a `writeOnly` property appears in responses, where a handler
+    /// could leak a secret, and a required `readOnly` property must be sent in requests.
     ///
     /// ```yaml
     /// password:

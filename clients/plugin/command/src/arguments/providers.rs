@@ -9,8 +9,9 @@ use counterpart_plugin_launcher::ProviderId;
 /// Their order in `--help`.
 pub(super) const COMMANDS: &[&str] = &["install", "verify", "uninstall", "prune"];
 
-const TOKENS_HELP: &str = "For private releases, add entries such as `https://git.example.com=TOKEN` to \
-     COUNTERPART_RELEASE_TOKENS, or to the file given by COUNTERPART_RELEASE_TOKENS_FILE.";
+const TOKENS_HELP: &str = "For private releases, add entries such as \
+     `https://git.example.com=TOKEN` to COUNTERPART_RELEASE_TOKENS, or to the file given by \
+     COUNTERPART_RELEASE_TOKENS_FILE.";
 
 #[derive(Debug, Subcommand)]
 pub(crate) enum ProviderCommand {

@@ -3,7 +3,7 @@
 
 use clap::ValueEnum;
 
-use super::{api, version};
+use super::{api, minimal_versions, version};
 use crate::workspace::{self, Outcome, cargo, git, root};
 use crate::{platforms, selections, test};
 
@@ -33,6 +33,8 @@ enum Check {
     /// Each package compiles alone: with its default features, without them, and with each single
     /// feature.
     Features,
+    /// The runtimes compile with the lowest dependency versions that their manifests allow.
+    MinimalVersions,
     /// The toolkit compiles for Windows and macOS. Needs the toolchains of `check-platforms`.
     Platforms,
     /// The command installs from packaged crates, and the README's example works with it.
@@ -71,6 +73,7 @@ impl Check {
             }
             Self::Features
             | Self::Git
+            | Self::MinimalVersions
             | Self::Packaged
             | Self::Rustdoc
             | Self::Templates
@@ -96,6 +99,7 @@ impl Check {
                     .env("RUSTDOCFLAGS", "--deny warnings"),
             ),
             Self::Features => selections::check_each_package(),
+            Self::MinimalVersions => minimal_versions::check(),
             Self::Platforms => platforms::run(&platforms::Arguments { all: true }),
             Self::Packaged => test_installed("packaged", SLOW, "readme::five_minutes"),
             Self::Git => test_installed(

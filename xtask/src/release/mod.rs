@@ -6,6 +6,8 @@ mod api;
 pub(crate) mod check;
 pub(crate) mod dist;
 #[cfg(unix)]
+mod minimal_versions;
+#[cfg(unix)]
 mod source;
 mod tag;
 #[cfg(unix)]

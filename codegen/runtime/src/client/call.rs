@@ -100,7 +100,7 @@ impl<Q: Operation> PendingCall<Q> {
             State::Sent(sending) => sending,
             State::Ended => unreachable!("a future is not used after it has returned"),
         };
-        ReplyFuture { sending, decode: EndedCall::into_reply }
+        ReplyFuture { sending, decode: EndedCall::into_reply::<Q> }
     }
 
     /// Sends the request the first time, and gives the output when the response has arrived.
@@ -116,7 +116,7 @@ impl<Q: Operation> PendingCall<Q> {
         };
         let ended = ready!(sending.as_mut().poll(context));
         self.0 = State::Ended;
-        Poll::Ready(ended.into_value().map(Q::CONVERSIONS.into_output))
+        Poll::Ready(ended.into_value::<Q>().map(Q::CONVERSIONS.into_output))
     }
 
     /// The parts of the call, for a list or a wait, which make several requests.

@@ -1,14 +1,14 @@
 //! From the start of a call to its decoded result.
 
-use super::Client;
-use super::error::{Error, Report};
+use super::error::{Error, Report, StoredProblem};
 use super::incoming::{ExpectedResponses, Failure, Incoming, Side};
 use super::reply::{RawResponse, Reply};
 use super::send::{Outcome, UnsentCall};
 use super::span::{self, CallName};
 use super::verdict::{Attempt, History, Idempotence};
+use super::{Client, Operation};
+use crate::message::InternalCause;
 use crate::message::body::Body;
-use crate::message::{InternalCause, Read};
 use std::pin::{Pin, pin};
 use tracing::Instrument;
 
@@ -70,12 +70,8 @@ impl UnsentCall<'static> {
 }
 
 impl EndedCall {
-    /// Decodes a success as `R`, and a documented error as `E`.
-    pub(super) fn into_value<R, E>(self) -> Result<R, Error<E>>
-    where
-        R: Read,
-        E: Read + Send + Sync + 'static,
-    {
+    /// Decodes the response as one of the operation's successes or documented errors.
+    pub(super) fn into_value<Q: Operation>(self) -> Result<Q::Response, Error<Q::Problem>> {
         let Self { outcome, circumstances } = self;
         let mode = circumstances.client.mode();
         // Only an error keeps the header fields, so a success is spared their copy.
@@ -86,8 +82,10 @@ impl EndedCall {
             },
             Ok(problem) => {
                 let response = RawResponse::of_incoming(&problem);
+                let statuses = problem.spec.statuses;
                 match problem.read(mode) {
                     Ok(problem) => {
+                        let problem = StoredProblem::new::<Q>(problem, statuses);
                         let report = circumstances.report(Some(response));
                         return Err(Error::from_problem(problem, report));
                     }
@@ -102,13 +100,9 @@ impl EndedCall {
     }
 
     /// Like [`into_value`](Self::into_value), with the response as it arrived.
-    pub(super) fn into_reply<R, E>(self) -> Result<Reply<R>, Error<E>>
-    where
-        R: Read,
-        E: Read + Send + Sync + 'static,
-    {
+    pub(super) fn into_reply<Q: Operation>(self) -> Result<Reply<Q::Response>, Error<Q::Problem>> {
         let response = self.outcome.as_ref().ok().map(RawResponse::of_incoming);
-        Ok(Reply::new(self.into_value()?, response))
+        Ok(Reply::new(self.into_value::<Q>()?, response))
     }
 
     /// The response to a raw request, whatever its status.

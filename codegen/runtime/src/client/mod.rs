@@ -122,6 +122,7 @@ pub use wait::{Wait, WaitOutcome};
 #[doc(hidden)]
 pub use {
     call::{Conversions, PendingCall},
+    error::StoredProblem,
     paging::{PageInput, Paging},
     wait::Polling,
 };

@@ -132,7 +132,7 @@ impl<Q: Operation, P: Operation> Wait<Q, P> {
         loop {
             match &mut self.step {
                 Step::Starting(sending) => {
-                    let response = ready!(sending.as_mut().poll(context)).into_value()?;
+                    let response = ready!(sending.as_mut().poll(context)).into_value::<Q>()?;
                     self.poll_request = (self.poll_request_of)(&response);
                     if self.poll_request.is_none() {
                         let output = (Q::CONVERSIONS.into_output)(response);
@@ -147,8 +147,7 @@ impl<Q: Operation, P: Operation> Wait<Q, P> {
                 }
                 Step::Polling(sending) => {
                     let ended = ready!(sending.as_mut().poll(context));
-                    let response =
-                        ended.into_value::<_, P::Problem>().map_err(Error::while_waiting)?;
+                    let response = ended.into_value::<P>().map_err(Error::while_waiting)?;
                     if !(self.is_running)(&response) {
                         let output = (P::CONVERSIONS.into_output)(response);
                         return Poll::Ready(Ok(WaitOutcome::Finished(output)));

@@ -199,6 +199,11 @@ pub trait Response {
     /// For each successful response, the Rust types of its [fields](ResponseSpec::fields), as they
     /// are written.
     const FIELD_TYPES: &'static [&'static [&'static str]] = &[];
+
+    /// The [`CodedProblem`] inside an error enum, if its variant has a code.
+    fn coded_problem(_error: &Self) -> Option<&dyn std::any::Any> {
+        None
+    }
 }
 
 /// The error enum of an operation.

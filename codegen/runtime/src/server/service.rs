@@ -33,6 +33,7 @@ use http::request::Parts;
 use http::{Method, Request, Response, StatusCode, Uri, Version};
 use std::convert::Infallible;
 use std::fmt;
+use std::panic::Location;
 use std::pin::Pin;
 use std::sync::atomic::AtomicBool;
 use std::sync::{Arc, OnceLock};
@@ -228,8 +229,17 @@ impl Service {
 
     /// Disables the operations with this tag. Callers receive the contract's problem for operations
     /// that are not provisioned, by default a response with status 501.
+    ///
+    /// Only an operation's first tag counts. Pass a constant from the generated `operation_tags`
+    /// module, so that the compiler notices a rename. If no operation matches, this logs a warning.
     #[must_use]
+    #[track_caller]
     pub fn without(self, tag: &str) -> Self {
+        if !self.inner.surface.operations.iter().any(|operation| operation.service == tag) {
+            let place = Location::caller();
+            tracing::warn!(%place, "no operation's first tag is `{tag}`, so nothing is disabled");
+        }
+
         self.change(|inner| {
             for plan in inner.plans.iter_mut().filter(|plan| plan.operation.service == tag) {
                 *plan = Arc::new(Plan::not_provisioned(inner.surface, plan.operation));
@@ -239,6 +249,10 @@ impl Service {
 
     /// Adds tower layers to the selected operations, around those that they already have. To add a
     /// layer to all requests, wrap the service itself.
+    ///
+    /// Select operations with the constants in the generated `operation_ids` and `operation_tags`
+    /// modules, so that a rename can't silently remove a guard. If `selects` matches no operation,
+    /// this logs a warning.
     ///
     /// `wrap` is called once for each operation, so each has its own instance of a limit. A
     /// response that a layer sends by itself gets the id of the request, and counts for its
@@ -254,20 +268,26 @@ impl Service {
     ///     response
     /// }
     ///
-    /// fn with_private_accounts(service: Service) -> Service {
+    /// fn with_private_list(service: Service) -> Service {
     ///     service.with_layers(
-    ///         |operation| operation.service == "accounts" || operation.id == "Login",
+    ///         |operation| operation.id == api::operation_ids::LIST_REPOSITORIES,
     ///         |router| router.layer(map_response(forbid_caching::<axum::body::Body>)),
     ///     )
     /// }
     /// ```
     #[must_use]
+    #[track_caller]
     pub fn with_layers(
         self,
         selects: impl Fn(&Operation) -> bool,
         wrap: impl Fn(axum::Router) -> axum::Router,
     ) -> Self {
-        self.change(|inner| layers::add(&mut inner.layers, inner.surface.operations, selects, wrap))
+        let place = Location::caller();
+        self.change(|inner| {
+            if layers::add(&mut inner.layers, inner.surface.operations, selects, wrap) == 0 {
+                tracing::warn!(%place, "the selector matches no operation, so it guards nothing");
+            }
+        })
     }
 
     /// Replaces responses that the service sends by itself, for example to invalid requests. If the

@@ -164,9 +164,9 @@ pub type Precheck = fn(&mut Reader<'_>);
 // The indexes in its hidden fields refer to `responses` and `schemes` of the `Surface`.
 #[derive(Debug, Clone, Copy)]
 pub struct Operation {
-    /// The operation id, such as `PatchProviderBundle`.
+    /// The operation ID. Compare it with a constant from the generated `operation_ids` module.
     pub id: &'static str,
-    /// The tag.
+    /// The first tag. Compare it with a constant from the generated `operation_tags` module.
     pub service: &'static str,
     /// The request.
     #[doc(hidden)]

@@ -2,12 +2,15 @@
 //!
 //! `report.rs` has the response and the attempts of a failed call, and writes its text. `causes.rs`
 //! has the failures that are no problem of the contract, and `hint.rs` names likely mistakes.
+//! `problem.rs` stores a documented error.
 
 mod causes;
 mod hint;
+mod problem;
 mod report;
 
 pub use causes::{DecodeFailure, TransportError, UndocumentedResponse};
+pub use problem::StoredProblem;
 pub(crate) use report::{Reason, Report};
 
 use super::closest::Mismatch;
@@ -20,13 +23,16 @@ use crate::message::Response;
 use crate::message::body::BodyError;
 use bytes::Bytes;
 use http::{HeaderMap, StatusCode};
-use std::any::Any;
+use std::any::TypeId;
 use std::fmt;
 use std::marker::PhantomData;
+use std::sync::Arc;
 use std::time::Duration;
 
 /// The words in front of the violations of a request.
 pub(crate) const UNSENDABLE: &str = "the request cannot be sent";
+
+const UNSHARED: &str = "an error's details are only shared while it's borrowed";
 
 /// The reason why a call did not succeed.
 ///
@@ -49,7 +55,8 @@ pub(crate) const UNSENDABLE: &str = "the request cannot be sent";
 /// ```
 ///
 /// Without its parameter, `Error` is the error of any operation, and `?` converts to it. So a
-/// function with several calls returns `Result<T, client::Error>`.
+/// function with several calls returns `Result<T, client::Error>`. To match on the errors of all
+/// operations at once, pass either form to the generated crate's `DocumentedError::from_error`.
 ///
 /// The text names the contract, the operation, the status and the [message of the
 /// server](Self::server_message):
@@ -64,7 +71,8 @@ pub(crate) const UNSENDABLE: &str = "the request cannot be sent";
 /// The text also says if the client has none of the credentials that the operation's `security`
 /// names, or if its URL lacks the path of the document's server.
 pub struct Error<E = AnyProblem> {
-    details: Box<Details>,
+    /// Only shared while the server borrows this error to call a `map_error` function.
+    details: Arc<Details>,
     problem: PhantomData<fn() -> E>,
 }
 
@@ -102,7 +110,7 @@ pub enum ErrorKind {
 }
 
 enum Details {
-    Problem(Box<dyn Any + Send + Sync>, Report),
+    Problem(StoredProblem, Report),
     Failure(Failure, Report),
     Page(PageError),
     /// The work that this call has started took longer than the contract allows.
@@ -116,15 +124,17 @@ impl<E: Response + 'static> Error<E> {
     }
 
     /// Like [`problem`](Self::problem), by value. Any other error is returned as it is.
-    pub fn into_problem(mut self) -> Result<E, Self> {
-        match *self.details {
-            Details::Problem(problem, report) => match problem.downcast() {
-                Ok(problem) => return Ok(*problem),
-                Err(other) => *self.details = Details::Problem(other, report),
+    pub fn into_problem(self) -> Result<E, Self> {
+        match Arc::into_inner(self.details).expect(UNSHARED) {
+            Details::Problem(mut stored, report) => match stored.value.downcast() {
+                Ok(problem) => Ok(*problem),
+                Err(other) => {
+                    stored.value = other;
+                    Err(Self::from_problem(stored, report))
+                }
             },
-            other => *self.details = other,
+            other => Err(Self::new(other)),
         }
-        Err(self)
     }
 }
 
@@ -154,7 +164,7 @@ impl<E> Error<E> {
     /// }
     /// ```
     pub fn erase(self) -> Error {
-        self.retyped()
+        Error { details: self.details, problem: PhantomData }
     }
 
     /// The kind of the error.
@@ -251,11 +261,17 @@ impl<E> Error<E> {
         self.details.report().is_some_and(Report::is_not_done)
     }
 
-    pub(super) fn from_problem(problem: E, report: Report) -> Self
-    where
-        E: Send + Sync + 'static,
-    {
-        Self::new(Details::Problem(Box::new(problem), report))
+    /// The documented error, if the call was made by the generated client `C`.
+    #[doc(hidden)]
+    pub fn stored_problem<C: 'static>(error: &Self) -> Option<&StoredProblem> {
+        let Details::Problem(stored, _) = &*error.details else { return None };
+        (stored.client == TypeId::of::<C>()).then_some(stored)
+    }
+}
+
+impl<E: 'static> Error<E> {
+    pub(super) fn from_problem(problem: StoredProblem, report: Report) -> Self {
+        Self::new(Details::Problem(problem, report))
     }
 
     pub(super) fn from_failure(failure: Failure, report: Report) -> Self {
@@ -272,19 +288,21 @@ impl<E> Error<E> {
 
     /// Makes the error of a request for progress that of the call which started the work. The work
     /// goes on, however certain it is that this request had no effect.
-    pub(super) fn while_waiting<Start>(mut self) -> Error<Start> {
-        if let Details::Problem(_, report) | Details::Failure(_, report) = &mut *self.details {
+    pub(super) fn while_waiting<Start: 'static>(self) -> Error<Start> {
+        let mut details = Arc::into_inner(self.details).expect(UNSHARED);
+        if let Details::Problem(_, report) | Details::Failure(_, report) = &mut details {
             report.leave_outcome_unknown();
         }
-        self.retyped()
+        Error::new(details)
     }
 
     fn new(details: Details) -> Self {
-        Self { details: Box::new(details), problem: PhantomData }
-    }
-
-    fn retyped<Other>(self) -> Error<Other> {
-        Error { details: self.details, problem: PhantomData }
+        #[cfg(feature = "server")]
+        crate::server::register_eraser(TypeId::of::<Self>(), |error| {
+            let details = Arc::clone(&crate::server::downcast::<Self>(error)?.details);
+            Some(Box::new(Error::<AnyProblem> { details, problem: PhantomData }))
+        });
+        Self { details: Arc::new(details), problem: PhantomData }
     }
 }
 
@@ -296,7 +314,7 @@ impl<E: Response> From<Error<E>> for Error {
 
 impl Details {
     fn problem<E: 'static>(&self) -> Option<&E> {
-        if let Self::Problem(problem, _) = self { problem.downcast_ref() } else { None }
+        if let Self::Problem(stored, _) = self { stored.value.downcast_ref() } else { None }
     }
 
     fn report(&self) -> Option<&Report> {

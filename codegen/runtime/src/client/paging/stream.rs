@@ -75,6 +75,8 @@ pub struct ListItems<I, E> {
 pub struct ListPages<R, I, E> {
     requests: Requests,
     decode: fn(EndedCall) -> Result<Reply<R>, Error<E>>,
+    /// A pointer, so that the stream's methods don't need the constructor's `E: 'static` bound.
+    page_error: fn(PageError) -> Error<E>,
     read_item: fn(Value<'_>) -> Option<I>,
     pending: Option<Sending>,
 }
@@ -98,7 +100,8 @@ impl<Q: Operation> PendingCall<Q> {
         read_item: fn(Value<'_>) -> Option<I>,
     ) -> ListPages<Q::Response, I, Q::Problem> {
         let requests = Requests::new(self, paging);
-        ListPages { requests, decode: EndedCall::into_reply, read_item, pending: None }
+        let decode = EndedCall::into_reply::<Q>;
+        ListPages { requests, decode, page_error: Error::from_page, read_item, pending: None }
     }
 
     /// The items of these pages.
@@ -108,9 +111,10 @@ impl<Q: Operation> PendingCall<Q> {
         read_item: fn(Value<'_>) -> Option<I>,
     ) -> ListItems<I, Q::Problem> {
         // The whole response is decoded too, since a wrong cursor or flag would end the list early.
-        let decode = |ended: EndedCall| Ok(ended.into_reply::<Q::Response, _>()?.without_value());
+        let decode = |ended: EndedCall| Ok(ended.into_reply::<Q>()?.without_value());
         let requests = Requests::new(self, paging);
-        let pages = ListPages { requests, decode, read_item, pending: None };
+        let pages =
+            ListPages { requests, decode, page_error: Error::from_page, read_item, pending: None };
         ListItems { pages, items: Vec::new().into_iter() }
     }
 }
@@ -172,7 +176,7 @@ impl<R, I, E> ListPages<R, I, E> {
 
         let mode = requests.client.mode();
         let page = Page::read(reply, &mut requests.progress, mode, self.read_item)
-            .map_err(Error::from_page)?;
+            .map_err(self.page_error)?;
         if let Some(page) = &page {
             let is_empty = page.items().is_empty();
             requests.empty_pages =
@@ -251,7 +255,7 @@ impl<R, I, E> Stream for ListPages<R, I, E> {
     fn poll_next(mut self: Pin<&mut Self>, context: &mut Context<'_>) -> Poll<Option<Self::Item>> {
         loop {
             if self.pending.is_none() {
-                self.pending = self.requests.next_call().map_err(Error::from_page)?;
+                self.pending = self.requests.next_call().map_err(self.page_error)?;
             }
             let Some(sending) = &mut self.pending else { return Poll::Ready(None) };
             let ended = ready!(sending.as_mut().poll(context));

@@ -40,6 +40,7 @@
 mod bodies;
 #[cfg(feature = "client")]
 mod client;
+mod documented_errors;
 mod field;
 mod indexed;
 mod multipart;

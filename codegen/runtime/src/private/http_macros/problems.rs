@@ -60,6 +60,7 @@ macro_rules! problems {
                     $($crate::__rule!(required $type; $place $(($($at)*))? $(.$how($($arg)*))*),)?
                 ]))?
             ),*];
+            $crate::__coded_problem! { [$($($coded)?)*] [$($($variant)?)*] }
         }
         impl $crate::message::ProblemStatus for $name {
             fn status_code(&self) -> u16 {

@@ -34,9 +34,9 @@ impl Service {
     /// ```
     /// # use counterpart::server::Service;
     /// # fn verify(_: &[u8], _: &str) -> bool { false }
-    /// fn with_signed_payments(service: Service) -> Service {
+    /// fn with_signed_orders(service: Service) -> Service {
     ///     service.with_signature_check(
-    ///         |operation| operation.id == "ReportPayment",
+    ///         |operation| operation.id == api::operation_ids::ORDER_REPOSITORY,
     ///         |request| request.header("x-signature").is_some_and(|signature| verify(request.body(), signature)),
     ///     )
     /// }
@@ -45,6 +45,7 @@ impl Service {
     /// The handler gets the decoded body as usual, and the bytes from `call.raw_body()`. If you
     /// only need those bytes, pass a function that always returns `true`.
     #[must_use]
+    #[track_caller]
     pub fn with_signature_check(
         self,
         selects: impl Fn(&Operation) -> bool,

@@ -5,6 +5,7 @@
 //! operation accepts it exactly if the contract allows that response, and needs no generated
 //! conversion.
 
+use super::erasure::erase;
 use crate::message::draft::Draft;
 use crate::message::{Reader, ResponseSpec, Write};
 use crate::server::context::Context;
@@ -53,6 +54,31 @@ impl<P: Write + fmt::Display + 'static> MappedRouter<P> {
     ///
     /// If a function turns an error into a problem, the server logs the cause and the line. The
     /// level is `DEBUG`, or `ERROR` for a status from 500 on.
+    ///
+    /// # Errors from other services
+    ///
+    /// A function for `client::Error` receives the error of any call or pager, from any generated
+    /// client. Use each contract's `DocumentedError` enum to tell their errors apart:
+    ///
+    /// ```
+    /// use api::prelude::*;
+    /// use gitea::{DocumentedError, client};
+    ///
+    /// fn gitea_problem(error: &client::Error) -> Option<Problem> {
+    ///     let message = match DocumentedError::from_error(error)? {
+    ///         DocumentedError::Conflict => "the name is taken",
+    ///         DocumentedError::UnprocessableContent => "the name isn't allowed",
+    ///     };
+    ///     Some(types::Refusal::new(message).into())
+    /// }
+    ///
+    /// fn service(api: impl Api) -> Service {
+    ///     Router { api }.map_error(gitea_problem).into_service()
+    /// }
+    /// ```
+    ///
+    /// The function is skipped if any error in the chain has a function for its exact type, such as
+    /// `client::Error<GetPetError>`, or the `io::Error` behind a refused connection.
     ///
     /// # Errors inside other errors
     ///
@@ -126,10 +152,27 @@ impl ErrorMappings {
     ) -> Mapped {
         // The outermost error with a function decides. If that returns `None` for a failed disk,
         // the function for `io::Error` must not make a 404 of it.
-        let mut chain = std::iter::successors(Some(cause), |&error| error.source());
-        let known = chain.find(|error| self.0.iter().any(|mapping| mapping.applies_to(*error)));
-        let Some(error) = known else { return Mapped::Internal(None) };
+        let chain = std::iter::successors(Some(cause), |&error| error.source());
+        if let Some(error) = chain.clone().find(|error| self.has_function_for(*error)) {
+            return self.run_functions(error, context, declared);
+        }
 
+        match chain.filter_map(erase).find(|erased| self.has_function_for(&**erased)) {
+            Some(erased) => self.run_functions(&*erased, context, declared),
+            None => Mapped::Internal(None),
+        }
+    }
+
+    fn has_function_for(&self, error: &(dyn Error + 'static)) -> bool {
+        self.0.iter().any(|mapping| mapping.applies_to(error))
+    }
+
+    fn run_functions(
+        &self,
+        error: &(dyn Error + 'static),
+        context: &Context,
+        declared: &mut DeclaredErrors<'_>,
+    ) -> Mapped {
         let mut undeclared = Vec::new();
         let mut partial = None;
         for problem in self.0.iter().filter_map(|mapping| mapping.problem_of(error)) {
@@ -236,7 +279,7 @@ where
 }
 
 /// A `Box` or an `Arc` is an error of its own, and its `source` skips what it contains.
-fn downcast<'a, E: Error + 'static>(error: &'a (dyn Error + 'static)) -> Option<&'a E> {
+pub(crate) fn downcast<'a, E: Error + 'static>(error: &'a (dyn Error + 'static)) -> Option<&'a E> {
     error
         .downcast_ref::<E>()
         .or_else(|| error.downcast_ref::<Box<E>>().map(AsRef::as_ref))

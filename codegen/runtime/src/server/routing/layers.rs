@@ -54,20 +54,24 @@ pub(crate) fn pass(
     })
 }
 
-/// Adds layers to the selected operations, around those that they already have.
+/// Adds layers to the selected operations, around those that they already have. Returns how many
+/// operations were selected.
 pub(crate) fn add(
     layers: &mut Layers,
     operations: &[Operation],
     selects: impl Fn(&Operation) -> bool,
     wrap: impl Fn(Router) -> Router,
-) {
+) -> usize {
     layers.resize(operations.len(), None);
+    let mut selected = 0;
     for (_, own) in operations.iter().zip(layers).filter(|(operation, _)| selects(operation)) {
+        selected += 1;
         let inner = own.take().unwrap_or_else(|| Router::new().fallback(enter));
         // Until it has its state, axum builds the layers anew for each request, and limits would
         // never be reached.
         *own = Some(wrap(inner).with_state(()));
     }
+    selected
 }
 
 /// Handles a request that has passed through the layers of its operation.

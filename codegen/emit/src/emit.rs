@@ -35,6 +35,11 @@ const CLIPPY_ALLOWANCE: &str = "allow(clippy::approx_constant, clippy::complexit
 const INCLUDED_CLIPPY_ALLOWANCE: &str =
     "#[cfg_attr(clippy, allow(warnings, reason = \"the contract decides\"))]";
 
+/// Private modules and what the root re-exports from them. A glob lets users keep their own item
+/// with the same name next to an `include!`.
+const REEXPORTS: [(&str, &str); 3] =
+    [("documented_error", "*"), ("operation_selectors", "*"), ("taxonomy", "TAXONOMY")];
+
 /// All generated files of a contract, sorted by path.
 pub fn emit_with_settings(
     contract: &Contract,
@@ -96,6 +101,7 @@ pub fn emit_with_outline(
     if !known.operations.is_empty() {
         files.extend(operation_files(served, &modules, options, &mut outline));
     }
+    files.extend(server::selectors_file(served, &modules));
     files.extend(webhooks::webhook_files(&modules, options, &files));
     files.extend(
         options.evolution.as_ref().map(|evolution| versions(contract, evolution, &modules)),
@@ -167,6 +173,7 @@ fn operation_files(
     }
     if options.sides.client() {
         files.extend(client::client_files(modules.contract, modules));
+        files.extend(operations::documented_error_file(modules));
     }
     files
 }
@@ -220,7 +227,7 @@ fn root_file(
         else {
             continue;
         };
-        let is_private = matches!(module, "surface" | "taxonomy");
+        let is_private = module == "surface" || REEXPORTS.iter().any(|(name, _)| *name == module);
         if let Some(condition) = condition(module, modules).filter(|_| is_crate) {
             sheet.line(format!("#[cfg({condition})]"));
         } else if !is_crate && !is_private {
@@ -246,11 +253,17 @@ fn root_file(
         sheet.line(format!("{}mod {module};", if is_private { "" } else { "pub " }));
     }
     sheet.blank();
-    if files.iter().any(|file| file.path == "taxonomy.rs") {
+    for (module, items) in REEXPORTS {
+        if !files.iter().any(|file| file.path.strip_suffix(".rs") == Some(module)) {
+            continue;
+        }
+        if let Some(condition) = condition(module, modules).filter(|_| is_crate) {
+            sheet.line(format!("#[cfg({condition})]"));
+        }
         if allows_unused {
             sheet.line(UNUSED_ALLOWANCE);
         }
-        sheet.line("pub use self::taxonomy::TAXONOMY;");
+        sheet.line(format!("pub use self::{module}::{items};"));
     }
     if is_crate {
         sheet
@@ -285,9 +298,8 @@ pub(crate) fn condition(module: &str, modules: &Modules<'_>) -> Option<&'static 
     let server = "feature = \"server\"";
     match (module, modules.sides) {
         ("webhooks", _) if modules.features.is_some() => Some("feature = \"webhooks\""),
-        ("client" | "extra", _) | ("operations" | "problem" | "webhooks", Sides::Client) => {
-            Some(client)
-        }
+        ("client" | "documented_error" | "extra", _)
+        | ("operations" | "problem" | "webhooks", Sides::Client) => Some(client),
         ("gate" | "server" | "surface", _)
         | ("operations" | "problem" | "webhooks", Sides::Server) => Some(server),
         ("operations" | "problem" | "webhooks", Sides::Both) => {

@@ -9,6 +9,8 @@ paths:
         '200':
           description: The repositories.
           content: { application/json: { schema: { type: array, items: { $ref: '#/components/schemas/Repository' } } } }
+        '502': { description: A service behind the portal failed. }
+        '504': { description: A service behind the portal timed out. }
     post:
       operationId: OrderRepository
       summary: Creates a private repository, and charges the team for it.
@@ -22,6 +24,8 @@ paths:
         '422':
           description: The order is refused, and nothing is charged.
           content: { application/json: { schema: { $ref: '#/components/schemas/Refusal' } } }
+        '502': { description: A service behind the portal failed. }
+        '504': { description: A service behind the portal timed out. }
 components:
   schemas:
     Order:

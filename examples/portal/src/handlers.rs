@@ -1,9 +1,8 @@
 //! The operations of the portal.
 
 use api::prelude::*;
-use api::types::{Refusal, Repository};
+use api::types::Repository;
 use billing::types::Charge;
-use gitea::operations::CreateCurrentUserRepoError;
 use gitea::types::CreateRepoOption;
 
 const PRICE_IN_CENTS: i32 = 500;
@@ -30,29 +29,12 @@ impl Api for App {
         request: OrderRepositoryRequest,
     ) -> OrderRepositoryResult {
         let option = CreateRepoOption::new(request.body.name).with_private(true);
-        let repository = match self.gitea.create_current_user_repo().body(option).await {
-            Ok(repository) => from_gitea(repository),
-            Err(error) if error.problem().is_some_and(is_about_the_name) => {
-                // Gitea's document describes no body for these responses, but they have one.
-                let message = error.server_message().unwrap_or("Gitea refuses this name.");
-                return Err(Refusal::new(message).into());
-            }
-            Err(error) => return Err(error.into()),
-        };
+        let repository = from_gitea(self.gitea.create_current_user_repo().body(option).await?);
 
         let purpose = format!("repository {}", repository.name);
         self.billing.create_charge(Charge { purpose, cents: PRICE_IN_CENTS }).await?;
         Ok(repository)
     }
-}
-
-#[allow(
-    clippy::unneeded_struct_pattern,
-    reason = "with the document that Gitea serves, a variant has fields"
-)]
-fn is_about_the_name(problem: &CreateCurrentUserRepoError) -> bool {
-    use CreateCurrentUserRepoError::{Conflict, UnprocessableContent};
-    matches!(problem, Conflict { .. } | UnprocessableContent { .. })
 }
 
 fn from_gitea(repository: gitea::types::Repository) -> Repository {

@@ -4,6 +4,7 @@
 //! Start it with `team-portal [ADDRESS]`. The README lists the variables that it reads.
 
 mod handlers;
+mod upstreams;
 
 use std::error::Error;
 
@@ -23,10 +24,16 @@ async fn main() -> Result<(), Box<dyn Error>> {
         .with_token_url(variable("TOKEN_URL")?);
     let billing = billing::client::Client::new(variable("BILLING_URL")?).with_login(login);
 
+    let service = Router { api: App { gitea, billing } }
+        .map_error(upstreams::gitea_problem)
+        .map_error(upstreams::billing_problem)
+        .map_error(upstreams::outage_problem)
+        .into_service();
+
     let address = std::env::args().nth(1).unwrap_or_else(|| "127.0.0.1:8080".to_owned());
     let listener = tokio::net::TcpListener::bind(address).await?;
     println!("listening on http://{}", listener.local_addr()?);
-    serve(listener, Router { api: App { gitea, billing } }.into_service()).await?;
+    serve(listener, service).await?;
     Ok(())
 }
 

@@ -38,3 +38,15 @@ pub async fn count(client: &Client) -> Result<i64, Error> {
     let types::Count { count } = client.count_keys().await?;
     Ok(count)
 }
+
+pub fn upstream_status(error: &Error) -> Option<u16> {
+    use vault::DocumentedError;
+
+    match DocumentedError::from_error(error)? {
+        DocumentedError::ChestFull(_) | DocumentedError::ChestLocked(_) => Some(409),
+        DocumentedError::ChestNotFound(_) | DocumentedError::Gone => Some(404),
+        DocumentedError::Internal(_) | DocumentedError::GateUnavailable(_) => Some(502),
+        DocumentedError::Unauthenticated(_) | DocumentedError::PermissionDenied(_) => Some(403),
+        DocumentedError::InvalidRequest(_) => None,
+    }
+}

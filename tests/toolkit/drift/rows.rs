@@ -14,13 +14,20 @@ pub(crate) const ROWS: &[Row] = &[
         client: &[Nothing],
     },
     Row {
-        name: "operation renamed",
+        name: "guarded operation renamed",
         edits: &[("operationId: CountKeys", "operationId: SumKeys")],
         server: &[
             Code("E0407", "count_keys", "fn count_keys"),
             Code("E0046", "sum_keys", "impl Keys for Vault"),
+            Code("E0425", "COUNT_KEYS", "fn guard"),
         ],
         client: &[Code("E0599", "count_keys", "fn count")],
+    },
+    Row {
+        name: "guarded tag renamed",
+        edits: &[("name: keys", "name: locks"), ("tags: [keys]", "tags: [locks]")],
+        server: &[Code("E0405", "Keys", "impl Keys for Vault"), Code("E0425", "KEYS", "fn guard")],
+        client: &[Version],
     },
     Row {
         name: "request property added",
@@ -155,7 +162,25 @@ pub(crate) const ROWS: &[Row] = &[
             ("chest_full, chest_locked, gate", "chest_full, chest_locked, chest_worn, gate"),
         ],
         server: &[Version],
-        client: &[Code("E0004", "ChestWorn", "fn refused")],
+        client: &[
+            Code("E0004", "ChestWorn", "fn refused"),
+            Code("E0004", "ChestWorn", "fn upstream_status"),
+        ],
+    },
+    Row {
+        name: "upstream gains a code in an operation that is called with `?`",
+        edits: &[
+            (
+                "    codes:\n",
+                "    codes:\n      key_bent: { status: 409, title: Bent, means: A key is bent. }\n",
+            ),
+            (
+                "      summary: Counts keys.\n",
+                "      summary: Counts keys.\n      x-counterpart: { problems: [key_bent] }\n",
+            ),
+        ],
+        server: &[Version],
+        client: &[Code("E0004", "KeyBent", "fn upstream_status")],
     },
     Row {
         name: "problem code removed from an operation",
@@ -182,19 +207,25 @@ pub(crate) const ROWS: &[Row] = &[
             ("chest_not_found, chest_full, chest_locked", "chest_not_found, chest_locked"),
         ],
         server: &[Code("E0425", "ChestFull", "fn fit"), Code("E0422", "ChestFull", "fn fit")],
-        client: &[Code("E0422", "ChestFull", "fn refused")],
+        client: &[
+            Code("E0422", "ChestFull", "fn refused"),
+            Code("E0599", "ChestFull", "fn upstream_status"),
+        ],
     },
     Row {
         name: "mapped problem removed from all operations",
         edits: &[("chest_full, chest_locked, gate", "chest_full, gate")],
         server: &[Code("E0599", "ChestLocked", "fn problem_of")],
-        client: &[Code("E0599", "ChestLocked", "fn refused")],
+        client: &[
+            Code("E0599", "ChestLocked", "fn refused"),
+            Code("E0599", "ChestLocked", "fn upstream_status"),
+        ],
     },
     Row {
         name: "status removed that a function names",
         edits: &[("        '410': { description: The keys are lost. }\n", "")],
         server: &[Code("E0277", "Gone", "fn count_keys")],
-        client: &[Version],
+        client: &[Code("E0599", "Gone", "fn upstream_status"), Version],
     },
     Row {
         name: "problem property's type changed",

@@ -55,3 +55,10 @@ impl Keys for Vault {
         Ok(types::Count { count: 3 })
     }
 }
+
+pub fn guard(service: Service) -> Service {
+    service
+        .with_layers(|operation| operation.id == vault::operation_ids::COUNT_KEYS, |router| router)
+        .with_layers(|operation| operation.service == vault::operation_tags::KEYS, |router| router)
+        .without(vault::operation_tags::CHESTS)
+}

@@ -8,6 +8,7 @@ mod problems;
 mod prost;
 mod publish;
 mod rest_document;
+mod root_items;
 mod sdk;
 mod secrets;
 mod self_refinement;

@@ -4,6 +4,7 @@ mod any_problem;
 mod bodies;
 mod content;
 mod conversions;
+mod documented_error;
 mod parameter;
 mod policy;
 pub(crate) mod problem;
@@ -21,6 +22,7 @@ mod xml;
 
 pub(crate) use any_problem::declare_any_problem;
 pub use conversions::missing_conversions;
+pub(crate) use documented_error::documented_error_file;
 pub(crate) use policy::{audit_context_name, is_recorded};
 pub(crate) use problems::problem_bodies;
 pub(crate) use request::{place_in_request, request_fields};

@@ -5,6 +5,7 @@ mod dispatch;
 mod mapping;
 mod record;
 mod router;
+mod selectors;
 mod service;
 #[cfg(test)]
 mod tests;
@@ -12,6 +13,7 @@ mod tests;
 pub(crate) use dispatch::page_pattern;
 pub(crate) use mapping::problem_name;
 pub use router::{RouterOutline, router_outline};
+pub(crate) use selectors::selectors_file;
 pub(crate) use service::{operation_docs, operations as service_operations};
 
 use std::collections::BTreeSet;

@@ -43,6 +43,9 @@
 
 #[cfg(feature = "client")]
 pub mod client;
+#[cfg(feature = "client")]
+mod documented_error;
+mod operation_selectors;
 #[cfg(any(feature = "client", feature = "server"))]
 pub mod operations;
 pub mod prelude;
@@ -53,6 +56,9 @@ mod surface;
 mod taxonomy;
 pub mod types;
 
+#[cfg(feature = "client")]
+pub use self::documented_error::*;
+pub use self::operation_selectors::*;
 pub use self::taxonomy::TAXONOMY;
 /// The runtime, whose types handlers and callers need too.
 pub use counterpart;

@@ -26,6 +26,7 @@
 
 #![allow(clippy::approx_constant, clippy::complexity, clippy::perf, clippy::style, reason = "the contract decides")]
 
+mod operation_selectors;
 #[cfg(feature = "server")]
 pub mod operations;
 pub mod prelude;
@@ -36,6 +37,7 @@ mod surface;
 mod taxonomy;
 pub mod types;
 
+pub use self::operation_selectors::*;
 pub use self::taxonomy::TAXONOMY;
 /// The runtime, whose types handlers and callers need too.
 pub use counterpart;

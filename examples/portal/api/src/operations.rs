@@ -26,10 +26,20 @@ responses! {
 
 /// Errors of `ListRepositories`.
 #[derive(Clone, PartialEq)]
-pub enum ListRepositoriesError {}
+#[allow(clippy::all, reason = "the contract decides")]
+pub enum ListRepositoriesError {
+    /// `502 Bad Gateway`: A service behind the portal failed.
+    BadGateway,
+    /// `504 Gateway Timeout`: A service behind the portal timed out.
+    GatewayTimeout,
+}
 
 problems! {
-    impl for ListRepositoriesError {}
+    impl for ListRepositoriesError {
+        502 BadGateway,
+        504 GatewayTimeout,
+    }
+    status BadGateway, GatewayTimeout;
 }
 
 /// Result of the handler of `ListRepositories`.
@@ -60,17 +70,24 @@ responses! {
 
 /// Errors of `OrderRepository`.
 #[derive(Clone, PartialEq)]
+#[allow(clippy::all, reason = "the contract decides")]
 pub enum OrderRepositoryError {
     /// `422 Unprocessable Content`: The order is refused, and nothing is charged.
     UnprocessableContent(types::Refusal),
+    /// `502 Bad Gateway`: A service behind the portal failed.
+    BadGateway,
+    /// `504 Gateway Timeout`: A service behind the portal timed out.
+    GatewayTimeout,
 }
 
 problems! {
     impl for OrderRepositoryError {
         422 UnprocessableContent(types::Refusal) = json("application/json") => value,
+        502 BadGateway,
+        504 GatewayTimeout,
     }
     body UnprocessableContent(types::Refusal);
-    status UnprocessableContent(types::Refusal);
+    status UnprocessableContent(types::Refusal), BadGateway, GatewayTimeout;
 }
 
 /// Result of the handler of `OrderRepository`.
@@ -79,3 +96,15 @@ problems! {
 #[cfg(feature = "server")]
 pub type OrderRepositoryResult =
     Result<types::Repository, counterpart::server::Failure<OrderRepositoryError>>;
+
+counterpart::conversions! {
+    group {
+        ListRepositoriesError,
+    }
+    with { BadGateway, GatewayTimeout };
+
+    group {
+        OrderRepositoryError,
+    }
+    from { ListRepositoriesError };
+}

@@ -21,11 +21,15 @@
 #[cfg(feature = "client")]
 pub mod client;
 #[cfg(feature = "client")]
+mod documented_error;
+#[cfg(feature = "client")]
 pub mod operations;
 pub mod prelude;
 mod taxonomy;
 pub mod types;
 
+#[cfg(feature = "client")]
+pub use self::documented_error::*;
 pub use self::taxonomy::TAXONOMY;
 /// The runtime, whose types handlers and callers need too.
 pub use counterpart;

@@ -1,6 +1,6 @@
 //! Several services in one router, and layers around some operations.
 
-use super::harness::run;
+use super::harness::{logged, run};
 use super::shop::Shop;
 use super::wire::exchange;
 use axum::Router;
@@ -54,6 +54,19 @@ fn marked(router: Router, name: &'static str) -> Router {
         response.headers_mut().append("x-layers", HeaderValue::from_static(name));
         response
     }))
+}
+
+#[tokio::test]
+async fn a_selector_that_matches_nothing_logs_its_location() {
+    for (tag, warnings) in [("pets", 0), ("Pets", 2)] {
+        let log = logged(async {
+            let service = Shop::default().service().without(tag);
+            service.with_layers(|operation| operation.service == tag, |router| router)
+        })
+        .await;
+        let lines = log.lines().filter(|line| line.contains("WARN") && line.contains(file!()));
+        assert_eq!(lines.count(), warnings, "{log}");
+    }
 }
 
 #[test]

@@ -56,5 +56,6 @@ mod tolerance;
 mod transport;
 mod types;
 mod unions;
+mod upstream_errors;
 mod webhooks;
 mod wire;

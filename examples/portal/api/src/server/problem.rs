@@ -16,6 +16,10 @@ problems! {
     pub enum Problem {
         /// `422 Unprocessable Content`
         422 UnprocessableContent(types::Refusal) = json("application/json") => value,
+        /// `502 Bad Gateway`
+        502 BadGateway,
+        /// `504 Gateway Timeout`
+        504 GatewayTimeout,
     }
     body UnprocessableContent(types::Refusal);
 }

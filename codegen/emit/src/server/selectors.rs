@@ -1,0 +1,72 @@
+//! Constants for the operation IDs and tags that `with_layers` and `Service::without` select by.
+//!
+//! A constant is named after the operation's method or the tag's router field. If the contract
+//! respells an ID or a tag, the constant either gets the new value or ceases to exist.
+
+use std::collections::BTreeMap;
+
+use counterpart_model::interface::Difference;
+use counterpart_model::{Contract, Operation, Service};
+
+use crate::layout::Modules;
+use crate::options::File;
+use crate::print::Sheet;
+use crate::print::docs::Paragraphs;
+use crate::print::free_name::first_free;
+use crate::print::literal::string;
+use crate::types::code;
+
+/// The file, if the crate has a server or a webhook receiver.
+pub(crate) fn selectors_file(served: &Contract, modules: &Modules<'_>) -> Option<File> {
+    let webhooks = &modules.contract.webhooks;
+    let has_server = modules.sides.server() && !served.operations.is_empty();
+    let has_receiver = modules.sides.client() && !webhooks.operations.is_empty();
+    if !modules.interface.has(Difference::HandlerResults) || !(has_server || has_receiver) {
+        return None;
+    }
+
+    let lead = format!("Operation IDs and tags of the `{}` contract.", served.name.wire);
+    let mut sheet = Sheet::default();
+    sheet.file_docs(&Paragraphs::sentence(lead).and_line(modules.header));
+    if has_server {
+        print_modules("operation", &served.operations, &served.services, &mut sheet);
+    }
+    if has_receiver {
+        print_modules("webhook", &webhooks.operations, &webhooks.services, &mut sheet);
+    }
+    Some(File { path: "operation_selectors.rs".to_owned(), text: sheet.finish() })
+}
+
+fn print_modules(kind: &str, operations: &[Operation], services: &[Service], sheet: &mut Sheet) {
+    let ids = operations.iter().map(|operation| (&*operation.names.method, &*operation.names.wire));
+    sheet.docs(&Paragraphs::sentence(format!(
+        "Each {kind}'s ID, to compare with `operation.id` in `Service::with_layers`."
+    )));
+    print_constants(&format!("{kind}_ids"), ids.collect(), sheet);
+
+    let tags = services.iter().map(|service| (&*service.field, &*service.wire));
+    sheet.docs(&Paragraphs::sentence(format!(
+        "Each {kind}'s first tag, to compare with `operation.service` or pass to \
+         `Service::without`."
+    )));
+    print_constants(&format!("{kind}_tags"), tags.collect(), sheet);
+}
+
+/// Prints a module of constants. `values` is keyed by snake case identifiers.
+fn print_constants(module: &str, values: BTreeMap<&str, &str>, sheet: &mut Sheet) {
+    let mut constants = BTreeMap::new();
+    for (identifier, value) in values {
+        // Different identifiers can have the same uppercase form, as `maße` and `masse` do.
+        let wanted = identifier.trim_start_matches("r#").to_uppercase();
+        let name = first_free(&wanted, |name| constants.contains_key(name));
+        constants.insert(name, value);
+    }
+
+    sheet.open(format!("pub mod {module} {{"));
+    for (name, value) in constants {
+        sheet.docs(&Paragraphs::sentence(code(value)));
+        sheet.line(format!("pub const {name}: &str = {};", string(value)));
+    }
+    sheet.close("}");
+    sheet.blank();
+}

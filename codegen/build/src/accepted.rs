@@ -6,14 +6,15 @@ use crate::build::Build;
 use crate::usage::UsageError;
 
 impl Build {
-    /// Stops reporting the warnings and unsupported features with this code. Errors and skipped
-    /// parts are always reported.
+    /// Silences warnings and unsupported-feature diagnostics with the given code. Errors and
+    /// skipped parts are always reported.
     ///
     /// ```no_run
     /// use counterpart_build::{Build, Interface};
     ///
     /// Build::new("openapi.yaml").interface(Interface::V4).accept("CP2901").compile();
     /// ```
+    #[doc(alias = "allow")]
     #[must_use]
     pub fn accept(mut self, code: impl Into<String>) -> Self {
         self.accepted.push(code.into());

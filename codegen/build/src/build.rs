@@ -19,8 +19,8 @@ use crate::project::Project;
 use crate::prost::Prost;
 use crate::usage::{self, UsageError};
 
-/// Generates code from a contract in any [`Language`]. Build scripts end with
-/// [`compile`](Self::compile), and tools with [`generate`](Self::generate).
+/// A builder that generates code from a contract in any [`Language`]. Finish with
+/// [`compile`](Self::compile) in a build script, or [`generate`](Self::generate) in other tools.
 ///
 /// ```no_run
 /// use counterpart_build::{Build, Interface, Sides};
@@ -30,10 +30,10 @@ use crate::usage::{self, UsageError};
 /// Build::new("crds").interface(Interface::V4).compile();
 /// ```
 ///
-/// A build script does not read `counterpart.toml`. Each key of that file except `runtime` has a
-/// method, which has the key's name with `_` for `-`, except for these:
+/// Build scripts don't read `counterpart.toml`. Instead, every key except `runtime` has a method of
+/// the same name, with `-` replaced by `_`. The exceptions are:
 ///
-/// | key | method |
+/// | Key | Method |
 /// |---|---|
 /// | `client` | `progenitor` |
 /// | `dependencies` | `dependency` |
@@ -114,24 +114,25 @@ pub(crate) enum Client {
 }
 
 impl Build {
-    /// Generates modules with a client and a server, which are named after the input.
+    /// Creates a builder for the given input. By default, it generates client and server modules,
+    /// named after the input.
     ///
-    /// The input is an OpenAPI document; a `.proto` file, a folder of them or a descriptor set; or
-    /// a file or folder with CustomResourceDefinitions.
+    /// The input can be an OpenAPI document, a `.proto` file, a directory of protos, a descriptor
+    /// set, or a file or directory containing CustomResourceDefinitions.
     ///
-    /// All services and types of the *entry files* of protos are generated. In a folder, these do
-    /// not count as entry files:
+    /// For protos, code is generated for every service and type in the *entry files*. In a
+    /// directory, that means all files except:
     ///
     /// - hidden files, build output and `node_modules`
     /// - published versions
     /// - copies of well-known libraries, such as `google/api`
-    /// - the files of an include folder inside it
+    /// - files in a nested include directory
     ///
-    /// The entry files of a descriptor set are those that no other file imports, the rest of their
-    /// packages, and files with services, again without well-known libraries. In an image of `buf`,
-    /// they are the files that it does not mark as imports.
+    /// In a descriptor set, the entry files are those that no other file imports, the rest of their
+    /// packages, and any files that define services, again excluding well-known libraries. In a
+    /// `buf` image, they're the files that aren't marked as imports.
     ///
-    /// Protos can be UTF-8 or UTF-16, with any line ends.
+    /// Protos can be UTF-8 or UTF-16, with any line endings.
     pub fn new(document: impl AsRef<Path>) -> Self {
         Self {
             inputs: vec![document.as_ref().to_owned()],
@@ -176,27 +177,27 @@ impl Build {
         }
     }
 
-    /// Adds another file or folder of protos or CustomResourceDefinitions to the contract.
+    /// Adds another file or directory of protos or CustomResourceDefinitions to the contract.
     #[must_use]
     pub fn input(mut self, path: impl AsRef<Path>) -> Self {
         self.inputs.push(path.as_ref().to_owned());
         self
     }
 
-    /// Adds a folder in which the imports of protos are looked up, like `-I` of `protoc`. A proto
-    /// that is in no such folder also finds its imports in its own folder and in those above it.
-    /// With `PREFIX=FOLDER`, the files of the folder are imported as `PREFIX/…`.
+    /// Adds a directory to search for proto imports, like the `-I` flag of `protoc`. For a proto
+    /// outside all include directories, its own directory and parent directories are searched too.
+    /// Use `PREFIX=FOLDER` to make a directory's files importable as `PREFIX/…`.
     ///
-    /// The search in the folders above a proto stays within its git repository.
+    /// The search through parent directories stops at the root of the proto's git repository.
     #[must_use]
     pub fn include(mut self, folder: impl AsRef<Path>) -> Self {
         self.includes.push(folder.as_ref().to_owned());
         self
     }
 
-    /// Takes the types of a package of protos, and of the packages below it, from another crate
-    /// instead of generating them: `extern_package("google.type", "::google_types::r#type")`. It
-    /// also takes the full name of a single type.
+    /// Uses another crate's types for a proto package and its subpackages, instead of generating
+    /// them: `extern_package("google.type", "::google_types::r#type")`. You can also pass the fully
+    /// qualified name of a single type.
     #[must_use]
     pub fn extern_package(mut self, package: impl Into<String>, module: impl Into<String>) -> Self {
         // `extern_path` of prost has a leading dot.
@@ -205,49 +206,49 @@ impl Build {
         self
     }
 
-    /// Adds the crate of a type, a derive or an [`extern_package`](Self::extern_package) to a
-    /// generated crate. `value` is TOML, as in `Cargo.toml`: `"1.2"` with the quotes, or
-    /// `{ path = "../types" }`.
+    /// Adds a dependency to the generated crate, for a custom type, derive or
+    /// [`extern_package`](Self::extern_package). `value` is TOML, as in `Cargo.toml`: `"1.2"`
+    /// including the quotes, or `{ path = "../types" }`.
     #[must_use]
     pub fn dependency(mut self, name: impl Into<String>, value: impl Into<String>) -> Self {
         self.dependencies.insert(name.into(), value.into());
         self
     }
 
-    /// Selects the operations of an OpenAPI document that have this tag. If anything is selected,
-    /// only that is generated, with the types that it uses.
+    /// Selects the OpenAPI operations with the given tag. Once you select anything, only the
+    /// selected operations and the types they use are generated.
     #[must_use]
     pub fn tag(mut self, tag: impl Into<String>) -> Self {
         self.selection.tags.push(tag.into());
         self
     }
 
-    /// Like [`tag`](Self::tag), for one operation: its `operationId`, or the name of its method.
+    /// Like [`tag`](Self::tag), but selects a single operation by its `operationId` or method name.
     #[must_use]
     pub fn operation(mut self, name: impl Into<String>) -> Self {
         self.selection.operations.push(name.into());
         self
     }
 
-    /// Applies a file in the format OpenAPI Overlay to the root document and its published
-    /// versions, after those that were added before.
+    /// Applies an OpenAPI Overlay file to the root document and its published versions. Overlays
+    /// are applied in the order they're added.
     ///
-    /// A diagnostic about an added value points to the object that received it.
+    /// Diagnostics for a value added by an overlay point to the object it was added to.
     #[must_use]
     pub fn overlay(mut self, path: impl AsRef<Path>) -> Self {
         self.overlays.push(path.as_ref().to_owned());
         self
     }
 
-    /// Sets the name of the contract, which is also the folder below `OUT_DIR`.
+    /// Sets the contract's name, which is also used for the subdirectory of `OUT_DIR`.
     #[must_use]
     pub fn name(mut self, name: impl Into<String>) -> Self {
         self.name = Some(name.into());
         self
     }
 
-    /// Sets the version of CustomResourceDefinitions, which have none unless one has the label
-    /// `app.kubernetes.io/version`. Other contracts state their own.
+    /// Sets the contract version for CustomResourceDefinitions, which are unversioned unless one
+    /// has an `app.kubernetes.io/version` label. Other contracts declare their own version.
     #[must_use]
     pub fn version(mut self, version: impl Into<String>) -> Self {
         self.version = Some(version.into());
@@ -261,34 +262,37 @@ impl Build {
         self
     }
 
-    /// Decides what happens to values that the enumerations of an OpenAPI document do not list.
+    /// Sets how to handle enum values that aren't listed in the OpenAPI document.
     #[must_use]
     pub fn enums(mut self, enums: Enums) -> Self {
         self.enums = Some(enums);
         self
     }
 
-    /// Makes the client of an OpenAPI document accept responses that break formats and constraints,
-    /// as far as its types can hold them. Enumerations become [open](Enums::Open), unless
+    /// Makes an OpenAPI client accept responses that violate formats and constraints, as long as
+    /// its types can represent them. Enums become [open](Enums::Open), unless
     /// [`enums`](Self::enums) is set. Servers stay strict.
+    #[doc(alias = "lenient")]
     #[must_use]
     pub fn tolerant(mut self) -> Self {
         self.is_tolerant = true;
         self
     }
 
-    /// Selects the shapes and names of the generated code. The default is [`Interface::V1`].
+    /// Selects the codegen edition, which determines the shapes and names of generated code. The
+    /// default is [`Interface::V1`].
+    #[doc(alias = "edition")]
     #[must_use]
     pub fn interface(mut self, interface: Interface) -> Self {
         self.interface = interface;
         self
     }
 
-    /// Generates a client with progenitor's interface instead of Counterpart's own, and no server.
+    /// Generates a progenitor-style client instead of Counterpart's own. No server is generated.
     ///
-    /// An OpenAPI document that progenitor accepts gives exactly the client that progenitor makes
-    /// of it. Other documents, such as those of OpenAPI 3.1, are adapted first; the diagnostics
-    /// then list what the client lacks.
+    /// If progenitor accepts the document, the client is identical to progenitor's output. Other
+    /// documents, such as OpenAPI 3.1 documents, are adapted first, and the diagnostics list
+    /// anything that's missing from the client.
     #[cfg(feature = "progenitor")]
     #[must_use]
     #[expect(
@@ -310,30 +314,31 @@ impl Build {
         self
     }
 
-    /// Sets the command to run again after a change, for the headers of generated files.
+    /// Sets the regeneration command shown in the header of each generated file.
     #[must_use]
     pub fn command(mut self, command: impl Into<String>) -> Self {
         self.command = command.into();
         self
     }
 
-    /// Sets the name of the input in the headers of generated files. The default is its path, and
-    /// for an [SDK](Self::sdk) its file name.
+    /// Sets the input name shown in the header of each generated file. The default is the input's
+    /// path, or its file name for an [SDK](Self::sdk).
     #[must_use]
     pub fn shown(mut self, shown: impl Into<String>) -> Self {
         self.shown = Some(shown.into());
         self
     }
 
-    /// Compares with these published versions, oldest first, instead of those next to the input.
+    /// Compares against the given published versions, oldest first, instead of the versions stored
+    /// next to the input.
     #[must_use]
     pub fn published(mut self, versions: Vec<PathBuf>) -> Self {
         self.published = Some(versions);
         self
     }
 
-    /// Judges the changes since the last published version, for [`Generation::verdict`], and warns
-    /// if the version number does not fit them.
+    /// Classifies the changes since the last published version, and warns if the version number
+    /// doesn't reflect them. The result is available from [`Generation::verdict`].
     #[must_use]
     pub fn judged(mut self) -> Self {
         self.is_judged = true;
@@ -357,8 +362,8 @@ impl Build {
         self
     }
 
-    /// The files and folders of the contract. As with `protoc`, the path of a proto can be relative
-    /// to an include folder.
+    /// Returns the contract's input files and directories. As with `protoc`, a proto's path can be
+    /// relative to an include directory.
     pub fn inputs(&self) -> Vec<PathBuf> {
         let locate = |input: &PathBuf| {
             let included =
@@ -375,26 +380,27 @@ impl Build {
     ///
     /// # Errors
     ///
-    /// An input is missing or has no contract, or the inputs cannot be one contract.
+    /// Fails if an input is missing or doesn't contain a contract, or if the inputs can't be
+    /// combined into one contract.
     pub fn language(&self) -> Result<Language, UsageError> {
         usage::language(&self.inputs())
     }
 
-    /// Generates code, without writing it. `progress` is called at the start of each stage.
+    /// Generates code without writing it to disk. `progress` is called at the start of each stage.
     ///
-    /// It needs neither `OUT_DIR` nor `counterpart.toml`. The `files` of the result's product each
-    /// have a `path` and a `text`, which are both a `String`. If the contract has errors, `files`
-    /// is empty, `has_errors()` is true, and `diagnostics` has the reasons.
+    /// This doesn't need `OUT_DIR` or `counterpart.toml`. Each entry in the resulting product's
+    /// `files` has a `path` and a `text`, both of type `String`. If the contract has errors,
+    /// `files` is empty, `has_errors()` returns `true`, and `diagnostics` explains why.
     ///
-    /// Even one proto gives several files, with `mod.rs` as their root. They refer to each other
-    /// with `mod`, `include!` and `include_str!`, so a procedural macro of yours should write them
-    /// all and expand to an `include!` of `mod.rs`. `generate` does not tell cargo which files it
-    /// has read, so the macro also has to make cargo notice a change of the contract.
+    /// Even a single proto produces several files, with `mod.rs` as the root. They refer to each
+    /// other through `mod`, `include!` and `include_str!`, so a procedural macro should write them
+    /// all and expand to an `include!` of `mod.rs`. `generate` doesn't tell Cargo which files it
+    /// read, so the macro must also arrange for a rebuild when the contract changes.
     ///
     /// # Errors
     ///
-    /// Those of [`language`](Self::language), and options that are invalid or have no effect on the
-    /// language. Errors in the contract are diagnostics of the result.
+    /// Fails if [`language`](Self::language) does, or if an option is invalid or doesn't apply to
+    /// the contract's language. Errors in the contract itself are returned as diagnostics instead.
     pub fn generate(&self, progress: &mut dyn FnMut(Stage)) -> Result<Generation, UsageError> {
         let language = self.language()?;
         let accepted = crate::accepted::codes(self)?;

@@ -14,32 +14,32 @@ use crate::product::{Generation, is_fault};
 use crate::usage::{self, UsageError};
 use crate::version_step::{Fit, VersionStep};
 
-/// Result of [`Build::diff`].
+/// The result of [`Build::diff`].
 #[derive(Debug)]
 #[non_exhaustive]
 pub struct Diff {
     /// The language of both versions.
     pub language: Language,
-    /// The files of both versions, to which positions and diagnostics refer.
+    /// Both versions' source files, which positions and diagnostics refer to.
     pub sources: Sources,
     /// The old version.
     pub old: Compared,
     /// The new version.
     pub new: Compared,
-    /// `None` if a version has errors.
+    /// The comparison result, or `None` if either version has errors.
     pub verdict: Option<Verdict>,
-    /// The actions of overlays that select nothing in either version, or that may miss some of
-    /// their targets.
+    /// Overlay actions that match nothing in either version, or that may miss some of their
+    /// targets.
     pub unused_actions: Diagnostics,
 }
 
-/// The changes between two versions, and the version step that they need.
+/// The changes between two versions, and the version bump they require.
 #[derive(Debug)]
 #[non_exhaustive]
 pub struct Verdict {
     /// The changes, and the parts that were not compared.
     pub report: Report,
-    /// The step that is needed, and the one that the versions take.
+    /// The required and actual version bumps.
     pub step: VersionStep,
 }
 
@@ -75,27 +75,27 @@ impl Verdict {
     }
 }
 
-/// One of the two versions of a [`Diff`].
+/// One side of a [`Diff`].
 #[derive(Debug)]
 #[non_exhaustive]
 pub struct Compared {
     /// The version that the contract declares.
     pub version: Option<String>,
-    /// Errors and broken references. Warnings and unsupported parts are not among them.
+    /// Errors and broken references. Warnings and unsupported features aren't included.
     pub faults: Diagnostics,
-    /// The model of an OpenAPI document, or the schemas of CustomResourceDefinitions in the same
-    /// form.
+    /// The OpenAPI document's model, or the CRD schemas in the same form.
     pub contract: Option<Contract>,
 }
 
 impl Build {
-    /// Compares the contract with an older version, and judges each change. Published versions play
-    /// no part.
+    /// Compares the contract with an older version and classifies each change. Published versions
+    /// are ignored.
     ///
     /// # Errors
     ///
-    /// Those of [`language`](Self::language), versions in different languages, and options that
-    /// have no effect on the language. Errors in a contract are diagnostics of the result.
+    /// Fails if [`language`](Self::language) does, if the versions use different languages, or if
+    /// an option doesn't apply to the language. Errors in a contract are returned as diagnostics
+    /// instead.
     pub fn diff(&self, old: &Self) -> Result<Diff, UsageError> {
         let old_language = old.language()?;
         let language = self.language()?;

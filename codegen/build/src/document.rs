@@ -22,9 +22,9 @@ const REST_DOCUMENT: &str = "openapi-of-protos.json";
 /// The interface of tools for a document of which no crate is known.
 const FOR_TOOLS: Interface = Interface::V2;
 
-/// The files from which a tool reads a contract: an OpenAPI document in YAML or JSON, or protos.
+/// The input files for a tool that reads a contract: a YAML or JSON OpenAPI document, or protos.
 ///
-/// A path converts into it, for a document that needs nothing else.
+/// If you don't need any options, you can pass a path instead.
 ///
 /// ```
 /// let input = counterpart_build::DocumentInput::new("openapi.yaml").overlays(["fixes.yaml"]);
@@ -38,7 +38,7 @@ pub struct DocumentInput {
 }
 
 impl DocumentInput {
-    /// Names the root document, a proto, or a folder of protos.
+    /// Creates an input from a root document, a proto or a directory of protos.
     pub fn new(path: impl AsRef<Path>) -> Self {
         Self {
             path: path.as_ref().to_owned(),
@@ -48,21 +48,21 @@ impl DocumentInput {
         }
     }
 
-    /// Adds folders in which the imports of protos are looked for.
+    /// Adds directories to search for proto imports.
     #[must_use]
     pub fn includes(mut self, folders: impl IntoIterator<Item: AsRef<Path>>) -> Self {
         self.includes.extend(folders.into_iter().map(|folder| folder.as_ref().to_owned()));
         self
     }
 
-    /// Adds files in the format OpenAPI Overlay, which are applied in their order.
+    /// Adds OpenAPI Overlay files, which are applied in order.
     #[must_use]
     pub fn overlays(mut self, files: impl IntoIterator<Item: AsRef<Path>>) -> Self {
         self.overlays.extend(files.into_iter().map(|file| file.as_ref().to_owned()));
         self
     }
 
-    /// Reads the document as the generator does for this interface. The default is
+    /// Interprets the document the way the generator does for the given interface. The default is
     /// [`Interface::V2`].
     #[must_use]
     pub fn interface(mut self, interface: Interface) -> Self {
@@ -77,7 +77,7 @@ impl<P: AsRef<Path>> From<P> for DocumentInput {
     }
 }
 
-/// An OpenAPI document with the model that a new crate has, for tools that serve or call its
+/// An OpenAPI document and the model that a new crate would use, for tools that serve or call its
 /// operations.
 #[derive(Debug)]
 pub struct LoadedDocument {
@@ -86,22 +86,21 @@ pub struct LoadedDocument {
     interface: Interface,
     /// The model, without webhooks.
     pub contract: Contract,
-    /// The files to which positions and diagnostics refer.
+    /// The source files that positions and diagnostics refer to.
     pub sources: Sources,
-    /// Warnings, the parts that the model lacks, and errors that would prevent the generation of
-    /// code.
+    /// Warnings, parts omitted from the model, and errors that would prevent code generation.
     pub diagnostics: Diagnostics,
 }
 
 impl LoadedDocument {
-    /// Reads a document with the files that it refers to, and applies the overlays.
+    /// Reads a document and the files it references, and applies any overlays.
     ///
-    /// Protos are read from the disk. Their document is that of their REST interface, with all
-    /// forms of JSON that a server accepts.
+    /// Protos are read from disk, and converted to a document that describes their REST API,
+    /// including every JSON form that the server accepts.
     ///
     /// # Errors
     ///
-    /// The errors as text, if they leave no model.
+    /// Returns the formatted errors if no model could be built.
     pub fn open(input: impl Into<DocumentInput>, files: &dyn Files) -> Result<Self, String> {
         let DocumentInput { path, includes, overlays, interface } = &input.into();
         let is_proto = counterpart_proto::is_proto_file(path)
@@ -127,12 +126,12 @@ impl LoadedDocument {
         )
     }
 
-    /// Like [`open`](Self::open), but never takes the path for that of protos, so it reads nothing
-    /// except through `files`.
+    /// Like [`open`](Self::open), but always treats the path as an OpenAPI document, so all reads
+    /// go through `files`.
     ///
     /// # Errors
     ///
-    /// The errors as text, if they leave no model.
+    /// Returns the formatted errors if no model could be built.
     pub fn read_openapi(
         path: &Path,
         overlays: &[PathBuf],
@@ -166,30 +165,31 @@ impl LoadedDocument {
         Ok(Self { workspace, version, interface, contract, sources, diagnostics })
     }
 
-    /// The errors among the diagnostics as text, if there are any.
+    /// Returns the formatted error diagnostics, if there are any.
     pub fn errors(&self) -> Option<String> {
         self.diagnostics.has_errors().then(|| errors(&self.diagnostics, &self.sources))
     }
 
-    /// Returns true for the document of the REST interface of protos, whose errors are statuses of
-    /// gRPC.
+    /// Returns `true` if the document describes a REST API generated from protos, whose errors are
+    /// gRPC statuses.
     pub fn is_from_protos(&self) -> bool {
         self.workspace.root().get(MARKER).is_some()
     }
 
-    /// The parsed files, with the overlays applied. They have what the model lacks, such as
-    /// examples.
+    /// Returns the parsed files with overlays applied. They include details that the model omits,
+    /// such as examples.
     pub fn workspace(&self) -> &Workspace {
         &self.workspace
     }
 
-    /// Follows the references in the [`workspace`](Self::workspace).
+    /// Returns a resolver for references in the [`workspace`](Self::workspace).
     pub fn resolver(&self) -> Resolver<'_> {
         Resolver::new(&self.workspace, self.version)
     }
 
-    /// The document as one JSON text, with all files that it refers to. This lowers the document
-    /// again.
+    /// Bundles the document and all the files it references into one JSON string. This lowers the
+    /// document again.
+    #[doc(alias = "bundle")]
     pub fn expanded(&self) -> Option<String> {
         lower_for_tools(&self.resolver(), self.interface)
             .0

@@ -6,11 +6,11 @@ use crate::build::Build;
 use crate::usage::{UsageError, without_effect};
 
 impl Build {
-    /// Declares that the server can receive a request twice without harm, as for a query that is
-    /// sent with `POST`. A client then repeats it like a `PUT`.
+    /// Marks an operation as safe to send twice, such as a query that uses `POST`. Clients then
+    /// retry it like a `PUT`.
     ///
-    /// The name is an `operationId` or the name of a generated method, in which `*` stands for any
-    /// text: `list_*`. A name that matches no operation of the document is an error.
+    /// Pass an `operationId` or a generated method name, optionally with `*` wildcards: `list_*`.
+    /// It's an error if the name doesn't match any operation in the document.
     #[must_use]
     pub fn idempotent(mut self, name: impl Into<String>) -> Self {
         self.idempotent.push(name.into());

@@ -8,8 +8,8 @@ use crate::language::Language;
 use crate::usage::{UsageError, without_effect};
 
 impl Build {
-    /// Decides who enables a version of k8s-openapi for a crate from CustomResourceDefinitions. The
-    /// default is [`KubernetesVersion::Latest`].
+    /// Sets who selects the k8s-openapi version for a crate generated from CRDs. The default is
+    /// [`KubernetesVersion::Latest`].
     #[must_use]
     pub fn kubernetes_version(mut self, version: KubernetesVersion) -> Self {
         self.kubernetes_version = Some(version);

@@ -1,10 +1,10 @@
-//! Generates Rust servers and typed clients from OpenAPI documents and protos, and types from
-//! Kubernetes CustomResourceDefinitions, in build scripts and tools.
+//! Code generation for build scripts and tools. Generates Rust servers and typed clients from
+//! OpenAPI documents and protos, and types from Kubernetes CustomResourceDefinitions.
 //!
-//! The command `counterpart` writes a crate that you commit. With this library, a build script
-//! generates the same code during the build instead. Depend on the runtime, with a feature for each
-//! side that you use, and on this crate. They are not on crates.io, so replace `REPOSITORY` with
-//! the URL of Counterpart's git repository:
+//! The `counterpart` CLI writes a crate for you to commit. This library generates the same code
+//! from a build script instead. Add this crate and the runtime as dependencies, enabling the
+//! runtime's client and server features as needed. Neither is on crates.io, so replace `REPOSITORY`
+//! with the URL of Counterpart's git repository:
 //!
 //! ```toml
 //! [dependencies]
@@ -14,7 +14,7 @@
 //! counterpart-build = { git = "REPOSITORY" }
 //! ```
 //!
-//! Name the document and the [`Interface`] in `build.rs`:
+//! Specify the document and the [`Interface`] in `build.rs`:
 //!
 //! ```no_run
 //! use counterpart_build::{Build, Interface};
@@ -30,17 +30,18 @@
 //! }
 //! ```
 //!
-//! Some documents need more features of `counterpart`: `pattern` for schemas with a `pattern`,
-//! `xml` for XML content, and `cursors` for servers with paged operations.
+//! Some documents need additional `counterpart` features: `pattern` for schemas that use `pattern`,
+//! `xml` for XML bodies, and `cursors` for servers with paginated operations.
 //!
-//! [`Build`] has the options, such as further protos and the folders of their imports. The feature
-//! `progenitor` adds `Build::progenitor`, which `counterpart generate --client progenitor` calls,
-//! and progenitor's `GenerationSettings`.
+//! See [`Build`] for more options, such as additional protos and include directories. The
+//! `progenitor` feature adds `Build::progenitor`, the equivalent of
+//! `counterpart generate --client progenitor`, along with progenitor's `GenerationSettings`.
 //!
 //! # Tools
 //!
-//! [`generate_workspace`] generates every crate of a workspace that has a `counterpart.toml`, for
-//! an `xtask` or a test. [`Build::generate`] returns files and diagnostics, and writes nothing:
+//! From an `xtask` or a test, call [`generate_workspace`] to generate every crate in the workspace
+//! that has a `counterpart.toml`. [`Build::generate`] returns the files and diagnostics without
+//! writing anything:
 //!
 //! ```
 //! use counterpart_build::Build;

@@ -4,18 +4,19 @@ use crate::build::Build;
 use crate::usage::UsageError;
 
 impl Build {
-    /// Keeps a word whole where names are split. With `IDs`, the property `messageIDs` becomes the
-    /// field `message_ids`, and not `message_i_ds`. The word has to have the capitals that it has
-    /// in the OpenAPI document.
+    /// Prevents a word from being split during case conversion. For example, with `IDs`, the
+    /// `messageIDs` property becomes `message_ids` instead of `message_i_ds`. Capitalize the word
+    /// exactly as in the OpenAPI document.
     #[must_use]
     pub fn word(mut self, word: impl Into<String>) -> Self {
         self.naming.words.push(word.into());
         self
     }
 
-    /// Of the operations that share an `operationId`, lets the one with the shortest path keep it.
-    /// Paths below `preferred`, such as `/api/v1`, come first, and `/` prefers none. The other
-    /// operations are still named after their method and path.
+    /// Resolves a duplicate `operationId` by letting the operation with the shortest path keep it.
+    /// Paths under `preferred`, such as `/api/v1`, take priority; pass `/` for no preference. The
+    /// other operations are still named after their method and path.
+    #[doc(alias = "keep_duplicate_ids")]
     #[must_use]
     pub fn keep_repeated_ids(mut self, preferred: impl Into<String>) -> Self {
         self.naming.keep_repeated_ids = Some(preferred.into());

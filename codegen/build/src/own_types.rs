@@ -9,11 +9,11 @@ use crate::build::Build;
 use crate::rust_path::{self, Kind};
 use crate::usage::UsageError;
 
-/// A Rust type for a [format](Build::format_type) or a [schema](Build::schema_type). A path
-/// converts into it.
+/// A custom Rust type for a [format](Build::format_type) or [schema](Build::schema_type). You can
+/// also pass the type's path as a string.
 ///
-/// The type has to implement `Clone`, `Debug` and `PartialEq`. Strings and numbers are converted
-/// with `FromStr` and `Display`, and other values with serde.
+/// The type must implement `Clone`, `Debug` and `PartialEq`. Strings and numbers are converted
+/// using `FromStr` and `Display`, and other values using serde.
 ///
 /// ```no_run
 /// use counterpart_build::{Build, Interface, RustType};
@@ -26,32 +26,32 @@ use crate::usage::UsageError;
 ///     .compile();
 /// ```
 ///
-/// A `date-time` is converted like any other string. chrono's `Display` does not write RFC 3339, so
-/// its output is rewritten. A tolerant client takes a time without an offset as UTC.
+/// A `date-time` is converted like any other string. chrono's `Display` output isn't RFC 3339, so
+/// it's reformatted. Tolerant clients treat a time without an offset as UTC.
 ///
-/// # Checks
+/// # Validation
 ///
-/// A value is first checked against the contract, and then converted to your type. For an object
-/// `Point`, the generated type `PointSchema` has these checks. Integers are limited to 64 bits, and
-/// `minimum` and `maximum` are compared exactly if they have at most 15 digits.
+/// Values are validated against the contract before they're converted to your type. For an object
+/// named `Point`, the generated `PointSchema` type performs the validation. Integers are limited to
+/// 64 bits, and `minimum` and `maximum` are compared exactly if they have at most 15 digits.
 ///
-/// If your type refuses the value, that is a violation like any other, so a server responds with
-/// 400 and names the place. The same happens if `FromStr` would round a number, unless its format
-/// is `float` or `double`. The method that applies a `default` panics if your type refuses that
-/// default.
+/// If your type rejects a value, that counts as an ordinary violation, so a server responds with a
+/// 400 that gives its location. The same happens if `FromStr` would round a number, unless the
+/// format is `float` or `double`. If your type rejects a `default`, the method that applies it
+/// panics.
 ///
-/// Your type may also write something invalid, such as `NaN` for a number, or a text that is no
-/// date-time. A client then sends nothing, and a server responds with 500.
+/// If your type produces invalid output, such as `NaN` for a number or a malformed date-time, a
+/// client won't send the request, and a server responds with 500.
 ///
-/// # Where your types cannot be used
+/// # Where custom types can't be used
 ///
-/// The generator reports an error if you name a type for one of these:
+/// The generator reports an error if you set a custom type for:
 ///
-/// - a format or a schema that no operation or component of the document has
-/// - a variant of a union with a discriminator
+/// - a format or schema that doesn't appear in any operation or component
+/// - a variant of a discriminated union
 /// - a schema that has different types for requests and responses
-/// - the item of a stream, although properties inside it can have your types
-/// - a value that `x-counterpart` names, such as a cursor or the ID for a permission
+/// - a stream item, although its properties can use custom types
+/// - a value referenced by `x-counterpart`, such as a cursor or the ID for a permission check
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct RustType {
     path: String,
@@ -59,15 +59,15 @@ pub struct RustType {
 }
 
 impl RustType {
-    /// A type whose path begins with its crate: `chrono::DateTime<chrono::Utc>`.
+    /// Creates a type from its full path, starting with the crate: `chrono::DateTime<chrono::Utc>`.
     pub fn new(path: impl Into<String>) -> Self {
         Self { path: path.into().trim().to_owned(), via: Via::Default }
     }
 
-    /// Converts strings and numbers with `Serialize` and `Deserialize`, too.
+    /// Uses `Serialize` and `Deserialize` for strings and numbers too.
     ///
-    /// The conversion goes through `serde_json`. Without this method, `FromStr` and `Display`
-    /// convert a number from and to the digits of the JSON number.
+    /// The conversion goes through `serde_json`. Without this option, `FromStr` and `Display` work
+    /// directly on a JSON number's digits.
     #[must_use]
     pub fn via_serde(self) -> Self {
         Self { via: Via::Serde, ..self }
@@ -100,31 +100,31 @@ pub(crate) struct OwnTypes {
 }
 
 impl Build {
-    /// Gives strings and numbers with a `format` a Rust type of yours. Values are checked before
-    /// they are converted.
+    /// Uses a custom type for strings and numbers with the given `format`. Values are validated
+    /// before they're converted.
     #[must_use]
     pub fn format_type(mut self, format: impl Into<String>, ty: impl Into<RustType>) -> Self {
         self.own.formats.insert(format.into(), ty.into());
         self
     }
 
-    /// Like [`format_type`](Self::format_type), for a schema with a name.
+    /// Like [`format_type`](Self::format_type), but for a named schema.
     #[must_use]
     pub fn schema_type(mut self, schema: impl Into<String>, ty: impl Into<RustType>) -> Self {
         self.own.schemas.insert(schema.into(), ty.into());
         self
     }
 
-    /// Adds a derive, such as `schemars::JsonSchema`, to the types of all schemas that lack the
-    /// trait.
+    /// Adds a derive, such as `schemars::JsonSchema`, to every schema type that doesn't already
+    /// implement the trait.
     #[must_use]
     pub fn derive(mut self, path: impl Into<String>) -> Self {
         self.own.derives.push(path.into().trim().to_owned());
         self
     }
 
-    /// Like [`derive`](Self::derive), for one schema. An inline schema is named by its generated
-    /// type.
+    /// Like [`derive`](Self::derive), but for a single schema. For an inline schema, use the name
+    /// of its generated type.
     #[must_use]
     pub fn schema_derive(mut self, schema: impl Into<String>, path: impl Into<String>) -> Self {
         self.own

@@ -9,8 +9,9 @@ use crate::product::Generation;
 use crate::usage::{UsageError, without_effect};
 
 impl Build {
-    /// Gives the client a method such as `list_orders_pager` for each operation that fits the rule
-    /// and no earlier one. A rule that covers no operation is an error.
+    /// Adds a pagination rule. The client gets a method such as `list_orders_pager` for each
+    /// matching operation that an earlier rule doesn't cover. It's an error if the rule doesn't
+    /// cover any operation.
     ///
     /// ```no_run
     /// use counterpart_build::{Build, Interface, PageRule};
@@ -24,30 +25,33 @@ impl Build {
     ///
     /// # Responses without items
     ///
-    /// Some servers report a failure with the status 200, which must not look like the end of the
-    /// list. So a response without items is the error `NotAPage` if `error` or `errors` has
-    /// content, `ok` or `success` is `false`, or `status` is `"error"`. The same holds if `code`,
-    /// `errcode`, `error_code`, `errorCode`, `status_code` or `statusCode` differs from the last
-    /// page with items, unless both are absent, 0 or from 200 to 299. `status` counts as such a
-    /// code if it is `"fail"`, or a number from 400. The codes 400, 404, 416, 422 and `"fail"` end
-    /// a list if no flag, count, cursor or link has announced the page.
+    /// Some servers report failures with a 200 status, which mustn't be mistaken for the end of the
+    /// list. A response without items therefore fails with `NotAPage` if `error` or `errors` is
+    /// non-empty, `ok` or `success` is `false`, or `status` is `"error"`.
     ///
-    /// If the response has no array for the items at all, it is also `NotAPage` in these cases:
+    /// It also fails if `code`, `errcode`, `error_code`, `errorCode`, `status_code` or `statusCode`
+    /// differs from the last non-empty page, unless both values are absent, 0 or between 200
+    /// and 299. `status` counts as one of these codes if it's `"fail"` or at least 400. The codes
+    /// 400, 404, 416, 422 and `"fail"` simply end the list, unless a flag, count, cursor or link
+    /// indicated that the page exists.
     ///
-    /// - It has only properties that the document does not declare, as in
-    ///   `{"message":"try again"}`.
-    /// - It has a filled array that the document does not declare, and that no earlier page with
-    ///   the rule's array had, unless its flag ends a list that had items. `warnings`, `links` and
-    ///   `schemas` do not count.
-    /// - `more`, `done`, `page-count` or `total` has announced this page, and it has none of these
-    ///   four, like `{}`. A cursor alone announces nothing.
+    /// If the item array is missing entirely, the response also fails with `NotAPage` when:
+    ///
+    /// - It only contains undeclared properties, as in `{"message":"try again"}`.
+    /// - It contains a non-empty, undeclared array that didn't appear alongside the item array on
+    ///   an earlier page. This doesn't apply if the response's flag ends a non-empty list, and
+    ///   `warnings`, `links` and `schemas` are ignored.
+    /// - `more`, `done`, `page-count` or `total` indicated that this page exists, but it contains
+    ///   none of the four, as in `{}`. A cursor alone doesn't indicate that a page exists.
+    #[doc(alias = "pagination")]
     #[must_use]
     pub fn pages(mut self, rule: PageRule) -> Self {
         self.pages.rules.push(rule);
         self
     }
 
-    /// Looks for operations that are paged but have no rule, for [`Generation::page_suggestions`].
+    /// Looks for paginated operations that don't have a rule yet. The results are available from
+    /// [`Generation::page_suggestions`].
     #[must_use]
     pub fn suggest_pages(mut self) -> Self {
         self.pages.suggestions = Suggestions::Listed;
@@ -65,8 +69,8 @@ impl Build {
 }
 
 impl Generation {
-    /// Up to five rules for the operations that look paged and have no pager, if the build
-    /// [looks for them](Build::suggest_pages).
+    /// Returns up to five suggested rules for operations that look paginated but have no pager, if
+    /// [suggestions are enabled](Build::suggest_pages).
     pub fn page_suggestions(&self) -> &[PageSuggestion] {
         &self.pages.suggestions
     }

@@ -17,7 +17,7 @@ use crate::language::Language;
 use crate::publish::{Publication, Publisher};
 use crate::usage::UsageError;
 
-/// Result of [`Build::generate`](crate::Build::generate).
+/// The result of [`Build::generate`](crate::Build::generate).
 #[derive(Debug)]
 pub struct Generation {
     pub(crate) product: Product,
@@ -54,11 +54,11 @@ pub struct Generation {
 #[derive(Debug, Clone, PartialEq, Eq)]
 #[non_exhaustive]
 pub struct ContractFile {
-    /// The path below the folder of the copy, with `/` between folders.
+    /// The path relative to the copy's root directory, with `/` as the separator.
     pub path: String,
     /// The content, exactly as it was read.
     pub bytes: Vec<u8>,
-    /// The reason why the contract needs it.
+    /// Why the contract needs this file.
     pub role: counterpart_proto::Role,
 }
 
@@ -89,12 +89,12 @@ impl Generation {
         }
     }
 
-    /// The files to write, and the diagnostics.
+    /// Returns the generated files and diagnostics.
     pub fn product(&self) -> &Product {
         &self.product
     }
 
-    /// Like [`product`](Self::product), by value.
+    /// Like [`product`](Self::product), but takes ownership.
     pub fn into_product(self) -> Product {
         self.product
     }
@@ -143,19 +143,19 @@ impl Generation {
         ))
     }
 
-    /// The language of the contract.
+    /// Returns the contract's language.
     pub fn language(&self) -> Language {
         self.language
     }
 
-    /// The size of the contract in the words of its language: `2 services with 14 methods`. `None`
-    /// if it cannot be read.
+    /// Summarizes the contract's size, such as `2 services with 14 methods`. Returns `None` if the
+    /// contract couldn't be read.
     pub fn summary(&self) -> Option<&str> {
         self.summary.as_deref()
     }
 
-    /// Advice about the error enums that is no diagnostic, since nothing is wrong. Only a
-    /// [`judged`](crate::Build::judged) build proposes changes of the document.
+    /// Returns advice about the error enums. These notes aren't diagnostics, since nothing is
+    /// wrong. Only a [`judged`](crate::Build::judged) build suggests changes to the document.
     pub fn notes(&self) -> &[String] {
         &self.notes
     }
@@ -167,40 +167,41 @@ impl Generation {
         counterpart_check::discriminator::suggestion(self.product.contract.as_ref()?)
     }
 
-    /// The present version. `None` if the contract cannot be read.
+    /// Returns the current version, or `None` if the contract couldn't be read.
     pub fn version(&self) -> Option<&Version> {
         self.version.as_ref()
     }
 
-    /// The published versions that the contract was compared with, oldest first.
+    /// Returns the published versions that the contract was compared with, oldest first.
     pub fn published_versions(&self) -> &[PathBuf] {
         &self.published_versions
     }
 
-    /// The verdict on the changes since the last published version, if there is one and the build
-    /// is [`judged`](crate::Build::judged).
+    /// Returns the verdict on the changes since the last published version. This requires a
+    /// published version and a [`judged`](crate::Build::judged) build.
     pub fn verdict(&self) -> Option<&Verdict> {
         self.verdict.as_ref()
     }
 
-    /// A self-contained copy of a contract in protos or CustomResourceDefinitions. Empty for
-    /// OpenAPI, where [`with_relative_paths`](crate::write::with_relative_paths) makes one of
-    /// [`Product::documents`].
+    /// Returns a self-contained copy of a proto or CRD contract. For OpenAPI this is empty, so pass
+    /// [`Product::documents`] to [`with_relative_paths`](crate::write::with_relative_paths)
+    /// instead.
     pub fn contract_files(&self) -> &[ContractFile] {
         &self.copy
     }
 
-    /// The model of a contract in protos. That of an OpenAPI document is [`Product::contract`].
+    /// Returns the model of a proto contract. For OpenAPI, use [`Product::contract`].
     pub fn grpc_contract(&self) -> Option<&counterpart_model::rpc::Contract> {
         self.grpc.as_ref()
     }
 
-    /// Publishes the present version next to the contract. Other content under a published version
-    /// is rejected, with a diagnostic in the product.
+    /// Publishes the current version by saving a snapshot next to the contract. If that version was
+    /// already published with different content, it's rejected and a diagnostic is added to the
+    /// product.
     ///
     /// # Errors
     ///
-    /// A file or folder cannot be read or written.
+    /// Fails if a file or directory can't be read or written.
     pub fn publish(&mut self) -> io::Result<Publication> {
         match self.publisher.clone() {
             Some(publisher) if !self.product.has_errors() => publisher.publish(self),
@@ -209,7 +210,7 @@ impl Generation {
     }
 }
 
-/// A step of the pipeline, reported for a progress display.
+/// A pipeline stage, used for progress reporting.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Stage {
     /// Reading the documents.
@@ -222,52 +223,54 @@ pub enum Stage {
     Emit,
 }
 
-/// Files to write, and diagnostics.
+/// The generated files and diagnostics.
+#[doc(alias = "Output")]
 #[derive(Debug, Default)]
 pub struct Product {
-    /// Text of all files that were read, to which diagnostics refer.
+    /// The contents of every file that was read, which diagnostics refer to.
     pub sources: Sources,
-    /// Problems, in the order of the document.
+    /// The diagnostics, in document order.
     pub diagnostics: Diagnostics,
-    /// The model of an OpenAPI document; `None` if it cannot be read, and for other languages.
+    /// The OpenAPI document's model. This is `None` for other languages, or if the document
+    /// couldn't be read.
     pub contract: Option<Contract>,
-    /// Files to write; empty if there is an error.
+    /// The files to write. Empty if there were errors.
     pub files: Vec<File>,
-    /// Documentation of the contract in Markdown.
+    /// Markdown documentation for the contract.
     pub page: Option<String>,
-    /// Files of the contract, the root document first.
+    /// The contract's files, starting with the root document.
     pub documents: Vec<PathBuf>,
-    /// Files of its published versions.
+    /// The files that make up the published versions.
     pub published: Vec<PathBuf>,
-    /// Changes since the last published version; `None` if there is none, or the present version is
-    /// published itself.
+    /// The changes since the last published version. This is `None` if nothing has been published,
+    /// or if the current version already has been.
     pub changes: Option<Changes>,
-    /// Number of operations in an OpenAPI document, including skipped ones.
+    /// The number of operations in the OpenAPI document, including skipped ones.
     pub declared: usize,
 }
 
 /// Changes since a published version.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Changes {
-    /// The published version: `1.0.0`.
+    /// The published version, such as `1.0.0`.
     pub since: String,
-    /// One sentence per change, without those of documentation.
+    /// One sentence per change, excluding documentation changes.
     pub notes: Vec<String>,
 }
 
 impl Product {
-    /// Returns true if there is an error. Nothing was generated then.
+    /// Returns `true` if there were errors, in which case nothing was generated.
     pub fn has_errors(&self) -> bool {
         self.diagnostics.has_errors()
     }
 
-    /// Returns true if the document itself is wrong: it has an error, or a part was skipped because
-    /// of a broken reference. Parts that are only unsupported do not count.
+    /// Returns `true` if the document itself is invalid: it has an error, or part of it was skipped
+    /// because of a broken reference. Unsupported features don't count.
     pub fn is_faulty(&self) -> bool {
         self.faults().next().is_some()
     }
 
-    /// The diagnostics because of which the document [is faulty](Self::is_faulty).
+    /// Returns the diagnostics that make the document [invalid](Self::is_faulty).
     pub fn faults(&self) -> impl Iterator<Item = &Diagnostic> {
         self.diagnostics.iter().filter(|found| is_fault(found))
     }
@@ -278,7 +281,7 @@ impl Product {
         is_fault(diagnostic)
     }
 
-    /// Number of diagnostics with a severity.
+    /// Counts the diagnostics with the given severity.
     pub fn count(&self, severity: Severity) -> usize {
         self.diagnostics.iter().filter(|diagnostic| diagnostic.severity == severity).count()
     }
@@ -292,7 +295,7 @@ pub(crate) fn is_fault(found: &Diagnostic) -> bool {
         || (found.severity == Severity::Skipped && reading.any(|code| *code == found.code))
 }
 
-/// Number of combinations of operation, status and problem code in a contract.
+/// Counts the combinations of operation, status and problem code in a contract.
 pub fn triples(contract: &Contract) -> usize {
     let coded = |case: &&counterpart_model::ErrorCase| {
         matches!(case.kind, counterpart_model::ErrorKind::Coded(_))

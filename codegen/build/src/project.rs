@@ -13,7 +13,7 @@ use crate::published::{entries, published_versions};
 
 pub(crate) const MANIFEST: &str = "contract.toml";
 
-/// The language of a contract.
+/// The language that a contract is written in.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub enum ProjectKind {
     /// An OpenAPI document.
@@ -23,32 +23,31 @@ pub enum ProjectKind {
     },
     /// Protocol buffers.
     Proto {
-        /// The file that declares the service, relative to the contract's folder.
+        /// The file that declares the service, relative to the contract's directory.
         document: String,
     },
 }
 
-/// A contract, and its published versions.
+/// A contract and its published versions.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Project {
-    /// The name that generated code has for it.
+    /// The contract's name in generated code.
     pub name: String,
-    /// The folder of its files.
+    /// The directory containing the contract's files.
     pub folder: PathBuf,
-    /// The language, and the root document.
+    /// The contract's language and root document.
     pub kind: ProjectKind,
-    /// Replaces the version in the document. Protocol buffers have none, and require it.
+    /// Overrides the version in the document. Required for protos, which don't have one.
     pub version: Option<String>,
-    /// The name under which the generated crate is published to a registry. Without it, the crate
-    /// stays private.
+    /// The package name for publishing the generated crate to a registry. If unset, the crate stays
+    /// private.
     pub package: Option<String>,
-    /// Published versions, oldest first: root documents, or folders with `.proto` files.
+    /// The published versions, oldest first, as root documents or directories of `.proto` files.
     pub published: Vec<PathBuf>,
 }
 
 impl Project {
-    /// A contract that is only an OpenAPI document, with the versions that are published next to
-    /// it.
+    /// Creates a project from a standalone OpenAPI document and any versions published next to it.
     pub fn of_document(document: &Path) -> Self {
         Self {
             name: document
@@ -62,7 +61,8 @@ impl Project {
         }
     }
 
-    /// The package of the generated crate, in a workspace that defines versions and dependencies.
+    /// Returns the generated crate's package settings, for a workspace that defines its versions
+    /// and dependencies.
     pub fn generated_package(&self) -> Package {
         let (name, membership) = match &self.package {
             Some(name) => (name, Membership::Published),
@@ -98,7 +98,7 @@ impl Project {
     }
 }
 
-/// Generates the crate of [`Project::generated_package`], with [`Project::interface`].
+/// Creates a build for [`Project::generated_package`], using [`Project::interface`].
 impl From<&Project> for Build {
     fn from(project: &Project) -> Self {
         let build = match &project.kind {
@@ -124,11 +124,11 @@ struct Manifest {
     interface: Option<InterfaceName>,
 }
 
-/// The contracts in the folders of `folder`, in the order of their paths.
+/// Returns the contracts in the subdirectories of `folder`, sorted by path.
 ///
 /// # Errors
 ///
-/// A `contract.toml` cannot be read, or has an unknown key.
+/// Fails if a `contract.toml` can't be read or contains an unknown key.
 pub fn projects(folder: &Path) -> Result<Vec<Project>, String> {
     let entries =
         std::fs::read_dir(folder).map_err(|error| format!("{}: {error}", folder.display()))?;

@@ -13,12 +13,12 @@ use crate::language::Language;
 use crate::product::Generation;
 use crate::usage::{UsageError, without_effect};
 
-/// Settings for the messages of protos, named like those of `prost_build::Config`. They are also
-/// the table `[prost]` of `counterpart.toml`.
+/// Settings for generated protobuf messages, named after their `prost_build::Config` equivalents.
+/// They correspond to the `[prost]` table in `counterpart.toml`.
 ///
-/// Paths have prost's syntax. `.` matches everything, `.shop.v1` everything in that package, and a
-/// path without a leading dot, such as `Order.id`, the end of a name. A path that matches nothing
-/// is an error.
+/// Paths use prost's syntax: `.` matches everything, `.shop.v1` matches everything in that package,
+/// and a path without a leading dot, such as `Order.id`, matches by suffix. It's an error if a path
+/// matches nothing.
 ///
 /// ```no_run
 /// use counterpart_build::{Build, Prost};
@@ -30,7 +30,7 @@ use crate::usage::{UsageError, without_effect};
 /// Build::new("shop.proto").prost(prost).compile();
 /// ```
 ///
-/// The path `Order.value` names the values of all maps in `Order`.
+/// The path `Order.value` matches the values of all maps in `Order`.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(default, deny_unknown_fields, rename_all = "kebab-case")]
 pub struct Prost {
@@ -55,20 +55,19 @@ pub struct Prost {
 }
 
 impl Prost {
-    /// The defaults of prost.
+    /// Creates settings with prost's defaults.
     pub fn new() -> Self {
         Self::default()
     }
 
-    /// Gives the matching `bytes` fields the type `Bytes` instead of `Vec<u8>`. Each call adds a
-    /// path.
+    /// Uses `Bytes` instead of `Vec<u8>` for matching `bytes` fields. Each call adds a path.
     #[must_use]
     pub fn bytes(mut self, path: impl Into<String>) -> Self {
         self.bytes.0.push(path.into());
         self
     }
 
-    /// Gives the matching maps the type `BTreeMap` instead of `HashMap`. Each call adds a path.
+    /// Uses `BTreeMap` instead of `HashMap` for matching map fields. Each call adds a path.
     #[must_use]
     pub fn btree_map(mut self, path: impl Into<String>) -> Self {
         self.btree_map.0.push(path.into());
@@ -100,21 +99,20 @@ impl Prost {
         self
     }
 
-    /// Adds an attribute to the matching fields and variants. A field of a `oneof` is named
+    /// Adds an attribute to the matching fields and variants. Refer to a field inside a `oneof` as
     /// `Message.oneof.field`.
     ///
-    /// Paths match names and have no wildcards, so no path selects only the fields that hold a
-    /// `oneof`. List each such field by the name of its `oneof`. For `oneof pay` in the message
-    /// `Order`:
+    /// Paths match by name and don't support wildcards, so you can't select all `oneof` fields at
+    /// once. List each one by name instead. For `oneof pay` in the `Order` message:
     ///
-    /// | path | the attribute is put on |
+    /// | Path | Applies the attribute to |
     /// |---|---|
-    /// | `Order.pay` | the field `pay` of `Order` |
-    /// | `pay` | each field of that name, in any message |
+    /// | `Order.pay` | the `pay` field of `Order` |
+    /// | `pay` | every field with that name, in any message |
     /// | `.shop.v1.Order.pay` | the field, and also each variant of its enum |
     ///
-    /// So for an attribute that only fits a field, such as `#[serde(flatten)]`, write the path
-    /// without the leading dot.
+    /// For an attribute that's only valid on fields, such as `#[serde(flatten)]`, omit the leading
+    /// dot.
     #[must_use]
     pub fn field_attribute(
         mut self,
@@ -125,8 +123,8 @@ impl Prost {
         self
     }
 
-    /// Takes a package or a single type from another crate, like [`Build::extern_package`].
-    /// `.google.protobuf` replaces `prost-types`, and needs no `compile_well_known_types`.
+    /// Uses a package or a single type from another crate, like [`Build::extern_package`]. Mapping
+    /// `.google.protobuf` replaces `prost-types`, and doesn't require `compile_well_known_types`.
     #[must_use]
     pub fn extern_path(
         mut self,
@@ -137,17 +135,16 @@ impl Prost {
         self
     }
 
-    /// Implements `prost::Name` for all messages, so that they can be packed into an `Any`, and
-    /// `grpc::details::Detail`, so that they can be details of errors. The interface `v4` does
-    /// this anyway.
+    /// Implements `prost::Name` and `grpc::details::Detail` for all messages, so they can be packed
+    /// into an `Any` and used as error details. The `v4` interface always does this.
     #[must_use]
     pub fn enable_type_names(mut self) -> Self {
         self.enable_type_names = true;
         self
     }
 
-    /// Begins the type URLs of the matching messages with a domain, such as `type.googleapis.com`.
-    /// The most specific path counts. Implies [`enable_type_names`](Self::enable_type_names).
+    /// Sets the domain for matching messages' type URLs, such as `type.googleapis.com`. The most
+    /// specific path wins. Implies [`enable_type_names`](Self::enable_type_names).
     #[must_use]
     pub fn type_name_domain(mut self, path: impl Into<String>, domain: impl Into<String>) -> Self {
         self.type_name_domain.insert(path.into(), domain.into());
@@ -175,7 +172,7 @@ impl Prost {
 }
 
 impl Build {
-    /// Configures the messages of protos. Replaces the settings of an earlier call.
+    /// Configures the generated protobuf messages, replacing any previous settings.
     #[must_use]
     pub fn prost(mut self, settings: Prost) -> Self {
         self.prost = settings;

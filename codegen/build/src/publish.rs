@@ -12,24 +12,25 @@ use crate::published::{entries, published_folder, version_of};
 use crate::snapshot::Snapshot;
 use crate::write;
 
-/// Result of [`publish`].
+/// The result of [`publish`].
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub enum Publication {
-    /// The version is now published, as this file or folder.
+    /// The version was published to this file or directory.
     New(PathBuf),
-    /// The same content was published before, as this file or folder.
+    /// Identical content was already published to this file or directory.
     Unchanged(PathBuf),
-    /// Nothing was written. The diagnostics of the product give the reason.
+    /// Nothing was written. See the product's diagnostics for the reason.
     Rejected,
 }
 
-/// Publishes the present version of a contract. `product` is what was generated from it.
+/// Publishes the current version of a contract. `product` is the output generated from it.
 ///
-/// A published version is never overwritten: other content under the same version is an error.
+/// Published versions are never overwritten: publishing different content under the same version is
+/// an error.
 ///
 /// # Errors
 ///
-/// A file or folder cannot be read or written.
+/// Fails if a file or directory can't be read or written.
 pub fn publish(project: &Project, product: &mut Product) -> io::Result<Publication> {
     if product.has_errors() {
         return Ok(Publication::Rejected);

@@ -14,7 +14,7 @@ use std::path::{Component, Path, PathBuf};
 use crate::project::{self, is_project_document};
 use crate::snapshot;
 
-/// The published versions of a document, oldest first, each as the path of its root document.
+/// Returns the root document path for each published version, oldest first.
 pub fn published_versions(document: &Path) -> Vec<PathBuf> {
     let versions = entries(&published_folder(document)).into_iter();
     versions

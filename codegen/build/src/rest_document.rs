@@ -11,12 +11,13 @@ use crate::product::Generation;
 use crate::{document, usage};
 
 impl Build {
-    /// Returns the OpenAPI document of the REST interface of protos, which a generated crate has as
+    /// Returns the OpenAPI document for the protos' REST API. Generated crates include it as
     /// `openapi.json`.
     ///
     /// # Errors
     ///
-    /// The input is no proto, has errors, or has no method that is served as REST.
+    /// Fails if the input isn't a proto, contains errors, or has no methods that are served over
+    /// REST.
     pub fn rest_document(&self) -> Result<String, String> {
         self.rest_document_with(self.document_forms(), &mut Vec::new())
     }

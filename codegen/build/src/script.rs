@@ -15,12 +15,13 @@ use crate::published::{published_folder, snapshot_folder};
 use crate::write;
 
 impl Build {
-    /// Generates modules from the contract into `OUT_DIR`, in a folder that is named after the
-    /// input: those of `openapi.yaml` are in `openapi/`. Cargo runs the build script again when a
-    /// file of the contract changes.
+    /// Generates modules in a subdirectory of `OUT_DIR` named after the input, such as `openapi/`
+    /// for `openapi.yaml`. Cargo reruns the build script whenever one of the contract's files
+    /// changes.
     ///
-    /// Always name the [interface](Self::interface). The default for OpenAPI has no webhooks, and
-    /// lets a caller pass whose scopes the authenticator does not report.
+    /// Always set the [interface](Self::interface). For OpenAPI, the default interface doesn't
+    /// support webhooks, and skips the scope check if the authenticator doesn't report a caller's
+    /// scopes.
     ///
     /// ```no_run
     /// use counterpart_build::{Build, Interface};
@@ -28,14 +29,13 @@ impl Build {
     /// Build::new("openapi.yaml").interface(Interface::V4).compile();
     /// ```
     ///
-    /// rust-analyzer finds the code in `OUT_DIR`, as long as its setting
-    /// `cargo.buildScripts.enable` is on. To write it below another folder, call `compile_into`,
-    /// and change the path in `include!`.
+    /// rust-analyzer can find the code in `OUT_DIR` as long as `cargo.buildScripts.enable` is on.
+    /// To write to a different directory, call `compile_into` and update the path in `include!`.
     ///
     /// # Panics
     ///
-    /// If the contract has errors, an option has no effect on it, or `OUT_DIR` cannot be written
-    /// to.
+    /// Panics if the contract has errors, an option doesn't apply to it, or `OUT_DIR` isn't
+    /// writable.
     pub fn compile(&self) {
         let out = std::env::var_os("OUT_DIR")
             .map(PathBuf::from)
@@ -51,12 +51,12 @@ impl Build {
         }
     }
 
-    /// Generates the modules into a folder below `folder`, and prints the files that cargo has to
-    /// watch.
+    /// Generates modules in a subdirectory of `folder`, and tells Cargo which files to watch.
     ///
     /// # Errors
     ///
-    /// The diagnostics as text, a wrong option, or the file that cannot be written.
+    /// Returns the formatted diagnostics, or a message about an invalid option or a file that
+    /// couldn't be written.
     pub fn compile_into(&self, folder: &Path) -> Result<(), String> {
         let generation = self.generate(&mut |_| ());
         for path in self.watched(generation.as_ref().ok(), folder) {

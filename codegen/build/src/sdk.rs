@@ -10,15 +10,15 @@ use crate::manifest_text::ManifestText;
 use crate::usage::UsageError;
 
 impl Build {
-    /// Generates an SDK from an OpenAPI document: a [crate](Layout::Crate) that can be published,
-    /// with a [tolerant](Self::tolerant) client of the interface [`V3`](Interface::V3), and the
-    /// transport over reqwest by default. With [`V4`](Interface::V4), it has a cargo feature for
-    /// each tag.
+    /// Generates an SDK from an OpenAPI document: a publishable [crate](Layout::Crate) with a
+    /// [tolerant](Self::tolerant) client. By default, it uses the [`V3`](Interface::V3) interface
+    /// and the reqwest transport. With [`V4`](Interface::V4), each tag gets its own Cargo feature.
     ///
-    /// It has two more files, which [`write`](crate::write::write) leaves to the owner of the
-    /// crate: `src/extra.rs` for handwritten code once it exists, and `README.md` once its first
-    /// line is deleted. `counterpart generate --check` ignores the content of these two files. The
-    /// first can also be `src/extra/mod.rs`, and a client of progenitor with `extra` has it too.
+    /// An SDK has two extra files that you can take over. [`write`](crate::write::write) never
+    /// overwrites `src/extra.rs`, which is for handwritten code, and stops updating `README.md`
+    /// once you delete its first line. `counterpart generate --check` ignores the contents of both.
+    /// The handwritten module can also live in `src/extra/mod.rs`, and progenitor clients with the
+    /// `extra` option have it too.
     ///
     /// ```no_run
     /// use counterpart_build::{Build, Layout, Membership, Package, Runtime, write};

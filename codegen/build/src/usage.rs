@@ -13,8 +13,8 @@ use crate::product::Generation;
 
 const WELL_KNOWN: &str = "google.protobuf";
 
-/// The inputs or options of a [`Build`] are wrong. The message names options by the flags of the
-/// command.
+/// The error returned when a [`Build`] has invalid inputs or options. The message refers to options
+/// by their CLI flags.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct UsageError(pub(crate) String);
 

@@ -8,8 +8,9 @@ use counterpart_check::verdict::Step;
 
 use crate::published::compare_versions;
 
-/// The step that changes need, and the one that the version numbers take. As text, it is the last
-/// line of a report.
+/// The version bump that the changes require, compared with the actual bump. `Display` prints the
+/// last line of a report.
+#[doc(alias = "VersionBump")]
 #[derive(Debug, Clone, PartialEq, Eq)]
 #[non_exhaustive]
 pub struct VersionStep {
@@ -17,25 +18,26 @@ pub struct VersionStep {
     pub old: Option<String>,
     /// The new version, if the contract declares one.
     pub new: Option<String>,
-    /// `None` if nothing changed.
+    /// The required bump, or `None` if nothing changed.
     pub needed: Option<Step>,
-    /// The result of the check.
+    /// Whether the actual bump is sufficient.
     pub fit: Fit,
-    /// The lowest version that is enough, if the old one is semantic and the new one is not enough.
+    /// The lowest acceptable version, if the old version is valid semver and the new one is too
+    /// low.
     pub suggested: Option<String>,
 }
 
-/// The relation of the new version number to the step that is needed.
+/// How the new version number compares with the required bump.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 #[non_exhaustive]
 pub enum Fit {
-    /// The step is at least as large as needed.
+    /// The bump is at least as large as required.
     Enough,
-    /// The step is too small, or the version is the same although the contract changed.
+    /// The bump is too small, or the contract changed without a new version.
     TooSmall,
-    /// The new version comes before the old one.
+    /// The new version is lower than the old one.
     Lower,
-    /// A version is missing or not semantic.
+    /// One of the versions is missing or isn't valid semver.
     Unknown,
 }
 

@@ -14,8 +14,8 @@ use crate::config::{
 use crate::product::Product;
 use crate::write::{self, File};
 
-/// Generates a crate for each `counterpart.toml` in the cargo workspace around `folder`, without
-/// writing it. The files are those of `counterpart generate --workspace`.
+/// Generates a crate for each `counterpart.toml` in the Cargo workspace containing `folder`,
+/// without writing to disk. The output is the same as for `counterpart generate --workspace`.
 ///
 /// The search skips hidden folders, build output, symbolic links, other git repositories, what git
 /// ignores, and the folders in `exclude` of `[workspace.metadata.counterpart]`. A crate whose
@@ -33,9 +33,9 @@ use crate::write::{self, File};
 ///
 /// # Errors
 ///
-/// There is no workspace, it has no `counterpart.toml`, or one of its folders cannot be read. A
-/// broken contract does not keep the others from being generated; the methods of the result report
-/// it.
+/// Fails if there's no workspace, it doesn't contain a `counterpart.toml`, or one of its
+/// directories can't be read. A broken contract doesn't stop the others from being generated, and
+/// is reported by the returned value's methods instead.
 ///
 /// It also fails if a crate's runtime is too old for code that can't be omitted. The message has
 /// the command that moves the runtime.
@@ -64,7 +64,7 @@ pub fn generate_workspace(folder: impl AsRef<Path>) -> Result<GeneratedWorkspace
     Ok(workspace)
 }
 
-/// Result of [`generate_workspace`].
+/// The result of [`generate_workspace`].
 #[derive(Debug)]
 pub struct GeneratedWorkspace {
     crates: Vec<GeneratedCrate>,
@@ -82,12 +82,12 @@ struct GeneratedCrate {
 }
 
 impl GeneratedWorkspace {
-    /// Writes the files that are missing or stale, and removes those that are no longer generated.
-    /// Returns the paths of both.
+    /// Writes missing or stale files, and removes files that are no longer generated. Returns all
+    /// the affected paths.
     ///
     /// # Errors
     ///
-    /// The crates that have errors or cannot be written. All others are written nevertheless.
+    /// Fails if any crate has errors or can't be written. The other crates are still written.
     pub fn write(&self) -> Result<Vec<PathBuf>, WorkspaceError> {
         let mut changed = Vec::new();
         self.for_each_crate(|saved, files| {
@@ -102,7 +102,7 @@ impl GeneratedWorkspace {
     ///
     /// # Errors
     ///
-    /// The crates that have errors, and the files that are stale, missing or no longer generated.
+    /// Fails if any crate has errors, or any file is stale, missing or no longer generated.
     pub fn check(&self) -> Result<(), WorkspaceError> {
         self.for_each_crate(|saved, files| {
             let mut difference =
@@ -120,12 +120,12 @@ impl GeneratedWorkspace {
         })
     }
 
-    /// The text of each generated file, by its path below the root of the workspace:
-    /// `orders/src/types.rs`.
+    /// Returns the contents of each generated file, keyed by its path relative to the workspace
+    /// root, such as `orders/src/types.rs`.
     ///
     /// # Errors
     ///
-    /// The crates that have errors.
+    /// Fails if any crate has errors.
     pub fn files(&self) -> Result<BTreeMap<String, String>, WorkspaceError> {
         let mut all = BTreeMap::new();
         self.for_each_crate(|saved, files| {
@@ -139,8 +139,9 @@ impl GeneratedWorkspace {
         Ok(all)
     }
 
-    /// The warnings and the skipped or unsupported parts of the contracts, as text. Those of a
-    /// broken contract are in the error of the other methods instead.
+    /// Returns the formatted warnings, along with any skipped or unsupported parts of the
+    /// contracts. A broken contract's diagnostics are included in the other methods' errors
+    /// instead.
     pub fn diagnostics(&self) -> String {
         let sound = self.products().filter(|product| !product.is_faulty());
         let notes = self.notes.iter().map(|note| format!("note: {note}\n"));
@@ -148,7 +149,7 @@ impl GeneratedWorkspace {
         sound.map(diagnostics_text).chain(notes).chain(warnings).collect()
     }
 
-    /// The model and the diagnostics of each crate that has valid options.
+    /// Returns the model and diagnostics for each crate that has valid options.
     pub fn products(&self) -> impl Iterator<Item = &Product> {
         self.crates.iter().filter_map(|one| one.product.as_ref().ok())
     }
@@ -182,8 +183,8 @@ impl GeneratedWorkspace {
     }
 }
 
-/// The problems of a workspace and its crates. `Debug` prints the same text as `Display`, so that
-/// it is readable when `main` or a test returns it.
+/// An error in a workspace or its crates. `Debug` prints the same text as `Display`, so it's
+/// readable when returned from `main` or a test.
 #[derive(Clone, PartialEq, Eq)]
 pub struct WorkspaceError(String);
 

@@ -1,7 +1,7 @@
-//! Finds the declared errors that no test has provoked. `counterpart coverage` calls this.
+//! Finds declared errors that no test triggers. This is the library behind `counterpart coverage`.
 //!
-//! Servers with debug assertions record their errors in the folder that the environment variable
-//! [`VARIABLE`] names. [`Coverage`] compares these records with the contracts:
+//! Servers built with debug assertions record the errors they send, in the directory given by the
+//! [`VARIABLE`] environment variable. [`Coverage`] compares these records with the contracts:
 //!
 //! ```no_run
 //! use counterpart_build::Build;
@@ -32,7 +32,7 @@ pub use self::report::{ContractReport, Pair, Report, State};
 use crate::build::Build;
 use crate::usage::UsageError;
 
-/// The contracts whose errors tests have to provoke, and the exceptions.
+/// The contracts whose errors must be triggered by tests, along with any exemptions.
 #[derive(Debug, Clone, Default)]
 pub struct Coverage {
     contracts: Vec<Declared>,
@@ -41,12 +41,12 @@ pub struct Coverage {
 }
 
 impl Coverage {
-    /// Reads a contract, with the name and the options from which its server was generated. A build
-    /// without a server is skipped.
+    /// Adds a contract. Use the same name and options that its server was generated with. Builds
+    /// without a server are skipped.
     ///
     /// # Errors
     ///
-    /// The contract cannot be read, or another OpenAPI contract has its name.
+    /// Fails if the contract can't be read, or another OpenAPI contract has the same name.
     pub fn contract(mut self, build: &Build) -> Result<Self, UsageError> {
         let Some(contract) = Declared::load(build)? else { return Ok(self) };
         let name = &contract.recorded_name;
@@ -60,36 +60,36 @@ impl Coverage {
         Ok(self)
     }
 
-    /// Counts the handlers in this crate, module or type, such as `my_service::Calculator`. Once a
-    /// path is given, handlers outside the given paths do not count.
+    /// Counts the handlers in the given crate, module or type, such as `my_service::Calculator`.
+    /// Once you've added a path, handlers outside the added paths are ignored.
     ///
-    /// By default all handlers count except test doubles: types of integration tests, those in a
-    /// module such as `tests` or `mocks`, and those whose name begins with the word `Mock`, `Fake`
-    /// or `Stub`. The report lists them.
+    /// By default, all handlers count except test doubles: types defined in integration tests or in
+    /// modules such as `tests` and `mocks`, and types whose name starts with the word `Mock`,
+    /// `Fake` or `Stub`. The report lists them.
     #[must_use]
     pub fn handlers(mut self, path: impl Into<String>) -> Self {
         self.handlers.add(path.into());
         self
     }
 
-    /// Excuses errors that cannot be provoked. The pattern has the form of the report,
-    /// `shop Buy 409 sold_out`, and `*` stands for any text.
+    /// Exempts errors that can't be triggered. The pattern uses the report's format, as in
+    /// `shop Buy 409 sold_out`, with `*` as a wildcard.
     #[must_use]
     pub fn exempt(mut self, pattern: impl Into<String>) -> Self {
         self.exemptions.push(pattern.into());
         self
     }
 
-    /// Returns true if no contract with a server has been added.
+    /// Returns `true` if no contract with a server has been added.
     pub fn is_empty(&self) -> bool {
         self.contracts.is_empty()
     }
 
-    /// Compares the records in a folder with the contracts.
+    /// Compares the records in a directory with the contracts.
     ///
     /// # Errors
     ///
-    /// The folder cannot be read, or no server has run.
+    /// Fails if the directory can't be read, or no server has run.
     pub fn report(&self, folder: &Path) -> Result<Report, UsageError> {
         let records = read_records(folder)?;
         let contracts =

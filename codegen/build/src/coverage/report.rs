@@ -5,71 +5,73 @@ use std::fmt;
 
 use counterpart_diagnostic::render::escape;
 
-/// The state of every error. It displays as the missing errors and the ignored handlers, with a
-/// summary of each contract.
+/// The coverage status of every error. `Display` prints the missing errors, the ignored handlers
+/// and a summary for each contract.
 #[derive(Debug, Clone, PartialEq, Eq)]
 #[non_exhaustive]
 pub struct Report {
-    /// The contracts, in the order in which they were added.
+    /// The contracts, in the order they were added.
     pub contracts: Vec<ContractReport>,
-    /// Possible reasons for missing errors, handlers that may be test doubles, and exemptions
-    /// without effect.
+    /// Notes on why errors may be missing, handlers that may be test doubles, and unused
+    /// exemptions.
     pub notes: Vec<String>,
     /// The user has chosen the handlers, so an ignored one need not be a test double.
     pub(super) has_handler_paths: bool,
 }
 
-/// The errors of one contract.
+/// Error coverage for one contract.
 #[derive(Debug, Clone, PartialEq, Eq)]
 #[non_exhaustive]
 pub struct ContractReport {
     /// The name of the contract.
     pub name: String,
-    /// The errors, in the order of the operations.
+    /// The errors, in operation order.
     pub pairs: Vec<Pair>,
-    /// The types of the handlers whose errors count.
+    /// The handler types whose errors were counted.
     pub counted: BTreeSet<String>,
-    /// The types of the handlers that have sent errors, but are taken for test doubles or are
-    /// outside the given paths.
+    /// Handler types that sent errors, but look like test doubles or are outside the given paths.
     pub ignored: BTreeSet<String>,
 }
 
-/// An error of an operation.
+/// An operation paired with one of its errors.
 #[derive(Debug, Clone, PartialEq, Eq)]
 #[non_exhaustive]
 pub struct Pair {
-    /// The id of the operation, or a method with its service: `shop.v1.Orders/Place`.
+    /// The operation ID, or the service and method name, such as `shop.v1.Orders/Place`.
     pub operation: String,
     /// For HTTP, this is `404`, `4XX`, `default`, or a status with its code. For gRPC, it is the
     /// name of the error.
     pub error: String,
-    /// The result of the tests.
+    /// Whether the tests triggered this error.
     pub state: State,
-    /// The runtime sends it without a handler, such as for an invalid request.
+    /// Whether the runtime sends this error without calling a handler, as it does for invalid
+    /// requests.
     pub is_rejection: bool,
 }
 
-/// The result of the tests for one error.
+/// The coverage status of one error.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 #[non_exhaustive]
 pub enum State {
-    /// A server has sent it.
+    /// A server sent this error.
+    #[doc(alias = "Triggered", alias = "Covered")]
     Provoked,
-    /// No server has sent it.
+    /// No server sent this error.
     Missing,
-    /// No server has sent it, and an exemption excuses that.
+    /// No server sent this error, but it's exempt.
     Exempt,
-    /// An HTTP server has sent it, although the operation does not declare it.
+    /// An HTTP server sent this error, even though the operation doesn't declare it.
     Undeclared,
 }
 
 impl Report {
-    /// Returns true if every declared error was provoked or is exempt.
+    /// Returns `true` if every declared error was triggered or is exempt.
     pub fn is_complete(&self) -> bool {
         self.contracts.iter().all(|contract| contract.count(State::Missing) == 0)
     }
 
-    /// The errors in a state, each with its contract and operation: `shop Buy 409 sold_out`.
+    /// Lists the errors in the given state, along with their contract and operation:
+    /// `shop Buy 409 sold_out`.
     pub fn lines(&self, state: State) -> Vec<String> {
         self.contracts.iter().flat_map(|contract| contract.lines(state)).collect()
     }

@@ -21,14 +21,14 @@ pub(crate) use self::proto::load_protos;
 /// The version of protos and definitions that declare none.
 const UNVERSIONED: &str = "0.0.0";
 
-/// The language of a contract.
+/// The language that a contract is written in.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 #[non_exhaustive]
 pub enum Language {
     /// An OpenAPI document, in YAML or JSON.
     OpenApi,
-    /// Protocol Buffers: `.proto` files, or a descriptor set that ends with `.binpb`, `.pb`,
-    /// `.desc` or `.protoset`.
+    /// Protocol Buffers: `.proto` files, or a descriptor set with a `.binpb`, `.pb`, `.desc` or
+    /// `.protoset` extension.
     Proto,
     /// Kubernetes CustomResourceDefinitions, in YAML or JSON.
     Crd,
@@ -99,7 +99,7 @@ impl Language {
         }
     }
 
-    /// The rules by which [`Build::diff`] judges contracts of this language.
+    /// Returns the rules that [`Build::diff`] applies to contracts in this language.
     pub fn rules(self) -> Vec<&'static Rule> {
         match self {
             Self::OpenApi => openapi::OpenApi::rules(),
@@ -109,7 +109,7 @@ impl Language {
     }
 }
 
-/// The contracts of the language, for messages: `protos`.
+/// Describes this kind of contract for use in messages, such as `protos`.
 impl fmt::Display for Language {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         f.write_str(match self {

@@ -26,8 +26,8 @@ const RUNTIMES: [&str; 4] =
     ["counterpart", "counterpart-grpc", "counterpart-kube", "counterpart-kube-any-version"];
 
 impl Build {
-    /// Sets a key of `[package]` in a generated crate, such as `version` or `license`. `value` is
-    /// TOML, as in `Cargo.toml`: `"MIT"` with the quotes, or `["pets", "api"]`.
+    /// Sets a `[package]` key in the generated crate, such as `version` or `license`. `value` is
+    /// TOML, as in `Cargo.toml`: `"MIT"` including the quotes, or `["pets", "api"]`.
     ///
     /// The crate can be published if it is an [SDK](Self::sdk), or if `publish` allows it.
     #[must_use]
@@ -38,9 +38,9 @@ impl Build {
 }
 
 impl Generation {
-    /// A sentence for each thing to do or to know before the crate is published. It is empty unless
-    /// the build is an [SDK](Build::sdk) or has [keys of `[package]`](Build::package_key), and
-    /// allows publishing.
+    /// Returns notes on what to do or know before publishing the crate. The list is empty unless
+    /// the build allows publishing, and either is an [SDK](Build::sdk) or sets [`[package]`
+    /// keys](Build::package_key).
     pub fn publishing_notes(&self) -> &[String] {
         &self.publishing_notes
     }

@@ -35,9 +35,9 @@ impl fmt::Debug for Choices {
 }
 
 impl Build {
-    /// Like [`progenitor`](Self::progenitor), with any of progenitor's settings. They are passed as
-    /// a function, because they contain token streams, which cannot be sent to another thread as a
-    /// `Build` can.
+    /// Like [`progenitor`](Self::progenitor), but accepts any of progenitor's settings. They're
+    /// passed as a function because they contain token streams, which, unlike a `Build`, can't be
+    /// sent between threads.
     ///
     /// ```no_run
     /// use counterpart_build::{Build, GenerationSettings, InterfaceStyle, TagStyle};
@@ -63,11 +63,11 @@ impl Build {
         self
     }
 
-    /// Sets the table `[progenitor]` of `counterpart.toml`, for a client with [progenitor's
-    /// interface](Self::progenitor).
+    /// Configures a [progenitor-style client](Self::progenitor), like the `[progenitor]` table in
+    /// `counterpart.toml`.
     ///
-    /// As modules, `cli.rs` and `mock.rs` are written next to `mod.rs`, which does not declare
-    /// them: include each in the crate that needs it.
+    /// When generating modules, `cli.rs` and `mock.rs` are written next to `mod.rs`, but aren't
+    /// declared in it. Include each one in the crate that needs it.
     ///
     /// ```no_run
     /// use counterpart_build::{Build, InterfaceStyle, ProgenitorOptions};
@@ -76,9 +76,9 @@ impl Build {
     /// Build::new("openapi.json").progenitor(InterfaceStyle::Builder).progenitor_options(options).compile();
     /// ```
     ///
-    /// A patch, replacement or conversion that matches nothing is an error here, while
-    /// `GenerationSettings` ignores it. A conversion is not checked if the client names its type
-    /// anyway, as with `String`.
+    /// A patch, replacement or conversion that matches nothing is an error here, whereas
+    /// `GenerationSettings` ignores it. Conversions aren't checked if the client uses the target
+    /// type anyway, as with `String`.
     #[must_use]
     pub fn progenitor_options(mut self, options: ProgenitorOptions) -> Self {
         self.progenitor.options = Some(options);

@@ -6,7 +6,7 @@ use crate::message::Draft;
 use http::{HeaderName, HeaderValue};
 use std::time::Duration;
 
-/// Settings that few calls need, for the method `with_options` of a call.
+/// Less common per-call options. Pass them to a call's `with_options` method.
 ///
 /// ```
 /// use counterpart::client::CallOptions;
@@ -21,16 +21,15 @@ pub struct CallOptions {
 }
 
 impl CallOptions {
-    /// Declares that receiving this request twice has the same effect as receiving it once, as for
-    /// a query that is sent with `POST`. The client then [repeats](super::Repetition) it like a
-    /// `PUT`.
+    /// Marks this request as having the same effect whether it's received once or twice, such as a
+    /// query that uses `POST`. The client then [retries](super::Repetition) it like a `PUT`.
     pub fn idempotent(self) -> Self {
         Self { is_idempotent: true, ..self }
     }
 
-    /// Resumes an event stream after the event with this id, which
-    /// [`Events::last_event_id`](crate::Events::last_event_id) returns. With `None`, the stream
-    /// starts as usual.
+    /// Resumes an event stream after the given event ID, as returned by
+    /// [`Events::last_event_id`](crate::Events::last_event_id). With `None`, the stream starts as
+    /// usual.
     pub fn last_event_id(self, id: Option<&str>) -> Self {
         Self { last_event_id: id.map(str::to_owned), ..self }
     }

@@ -6,7 +6,7 @@ use std::fmt;
 use std::sync::Arc;
 use std::time::Duration;
 
-/// A token with a lifetime, as authorization servers issue them.
+/// An access token and its lifetime, as issued by an authorization server.
 ///
 /// ```
 /// # use std::time::Duration;
@@ -21,13 +21,13 @@ pub struct AccessToken {
 }
 
 impl AccessToken {
-    /// A token that is valid until a server rejects it.
+    /// Creates a token that's used until a server rejects it.
     pub fn new(token: impl Into<String>) -> Self {
         Self { text: token.into(), lifetime: None }
     }
 
-    /// Sets the time from now after which the token is no longer valid. It is replaced shortly
-    /// before.
+    /// Sets how long from now the token expires. It's renewed shortly before then.
+    #[doc(alias = "expires_in")]
     #[must_use]
     pub fn valid_for(self, lifetime: Duration) -> Self {
         Self { lifetime: Some(lifetime), ..self }
@@ -40,10 +40,10 @@ impl fmt::Debug for AccessToken {
     }
 }
 
-/// The token of a credential: a fixed text, a function that requests a new one, or `OAuth2` with
-/// the feature `oauth2`.
+/// Where a credential gets its token: a fixed string, a function that fetches new tokens, or
+/// `OAuth2` (with the `oauth2` feature).
 ///
-/// The methods of generated clients that set credentials accept all of them:
+/// A generated client's credential methods accept any of these:
 ///
 /// ```no_run
 /// # use std::time::Duration;

@@ -13,7 +13,7 @@ use crate::redacted::ShownStatus;
 use crate::standard::error::received::mark_as_received;
 use crate::standard::{MethodError, Problem};
 
-/// The reason why a call returned no response. `E` is the error type of the method.
+/// The error returned by a failed call. `E` is the method's error type.
 ///
 /// Without a type parameter, it's the [erased](Self::erase) error of any method.
 pub enum CallError<E = AnyProblem> {
@@ -21,18 +21,17 @@ pub enum CallError<E = AnyProblem> {
     ///
     /// [`MethodError::problem`] returns its details and metadata.
     Problem(E),
-    /// Any other status, unchanged: of a proxy, of the validation of the request, or of a newer
-    /// server. The client's own status for a message that is too large or does not decode is one
-    /// too.
+    /// Any other status, unchanged. It may come from a proxy, request validation or a newer server.
+    /// The client also uses this variant for messages that are too large or fail to decode.
     ///
-    /// A response that is not gRPC gives this variant too. Its code follows from the HTTP status,
-    /// so a proxy's 502, 503 or 504 is `UNAVAILABLE`. The client of a strict service reports such a
-    /// response as `CallError::Violation`.
+    /// Non-gRPC responses end up here too, with a code derived from the HTTP status: a proxy's 502,
+    /// 503 or 504 becomes `UNAVAILABLE`. Clients for strict services report these as
+    /// `CallError::Violation` instead.
     Status(Status),
     /// The connection failed, or the deadline passed while the client was waiting.
     ///
-    /// A call that cannot connect fails with `UNAVAILABLE`, but a connection that breaks can also
-    /// give `UNKNOWN`, `CANCELLED` or `INTERNAL`.
+    /// Failing to connect results in `UNAVAILABLE`. A broken connection can also result in
+    /// `UNKNOWN`, `CANCELLED` or `INTERNAL`.
     Transport(Status),
 }
 
@@ -73,7 +72,7 @@ impl<E: MethodError> CallError<E> {
         }
     }
 
-    /// The status code, whatever the variant is.
+    /// Returns the status code, regardless of the variant.
     pub fn code(&self) -> Code {
         match self {
             Self::Problem(error) => error.code(),
@@ -81,7 +80,7 @@ impl<E: MethodError> CallError<E> {
         }
     }
 
-    /// The message of the status, whatever the variant is.
+    /// Returns the status message, regardless of the variant.
     pub fn message(&self) -> &str {
         match self {
             Self::Problem(error) => error.problem().message(),
@@ -89,7 +88,7 @@ impl<E: MethodError> CallError<E> {
         }
     }
 
-    /// The first detail of this type, whatever the variant is.
+    /// Returns the first error detail of type `D`, regardless of the variant.
     pub fn find_detail<D: crate::standard::details::Detail>(&self) -> Option<D> {
         match self {
             Self::Problem(error) => error.problem().find_detail(),

@@ -13,7 +13,8 @@ use super::{CallError, Limits};
 use crate::interruption::CancelOnDrop;
 use crate::standard::MethodError;
 
-/// The messages of a response stream. Dropping it cancels the call.
+/// A stream of response messages. Dropping it cancels the call.
+#[doc(alias = "Streaming")]
 #[derive(Debug)]
 pub struct Messages<R, E> {
     /// `None` after an error.
@@ -43,8 +44,8 @@ impl<R, E: MethodError> Messages<R, E> {
         }
     }
 
-    /// Waits for the next message. Returns `None` after the last one, and after an error. It is
-    /// safe to cancel.
+    /// Waits for the next message. Returns `None` once the stream has ended or returned an error.
+    /// This method is cancel safe.
     ///
     /// A stream has no idle timeout, so wrap `message()` in `tokio::time::timeout` to limit the
     /// wait for each message.
@@ -52,10 +53,10 @@ impl<R, E: MethodError> Messages<R, E> {
         std::future::poll_fn(|context| Pin::new(&mut *self).poll_next(context)).await.transpose()
     }
 
-    /// Skips the remaining messages, and returns the metadata that follows them.
+    /// Skips any remaining messages and returns the trailers.
     ///
-    /// The headers are in `response.metadata()`, before `into_inner()`. For a single response, that
-    /// also has the trailers.
+    /// To read the headers, call `response.metadata()` before `into_inner()`. For a non-streaming
+    /// response, that metadata includes the trailers too.
     pub async fn trailers(&mut self) -> Result<Option<MetadataMap>, CallError<E>> {
         while self.message().await?.is_some() {}
         let Some(open) = &mut self.open else { return Ok(None) };

@@ -35,17 +35,17 @@ use crate::interruption::CancelOnDrop;
 use crate::span::RpcSpan;
 use crate::timeout::{MAX_TIMEOUT, requested_timeout};
 
-/// What a client sends its requests to: a `Channel`, a [`Server`](super::Server), or either behind
-/// layers and interceptors.
+/// A service that a client can send requests through: a `Channel` or a [`Server`](super::Server),
+/// optionally wrapped in layers and interceptors.
 ///
-/// The feature `tls` uses rustls. For another library, such as OpenSSL, call the server through
-/// hyper in place of a channel. Build a `hyper_util::client::legacy::Client` with
-/// `http2_only(true)`, and with a connector for that library which offers `h2` by ALPN. Pass it to
+/// The `tls` feature uses rustls. To use another library, such as OpenSSL, replace the channel with
+/// a hyper client. Build a `hyper_util::client::legacy::Client` with `http2_only(true)` and a
+/// connector for that library that advertises `h2` via ALPN. Pass it to
 /// `Client::with_origin(hyper_client, uri)`, where `uri` is a `Uri` such as `https://shop.example`.
 ///
-/// `Client::new` is not enough here, since its requests have only a path, and hyper needs the
-/// scheme and the host too. Any other tower service that speaks HTTP/2 fits too, if it meets the
-/// bounds of this trait.
+/// `Client::new` won't work here, because its requests only include a path, and hyper also needs
+/// the scheme and host. You can use any other HTTP/2 tower service that satisfies this trait's
+/// bounds.
 pub trait Transport:
     GrpcService<
         Body,

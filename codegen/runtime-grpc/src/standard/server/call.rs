@@ -21,13 +21,13 @@ use crate::timeout::requested_timeout;
 /// to be earlier.
 const HEAD_START: Duration = Duration::from_millis(2);
 
-/// The call that a handler serves.
+/// The context of the call being handled.
 ///
-/// It dereferences to tonic's request without the message, which has `metadata()`, `extensions()`,
-/// `remote_addr()` and, with TLS, `peer_certs()`. Cloning is cheap, and every clone refers to the
-/// same call.
+/// It dereferences to a tonic request with the message removed, which provides `metadata()`,
+/// `extensions()`, `remote_addr()` and, with TLS, `peer_certs()`. Cloning is cheap, and every clone
+/// refers to the same call.
 ///
-/// On a Unix socket, `call.remote_addr()` is `None`, and `call.extensions()` has tonic's
+/// On a Unix socket, `call.remote_addr()` is `None`. Instead, `call.extensions()` contains tonic's
 /// `transport::server::UdsConnectInfo`, whose `peer_cred` identifies the caller's user and process.
 #[derive(Clone)]
 pub struct Call(Arc<Shared>);
@@ -74,18 +74,18 @@ impl Call {
         Self(Arc::new(Shared { request, uri, deadline, backend_statuses, naming, caller, reply }))
     }
 
-    /// The full name of the service: `etcdserverpb.KV`.
+    /// Returns the fully qualified service name, such as `etcdserverpb.KV`.
     pub fn service(&self) -> &str {
         split_path(self.0.uri.path()).0
     }
 
-    /// The name of the method: `Put`.
+    /// Returns the method name, such as `Put`.
     pub fn method(&self) -> &str {
         split_path(self.0.uri.path()).1
     }
 
-    /// The instant at which the caller stops waiting, if it has set one. The handler is dropped
-    /// then.
+    /// Returns the caller's deadline, if it set one. The handler is dropped when the deadline
+    /// expires.
     pub fn deadline(&self) -> Option<Instant> {
         self.0.deadline
     }
@@ -97,41 +97,41 @@ impl Call {
         Some(self.deadline()?.saturating_duration_since(Instant::now()))
     }
 
-    /// The value that the [authenticator](super::Server::authenticate) returned. `None` if it has
-    /// another type.
+    /// Returns the value produced by the [authenticator](super::Server::authenticate), or `None` if
+    /// it isn't of type `C`.
     pub fn caller<C: Any>(&self) -> Option<&C> {
         self.0.caller.get()?.downcast_ref()
     }
 
-    /// Changes the metadata that is sent before the response.
+    /// Modifies the response headers (the initial metadata).
     ///
-    /// A response stream begins as soon as its handler waits for the first time, unless
-    /// [`Self::delay_headers`] was called. Headers that are set later are sent with the trailers.
+    /// A response stream starts the first time its handler yields, unless [`Self::delay_headers`]
+    /// was called. Headers set after that are sent with the trailers.
     ///
-    /// Write keys in lower case, or `insert` panics.
+    /// Keys must be lowercase, or `insert` panics.
     ///
-    /// Over REST, the values are header fields such as `Cache-Control`, also with an error. Headers
-    /// that belong to the connection, such as `Transfer-Encoding`, get the prefix `Grpc-Metadata-`
-    /// there. So does `Content-Encoding`, unless the response is an `HttpBody`. `Content-Type`,
-    /// `Content-Length` and `Grpc-*` of a handler are not sent. A caller of gRPC-Web receives
-    /// neither these three, nor `Content-Encoding`, nor the headers of the connection.
+    /// Over REST, the metadata is sent as HTTP headers such as `Cache-Control`, including on error
+    /// responses. Connection-level headers such as `Transfer-Encoding` are prefixed with
+    /// `Grpc-Metadata-`. So is `Content-Encoding`, unless the response is an `HttpBody`. Any
+    /// `Content-Type`, `Content-Length` or `Grpc-*` header set by the handler is dropped. gRPC-Web
+    /// drops those three as well, along with `Content-Encoding` and connection-level headers.
     pub fn edit_headers<T>(&self, edit: impl FnOnce(&mut MetadataMap) -> T) -> T {
         edit(&mut self.reply().headers)
     }
 
-    /// Changes the metadata that is sent after the response, with the status.
+    /// Modifies the trailers, which are sent with the status after the response.
     ///
-    /// Over REST, it is sent as `Grpc-Trailer-*` for a request with `TE: trailers`, except after a
-    /// stream. In a call that fails, the values are also sent as header fields.
+    /// Over REST, they're sent as `Grpc-Trailer-*` if the request includes `TE: trailers` and the
+    /// response isn't a stream. If the call fails, they're also sent as headers.
     pub fn edit_trailers<T>(&self, edit: impl FnOnce(&mut MetadataMap) -> T) -> T {
         edit(&mut self.reply().trailers)
     }
 
-    /// Sends the headers of a response stream only with its first message. Call it before the first
+    /// Holds back a response stream's headers until its first message. Call this before the first
     /// `.await`.
     ///
-    /// The caller's function returns when the headers arrive, so the caller must not wait for it
-    /// before it sends a message that the handler needs.
+    /// The client's method doesn't return until the headers arrive, so the client must send any
+    /// messages that the handler needs without waiting for it to return.
     pub fn delay_headers(&self) {
         self.reply().delays_headers = true;
     }
@@ -218,7 +218,7 @@ impl Deref for Call {
     }
 }
 
-/// The metadata is not printed, because it contains credentials.
+/// Omits the metadata, because it contains credentials.
 impl fmt::Debug for Call {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         f.debug_struct("Call").field("path", &self.0.uri.path()).finish_non_exhaustive()

@@ -47,21 +47,21 @@ pub struct DecodeFailure {
     pub body: Bytes,
 }
 
-/// The reason why no complete response arrived.
+/// The error returned when no complete response was received.
 #[derive(Debug)]
 pub enum TransportError {
     /// The response did not arrive in time.
     TimedOut,
-    /// The body of the response is incomplete.
+    /// The response body is incomplete.
     Body(BodyError),
-    /// A renewable token could not be requested.
+    /// Fetching a renewable token failed.
     Token(Box<dyn Error + Send + Sync>),
-    /// Any other error of the transport.
+    /// Any other transport error.
     Failed(Box<dyn Error + Send + Sync>),
 }
 
 impl TransportError {
-    /// Wraps an error of the transport.
+    /// Wraps an error from the transport.
     pub fn new(error: impl Into<Box<dyn Error + Send + Sync>>) -> Self {
         Self::Failed(error.into())
     }
@@ -71,8 +71,8 @@ impl TransportError {
         Self::new(NotSent(error.into()))
     }
 
-    /// Returns true only if the request certainly did not reach the server, so that it is safe to
-    /// send it again. Otherwise the outcome is unknown.
+    /// Returns `true` if the request definitely didn't reach the server, so it's safe to retry. If
+    /// this returns `false`, the outcome is unknown.
     pub fn is_not_sent(&self) -> bool {
         match self {
             Self::Token(_) => true,

@@ -4,7 +4,8 @@ use crate::message::RequestSpec;
 use std::error::Error;
 use std::fmt;
 
-/// A response that does not fit the rule for pages.
+/// The error returned when a response doesn't match the pagination rule.
+#[doc(alias = "PaginationError")]
 #[derive(Debug, Clone)]
 pub struct PageError {
     method: &'static str,
@@ -13,28 +14,27 @@ pub struct PageError {
     reason: String,
 }
 
-/// The kinds of [`PageError`].
+/// The category of a [`PageError`].
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 #[non_exhaustive]
 pub enum PageErrorKind {
-    /// The server sent a cursor, a URL or a whole page for the second time, so the list would never
-    /// end.
+    /// The server sent the same cursor, URL or page twice, so the list would never end.
     Repeated,
-    /// The URL of the next page is invalid, or is not below the base URL. It was not requested.
+    /// The next page's URL is invalid or isn't under the base URL, so it wasn't requested.
     ///
-    /// Some servers name another origin, as Gitea does when its `ROOT_URL` differs from your URL.
-    /// For these, use a rule with page numbers.
+    /// Some servers link to a different origin, as Gitea does when its `ROOT_URL` differs from your
+    /// URL. Use a page number rule for these.
     ForeignUrl,
-    /// The list continues, but the response has nothing that selects the next page.
+    /// There are more pages, but the response doesn't say how to fetch the next one.
     NoPosition,
-    /// The response is no page of the list, such as a documented redirect, or an error with the
-    /// status 200.
+    /// The response isn't a page. For example, it may be a documented redirect, or an error with a
+    /// 200 status.
     NotAPage,
-    /// The responses contradict the numbers of pages or items that the rule leads to, so items
-    /// would be missing or repeated. Usually its `first` is wrong.
+    /// The responses contradict the page or item counts implied by the rule, so items would be
+    /// skipped or duplicated. This usually means the rule's `first` is wrong.
     ///
-    /// To confirm that, the client may send a few further requests. If items can change between two
-    /// requests, set `id` in the rule, so that they are still recognized.
+    /// The client may send a few extra requests to confirm this. If items can change between
+    /// requests, set `id` in the rule so that they're still recognized.
     Miscounted,
     /// The server sent more empty pages in a row than the
     /// [limit](super::ListItems::with_empty_page_limit) allows, so the list may never end.
@@ -46,7 +46,7 @@ impl PageError {
         Self { method: spec.method, path: spec.path, kind, reason: reason.into() }
     }
 
-    /// The kind of the error.
+    /// Returns the kind of error.
     pub fn kind(&self) -> PageErrorKind {
         self.kind
     }

@@ -8,7 +8,7 @@ use crate::json::{Mode, Value};
 use http::{HeaderMap, StatusCode};
 use std::fmt;
 
-/// The items of one page, and the response that contains them.
+/// One page of items, along with the response it came from.
 pub struct Page<R, I> {
     items: Vec<I>,
     reply: Reply<R>,
@@ -32,27 +32,27 @@ impl<R, I> Page<R, I> {
         Ok((treatment == Treatment::Deliver).then_some(Self { items, reply }))
     }
 
-    /// The items of the page.
+    /// Returns the items on this page.
     pub fn items(&self) -> &[I] {
         &self.items
     }
 
-    /// Like [`items`](Self::items), by value.
+    /// Like [`items`](Self::items), but takes ownership.
     pub fn into_items(self) -> Vec<I> {
         self.items
     }
 
-    /// The status code of the response.
+    /// Returns the response's status code.
     pub fn status(&self) -> StatusCode {
         self.reply.status()
     }
 
-    /// All header fields of the response, including those that the contract does not document.
+    /// Returns all response headers, including undocumented ones.
     pub fn headers(&self) -> &HeaderMap {
         self.reply.headers()
     }
 
-    /// The whole response, with the properties next to the items, such as a total or a cursor to
+    /// Returns the full response, including other properties such as a total count or a cursor to
     /// resume from.
     pub fn reply(&self) -> &Reply<R> {
         &self.reply

@@ -14,12 +14,12 @@ use std::marker::PhantomData;
 use std::sync::Arc;
 use std::time::{Duration, Instant};
 
-/// A permission on a type of object. Generated code implements it for each permission that the
-/// contract names.
+/// A permission on an object type. Generated code implements this for each permission in the
+/// contract.
 pub trait Permission: Send + Sync + 'static {
-    /// The type of object.
+    /// The object type.
     const OBJECT: &'static str;
-    /// The name of the permission.
+    /// The permission name.
     const PERMISSION: &'static str;
 }
 
@@ -32,17 +32,17 @@ pub struct Granted<P> {
 }
 
 impl<P: Permission> Granted<P> {
-    /// The type of the object that was checked.
+    /// Returns the type of the object that was checked.
     pub fn object(&self) -> &'static str {
         P::OBJECT
     }
 
-    /// The id of the object that was checked.
+    /// Returns the ID of the object that was checked.
     pub fn id(&self) -> &str {
         &self.id
     }
 
-    /// The caller that was granted access.
+    /// Returns the caller that was granted access.
     pub fn caller(&self) -> &Caller {
         &self.caller
     }
@@ -77,8 +77,8 @@ impl<P: Permission> Witness for Granted<P> {
     }
 }
 
-/// The context of a call: the caller, the id of the request, the deadline, and the proof of earlier
-/// phases.
+/// The context of the call being handled: the caller, request ID and deadline, plus proof of any
+/// authorization check that it passed.
 ///
 /// ```
 /// # use api::prelude::*;
@@ -98,8 +98,8 @@ impl<P: Permission> Witness for Granted<P> {
 /// # }
 /// ```
 ///
-/// To pass it to several handlers, clone it. Every clone refers to the same call. A call with the
-/// proof [`Granted`] cannot be cloned.
+/// Clone it to pass it to several handlers. Every clone refers to the same call. A call that
+/// carries a [`Granted`] proof can't be cloned.
 #[derive(Clone)]
 pub struct Call<W = ()> {
     pub(crate) context: Arc<Context>,
@@ -109,18 +109,18 @@ pub struct Call<W = ()> {
 }
 
 impl<W> Call<W> {
-    /// The authenticated caller.
+    /// Returns the authenticated caller.
     pub fn caller(&self) -> &Caller {
         &self.caller
     }
 
-    /// The id of the request, which is also in the response and in the log.
+    /// Returns the request ID, which also appears in the response and the log.
     pub fn request_id(&self) -> &str {
         self.context.request_id.as_str()
     }
 
-    /// The time after which the response is dropped. Long work should stop by then. Pass-through
-    /// operations have none.
+    /// Returns the deadline, after which the handler's response is discarded. Long-running work
+    /// should stop by then. Pass-through operations have no deadline.
     pub fn deadline(&self) -> Option<Instant> {
         self.context.handler_deadline()
     }
@@ -133,64 +133,65 @@ impl<W> Call<W> {
         Some(self.deadline()?.saturating_duration_since(tokio::time::Instant::now().into_std()))
     }
 
-    /// The proof of earlier phases.
+    /// Returns the proof that the call passed its authorization check.
     pub fn witness(&self) -> &W {
         &self.witness
     }
 
-    /// The id of the operation.
+    /// Returns the operation ID.
     pub fn operation(&self) -> &'static str {
         self.context.operation().id
     }
 
-    /// The header fields of the request.
+    /// Returns the request headers.
     pub fn headers(&self) -> &HeaderMap {
         &self.context.parts.headers
     }
 
-    /// The target of the request. It has the service's own
-    /// [base path](crate::server::Service::with_base_paths), but not the prefix of a nested router,
-    /// unless the service [matches the original URI](crate::server::Service::match_original_uri).
+    /// Returns the request URI. It includes the service's own [base
+    /// path](crate::server::Service::with_base_paths), but not a nested router's prefix, unless the
+    /// service [matches the original URI](crate::server::Service::match_original_uri).
     ///
-    /// For the path with that prefix, read axum's `OriginalUri` from `extensions()`. The host is in
-    /// the header field `Host`, or with HTTP/2 in `uri().authority()`.
+    /// To get the path with that prefix, read axum's `OriginalUri` from `extensions()`. The host is
+    /// in the `Host` header, or in `uri().authority()` for HTTP/2.
     pub fn uri(&self) -> &Uri {
         &self.context.parts.uri
     }
 
-    /// The bytes of the body as they arrived. Only requests that have passed a
+    /// Returns the raw request body. It's only available if the request went through a
     /// [`Receiver`](crate::webhooks::Receiver) or
-    /// [`with_signature_check`](crate::server::Service::with_signature_check) keep them.
+    /// [`with_signature_check`](crate::server::Service::with_signature_check).
     pub fn raw_body(&self) -> Option<&[u8]> {
         self.context.parts.extensions.get::<RawBody>().map(|RawBody(bytes)| &**bytes)
     }
 
-    /// Values that tower layers have added to the request.
+    /// Returns the request extensions added by tower layers.
     ///
-    /// To supply such a value in a test, add `axum::Extension(value)` as a layer of an axum router,
-    /// and pass that router to `Client::new`. Without a connection, a request has no `ConnectInfo`,
-    /// so add `Extension(ConnectInfo(address))` in this way. axum's `MockConnectInfo` does not
-    /// work, since only an extractor reads it.
+    /// To supply an extension in a test, add an `axum::Extension(value)` layer to an axum router,
+    /// and pass that router to `Client::new`. In-process requests have no `ConnectInfo`, so add
+    /// `Extension(ConnectInfo(address))` the same way. axum's `MockConnectInfo` won't work, because
+    /// only the extractor reads it.
     pub fn extensions(&self) -> &http::Extensions {
         self.context.extensions()
     }
 
-    /// The media type that the caller prefers, according to `Accept`; `None` if it accepts none of
-    /// them.
+    /// Picks the caller's preferred media type based on the `Accept` header. Returns `None` if none
+    /// of them are acceptable.
     ///
-    /// Without an `Accept`, it is the first of `media_types`.
+    /// If there's no `Accept` header, returns the first entry in `media_types`.
+    #[doc(alias = "negotiate")]
     pub fn preferred(&self, media_types: &[&'static str]) -> Option<&'static str> {
         crate::server::content::accept::preferred(&self.context.parts.headers, media_types)
     }
 
-    /// Takes the proof out of the call.
+    /// Consumes the call, returning its authorization proof.
     pub fn into_witness(self) -> W {
         self.witness
     }
 
-    /// Writes the audit entry and the event in the transaction of the change, and returns the
-    /// response wrapped in [`Recorded`]. The contract's trait only accepts recorded responses, so
-    /// neither can be forgotten.
+    /// Writes the audit entry and event in the same transaction as the change, and returns the
+    /// response wrapped in [`Recorded`]. The generated trait only accepts recorded responses, so
+    /// you can't forget either one.
     pub async fn record<R: Record, T: Transaction>(
         &self,
         transaction: &mut T,
@@ -210,9 +211,8 @@ impl<W> Call<W> {
         Ok(Recorded::new(response))
     }
 
-    /// Creates the audit entry for a denial that the handler itself has decided, with the problem
-    /// that it returns. Denials of the operation's own authorization check are recorded without the
-    /// handler.
+    /// Creates an audit entry for a request that the handler itself denies with the given problem.
+    /// Denials from the operation's authorization check are recorded automatically.
     pub fn denial(
         &self,
         object: &'static str,

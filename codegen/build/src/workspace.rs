@@ -17,12 +17,14 @@ use crate::write::{self, File};
 /// Generates a crate for each `counterpart.toml` in the Cargo workspace containing `folder`,
 /// without writing to disk. The output is the same as for `counterpart generate --workspace`.
 ///
-/// The search skips hidden folders, build output, symbolic links, other git repositories, what git
-/// ignores, and the folders in `exclude` of `[workspace.metadata.counterpart]`. A crate whose
-/// options name no `runtime` keeps the folder or git revision in its `Cargo.toml`; a version
-/// becomes that of this library. [`diagnostics`](GeneratedWorkspace::diagnostics) warns if that
-/// runtime may be older than this library, or if the workspace has several runtimes. If the runtime
-/// is known to be older, additions that need a newer one are omitted.
+/// The search skips hidden directories, build output, symbolic links, other git repositories,
+/// git-ignored paths, and anything listed under `exclude` in `[workspace.metadata.counterpart]`.
+///
+/// If a crate's options don't set `runtime`, it keeps the path or git revision in its `Cargo.toml`,
+/// while a version requirement is updated to this library's version.
+/// [`diagnostics`](GeneratedWorkspace::diagnostics) warns if that runtime may be older than this
+/// library, or if the workspace uses several runtimes. If the runtime is known to be older,
+/// additions that need a newer one are omitted.
 ///
 /// ```no_run
 /// let workspace = counterpart_build::generate_workspace(".")?;

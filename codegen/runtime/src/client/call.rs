@@ -13,17 +13,18 @@ use std::pin::Pin;
 use std::task::{Context, Poll, ready};
 use std::time::Duration;
 
-/// Connects the request of an operation with its other types. Only generated code implements it.
+/// Associates an operation's request type with its other types. Only implemented by generated code.
 pub trait Operation: Request + Write + Send + Sized + 'static {
-    /// The generated client that has the operation.
+    /// The generated client that this operation belongs to.
     type Client;
-    /// The type of its calls.
+    /// The operation's call builder.
     type Call;
-    /// The enum of its successful responses.
+    /// The operation's success response enum.
     type Response: Response + Read;
-    /// The enum of its errors.
+    /// The operation's error enum.
     type Problem: Response + Read + Send + Sync + 'static;
-    /// What a call gives: the body, or the response if the successes have different bodies.
+    /// What a successful call returns: the body, or the response enum if the success responses have
+    /// different bodies.
     type Output;
 
     #[doc(hidden)]
@@ -46,8 +47,8 @@ enum State<Q> {
     Ended,
 }
 
-/// The future of a call's method `reply`. `R` is the response enum of the operation, and `E` its
-/// error enum.
+/// The future returned by a call's `reply` method. `R` is the operation's response enum, and `E` is
+/// its error enum.
 #[must_use = "a call is sent when it is awaited"]
 pub struct ReplyFuture<R, E> {
     sending: Sending,

@@ -1,7 +1,8 @@
-//! The client: building requests, sending them, and decoding responses.
+//! Client support: building and sending requests, and decoding responses.
 //!
-//! A generated crate has a `Client` for a URL or a [`Transport`], with a method for each operation.
-//! The method takes the required inputs, and returns a call with setters for the others:
+//! A generated crate contains a `Client`, which you create from a URL or a [`Transport`]. It has
+//! one method per operation, which takes the required inputs and returns a call with setters for
+//! the optional ones:
 //!
 //! ```
 //! # use gitea::prelude::*;
@@ -13,12 +14,13 @@
 //! # }
 //! ```
 //!
-//! Awaiting a call gives the body of the response or an [`Error`], and its method `reply` gives a
-//! [`Reply`] with the status and the header fields. The call of a list has [`ListItems`].
+//! Awaiting a call returns the response body or an [`Error`]. To get the status and headers too,
+//! use its `reply` method, which returns a [`Reply`]. Paginated calls can also return a
+//! [`ListItems`] stream.
 //!
-//! A call borrows nothing, so you can return it from a function or pass it to `tokio::spawn`. It
-//! takes its body by value, so clone a body that you still need. A call itself cannot be cloned,
-//! and `.await` consumes it, so a loop has to build a new one each time.
+//! Calls don't borrow anything, so you can return one from a function or pass it to `tokio::spawn`.
+//! They take the body by value, so clone it if you still need it. Calls can't be cloned and are
+//! consumed by `.await`, so a loop must build a new one each time.
 
 // How the files fit together, in the order of a call:
 //

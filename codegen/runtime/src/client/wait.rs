@@ -20,20 +20,21 @@ pub struct Polling {
     pub wait_ms: u64,
 }
 
-/// The outcome of long-running work.
+/// The outcome of a long-running operation.
 #[derive(Debug)]
 pub enum WaitOutcome<R, S> {
-    /// The work was finished immediately; this is the response to the call that started it.
+    /// The operation finished immediately. Contains the response to the initial call.
     Immediate(R),
-    /// The work was finished later; this is the last response to a progress request.
+    /// The operation finished later. Contains the final polling response.
     Finished(S),
 }
 
-/// The future of long-running work. `Q` is the request that starts the work, and `P` the one that
-/// asks for its progress.
+/// A future that waits for a long-running operation. `Q` is the request that starts the operation,
+/// and `P` is the request that polls it.
 ///
-/// After an error, the work may go on. Await a reference to the future in order to keep track of
-/// it. If it has a [`poll_request`](Self::poll_request), await it again to continue:
+/// The operation may keep running after an error. To keep track of it, await the future by
+/// reference. If it has a [`poll_request`](Self::poll_request), you can await it again to resume
+/// polling:
 ///
 /// ```
 /// use counterpart::client::{Error, Operation, Wait, WaitOutcome};
@@ -52,15 +53,15 @@ pub enum WaitOutcome<R, S> {
 /// }
 /// ```
 ///
-/// [`Error::problem`] has the problems of the first request. Those of a request for progress are in
-/// the [erased](Error::erase) error.
+/// [`Error::problem`] returns problems from the initial request. To get a problem from a polling
+/// request, [erase](Error::erase) the error first.
 ///
-/// The timeout, the deadline and the header fields of the call apply to each request. Conditions
-/// such as `If-Match`, and `Idempotency-Key`, are only sent with the first one.
+/// The call's timeout, deadline and headers apply to each request. `Idempotency-Key` and
+/// conditional headers such as `If-Match` are only sent with the first.
 ///
 /// # Panics
 ///
-/// If it is awaited again without a `poll_request`, since there is no work to ask about.
+/// Panics if awaited again without a `poll_request`, since there's no operation to poll.
 #[must_use = "a call is sent when it is awaited"]
 pub struct Wait<Q: Operation, P: Operation> {
     client: Client,
@@ -108,8 +109,8 @@ impl<Q: Operation> PendingCall<Q> {
 }
 
 impl<Q: Operation, P: Operation> Wait<Q, P> {
-    /// The request for the progress, which has the ID of the work; `None` until the server has
-    /// accepted the work.
+    /// Returns the polling request, which contains the long-running operation's ID. This is `None`
+    /// until the server has accepted the operation.
     pub fn poll_request(&self) -> Option<&P> {
         self.poll_request.as_ref()
     }

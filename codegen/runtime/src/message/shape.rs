@@ -126,19 +126,19 @@ impl ResponseSpec {
     }
 }
 
-/// The condition under which a client may try again.
+/// How a client may retry a failed call.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum RetryWhen {
-    /// By sending the same request.
+    /// Resend the same request.
     SameRequest,
-    /// By reading the current state and making a new request.
+    /// Read the current state, then build a new request.
     FreshRead,
 }
 
-/// The retry policy of a problem.
+/// A problem's retry policy.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct Retry {
-    /// The condition under which a client may try again.
+    /// How the client may retry.
     pub when: RetryWhen,
     /// The delay before the next attempt, in milliseconds.
     pub after_ms: Option<u64>,
@@ -147,12 +147,12 @@ pub struct Retry {
 }
 
 impl Retry {
-    /// The same request may be sent again.
+    /// Creates a policy that allows resending the same request.
     pub const fn same_request() -> Self {
         Self { when: RetryWhen::SameRequest, after_ms: None, at_most: None }
     }
 
-    /// A new request may be made after reading the current state.
+    /// Creates a policy that allows a new request after reading the current state.
     pub const fn fresh_read() -> Self {
         Self { when: RetryWhen::FreshRead, after_ms: None, at_most: None }
     }
@@ -170,7 +170,7 @@ impl Retry {
     }
 }
 
-/// The effect of a failed call.
+/// Whether a failed call changed anything.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Effect {
     /// Nothing was changed.

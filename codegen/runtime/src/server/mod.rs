@@ -1,9 +1,9 @@
-//! The server side: the [`Service`] of a contract, and the types that handlers and policies use.
+//! Server support: a contract's [`Service`], and the types used by handlers and policies.
 //!
-//! Generated code contains a trait for the handlers of a contract, and a router that is converted
-//! into a [`Service`]. Handlers receive a [`Call`], which knows the [`Caller`], and return a
-//! [`Failure`] if they do not succeed. If a contract has policies, its router also needs an
-//! authenticator, an authorization check, an audit log or [`CursorKeys`].
+//! Generated code contains a handler trait, and a router that converts into a [`Service`]. Handlers
+//! receive a [`Call`], which identifies the [`Caller`], and return a [`Failure`] on error. If the
+//! contract has policies, the router also needs an authenticator, an authorization check, an audit
+//! log or [`CursorKeys`].
 
 // How the files fit together, in the order in which a request meets them:
 //

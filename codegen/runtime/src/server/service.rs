@@ -65,14 +65,14 @@ pub(super) struct Inner {
     on_refusal: Option<Arc<RefusalHook>>,
 }
 
-/// The tower service of a contract. The method `into_service` of a generated router returns it.
+/// A tower service that serves a contract. Created by a generated router's `into_service` method.
 ///
 /// It can be wrapped in layers and nested in other services. It also converts into an
 /// [`axum::Router`], which can be merged with others.
 ///
-/// Responses of an operation contain its `&'static `[`Operation`](super::Operation) in their
-/// extensions, and coded problems their [`ProblemCode`], so that layers can count both without
-/// parsing bodies.
+/// An operation's responses carry its `&'static `[`Operation`](super::Operation) as an extension,
+/// and problems with a code also carry a [`ProblemCode`]. Layers can use these to count responses
+/// without parsing bodies.
 #[derive(Clone)]
 pub struct Service {
     pub(super) inner: Arc<Inner>,
@@ -114,32 +114,32 @@ impl Service {
         Self { inner: Arc::new(inner) }
     }
 
-    /// Checks the scopes of all callers: one without
-    /// [`Caller::with_scopes`](super::Caller::with_scopes) has none. Otherwise the authenticator is
-    /// trusted to have checked such a caller.
+    /// Enforces scopes for every caller, treating callers created without
+    /// [`Caller::with_scopes`](super::Caller::with_scopes) as having none. Without this, the
+    /// authenticator is trusted to have checked their scopes.
     ///
-    /// Routers with the interface `v2` call this themselves. The first 403 for such a caller is
-    /// explained in the log.
+    /// Routers generated with the `v2` interface call this automatically. The first time such a
+    /// caller gets a 403, the server logs an explanation.
     #[must_use]
     pub fn require_scopes(self) -> Self {
         self.change(|inner| inner.requires_scopes = true)
     }
 
-    /// Also accepts what real clients send against their API's document, if it has only one
-    /// meaning:
+    /// Accepts these unambiguous deviations from the document, which real clients send:
     ///
     /// - `True`, `TRUE` and `1`, or `False`, `FALSE` and `0`, for a boolean outside JSON.
-    /// - `null` for an optional property that cannot be null, which is then absent. That does not
-    ///   apply to a `PATCH` or a merge patch, where the caller means "erase".
-    /// - A value that matches several variants of a `oneOf`, which becomes the best match. That
-    ///   variant has to keep each property that another match would keep.
-    /// - A body without `Content-Type`, if the operation takes only bytes, and has one media type
-    ///   that is no range such as `image/*`, or lists `application/octet-stream`.
+    /// - `null` for an optional, non-nullable property, which is treated as absent. This doesn't
+    ///   apply to a `PATCH` or a merge patch, where it means "erase".
+    /// - A value that matches several `oneOf` variants. The best match is used, as long as it
+    ///   preserves every property that the other matches would.
+    /// - A body without a `Content-Type`, if the operation only takes raw bytes and either lists
+    ///   `application/octet-stream` or has a single media type that isn't a range like `image/*`.
     ///
-    /// All other rules hold for the value that results, so a dropped `null` satisfies no `required`
-    /// or `minProperties`. A valid request has the same values as without this setting.
+    /// All other rules apply to the resulting value, so a dropped `null` doesn't count toward
+    /// `required` or `minProperties`. Valid requests decode to the same values either way.
     ///
-    /// It does not change a receiver of webhooks, which reads requests as a client reads responses.
+    /// This has no effect on webhook receivers, which decode requests the same way clients decode
+    /// responses.
     #[must_use]
     pub fn tolerant(self) -> Self {
         self.change(|inner| {
@@ -149,8 +149,8 @@ impl Service {
         })
     }
 
-    /// Serves the operations below each of these paths, and nowhere else. The empty path is the
-    /// root.
+    /// Serves the operations under each of the given base paths, and nowhere else. An empty path
+    /// means the root.
     ///
     /// ```
     /// # use counterpart::server::Service;
@@ -159,12 +159,12 @@ impl Service {
     /// }
     /// ```
     ///
-    /// A base path is literal text, and has no parameters. If a request is below several, the
-    /// longest one with an operation for it applies. Handlers and layers see the path as it was
-    /// sent. A further call replaces the list, and an empty list is the root alone.
+    /// Base paths are matched literally, and can't contain parameters. If several match a request,
+    /// the longest one that leads to an operation wins. Handlers and layers see the path as it was
+    /// sent. Calling this again replaces the list, and an empty list serves only the root.
     ///
-    /// A client that has the service as its transport needs no base URL: a path gets the longest
-    /// base path in front, unless it has an operation as it is sent.
+    /// A client that uses the service as its transport doesn't need a base URL: the longest base
+    /// path is prepended to any path that doesn't already match an operation.
     #[must_use]
     pub fn with_base_paths(self, paths: impl IntoIterator<Item = impl AsRef<str>>) -> Self {
         self.change(|inner| inner.base_paths = BasePaths::new(paths))
@@ -227,8 +227,8 @@ impl Service {
         self.change(|inner| inner.options = options)
     }
 
-    /// Disables the operations with this tag. Callers receive the contract's problem for operations
-    /// that are not provisioned, by default a response with status 501.
+    /// Disables all operations with the given tag. Callers receive the contract's "not provisioned"
+    /// problem, which defaults to a 501 response.
     ///
     /// Only an operation's first tag counts. Pass a constant from the generated `operation_tags`
     /// module, so that the compiler notices a rename. If no operation matches, this logs a warning.
@@ -247,15 +247,15 @@ impl Service {
         })
     }
 
-    /// Adds tower layers to the selected operations, around those that they already have. To add a
-    /// layer to all requests, wrap the service itself.
+    /// Wraps the selected operations in tower layers, outside any layers they already have. To
+    /// apply a layer to all requests, wrap the service itself.
     ///
     /// Select operations with the constants in the generated `operation_ids` and `operation_tags`
     /// modules, so that a rename can't silently remove a guard. If `selects` matches no operation,
     /// this logs a warning.
     ///
-    /// `wrap` is called once for each operation, so each has its own instance of a limit. A
-    /// response that a layer sends by itself gets the id of the request, and counts for its
+    /// `wrap` is called once per operation, so each operation gets its own instance of any limit.
+    /// Responses produced by a layer still include the request ID, and are attributed to the
     /// operation in logs and metrics.
     ///
     /// ```
@@ -290,8 +290,8 @@ impl Service {
         })
     }
 
-    /// Replaces responses that the service sends by itself, for example to invalid requests. If the
-    /// function returns `None`, the response of the contract is sent.
+    /// Customizes the responses that the service generates itself, such as rejections of invalid
+    /// requests. Return `None` from the callback to send the contract's response.
     ///
     /// ```
     /// use counterpart::server::{Refusal, RefusalReason, Service};
@@ -309,13 +309,14 @@ impl Service {
     /// }
     /// ```
     ///
-    /// The function gets every refusal, the 404 and the 405 of the service, and the 500 of an
-    /// internal error or a panic. It gets neither the cause of that 500, nor the documented errors
-    /// that a handler returns.
+    /// The callback runs for every rejection, for the service's 404 and 405 responses, and for the
+    /// 500 caused by an internal error or panic. It doesn't see the cause of that 500, or any
+    /// documented errors that a handler returns.
     ///
-    /// Your response is not checked against the document. The messages of a refusal are in English.
-    /// The function does not see the request's header fields, so to translate by `Accept-Language`,
-    /// write a layer.
+    /// Your response isn't validated against the document. Rejection messages are in English. The
+    /// callback can't see the request headers, so use a layer to translate them based on
+    /// `Accept-Language`.
+    #[doc(alias = "on_rejection")]
     #[must_use]
     pub fn on_refusal<F>(self, respond: F) -> Self
     where
@@ -340,8 +341,8 @@ impl Service {
         Self { inner: Arc::new(inner) }
     }
 
-    /// The contract's response for an error outside any operation. Layers use it, for example to
-    /// reject requests while the server is overloaded.
+    /// Builds the contract's response for an error outside of any operation. This is useful in
+    /// layers, for example to reject requests while the server is overloaded.
     pub fn error_response(&self, error: ServiceError, path: &str, detail: &str) -> Response<Body> {
         self.inner.error_context(None, path, "").response(Rejection::service(error, detail))
     }
@@ -350,18 +351,18 @@ impl Service {
         Arc::ptr_eq(&self.inner, &other.inner)
     }
 
-    /// The options that the service has now.
+    /// Returns the service's current options.
     pub fn options(&self) -> &Options {
         &self.inner.options
     }
 
-    /// The description of the contract.
+    /// Returns a description of the contract.
     pub fn surface(&self) -> &'static Surface {
         self.inner.surface
     }
 
-    /// Whether a request would reach a pass-through operation. A server asks this to exempt the
-    /// request from its own limits on time and size.
+    /// Returns `true` if a request would be routed to a pass-through operation. Servers use this to
+    /// exempt the request from their own time and size limits.
     pub fn is_pass_through(&self, method: &Method, uri: &Uri) -> bool {
         self.inner.path_in_contract(method, uri).is_some_and(|path| {
             self.inner.routes.is_pass_through(
@@ -372,9 +373,9 @@ impl Service {
         })
     }
 
-    /// The operation that a request would reach, if any.
+    /// Returns the operation that a request would be routed to, if any.
     ///
-    /// The path has to include a base path of the service, but not the prefix of a nested router.
+    /// The path must include one of the service's base paths, but not a nested router's prefix.
     pub fn operation_for(&self, method: &Method, uri: &Uri) -> Option<&'static Operation> {
         let path = self.inner.path_in_contract(method, uri)?;
         match self.inner.routes.find(method.as_str(), path, uri.query().unwrap_or_default()) {
@@ -392,25 +393,24 @@ impl Service {
         }
     }
 
-    /// Handles a request. Unlike the method of the tower service, it needs no mutable reference.
+    /// Handles a request. Unlike tower's `call`, this doesn't require a mutable reference.
     ///
-    /// The path has to include a base path of the service, but not the prefix of a nested router.
-    /// If the request came through an axum router, literal path segments aren't percent-decoded,
+    /// The path must include one of the service's base paths, but not a nested router's prefix. If
+    /// the request came through an axum router, literal path segments aren't percent-decoded,
     /// because axum chose the route's middleware without decoding them: `/%70ets` gets a 404.
     ///
-    /// # Another implementation for some requests
+    /// # Routing requests to another implementation
     ///
-    /// A middleware cannot replace the handlers of a service, but it can pass a request to another
-    /// service. Build one for each implementation, such as
-    /// `let beta = Router { api: Beta }.into_service()`, and give `beta` to axum's
-    /// `from_fn_with_state`. For the requests that it selects, the middleware returns
-    /// `beta.handle(request).await.into_response()`, with axum's `IntoResponse`, instead of calling
-    /// `next.run`.
+    /// Middleware can't replace a service's handlers, but it can forward requests to another
+    /// service. Build one service per implementation, such as
+    /// `let beta = Router { api: Beta }.into_service()`, and pass `beta` to axum's
+    /// `from_fn_with_state`. To forward a request, import axum's `IntoResponse` and return
+    /// `beta.handle(request).await.into_response()` instead of calling `next.run`.
     ///
-    /// Such a request skips the remaining layers of the router, and gets the authenticator, the
-    /// options and the `with_layers` of `beta`. If you nest the router under a prefix, add the
-    /// middleware to the inner router. If only the data differs, such as the database of a tenant,
-    /// keep one service and pass the data as an extension.
+    /// Forwarded requests skip the router's remaining layers, and use the authenticator, options
+    /// and `with_layers` configured on `beta`. If you nest the router under a prefix, add the
+    /// middleware to the inner router. If only the data differs, such as a tenant's database, keep
+    /// one service and pass the data as an extension.
     pub fn handle(&self, request: Request<Body>) -> ResponseFuture {
         self.handle_from(Entrance::detect(request.extensions()), request)
     }
@@ -599,7 +599,7 @@ impl Inner {
     }
 }
 
-/// The future of a response.
+/// The response future for [`Service`].
 pub struct ResponseFuture(State);
 
 enum State {

@@ -5,7 +5,7 @@ use super::phase_groups::Phase;
 use super::policies::policy::{AuditRule, CursorRule, EventRule, GateRule, RowsRule};
 use crate::message::{Read, Reader, Request, RequestSpec, Response, ResponseSpec};
 
-/// A fault that the runtime detects before, during or after the call of a handler.
+/// A failure that the runtime detects before, during or after a handler call.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Fault {
     /// The request has no valid credentials.
@@ -14,31 +14,31 @@ pub enum Fault {
     NotProvisioned,
     /// A parameter violates its schema.
     Parameter,
-    /// The cursor was not sealed by this operation.
+    /// The cursor wasn't issued by this operation.
     CursorInvalid,
-    /// The cursor was sealed for another caller.
+    /// The cursor was issued to a different caller.
     CursorForeign,
     /// The caller does not have the required permission.
     Denied,
     /// The authorization backend cannot be reached.
     GateUnavailable,
-    /// The caller accepts none of the media types of the response.
+    /// The caller doesn't accept any of the response's media types.
     NotAcceptable,
-    /// The operation does not accept the media type of the body.
+    /// The operation doesn't support the request body's media type.
     MediaType,
-    /// The body exceeds its limit.
+    /// The body exceeds the size limit.
     TooLarge,
     /// The body cannot be parsed.
     Unreadable,
     /// The body has a wrong JSON type, an undeclared property, or an unexpected null.
     Shape,
-    /// The body violates another constraint of its schema.
+    /// The body violates some other schema constraint.
     Constraint,
     /// The handler took too long.
     Timeout,
     /// The handler panicked.
     Panic,
-    /// The response of the handler violates the contract.
+    /// The handler's response violates the contract.
     Answer,
 }
 
@@ -66,17 +66,17 @@ impl Fault {
 /// An error that occurs outside any operation.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum ServiceError {
-    /// No operation has the path. The status is 404.
+    /// No operation matches the path (404).
     PathNotFound,
-    /// The path only has operations with other methods. The status is 405.
+    /// The path exists, but doesn't support this method (405).
     MethodNotAllowed,
-    /// The request did not arrive in time. The status is 408.
+    /// The request didn't arrive in time (408).
     RequestTimeout,
-    /// The request target is too long. The status is 414.
+    /// The request target is too long (414).
     UriTooLong,
-    /// The header section is too large. The status is 431.
+    /// The request headers are too large (431).
     HeadersTooLarge,
-    /// The server cannot handle more requests. The status is 503.
+    /// The server can't handle any more requests (503).
     Overloaded,
 }
 
@@ -160,7 +160,7 @@ pub enum Reject {
 /// Decodes a message in order to find its violations.
 pub type Precheck = fn(&mut Reader<'_>);
 
-/// The description of an operation.
+/// Metadata about an operation.
 // The indexes in its hidden fields refer to `responses` and `schemes` of the `Surface`.
 #[derive(Debug, Clone, Copy)]
 pub struct Operation {
@@ -186,7 +186,7 @@ pub struct Operation {
     /// The alternatives of `security`, each with its schemes and their scopes.
     #[doc(hidden)]
     pub security: &'static [&'static [(usize, &'static [&'static str])]],
-    /// The maximum size of the body in bytes.
+    /// The maximum body size, in bytes.
     pub body_limit: Option<u64>,
     /// The permission that the caller needs.
     #[doc(hidden)]
@@ -235,7 +235,7 @@ impl Operation {
         }
     }
 
-    /// Whether the handler receives the original request and returns any response.
+    /// Returns `true` if the handler receives the original request and can return any response.
     pub fn is_pass_through(&self) -> bool {
         self.request.rest().is_some()
     }
@@ -280,7 +280,7 @@ pub(super) fn decode<M: Read>(r: &mut Reader<'_>) {
     drop(M::read(r));
 }
 
-/// The description of a contract.
+/// Metadata about a contract.
 #[derive(Debug, Clone, Copy)]
 pub struct Surface {
     /// The name of the contract.
@@ -299,7 +299,7 @@ pub struct Surface {
     /// The response for each error outside any operation, as an index of `responses`.
     #[doc(hidden)]
     pub service_errors: &'static [(ServiceError, usize)],
-    /// The operations.
+    /// The contract's operations.
     pub operations: &'static [Operation],
 }
 

@@ -34,10 +34,10 @@ pub(crate) const UNSENDABLE: &str = "the request cannot be sent";
 
 const UNSHARED: &str = "an error's details are only shared while it's borrowed";
 
-/// The reason why a call did not succeed.
+/// The error returned by a failed call.
 ///
-/// `E` is the error enum of the operation. A `match` over [`problem`](Self::problem) stops
-/// compiling when the contract gives the operation another error:
+/// `E` is the operation's error enum. A `match` on [`problem`](Self::problem) stops compiling when
+/// the contract adds an error to the operation:
 ///
 /// ```
 /// # use gitea::prelude::*;
@@ -58,54 +58,55 @@ const UNSHARED: &str = "an error's details are only shared while it's borrowed";
 /// function with several calls returns `Result<T, client::Error>`. To match on the errors of all
 /// operations at once, pass either form to the generated crate's `DocumentedError::from_error`.
 ///
-/// The text names the contract, the operation, the status and the [message of the
-/// server](Self::server_message):
+/// The error message includes the contract, operation, status and [the server's
+/// message](Self::server_message):
 ///
 /// ```text
 /// gitea: CreateRepo (POST /user/repos) failed: the server responded with 422 Unprocessable Entity: [Name]: AlphaDashDot
 /// ```
 ///
-/// If the connection fails, it also names the scheme, host and port of the server. `Debug` output
-/// has this text too, but neither the values of header fields nor the body.
+/// For connection failures, it also includes the server's scheme, host and port. `Debug` output
+/// contains the same message, but omits header values and the body.
 ///
-/// The text also says if the client has none of the credentials that the operation's `security`
-/// names, or if its URL lacks the path of the document's server.
+/// The message also points out if the client has none of the credentials listed in the operation's
+/// `security`, or if its base URL is missing the path from the document's server URL.
 pub struct Error<E = AnyProblem> {
     /// Only shared while the server borrows this error to call a `map_error` function.
     details: Arc<Details>,
     problem: PhantomData<fn() -> E>,
 }
 
-/// The parameter of an [`Error`] that can come from any operation.
+/// The type parameter for an [`Error`] that can come from any operation.
 #[derive(Debug)]
 pub enum AnyProblem {}
 
-/// The kinds of [`Error`].
+/// The category of an [`Error`].
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
 #[non_exhaustive]
 pub enum ErrorKind {
     /// The server responded with an error that the operation documents.
     Problem,
-    /// The contract does not document the response, which can come from a newer server or a proxy.
+    /// The response isn't documented in the contract. It may have come from a newer server or a
+    /// proxy.
     Undocumented,
     /// The content of a documented response violates the contract.
     ///
-    /// `Error::violations` names each wrong value by its JSON pointer, and `Error::body` still has
-    /// the bytes. There is no partial result: one wrong value in one item of a list fails the whole
-    /// call. If the body of a documented error cannot be read, `problem()` is `None`, but
-    /// `status()` still has its status.
+    /// `Error::violations` identifies each invalid value by JSON pointer, and `Error::body` still
+    /// returns the raw bytes. There are no partial results: one invalid value in one list item
+    /// fails the whole call. If a documented error's body can't be decoded, `problem()` returns
+    /// `None`, but `status()` still returns the status.
     InvalidResponse,
-    /// The body of the response or its decoded values exceed a limit of the client.
+    /// The response body or its decoded values exceeded one of the client's limits.
     TooLarge,
     /// The request was not sent, because it violates the contract or the base URL is invalid.
     InvalidRequest,
-    /// The response did not arrive in time, or long-running work did not end in time.
+    /// Timed out waiting for the response, or for a long-running operation to finish.
     TimedOut,
     /// The server could not be reached, or the connection broke.
     Transport,
-    /// No token for the request could be obtained.
+    /// The client failed to obtain a token for the request.
     Token,
-    /// A response does not lead to the rest of its list.
+    /// Pagination couldn't continue from a response.
     Page,
 }
 
@@ -118,12 +119,12 @@ enum Details {
 }
 
 impl<E: Response + 'static> Error<E> {
-    /// The problem, if the response is an error that the operation documents.
+    /// Returns the problem, if the response is one of the operation's documented errors.
     pub fn problem(&self) -> Option<&E> {
         self.details.problem()
     }
 
-    /// Like [`problem`](Self::problem), by value. Any other error is returned as it is.
+    /// Like [`problem`](Self::problem), but takes ownership. Any other error is returned unchanged.
     pub fn into_problem(self) -> Result<E, Self> {
         match Arc::into_inner(self.details).expect(UNSHARED) {
             Details::Problem(mut stored, report) => match stored.value.downcast() {
@@ -139,16 +140,18 @@ impl<E: Response + 'static> Error<E> {
 }
 
 impl Error {
-    /// The problem, if the response is a documented error of the operation whose enum is `E`.
+    /// Returns the problem, if the response is a documented error from the operation whose error
+    /// enum is `E`.
     pub fn problem<E: Response + 'static>(&self) -> Option<&E> {
         self.details.problem()
     }
 }
 
 impl<E> Error<E> {
-    /// Converts this into the error of any operation, as `?` does.
+    /// Erases the operation's error type, as `?` does.
     ///
-    /// `?` converts only once, so an error type of yours needs this to take every call:
+    /// `?` only performs one conversion, so use this to make your own error type accept errors from
+    /// any call:
     ///
     /// ```
     /// use counterpart::client;
@@ -167,7 +170,7 @@ impl<E> Error<E> {
         Error { details: self.details, problem: PhantomData }
     }
 
-    /// The kind of the error.
+    /// Returns the kind of error.
     pub fn kind(&self) -> ErrorKind {
         let failure = match &*self.details {
             Details::Problem(..) => return ErrorKind::Problem,
@@ -194,33 +197,32 @@ impl<E> Error<E> {
         }
     }
 
-    /// The status code; `None` if the last attempt got no complete response.
+    /// Returns the status code, or `None` if the last attempt didn't receive a complete response.
     pub fn status(&self) -> Option<StatusCode> {
         self.details.report()?.status()
     }
 
-    /// All header fields of the response, also those that the contract does not document.
+    /// Returns all response headers, including undocumented ones.
     pub fn headers(&self) -> Option<&HeaderMap> {
         self.details.report()?.headers()
     }
 
-    /// The body of the response as it arrived. It is empty if the problem has the body as a stream.
+    /// Returns the raw response body. It's empty if the problem exposes the body as a stream.
     pub fn body(&self) -> Option<&Bytes> {
         self.details.report()?.body()
     }
 
-    /// The explanation in a response with a status of 400 or more, whether the contract documents
-    /// it or not.
+    /// Returns the server's error message for any response with a status of 400 or above,
+    /// documented or not.
     ///
-    /// It comes from a JSON property such as `message`, `detail` or `error`, unless the contract
-    /// marks a property of that name as secret, or from the first line of plain text. It has no
-    /// control characters, and is cut after 200 characters.
+    /// The message is taken from the first line of a plain text body, or from a JSON property such
+    /// as `message`, `detail` or `error`. Property names that the contract marks as secret are
+    /// skipped. The result never contains control characters, and is truncated to 200 characters.
     pub fn server_message(&self) -> Option<&str> {
         self.details.report()?.server_message()
     }
 
-    /// The time that the server, or the authorization server, asks the caller to wait with
-    /// `Retry-After`.
+    /// Returns the `Retry-After` delay requested by the server or the authorization server.
     pub fn retry_after(&self) -> Option<Duration> {
         if let Details::Failure(Failure::Transport(error), _) = &*self.details {
             return error.retry_after();
@@ -228,7 +230,7 @@ impl<E> Error<E> {
         retry_after(self.headers()?, crate::clock::system_time())
     }
 
-    /// The ways in which the request or the response violates the contract, one sentence each.
+    /// Returns one message for each way in which the request or response violates the contract.
     pub fn violations(&self) -> &[String] {
         match &*self.details {
             Details::Failure(Failure::Decode(failure), _) => &failure.sentences,
@@ -240,12 +242,13 @@ impl<E> Error<E> {
         }
     }
 
-    /// The reason why a list cannot be continued, for the kind [`Page`](ErrorKind::Page).
+    /// Returns the pagination error, if the kind is [`Page`](ErrorKind::Page).
     pub fn page_error(&self) -> Option<&PageError> {
         if let Details::Page(error) = &*self.details { Some(error) } else { None }
     }
 
-    /// The advice on what to do next.
+    /// Returns advice on what to do next, such as whether to retry.
+    #[doc(alias = "is_retryable")]
     pub fn verdict(&self) -> Verdict {
         match &*self.details {
             Details::Problem(_, report) | Details::Failure(_, report) => report.verdict,
@@ -254,9 +257,9 @@ impl<E> Error<E> {
         }
     }
 
-    /// Returns true if it is certain that no attempt had an effect. Each was not sent, got a
-    /// problem with `effect: none`, or was refused with a status of the class 4xx other than 408
-    /// and 499, for which the contract states no effect.
+    /// Returns `true` if the call definitely had no effect. This means that every attempt either
+    /// wasn't sent, received a problem with `effect: none`, or was rejected with a 4xx status
+    /// (other than 408 or 499) for which the contract doesn't specify an effect.
     pub fn is_not_done(&self) -> bool {
         self.details.report().is_some_and(Report::is_not_done)
     }

@@ -20,11 +20,11 @@ use std::task::{Context, Poll, ready};
 /// A server that filters a large table can send many empty pages before the next item.
 const MOST_EMPTY_PAGES: u32 = 1000;
 
-/// A stream over the items of all pages of a list. It requests a page when the items of the
-/// previous one are used up, and ends after the last page or the first error.
+/// A stream of items from a paginated list. It fetches each page once the previous one is
+/// exhausted, and ends after the last page or the first error.
 ///
-/// A call has the method `items` if a rule in `[[pages]]` of `counterpart.toml` covers its
-/// operation. `I` is an item, and `E` the error enum of the operation.
+/// Created by a call's `items` method, which exists if a `[[pages]]` rule in `counterpart.toml`
+/// covers the operation. `I` is the item type, and `E` is the operation's error enum.
 ///
 /// ```
 /// # use gitea::prelude::*;
@@ -37,40 +37,41 @@ const MOST_EMPTY_PAGES: u32 = 1000;
 /// # }
 /// ```
 ///
-/// The timeout, the deadline and the header fields of the call apply to each page.
+/// The call's timeout, deadline and headers apply to each page.
 ///
-/// Each page is an ordinary call, with credentials and repetition. The stream borrows nothing, so a
-/// function can return it.
+/// Each page is fetched with an ordinary call, including credentials and retries. The stream
+/// doesn't borrow anything, so you can return it from a function.
 ///
-/// Pages are never requested in parallel. A parameter such as `limit` sets the size of each page,
-/// so to get only the first items, stop reading the stream, or use `take` of futures' `StreamExt`.
+/// Pages are never fetched in parallel. A parameter such as `limit` sets the page size, not the
+/// total. To get just the first few items, stop reading the stream or use `take` from futures'
+/// `StreamExt`.
 ///
-/// The client always sends the number of a page or offset, also for the first page, since some
-/// servers divide a list in another way without it. If you set the parameter on the call, the list
-/// begins there.
+/// The client always sends the page number or offset, even for the first page, because some servers
+/// paginate differently without it. If you set that parameter on the call, the list starts there.
 ///
 /// # Resuming a list
 ///
 /// To resume a list later, read it with `pages`, save the cursor from `page.reply().value()`, and
 /// set it on a new call: `client.list_orders().cursor(saved).items()`.
 ///
-/// A list cannot begin at a saved URL, so set the parameters that this URL has. If the operation
-/// does not declare one of them, add it with an overlay to get its setter. You need that only to
-/// resume, since a list follows the server's URLs with all their parameters.
+/// You can't start from a saved URL, so set that URL's parameters instead. If the operation doesn't
+/// declare one of them, add it with an overlay to get a setter. This is only needed for resuming,
+/// since the stream follows the server's URLs with all their parameters.
 ///
-/// # URLs of pages
+/// # Next-page URLs
 ///
-/// If a server names the URL of the next page, the client only follows it below its own base URL,
-/// so your credentials reach no other server. If the URL lacks a query parameter that the operation
-/// requires, such as `api-version`, the client repeats that of your call.
+/// The client only follows a next-page URL if it's under the base URL, so your credentials are
+/// never sent to another server. If the URL is missing a required query parameter, such as
+/// `api-version`, the client reuses the value from your call.
+#[doc(alias = "Paginator")]
 #[must_use = "a stream does nothing unless it is polled"]
 pub struct ListItems<I, E> {
     pages: ListPages<(), I, E>,
     items: std::vec::IntoIter<I>,
 }
 
-/// A stream over the pages of a list, from the method `pages` of a call. It ends after the last
-/// page, which can be empty, or the first error. `R` is the response enum of the operation.
+/// A stream of pages, created by a call's `pages` method. It ends after the last page, which may be
+/// empty, or after the first error. `R` is the operation's response enum.
 #[must_use = "a stream does nothing unless it is polled"]
 pub struct ListPages<R, I, E> {
     requests: Requests,
@@ -120,15 +121,14 @@ impl<Q: Operation> PendingCall<Q> {
 }
 
 impl<I, E> ListItems<I, E> {
-    /// The next item. Dropping the future loses nothing.
+    /// Returns the next item. This method is cancel safe.
     pub async fn next(&mut self) -> Option<Result<I, Error<E>>> {
         poll_fn(|context| Pin::new(&mut *self).poll_next(context)).await
     }
 
-    /// All remaining items, or the first error.
+    /// Collects all remaining items, or returns the first error.
     ///
-    /// After an error, the items that have arrived before it are dropped. To keep them, read the
-    /// list with `next`.
+    /// On error, any items collected so far are dropped. To keep them, use `next` instead.
     pub async fn collect_all(mut self) -> Result<Vec<I>, Error<E>> {
         let mut items = Vec::new();
         while let Some(item) = self.next().await {
@@ -137,20 +137,20 @@ impl<I, E> ListItems<I, E> {
         Ok(items)
     }
 
-    /// Sets the number of empty pages in a row after which the list fails with
-    /// [`PageErrorKind::EmptyPages`] instead of requesting another one. Default: 1,000.
+    /// Sets how many consecutive empty pages to fetch before failing with
+    /// [`PageErrorKind::EmptyPages`]. The default is 1,000.
     pub fn with_empty_page_limit(self, pages: u32) -> Self {
         Self { pages: self.pages.with_empty_page_limit(pages), ..self }
     }
 }
 
 impl<R, I, E> ListPages<R, I, E> {
-    /// The next page. Dropping the future loses nothing.
+    /// Returns the next page. This method is cancel safe.
     pub async fn next(&mut self) -> Option<Result<Page<R, I>, Error<E>>> {
         poll_fn(|context| Pin::new(&mut *self).poll_next(context)).await
     }
 
-    /// All remaining pages, or the first error.
+    /// Collects all remaining pages, or returns the first error.
     pub async fn collect_all(mut self) -> Result<Vec<Page<R, I>>, Error<E>> {
         let mut pages = Vec::new();
         while let Some(page) = self.next().await {

@@ -25,11 +25,11 @@ pub(crate) type SignatureCheck = dyn Fn(&RawRequest<'_>) -> bool + Send + Sync;
 pub(crate) struct RawBody(pub(crate) Bytes);
 
 impl Service {
-    /// Checks the signature of requests to the selected operations, before their credentials,
-    /// parameters and bodies. If `is_valid` returns `false`, the response is 401. Webhooks have a
-    /// [`Receiver`](crate::webhooks::Receiver) for this.
+    /// Verifies request signatures for the selected operations, before checking credentials,
+    /// parameters or bodies. If `is_valid` returns `false`, the server responds with 401. For
+    /// webhooks, use a [`Receiver`](crate::webhooks::Receiver) instead.
     ///
-    /// The bodies of these operations are held in memory, up to their limit.
+    /// Request bodies for these operations are buffered in memory, up to the body limit.
     ///
     /// ```
     /// # use counterpart::server::Service;
@@ -42,8 +42,8 @@ impl Service {
     /// }
     /// ```
     ///
-    /// The handler gets the decoded body as usual, and the bytes from `call.raw_body()`. If you
-    /// only need those bytes, pass a function that always returns `true`.
+    /// The handler receives the decoded body as usual, and can read the original bytes with
+    /// `call.raw_body()`. If that's all you need, pass a function that always returns `true`.
     #[must_use]
     #[track_caller]
     pub fn with_signature_check(

@@ -17,8 +17,8 @@ use std::fmt;
 use std::marker::PhantomData;
 use std::sync::Arc;
 
-/// A router with functions that turn errors of the application into the problems `P` of the
-/// contract. The method `map_error` of a generated router returns it.
+/// A router that maps application errors to the contract's problem type `P`. Created by a generated
+/// router's `map_error` method.
 #[must_use = "`into_service` returns the service"]
 pub struct MappedRouter<P> {
     service: Service,
@@ -32,28 +32,27 @@ impl<P: Write + fmt::Display + 'static> MappedRouter<P> {
         Self { service, mappings: ErrorMappings::default(), problem: PhantomData }
     }
 
-    /// Adds a function for the errors of type `E` that handlers return with `?`.
+    /// Registers a mapper for errors of type `E` that handlers return with `?`.
     ///
-    /// It also gets an `E` that is the [`source`](Error::source) of such an error, unless an error
-    /// further out has a function. With `None`, the error stays internal.
+    /// The mapper also runs when an `E` appears in the error's [`source`](Error::source) chain,
+    /// unless an outer error has its own mapper. Return `None` to keep the error internal.
     ///
-    /// A type can have several functions. The response is the first problem that the operation
-    /// declares, preferably with all its properties. If it declares none, the error stays internal,
-    /// and the log names the problem.
+    /// You can register several mappers for one type. The server sends the first resulting problem
+    /// that the operation declares, preferring one that's declared with all its properties. If the
+    /// operation doesn't declare any of them, the error stays internal and the problem is logged.
     ///
-    /// If one operation describes its 404 with a schema `Reason`, and another with `Report`, call
-    /// `map_error` twice for the type, with a function for each body. If an operation declares
-    /// neither problem with all its properties, the caller does not get those that its body lacks.
+    /// For example, if one operation's 404 uses the `Reason` schema and another's uses `Report`,
+    /// call `map_error` twice, once for each body. If an operation declares neither problem in
+    /// full, any properties missing from its schema are dropped.
     ///
-    /// Each operation sends the problem as it declares that status. If its 404 has no body, the
-    /// caller gets the 404 without the `Reason`. A response `4XX` or `default` counts as a
-    /// declaration of each status that it covers, if the problem's body is valid for it.
+    /// Each operation sends the problem in the form it declares for that status. If its 404 has no
+    /// body, the caller gets a 404 without the `Reason`. A `4XX` or `default` response declares
+    /// every status it covers, as long as the problem's body is valid for it.
     ///
-    /// Errors of the authenticator are not mapped, so that a missing session does not become the
-    /// 404 of an operation.
+    /// Authenticator errors aren't mapped, so a missing session can't turn into an operation's 404.
     ///
-    /// If a function turns an error into a problem, the server logs the cause and the line. The
-    /// level is `DEBUG`, or `ERROR` for a status from 500 on.
+    /// When an error is mapped to a problem, the server logs its cause and source location at
+    /// `DEBUG` level, or at `ERROR` level if the status is 500 or above.
     ///
     /// # Errors from other services
     ///
@@ -80,24 +79,24 @@ impl<P: Write + fmt::Display + 'static> MappedRouter<P> {
     /// The function is skipped if any error in the chain has a function for its exact type, such as
     /// `client::Error<GetPetError>`, or the `io::Error` behind a refused connection.
     ///
-    /// # Errors inside other errors
+    /// # Wrapped errors
     ///
-    /// In this table, `StoreError` is a type with a function.
+    /// Suppose you've registered a mapper for `StoreError`:
     ///
-    /// | a handler uses `?` on | `StoreError` is found |
+    /// | The handler uses `?` on | Is `StoreError` found? |
     /// |---|---|
     /// | `Box<dyn Error + Send + Sync>`, `Box<StoreError>` or `Arc<StoreError>` | yes |
-    /// | an enum of yours, with `#[from]` or `#[source]` | yes |
-    /// | the same with `#[error(transparent)]` | no |
+    /// | your own enum, using `#[from]` or `#[source]` | yes |
+    /// | your own enum, using `#[error(transparent)]` | no |
     /// | `anyhow::Error`, after `.context("…")` | yes |
-    /// | `anyhow::Error` without a context | no |
+    /// | `anyhow::Error` without context | no |
     ///
-    /// In both cases with "no", the outer error leaves the `StoreError` out of its chain. So its
-    /// function is not called, and the caller usually receives the status 500. But the router still
-    /// finds the errors inside the `StoreError`. If you have also mapped `io::Error` to 404, a
-    /// `StoreError` with such a source then becomes a 404, although its own function would keep it
-    /// internal. To avoid both, give a transparent enum a function of its own, and add a context to
-    /// an `anyhow::Error`.
+    /// In both "no" cases, the outer error omits the `StoreError` from its source chain, so the
+    /// mapper isn't called and the caller usually gets a 500. However, the router still finds
+    /// errors wrapped by the `StoreError`. If you've also mapped `io::Error` to 404, a `StoreError`
+    /// caused by an I/O error becomes a 404, even if its own mapper would keep it internal. To
+    /// avoid both problems, register a mapper for the transparent enum itself, and add context to
+    /// any `anyhow::Error`.
     pub fn map_error<E: Error + 'static>(
         mut self,
         map: impl Fn(&E) -> Option<P> + Send + Sync + 'static,
@@ -106,7 +105,8 @@ impl<P: Write + fmt::Display + 'static> MappedRouter<P> {
         self
     }
 
-    /// Returns a tower service, which also converts into an `axum::Router`.
+    /// Converts the router into a tower service, which can in turn be converted into an
+    /// `axum::Router`.
     pub fn into_service(self) -> Service {
         self.service.with_error_mappings(&self.mappings)
     }

@@ -1,5 +1,5 @@
-//! The README's five minutes and the guide's page on versions, to the letter, as on a machine that
-//! has only Rust.
+//! The README's five minutes and the guide's pages on versions and upstreams, to the letter, as on
+//! a machine that has only Rust.
 //!
 //! The test writes the files of the pages, runs their commands, and compares the output.
 
@@ -22,6 +22,17 @@ fn five_minutes() {
 fn a_change_of_a_published_version_does_not_compile() {
     let reader = Sandbox::with_counterpart();
     assert_eq!(follow(&reader, "docs/guide/versions.md"), 2);
+}
+
+#[test]
+fn a_backend_calls_two_upstreams() {
+    if !slow_tests() {
+        return;
+    }
+    let reader = Sandbox::with_counterpart();
+    let bundles = std::fs::read_to_string(root().join("contracts/provider-bundles/openapi.yaml"));
+    reader.write("bundles.yaml", &bundles.unwrap());
+    assert_eq!(follow(&reader, "docs/guide/upstreams.md"), 0);
 }
 
 /// Does what a page says, and returns the number of outputs that were compared.

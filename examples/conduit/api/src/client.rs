@@ -41,6 +41,20 @@ impl Client {
     pub fn with_token(self, value: impl Into<TokenSource>) -> Self {
         Self(self.0.with_credential("Token", Credential::header("Authorization", value)))
     }
+
+    /// Returns a client whose calls all time out shortly before the deadline of a handler's `call`,
+    /// if it has one. Shorter timeouts still apply.
+    #[must_use]
+    pub fn with_deadline_from(&self, call: &impl counterpart::client::IncomingCall) -> Self {
+        Self(self.0.with_deadline_from(call))
+    }
+
+    /// Returns a client that sends the `Authorization` header of a handler's `call` instead of its
+    /// own. If the caller sent none, neither does the client.
+    #[must_use]
+    pub fn with_token_from(&self, call: &impl counterpart::client::IncomingCall) -> Self {
+        Self(self.0.with_token_from(call))
+    }
 }
 
 counterpart::generated_client! {

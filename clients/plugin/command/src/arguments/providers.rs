@@ -9,7 +9,8 @@ use counterpart_plugin_launcher::ProviderId;
 /// Their order in `--help`.
 pub(super) const COMMANDS: &[&str] = &["install", "verify", "uninstall", "prune"];
 
-const TOKENS_HELP: &str = "For private releases, add entries such as \
+const TOKENS_HELP: &str = "\
+    For private releases, add entries such as \
      `https://git.example.com=TOKEN` to COUNTERPART_RELEASE_TOKENS, or to the file given by \
      COUNTERPART_RELEASE_TOKENS_FILE.";
 

@@ -56,7 +56,7 @@ impl<P: Write + fmt::Display + 'static> MappedRouter<P> {
     ///
     /// # Errors from other services
     ///
-    /// A function for `client::Error` receives the error of any call or pager, from any generated
+    /// A mapper for `client::Error` receives the error from any call or pager, from any generated
     /// client. Use each contract's `DocumentedError` enum to tell their errors apart:
     ///
     /// ```
@@ -76,7 +76,7 @@ impl<P: Write + fmt::Display + 'static> MappedRouter<P> {
     /// }
     /// ```
     ///
-    /// The function is skipped if any error in the chain has a function for its exact type, such as
+    /// This mapper is skipped if any error in the chain has a mapper for its exact type, such as
     /// `client::Error<GetPetError>`, or the `io::Error` behind a refused connection.
     ///
     /// # Wrapped errors

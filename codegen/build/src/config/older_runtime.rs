@@ -110,12 +110,21 @@ fn version_at(source: &RuntimeSource, folder: &Path, packages: &[&str]) -> Optio
             };
             // The runtimes in one commit share their version.
             let mut locked = Locked::all(folder, &RUNTIMES.map(|(name, _)| name)).into_iter();
-            match locked.find(|locked| locked.is_from_git(&location)) {
-                Some(locked) => Some(locked.version),
-                None => location.rsplit_once("=v")?.1.parse().ok(),
+            if let Some(locked) = locked.find(|locked| locked.is_from_git(&location)) {
+                return Some(locked.version);
             }
+            let tagged = location.rsplit_once("=v").and_then(|(_, tag)| tag.parse().ok());
+            tagged.or_else(|| version_beside(source, folder, packages))
         }
     }
+}
+
+/// The `version` next to `source` in the current manifest, which publishable crates have.
+fn version_beside(source: &RuntimeSource, folder: &Path, packages: &[&str]) -> Option<Version> {
+    let dependencies = table(&folder.join("Cargo.toml"))?.remove("dependencies")?;
+    let mut entries = packages.iter().filter_map(|package| dependencies.get(*package));
+    let entry = entries.find(|entry| dependency_source(entry).as_ref() == Some(source))?;
+    entry.get("version")?.as_str()?.parse().ok()
 }
 
 fn registry_version(requirement: &VersionReq, folder: &Path, packages: &[&str]) -> Option<Version> {

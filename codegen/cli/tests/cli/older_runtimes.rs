@@ -56,6 +56,17 @@ fn a_git_pin_is_dated_by_its_own_lock_entry() {
 }
 
 #[test]
+fn a_publishable_crate_needs_no_lock_file() {
+    let root = grpc_project("older-publishable");
+    pin(&root, &format!("version = '0.1.6', git = '{URL}', rev = 'aaaa'"));
+    append(&root, "api/counterpart.toml", "package.publish = true\n");
+    assert!(!regenerates_with_metrics(&root));
+
+    run(&root, &format!("generate --output api --runtime {URL}#bbbb"), 0);
+    assert!(regenerates_with_metrics(&root));
+}
+
+#[test]
 fn a_path_pin_is_dated_by_its_manifest() {
     let root = grpc_project("older-path");
     pin(&root, "path = '../old/runtime-grpc'");

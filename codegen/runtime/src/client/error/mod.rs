@@ -54,9 +54,10 @@ const UNSHARED: &str = "an error's details are only shared while it's borrowed";
 /// # }
 /// ```
 ///
-/// Without its parameter, `Error` is the error of any operation, and `?` converts to it. So a
-/// function with several calls returns `Result<T, client::Error>`. To match on the errors of all
-/// operations at once, pass either form to the generated crate's `DocumentedError::from_error`.
+/// Without a type parameter, `Error` can hold an error from any operation, and `?` converts to it
+/// automatically. A function that makes several calls can return `Result<T, client::Error>`. To
+/// match on the errors of all operations at once, pass either form to the generated crate's
+/// `DocumentedError::from_error`.
 ///
 /// The error message includes the contract, operation, status and [the server's
 /// message](Self::server_message):

@@ -10,12 +10,17 @@
 //! assert_eq!(redact("got abcdefghi!", ["abcdef", "defghi"], "***"), "got ***!");
 //! ```
 
+mod forms;
+mod json_values;
+
 use std::ops::Range;
+
+pub use self::forms::secret_forms;
 
 /// Replaces each occurrence of a secret. Occurrences that overlap share one placeholder.
 ///
-/// Empty secrets are skipped. The caller decides which others are too short, and adds the forms in
-/// which a secret can appear, such as an escaped one.
+/// Empty secrets are skipped. The caller decides which others are too short. Use [`secret_forms`]
+/// to also hide a secret that's escaped or only partly printed.
 pub fn redact(
     text: &str,
     secrets: impl IntoIterator<Item = impl AsRef<str>>,

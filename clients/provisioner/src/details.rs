@@ -5,12 +5,17 @@ use serde::{Deserialize, Serialize};
 use serde_json::Value;
 
 use crate::control_plane::ControlPlane;
+use crate::extension::{Malformed, STRINGS};
 use crate::plan::PlannedChange;
 use crate::reference::{references, visit_texts};
 use crate::remote::Provisioner;
 use crate::resource::{ResourceKey, Settings};
+use crate::secrets::is_withheld;
 
 const DETAILS: &str = "x-details";
+pub(crate) const LOSSES: &str = "x-details.losses";
+pub(crate) const MISSING: &str = "x-details.missing";
+pub(crate) const FORGOTTEN: &str = "x-details.forgotten";
 
 /// The details of a planned change. The lists have the addresses of parts of the resource, such as
 /// `postgresql_database.this`.
@@ -40,6 +45,31 @@ impl Details {
     pub(crate) fn is_empty(&self) -> bool {
         *self == Self::default()
     }
+
+    /// Decodes each property separately, so that a malformed one doesn't affect the others.
+    pub(crate) fn decode(outputs: &Value, malformed: &mut Malformed) -> Self {
+        if malformed.decode::<Settings>(outputs, DETAILS, "an object").is_none() {
+            return Self::default();
+        }
+
+        Self {
+            text: malformed.decode(outputs, "x-details.text", "a string").unwrap_or_default(),
+            warnings: malformed.decode(outputs, "x-details.warnings", STRINGS).unwrap_or_default(),
+            losses: malformed.decode(outputs, LOSSES, STRINGS).unwrap_or_default(),
+            missing: malformed.decode(outputs, MISSING, STRINGS).unwrap_or_default(),
+            forgotten: malformed.decode(outputs, FORGOTTEN, STRINGS).unwrap_or_default(),
+            secret_addresses: malformed.decode(outputs, "x-details.secretAddresses", STRINGS),
+            unchanged_outputs: malformed
+                .decode(outputs, "x-details.unchangedOutputs", "an object")
+                .unwrap_or_default(),
+        }
+    }
+
+    /// Returns whether releases up to 0.1.7 could read these details. They discarded the whole
+    /// object if one property was malformed or `null`.
+    pub(crate) fn are_strictly_valid(outputs: &Value) -> bool {
+        Self::deserialize(&outputs[DETAILS]).is_ok()
+    }
 }
 
 /// The addresses that the operator has not named, neither alone nor after their resource, as in
@@ -55,9 +85,8 @@ pub(crate) fn not_allowed<'a>(
 }
 
 impl Provisioner {
-    /// Reads the details in the outputs of a plan, and hides the secrets in them.
-    pub(crate) fn read_details(&self, change: &PlannedChange, outputs: &Value) -> Details {
-        let mut details = Details::deserialize(&outputs[DETAILS]).unwrap_or_default();
+    /// Hides the secrets in a change's details, and makes them safe for a terminal.
+    pub(crate) fn redact_details(&self, change: &PlannedChange, mut details: Details) -> Details {
         let clean = |line: &str| printable(&self.secrets.redact_known(line), usize::MAX);
         details.text = details.text.lines().map(clean).collect::<Vec<_>>().join("\n");
         for warning in &mut details.warnings {
@@ -88,7 +117,9 @@ impl Provisioner {
             .filter_map(|difference| Some((&difference.setting, difference.from.as_ref()?)));
         let mut values = earlier.chain(&change.resolved);
         let (name, _) = values.find(|(name, value)| {
-            !change.sensitive.contains(*name) && self.secrets.reveal(value).is_none()
+            !change.sensitive.contains(*name)
+                && !is_withheld(value)
+                && self.secrets.reveal(value).is_none()
         })?;
         Some(name)
     }

@@ -16,6 +16,7 @@ use serde_json::Value;
 
 use crate::batch::{batches, json_bytes};
 use crate::call::explain;
+use crate::extension::Malformed;
 use crate::plan::is_same;
 use crate::reference::has_reference;
 use crate::remote::Provisioner;
@@ -143,7 +144,7 @@ impl Provisioner {
     ) -> Inspection {
         match inspection {
             Inspection::Present(mut actual) => {
-                let damage = actual.remove(DAMAGE);
+                let damage = self.take_damage(&subject.key, &mut actual);
                 for (name, value) in &mut actual {
                     if sealed.contains(name) || self.known.sensitive.contains(&subject.key, name) {
                         // Digests can only be compared exactly.
@@ -151,7 +152,7 @@ impl Provisioner {
                         *value = self.secrets.seal_value(sent.unwrap_or(&*value));
                     }
                 }
-                if let Some(Value::String(damage)) = damage {
+                if let Some(damage) = damage {
                     actual.insert(
                         DAMAGE.to_owned(),
                         printable(&self.secrets.redact(&damage), 1000).into(),
@@ -164,6 +165,17 @@ impl Provisioner {
             }
             inspection => inspection,
         }
+    }
+
+    /// Removes the [`DAMAGE`] from inspected settings, and warns if it's malformed.
+    fn take_damage(&self, key: &ResourceKey, actual: &mut Settings) -> Option<String> {
+        let extensions: Value = actual.remove_entry(DAMAGE).into_iter().collect();
+        let mut malformed = Malformed::default();
+        let damage = malformed.decode(&extensions, DAMAGE, "a string");
+        for warning in malformed.warnings() {
+            self.warn(key, &warning);
+        }
+        damage
     }
 }
 

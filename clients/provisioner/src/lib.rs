@@ -20,6 +20,7 @@ mod call;
 mod control_plane;
 mod details;
 mod error;
+mod extension;
 mod files;
 mod fingerprint;
 mod inspect;

@@ -8,6 +8,7 @@ use counterpart_clients::console::Risk;
 use serde::{Deserialize, Serialize};
 use serde_json::Value;
 
+use crate::extension::Malformed;
 use crate::plan::{PlannedChange, Presence};
 use crate::secrets::replace_quotations;
 
@@ -98,11 +99,12 @@ pub(crate) enum Updates {
 
 impl Updates {
     /// The statement in the outputs of a plan. A value that this version does not know is none.
-    pub(crate) fn stated_in(outputs: &Value) -> Self {
+    pub(crate) fn stated_in(outputs: &Value, malformed: &mut Malformed) -> Self {
         if creates_missing(outputs) {
             Self::KeepData
         } else {
-            Self::deserialize(&outputs[EFFECT]).unwrap_or_default()
+            let expected = "`keep-data`, `may-delete-data` or `creates-missing`";
+            malformed.decode(outputs, EFFECT, expected).unwrap_or_default()
         }
     }
 

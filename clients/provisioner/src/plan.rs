@@ -9,6 +9,7 @@ use serde_json::Value;
 
 use crate::batch::json_bytes;
 use crate::details::Details;
+use crate::extension::Malformed;
 use crate::inspect::{DAMAGE, Inspection};
 use crate::loss::Effect;
 use crate::reference::{Reference, has_reference, references, resolve, visit_texts};
@@ -46,6 +47,12 @@ pub struct PlannedChange {
     pub creates_missing: bool,
     #[serde(skip_serializing_if = "Details::is_empty")]
     pub details: Details,
+    /// The extension values in the provisioner's plan that couldn't be decoded.
+    #[serde(skip)]
+    pub(crate) malformed: Malformed,
+    /// The result of [`Details::are_strictly_valid`].
+    #[serde(skip)]
+    pub(crate) has_strictly_valid_details: bool,
     /// The settings that the provisioner calls sensitive, or has called so before.
     #[serde(skip)]
     pub(crate) sensitive: BTreeSet<String>,
@@ -254,6 +261,8 @@ impl PlannedChange {
             deletes_data: action == Action::Removed,
             creates_missing: false,
             details: Details::default(),
+            malformed: Malformed::default(),
+            has_strictly_valid_details: false,
             sensitive: BTreeSet::new(),
             lists_all_losses: false,
             allowed_losses: Vec::new(),

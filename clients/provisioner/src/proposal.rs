@@ -5,6 +5,7 @@ use provisioner::types::Action;
 use serde::{Deserialize, Serialize};
 
 use crate::control_plane::Plan;
+use crate::details::FORGOTTEN;
 use crate::loss::Effect;
 use crate::moves::Move;
 use crate::plan::{PlannedChange, Presence};
@@ -30,6 +31,10 @@ pub struct Scope {
     /// change were unknown.
     #[serde(default = "is_absent")]
     pub(crate) ignores_unchanged_outputs: bool,
+    /// Set if a release up to 0.1.7 saved the plan. Those releases treated an extension with a
+    /// malformed part as absent.
+    #[serde(default = "is_absent")]
+    pub(crate) predates_extension_checks: bool,
     /// A saved plan does not have them, so that an edit of its file cannot get past a protection.
     #[serde(skip)]
     pub(crate) flags: RiskFlags,
@@ -164,6 +169,12 @@ impl Proposal {
         self.names(|change| change.presence == Presence::Unrecorded)
     }
 
+    /// Lists the resources whose `forgotten` list is malformed. Even a saved plan can't show its
+    /// reviewer which parts they give up.
+    pub fn unknown_forgotten_parts(&self) -> Option<String> {
+        self.names(|change| change.malformed.contains(FORGOTTEN))
+    }
+
     /// Risks with which a script goes on. An operator at a terminal has to agree to them too.
     pub fn warnings(&self) -> Vec<String> {
         let names = |is_meant: &dyn Fn(&PlannedChange) -> bool| {
@@ -184,6 +195,12 @@ impl Proposal {
                 format!(
                     "the change of {names} may delete data: its effect is unknown; if the updates \
                      of a type never do, set `updates: keep-data` in the catalogue"
+                )
+            }),
+            self.unknown_forgotten_parts().map(|names| {
+                format!(
+                    "parts of {names} may continue to exist without being managed, since \
+                     `{FORGOTTEN}` can't be read"
                 )
             }),
         ];

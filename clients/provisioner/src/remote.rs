@@ -14,6 +14,7 @@ use serde_json::Value;
 use crate::batch::{MOST_CHANGES, batches};
 use crate::call::{self, LONGEST_TEXT, Outcome, PlanFailure, Polling, Response};
 use crate::control_plane::Options;
+use crate::details::{Details, LOSSES, MISSING};
 use crate::files::ResourceType;
 use crate::fingerprint::{self, FINGERPRINT};
 use crate::inspect::object;
@@ -64,6 +65,10 @@ impl Provisioner {
 
     pub(crate) fn finish(&self, text: &str) {
         self.line().finish(text);
+    }
+
+    pub(crate) fn warn(&self, key: &ResourceKey, warning: &str) {
+        self.progress.print(&format!("warning: `{key}`: {warning}"));
     }
 
     pub(crate) fn seal(&self, key: &ResourceKey, settings: &Settings) -> Settings {
@@ -163,14 +168,20 @@ impl Provisioner {
         let summary = if is_repeated { "" } else { &outcome.description };
         let outputs = outputs_of(own);
         change.creates_missing = creates_missing(&outputs);
-        change.fingerprint = outputs[FINGERPRINT].as_str().map(str::to_owned);
-        let stated = Updates::stated_in(&outputs);
+        change.fingerprint = change.malformed.decode(&outputs, FINGERPRINT, "a string");
+        let stated = Updates::stated_in(&outputs, &mut change.malformed);
         change.raise_effect(self.known.updates.effect(change, stated, [description, summary]));
         change.description = self.printable(description);
         change.summary = self.printable(summary);
-        change.details = self.read_details(change, &outputs);
+
+        let details = Details::decode(&outputs, &mut change.malformed);
+        change.details = self.redact_details(change, details);
+        change.details.warnings.extend(change.malformed.warnings());
+        change.has_strictly_valid_details = Details::are_strictly_valid(&outputs);
         change.lists_all_losses = change.action != Action::Removed
             && change.unresolved.is_empty()
+            && !change.malformed.contains(LOSSES)
+            && !change.malformed.contains(MISSING)
             && self.known.updates != Updates::MayDeleteData;
     }
 

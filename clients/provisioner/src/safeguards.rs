@@ -4,7 +4,7 @@
 use counterpart_clients::console::{Agreement, AllowedLosses, Refusal, Risk, Safeguards};
 use provisioner::types::Action;
 
-use crate::details::not_allowed;
+use crate::details::{FORGOTTEN, not_allowed};
 use crate::files::Lifecycle;
 use crate::inspect::Inspection;
 use crate::loss::Effect;
@@ -107,7 +107,7 @@ fn allow_named_parts(change: &mut PlannedChange, allowed: &AllowedLosses) -> Vec
         missing = None;
     }
 
-    if !named.is_empty() || !details.forgotten.is_empty() {
+    if !named.is_empty() || !details.forgotten.is_empty() || change.malformed.contains(FORGOTTEN) {
         change.agreement = change.agreement.max(Agreement::OnTerminal);
     }
     change.allowed_losses = named;

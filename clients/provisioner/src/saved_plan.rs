@@ -20,6 +20,7 @@ use crate::plan::{Knowledge, PlannedChange, drift};
 use crate::proposal::{Proposal, Scope};
 use crate::resource::Resource;
 use crate::secrets::{digest, mask_secrets};
+use crate::sensitive::SENSITIVE;
 use crate::state::{Record, Records};
 
 const FORMAT: &str = "counterpart-control plan 1";
@@ -175,6 +176,13 @@ impl SavedPlan {
         let mut ignored = vec!["description", "summary", "details"];
         // Plans of earlier releases have no `effect`. The safeguards do not depend on the file.
         ignored.extend(self.plan["changes"][0].get("effect").is_none().then_some("effect"));
+        // Older plans show values that are now withheld. The basis still covers those values.
+        if self.scope.predates_extension_checks
+            && proposal.plan.changes.iter().any(|change| change.malformed.contains(SENSITIVE))
+        {
+            ignored.push("differences");
+        }
+
         let causes = [
             (
                 self.basis.files != present.basis.files,

@@ -7,7 +7,7 @@ use std::collections::BTreeMap;
 use std::ops::Range;
 use std::sync::{Mutex, MutexGuard, PoisonError};
 
-use counterpart_formats::redaction::{find_secrets, replace_ranges};
+use counterpart_formats::redaction::{find_secrets, replace_ranges, secret_forms};
 use serde_json::Value;
 use sha2::{Digest, Sha256};
 
@@ -162,21 +162,21 @@ impl Secrets {
     }
 }
 
-/// A provisioner may escape a text, indent each of its lines, or print the JSON in it as a
-/// structure.
-fn add_printed_forms(text: &str, forms: &mut Vec<String>) {
-    for part in text.lines().map(str::trim).chain([text]) {
-        let quoted = Value::from(part).to_string();
-        forms.extend([part.to_owned(), quoted[1..quoted.len() - 1].to_owned(), quoted]);
-    }
-    if let Ok(structure @ (Value::Array(_) | Value::Object(_))) = serde_json::from_str(text) {
-        visit_texts(&structure, "", &mut |_, inner| add_printed_forms(inner, forms));
+/// Adds a secret's forms with and without quotes. The quotes count toward [`SHORTEST_PART`], so a
+/// short part is still hidden where it's quoted.
+fn add_printed_forms(secret: &str, forms: &mut Vec<String>) {
+    for form in secret_forms(secret, 1) {
+        forms.extend([format!("\"{form}\""), form]);
     }
 }
 
 /// Has [`mask_secrets`] hide a value that may be a secret.
 pub(crate) fn withhold(value: &mut Value) {
     *value = WITHHELD.into();
+}
+
+pub(crate) fn is_withheld(value: &Value) -> bool {
+    value == WITHHELD
 }
 
 /// Replaces the digests of sensitive settings by `(sensitive)`, since a weak secret can be guessed
@@ -246,5 +246,14 @@ mod tests {
         ] {
             assert_eq!(secrets.redact(text), shown);
         }
+    }
+
+    #[test]
+    fn json_values_are_hidden() {
+        let secrets = Secrets::new(String::new());
+        secrets.seal_value(&r#"{"key":"blue otter","id":"ab"}"#.into());
+
+        let redacted = secrets.redact(r#"about id="ab" key=blue%20otter"#);
+        assert_eq!(redacted, "about id=(sensitive) key=(sensitive)");
     }
 }

@@ -11,9 +11,13 @@ use provisioner::types::{Description, WorkOutcome};
 use serde_json::Value;
 
 use crate::call::{Outcome, PlanFailure};
+use crate::extension::STRINGS;
 use crate::plan::{Difference, PlannedChange};
 use crate::remote::{Provisioner, outputs_of, own_result};
 use crate::secrets::{is_sealed, withhold};
+
+/// The output that lists the sensitive settings.
+pub(crate) const SENSITIVE: &str = "x-sensitive";
 
 const LIST_START: &str = "[x-sensitive: ";
 const LIST_END: &str = "] ";
@@ -32,7 +36,7 @@ impl Provisioner {
             Err(PlanFailure::Refused(_)) => Some(Vec::new()),
             Err(PlanFailure::Other(_)) => None,
         };
-        let is_unknown = names.is_none();
+        let is_unknown = names.is_none() || change.malformed.contains(SENSITIVE);
         change.sensitive.extend(names.into_iter().flatten());
 
         for Difference { setting, from, to, drifted_from } in &mut change.differences {
@@ -62,19 +66,29 @@ pub(crate) fn remove_lists(outcome: &mut Outcome) {
 }
 
 /// `None` if any setting may be sensitive.
-fn sensitive_names(outcome: &Outcome, change: &PlannedChange) -> Option<Vec<String>> {
+fn sensitive_names(outcome: &Outcome, change: &mut PlannedChange) -> Option<Vec<String>> {
     let own = own_result(outcome, change);
-    let list = own
+    let after_start = own
         .filter(|result| result.outcome == WorkOutcome::Failed)
-        .and_then(|result| result.description.as_str().strip_prefix(LIST_START))
-        .and_then(|rest| rest.split_once(LIST_END));
-    if let Some((list, _)) = list {
-        return (list != UNKNOWN).then(|| list.split(", ").map(str::to_owned).collect());
+        .and_then(|result| result.description.as_str().strip_prefix(LIST_START));
+    if let Some(rest) = after_start {
+        let (list, _) = rest.split_once(LIST_END)?;
+        // A comma without a space may separate two names, or be part of one.
+        let names = list.split(", ").chain(list.split(',').map(str::trim));
+        return (list.trim() != UNKNOWN).then(|| names.map(str::to_owned).collect());
     }
 
     let outputs = outputs_of(own);
-    let names = outputs["x-sensitive"].as_array().into_iter().flatten();
-    Some(names.filter_map(Value::as_str).map(str::to_owned).collect())
+    let is_unreadable = outputs.is_null() && own.is_some_and(|result| result.outputs.is_some());
+    if is_unreadable {
+        return None;
+    }
+
+    change.malformed.decode(&outputs, SENSITIVE, STRINGS).or_else(|| {
+        // The names in a malformed list must still be recorded, so that other commands hide them.
+        let items = outputs[SENSITIVE].as_array().into_iter().flatten();
+        Some(items.filter_map(Value::as_str).map(str::to_owned).collect())
+    })
 }
 
 fn without_list(text: &str) -> Option<String> {

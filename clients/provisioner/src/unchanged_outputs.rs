@@ -26,7 +26,10 @@ impl ControlPlane {
         let mut unchanged = BTreeMap::new();
         let mut changes = self.consult(compare(resources, knowledge, &unchanged)).await;
         loop {
-            let stated: Vec<_> = changes.iter_mut().filter_map(take_unchanged_outputs).collect();
+            let stated: Vec<_> = changes
+                .iter_mut()
+                .filter_map(|change| take_unchanged_outputs(change, scope))
+                .collect();
             if stated.is_empty() || scope.ignores_unchanged_outputs {
                 return changes;
             }
@@ -69,11 +72,15 @@ impl ControlPlane {
 }
 
 /// Only a successful plan of an update with all its settings can tell which outputs stay.
-fn take_unchanged_outputs(change: &mut PlannedChange) -> Option<(ResourceKey, Settings)> {
+fn take_unchanged_outputs(
+    change: &mut PlannedChange,
+    scope: &Scope,
+) -> Option<(ResourceKey, Settings)> {
     let outputs = std::mem::take(&mut change.details.unchanged_outputs);
     let is_reliable = change.action == Action::Updated
         && change.unresolved.is_empty()
-        && change.objection.is_none();
+        && change.objection.is_none()
+        && (change.has_strictly_valid_details || !scope.predates_extension_checks);
     (is_reliable && !outputs.is_empty()).then(|| (change.key.clone(), outputs))
 }
 

@@ -103,7 +103,8 @@ async fn while_locked<T>(
     }
 }
 
-/// To apply a saved plan is to agree to it. Returns whether it has waited for an answer.
+/// Asks for confirmation if necessary, and returns whether it waited for an answer. Applying a
+/// saved plan confirms everything that the plan shows.
 fn get_agreement(proposal: &Proposal, flags: &ApplyFlags, output: Output) -> Result<bool, Failure> {
     if let Some(reason) = text::renames(&proposal.renames).filter(|_| !flags.allow_delete) {
         return Err(Failure::usage(format!("nothing was changed, because {reason}")));
@@ -122,7 +123,11 @@ fn get_agreement(proposal: &Proposal, flags: &ApplyFlags, output: Output) -> Res
         (true, false) => Agreement::OnTerminal,
         (true, true) => Agreement::Needless,
     };
-    let is_asked = flags.saved.is_none() && agreement.needs_question();
+    let is_asked = if flags.saved.is_some() {
+        proposal.unknown_forgotten_parts().is_some() && Agreement::OnTerminal.needs_question()
+    } else {
+        agreement.needs_question()
+    };
     if is_asked && output.is_json() {
         inform(text::plan(proposal).trim_end());
     }

@@ -7,6 +7,7 @@
 #![expect(clippy::unwrap_used, clippy::panic, reason = "a test fails by a panic")]
 
 mod answers;
+mod extensions;
 mod files;
 mod fingerprints;
 mod inspection;

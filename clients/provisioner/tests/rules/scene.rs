@@ -5,10 +5,11 @@ use std::io::Write;
 use std::path::PathBuf;
 use std::sync::{Arc, Mutex};
 
-use control_plane::{ChangeOutcome, ControlPlane, Options, Plan, Polling, read_files};
+use control_plane::{ChangeOutcome, ControlPlane, Files, Options, Plan, Polling, read_files};
 use counterpart::Body;
 use counterpart::client::{Transport, TransportError, TransportFuture};
 use counterpart_clients::console::Progress;
+use counterpart_clients::journal::Location;
 use provisioner::client::Client;
 use provisioner::version::V0_2_0;
 use serde_json::{Value, json};
@@ -135,17 +136,27 @@ impl Scene {
         receiver
     }
 
-    pub(crate) async fn control(&self) -> ControlPlane {
+    fn options(&self) -> Options {
         let provisioner = self.provisioner.clone();
         let connect = move |address: &str| {
             let host = address.trim_start_matches("http://").to_owned();
             Client::new(Provisioner { host, ..provisioner.clone() }, V0_2_0)
         };
         let progress = Progress::plain(self.printed.clone());
-        let options = Options { polling: self.polling, progress, connect: Box::new(connect) };
+        Options { polling: self.polling, progress, connect: Box::new(connect) }
+    }
+
+    pub(crate) async fn control(&self) -> ControlPlane {
         let files =
             read_files(&self.file("application.yaml"), &self.file("catalogue.yaml")).unwrap();
-        ControlPlane::open(files, &self.file("state.db"), options).await.unwrap()
+        ControlPlane::open(files, &self.file("state.db"), self.options()).await.unwrap()
+    }
+
+    /// Like [`Self::control`], but accepts `protected` in the application file.
+    pub(crate) async fn control_with_protection(&self) -> ControlPlane {
+        let files = Files::read(&self.file("application.yaml"), &self.file("catalogue.yaml"));
+        let state = Location::File(self.file("state.db"));
+        ControlPlane::new(files.unwrap(), &state, self.options()).await.unwrap()
     }
 
     pub(crate) async fn plan(&self) -> Plan {

@@ -3,6 +3,7 @@
 use control_plane::{ChangeOutcome, PlannedChange, SavedPlan, Scope};
 use serde_json::{Value, json};
 
+use crate::extensions::saved_by_0_1_7;
 use crate::scene::{Reply, Request, Scene, outcome, reply, result};
 
 /// `web` refers to `app`, and `app` to `db`.
@@ -153,6 +154,24 @@ async fn a_saved_plan_is_checked_by_the_rules_of_its_release() {
         let proposal = control.propose(saved.scope()).await.unwrap();
         saved.check(&proposal).unwrap();
         assert_eq!(proposal.plan.changes.len(), count);
+    }
+}
+
+#[tokio::test(start_paused = true)]
+async fn a_plan_saved_by_a_release_that_discarded_the_details_still_applies() {
+    let scene = resized([2, 1, 1]).await;
+    let control = scene.control().await;
+    let with_details = saved_by_0_1_7(&control.propose(&Scope::default()).await.unwrap());
+    with_details.check(&control.propose(with_details.scope()).await.unwrap()).unwrap();
+
+    scene.respond(|request| respond(request, |_, it| it["outputs"]["x-details"] = Value::Null));
+    let saved = saved_by_0_1_7(&control.propose(&Scope::default()).await.unwrap());
+    for losses in [Value::Null, json!(1)] {
+        scene.respond(move |request| {
+            respond(request, |_, it| it["outputs"]["x-details"]["losses"] = losses.clone())
+        });
+        assert_eq!(planned(&scene).await, ["db"]);
+        saved.check(&control.propose(saved.scope()).await.unwrap()).unwrap();
     }
 }
 

@@ -208,9 +208,9 @@ fn identity(location: &Location) -> io::Result<String> {
 fn preview(report: &ChangeReport, secrets: &Secrets) -> Json {
     let describe = |change: &ResourceChange| {
         let mut paths: Vec<String> =
-            change.changed_paths.iter().map(|path| secrets.printable_in_full(path)).collect();
+            change.changed_paths.iter().map(|path| secrets.for_saved_plan(path)).collect();
         paths.sort();
-        let resource = secrets.printable_in_full(&change.resource);
+        let resource = secrets.for_saved_plan(&change.resource);
         json!({"action": action(change.action()), "type": change.r#type, "resource": resource, "properties": paths})
     };
     let differing = report.changes.iter().filter(|change| change.action() != Action::Same);

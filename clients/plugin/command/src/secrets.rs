@@ -3,8 +3,10 @@
 //! They are removed from free text only. IDs and values that the contract types as plain are
 //! printed unchanged, since programs and later commands need them as they are.
 
+use std::collections::BTreeSet;
+
 use counterpart_clients::console::printable;
-use counterpart_formats::redaction;
+use counterpart_formats::redaction::{self, secret_forms};
 use counterpart_plugin_launcher::redact;
 use counterpart_secret_names::MIN_SECRET;
 use serde_json::Value as Json;
@@ -18,20 +20,23 @@ const FREE_TEXT: [&str; 3] = ["detail", "message", "reason"];
 /// Has no `Debug`, so that secrets are not printed by accident.
 #[derive(Default)]
 pub(crate) struct Secrets {
-    values: Vec<String>,
+    /// Every form of every secret.
+    forms: BTreeSet<String>,
+    /// The secrets' lines, for [`Self::for_saved_plan`].
+    lines: BTreeSet<String>,
 }
 
 impl Secrets {
-    /// Lines are added one by one, since a log can contain each of them separately.
     pub(crate) fn add(&mut self, secret: &str) {
-        for line in secret.lines().map(str::trim).filter(|line| line.len() >= MIN_SECRET) {
-            // Programs often quote what they repeat.
-            let quoted = line.replace('\\', r"\\").replace('"', "\\\"");
-            self.values.extend([line.to_owned(), printable(line, usize::MAX), quoted]);
+        for form in secret_forms(secret.trim(), MIN_SECRET) {
+            // Text for a terminal is searched after its control characters are removed.
+            self.forms.extend([printable(form.trim(), usize::MAX), form]);
         }
-        self.values.retain(|value| value.len() >= MIN_SECRET);
-        self.values.sort();
-        self.values.dedup();
+
+        for line in secret.lines().map(str::trim).filter(|line| line.len() >= MIN_SECRET) {
+            let quoted = line.replace('\\', r"\\").replace('"', "\\\"");
+            self.lines.extend([line.to_owned(), printable(line, usize::MAX), quoted]);
+        }
     }
 
     /// Makes free text safe for a terminal: on one line of limited length, without escape sequences
@@ -43,7 +48,13 @@ impl Secrets {
 
     pub(crate) fn printable_in_full(&self, text: &str) -> String {
         // Control characters first: they could be inside a secret.
-        self.remove(&printable(text, usize::MAX))
+        remove(&printable(text, usize::MAX), &self.forms)
+    }
+
+    /// Redacts a resource or property name for a saved plan. `apply` compares these names with the
+    /// ones that an earlier release saved, so the result must never change.
+    pub(crate) fn for_saved_plan(&self, name: &str) -> String {
+        remove(&printable(name, usize::MAX), &self.lines)
     }
 
     /// Makes the value of a column safe for a terminal.
@@ -56,15 +67,16 @@ impl Secrets {
     pub(crate) fn clean(&self, object: &mut Json) {
         for name in FREE_TEXT {
             if let Some(Json::String(text)) = object.get_mut(name) {
-                *text = self.remove(text);
+                *text = remove(text, &self.forms);
             }
         }
     }
+}
 
-    /// Removes known secrets, and text that looks like one.
-    fn remove(&self, text: &str) -> String {
-        redact(&redaction::redact(text, &self.values, "[redacted]"))
-    }
+/// Removes known secrets, and text that looks like one.
+fn remove(text: &str, forms: &BTreeSet<String>) -> String {
+    let forms = forms.iter().filter(|form| form.len() >= MIN_SECRET);
+    redact(&redaction::redact(text, forms, "[redacted]"))
 }
 
 #[cfg(test)]
@@ -100,5 +112,15 @@ mod tests {
             line,
             json!({"message": "[redacted]\n", "id": "hunter2-1", "value": {"message": "token=1"}})
         );
+    }
+
+    #[test]
+    fn json_values_are_hidden_without_changing_saved_plans() {
+        let mut secrets = Secrets::default();
+        secrets.add(r#"{"type":"service_account","key":"blue-otter-42"}"#);
+        secrets.add("hunter2\n");
+
+        assert_eq!(secrets.printable("hunter2 or blue-otter-42"), "[redacted] or [redacted]");
+        assert_eq!(secrets.for_saved_plan("service_account.hunter2"), "service_account.[redacted]");
     }
 }

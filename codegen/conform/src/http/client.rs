@@ -10,7 +10,7 @@ use std::time::{Duration, Instant};
 
 use counterpart_formats::ip_address::is_loopback;
 use counterpart_formats::media_type::lowercase_essence;
-use counterpart_values::resources::percent_encoded;
+use counterpart_formats::redaction::{redact, secret_forms};
 use reqwest::blocking;
 use reqwest::header::{CONTENT_TYPE, HeaderName, HeaderValue};
 use reqwest::{Method, Url, redirect, retry};
@@ -26,6 +26,8 @@ pub(super) const MAX_BODY: u64 = 32 << 20;
 const MAX_TIMEOUT: Duration = Duration::from_hours(365 * 24);
 /// Longer request bodies are written to a file, to which the command line refers.
 const MAX_SHOWN_BODY: usize = 2_000;
+/// The minimum length of a redacted secret, in bytes.
+const MIN_SECRET: usize = 3;
 
 /// A request to a path below the address of the server.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
@@ -128,7 +130,10 @@ pub struct Client {
     base: String,
     headers: Vec<(String, String)>,
     timeout: Duration,
+    /// Every form of every secret.
     secrets: Vec<String>,
+    /// Only the forms that contain a whole secret.
+    whole_secrets: Vec<String>,
 }
 
 impl Client {
@@ -174,16 +179,19 @@ impl Client {
             .filter(|(name, _)| is_cookie(name))
             .flat_map(|(_, value)| value.split(';'));
         let cookies = cookies.filter_map(|cookie| Some(cookie.split_once('=')?.1.trim()));
-        // It may also repeat them in a URL.
-        let forms = |secret: &str| [secret.to_owned(), percent_encoded(secret)];
-        let secrets = values.flatten().chain(cookies).flat_map(forms).collect();
-        Ok(Self {
+
+        let mut client = Self {
             http,
             base: base.as_str().trim_end_matches('/').to_owned(),
-            headers,
+            headers: Vec::new(),
             timeout,
-            secrets,
-        })
+            secrets: Vec::new(),
+            whole_secrets: Vec::new(),
+        };
+        for secret in values.flatten().chain(cookies) {
+            client.hide(secret);
+        }
+        Ok(Self { headers, ..client })
     }
 
     /// The address of the server, without a slash at its end.
@@ -230,16 +238,19 @@ impl Client {
 
     /// Hides a text in everything that [`curl`](Self::curl) and [`redact`](Self::redact) return.
     pub fn hide(&mut self, secret: &str) {
-        let json = Value::from(secret).to_string();
-        let escaped =
-            json.strip_prefix('"').and_then(|text| text.strip_suffix('"')).unwrap_or(secret);
-        self.secrets.extend([escaped, secret].map(str::to_owned));
+        self.secrets.extend(secret_forms(secret, MIN_SECRET));
+        self.whole_secrets.extend(secret_forms(secret, usize::MAX));
     }
 
     /// Replaces secrets in a text.
     pub fn redact(&self, text: &str) -> String {
-        let secrets = self.secrets.iter().filter(|secret| secret.len() > 2);
-        counterpart_formats::redaction::redact(text, secrets, "***")
+        redact_forms(text, &self.secrets)
+    }
+
+    /// Replaces secrets in text that's hashed into a finding's ID. Parts of secrets stay: one may
+    /// match a property name, and the IDs in users' accept files must not change.
+    pub(super) fn redact_for_id(&self, text: &str) -> String {
+        redact_forms(text, &self.whole_secrets)
     }
 
     /// Sends a request and reads the response.
@@ -448,6 +459,10 @@ fn write_body(body: &[u8]) -> Option<PathBuf> {
     Some(path)
 }
 
+fn redact_forms(text: &str, forms: &[String]) -> String {
+    redact(text, forms.iter().filter(|form| form.len() >= MIN_SECRET), "***")
+}
+
 /// Whether a header field is known to hold no secret. Hiding its value would garble the same text
 /// elsewhere.
 fn is_public(name: &str) -> bool {
@@ -491,4 +506,20 @@ fn innermost(error: &dyn Error) -> String {
         error = cause;
     }
     error.to_string()
+}
+
+#[cfg(test)]
+mod tests {
+    use super::{Client, Duration};
+
+    #[test]
+    fn parts_of_secrets_are_hidden_without_changing_ids() {
+        let headers = vec![("X-Session".to_owned(), r#"{"role":"admin"}"#.to_owned())];
+        let mut client = Client::new("http://api.test", headers, Duration::ZERO).unwrap();
+        client.hide("a/b");
+
+        let text = r#"`/admin` {"role":"admin"} a%2Fb"#;
+        assert_eq!(client.redact(text), "`/***` *** ***");
+        assert_eq!(client.redact_for_id(text), "`/admin` *** ***");
+    }
 }

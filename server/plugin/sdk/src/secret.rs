@@ -4,12 +4,13 @@ use std::collections::BTreeSet;
 use std::fmt;
 use std::sync::{PoisonError, RwLock};
 
-use counterpart_formats::redaction::redact;
+use counterpart_formats::redaction::{redact, secret_forms};
 use serde::{Deserialize, Deserializer, Serialize, Serializer};
 
 const REPLACEMENT: &str = "[redacted]";
 
-const MIN_LINE: usize = 8;
+/// Shorter parts of a secret, such as the line `}`, are too common to replace.
+const MIN_PART: usize = 8;
 
 /// All secrets of this process.
 static KNOWN: RwLock<BTreeSet<String>> = RwLock::new(BTreeSet::new());
@@ -36,12 +37,8 @@ impl Secret {
     /// Makes a secret of a text.
     pub fn new(text: impl Into<String>) -> Self {
         let text = text.into();
-        let escaped = text.escape_debug().to_string();
-        let mut known = KNOWN.write().unwrap_or_else(PoisonError::into_inner);
-        // A log has each line of a key separately. Short lines, such as `}`, are too common to be
-        // replaced.
-        let lines = text.lines().map(str::trim).filter(|line| line.len() >= MIN_LINE);
-        known.extend([text.as_str(), &escaped].into_iter().chain(lines).map(str::to_owned));
+        let forms = secret_forms(&text, MIN_PART);
+        KNOWN.write().unwrap_or_else(PoisonError::into_inner).extend(forms);
         Self(text)
     }
 
@@ -91,6 +88,8 @@ mod tests {
         assert_eq!(redacted(&format!("{:?}", secrets[2].reveal())), "\"[redacted]\"");
         Secret::new("{\n  second line of a key\n}");
         assert_eq!(redacted("} second line of a key"), "} [redacted]");
+        Secret::new(r#"{"key":"blue-otter-42","user":"shop"}"#);
+        assert_eq!(redacted("shop rejected blue-otter-42"), "shop rejected [redacted]");
         Secret::new("");
         assert_eq!(redacted("nothing"), "nothing");
     }

@@ -7,13 +7,9 @@
 use std::collections::BTreeSet;
 use std::ops::Range;
 
-use counterpart_formats::redaction::{find_secrets, replace_ranges};
+use counterpart_formats::redaction::{find_secrets, replace_ranges, secret_forms};
 
-use crate::secrets::{Secrets, json_structure};
-
-/// A shorter secret, such as the number 1, is hidden only as a whole word of a value. Hiding it
-/// everywhere would garble names and counts, and thereby tell what it is.
-const DISTINCTIVE_LENGTH: usize = 6;
+use crate::secrets::{DISTINCTIVE_LENGTH, Secrets};
 
 pub(crate) fn for_review(shown: &str, secrets: &Secrets) -> String {
     let forms = printed_forms(secrets);
@@ -21,23 +17,19 @@ pub(crate) fn for_review(shown: &str, secrets: &Secrets) -> String {
     lines.join("\n").trim_matches('\n').to_owned()
 }
 
-/// OpenTofu indents each line of a text, and prints a text with JSON as a structure.
+/// Returns the secrets' forms, including even the shortest parts, which [`hide`] handles.
 fn printed_forms(secrets: &Secrets) -> BTreeSet<String> {
-    let mut parts = secrets.clone();
-    for structure in secrets.texts().filter_map(json_structure) {
-        parts.add(&structure);
-    }
-
-    let mut lines = Secrets::default();
-    for line in parts.texts().flat_map(|part| part.split(char::is_control)) {
-        lines.add(&line.trim().into());
-    }
-    // A line such as `}` tells nothing, and is a part of the text's own syntax.
-    let is_telling =
-        |line: &&str| line.len() >= DISTINCTIVE_LENGTH || line.contains(char::is_alphanumeric);
-    lines.texts().filter(is_telling).map(str::to_owned).collect()
+    secrets
+        .texts()
+        .flat_map(|secret| secret_forms(secret, 1))
+        .map(|form| form.trim().to_owned())
+        // A line such as `}` reveals nothing, and is part of the plan's own syntax.
+        .filter(|form| form.len() >= DISTINCTIVE_LENGTH || form.contains(char::is_alphanumeric))
+        .collect()
 }
 
+/// Redacts one line. A short secret, such as the number 1, is only hidden as a whole word in a
+/// value. Hiding it everywhere would garble names and counts, which would give it away.
 fn hide(line: &str, secrets: &BTreeSet<String>) -> String {
     let value_start = value_start(line);
     let mut found = find_secrets(line, secrets);

@@ -3,13 +3,22 @@
 use std::collections::BTreeSet;
 use std::fmt;
 
-use counterpart_formats::redaction::redact;
+use counterpart_formats::redaction::{redact, secret_forms};
 use serde_json::Value;
 
 use crate::state::{Outputs, State};
 
+/// The length in bytes from which a string is unlikely to appear in unrelated text.
+pub(crate) const DISTINCTIVE_LENGTH: usize = 6;
+
 #[derive(Clone, Default)]
-pub(crate) struct Secrets(BTreeSet<String>);
+pub(crate) struct Secrets {
+    /// Each secret, verbatim and JSON-escaped. Fingerprints depend on this set through
+    /// [`Self::mask`], so adding another form would make saved plans stale.
+    values: BTreeSet<String>,
+    /// The forms that are hidden in messages.
+    forms: BTreeSet<String>,
+}
 
 impl Secrets {
     /// Adds each string and number in a value.
@@ -17,9 +26,10 @@ impl Secrets {
         match value {
             Value::String(text) if !text.is_empty() => {
                 let quoted = value.to_string();
-                self.0.extend([text.clone(), quoted[1..quoted.len() - 1].to_owned()]);
+                self.insert(text);
+                self.insert(&quoted[1..quoted.len() - 1]);
             }
-            Value::Number(number) => _ = self.0.insert(number.to_string()),
+            Value::Number(number) => self.insert(&number.to_string()),
             Value::Array(items) => items.iter().for_each(|item| self.add(item)),
             Value::Object(properties) => {
                 properties.values().for_each(|property| self.add(property));
@@ -43,8 +53,8 @@ impl Secrets {
     /// Replaces each string and number that is a secret by `null`.
     pub(crate) fn mask(&self, value: &Value) -> Value {
         match value {
-            Value::String(text) if self.0.contains(text) => Value::Null,
-            Value::Number(number) if self.0.contains(&number.to_string()) => Value::Null,
+            Value::String(text) if self.values.contains(text) => Value::Null,
+            Value::Number(number) if self.values.contains(&number.to_string()) => Value::Null,
             Value::Array(items) => items.iter().map(|item| self.mask(item)).collect(),
             Value::Object(properties) => {
                 properties.iter().map(|(name, item)| (name.clone(), self.mask(item))).collect()
@@ -54,11 +64,17 @@ impl Secrets {
     }
 
     pub(crate) fn texts(&self) -> impl Iterator<Item = &str> {
-        self.0.iter().map(String::as_str)
+        self.values.iter().map(String::as_str)
     }
 
     pub(crate) fn redact(&self, text: &str) -> String {
-        redact(text, &self.0, "(sensitive)")
+        redact(text, &self.forms, "(sensitive)")
+    }
+
+    fn insert(&mut self, secret: &str) {
+        if self.values.insert(secret.to_owned()) {
+            self.forms.extend(secret_forms(secret, DISTINCTIVE_LENGTH));
+        }
     }
 }
 
@@ -70,5 +86,22 @@ pub(crate) fn json_structure(text: &str) -> Option<Value> {
 impl fmt::Debug for Secrets {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         f.debug_struct("Secrets").finish_non_exhaustive()
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use serde_json::json;
+
+    use super::Secrets;
+    use crate::plan_text::for_review;
+
+    #[test]
+    fn parts_of_secrets_are_hidden() {
+        let mut secrets = Secrets::default();
+        secrets.add(&json!(["{\n\"key\": \"blue-otter-42\", \"pin\": 7\n}", "xy"]));
+
+        assert_eq!(secrets.redact("{7} blue-otter-42 xy"), "{7} (sensitive) (sensitive)");
+        assert_eq!(for_review("  a7 = { 7, 77 }", &secrets), "  a7 = { (sensitive), 77 }");
     }
 }

@@ -252,7 +252,7 @@ impl Session<'_> {
     }
 
     fn gist(&self, key: &Key) -> Gist {
-        key.gist(&|text| self.one_line(text))
+        key.gist(&|text| self.sender.client.redact_for_id(text).replace('\n', r"\u{a}"))
     }
 
     /// A line break in a name from the document or the server must not begin a line of the report.

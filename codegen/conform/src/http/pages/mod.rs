@@ -29,7 +29,7 @@ use std::time::Instant;
 use counterpart::client::Tolerance;
 use counterpart_model::{Contract, Method, Operation, Paging, SchemeKind, Server};
 use counterpart_values::names::is_secret;
-use counterpart_values::resources::{percent_encoded, title};
+use counterpart_values::resources::title;
 
 use super::client::{Client, SendError};
 use super::document::Document;
@@ -156,7 +156,6 @@ impl PageCheck {
         let mut client = client.clone().accepting_only_decodable();
         for (name, value) in &self.options.values {
             if is_key(name) || is_secret(name) {
-                client.hide(&percent_encoded(value));
                 client.hide(value);
             }
         }

@@ -138,3 +138,25 @@ fn used_variables(plan: &Value, flow: &Flow) -> Variables {
         .map(|name| (name.clone(), plan["variables"][&name]["value"].clone()))
         .collect()
 }
+
+#[cfg(test)]
+mod tests {
+    use super::{Flow, json, without_secrets};
+
+    /// Saved plans contain a hash of this text, so it can't follow changes to redaction.
+    #[test]
+    fn only_whole_secrets_are_left_out_of_a_fingerprint() {
+        let secrets = json!([r#"{"key":"blue-otter-42"}"#, "first line\nsecond", "it's/a", 7]);
+        let plan = json!({"output_changes": {"a": {"after": secrets, "after_sensitive": true}}});
+        let parts = ["blue-otter-42", "first line", r"it\'s/a", "it%27s%2Fa"];
+        let description = json!([secrets, r"first line\nsecond", "7", parts]);
+
+        assert_eq!(
+            without_secrets(&description, &plan, &Flow::default()).to_string(),
+            concat!(
+                "[[null,null,null,null],null,null,",
+                r#"["blue-otter-42","first line","it\\'s/a","it%27s%2Fa"]]"#
+            )
+        );
+    }
+}

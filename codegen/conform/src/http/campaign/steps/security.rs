@@ -3,7 +3,6 @@
 
 use counterpart_model::{Alternative, ApiKeyPlace, Contract, Scheme, SchemeKind};
 use counterpart_values::names::is_secret;
-use counterpart_values::resources::percent_encoded;
 
 use crate::http::campaign::Topic;
 use crate::http::campaign::findings::{Cause, check};
@@ -36,7 +35,6 @@ pub(crate) fn hiding_keys(
     let mut client = client.clone();
 
     for (_, value) in values.iter().filter(|(name, _)| is_key(name) || is_secret(name)) {
-        client.hide(&percent_encoded(value));
         client.hide(value);
     }
     client

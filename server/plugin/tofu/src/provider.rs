@@ -378,7 +378,7 @@ impl Provider for TofuProvider {
         // The marker of a stack is its name.
         let folder = Folder::lock::<TeardownError>(&request.marker).await?;
         events.started(PROFILE.started(request.context.as_ref())).await?;
-        teardown::run(&folder, &request)
+        teardown::run(&folder, &request).await
     }
 
     async fn refresh_credentials(

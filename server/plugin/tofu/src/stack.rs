@@ -142,6 +142,11 @@ impl Stack {
     /// resources.
     pub(crate) fn collect_state(&mut self) -> Result<usize, Error> {
         let Some(present) = self.workspace.state()? else { return Ok(0) };
+        // After a full disk, the last checkpoint can be newer than any whole state in the folder.
+        let newer = self.state.tofu_state()?.filter(|known| {
+            known.lineage() == present.lineage() && known.serial() > present.serial()
+        });
+        let present = newer.unwrap_or(present);
         self.state.set_tofu_state(&present);
         Ok(present.resources().len())
     }

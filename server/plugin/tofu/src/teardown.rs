@@ -7,16 +7,20 @@ use counterpart_plugin_sdk::Outcome;
 use counterpart_plugin_sdk::operations::TeardownError;
 use counterpart_plugin_sdk::problem::{Conflict, Upstream};
 use counterpart_plugin_sdk::types::{OwnedResource, TeardownRequest, TeardownResult};
-use counterpart_tofu::State;
+use counterpart_tofu::{Error, State, check_recorded};
 
-use crate::folder::{BACKUPS, Folder, MODULE, WORK};
+use crate::folder::{BACKUPS, Folder, LOCK_WAIT, MODULE, WORK};
 
-pub(crate) fn run(
+pub(crate) async fn run(
     folder: &Folder,
     request: &TeardownRequest,
 ) -> Result<TeardownResult, TeardownError> {
-    let state = State::read(&folder.path.join(WORK))
-        .map_err(|error| Upstream::new(Outcome::NothingChanged, error.to_string()))?;
+    let work = folder.path.join(WORK);
+    if !request.dry_run {
+        check_recorded(&work, LOCK_WAIT).await.map_err(|error| unusable_state(&error))?;
+    }
+
+    let state = State::read(&work).map_err(|error| unusable_state(&error))?;
     let resources = state.as_ref().map(State::resources).unwrap_or_default();
     let mut result = TeardownResult::default();
     if !resources.is_empty() {
@@ -53,4 +57,8 @@ pub(crate) fn run(
         });
     }
     Ok(result)
+}
+
+fn unusable_state(error: &Error) -> Upstream {
+    Upstream::new(Outcome::NothingChanged, error.to_string())
 }

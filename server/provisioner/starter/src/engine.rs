@@ -202,6 +202,7 @@ impl Engine {
         let outcome = operation_outcome(outcome);
         while let Err(error) = self.operations.end(id, &outcome).await {
             tracing::error!(%error, operation = %id, "the outcome of an operation was not saved");
+            job.progress.set_note(format!("failed to save the outcome, retrying: {error}"));
             sleep(RETRY).await;
         }
         self.running().remove(&id);

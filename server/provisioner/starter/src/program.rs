@@ -82,6 +82,9 @@ pub fn run<Own: clap::Args>(
 
 impl ServerFlags {
     /// Starts the log and a Tokio runtime, and runs a command in it.
+    ///
+    /// When the command ends, this drops unfinished tasks and waits for blocking ones. That's how
+    /// `counterpart-tofu` keeps the process alive until OpenTofu has saved its state.
     pub fn block_on(&self, command: impl AsyncFnOnce(&Self) -> CommandResult) -> CommandResult {
         let mut check = SettingsCheck::default();
         let format = check.take(LogFormat::parse(Some(&self.log)));

@@ -91,7 +91,7 @@ impl Target {
     /// Tells users what is happening, for example `waiting for the load balancer`. They see it
     /// while slow work continues.
     pub fn report_progress(&self, note: &str) {
-        self.progress.lock().note = format!("{}: {note}", text::shorten_name(&self.id));
+        self.progress.set_note(format!("{}: {note}", text::shorten_name(&self.id)));
     }
 
     /// Binds a saved plan to inputs that the control plane cannot see, such as a template on this
@@ -132,6 +132,10 @@ struct Notes {
 impl Progress {
     pub(crate) fn complete_one(&self) {
         self.lock().complete += 1;
+    }
+
+    pub(crate) fn set_note(&self, note: String) {
+        self.lock().note = note;
     }
 
     /// A sentence for users.

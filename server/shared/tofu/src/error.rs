@@ -89,6 +89,10 @@ pub(crate) trait AtPath<T> {
 
 impl<T> AtPath<T> for io::Result<T> {
     fn at(self, path: &Path) -> Result<T, Error> {
-        self.map_err(|error| Error::Io(format!("{}: {error}", path.display())))
+        self.map_err(|error| {
+            let is_full = error.kind() == io::ErrorKind::StorageFull;
+            let headline = if is_full { "the disk is full: " } else { "" };
+            Error::Io(format!("{headline}{}: {error}", path.display()))
+        })
     }
 }

@@ -1,15 +1,13 @@
-//! The files of an instance, its lock, and what is left to do after OpenTofu was killed.
+//! The files of an instance, and its lock.
 
 use std::fs::{self, File, Permissions, TryLockError};
-use std::io::{ErrorKind, Write};
+use std::io::{self, ErrorKind, Write};
 use std::os::unix::fs::PermissionsExt;
 use std::path::{Path, PathBuf};
 use std::time::{Duration, Instant};
 
 use crate::error::{AtPath, Error};
-use crate::messages::attempted_creations;
 use crate::process::POLL;
-use crate::state::State;
 
 pub(crate) const STATE: &str = "terraform.tfstate";
 /// The state before the latest apply or replacement.
@@ -17,9 +15,12 @@ pub(crate) const PREVIOUS_STATE: &str = "previous.tfstate";
 /// Locked by us, and by each `tofu`, whose standard error it is.
 pub(crate) const LOCK: &str = "counterpart-tofu.lock";
 pub(crate) const APPLY_LOG: &str = "apply.log";
-/// OpenTofu deletes it when it ends in order.
-const LOCK_INFO: &str = ".terraform.tfstate.lock.info";
-const UNRECORDED: &str = "unrecorded.txt";
+/// The latest whole state seen during the current apply. OpenTofu overwrites its file in place.
+pub(crate) const CHECKPOINT: &str = "checkpoint.tfstate";
+const DRAFT: &str = "draft";
+
+/// The free bytes below which a disk counts as full. OpenTofu frees a few blocks when it exits.
+const MIN_SPACE: usize = 64 * 1024;
 
 /// The locked folder of an instance.
 #[derive(Debug)]
@@ -69,11 +70,13 @@ impl Folder {
 
     /// Replaces a file atomically and durably.
     pub(crate) fn write(&self, name: &str, content: &[u8]) -> Result<(), Error> {
-        let draft = self.path("draft");
-        let path = self.path(name);
-        let mut file = File::create(&draft).at(&draft)?;
-        file.write_all(content).and_then(|()| file.sync_all()).at(&draft)?;
-        fs::rename(&draft, &path).at(&path)
+        replace_file(&self.path(name), &self.path(DRAFT), content)
+    }
+
+    /// Moves a file, if it exists.
+    pub(crate) fn rename(&self, from: &str, to: &str) -> Result<(), Error> {
+        let path = self.path(from);
+        if path.exists() { fs::rename(&path, self.path(to)).at(&path) } else { Ok(()) }
     }
 
     pub(crate) fn remove(&self, name: &str) -> Result<(), Error> {
@@ -84,48 +87,20 @@ impl Folder {
         }
     }
 
-    /// If OpenTofu could not write its state, puts back one that it has truncated, and notes the
-    /// resources that it lacks.
-    pub(crate) fn recover(&self) -> Result<(), Error> {
-        // On a full disk it ends in order but leaves an empty file, from which it would create
-        // everything again.
-        let is_truncated = self.path(STATE).metadata().is_ok_and(|file| file.len() == 0);
-        if is_truncated || self.path(LOCK_INFO).exists() {
-            let state = State::read(&self.root)?;
-            if let Some(state) = &state {
-                self.write(STATE, state.as_bytes())?;
-            }
-            let before = self.read(PREVIOUS_STATE)?.and_then(|bytes| State::from_bytes(bytes).ok());
-            let lines: Vec<String> =
-                attempted_creations(&self.read(APPLY_LOG)?.unwrap_or_default())
-                    .into_iter()
-                    .filter(|address| {
-                        state
-                            .as_ref()
-                            .is_none_or(|state| !state.has_created(address, before.as_ref()))
-                    })
-                    .collect();
-            if !lines.is_empty() {
-                self.write(UNRECORDED, lines.join("\n").as_bytes())?;
-                // The log has the IDs. They stay out of messages, since an ID can be a secret.
-                let kept = self.path("killed-apply.log");
-                fs::copy(self.path(APPLY_LOG), &kept).at(&kept)?;
-            }
-            self.remove(LOCK_INFO)?;
-        }
-        self.remove(APPLY_LOG)
+    /// Fails if the disk is full. A trial write also detects quotas and a lack of inodes.
+    pub(crate) fn check_space(&self) -> Result<(), Error> {
+        let written = write_durably(&self.path(DRAFT), &vec![1; MIN_SPACE]);
+        written.at(&self.root).and(self.remove(DRAFT))
     }
+}
 
-    /// Fails while there may be resources that a change would create again or leave behind.
-    pub(crate) fn check_recorded(&self) -> Result<(), Error> {
-        let Some(addresses) = self.read(UNRECORDED)? else { return Ok(()) };
-        Err(Error::State(format!(
-            "OpenTofu ended before it recorded these resources, which may exist: {}; import or \
-             delete them (killed-apply.log has the known IDs), and then delete {}",
-            String::from_utf8_lossy(&addresses).replace('\n', ", "),
-            self.path(UNRECORDED).display()
-        )))
+/// Replaces a file atomically and durably, by renaming the temporary file `draft`.
+pub(crate) fn replace_file(path: &Path, draft: &Path, content: &[u8]) -> Result<(), Error> {
+    let replaced = write_durably(draft, content).and_then(|()| fs::rename(draft, path));
+    if replaced.is_err() {
+        _ = fs::remove_file(draft);
     }
+    replaced.at(path)
 }
 
 pub(crate) fn read_if_present(path: &Path) -> Result<Option<Vec<u8>>, Error> {
@@ -138,4 +113,10 @@ pub(crate) fn read_if_present(path: &Path) -> Result<Option<Vec<u8>>, Error> {
 /// Deletes a folder or a link, if it exists.
 pub(crate) fn remove_folder(path: &Path) -> Result<(), Error> {
     if path.symlink_metadata().is_ok() { fs::remove_dir_all(path).at(path) } else { Ok(()) }
+}
+
+fn write_durably(path: &Path, content: &[u8]) -> io::Result<()> {
+    let mut file = File::create(path)?;
+    file.write_all(content)?;
+    file.sync_all()
 }

@@ -7,7 +7,7 @@ use serde_json::Value;
 use crate::error::{Error, Problem};
 use crate::plan::Action;
 use crate::secrets::Secrets;
-use crate::state::{State, text};
+use crate::state::{State, is_cut_off, text};
 
 /// The summaries of errors that point to the declaration of a variable whose value is wrong.
 const ABOUT_VALUES: &[&str] = &[
@@ -40,6 +40,35 @@ pub enum Event {
     Warning(String),
     /// OpenTofu has written a new state.
     State(State),
+}
+
+/// How an apply's log ends.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub(crate) enum LogEnd {
+    /// It contains at most OpenTofu's version.
+    Blank,
+    /// It reports success or an ordinary error, which OpenTofu only does after saving the state.
+    Orderly,
+    /// It's incomplete, or says that the state wasn't saved.
+    Abrupt,
+}
+
+pub(crate) fn log_end(lines: &[u8]) -> LogEnd {
+    let messages: Vec<Value> = parse(lines).collect();
+    if has_partial_line(lines) || messages.iter().any(reports_unsaved_state) {
+        LogEnd::Abrupt
+    } else if messages.iter().any(reports_result) {
+        LogEnd::Orderly
+    } else if messages.iter().all(|message| message["type"] == "version") {
+        LogEnd::Blank
+    } else {
+        LogEnd::Abrupt
+    }
+}
+
+/// Returns true if a message was only partly written. A wrapper script's plain text doesn't count.
+pub(crate) fn has_partial_line(lines: &[u8]) -> bool {
+    lines.split(|byte| *byte == b'\n').any(|line| line.starts_with(b"{") && is_cut_off(line))
 }
 
 pub(crate) fn events(lines: &[u8], secrets: &Secrets) -> Vec<Event> {
@@ -108,6 +137,15 @@ pub(crate) fn one_line(text: &str, secrets: &Secrets) -> String {
 
 fn parse(lines: &[u8]) -> impl Iterator<Item = Value> {
     lines.split(|byte| *byte == b'\n').filter_map(|line| serde_json::from_slice(line).ok())
+}
+
+fn reports_result(message: &Value) -> bool {
+    message["diagnostic"]["severity"] == "error" || message["type"] == "outputs"
+}
+
+fn reports_unsaved_state(message: &Value) -> bool {
+    message["diagnostic"]["summary"] == "Failed to save state"
+        || message["type"] == "log" && text(&message["@message"]).contains("Two interrupts")
 }
 
 fn event(message: &Value, secrets: &Secrets) -> Option<Event> {

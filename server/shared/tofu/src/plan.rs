@@ -169,6 +169,15 @@ impl Plan {
         self.changes.iter().map(describe).collect::<Vec<_>>().join(", ")
     }
 
+    /// The addresses of the resources that are created or replaced.
+    pub(crate) fn creations(&self) -> Vec<&str> {
+        self.changes
+            .iter()
+            .filter(|change| matches!(change.action, Action::Create | Action::Replace))
+            .map(|change| change.address.as_str())
+            .collect()
+    }
+
     /// OpenTofu needs a provider's schema to report drift, and loads none for a provider that is
     /// neither in the module nor in the refreshed state. So it forgets the last resources of such a
     /// provider without a word. `state` is the one before the refresh.

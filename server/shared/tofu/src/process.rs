@@ -6,7 +6,7 @@
 //! signal from a [`Lifeline`].
 
 use std::fs::File;
-use std::io::Read;
+use std::io::{self, Read};
 use std::path::Path;
 use std::process::{ExitStatus, Stdio};
 use std::time::Duration;
@@ -44,6 +44,43 @@ impl Canceller {
     }
 }
 
+/// An OpenTofu process that keeps the Tokio runtime from shutting down until it has ended.
+///
+/// If we're a container's first process, our exit kills OpenTofu. Dropping a runtime drops its
+/// tasks, and so their lifelines, but waits for blocking tasks like the one that owns this process.
+#[derive(Debug)]
+pub(crate) struct Process(watch::Receiver<Option<io::Result<ExitStatus>>>);
+
+impl Process {
+    /// Starts a command in its own process group.
+    pub(crate) fn start(mut command: Command) -> Result<(Self, Lifeline), Error> {
+        let command = command.process_group(0).as_std_mut();
+        let mut child = command.spawn().at(Path::new(command.get_program()))?;
+        let lifeline = Lifeline::interrupting(child.id());
+        if lifeline.is_err() {
+            // It hasn't changed anything yet, and nothing could stop it later.
+            _ = child.kill();
+        }
+
+        let (sender, receiver) = watch::channel(None);
+        tokio::task::spawn_blocking(move || _ = sender.send(Some(child.wait())));
+        Ok((Self(receiver), lifeline?))
+    }
+
+    pub(crate) fn has_ended(&self) -> bool {
+        self.0.borrow().is_some()
+    }
+
+    pub(crate) async fn wait(&mut self) -> Result<ExitStatus, Error> {
+        match self.0.wait_for(Option::is_some).await.as_deref() {
+            Ok(Some(Ok(status))) => Ok(*status),
+            Ok(Some(Err(error))) => Err(Error::Io(format!("failed to wait for OpenTofu: {error}"))),
+            // The runtime is shutting down, and never started the task.
+            Ok(None) | Err(_) => Err(Error::Cancelled),
+        }
+    }
+}
+
 /// A shell that sends a signal when its input closes: when this value is dropped, or when our
 /// process ends in any way.
 pub(crate) struct Lifeline {
@@ -53,12 +90,13 @@ pub(crate) struct Lifeline {
 
 impl Lifeline {
     /// Sends SIGINT only to the leader of a process group. OpenTofu stops its providers itself.
-    pub(crate) fn interrupting(leader: &Child) -> Result<Self, Error> {
+    fn interrupting(leader: u32) -> Result<Self, Error> {
         Self::start(leader, r#"read -r line; kill -s INT "$1""#)
     }
 
     /// Sends SIGTERM to the whole group.
     pub(crate) fn terminating(leader: &Child) -> Result<Self, Error> {
+        let leader = leader.id().expect("the process has not been awaited");
         Self::start(leader, "read -r line; kill -s TERM 0")
     }
 
@@ -67,11 +105,8 @@ impl Lifeline {
         _ = self.shell.kill().await;
     }
 
-    fn start(leader: &Child, script: &str) -> Result<Self, Error> {
-        let id = leader
-            .id()
-            .and_then(|id| i32::try_from(id).ok())
-            .expect("the process has not been awaited");
+    fn start(leader: u32, script: &str) -> Result<Self, Error> {
+        let id = leader.cast_signed();
         let program = Path::new("/bin/sh");
         let mut command = Command::new(program);
         // In the leader's group, the shell survives a signal to ours, and keeps the leader's ID
@@ -90,12 +125,11 @@ impl Lifeline {
 /// Waits for OpenTofu. Meanwhile it calls `report` regularly, with the new complete lines of the
 /// file `output`.
 pub(crate) async fn follow(
-    tofu: &mut Child,
+    (tofu, mut lifeline): (&mut Process, Lifeline),
     output: &Path,
     canceller: &Canceller,
     mut report: impl FnMut(&[u8]),
 ) -> Result<ExitStatus, Error> {
-    let mut lifeline = Lifeline::interrupting(tofu)?;
     let mut file = File::open(output).at(output)?;
     let mut pending = Vec::new();
     loop {
@@ -106,7 +140,7 @@ pub(crate) async fn follow(
         pending.drain(..complete);
         if let Some(status) = status {
             lifeline.release().await;
-            return status.at(output);
+            return status;
         }
         if canceller.check().is_err() {
             drop(lifeline.input.take());

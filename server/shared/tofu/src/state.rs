@@ -4,10 +4,11 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::fmt;
 use std::path::Path;
 
+use serde::de::IgnoredAny;
 use serde_json::Value;
 
 use crate::error::Error;
-use crate::folder::{PREVIOUS_STATE, STATE, read_if_present};
+use crate::folder::{APPLY_LOG, CHECKPOINT, PREVIOUS_STATE, STATE, read_if_present};
 
 /// The outputs of a module, by name.
 pub type Outputs = BTreeMap<String, Output>;
@@ -95,14 +96,31 @@ impl State {
     }
 
     /// Reads the state in the folder of an instance, without waiting for its lock. `None` if
-    /// nothing was applied.
+    /// nothing was applied. If an apply has only partly written it, returns the last whole state.
     pub fn read(folder: &Path) -> Result<Option<Self>, Error> {
-        let bytes = match read_if_present(&folder.join(STATE))? {
+        let path = folder.join(STATE);
+        let has_apply = folder.join(APPLY_LOG).exists();
+        let bytes = match read_if_present(&path)? {
             // OpenTofu empties the file before it writes to it.
-            Some(bytes) if bytes.is_empty() => read_if_present(&folder.join(PREVIOUS_STATE))?,
-            other => other,
+            Some(bytes) if bytes.is_empty() || has_apply && is_cut_off(&bytes) => {
+                match read_if_present(&folder.join(CHECKPOINT))? {
+                    None => read_if_present(&folder.join(PREVIOUS_STATE))?,
+                    checkpoint => checkpoint,
+                }
+            }
+            // A first apply deletes the file if it ends up empty.
+            None => read_if_present(&folder.join(CHECKPOINT))?,
+            whole => whole,
         };
-        bytes.filter(|bytes| !bytes.is_empty()).map(Self::from_bytes).transpose()
+
+        let state = bytes.filter(|bytes| !bytes.is_empty()).map(Self::from_bytes).transpose();
+        state.map_err(|error| {
+            Error::State(format!(
+                "{error}; replace `{}` with a backup or with `{PREVIOUS_STATE}`, and import or \
+                 delete any resources created since",
+                path.display()
+            ))
+        })
     }
 
     /// The content of the file.
@@ -136,10 +154,17 @@ impl State {
         objects.map(|object| (object.address.as_str(), object.resource_type.as_str())).collect()
     }
 
-    /// Whether this state has an object at `address` that the state `before` lacks.
+    /// Returns true if this state has an object at `address` that's new since the state `before`.
     pub(crate) fn has_created(&self, address: &str, before: Option<&Self>) -> bool {
-        let is_new = |object: &Object| before.is_none_or(|before| !before.objects.contains(object));
-        self.objects.iter().any(|object| object.address == address && is_new(object))
+        let mut objects = self.objects.iter().filter(|object| object.address == address);
+        objects.any(|object| before.is_none_or(|before| !self.has_inherited(object, before)))
+    }
+
+    /// Returns true if `before` already had this object, possibly at an address it has moved from.
+    fn has_inherited(&self, object: &Object, before: &Self) -> bool {
+        let mut gone = before.objects.difference(&self.objects);
+        before.objects.contains(object)
+            || gone.any(|old| old.resource_type == object.resource_type && old.id == object.id)
     }
 
     /// Decides whether this state may replace the stored one without losing track of a resource.
@@ -172,6 +197,11 @@ impl fmt::Debug for State {
             .field("lineage", &self.lineage)
             .finish_non_exhaustive()
     }
+}
+
+/// Returns true if JSON from OpenTofu is empty or was only partly written.
+pub(crate) fn is_cut_off(json: &[u8]) -> bool {
+    serde_json::from_slice::<IgnoredAny>(json).is_err()
 }
 
 /// Reads the outputs of a state or plan.

@@ -6,21 +6,20 @@ use std::process::{ExitStatus, Stdio};
 use std::sync::{Arc, Weak};
 
 use serde_json::Value;
-use tokio::process::Child;
 use tokio::sync::mpsc::{UnboundedReceiver, UnboundedSender, unbounded_channel};
 
 use crate::error::{AtPath, Error};
-use crate::folder::{APPLY_LOG, Folder, LOCK, PREVIOUS_STATE, STATE};
+use crate::folder::{APPLY_LOG, CHECKPOINT, Folder, LOCK, PREVIOUS_STATE, STATE};
 use crate::messages::{self, Event};
 use crate::pins::{INITIALIZED, Pins};
 use crate::plan::{Effect, Plan};
 use crate::plan_text;
-use crate::process::{self, Canceller};
+use crate::process::{self, Canceller, Process};
 use crate::program::Tofu;
 use crate::secrets::Secrets;
 use crate::snapshot::Edit;
 use crate::snapshot::copy::{self, COPY};
-use crate::state::{Import, Outputs, State};
+use crate::state::{Import, Outputs, State, is_cut_off};
 use crate::variables::{self, Variable, Variables};
 
 /// The description of the present copy.
@@ -33,7 +32,7 @@ pub(crate) const OUTPUT: &str = "output.log";
 /// One instance of a module, locked. It runs `tofu init` when that is needed.
 ///
 /// If the future of a call is dropped or this process is killed, OpenTofu gets one SIGINT and stops
-/// in order.
+/// in order. Dropping the Tokio runtime blocks until it has stopped.
 #[derive(Debug)]
 pub struct Workspace {
     pub(crate) tofu: Tofu,
@@ -52,8 +51,8 @@ pub struct Workspace {
     events: Option<UnboundedSender<Event>>,
     /// Identifies the plan in the file [`PLAN`].
     saved_plan: Weak<Variables>,
-    /// It is still there after a call if the future was dropped.
-    running: Option<Child>,
+    /// The latest `tofu`. It outlasts a call if the future was dropped or recovery failed.
+    running: Option<Process>,
 }
 
 impl Workspace {
@@ -71,7 +70,7 @@ impl Workspace {
 
     /// The variables of the module, sorted by name. It needs no providers.
     pub async fn variables(&mut self) -> Result<Vec<Variable>, Error> {
-        if self.folder.read(DECLARATIONS)?.is_none() {
+        if self.folder.read(DECLARATIONS)?.is_none_or(|shown| is_cut_off(&shown)) {
             let shown = self.run_tofu(&["show", "-json", "-no-color", "-module=."], OUTPUT).await?;
             self.folder.write(DECLARATIONS, &shown)?;
         }
@@ -88,13 +87,13 @@ impl Workspace {
 
     /// Checks the variables, refreshes and plans. Neither resources nor the state change.
     pub async fn plan(&mut self, variables: &Variables) -> Result<Plan, Error> {
-        self.folder.check_recorded()?;
+        self.check_recorded().await?;
         self.save_plan(&[], variables).await
     }
 
     /// Plans the deletion of all resources.
     pub async fn plan_destroy(&mut self, variables: &Variables) -> Result<Plan, Error> {
-        self.folder.check_recorded()?;
+        self.check_recorded().await?;
         self.save_plan(&self.destroy_flags.clone(), variables).await
     }
 
@@ -155,25 +154,25 @@ impl Workspace {
         // A plan does not contain ephemeral variables.
         self.write_variables(VARIABLES, &plan.variables)?;
         let values = self.path_flag("-var-file", VARIABLES);
-        self.change(&[&values, &self.folder.path(PLAN).to_string_lossy()]).await?;
+        let file = self.folder.path(PLAN);
+        self.change(&[&values, &file.to_string_lossy()], &plan.creations()).await?;
         self.outputs()
     }
 
     /// Deletes all resources.
     pub async fn destroy(&mut self, variables: &Variables) -> Result<(), Error> {
-        self.settle().await?;
-        self.folder.check_recorded()?;
+        self.check_recorded().await?;
         if self.state()?.is_none_or(|state| state.resources().is_empty()) {
             return Ok(());
         }
         self.prepare(variables).await?;
         let values = self.path_flag("-var-file", VARIABLES);
         let flags = [&self.destroy_flags[..], &["-auto-approve", values.as_str()]].concat();
-        match self.change(&flags).await {
+        match self.change(&flags, &[]).await {
             Err(error) if needs_init(&error) => self.init().await?,
             result => return result,
         }
-        self.change(&flags).await
+        self.change(&flags, &[]).await
     }
 
     /// The stored state; `None` if nothing was applied.
@@ -199,8 +198,10 @@ impl Workspace {
 
     /// Stores a state, even an older one. The folder keeps the one before as `previous.tfstate`.
     pub fn replace_state(&mut self, state: &State) -> Result<(), Error> {
-        if self.running.as_mut().is_some_and(|tofu| matches!(tofu.try_wait(), Ok(None))) {
-            return Err(Error::Busy);
+        match &self.running {
+            Some(tofu) if tofu.has_ended() => self.folder.recover()?,
+            Some(_) => return Err(Error::Busy),
+            None => {}
         }
         self.secrets.add_state(state);
         if self.folder.read(STATE)?.as_deref() == Some(state.as_bytes()) {
@@ -277,6 +278,7 @@ impl Workspace {
             running: None,
         };
         workspace.remove_state_link()?;
+        workspace.remove_partial_module_list()?;
         workspace.add_stored_secrets();
         if let (Ok(declared), Ok(Some(applied))) =
             (workspace.declared(), workspace.applied_variables())
@@ -386,22 +388,32 @@ impl Workspace {
         self.run_tofu(arguments, OUTPUT).await
     }
 
-    async fn change(&mut self, flags: &[&str]) -> Result<(), Error> {
+    async fn change(&mut self, flags: &[&str], creations: &[&str]) -> Result<(), Error> {
+        self.settle().await?;
         self.keep_previous_state()?;
+        self.folder.begin_apply(creations)?;
+
         let state = self.path_flag("-state", STATE);
         let mut arguments = vec!["apply", "-json", "-input=false", state.as_str()];
         arguments.extend(flags);
         self.run_tofu(&arguments, APPLY_LOG).await.map(drop)
     }
 
-    /// Waits until the latest `tofu` has ended.
+    async fn check_recorded(&mut self) -> Result<(), Error> {
+        self.settle().await?;
+        self.folder.check_recorded()
+    }
+
+    /// Waits until the latest `tofu` has ended, and accounts for the resources that it created.
     async fn settle(&mut self) -> Result<(), Error> {
-        if let Some(tofu) = &mut self.running {
-            tofu.wait().await.at(&self.tofu.program)?;
-            self.running = None;
+        let Some(tofu) = &mut self.running else { return Ok(()) };
+        if tofu.wait().await?.success() {
+            self.folder.end_apply()?;
+        } else {
             self.folder.recover()?;
-            self.add_stored_secrets();
         }
+        self.running = None;
+        self.add_stored_secrets();
         Ok(())
     }
 
@@ -415,30 +427,41 @@ impl Workspace {
         self.canceller.check()?;
         let path = self.folder.path(log);
         let mut command = self.tofu.command(&self.tofu.program);
-        command
-            .args(arguments)
-            .current_dir(self.folder.path(COPY))
-            .env("TF_IN_AUTOMATION", "1")
-            .process_group(0);
+        command.args(arguments).current_dir(self.folder.path(COPY)).env("TF_IN_AUTOMATION", "1");
         command
             .stdin(Stdio::null())
             .stdout(File::create(&path).at(&path)?)
             .stderr(self.folder.share_lock()?);
         let mut reporter = Reporter::new(self.events.as_ref(), &self.folder, &mut self.secrets);
-        let tofu = self.running.insert(command.spawn().at(&self.tofu.program)?);
+        let (tofu, lifeline) = Process::start(command)?;
+        let tofu = (self.running.insert(tofu), lifeline);
         let status =
             process::follow(tofu, &path, &self.canceller, |lines| reporter.report(lines)).await?;
         let output = self.folder.read(log)?.unwrap_or_default();
-        self.settle().await?;
+
+        // OpenTofu can't report a full disk in a file on that disk, and ignores failures to print.
+        // The check comes first because recovery frees space.
+        let is_complete = status.success() && (log == APPLY_LOG || output.ends_with(b"\n"));
+        let space = if is_complete { Ok(()) } else { self.folder.check_space() };
+        space.and(self.settle().await)?;
         if status.success() {
             return Ok(output);
         }
+
         self.canceller.check()?;
-        Err(messages::failure(&output, &self.secrets).unwrap_or_else(|| self.plain_failure(status)))
+        let failure = messages::failure(&output, &self.secrets);
+        Err(failure.unwrap_or_else(|| self.plain_failure(status, &output)))
     }
 
     /// The error of a run that has printed no diagnostics as JSON.
-    fn plain_failure(&self, status: ExitStatus) -> Error {
+    fn plain_failure(&self, status: ExitStatus, output: &[u8]) -> Error {
+        if messages::has_partial_line(output) {
+            return Error::Failed(format!(
+                "{status}; its log in `{}` was cut off, so the disk was probably full",
+                self.folder.root.display()
+            ));
+        }
+
         let errors = self.folder.read(LOCK).ok().flatten().unwrap_or_default();
         let text = messages::one_line(&String::from_utf8_lossy(&errors), &self.secrets);
         if text.contains("flag provided but not defined") {
@@ -457,7 +480,7 @@ impl Drop for Workspace {
     }
 }
 
-/// Sends the events of one run.
+/// Sends the events of one run, and keeps a copy of each whole state that it writes.
 struct Reporter<'a> {
     events: Option<&'a UnboundedSender<Event>>,
     folder: &'a Folder,
@@ -476,7 +499,6 @@ impl<'a> Reporter<'a> {
     }
 
     fn report(&mut self, lines: &[u8]) {
-        let Some(sender) = self.events else { return };
         let stored = self.folder.read(STATE).ok().flatten();
         let mut state = None;
         if stored != self.known_state {
@@ -486,7 +508,11 @@ impl<'a> Reporter<'a> {
         }
         if let Some(state) = &state {
             self.secrets.add_state(state);
+            // Without this copy, recovery uses an older state and lists more resources.
+            _ = self.folder.write(CHECKPOINT, state.as_bytes());
         }
+
+        let Some(sender) = self.events else { return };
         for event in
             messages::events(lines, self.secrets).into_iter().chain(state.map(Event::State))
         {

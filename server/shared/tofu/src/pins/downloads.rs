@@ -18,7 +18,7 @@ use crate::snapshot::{normalize, relative_path};
 
 /// From a root module. Each download is a folder in it, named by its key.
 const PACKAGES: &str = ".terraform/modules";
-const LIST: &str = ".terraform/modules/modules.json";
+pub(super) const LIST: &str = ".terraform/modules/modules.json";
 const REVISIONS: &str = "revisions.json";
 
 #[derive(Default, Serialize, Deserialize)]

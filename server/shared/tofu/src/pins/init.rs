@@ -7,12 +7,13 @@ use std::path::PathBuf;
 use serde::{Deserialize, Serialize};
 use serde_json::json;
 
-use super::downloads::Downloads;
+use super::downloads::{Downloads, LIST};
 use super::{Call, Pins, Revision, address, lock_file};
 use crate::error::{AtPath, Error};
 use crate::folder::{STATE, remove_folder};
 use crate::layout::Layout;
 use crate::snapshot::copy::COPY;
+use crate::state::is_cut_off;
 use crate::variables::Variables;
 use crate::workspace::{OUTPUT, VARIABLES, Workspace};
 
@@ -82,6 +83,15 @@ impl Workspace {
     /// Removes the link from where OpenTofu looks for a state by default.
     pub(crate) fn remove_state_link(&self) -> Result<(), Error> {
         self.folder.remove(&format!("{COPY}/{STATE}"))
+    }
+
+    /// Removes OpenTofu's module list if it was partly written, which makes every command fail.
+    pub(crate) fn remove_partial_module_list(&self) -> Result<(), Error> {
+        let list = format!("{COPY}/{LIST}");
+        if self.folder.read(&list)?.is_some_and(|json| is_cut_off(&json)) {
+            self.folder.remove(&list)?;
+        }
+        Ok(())
     }
 
     pub(super) fn has_own_lock_file(&self) -> bool {

@@ -1,13 +1,12 @@
 //! The versions of providers in OpenTofu's lock file.
 
 use std::collections::BTreeMap;
-use std::fs;
 use std::path::Path;
 
 use serde_json::Value;
 
-use crate::error::{AtPath, Error};
-use crate::folder::read_if_present;
+use crate::error::Error;
+use crate::folder::{read_if_present, replace_file};
 use crate::state::properties;
 
 pub(super) const NAME: &str = ".terraform.lock.hcl";
@@ -50,5 +49,5 @@ pub(super) fn write(copy: &Path, versions: &Versions) -> Result<(), Error> {
         .map(|(address, version)| format!("provider {address:?} {{\n  version = {version:?}\n}}\n"))
         .collect();
     let path = copy.join(NAME);
-    fs::write(&path, blocks.concat()).at(&path)
+    replace_file(&path, &path.with_extension("draft"), blocks.concat().as_bytes())
 }

@@ -16,7 +16,7 @@ use sha2::{Digest, Sha256};
 use super::listing::{Entry, Links, Listing, is_configuration, normalize};
 use super::place;
 use crate::error::{AtPath, Error};
-use crate::folder::{read_if_present, remove_folder};
+use crate::folder::{read_if_present, remove_folder, replace_file};
 use crate::layout::Layout;
 
 /// The copy, from the folder of the instance. It never moves, because states can contain its path.
@@ -228,5 +228,5 @@ fn whole_manifest(folder: &Path) -> Result<Manifest, Error> {
 fn write_manifest(folder: &Path, manifest: &Manifest) -> Result<(), Error> {
     let path = folder.join(MANIFEST);
     let bytes = serde_json::to_vec(manifest).expect("only paths in UTF-8 are listed");
-    fs::write(&path, bytes).at(&path)
+    replace_file(&path, &path.with_extension("draft"), &bytes)
 }

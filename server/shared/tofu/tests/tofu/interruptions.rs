@@ -5,7 +5,7 @@ use std::process::{Command, Stdio};
 use std::time::Duration;
 
 use counterpart_test_support::wait::eventually;
-use counterpart_tofu::{Error, Outputs, Tofu, Workspace};
+use counterpart_tofu::{Error, Outputs, State, Tofu, Workspace};
 use serde_json::json;
 
 use crate::{Fixture, open, variables};
@@ -83,6 +83,59 @@ async fn a_killed_caller_loses_no_resource() {
     caller.wait().unwrap();
     assert!(matches!(second, Err(Error::Busy)), "{second:?}");
     assert_recorded(&fixture.open().await);
+}
+
+#[test]
+fn a_runtime_shuts_down_only_after_tofu_has_saved_its_state() {
+    let Some(fixture) = Fixture::new(MODULE) else { return };
+    let runtime = tokio::runtime::Builder::new_current_thread().enable_all().build().unwrap();
+    let mut workspace = runtime.block_on(fixture.open());
+    let script = endless(fixture.scratch.path());
+    runtime.spawn(async move { apply(&mut workspace, &script).await });
+    runtime.block_on(started(&fixture));
+
+    drop(runtime);
+    assert!(!fixture.path("instance/.terraform.tfstate.lock.info").exists());
+    assert_eq!(State::read(&fixture.path("instance")).unwrap().unwrap().resources().len(), 2);
+}
+
+#[tokio::test]
+async fn a_provider_error_allows_a_plain_retry() {
+    let module = "variable \"script\" {}\n\
+                  resource \"local_file\" \"a\" {\nfilename = var.script\ncontent = \"a\"\n}";
+    let Some(fixture) = Fixture::new(module) else { return };
+    let mut workspace = fixture.open().await;
+    let error = apply(&mut workspace, "main.tf/file").await.unwrap_err();
+    assert!(error.to_string().contains("not a directory"), "{error}");
+    apply(&mut workspace, "file").await.unwrap();
+}
+
+#[tokio::test]
+async fn the_state_that_tofu_saves_as_a_last_resort_is_used() {
+    let Some(fixture) = Fixture::new(MODULE) else { return };
+    let mut workspace = fixture.open().await;
+    apply(&mut workspace, "true").await.unwrap();
+    let before = workspace.state().unwrap().unwrap();
+
+    // OpenTofu doesn't touch its state file if it can't write the backup.
+    fixture.write("instance/terraform.tfstate.backup/obstacle", "");
+    apply(&mut workspace, ":").await.unwrap_err();
+    let after = workspace.state().unwrap().unwrap();
+    assert!(after.lineage() == before.lineage() && after.serial() > before.serial());
+    let plan = workspace.plan(&variables(json!({ "script": ":" }))).await.unwrap();
+    assert_eq!(plan.summary(), "no changes");
+}
+
+#[tokio::test]
+async fn cached_files_that_were_cut_off_are_rebuilt() {
+    let Some(fixture) = Fixture::new("module \"a\" { source = \"./a\" }") else { return };
+    fixture.write("module/a/main.tf", "resource \"terraform_data\" \"b\" {}");
+    fixture.open().await;
+    fixture.write("instance/module.json", "{");
+    fixture.write("instance/copy/_/_/_/_/_/_/.terraform/modules/modules.json", "{");
+
+    let mut workspace = fixture.open().await;
+    assert_eq!(workspace.plan(&variables(json!({}))).await.unwrap().changes().len(), 1);
 }
 
 #[tokio::test]

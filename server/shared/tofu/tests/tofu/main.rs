@@ -3,6 +3,7 @@
 mod fingerprints;
 mod interruptions;
 mod modules;
+mod recovery;
 mod reviews;
 mod snapshots;
 mod sources;

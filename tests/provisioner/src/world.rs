@@ -4,9 +4,10 @@ use std::fmt::Display;
 use std::fs::File;
 use std::net::SocketAddr;
 use std::path::{Path, PathBuf};
-use std::process::{Command, Stdio};
+use std::process::{Command, ExitStatus, Stdio};
 
 use counterpart_test_support::programs::Program;
+use counterpart_test_support::wait::eventually_blocking;
 use serde_json::Value;
 
 use crate::programs;
@@ -110,7 +111,7 @@ impl World {
 /// A running provisioner. Dropping it kills the process.
 #[derive(Debug)]
 pub struct Provisioner {
-    _program: Program,
+    program: Program,
     address: SocketAddr,
 }
 
@@ -125,7 +126,15 @@ impl Provisioner {
                 std::fs::read_to_string(log).unwrap_or_default()
             )
         });
-        Self { _program: program, address: address.parse().expect("an address with a port") }
+        Self { program, address: address.parse().expect("an address with a port") }
+    }
+
+    pub fn id(&self) -> u32 {
+        self.program.id()
+    }
+
+    pub fn wait(&mut self) -> ExitStatus {
+        eventually_blocking("the provisioner exits", || self.program.try_wait().ok().flatten())
     }
 
     pub fn address(&self) -> SocketAddr {

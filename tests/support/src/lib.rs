@@ -13,10 +13,12 @@
 //! - `identity`: a private authority, with the feature `certificates`.
 //! - [`issuer`]: an authorization server for client credentials.
 //! - [`markdown`]: the code in Markdown files.
+//! - [`namespace`]: a small disk that only one test sees.
 //! - [`ports`]: reserves a port for a program.
 //! - `postgres`: a PostgreSQL server for a test, with a standby or a PgBouncer.
 //! - [`spicedb`]: a SpiceDB server for a test.
 //! - `tofu`: OpenTofu with providers that work offline.
+//! - `tofu_faults`: fills the disk or stops a system at each phase of an apply.
 //! - [`programs`]: finds and starts the programs under test.
 //! - [`sandbox`]: runs commands outside the workspace, with the packaged crates in place of
 //!   crates.io.
@@ -44,6 +46,7 @@ pub mod gitea;
 pub mod identity;
 pub mod issuer;
 pub mod markdown;
+pub mod namespace;
 mod packaged;
 pub mod ports;
 #[cfg(unix)]
@@ -55,6 +58,8 @@ pub mod sandbox;
 pub mod spicedb;
 #[cfg(unix)]
 pub mod tofu;
+#[cfg(unix)]
+pub mod tofu_faults;
 pub mod wait;
 
 use std::path::{Path, PathBuf};

@@ -1,5 +1,6 @@
 //! The provider for OpenTofu modules, with the real `tofu`.
 
+mod faults;
 mod inputs;
 mod migration;
 mod missing;

@@ -1,6 +1,7 @@
 //! OpenTofu modules as types of resources, with the real OpenTofu.
 
 mod database;
+mod faults;
 mod model;
 mod reviews;
 mod saved_plans;

@@ -34,7 +34,7 @@ output "key" {
 "#;
 
 pub(super) struct Scene {
-    provisioner: Option<Provisioner>,
+    pub(super) provisioner: Option<Provisioner>,
     pub(super) world: World,
     /// The header `x-fingerprint` of the following requests.
     pub(super) fingerprint: Option<String>,
@@ -87,9 +87,12 @@ impl Scene {
 
     /// Kills the provisioner, and starts another.
     pub(super) fn restart(&mut self) {
+        self.restart_with(&mut self.serve());
+    }
+
+    pub(super) fn restart_with(&mut self, serve: &mut Command) {
         self.provisioner = None;
-        self.provisioner =
-            Some(Provisioner::start(&mut self.serve(), &self.world.file("serve.log")));
+        self.provisioner = Some(Provisioner::start(serve, &self.world.file("serve.log")));
         let entry = json!({
             "kind": "managed-resource", "type": "module", "provisioner": format!("http://{}", self.address()),
             "settings": { "type": "object" },
@@ -168,6 +171,11 @@ impl Scene {
         action: &str,
         settings: &Value,
     ) -> Result<Value, String> {
+        self.finish(&self.begin(path, action, settings))
+    }
+
+    /// Sends a change, and returns the request that polls its operation.
+    pub(super) fn begin(&self, path: &str, action: &str, settings: &Value) -> Request {
         let change = json!({
             "id": "one", "environment": "test", "action": action, "description": "", "spec": settings, "unresolvedFields": [],
         });
@@ -175,11 +183,11 @@ impl Scene {
             "applicationId": APPLICATION, "kind": "managed-resource", "resourceType": "module", "changes": [change],
         });
         let accepted = self.send(&Request::new("POST", path).with_json(set.to_string()));
-        let poll = Request::new(
-            "GET",
-            format!("/operations/{}", accepted["operationId"].as_str().unwrap()),
-        );
-        let end = || Some(self.send(&poll)).filter(|outcome| outcome["outcome"] != "in_progress");
+        Request::new("GET", format!("/operations/{}", accepted["operationId"].as_str().unwrap()))
+    }
+
+    pub(super) fn finish(&self, poll: &Request) -> Result<Value, String> {
+        let end = || Some(self.send(poll)).filter(|outcome| outcome["outcome"] != "in_progress");
         let result = eventually_blocking("the operation ends", end)["results"][0].clone();
         if result["outcome"] == "succeeded" {
             Ok(result)

@@ -4,7 +4,7 @@ use std::io::{BufRead, BufReader, Write};
 use std::path::{Path, PathBuf};
 use std::process::{ChildStdout, Command, Stdio};
 
-use counterpart_test_support::programs::Program;
+use crate::programs::Program;
 
 /// A shell in a mount namespace of its own, which ends with the shell.
 #[derive(Debug)]

@@ -24,7 +24,7 @@ use crate::token::{Token, TokenFlag};
 /// The document that clients are written against.
 const DOCUMENT: &str = include_str!("../openapi.json");
 
-/// Serves the provisioner API 0.2.0
+/// Serve version 0.2.0 of the provisioner API
 #[derive(Debug, Parser)]
 #[command(max_term_width = 110)]
 struct CommandLine<Own: clap::Args> {
@@ -43,11 +43,11 @@ pub struct ServerFlags {
     #[arg(long, env = "COUNTERPART_LISTEN", hide_env_values = true, value_name = "ADDRESS")]
     #[arg(default_value = "127.0.0.1:8080")]
     listen: String,
-    /// Database for work that continues in the background; created if it is missing
+    /// Database for background operations. Created if missing
     #[arg(long, env = "COUNTERPART_DATABASE", hide_env_values = true, value_name = "FILE")]
     #[arg(default_value = "provisioner.db")]
     database: PathBuf,
-    /// Format of the log on standard error: `text` or `json`
+    /// Log format on stderr: `text` or `json`
     #[arg(
         long,
         env = "COUNTERPART_LOG",

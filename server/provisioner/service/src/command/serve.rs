@@ -17,7 +17,7 @@ use crate::postgres::Postgres;
 pub(super) struct Flags {
     #[command(flatten)]
     server: ServerFlags,
-    /// Folder for resources of the type `managed-resource/directory`; created if it is missing
+    /// Directory for `managed-resource/directory` resources. Created if missing
     #[arg(long, env = "COUNTERPART_DIRECTORIES", hide_env_values = true, value_name = "FOLDER")]
     #[arg(default_value = "directories")]
     directories: PathBuf,
@@ -25,15 +25,15 @@ pub(super) struct Flags {
     backend: BackendFlags,
     #[command(flatten)]
     modules: ModuleFlags,
-    /// Makes every change set an operation, and each change of a directory take this long [default:
-    /// 100ms]
+    /// Run every change set as an operation, and make each directory change take this long
+    /// [default: 100ms]
     #[arg(long, value_name = "DURATION", num_args = 0..=1, require_equals = true, default_missing_value = "100ms")]
     slow: Option<humantime::Duration>,
-    /// Plants the fault that a rule of the conformance kit is about, to test the kit. The rule
-    /// decides whether change sets become operations
+    /// Deliberately violate this rule, to test the conformance kit. The rule determines whether
+    /// change sets run as operations
     ///
-    /// The faults of P-59 and P-68 only show with hooks, and that of P-55 takes as long as
-    /// `check --operation-limit`.
+    /// Violations of P-59 and P-68 are only detected with hooks, and detecting P-55 takes as long
+    /// as `check --operation-limit`.
     #[arg(long, value_name = "RULE", value_parser = super::parse_rule)]
     broken: Option<&'static Rule>,
 }

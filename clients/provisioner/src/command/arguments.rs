@@ -183,6 +183,9 @@ pub(super) struct ApplyFlags {
     /// ignored. A plan made with `plan --environment` only depends on the state of that environment
     /// and its tools, so it stays valid while you apply other environments. Any edit to the
     /// application file still makes it stale, even if the edit is for another environment.
+    ///
+    /// In a terminal, a saved plan still prompts if a provisioner's `forgotten` list is malformed,
+    /// since the plan can't show which parts will no longer be managed. `--yes` skips the prompt.
     #[arg(value_name = "PLAN", conflicts_with_all = ["environment", "refresh"])]
     pub(super) saved: Option<PathBuf>,
     #[command(flatten)]

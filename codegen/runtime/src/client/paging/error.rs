@@ -30,7 +30,7 @@ pub enum PageErrorKind {
     /// The response isn't a page. For example, it may be a documented redirect, or an error with a
     /// 200 status.
     NotAPage,
-    /// The responses contradict the page or item counts implied by the rule, so items would be
+    /// The responses contradict the page numbers or offsets implied by the rule, so items would be
     /// skipped or duplicated. This usually means the rule's `first` is wrong.
     ///
     /// The client may send a few extra requests to confirm this. If items can change between

@@ -69,8 +69,10 @@ fn a_variant_has_its_value() {
 
 #[test]
 fn an_error_has_its_status_and_its_code() {
-    assert_eq!(comment("KilnFull("), "`409 kiln_full`: The kiln cannot take it.");
-    assert_eq!(comment("KilnHot("), "`409 kiln_hot`: The kiln cannot take it.");
+    assert_eq!(comment("KilnFull(problem::"), "`409 kiln_full`: The kiln cannot take it.");
+    assert_eq!(comment("KilnHot(problem::"), "`409 kiln_hot`: The kiln cannot take it.");
+    // `DocumentedError` covers every operation, so it omits one response's description.
+    assert_eq!(comment("KilnFull(super::problem::"), "`409 kiln_full`");
 }
 
 #[test]

@@ -114,7 +114,8 @@ fn version_at(source: &RuntimeSource, folder: &Path, packages: &[&str]) -> Optio
                 return Some(locked.version);
             }
             let tagged = location.rsplit_once("=v").and_then(|(_, tag)| tag.parse().ok());
-            tagged.or_else(|| version_beside(source, folder, packages))
+            // Without a revision, Cargo takes the newest commit, whatever `version` says.
+            tagged.or_else(|| revision.as_ref().and(version_beside(source, folder, packages)))
         }
     }
 }

@@ -78,6 +78,9 @@ impl TokenSource {
     /// If the call that started a login is dropped or times out, the login continues in a
     /// background task, and later calls use its token. If it's still running 20 seconds later, it's
     /// dropped, and the next call logs in again. Outside a browser, the task needs a tokio runtime.
+    ///
+    /// A login is never cut short while its call waits. If you disable the client's timeout, give
+    /// `renew` its own, or a hung login will block every call that needs a token.
     pub fn renewable<F, E>(renew: impl Fn() -> F + Send + Sync + 'static) -> Self
     where
         F: Future<Output = Result<AccessToken, E>> + Send + 'static,

@@ -62,6 +62,10 @@ fn print_constants(module: &str, values: BTreeMap<&str, &str>, sheet: &mut Sheet
         constants.insert(name, value);
     }
 
+    // Some lowercase letters, such as `º`, have no uppercase form.
+    if constants.keys().any(|name: &String| name.chars().any(char::is_lowercase)) {
+        sheet.line("#[allow(non_upper_case_globals, reason = \"the contract decides the names\")]");
+    }
     sheet.open(format!("pub mod {module} {{"));
     for (name, value) in constants {
         sheet.docs(&Paragraphs::sentence(code(value)));

@@ -126,6 +126,7 @@ impl<E: Response + 'static> Error<E> {
     }
 
     /// Like [`problem`](Self::problem), but takes ownership. Any other error is returned unchanged.
+    #[expect(clippy::missing_panics_doc, reason = "an owned error is never shared")]
     pub fn into_problem(self) -> Result<E, Self> {
         match Arc::into_inner(self.details).expect(UNSHARED) {
             Details::Problem(mut stored, report) => match stored.value.downcast() {

@@ -1,5 +1,6 @@
 //! A client of the contract `vault`, written by hand against the base version.
 
+use vault::DocumentedError;
 use vault::counterpart::client::Error;
 use vault::prelude::*;
 
@@ -40,8 +41,6 @@ pub async fn count(client: &Client) -> Result<i64, Error> {
 }
 
 pub fn upstream_status(error: &Error) -> Option<u16> {
-    use vault::DocumentedError;
-
     match DocumentedError::from_error(error)? {
         DocumentedError::ChestFull(_) | DocumentedError::ChestLocked(_) => Some(409),
         DocumentedError::ChestNotFound(_) | DocumentedError::Gone => Some(404),

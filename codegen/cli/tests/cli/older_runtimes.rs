@@ -148,6 +148,8 @@ fn code_that_cannot_be_omitted_is_refused_with_a_way_out() {
     assert!(contents(&root) == before);
 
     let (_, command) = printed.split_once("run `counterpart ").unwrap();
+    // A CLI that was built outside its checkout prints a placeholder for its source.
+    let command = command.replace("'URL#COMMIT'", &format!("{URL}#bbbb"));
     run(&root, command.split('`').next().unwrap(), 0);
     assert!(!run(&root, "generate", 0).contains("0.1.4"));
     run(&root, &move_back, 2);

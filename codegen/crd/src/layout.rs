@@ -67,7 +67,8 @@ pub fn emit_for_version(
         files.push(File { path: "Cargo.toml".to_owned(), text });
     } else {
         // An included file can have neither documentation nor attributes of its own.
-        let allow = "#[allow(dead_code, missing_docs, unused_imports, unreachable_pub, reason = \"a crate need not use every kind\")]\n";
+        let allow = "#[allow(dead_code, missing_docs, unused_imports, unreachable_pub, \
+                     reason = \"some kinds may be unused\")]\n";
         let items = tree.root_items().map(|item| format!("{allow}{item}\n"));
         let text = format!(
             "// {header}\n\n{}{}",

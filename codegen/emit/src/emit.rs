@@ -22,18 +22,18 @@ use crate::{
 };
 
 /// In a program or a private module, the compiler reports public items that nothing uses.
-const UNUSED_ALLOWANCE: &str = "#[allow(dead_code, unreachable_pub, unused_imports, reason = \"a \
-                                program need not use all of a contract\")]";
+const UNUSED_ALLOWANCE: &str =
+    "#[allow(dead_code, unreachable_pub, unused_imports, reason = \"some items may be unused\")]";
 
 /// Allows the clippy lints that judge the contract: an operation `from_file`, a schema `New`, a
 /// maximum of `3.14159`. Users can't fix those in generated code. Lints that find bugs stay on.
 const CLIPPY_ALLOWANCE: &str = "allow(clippy::approx_constant, clippy::complexity, clippy::perf, \
-                                clippy::style, reason = \"the contract decides\")";
+                                clippy::style, reason = \"depends on the contract\")";
 
 /// Replaces [`CLIPPY_ALLOWANCE`] inside the user's crate, where allowing a group is an error (E0453)
 /// if they `forbid` any lint in it.
 const INCLUDED_CLIPPY_ALLOWANCE: &str =
-    "#[cfg_attr(clippy, allow(warnings, reason = \"the contract decides\"))]";
+    "#[cfg_attr(clippy, allow(warnings, reason = \"depends on the contract\"))]";
 
 /// Private modules and what the root re-exports from them. A glob lets users keep their own item
 /// with the same name next to an `include!`.
@@ -179,7 +179,7 @@ fn operation_files(
 }
 
 fn versions(contract: &Contract, evolution: &Evolution, modules: &Modules<'_>) -> File {
-    let lead = format!("Versions of the contract `{}`.", contract.name.wire);
+    let lead = format!("Versions of the `{}` contract.", contract.name.wire);
     let mut sheet = Sheet::default();
     sheet.file_docs(&Paragraphs::sentence(lead).and_line(modules.header));
     let traits: Vec<String> =
@@ -231,9 +231,7 @@ fn root_file(
         if let Some(condition) = condition(module, modules).filter(|_| is_crate) {
             sheet.line(format!("#[cfg({condition})]"));
         } else if !is_crate && !is_private {
-            sheet.line(
-                "#[allow(missing_docs, reason = \"the contract need not document everything\")]",
-            );
+            sheet.line("#[allow(missing_docs, reason = \"the contract may omit descriptions\")]");
         }
         // These crates also contain handwritten code, which clippy should still check.
         if !is_crate {
@@ -242,7 +240,7 @@ fn root_file(
             sheet.line(format!("#[{CLIPPY_ALLOWANCE}]"));
         }
         if allows_constants {
-            sheet.line("#[allow(clippy::approx_constant, reason = \"the contract decides\")]");
+            sheet.line("#[allow(clippy::approx_constant, reason = \"depends on the contract\")]");
         }
         if allows_deprecated && module != "extra" {
             sheet.line(deprecation::ALLOWANCE);
@@ -266,8 +264,9 @@ fn root_file(
         sheet.line(format!("pub use self::{module}::{items};"));
     }
     if is_crate {
-        sheet
-            .docs(&Paragraphs::sentence("The runtime, whose types handlers and callers need too."));
+        sheet.docs(&Paragraphs::sentence(
+            "The runtime crate, re-exported for use in handlers and client code.",
+        ));
         sheet.line("pub use counterpart;");
     }
     sheet.blank();
@@ -316,7 +315,7 @@ fn servers(contract: &Contract, attribute: Option<&str>, sheet: &mut Sheet) {
     }
     let urls = contract.servers.iter().map(|server| literal::string(&server.default_url()));
     sheet.blank();
-    sheet.docs(&Paragraphs::sentence("URLs of the servers that the contract lists."));
+    sheet.docs(&Paragraphs::sentence("The server URLs listed in the contract."));
     if let Some(attribute) = attribute {
         sheet.line(attribute);
     }

@@ -55,10 +55,10 @@ fn serving(contract: &Contract, operation: &Operation, import: &str) -> String {
     let result = result_name(operation);
     format!(
         r#"
-# Serving
+# Implementing a server
 
-Implement the traits in the module `server`, and put them into its `{router}`.
-A handler gets a valid request, and returns only what the contract lists.
+Implement the traits in the `server` module, and pass your implementations to `{router}`.
+Handlers receive validated requests, and can only return what the contract declares.
 
 ```ignore
 {import}
@@ -84,10 +84,10 @@ fn calling(contract: &Contract, operation: &Operation, import: &str, options: &O
     let call = call_or_outline(contract, operation);
     format!(
         r#"
-# Calling
+# Using the client
 
-`client::Client` has a method for each operation, whose arguments are the required inputs.
-It returns a call with a setter for each optional input, and the module `types` has the schemas.
+`client::Client` has a method for each operation, which takes the required inputs as arguments.
+Use the setters on the returned call for optional inputs. Schema types are in the `types` module.
 
 ```ignore
 {import}

@@ -63,7 +63,7 @@ pub(crate) fn gate_file(
     }
     print_gate(checks, &mut scope, &mut sheet);
     let lead = format!(
-        "Permissions of the contract `{}`, and the trait that checks them.",
+        "The `{}` contract's permissions, and the trait that checks them.",
         contract.name.wire
     );
     let docs = Paragraphs::sentence(lead).and_line(modules.header);
@@ -89,10 +89,7 @@ fn print_permissions(contract: &Contract, scope: &mut Scope<'_>, sheet: &mut She
         };
         let declaration = Declaration {
             keyword: "permissions",
-            docs: Paragraphs::sentence(format!(
-                "Permissions on objects of the type `{}`.",
-                object.wire
-            )),
+            docs: Paragraphs::sentence(format!("Permissions on `{}` objects.", object.wire)),
             head: format!("pub mod {} = {}", object.rust, string(&object.wire)),
             entries: Some(permissions.iter().map(entry).collect()),
             ..Declaration::default()
@@ -128,7 +125,7 @@ fn declare_refusal(contract: &Contract) -> Declaration {
     let by = discriminator.map(|name| format!(" by {}", string(name))).unwrap_or_default();
     Declaration {
         keyword: "problems",
-        docs: Paragraphs::sentence("Errors of [`Gate::check`]."),
+        docs: Paragraphs::sentence("The error type for [`Gate::check`]."),
         head: format!("pub enum Refusal{by}"),
         entries: Some(entries),
         ..Declaration::default()
@@ -179,7 +176,7 @@ fn print_gate(checks: GateChecks, scope: &mut Scope<'_>, sheet: &mut Sheet) {
         let unavailable = scope.import("counterpart::server::Unavailable");
         sheet.blank();
         let docs =
-            Paragraphs::sentence("Returns for each object whether the caller has the permission.");
+            Paragraphs::sentence("Checks whether the caller has the permission on each object.");
         let outcome = format!("impl Future<Output = Result<Vec<bool>, {unavailable}>> + Send");
         sheet.required_method(
             &docs,

@@ -70,7 +70,10 @@ impl Manifest<'_> {
             format!("# {}", self.header),
             "[package]".to_owned(),
             format!("name = {}", toml(&self.package.name)),
-            format!("description = {}", toml(&format!("Contract `{}`, generated.", self.contract))),
+            format!(
+                "description = {}",
+                toml(&format!("Generated code for the `{}` contract.", self.contract))
+            ),
         ];
         let inherited = ["version", "edition", "rust-version", "license"]
             .map(|key| format!("{key}.workspace = true"));

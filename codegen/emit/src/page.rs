@@ -9,7 +9,7 @@ use counterpart_model::{
 pub fn page(contract: &Contract) -> String {
     let title = format!("# {}", one_line(&contract.title));
     let version =
-        format!("Version {} of the contract `{}`.", contract.version.text, contract.name.wire);
+        format!("Version {} of the `{}` contract.", contract.version.text, contract.name.wire);
     let operations: Vec<_> = contract.operations.iter().map(operation_row).collect();
     let operations = table(
         &["Method", "Path", "Operation", "Permission", "Audit", "Event", "Body limit"],
@@ -80,7 +80,7 @@ fn name(operation: &Operation) -> String {
     match &operation.served {
         Served::Itself => own,
         Served::By(other) => {
-            format!("{own} (only in clients; servers call the handler of {})", code(other))
+            format!("{own} (client only; servers call the {} handler)", code(other))
         }
     }
 }
@@ -145,7 +145,7 @@ fn places(contract: &Contract, index: usize, problem: &Problem) -> String {
         names
     };
     if contract.outside.iter().any(|answer| answers_with(contract, answer, problem)) {
-        places.push("requests without an operation".to_owned());
+        places.push("requests that match no operation".to_owned());
     }
     places.join(", ")
 }

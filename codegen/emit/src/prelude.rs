@@ -63,7 +63,7 @@ pub(crate) fn prelude_file(
     }
     if has("operations") {
         if modules.features.is_some() {
-            prelude.sheet.line("#[allow(unused_imports, reason = \"it is empty without a tag\")]");
+            prelude.sheet.line("#[allow(unused_imports, reason = \"empty if no tag is enabled\")]");
         }
         prelude.export(needs("operations"), &format!("{root}::operations"), &["*".to_owned()]);
     }
@@ -100,7 +100,7 @@ struct Prelude<'m> {
 impl Prelude<'_> {
     fn print_head(&mut self) {
         let name = &self.modules.contract.name.wire;
-        let lead = format!("All that handlers and callers of the contract `{name}` need.");
+        let lead = format!("Common imports for implementing or calling the `{name}` contract.");
         self.sheet.file_docs(&Paragraphs::sentence(lead).and_line(self.modules.header));
     }
 

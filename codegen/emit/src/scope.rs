@@ -276,8 +276,7 @@ impl<'a> Scope<'a> {
     }
 
     fn print_patterns(&mut self) -> Sheet {
-        const MAYBE_UNUSED: &str =
-            "#[allow(unused, reason = \"only the side that decodes uses it\")]";
+        const MAYBE_UNUSED: &str = "#[allow(unused, reason = \"only used for decoding\")]";
         let mut sheet = Sheet::default();
         if !self.patterns.is_empty() {
             let ty = self.decoding_name("counterpart::Pattern");

@@ -10,15 +10,15 @@ use crate::surface::coded_problems;
 
 /// The file. It lists what a server answers, so operations that only clients have are not in it.
 pub(crate) fn taxonomy_file(contract: &Contract, header: &str) -> File {
-    let lead = format!("Error codes of the contract `{}`, as data.", contract.name.wire);
-    let docs = Paragraphs::sentence("Operation, status and code of every documented problem.");
+    let lead = format!("A table of the `{}` contract's error codes.", contract.name.wire);
+    let docs = Paragraphs::sentence("The operation, status and code of every documented problem.");
     let all_served = contract.operations.iter().all(Operation::is_served);
     let mut sheet = Sheet::default();
     sheet.file_docs(&Paragraphs::sentence(lead).and_line(header));
     sheet.docs(&if all_served {
         docs
     } else {
-        docs.and("Operations that only clients have are not included.")
+        docs.and("Client-only operations aren't included.")
     });
     let served = contract.operations.iter().filter(|operation| operation.is_served());
     let rows: Vec<String> = served

@@ -43,7 +43,7 @@ pub(crate) fn print_versions(contract: &Versioned<'_>, evolution: &Evolution, sh
     }
     let clients = Bound {
         name: "Current",
-        docs: "Versions that a client may be written for: no later change of the contract can \
+        docs: "The contract versions that client code can target, because no later change can \
                break it."
             .to_owned(),
         subject: "this client",
@@ -55,8 +55,8 @@ pub(crate) fn print_versions(contract: &Versioned<'_>, evolution: &Evolution, sh
         let bound = Bound {
             name,
             docs: format!(
-                "Versions that handlers of `{name}` may be written for: none of its operations \
-                 has changed since."
+                "The contract versions that `{name}` handlers can target, because none of their \
+                 operations have changed since."
             ),
             subject: "this implementation",
             acceptance: evolution.services.get(index).unwrap_or(&unchanged),

@@ -31,9 +31,10 @@ pub(crate) fn webhook_files(api: &Modules<'_>, options: &Options, siblings: &[Fi
     if options.sides.client() {
         let module = ServerModule {
             name: "receiver",
-            lead: "Receiver of webhooks and callbacks: traits to implement, and a router that \
+            lead:
+                "The receiver for webhooks and callbacks: traits to implement, and a router that \
                    calls them."
-                .to_owned(),
+                    .to_owned(),
             next_to: options.sides.server().then_some(api),
             leniency: leniency(api, options.enums),
         };
@@ -80,8 +81,8 @@ fn as_contract(api: &Contract) -> Contract {
 }
 
 fn root_file(api: &Modules<'_>, options: &Options, siblings: &[File]) -> File {
-    let lead = format!("Webhooks and callbacks of the contract `{}`.", api.contract.name.wire);
-    let roles = "The owner of the API sends them, and its callers receive them.";
+    let lead = format!("Webhooks and callbacks for the `{}` contract.", api.contract.name.wire);
+    let roles = "The API provider sends these requests, and API consumers receive them.";
     let mut sheet = Sheet::default();
     sheet.file_docs(&Paragraphs::sentence(lead).and(roles).and_line(api.header));
     sheet.line("pub mod operations;");

@@ -37,17 +37,18 @@ Arguments:
   At least 1.
 - `body`: A piece of pottery.
 
-Gives [`Vec<types::Pot>`](types::Pot). The documented errors are [`PutPotError`].";
+Returns [`Vec<types::Pot>`](types::Pot) on success. See [`PutPotError`] for the documented
+errors.";
     assert_eq!(comment("pub fn put_pot("), expected);
 
     let expected = "`POST /photos`
 
-Arguments, in [`AddPhotoRequestFields`]:
+Arguments (passed in [`AddPhotoRequestFields`]):
 
 - `height`
 - `width`: At least 8.
 
-Gives `()`. The contract documents no errors.";
+Returns `()` on success. This operation has no documented errors.";
     assert_eq!(comment("pub fn add_photo("), expected);
 }
 

@@ -95,7 +95,7 @@ fn the_comment_of_because_names_what_it_fills() {
         (("title", "{ type: string }"), "\"Conflict\""),
     ] {
         let text = problem("filled", PROBLEM, property);
-        let comment = format!("fills these required properties: `{}` with `{value}`.", property.0);
+        let comment = format!("sets these required properties: `{}` to `{value}`.", property.0);
         assert!(text.contains(&comment), "{text}");
         assert!(text.contains("because(detail: impl Into<String>)"), "{text}");
     }

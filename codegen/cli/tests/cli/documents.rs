@@ -96,7 +96,7 @@ fn invisible_characters_do_not_reach_generated_code() {
         let code = fs::read_to_string(file.unwrap().path()).unwrap();
         assert!(!code.contains(['\u{202a}', '\u{202c}', '\u{1b}', '\0']), "{code}");
     }
-    assert!(read(&folder, "api/src/client.rs").contains(r"/// Client of \[Pets\]."));
+    assert!(read(&folder, "api/src/client.rs").contains(r"/// A client for \[Pets\]."));
 }
 
 #[test]

@@ -88,7 +88,7 @@ impl Kind<'_> {
         let Definition { group, kind, plural, scope, .. } = copied.definition;
         let description = &version.schema.description;
         let docs = comment(&if description.is_empty() {
-            format!("The kind `{kind}`.")
+            format!("The `{kind}` resource.")
         } else {
             description.clone()
         });

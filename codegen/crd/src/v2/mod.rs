@@ -106,7 +106,7 @@ impl<'m> Tree<'m> {
                 let Some(Leaf { resource, group, version, .. }) = leaves.first() else { continue };
                 versions.push_str(&format!("pub mod {version};\n"));
                 let title = format!(
-                    "Kinds of `{}/{}`.",
+                    "Resource kinds in `{}/{}`.",
                     resource.copied.definition.group, resource.version.name
                 );
                 let mut text = print::file_head(&title, header);
@@ -121,7 +121,7 @@ impl<'m> Tree<'m> {
             }
             files.extend(of_group.first().map(|Leaf { resource, group, .. }| {
                 let title =
-                    format!("Versions of the group `{}`.", resource.copied.definition.group);
+                    format!("Versions of the `{}` API group.", resource.copied.definition.group);
                 File {
                     path: format!("{group}.rs"),
                     text: print::file_head(&title, header) + print::STYLE_ALLOWANCE + &versions,

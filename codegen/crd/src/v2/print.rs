@@ -15,7 +15,7 @@ use crate::schema::Schema;
 /// Allows the lints that kinds such as `New` and `V1` trigger, for a whole group's module.
 /// Naming them would conflict with a `forbid` in a crate that includes the module.
 pub(super) const STYLE_ALLOWANCE: &str =
-    "#![cfg_attr(clippy, allow(warnings, reason = \"the contract decides the names\"))]\n\n";
+    "#![cfg_attr(clippy, allow(warnings, reason = \"names come from the contract\"))]\n\n";
 
 pub(super) fn file_head(title: &str, header: &str) -> String {
     format!("//! {title}\n//!\n//! {header}\n\n#![cfg_attr(rustfmt, rustfmt_skip)]\n\n")
@@ -54,7 +54,10 @@ pub(super) fn module(resource: Resource<'_>, name: &str, runtime: TargetRuntime)
         raw(&checks::text(&resource.version.schema))
     ));
 
-    let title = format!("The kind `{kind}` of `{group}/{}`, and its types.", resource.version.name);
+    let title = format!(
+        "The `{kind}` resource in `{group}/{}`, and its related types.",
+        resource.version.name
+    );
     let mut text = file_head(&title, &resource.copied.header);
     if printer.imports.remove("BTreeMap") {
         text.push_str("use std::collections::BTreeMap;\n\n");
@@ -76,7 +79,7 @@ impl Printer<'_> {
         let Definition { group, kind, plural, scope, .. } = copied.definition;
         let description = &version.schema.description;
         let mut docs = if description.is_empty() {
-            format!("The kind `{kind}`.")
+            format!("The `{kind}` resource.")
         } else {
             description.clone()
         };

@@ -54,17 +54,17 @@ fn places(contract: &Contract) -> Vec<(Type, String)> {
         let name = &operation.names.wire;
         let mut add = |media: &[Media], place: &str| {
             let values = media.iter().filter_map(value_of);
-            places.extend(values.map(|ty| (ty.clone(), format!("the body of {place} `{name}`"))));
+            places.extend(values.map(|ty| (ty.clone(), format!("the `{name}` {place} body"))));
         };
-        add(operation.body.as_ref().map_or(&[], |body| &body.media), "a request to");
-        operation.responses.iter().for_each(|response| add(&response.media, "a response of"));
+        add(operation.body.as_ref().map_or(&[], |body| &body.media), "request");
+        operation.responses.iter().for_each(|response| add(&response.media, "response"));
         for case in &operation.errors {
             if let ErrorKind::Codeless { media, .. } = &case.kind {
-                add(media, "an error of");
+                add(media, "error");
             }
         }
         for parameter in &operation.parameters {
-            let place = format!("the parameter `{}` of `{name}`", parameter.name.wire);
+            let place = format!("the `{}` parameter of `{name}`", parameter.name.wire);
             places.push((parameter.ty.clone(), place));
         }
     }
@@ -73,7 +73,7 @@ fn places(contract: &Contract) -> Vec<(Type, String)> {
         let name = &definition.name.rust;
         match &definition.shape {
             Shape::Object(object) => places.extend(object.members.iter().map(|member| {
-                (member.ty.clone(), format!("the property `{}` of `{name}`", member.name.wire))
+                (member.ty.clone(), format!("the `{}` property of `{name}`", member.name.wire))
             })),
             Shape::Alias(ty @ (Type::Array(_) | Type::Map(_))) | Shape::Newtype(ty) => {
                 places.push((ty.clone(), format!("`{name}`")));
@@ -87,8 +87,8 @@ fn places(contract: &Contract) -> Vec<(Type, String)> {
 fn locate(ty: &Type, place: &str, types: &mut Types) {
     match ty {
         Type::Nullable(inner) => locate(inner, place, types),
-        Type::Array(array) => locate(&array.items, &format!("an item of {place}"), types),
-        Type::Map(map) => locate(&map.values, &format!("a value of {place}"), types),
+        Type::Array(array) => locate(&array.items, &format!("each item in {place}"), types),
+        Type::Map(map) => locate(&map.values, &format!("each value in {place}"), types),
         Type::Named(id) | Type::Boxed(id) => {
             let definition = types.get_mut(*id);
             if !definition.has_name() && definition.docs == Docs::default() {

@@ -64,7 +64,7 @@ fn print_method(
     }
     // In a script without case, a parameter can have the same name as a variant of its enum.
     if inputs.iter().any(|input| input.is_required && !input.field.is_ascii()) {
-        sheet.line("#[allow(bindings_with_variant_name, reason = \"the contract decides\")]");
+        sheet.line("#[allow(bindings_with_variant_name, reason = \"depends on the contract\")]");
     }
     // Only the operations that a program calls get machine code then.
     sheet.line("#[inline]");
@@ -129,7 +129,7 @@ fn print_call_type(
     sheet.blank();
     sheet.open("call! {");
     sheet.docs(&Paragraphs::sentence(format!(
-        "Call of `{}`. It is sent when it is awaited, and gives `{}`.",
+        "A call to `{}`. Awaiting it sends the request and returns `{}` on success.",
         names.wire, output.ty
     )));
     sheet.line(format!("pub struct {} for {client}:", call_name(operation)));

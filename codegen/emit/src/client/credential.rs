@@ -10,7 +10,7 @@ use crate::print::docs::Paragraphs;
 use crate::print::literal::{list, string};
 use crate::scope::Scope;
 
-const OAUTH2: &str = "With the feature `oauth2`, `token` can be an `OAuth2`, which requests \
+const OAUTH2: &str = "With the `oauth2` feature, `token` can also be an `OAuth2`, which fetches \
                       tokens as the document specifies.";
 
 /// Prints the method `name`. The sentence `selection` says when the credential is sent.
@@ -47,7 +47,7 @@ pub(super) fn print_credential_method(
         }
     };
     let ty = scope.import("counterpart::client::Credential");
-    let lead = format!("Sets the credentials of the security scheme `{}`.", scheme.name.wire);
+    let lead = format!("Sets the credentials for the `{}` security scheme.", scheme.name.wire);
     let docs = Paragraphs::sentence(lead).and(selection).and_docs(&scheme.docs);
     sheet.blank();
     sheet.docs(&if has_flows { docs.and(OAUTH2) } else { docs });

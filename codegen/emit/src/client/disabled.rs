@@ -18,13 +18,14 @@ use crate::scope::Scope;
 
 /// `client/disabled.rs`
 pub(super) fn disabled_file(modules: &Modules<'_>) -> File {
-    let lead = "Methods that name the missing feature when a program calls them.";
+    let lead = "Placeholders for disabled operations, so that the compiler can name the missing \
+                feature.";
     let mut sheet = Sheet::default();
     sheet.file_docs(&Paragraphs::sentence(lead).and_line(modules.header));
 
     let mut scope = Scope::beside_types(modules.contract, BTreeSet::new());
     for group in modules.groups() {
-        let message = format!("this operation needs the feature {}", group.condition.in_words());
+        let message = format!("this operation requires the {} feature", group.condition.in_words());
         sheet.blank();
         sheet.line(format!("#[cfg(not({}))]", group.condition.predicate()));
         sheet.open("counterpart::disabled_operations! {");

@@ -40,14 +40,14 @@ impl<'c> List<'c> {
         let items = scope.import("counterpart::client::ListItems");
         let pages = scope.import("counterpart::client::ListPages");
         let methods = [
-            ("items", "the items of all pages", format!("{items}<{item}, {}>", names.error)),
+            ("items", "the items from every page", format!("{items}<{item}, {}>", names.error)),
             ("pages", "all pages", format!("{pages}<{}, {item}, {}>", names.response, names.error)),
         ];
 
         for (name, streamed, returned) in methods {
             sheet.blank();
             sheet.docs(&Paragraphs::sentence(format!(
-                "Streams {streamed}, beginning with the page that this call asks for."
+                "Streams {streamed}, starting at the page that this call requests."
             )));
             sheet.line("#[inline]");
             sheet.open(format!("pub fn {name}(self) -> {returned} {{"));

@@ -17,14 +17,14 @@ pub(super) fn method_docs(
 ) -> Paragraphs {
     let mut docs = operation_docs(operation);
     if let Some(url) = scope.contract.own_url(operation) {
-        docs = docs.and(format!("It has its own server, `{}`.", one_line(&url)));
+        docs = docs.and(format!("This operation has its own server, `{}`.", one_line(&url)));
     }
 
     let item = |input: &Input<'_>| input.docs.clone().with_label(&format!("`{}`", input.field));
     let arguments: Vec<_> = inputs.iter().filter(|input| input.is_required).map(item).collect();
     if !arguments.is_empty() {
         let lead = match request_fields(operation, scope) {
-            Some(fields) => format!("Arguments, in [`{fields}`]:"),
+            Some(fields) => format!("Arguments (passed in [`{fields}`]):"),
             None => "Arguments:".to_owned(),
         };
         docs = docs.and(lead).and_list(arguments);
@@ -32,10 +32,10 @@ pub(super) fn method_docs(
 
     let result = linked_type(&output(operation, scope).ty);
     if operation.errors.is_empty() {
-        docs.and(format!("Gives {result}. The contract documents no errors."))
+        docs.and(format!("Returns {result} on success. This operation has no documented errors."))
     } else {
         docs.and(format!(
-            "Gives {result}. The documented errors are [`{}`].",
+            "Returns {result} on success. See [`{}`] for the documented errors.",
             operation.names.error
         ))
     }

@@ -42,13 +42,15 @@ use crate::print::docs::{Paragraphs, one_line};
 use crate::print::literal::{list, string};
 use crate::scope::Scope;
 
-const SELECTION: &str = "A request has every credential that the `security` of its operation \
-                         names, and all of them if it has no `security`.";
+const SELECTION: &str = "Each request includes every credential listed in its operation's \
+                         `security`. If the operation doesn't declare `security`, all credentials \
+                         are sent.";
 
 /// `client.rs`, and a file with the operations of each part if there are many.
 pub(crate) fn client_files(contract: &Contract, modules: &Modules<'_>) -> Vec<File> {
-    let docs = Paragraphs::sentence(format!("Client of the contract `{}`.", contract.name.wire))
-        .and_line(modules.header);
+    let docs =
+        Paragraphs::sentence(format!("The client for the `{}` contract.", contract.name.wire))
+            .and_line(modules.header);
     let has_calls = modules.interface.has(Difference::OwnedCalls);
     let mut scope = client_scope("Client", modules);
     let mut sheet = Sheet::default();
@@ -90,7 +92,8 @@ pub(crate) fn sender_file(modules: &Modules<'_>) -> File {
     } else {
         legacy::print_sender(contract, &mut scope, &mut sheet);
     }
-    let docs = Paragraphs::sentence("Sender of webhooks and callbacks.").and_line(modules.header);
+    let docs = Paragraphs::sentence("A client that sends webhooks and callbacks.")
+        .and_line(modules.header);
     File { path: "sender.rs".to_owned(), text: scope.file_text(&docs, sheet) }
 }
 
@@ -120,7 +123,10 @@ fn print_part(part: &Part<'_, '_>, root: &str, scope: &mut Scope<'_>, sheet: &mu
     scope.glob(&format!("{root}::operations"));
     sheet.blank();
     if let Some(condition) = part.condition {
-        sheet.docs(&Paragraphs::sentence(format!("With the feature {}:", condition.in_words())));
+        sheet.docs(&Paragraphs::sentence(format!(
+            "These methods require the {} feature.",
+            condition.in_words()
+        )));
     }
     call::print_operations("Client", part.operations, scope, sheet);
     if scope.names().next().is_some() {
@@ -132,19 +138,21 @@ fn print_client(modules: &Modules<'_>, scope: &mut Scope<'_>, sheet: &mut Sheet)
     let contract = modules.contract;
     sheet.blank();
     if !modules.has_features() {
-        sheet.line("#[allow(unused_imports, reason = \"a program may not need to name it\")]");
+        sheet.line("#[allow(unused_imports, reason = \"may be unused\")]");
     }
     sheet.line("pub use counterpart::client::Error;");
 
     let constants = servers::constants(contract);
     let kind = if modules.is_tolerant { "tolerant " } else { "" };
     let mut docs = Paragraphs::sentence(format!(
-        "Creates a {kind}client. `server` is the base URL, or a transport such as a service in \
-         the same process."
+        "Creates a {kind}client. `server` is either a base URL or a transport, such as an \
+         in-process service."
     ));
     if !constants.is_empty() {
         let rules = servers::selection("server", contract);
-        docs = docs.and(format!("For a URL, it also uses the servers of operations. {rules}"));
+        docs = docs.and(format!(
+            "If you pass a URL, the client also uses operation-specific servers. {rules}"
+        ));
     }
     let parameter = format!("server: impl {}", scope.import("counterpart::client::IntoTransport"));
     let main = string(&contract.main_url());
@@ -180,7 +188,7 @@ fn print_sender(contract: &Contract, scope: &mut Scope<'_>, sheet: &mut Sheet) {
     sheet.blank();
     sheet.open("impl Sender {");
     sheet.docs(&Paragraphs::sentence(
-        "Creates a sender for the URL of `subscriber`, which also signs the requests.",
+        "Creates a sender for `subscriber`, which provides the URL and signs each request.",
     ));
     sheet.open(format!("pub fn new(subscriber: {subscriber}) -> Self {{"));
     sheet.line(r#"Self(counterpart::client::Client::for_server(subscriber, "", &[]))"#);
@@ -194,13 +202,13 @@ fn print_sender(contract: &Contract, scope: &mut Scope<'_>, sheet: &mut Sheet) {
         scope.module("super", "types");
     }
 
-    let docs = Paragraphs::sentence("Sends webhooks and callbacks to one URL.");
+    let docs = Paragraphs::sentence("Sends webhooks and callbacks to a single URL.");
     print_declaration("Sender", &docs, sheet);
 }
 
 fn client_docs(contract: &Contract) -> Paragraphs {
     let title = Docs {
-        summary: Some(format!("Client of {}.", one_line(&contract.title))),
+        summary: Some(format!("A client for {}.", one_line(&contract.title))),
         description: None,
     };
     Paragraphs::of(&contract.docs).or(&title)
@@ -237,7 +245,8 @@ fn print_constructor(
     if modules.is_published {
         scope.module(&modules.root(1), "version");
         sheet.docs(&docs.and(format!(
-            "`version` is the one that the calling code was written for: `version::{}`.",
+            "`version` is the contract version that your code was written for. The current version \
+             is `version::{}`.",
             contract.version.rust
         )));
         sheet.open(format!("pub fn new({parameter}, version: impl version::Current) -> Self {{"));

@@ -21,7 +21,7 @@ pub(super) fn print_constants(constants: &[Constant], scope: &mut Scope<'_>, she
         let server = scope.import("counterpart::client::OperationServer");
         sheet.blank();
         sheet.docs(&Paragraphs::sentence(format!(
-            "The server `{}`, which some operations have.",
+            "The operation-specific server at `{}`.",
             one_line(url)
         )));
         sheet.code(format!("pub const {name}: {server} = {server}::new({});", string(url)));
@@ -32,8 +32,8 @@ pub(super) fn print_constants(constants: &[Constant], scope: &mut Scope<'_>, she
 pub(super) fn print_setter(name: &str, scope: &mut Scope<'_>, sheet: &mut Sheet) {
     let server = scope.import("counterpart::client::OperationServer");
     let transport = scope.import("counterpart::client::Transport");
-    let lead = "Sends the operations of `server` over `transport`, with the options and \
-                credentials of this client.";
+    let lead = "Uses `transport` for the operations hosted on `server`. This client's options and \
+                credentials still apply.";
     sheet.blank();
     sheet.docs(&Paragraphs::sentence(lead));
     sheet.line("#[must_use]");
@@ -55,8 +55,7 @@ pub(super) fn selection(argument: &str, contract: &Contract) -> String {
     let hosts = if main.contains("://") {
         format!("Absolute URLs are only used if `{argument}` is `{}`.", one_line(&main))
     } else {
-        "Absolute URLs are not used, since the contract names no host that they belong to."
-            .to_owned()
+        "Absolute URLs are ignored, because the contract doesn't specify a main host.".to_owned()
     };
     format!(
         "Relative URLs are resolved against `{argument}`. {hosts} All other requests go to \

@@ -48,7 +48,7 @@ impl<'c> Work<'c> {
         let poll = &self.poll.names;
         sheet.blank();
         sheet.docs(&Paragraphs::sentence(format!(
-            "Makes the call, and then polls `{}` until the work has ended.",
+            "Sends the request, then polls `{}` until the operation finishes.",
             poll.wire
         )));
         sheet.open(format!("pub fn wait(self) -> {wait}<{start}, {}> {{", poll.request));

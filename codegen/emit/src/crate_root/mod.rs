@@ -42,7 +42,7 @@ impl RootAttributes {
     fn text(self, package: &str, root: &File) -> String {
         let mut text = self.recursion_limit.map(|limit| format!("{limit}\n")).unwrap_or_default();
         let mut allow = |lints: &str, source: &str| {
-            text += &format!("#![allow({lints}, reason = \"the {source} decides the names\")]\n");
+            text += &format!("#![allow({lints}, reason = \"names come from the {source}\")]\n");
         };
         if self.has_non_ascii_names {
             allow(UNICODE_LINTS, "contract");

@@ -46,10 +46,12 @@ pub(crate) fn declare_any_problem(name: &str, root: &str, scope: &mut Scope<'_>)
     let mut attributes = traits::derives("Clone, PartialEq", media, scope);
     attributes.push("#[non_exhaustive]".to_owned());
 
-    let docs = Paragraphs::sentence("The errors of all operations, as the result of `map_error`.");
+    let docs = Paragraphs::sentence(
+        "An error from any operation. Return this from the function you pass to `map_error`.",
+    );
     Declaration {
         keyword: "problems",
-        docs: docs.and("An operation sends only the body and the header fields that it declares."),
+        docs: docs.and("Each operation only sends the body and headers that it declares."),
         attributes,
         head: format!("pub enum {name}"),
         entries: Some(entries),

@@ -68,7 +68,7 @@ fn declare_choice(
     }
     Declaration {
         keyword: "bodies",
-        docs: Paragraphs::sentence("A body in one of several media types."),
+        docs: Paragraphs::sentence("A body that can use one of several media types."),
         attributes: traits::derives("Clone, PartialEq", media, scope),
         head: format!("pub enum {choice}"),
         entries: Some(entries),
@@ -80,7 +80,7 @@ fn declare_multipart(name: &str, parts: &[Part], scope: &mut Scope<'_>) -> Decla
     let entries: Vec<Entry> = parts.iter().map(|part| self::part(part, scope)).collect();
     let mut declaration = Declaration {
         keyword: "multipart",
-        docs: Paragraphs::sentence("Parts of a multipart body."),
+        docs: Paragraphs::sentence("The parts of a multipart body."),
         head: format!("pub struct {name}"),
         ..Declaration::default()
     };

@@ -124,7 +124,10 @@ fn add_status_variants(contract: &Contract, variants: &mut Variants) {
         let wanted = status::runtime_type(status).unwrap_or_else(|| name_in_operation.to_owned());
         let name = with_suffix(&wanted, "WithoutCode", |name| variants.contains_key(name));
         let variant = Variant {
-            docs: Paragraphs::sentence(format!("`{}`, without a code.", status::sentence(status))),
+            docs: Paragraphs::sentence(format!(
+                "A `{}` response without an error code.",
+                status::sentence(status)
+            )),
             condition: None,
             declaration: name.clone(),
             entry: format!("{name} = {}", status::literal(status)),

@@ -42,7 +42,7 @@ use rivals::Rivals;
 
 /// `operations.rs`, and a file for each part if there are many operations.
 pub(crate) fn operation_files(contract: &Contract, modules: &Modules<'_>) -> Vec<File> {
-    let lead = "Requests, responses and errors of the operations of contract `{}`.";
+    let lead = "Request, response and error types for the `{}` contract.";
     let rivals = Rivals::new(contract);
     let mut files = modules.files("operations", lead, main_types, |part, root| {
         let declared: BTreeSet<&str> =

@@ -72,7 +72,9 @@ pub(super) fn parameter_docs(parameter: &Parameter, scope: &Scope<'_>) -> Paragr
     let docs = with_limits(docs, &parameter.ty, &parameter.presence, scope);
     let docs = match parameter.segments.as_deref() {
         None => docs,
-        Some("**") => docs.and("The value may have several segments, whose slashes are kept."),
+        Some("**") => {
+            docs.and("The value can span multiple path segments, so slashes are preserved.")
+        }
         Some(pattern) => docs.and(format!("The value has the form `{pattern}`.")),
     };
     if parameter.deprecated { docs.and("Deprecated.") } else { docs }

@@ -17,7 +17,7 @@ pub(super) fn declare_audit_context(
     Some(Declaration {
         keyword: "object",
         docs: Paragraphs::sentence(format!(
-            "Context of `{}` records about `{}`.",
+            "The context for `{}` audit records from `{}`.",
             audit.relation, operation.names.wire
         )),
         head: format!("pub struct {}, closed", audit_context_name(operation)),

@@ -49,7 +49,7 @@ pub(crate) fn problem_files(contract: &Contract, root: &str, around: Around<'_>)
 
 fn file_docs(contract: &Contract, around: Around<'_>) -> Paragraphs {
     let lead =
-        format!("Problems of the contract `{}`: a type for each error code.", contract.name.wire);
+        format!("One problem type for each error code in the `{}` contract.", contract.name.wire);
     Paragraphs::sentence(lead).and_line(around.header)
 }
 

@@ -39,7 +39,7 @@ pub(super) fn print_because(problem: &Problem, scope: &mut Scope<'_>, sheet: &mu
             _ if *field == sentence.name.rust => format!("{field}: {text}"),
             _ if *presence != Presence::Required => format!("{field}: None"),
             Some(FaultSource::Literal(value)) => {
-                filled.push(format!("{} with {}", code(&name.wire), code(&value.to_json())));
+                filled.push(format!("{} to {}", code(&name.wire), code(&value.to_json())));
                 let (ty, value) = typed_value(value, ty, scope);
                 format!("{field}: {value}{}", if ty == "&str" { ".to_owned()" } else { "" })
             }
@@ -63,9 +63,9 @@ pub(super) fn print_because(problem: &Problem, scope: &mut Scope<'_>, sheet: &mu
     let name =
         with_suffix("because", "_", |name| fields_of(problem).any(|one| one.name.rust == name));
 
-    let mut docs = Paragraphs::sentence("Creates the problem from an explanation for the caller.");
+    let mut docs = Paragraphs::sentence("Creates the problem with an explanation for the caller.");
     if !filled.is_empty() {
-        docs = docs.and(format!("It fills these required properties: {}.", filled.join(", ")));
+        docs = docs.and(format!("Also sets these required properties: {}.", filled.join(", ")));
     }
 
     sheet.blank();

@@ -33,7 +33,7 @@ pub(super) fn declare_errors(operation: &Operation, scope: &mut Scope<'_>) -> Ve
     });
     let mut attributes = traits::derives("Clone, PartialEq", media, scope);
     attributes.extend(scope.non_exhaustive());
-    let docs = Paragraphs::sentence(format!("Errors of `{}`.", names.wire));
+    let docs = Paragraphs::sentence(format!("The documented errors for `{}`.", names.wire));
     let call = Declaration { keyword: "problems", clauses, ..Declaration::default() };
     if !scope.interface.has(Difference::PlainErrorEnums) {
         let head = format!("pub enum {}{by}", names.error);
@@ -53,7 +53,7 @@ pub(super) fn declare_errors(operation: &Operation, scope: &mut Scope<'_>) -> Ve
 }
 
 /// Clippy finds variants too large or too much alike.
-const VARIANTS_ALLOWANCE: &str = "#[allow(clippy::all, reason = \"the contract decides\")]";
+const VARIANTS_ALLOWANCE: &str = "#[allow(clippy::all, reason = \"depends on the contract\")]";
 
 /// The variant as plain Rust, without its status, its code and its place in the message.
 fn plain_variant((case, entry): (&ErrorCase, &Entry)) -> Entry {

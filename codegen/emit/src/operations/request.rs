@@ -37,7 +37,7 @@ pub(super) fn declare_request(
     let constructor = constructor(&entries, request_fields(operation, scope), order, scope);
     Declaration {
         keyword: "request",
-        docs: Paragraphs::sentence(format!("Request of `{}`.", names.wire)),
+        docs: Paragraphs::sentence(format!("The request type for `{}`.", names.wire)),
         attributes,
         head: format!(
             "pub struct {}: {} {path}{security}",

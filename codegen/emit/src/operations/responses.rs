@@ -16,7 +16,7 @@ pub(super) fn declare_responses(operation: &Operation, scope: &mut Scope<'_>) ->
         return Declaration {
             keyword: "passed_response",
             docs: Paragraphs::sentence(format!(
-                "Response of the pass-through operation `{}`.",
+                "The response from the `{}` pass-through operation.",
                 names.wire
             )),
             head: format!("pub enum {}", names.response),
@@ -30,7 +30,7 @@ pub(super) fn declare_responses(operation: &Operation, scope: &mut Scope<'_>) ->
         .collect();
     Declaration {
         keyword: "responses",
-        docs: Paragraphs::sentence(format!("Successful responses of `{}`.", names.wire)),
+        docs: Paragraphs::sentence(format!("A successful response from `{}`.", names.wire)),
         attributes: traits::derives(
             "Clone, PartialEq",
             operation.responses.iter().flat_map(|one| &one.media),

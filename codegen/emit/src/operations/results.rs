@@ -39,9 +39,13 @@ pub(super) fn print_result(
     }
 
     let names = &operation.names;
-    let mut docs = Paragraphs::sentence(format!("Result of the handler of `{}`.", names.wire));
+    let mut docs =
+        Paragraphs::sentence(format!("The return type of the `{}` handler.", names.wire));
     let success = if let Some(response) = plain_success(operation, scope.interface) {
-        docs = docs.and(format!("`Ok` is the response `{}`.", status::sentence(response.status)));
+        docs = docs.and(format!(
+            "Returning `Ok` sends a `{}` response.",
+            status::sentence(response.status)
+        ));
         let stem = format!("{}{}", names.stem, response.rust);
         let body = content::body_type(&response.media, response.choice.as_ref(), &stem, scope);
         body.unwrap_or_else(|| "()".to_owned())

@@ -60,7 +60,7 @@ pub(crate) fn inputs<'c>(operation: &'c Operation, scope: &mut Scope<'_>) -> Vec
         inputs.push(Input {
             field: &body.field,
             ty: ty.unwrap_or_else(|| "()".to_owned()),
-            docs: Paragraphs::of_or(&body.docs, "The body of the request."),
+            docs: Paragraphs::of_or(&body.docs, "The request body."),
             is_required: body.required,
             is_deprecated: false,
             is_unchecked: operation.policy.defer_constraints,

@@ -96,7 +96,7 @@ fn checker(types: &Types, id: TypeId) -> Definition {
 
     let mut checker = original.clone();
     checker.name.rust = with_suffix(&name, "Check", |name| taken.contains(name));
-    let summary = format!("Checks values before they are converted to `{}`.", original.name.rust);
+    let summary = format!("Validates values before they're converted to `{}`.", original.name.rust);
     checker.docs = Docs { summary: Some(summary), description: None };
     checker.choices = Choices::default();
     if let Shape::Alias(ty) = checker.shape {

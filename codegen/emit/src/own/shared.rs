@@ -95,7 +95,7 @@ pub(crate) fn print_import(import: &Import, local_name: &str, sheet: &mut Sheet)
          `interface`, `enums` and `formats`"
     );
     sheet.blank();
-    sheet.line("#[allow(unused_imports, reason = \"a program need not use every type\")]");
+    sheet.line("#[allow(unused_imports, reason = \"some types may be unused\")]");
     sheet.line(format!("pub use {module}::types::{name}{renaming};"));
     sheet.line("const _: () = assert!(");
     sheet
@@ -106,16 +106,15 @@ pub(crate) fn print_import(import: &Import, local_name: &str, sheet: &mut Sheet)
 
 /// `fingerprints.rs` of a crate that is generated from a file of schemas.
 pub(crate) fn fingerprints_file(contract: &Contract, around: Around<'_>) -> File {
-    let lead = "Crates that use these types check with these numbers that they expect the same \
-                declarations.";
+    let lead = "Fingerprints that let dependent crates check that these types match what they \
+                expect.";
     let mut sheet = Sheet::default();
     sheet.file_docs(&Paragraphs::sentence(lead).and_line(around.header));
     sheet.line("#![doc(hidden)]");
     // Where the root allows unused code, clippy would report the repetition.
     let dead_code = if around.interface.has(Difference::UnusedCode) { "" } else { "dead_code, " };
     sheet.line(format!(
-        "#![allow({dead_code}non_upper_case_globals, reason = \"each type has a constant of its \
-         name\")]"
+        "#![allow({dead_code}non_upper_case_globals, reason = \"constants are named after types\")]"
     ));
     sheet.blank();
     let mut fingerprints = Fingerprints::new(contract, around.interface, around.enums);

@@ -52,7 +52,8 @@ impl Sheet {
     /// with the trait's signature, with which an ordinary body does not compile.
     pub(crate) fn trait_docs(&mut self, docs: Paragraphs) {
         self.docs(&docs.and(
-            "Where a method returns `impl Future<Output = T>`, write an `async fn` that returns `T`.",
+            "Methods that return `impl Future<Output = T>` can be implemented as an `async fn` \
+                 that returns `T`.",
         ));
     }
 
@@ -71,7 +72,8 @@ impl Sheet {
     /// module `version`.
     pub(crate) fn required_version(&mut self, current: &str, bound: &str) {
         self.docs(&Paragraphs::sentence(format!(
-            "The version that the handlers are written for: `version::{current}`."
+            "The contract version that these handlers were written for. The current version is \
+             `version::{current}`."
         )));
         self.line(format!("type Implements: version::{bound};"));
 

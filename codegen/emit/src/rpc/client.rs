@@ -10,7 +10,8 @@ use crate::print::docs::Paragraphs;
 use crate::print::uses::Uses;
 
 pub(super) fn client_file(input: Input<'_>, folder: &ServiceFolder<'_>) -> File {
-    let mut sheet = sheet(input, &format!("Client of the service `{}`.", folder.service.name.wire));
+    let mut sheet =
+        sheet(input, &format!("The client for the `{}` service.", folder.service.name.wire));
     print_uses(input, folder, &mut sheet);
     print_client(input, folder, &mut sheet);
     folder.file(input, "client.rs", sheet)
@@ -49,7 +50,7 @@ fn print_client(input: Input<'_>, folder: &ServiceFolder<'_>, sheet: &mut Sheet)
         service.transport
     ));
     sheet.blank();
-    sheet.docs(&Paragraphs::sentence(format!("Calls the methods of `{}`.", service.name.wire)));
+    sheet.docs(&Paragraphs::sentence(format!("A client for the `{}` service.", service.name.wire)));
     sheet.line("#[derive(Debug, Clone)]");
     sheet.open("pub struct Client<T = Channel> {");
     sheet.line("transport: Tonic<T>,");
@@ -59,7 +60,7 @@ fn print_client(input: Input<'_>, folder: &ServiceFolder<'_>, sheet: &mut Sheet)
     sheet.open("impl Client {");
     open_constructor(
         input,
-        "Creates a client that sends its requests over `channel`.",
+        "Creates a client that sends requests over `channel`.",
         "new(channel: Channel",
         sheet,
     );
@@ -72,13 +73,15 @@ fn print_client(input: Input<'_>, folder: &ServiceFolder<'_>, sheet: &mut Sheet)
     sheet.close("}");
     sheet.blank();
     sheet.open("impl<T: counterpart_grpc::standard::Transport> Client<T> {");
-    let docs = "Uses the client of tonic in the module `transport`, with its interceptors, \
+    let docs = "Wraps a tonic client from the `transport` module, keeping its interceptors, \
                 layers, compression and limits.";
     open_constructor(input, docs, "from_tonic_client(transport: Tonic<T>", sheet);
     sheet.line("Self { transport, timeout: None }");
     sheet.close("}");
     sheet.blank();
-    sheet.docs(&Paragraphs::sentence("Replaces the deadlines that the contract sets."));
+    sheet.docs(&Paragraphs::sentence(
+        "Returns a client that uses `timeout` instead of the contract's deadlines.",
+    ));
     sheet.line("#[must_use]");
     sheet.open("pub fn with_timeout(&self, timeout: Duration) -> Self {");
     sheet.line("Self { transport: Clone::clone(&self.transport), timeout: Some(timeout) }");
@@ -93,7 +96,8 @@ fn open_constructor(input: Input<'_>, docs: &str, head: &str, sheet: &mut Sheet)
     if input.options.evolution.is_some() {
         let current = &input.contract.version.rust;
         sheet.docs(&docs.and(format!(
-            "`version` is the one that the calling code was written for: `version::{current}`."
+            "`version` is the contract version that your code was written for. The current version \
+             is `version::{current}`."
         )));
         sheet.open(format!("pub fn {head}, version: impl version::Current) -> Self {{"));
         sheet.line("drop(version);");

@@ -24,8 +24,8 @@ pub(super) fn descriptors_file(
 ) -> File {
     let mut sheet = sheet(input, "The compiled protos.");
     sheet.docs(&Paragraphs::sentence(
-        "An encoded `google.protobuf.FileDescriptorSet` of the protos and their imports, as \
-         server reflection needs it.",
+        "The protos and their imports, encoded as a `google.protobuf.FileDescriptorSet` for server \
+         reflection.",
     ));
     print_descriptor_set("pub const", set, &mut sheet);
     if serves_rest(input) {
@@ -106,7 +106,7 @@ fn print_bindings(input: Input<'_>, interface: Interface, sheet: &mut Sheet) {
     };
     sheet.blank();
     sheet.docs(&Paragraphs::sentence(
-        "The routes of the services, by their options `google.api.http`.",
+        "The services' REST routes, based on their `google.api.http` options.",
     ));
     sheet.open(
         "pub const REST_BINDINGS: counterpart_grpc::RestBindings = \

@@ -12,7 +12,7 @@ use crate::print::Sheet;
 use crate::print::docs::{Paragraphs, abridged};
 
 pub(super) fn error_file(input: Input<'_>, folder: &ServiceFolder<'_>) -> File {
-    let mut sheet = sheet(input, "Errors of each method.");
+    let mut sheet = sheet(input, "Error types for each method.");
     folder.print_uses(&["method", "problem"], &["types"], &mut sheet);
     for method in &folder.service.methods {
         print_error(folder.service, method, &mut sheet);
@@ -29,7 +29,7 @@ fn print_error(service: &Service, method: &Method, sheet: &mut Sheet) {
     let detail = rust_type::message(&service.problems.detail.message);
     sheet.blank();
     sheet.open("counterpart_grpc::errors! {");
-    sheet.docs(&Paragraphs::sentence(format!("Errors of `{}`.", method.name.wire)));
+    sheet.docs(&Paragraphs::sentence(format!("The declared errors for `{}`.", method.name.wire)));
     sheet.open(format!("{name}Error of method::{rpc}, {detail} {{"));
     for code in service.codes(method) {
         let variant = &code.name.rust;

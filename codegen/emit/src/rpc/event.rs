@@ -17,7 +17,8 @@ pub(super) fn event_file(input: Input<'_>, folder: &ServiceFolder<'_>) -> Option
     if all.is_empty() {
         return None;
     }
-    let mut sheet = sheet(input, "Events of long operations, and types that send them.");
+    let mut sheet =
+        sheet(input, "Events from long-running operations, and the types that send them.");
     folder.print_uses(&[], &["types"], &mut sheet);
     for events in all.iter().filter(|events| !is_declared_before(input, folder, events)) {
         print_shape(input, events, &mut sheet);
@@ -69,14 +70,17 @@ fn print_sender(input: Input<'_>, events: &Events, sheet: &mut Sheet) {
     let sender = &events.sender;
     let message = rust_type::message(&events.message);
     let docs = format!(
-        "Sends events of `{}`. The last one is sent when the handler returns.",
+        "Sends events for `{}`. The final event is sent when the handler returns.",
         short(events)
     );
     sheet.docs(&Paragraphs::sentence(docs));
     sheet.open(format!("{sender} of {message}, types::{} {{", events.kind));
     for variant in &events.variants {
         let ty = rust_type::event(input.contract, &events.message.wire, variant);
-        sheet.docs(&Paragraphs::of_or(&variant.docs, format!("Sends `{}`.", variant.name.wire)));
+        sheet.docs(&Paragraphs::of_or(
+            &variant.docs,
+            format!("Sends the `{}` event.", variant.name.wire),
+        ));
         sheet.line(format!("{} {}({ty}),", variant.name.rust, variant.variant));
     }
     sheet.close("}");

@@ -10,7 +10,7 @@ use crate::print::docs::Paragraphs;
 use crate::print::literal::string;
 
 pub(super) fn method_file(input: Input<'_>, folder: &ServiceFolder<'_>) -> File {
-    let mut sheet = sheet(input, "Deadline, effect and error codes of each method.");
+    let mut sheet = sheet(input, "Each method's deadline, effect and error codes.");
     folder.print_uses(&["code"], &[], &mut sheet);
     sheet.open("counterpart_grpc::methods! {");
     let service = string(&folder.service.name.wire);

@@ -15,7 +15,7 @@ pub fn page(contract: &Contract) -> String {
         }
         let (major, minor) = service.protocol;
         lines.push(format!(
-            "Protocol {major}.{minor}. Errors have the domain `{}`.",
+            "Protocol version {major}.{minor}. Errors use the `{}` domain.",
             service.problems.domain
         ));
         lines.extend([
@@ -81,11 +81,11 @@ fn operations(service: &Service) -> String {
 fn kind(input: &Input, output: &Output) -> &'static str {
     match (input, output) {
         (Input::One(_), Output::One(_)) => "unary",
-        (Input::One(_), Output::Stream(_)) => "stream out",
+        (Input::One(_), Output::Stream(_)) => "server streaming",
         (Input::One(_), Output::Events(_)) => "events",
-        (Input::Stream(_), Output::One(_)) => "stream in",
-        (Input::Stream(_), Output::Stream(_)) => "both ways",
-        (Input::Stream(_), Output::Events(_)) => "stream in, events",
+        (Input::Stream(_), Output::One(_)) => "client streaming",
+        (Input::Stream(_), Output::Stream(_)) => "bidirectional streaming",
+        (Input::Stream(_), Output::Events(_)) => "client streaming, events",
     }
 }
 

@@ -11,7 +11,7 @@ use crate::print::docs::Paragraphs;
 use crate::print::literal::string;
 
 pub(super) fn problem_file(input: Input<'_>, folder: &ServiceFolder<'_>) -> File {
-    let mut sheet = sheet(input, "Problems: a type for each error code.");
+    let mut sheet = sheet(input, "One problem type for each error code.");
     folder.print_uses(&["code"], &["types"], &mut sheet);
     let own = &folder.service.problems.detail.message;
     if folder.earlier(input).all(|service| service.problems.detail.message != *own) {

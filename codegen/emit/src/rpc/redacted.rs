@@ -12,7 +12,7 @@ pub(super) fn redacted_file(input: Input<'_>) -> Option<File> {
     if !input.contract.messages.iter().any(has_secret) {
         return None;
     }
-    let mut sheet = sheet(input, "Implementations of `Debug` that hide secret fields.");
+    let mut sheet = sheet(input, "`Debug` implementations that redact secret fields.");
     sheet.line("use super::types;");
     for message in input
         .contract

@@ -16,10 +16,8 @@ pub(super) fn server_file(
     folder: &ServiceFolder<'_>,
     outline: &mut Outline,
 ) -> File {
-    let mut sheet = sheet(
-        input,
-        "The trait of the service, and the adapter that serves an implementation of it.",
-    );
+    let mut sheet =
+        sheet(input, "The service trait, and an adapter that serves your implementation.");
     print_uses(input, folder, &mut sheet);
     print_trait(input, folder, &mut sheet);
     print_adapter(folder, &mut sheet);
@@ -54,7 +52,7 @@ fn print_trait(input: Input<'_>, folder: &ServiceFolder<'_>, sheet: &mut Sheet) 
     let service = folder.service;
     let docs = Paragraphs::of_or(
         &service.docs,
-        format!("Handlers of the methods of `{}`.", service.name.wire),
+        format!("Handlers for the `{}` service.", service.name.wire),
     );
     sheet.open_trait(docs, &service.name.rust);
     if input.options.evolution.is_some() {
@@ -104,7 +102,7 @@ fn print_adapter(folder: &ServiceFolder<'_>, sheet: &mut Sheet) {
     sheet.close("}");
     sheet.blank();
     sheet.docs(&Paragraphs::sentence(
-        "Creates a service for `tonic::transport::Server::add_service`.",
+        "Creates a service that you can pass to `tonic::transport::Server::add_service`.",
     ));
     sheet.open(format!(
         "pub fn {}<S: {name}>(handlers: S) -> {tonic}<{name}Adapter<S>> {{",

@@ -16,13 +16,13 @@ use crate::print::docs::Paragraphs;
 /// crate.
 pub const HANDWRITTEN_MODULE: &str = r"//! Handwritten additions to the generated client.
 
-// This file is yours: the generator has created it, and never changes it.
+// You can edit this file. The generator creates it once and never overwrites it.
 // Add methods with `impl crate::client::Client { … }`.
-// List the crates that you need below `[dependencies]` in `counterpart.toml`.
+// List any crates you need under `[dependencies]` in `counterpart.toml`.
 ";
 
 const ABOUT_FEATURES: &str =
-    "// Code that uses an operation needs its feature: `#[cfg(feature = \"tag-…\")]`.\n";
+    "// Gate code that uses an operation on its feature: `#[cfg(feature = \"tag-…\")]`.\n";
 
 pub(crate) fn handwritten_file(features: Option<&Features>) -> File {
     let more = features.map_or("", |_| ABOUT_FEATURES);

@@ -12,34 +12,33 @@ use crate::options::{File, Options, Package};
 use crate::print::docs::one_line;
 
 const CALLS: &str = "\
-`Client` has a method for each operation, whose arguments are the required inputs.
-It returns a call with a setter for each optional input, and `types` has the schemas.
+`Client` has a method for each operation, which takes the required inputs as arguments.
+Use the setters on the returned call for optional inputs. Schema types are in the `types` module.
 
-- Awaiting the call gives the body of the response, and `.reply()` also its status and header fields.
-- An error has the server's message, and `error.problem()` is the error that the operation documents.
-- A call has up to three attempts after a temporary failure, if that cannot do the work twice.
+- Awaiting a call returns the response body. Use `.reply()` to get the status and headers too.
+- Errors include the server's message. Use `error.problem()` to match on documented errors.
+- Transient failures are retried up to twice, as long as a retry can't duplicate the operation.
 ";
 
-const LISTS: &str =
-    "- The call of a list in pages has `.items()`, a stream over the items of all pages.\n";
+const LISTS: &str = "- For paginated operations, `.items()` streams the items from every page.\n";
 
 const LEGACY_CALLS: &str = "\
 `client::Client` has a method for each operation.
-The module `operations` has their requests, responses and errors, and `types` has the schemas.
-With `.detailed()`, a reply or an error also has the status, the header fields and the body of the response.
+Request, response and error types are in the `operations` module, and schema types are in `types`.
+Use `.detailed()` to include the response's status, headers and body in a reply or an error.
 ";
 
 const FEATURES: &str = "\
 ## Features
 
-| feature | default | adds |
+| Feature | Default | Enables |
 |---|---|---|
-| `reqwest` | yes | `ReqwestTransport`, with HTTPS by rustls |
-| `reqwest-no-tls` | no | the same transport, with the TLS library that your program enables in reqwest |
-| `plain-http` | no | `PlainHttpTransport`, for `http://` only, which compiles faster |
-| `reqwest-middleware` | no | `MiddlewareTransport`, over reqwest-middleware |
+| `reqwest` | yes | `ReqwestTransport`, with HTTPS via rustls |
+| `reqwest-no-tls` | no | The same transport, using the TLS library that you enable in reqwest |
+| `plain-http` | no | `PlainHttpTransport`, which compiles faster but only supports `http://` |
+| `reqwest-middleware` | no | `MiddlewareTransport`, built on reqwest-middleware |
 | `oauth2` | no | `OAuth2`, for client credentials and refresh tokens |
-| `serde` | no | `Serialize` and `Deserialize` for the types of schemas |
+| `serde` | no | `Serialize` and `Deserialize` for schema types |
 ";
 
 pub(crate) fn readme_file(modules: &Modules<'_>, package: &Package, options: &Options) -> File {
@@ -51,9 +50,9 @@ pub(crate) fn readme_file(modules: &Modules<'_>, package: &Package, options: &Op
         text => format!(", version {text}"),
     };
     let mut sections = vec![
-        format!("<!-- {header} To take this file over, delete this line. -->\n"),
+        format!("<!-- {header} To maintain this file yourself, delete this line. -->\n"),
         format!("# {}\n", literal_text(&package.name)),
-        format!("Rust client of {}{version}.\n", literal_text(&contract.title)),
+        format!("Rust client for {}{version}.\n", literal_text(&contract.title)),
     ];
     if let Some(program) = example_program(contract, package, options, interface) {
         let name = one_line(&package.name);
@@ -84,8 +83,7 @@ fn about_calls(contract: &Contract, interface: Interface) -> String {
 }
 
 fn credentials_section(contract: &Contract, interface: Interface) -> String {
-    let head =
-        "## Credentials\n\n| method of the client | operations that name its scheme |\n|---|---|\n";
+    let head = "## Credentials\n\n| Client method | Operations that use it |\n|---|---|\n";
     let rows = contract.schemes.iter().zip(scheme_counts(contract)).map(|(scheme, count)| {
         format!("| `{}` | {count} |\n", credential_setter_name(scheme, contract, interface))
     });
@@ -99,23 +97,23 @@ fn parts_section(features: &Features, contract: &Contract, package: &str) -> Str
     let package = one_line(package);
     let mut lines = vec![
         "## Compile only what you use\n".to_owned(),
-        format!("The default feature `{FULL}` enables all parts of the API."),
-        "A program compiles faster if it names only those that it needs:\n".to_owned(),
+        format!("The default `{FULL}` feature enables the entire API."),
+        "To speed up compilation, enable only the parts you need:\n".to_owned(),
         format!(
             "```sh\ncargo add {package} --no-default-features --features reqwest,{example}\n```\n"
         ),
-        "If one is missing, the compiler names it.\n".to_owned(),
-        "| feature | adds |\n|---|---|".to_owned(),
+        "If you use a disabled part, the compiler tells you which feature to enable.\n".to_owned(),
+        "| Feature | Enables |\n|---|---|".to_owned(),
     ];
 
     lines.extend(features.tags().into_iter().map(|(feature, count)| match count {
-        1 => format!("| `{feature}` | 1 operation, with its types |"),
-        count => format!("| `{feature}` | {count} operations, with their types |"),
+        1 => format!("| `{feature}` | 1 operation and its types |"),
+        count => format!("| `{feature}` | {count} operations and their types |"),
     }));
     if features.has_webhooks() {
-        lines.push(format!("| `{WEBHOOKS}` | the receiver of webhooks, with their types |"));
+        lines.push(format!("| `{WEBHOOKS}` | The webhook receiver and its types |"));
     }
-    lines.push(format!("| `{OTHER_TYPES}` | types that no other feature needs |\n"));
+    lines.push(format!("| `{OTHER_TYPES}` | Types that no other feature uses |\n"));
     lines.join("\n")
 }
 

@@ -14,7 +14,9 @@ use crate::scope::Scope;
 pub(super) fn print_credentials(contract: &Contract, scope: &mut Scope<'_>, sheet: &mut Sheet) {
     let credentials = own_name("Credentials", contract);
     sheet.blank();
-    sheet.docs(&Paragraphs::sentence("Credentials in a request, by security scheme."));
+    sheet.docs(&Paragraphs::sentence(
+        "The credentials sent with a request, for each security scheme.",
+    ));
     sheet.line("#[derive(Debug)]");
     sheet.open(format!("pub struct {credentials} {{"));
     for scheme in &contract.schemes {
@@ -52,12 +54,12 @@ fn print_authenticator(
     let docs = Paragraphs::sentence("Returns the caller that the credentials belong to.");
     let has_scopes = contract.operations.iter().any(|operation| operation.security.has_scopes());
     let scopes = if scope.interface.has(Difference::RequiredScopes) {
-        "State the scopes that they grant with `Caller::with_scopes`. If one is missing, the \
-         response is 403."
+        "Use `Caller::with_scopes` to list the scopes that they grant. If a required scope is \
+         missing, the server responds with 403."
     } else {
-        "State the scopes that they grant with `Caller::with_scopes`. If one of `requirement` is \
-         not among them, the response is 403. **A caller without `with_scopes` passes**, unless \
-         `Service::require_scopes` was called."
+        "Use `Caller::with_scopes` to list the scopes that they grant. If a scope in `requirement` \
+         is missing, the server responds with 403. **Scopes aren't checked if you omit \
+         `with_scopes`**, unless you call `Service::require_scopes`."
     };
     let docs = if has_scopes { docs.and(scopes) } else { docs };
     let failure = legacy::handler_error(&unauthenticated, scope);

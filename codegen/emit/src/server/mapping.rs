@@ -52,11 +52,12 @@ pub(super) fn print_map_error(contract: &Contract, scope: &mut Scope<'_>, sheet:
     let problem = problem_name(contract);
     let mapped = scope.import("counterpart::server::MappedRouter");
     let docs = Paragraphs::sentence(
-        "Turns errors of type `E`, which handlers return with `?`, into problems of the contract.",
+        "Maps errors of type `E`, which handlers propagate with `?`, to the contract's documented \
+         errors.",
     );
     let docs = docs.and(
-        "If `map` returns `None`, or a problem that the operation does not declare, the error \
-         stays internal. Call this once for each type of error.",
+        "If `map` returns `None` or a problem that the operation doesn't declare, the \
+                  error is treated as an internal error. Call this once for each error type.",
     );
 
     sheet.blank();

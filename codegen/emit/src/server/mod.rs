@@ -105,7 +105,8 @@ pub(crate) fn server_files(
 ) -> Vec<File> {
     let name = &contract.name.wire;
     let lead = format!(
-        "Server of the contract `{name}`: traits to implement, and a router that calls them."
+        "The server for the `{name}` contract: traits to implement, and a router that \
+                 calls them."
     );
     module_files(
         contract,

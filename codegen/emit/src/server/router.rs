@@ -75,7 +75,7 @@ pub(super) fn print_router(
     let fields = fields(contract, bound, scope);
     let router = own_name("Router", contract);
     sheet.blank();
-    sheet.docs(&Paragraphs::sentence("Everything that serves the contract."));
+    sheet.docs(&Paragraphs::sentence("Holds your handlers. Call `into_service` to serve them."));
     sheet.line("#[derive(Debug)]");
     sheet.open(format!("pub struct {router}{} {{", type_parameters(&fields)));
     for field in &fields {
@@ -88,7 +88,7 @@ pub(super) fn print_router(
     sheet.blank();
     print_impl("", &router, &fields, sheet);
     sheet.docs(&Paragraphs::sentence(
-        "Returns a tower service, which also converts into an `axum::Router`.",
+        "Converts the router into a tower service, which you can also turn into an `axum::Router`.",
     ));
     sheet.open(format!("pub fn into_service(self) -> {service} {{"));
     // Authenticators that were written for earlier interfaces check scopes themselves, if at all.
@@ -139,7 +139,7 @@ fn fields(
             name: service.field.clone(),
             ty: free_name(&parameter, contract),
             bound: Some(bound(service)),
-            docs: format!("Handlers of [`{}`].", service.rust),
+            docs: format!("Your implementation of [`{}`].", service.rust),
         });
     }
     let field = |name: &str, ty: &str, bound: Option<String>, docs: &str| Field {
@@ -161,7 +161,12 @@ fn fields(
     }
     if needs.cursors {
         let keys = scope.import("counterpart::server::CursorKeys");
-        fields.push(field("cursors", &keys, None, "Keys that seal the cursors of pages."));
+        fields.push(field(
+            "cursors",
+            &keys,
+            None,
+            "The keys used to encrypt and authenticate pagination cursors.",
+        ));
     }
     if needs.audit {
         fields.push(field(
@@ -237,8 +242,10 @@ fn print_shared(router: &str, fields: &[Field], contract: &Contract, sheet: &mut
     ));
     sheet.open("{");
     sheet.docs(
-        &Paragraphs::sentence("Uses a value that implements all traits.")
-            .and("It is cloned for each of them, so keep shared state in an `Arc`."),
+        &Paragraphs::sentence(
+            "Creates a router from a single value that implements all the traits.",
+        )
+        .and("The value is cloned for each trait, so keep shared state in an `Arc`."),
     );
     sheet.open(format!("pub fn shared({}) -> Self {{", joined(parameters)));
     sheet.code(format!("Self {{ {values} }}"));
@@ -254,7 +261,7 @@ fn print_audit(contract: &Contract, root: &str, scope: &mut Scope<'_>, sheet: &m
         let context = crate::operations::audit_context_name(operation);
         scope.glob(&format!("{root}::operations"));
         let names = &operation.names;
-        let docs = format!("Returns the context of a record about `{}`.", names.wire);
+        let docs = format!("Returns the context for an audit record from `{}`.", names.wire);
         sheet.required_method(
             &Paragraphs::sentence(docs),
             format!("fn {}(&self, response: &{}) -> {context}", names.method, names.response),
@@ -263,7 +270,8 @@ fn print_audit(contract: &Contract, root: &str, scope: &mut Scope<'_>, sheet: &m
     }
     let entry = scope.import("counterpart::server::AuditEntry");
     let unavailable = scope.import("counterpart::server::Unavailable");
-    let docs = Paragraphs::sentence("Stores a record. The response is sent afterwards.");
+    let docs =
+        Paragraphs::sentence("Stores an audit record. This is called before the response is sent.");
     let outcome = format!("impl Future<Output = Result<(), {unavailable}>> + Send");
     sheet.required_method(&docs, format!("fn append(&self, entry: {entry}) -> {outcome}"));
     sheet.close("}");

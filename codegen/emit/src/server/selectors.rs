@@ -64,7 +64,7 @@ fn print_constants(module: &str, values: BTreeMap<&str, &str>, sheet: &mut Sheet
 
     // Some lowercase letters, such as `º`, have no uppercase form.
     if constants.keys().any(|name: &String| name.chars().any(char::is_lowercase)) {
-        sheet.line("#[allow(non_upper_case_globals, reason = \"the contract decides the names\")]");
+        sheet.line("#[allow(non_upper_case_globals, reason = \"names come from the contract\")]");
     }
     sheet.open(format!("pub mod {module} {{"));
     for (name, value) in constants {

@@ -30,7 +30,7 @@ pub(super) fn print_trait(
     sheet.blank();
     let docs = Paragraphs::of_or(
         &service.docs,
-        format!("Handlers of the operations of `{}`.", service.wire),
+        format!("Handlers for the `{}` operations.", service.wire),
     );
     sheet.open_trait(docs, &service.rust);
     if modules.is_published {
@@ -59,7 +59,8 @@ pub(crate) fn operation_docs(operation: &Operation) -> Paragraphs {
         Some(passing) => {
             let methods = if operation.has_any_method() { " for all methods" } else { "" };
             docs.and(format!(
-                "A pass-through operation{methods}. `{}` is the rest of the path as it is sent.",
+                "This is a pass-through operation{methods}. `{}` holds the rest of the path, \
+                 exactly as sent.",
                 passing.rest
             ))
         }
@@ -67,8 +68,8 @@ pub(crate) fn operation_docs(operation: &Operation) -> Paragraphs {
     match &operation.served {
         Served::Itself => docs,
         Served::By(other) => docs.and(format!(
-            "Only clients have this operation. No request tells it apart from `{other}`, whose \
-             handler a server calls."
+            "This operation is client-only. Its requests are indistinguishable from `{other}` \
+             requests, so the server calls that handler instead."
         )),
     }
 }

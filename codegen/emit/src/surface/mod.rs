@@ -25,7 +25,7 @@ type Field = (&'static str, String);
 
 /// `surface.rs`, and a file for each part if there are many operations.
 pub(crate) fn surface_files(contract: &Contract, modules: &Modules<'_>) -> Vec<File> {
-    let lead = format!("Static data that drives the server of contract `{}`.", contract.name.wire);
+    let lead = format!("Static data that drives the `{}` contract's server.", contract.name.wire);
     let docs = Paragraphs::sentence(lead).and_line(modules.header);
     let tables = Tables::new(contract);
     let mut scope = surface_scope(contract);
@@ -34,7 +34,7 @@ pub(crate) fn surface_files(contract: &Contract, modules: &Modules<'_>) -> Vec<F
         modules.print_modules(&mut sheet);
         sheet.blank();
     }
-    sheet.docs(&Paragraphs::sentence("What the runtime knows of the contract."));
+    sheet.docs(&Paragraphs::sentence("Describes the contract to the runtime."));
     sheet.open("pub(crate) static SURFACE: Surface = Surface {");
     contract_fields(contract, &tables)
         .iter()

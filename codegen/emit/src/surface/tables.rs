@@ -115,7 +115,7 @@ impl Tables {
             sheet.close("}");
         };
         print_table("The security schemes.", format!("{SCHEMES}: Scheme"), schemes.collect());
-        let docs = "Error responses that are sent without a handler.";
+        let docs = "Error responses that the server sends on its own.";
         print_table(docs, format!("{RESPONSES}: PreparedResponse"), responses.collect());
     }
 

@@ -52,7 +52,7 @@ fn rules(ty: &Type, types: &Types) -> Vec<String> {
         Type::Text(text) => text_rules(text),
         Type::Array(array) => vec![
             count(array.min_items, array.max_items, ["item", "items"]),
-            array.unique.then(|| "no two items are equal".to_owned()),
+            array.unique.then(|| "items must be unique".to_owned()),
         ],
         Type::Map(map) => vec![count(map.min_members, map.max_members, ["entry", "entries"])],
         _ => Vec::new(),

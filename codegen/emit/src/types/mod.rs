@@ -100,7 +100,7 @@ fn entries(definition: &Definition) -> usize {
 }
 
 fn file_docs(contract: &Contract, around: Around<'_>) -> Paragraphs {
-    Paragraphs::sentence(format!("Types of the contract `{}`.", contract.name.wire))
+    Paragraphs::sentence(format!("Types for the `{}` contract's schemas.", contract.name.wire))
         .and_line(around.header)
 }
 

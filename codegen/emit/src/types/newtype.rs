@@ -78,7 +78,7 @@ fn declare_tuple(definition: &Definition, tuple: &Tuple, scope: &mut Scope<'_>) 
     }
     if let Some(rest) = &tuple.rest {
         let written = Declared::hiding(rest, scope).within("Vec", scope);
-        let docs = Paragraphs::sentence("All further items.");
+        let docs = Paragraphs::sentence("Any remaining items.");
         let entry = Entry::new(docs, format!("pub rest: {written}"), decode_rest(rest, scope));
         entries.push(Entry { rest: true, ..entry });
     }

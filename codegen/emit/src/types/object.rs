@@ -156,6 +156,6 @@ fn additional_properties(object: &Object, scope: &mut Scope<'_>) -> Option<Entry
     let Additional::Kept { field, values } = &object.additional else { return None };
     let decoding = decode_rest(values, scope);
     let left = format!("pub {field}: {}", Declared::hiding(values, scope).within_map(scope));
-    let entry = Entry::new(Paragraphs::sentence("All other properties."), left, decoding);
+    let entry = Entry::new(Paragraphs::sentence("Any additional properties."), left, decoding);
     Some(Entry { rest: true, ..entry })
 }

@@ -52,7 +52,7 @@ impl<'a> Schemas<'a> {
             return Some(());
         }
         for status in statuses {
-            let description = "Every problem of the operation.".to_owned();
+            let description = "Any error that the operation documents.".to_owned();
             let answer =
                 openapiv3::Response { description, content: content.clone(), ..Default::default() };
             answers.responses.insert(status, ReferenceOr::Item(answer));

@@ -109,7 +109,8 @@ impl<'a> Schemas<'a> {
             ty.required.extend(required.then(|| wire.to_owned()));
         }
         let schema = make::typed(openapiv3::Type::Object(ty));
-        let description = Some("Every problem of the operation, in one type.".to_owned());
+        let description =
+            Some("All of the operation's documented errors, merged into one type.".to_owned());
         let remarks = make::Remarks { description, ..make::Remarks::default() };
         Ok(self.hoist(&place.name, make::remarked(schema, remarks)))
     }

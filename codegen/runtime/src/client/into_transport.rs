@@ -9,9 +9,9 @@ use std::sync::Arc;
 /// it uses `PlainHttpTransport`, which requires the `plain-http` feature. An invalid URL causes an
 /// error when you send a request.
 #[diagnostic::on_unimplemented(
-    message = "a client cannot send its requests to `{Self}`",
+    message = "`{Self}` isn't a URL or a transport",
     label = "expected a URL as `&str` or `String`, or a transport",
-    note = "a URL needs the feature `reqwest` or `plain-http` of the generated crate"
+    note = "to use a URL, enable the generated crate's `reqwest` or `plain-http` feature"
 )]
 pub trait IntoTransport {
     #[doc(hidden)]

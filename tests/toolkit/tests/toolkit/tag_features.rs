@@ -85,7 +85,7 @@ fn tags_and_paths_name_the_features() {
         enabled_by("full", &files).join(" "),
         "tag-baths tag-care-feeding tag-client tag-pets tag-root other-types webhooks"
     );
-    assert!(text(&files, "README.md").contains("| `tag-pets` | 2 operations, with their types |"));
+    assert!(text(&files, "README.md").contains("| `tag-pets` | 2 operations and their types |"));
 
     let released = self::files(&sdk(&zoo(), "zoo").interface(Interface::V3));
     assert!(released.iter().all(|file| !file.text.contains("tag-")));
@@ -133,7 +133,7 @@ fn the_compiler_names_a_missing_feature() {
     let [method, ty, request] = errors.as_slice() else { panic!("{errors:#?}") };
     assert_eq!(
         method.message,
-        "this operation needs the feature `tag-baths` or `tag-care-feeding`"
+        "this operation requires the `tag-baths` or `tag-care-feeding` feature"
     );
     assert!(ty.rendered.contains("gated behind the `webhooks` feature"), "{}", ty.rendered);
     assert!(request.rendered.contains("behind the `tag-root` feature"), "{}", request.rendered);

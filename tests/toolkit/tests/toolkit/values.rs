@@ -209,8 +209,8 @@ fn comments_have_the_rules_of_the_contract() {
         "/// A multiple of 5.\nwith_size(size: i64)",
         "/// At most 3 items. Each item: greater than 0; at most 1.\npub rates:",
         "/// Matches `^[A-Z] <[0-9]+>$`.\npub room:",
-        "/// The type of the property `place` of `Task`.\npub struct TaskPlace",
-        "/// The type of the body of a request to `StreamRates`.\npub struct StreamRatesBody",
+        "/// The type of the `place` property of `Task`.\npub struct TaskPlace",
+        "/// The type of the `StreamRates` request body.\npub struct StreamRatesBody",
     ] {
         assert!(code.contains(expected), "{expected}\n\n{code}");
     }

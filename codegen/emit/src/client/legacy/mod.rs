@@ -19,8 +19,8 @@ use crate::print::free_name::first_free;
 use crate::scope::Scope;
 use crate::server::operation_docs;
 
-const SELECTION: &str = "If an operation has `security`, only the first alternative whose \
-                         credentials are all set is sent, unless the client has \
+const SELECTION: &str = "If an operation declares `security`, the client only sends credentials \
+                         for the first alternative that it can fully satisfy, unless you use \
                          `ClientOptions::with_all_credentials`.";
 
 pub(super) fn print_client(modules: &Modules<'_>, scope: &mut Scope<'_>, sheet: &mut Sheet) {
@@ -34,7 +34,7 @@ pub(super) fn print_client(modules: &Modules<'_>, scope: &mut Scope<'_>, sheet: 
     sheet.open("impl Client {");
     let kind = if modules.is_tolerant { "tolerant " } else { "" };
     let lead = Paragraphs::sentence(format!(
-        "Creates a {kind}client that sends its requests over `transport`."
+        "Creates a {kind}client that sends requests over `transport`."
     ));
     let parameter = format!("transport: impl {transport} + 'static");
     print_constructor(modules, lead, &parameter, "new(transport)", scope, sheet);
@@ -48,13 +48,13 @@ pub(super) fn print_client(modules: &Modules<'_>, scope: &mut Scope<'_>, sheet: 
 
 pub(super) fn print_sender(contract: &Contract, scope: &mut Scope<'_>, sheet: &mut Sheet) {
     let subscriber = scope.import("counterpart::webhooks::Subscriber");
-    sheet.docs(&Paragraphs::sentence("Sends webhooks and callbacks to one URL."));
+    sheet.docs(&Paragraphs::sentence("Sends webhooks and callbacks to a single URL."));
     sheet.line("#[derive(Debug, Clone)]");
     sheet.line("pub struct Sender(counterpart::client::Client);");
     sheet.blank();
     sheet.open("impl Sender {");
     sheet.docs(&Paragraphs::sentence(
-        "Creates a sender for the URL of `subscriber`, which also signs the requests.",
+        "Creates a sender for `subscriber`, which provides the URL and signs each request.",
     ));
     sheet.open(format!("pub fn new(subscriber: {subscriber}) -> Self {{"));
     sheet.line("Self(counterpart::client::Client::new(subscriber))");
@@ -69,7 +69,7 @@ pub(super) fn print_sender(contract: &Contract, scope: &mut Scope<'_>, sheet: &m
 fn print_configuration_methods(contract: &Contract, scope: &mut Scope<'_>, sheet: &mut Sheet) {
     let options = scope.import("counterpart::client::ClientOptions");
     sheet.blank();
-    sheet.docs(&Paragraphs::sentence("Replaces the options."));
+    sheet.docs(&Paragraphs::sentence("Replaces the current options."));
     sheet.line("#[must_use]");
     sheet.open(format!("pub fn with_options(self, options: {options}) -> Self {{"));
     sheet.line("Self(self.0.with_options(options))");
@@ -145,7 +145,7 @@ fn print_pager_method(operation: &Operation, scope: &mut Scope<'_>, sheet: &mut 
     scope.name_patterns_after(&method);
     sheet.blank();
     sheet.docs(&Paragraphs::sentence(format!(
-        "Streams the items of all pages of `{}`, beginning with the page that `request` asks for.",
+        "Streams the items from every page of `{}`, starting at the page that `request` specifies.",
         names.wire
     )));
     crate::deprecation::print_for_method(operation, scope, sheet);
@@ -174,7 +174,7 @@ fn print_wait_method(operation: &Operation, scope: &mut Scope<'_>, sheet: &mut S
     let polled = format!("{}, {}, {}", poll.names.request, poll.names.response, poll.names.error);
     let method = format!("{}_wait", names.method.trim_start_matches("r#"));
     let docs = format!(
-        "Calls `{}`, then polls `{}` until the work has ended.",
+        "Calls `{}`, then polls `{}` until the operation finishes.",
         names.wire, poll.names.wire
     );
     sheet.blank();

@@ -35,7 +35,8 @@ pub(super) fn and_server(
     let Some(url) = contract.own_url(operation) else { return docs };
     let [for_url, with_server] = ["for_url", "with_server"].map(|name| free_method(name, contract));
     docs.and(format!(
-        "It has the server `{}`, which a client only uses with `{for_url}` or `{with_server}`.",
+        "This operation has its own server, `{}`. The client only uses it if you call `{for_url}` \
+         or `{with_server}`.",
         one_line(&url)
     ))
 }
@@ -47,9 +48,8 @@ fn print_for_url(
     sheet: &mut Sheet,
 ) {
     let main = modules.contract.main_url();
-    let lead = "Creates a client for the URL `base` that also uses the servers of single \
-                operations. `transport` creates the transport for a URL, as \
-                `ReqwestTransport::new` does.";
+    let lead = "Creates a client for the `base` URL that also uses operation-specific servers. \
+                `transport` builds a transport for each URL, like `ReqwestTransport::new`.";
     sheet.docs(&Paragraphs::sentence(lead).and(servers::selection("base", modules.contract)));
     let (parameter, argument) = if modules.is_published {
         (", version: impl version::Current", ", version")

@@ -23,7 +23,7 @@ pub(super) fn print_pages_method(operation: &Operation, scope: &mut Scope<'_>, s
     let returned = format!("{pages}<'_, {request}, {response}, {error}, {item}, {position}>");
     sheet.blank();
     sheet.docs(&Paragraphs::sentence(format!(
-        "Streams the items of all pages of `{}`.",
+        "Streams the items from every page of `{}`.",
         names.wire
     )));
     crate::deprecation::print_for_method(operation, scope, sheet);

@@ -17,11 +17,11 @@ pub(super) fn client_sheet(
     service: &StandardService,
     interface: Interface,
 ) -> Sheet {
-    let mut sheet = sheet(input, &format!("Client of the service `{}`.", service.name.wire));
+    let mut sheet = sheet(input, &format!("The client for the `{}` service.", service.name.wire));
     shared_uses(input, service).print(&mut sheet);
     sheet.open("counterpart_grpc::standard_client! {");
     sheet.docs(
-        &Paragraphs::sentence(format!("Calls the methods of `{}`.", service.name.wire))
+        &Paragraphs::sentence(format!("A client for the `{}` service.", service.name.wire))
             .and_docs(&service.docs),
     );
     let version = if input.options.evolution.is_some() { " for version::Current" } else { "" };

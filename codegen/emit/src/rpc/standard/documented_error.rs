@@ -26,10 +26,10 @@ pub(in crate::rpc) fn documented_error_file(
     let module = with_suffix("documented_error", "_", |name| has_service(input.contract, name));
     root.blank();
     root.line(
-        "#[allow(clippy::all, dead_code, unreachable_pub, reason = \"it depends on the contract\")]",
+        "#[allow(clippy::all, dead_code, unreachable_pub, reason = \"depends on the contract\")]",
     );
     root.line(format!("mod {module};"));
-    root.line("#[allow(unreachable_pub, unused_imports, reason = \"a program may not need it\")]");
+    root.line("#[allow(unreachable_pub, unused_imports, reason = \"may be unused\")]");
     // With a glob, an item that the user declares next to an `include!` keeps its name.
     root.line(format!("pub use self::{module}::*;"));
 

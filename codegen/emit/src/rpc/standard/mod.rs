@@ -50,7 +50,7 @@ pub(super) fn service_files(
 }
 
 fn root_sheet(input: Input<'_>, service: &StandardService) -> Sheet {
-    let mut sheet = sheet(input, &format!("The service `{}`.", service.name.wire));
+    let mut sheet = sheet(input, &format!("The `{}` service.", service.name.wire));
     let sides = [
         ("client", "Client", input.options.sides.client()),
         ("server", "{Handlers, PartialHandlers, Routes, service}", input.options.sides.server()),
@@ -71,13 +71,14 @@ fn print_error(input: Input<'_>, method: &StandardMethod, sheet: &mut Sheet) {
     sheet.blank();
     let Some(errors) = &method.errors else {
         sheet.docs(&Paragraphs::sentence(format!(
-            "Errors of `{wire}`. None are declared, so every status is allowed."
+            "The error type for `{wire}`. This method doesn't declare any errors, so it can return \
+             any status."
         )));
         sheet.line(format!("pub type {name} = super::grpc::StatusError;"));
         return;
     };
     sheet.open("counterpart_grpc::method_error! {");
-    sheet.docs(&Paragraphs::sentence(format!("Errors of `{wire}`.")));
+    sheet.docs(&Paragraphs::sentence(format!("The declared errors for `{wire}`.")));
     sheet.open(format!("{name} {{"));
     for error in errors.iter().filter_map(|at| input.contract.errors.get(*at)) {
         sheet.docs(&problem::error_docs(error));

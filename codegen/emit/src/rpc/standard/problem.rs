@@ -14,10 +14,8 @@ pub(in crate::rpc) fn problem_file(input: Input<'_>, interface: Interface) -> Op
     if input.contract.errors.is_empty() {
         return None;
     }
-    let mut sheet = sheet(
-        input,
-        "The declared errors. `?` converts one into the error of each method that lists it.",
-    );
+    let mut sheet =
+        sheet(input, "The declared errors. Use `?` to return one from any method that lists it.");
     for error in &input.contract.errors {
         print_error(error, &mut sheet);
         if error.message.is_none() && has_upstream_calls(input, interface) {

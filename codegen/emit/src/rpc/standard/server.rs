@@ -16,7 +16,7 @@ pub(super) fn server_sheet(
     service: &StandardService,
     interface: Interface,
 ) -> Sheet {
-    let mut sheet = sheet(input, &format!("Server of the service `{}`.", service.name.wire));
+    let mut sheet = sheet(input, &format!("The server for the `{}` service.", service.name.wire));
     let mut uses = shared_uses(input, service);
     if !service.methods.is_empty() {
         // The crate that includes the code of a build script can have an edition without it in the
@@ -86,7 +86,10 @@ fn print_handlers(
     handlers: &[Handler<'_>],
     sheet: &mut Sheet,
 ) {
-    let lead = Paragraphs::sentence(format!("Handlers of all methods of `{}`.", service.name.wire));
+    let lead = Paragraphs::sentence(format!(
+        "Handlers for every method in the `{}` service.",
+        service.name.wire
+    ));
     sheet.open_trait(lead.and_docs(&service.docs), "Handlers");
     print_version(input, service, sheet);
     for handler in handlers {
@@ -104,9 +107,8 @@ fn print_partial_handlers(
 ) {
     sheet.blank();
     sheet.trait_docs(Paragraphs::sentence(
-        "Implement this in place of [`Handlers`] to serve only some methods. The others respond \
-         with `UNIMPLEMENTED`, so the compiler does not report a method that is added to the \
-         contract.",
+        "Implement this instead of [`Handlers`] to serve only some methods. The rest respond with \
+         `UNIMPLEMENTED`, so the compiler won't tell you when a method is added to the contract.",
     ));
     sheet.open("pub trait PartialHandlers: Send + Sync + 'static {");
     print_version(input, service, sheet);
@@ -179,7 +181,8 @@ fn print_routes(
 ) {
     sheet.blank();
     sheet.docs(&Paragraphs::sentence(
-        "Creates a service for `grpc::server().add_service(…)`, or for a client in a test.",
+        "Creates a service that you can pass to `grpc::server().add_service(…)`, or directly to a \
+         client in tests.",
     ));
     sheet.open("pub fn service<H: Handlers>(handlers: H) -> grpc::Server<Routes<H>> {");
     sheet.line("grpc::Server::new(Routes(handlers))");

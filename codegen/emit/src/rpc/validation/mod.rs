@@ -59,13 +59,12 @@ pub(super) fn validation_file(input: Input<'_>, set: &FileDescriptorSet) -> Opti
     if all.is_empty() {
         return None;
     }
-    let mut sheet =
-        sheet(input, "Checks of the rules that the contract specifies for its messages.");
+    let mut sheet = sheet(input, "Validates messages against the contract's rules.");
     sheet.line("pub use counterpart_grpc::validation::{Validate, Violation, Violations};");
     let uses_cel = input.contract.rules.use_cel();
     if uses_cel {
         // The compiler shows this line if the feature is missing.
-        sheet.line("use counterpart_grpc::validation::cel::*; // needs the feature `cel`");
+        sheet.line("use counterpart_grpc::validation::cel::*; // requires the `cel` feature");
     }
     sheet.line("use counterpart_grpc::validation::prelude::*;");
     let externs = &input.contract.rules.extern_messages;

@@ -220,8 +220,8 @@ macro_rules! disabled_operations {
         const _: () = {
             #[diagnostic::on_unimplemented(
                 message = $message,
-                label = "its feature is not enabled",
-                note = "add it to the `features` of this client's crate in your `Cargo.toml`"
+                label = "this operation's feature isn't enabled",
+                note = "add it to the client crate's `features` in your `Cargo.toml`"
             )]
             pub trait Enabled {}
 

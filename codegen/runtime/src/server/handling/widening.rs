@@ -10,9 +10,9 @@
 /// Generated error enums implement this to support
 /// [`Failure::widen`](crate::server::Failure::widen).
 #[diagnostic::on_unimplemented(
-    message = "`{F}` does not have every error of `{Self}`",
-    label = "the calling operation has to declare each of them, with the same content",
-    note = "to decide about each error, use `map_problem` in place of `widen`"
+    message = "`{F}` doesn't include every error in `{Self}`",
+    label = "the calling operation must declare all of these errors, with the same content",
+    note = "to convert each error yourself, use `map_problem` instead of `widen`"
 )]
 pub trait Widen<F> {
     #[doc(hidden)]

@@ -35,8 +35,8 @@ pub(crate) fn codes(build: &Build) -> Result<Vec<&'static Code>, UsageError> {
     let find = |id: &String| {
         codes::find(id).ok_or_else(|| {
             UsageError(format!(
-                "`{id}` in `accept` is not the code of a diagnostic; `counterpart explain` lists \
-                 all"
+                "unknown diagnostic code `{id}` in `accept`; run `counterpart explain` to list \
+                 all codes"
             ))
         })
     };

@@ -46,7 +46,7 @@ impl UnreadOperation {
 
     /// The reason for which it was not read, as a sentence without its full stop.
     pub fn reason(&self) -> &str {
-        self.cause.as_ref().map_or("`counterpart check` has the reason", |cause| &cause.message)
+        self.cause.as_ref().map_or("run `counterpart check` to see why", |cause| &cause.message)
     }
 }
 

@@ -17,7 +17,7 @@ pub(crate) fn add(build: &Build, files: &mut [File]) -> Result<(), UsageError> {
         manifest.text = manifest.text.replacen(TABLE, &format!("{TABLE}{name} = {value}\n"), 1);
         if let Err(error) = manifest.text.parse::<toml::Table>() {
             return Err(UsageError(format!(
-                "`{name} = {value}` cannot be added to `Cargo.toml`: {}",
+                "failed to add `{name} = {value}` to `Cargo.toml`: {}",
                 error.message()
             )));
         }
@@ -36,9 +36,9 @@ pub(crate) fn add(build: &Build, files: &mut [File]) -> Result<(), UsageError> {
         let name = module.split("::").nth(1).unwrap_or_default();
         if !has_crate(name) {
             return Err(UsageError(format!(
-                "`{package}` is taken from the crate `{name}`, which is no dependency of the \
-                 generated crate; add `--dependency {}=SOURCE`, with a version, a git repository \
-                 or a folder",
+                "`{package}` comes from the `{name}` crate, which is not a dependency of the \
+                 generated crate; add `--dependency {}=SOURCE`, where SOURCE is a version, git \
+                 repository or directory",
                 name.replace('_', "-")
             )));
         }

@@ -61,7 +61,7 @@ impl Verdict {
             }
             Fit::TooSmall => {
                 let message = format!(
-                    "the changes since version {old} need a {} step, and the version is {new}",
+                    "changes since {old} require a {} version bump, but the version is {new}",
                     (*needed)?
                 );
                 Diagnostic::warning(codes::evolution::STEP_TOO_SMALL, message)
@@ -70,8 +70,8 @@ impl Verdict {
         };
         let help = suggested
             .as_ref()
-            .map_or_else(|| "raise the version".to_owned(), |next| format!("use version {next}"));
-        Some(warning.at(place, "the version is here").help(help))
+            .map_or_else(|| "bump the version".to_owned(), |next| format!("use version {next}"));
+        Some(warning.at(place, "version declared here").help(help))
     }
 }
 

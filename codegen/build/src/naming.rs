@@ -31,8 +31,8 @@ pub(crate) fn check_words(build: &Build) -> Result<(), UsageError> {
     };
     match build.naming.words.iter().find(|word| !is_word(word)) {
         Some(word) => Err(UsageError(format!(
-            "`{}` in `words` has no effect; write one word of letters and digits with the \
-             capitals that it has in the document, such as `IDs`",
+            "`{}` in `words` has no effect; use a single alphanumeric word, capitalized as in the \
+             document, such as `IDs`",
             word.escape_debug()
         ))),
         None => Ok(()),

@@ -179,8 +179,8 @@ pub(crate) fn check_paths(build: &Build) -> Result<(), UsageError> {
         };
         return Err(if name == "crate" {
             UsageError(format!(
-                "`{path}` would be in the generated crate; move it to a crate of its own, or use \
-                 a build script"
+                "`{path}` points into the generated crate; move the item to a separate crate, or \
+                 use a build script"
             ))
         } else {
             missing_dependency(path, name)
@@ -191,8 +191,8 @@ pub(crate) fn check_paths(build: &Build) -> Result<(), UsageError> {
 
 pub(crate) fn missing_dependency(path: &str, name: &str) -> UsageError {
     UsageError(format!(
-        "`{path}` is in the crate `{name}`, which is no dependency of the generated crate; add it \
-         to the table `[dependencies]` of `counterpart.toml`, as in `Cargo.toml`"
+        "`{path}` is in the `{name}` crate, which is not a dependency of the generated crate; add \
+         it to `[dependencies]` in `counterpart.toml`, using `Cargo.toml` syntax"
     ))
 }
 
@@ -225,7 +225,7 @@ pub(crate) fn unknown_names(build: &Build, contract: &Contract) -> Vec<String> {
     let unused =
         build.own.formats.keys().filter(|format| !used.contains(format) && !build.only_types);
     let mut messages: Vec<String> = unused
-        .map(|format| format!("the generated code has no string or number with `format: {format}`"))
+        .map(|format| format!("no string or number in the generated code uses `format: {format}`"))
         .collect();
     messages.extend(counterpart_emit::unknown_choices(contract, &build.settings()));
     messages

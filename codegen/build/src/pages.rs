@@ -80,9 +80,7 @@ pub(crate) fn check_options(build: &Build, language: Language) -> Result<(), Usa
     let subject = match language {
         _ if build.pages.rules.is_empty() => return Ok(()),
         Language::Proto | Language::Crd => language.to_string(),
-        Language::OpenApi if build.is_for_progenitor() => {
-            "clients with the interface of progenitor".to_owned()
-        }
+        Language::OpenApi if build.is_for_progenitor() => "progenitor-style clients".to_owned(),
         Language::OpenApi if build.sides == Sides::Server => "servers".to_owned(),
         Language::OpenApi => return Ok(()),
     };

@@ -139,8 +139,8 @@ impl Publication {
             let message = "this version is already published with different content";
             product.diagnostics.push(
                 Diagnostic::error(codes::evolution::ALREADY_PUBLISHED, message)
-                    .at(place, "the version is here")
-                    .help("raise the version, and publish again"),
+                    .at(place, "version declared here")
+                    .help("bump the version and publish again"),
             );
         }
         self
@@ -164,10 +164,10 @@ fn check_file_name(version: &str, place: Span, product: &mut Product) -> bool {
     let is_plain = |c: char| c.is_alphanumeric() || matches!(c, '.' | '-' | '_' | '+');
     let is_file_name = version.starts_with(char::is_alphanumeric) && version.chars().all(is_plain);
     if !is_file_name {
-        let message = format!("version `{version}` cannot be the name of a file");
+        let message = format!("version `{version}` is not a valid file name");
         product.diagnostics.push(
             Diagnostic::error(codes::evolution::VERSION_NAME, message)
-                .at(place, "the version is here")
+                .at(place, "version declared here")
                 .help("use letters, digits, `.`, `-`, `_` and `+`"),
         );
     }

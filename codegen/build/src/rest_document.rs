@@ -40,7 +40,7 @@ impl Build {
         let language = self.language()?;
         if language != Language::Proto {
             return Err(format!(
-                "only protos have the document of a REST interface, not {language}"
+                "a REST document can only be generated from protos, not {language}"
             ));
         }
         usage::check_options(self, language)?;
@@ -52,6 +52,6 @@ impl Build {
         let model =
             model.ok_or_else(|| document::errors(&product.diagnostics, &product.sources))?;
         openapi::document(&model, forms, &self.options(None).header())
-            .ok_or_else(|| "the protos have no method that is served as REST".to_owned())
+            .ok_or_else(|| "none of the methods in these protos is served over REST".to_owned())
     }
 }

@@ -31,7 +31,7 @@ pub(crate) fn crates_of(text: &str, kind: Kind) -> Result<Vec<&str>, String> {
     let mut paths = Vec::new();
     if read_type(text, &mut paths) != Some("") || kind == Kind::Derive && text.contains('<') {
         return Err(format!(
-            "`{}` is not the path of {noun}, such as `{example}`",
+            "`{}` is not a valid path to {noun}, such as `{example}`",
             text.escape_debug()
         ));
     }
@@ -44,7 +44,7 @@ pub(crate) fn crates_of(text: &str, kind: Kind) -> Result<Vec<&str>, String> {
             None if is_among(path, prelude) => {}
             None => {
                 return Err(format!(
-                    "`{path}` needs the name of its crate in front, as in `{example}`"
+                    "`{path}` must start with its crate's name, as in `{example}`"
                 ));
             }
         }

@@ -86,13 +86,15 @@ impl Build {
         let skipped = product.count(Severity::Skipped);
         if skipped > 0 {
             warnings.push(format!(
-                "{input}: {skipped} unsupported parts are skipped; `counterpart check` lists them"
+                "{input}: skipped {skipped} unsupported parts; run `counterpart check` to list \
+                 them"
             ));
         }
         let untyped = product.diagnostics.losses().types;
         if untyped > 0 {
             warnings.push(format!(
-                "{input}: {untyped} of the schemas became `Json`; `counterpart check` lists them"
+                "{input}: {untyped} of the schemas fell back to `Json`; run `counterpart check` \
+                 to list them"
             ));
         }
         // Nothing else would tell that a file of the user has no effect, or that data is lost.

@@ -57,7 +57,7 @@ pub(crate) fn check_options(build: &Build, language: Language) -> Result<(), Usa
     } else if language != Language::OpenApi {
         return Err(without_effect(flag, &language));
     } else if build.is_for_progenitor() {
-        return Err(without_effect(flag, &"clients with the interface of progenitor"));
+        return Err(without_effect(flag, &"progenitor-style clients"));
     }
     let for_operations = [
         ("--only", build.sides != Sides::Both),
@@ -69,11 +69,11 @@ pub(crate) fn check_options(build: &Build, language: Language) -> Result<(), Usa
         ("[[pages]]", !build.pages.rules.is_empty()),
     ];
     if let Some((flag, _)) = for_operations.iter().find(|(_, is_set)| build.only_types && *is_set) {
-        return Err(without_effect(flag, &"a crate that has only types"));
+        return Err(without_effect(flag, &"a types-only crate"));
     }
     if build.only_types && !(build.overlays.is_empty() && build.own.schemas.is_empty()) {
-        let message = "`--only types` allows neither an overlay nor a type in `[schemas]`, \
-                       because the contracts that use the crate would not know of them";
+        let message = "`--only types` cannot be combined with overlays or custom types in \
+                       `[schemas]`, because contracts that use the crate wouldn't see them";
         return Err(UsageError(message.to_owned()));
     }
     build
@@ -93,13 +93,13 @@ fn check_entry(build: &Build, file: &Path, module: &str) -> Result<(), String> {
         rust_path::crates_of(&path, Kind::Derive).ok().filter(|_| is_absolute).unwrap_or_default();
     let Some(name) = crates.first() else {
         return Err(format!(
-            "`{}` in `{KEY}` is not the absolute path of a crate, such as `::common`",
+            "`{}` in `{KEY}` is not an absolute crate path, such as `::common`",
             module.escape_debug()
         ));
     };
     if module == format!("::{name}::types") {
         return Err(format!(
-            "`{module}` in `{KEY}` names a module, but `types` is added to the path; write \
+            "`{module}` in `{KEY}` is a module path, but `types` is appended automatically; use \
              `::{name}`"
         ));
     }
@@ -107,8 +107,8 @@ fn check_entry(build: &Build, file: &Path, module: &str) -> Result<(), String> {
         return Ok(());
     }
     Err(format!(
-        "the crate `{name}` in `{KEY}` is no dependency of the generated crate; add it to the \
-         table `[dependencies]` of `counterpart.toml`, as in `Cargo.toml`"
+        "the `{name}` crate in `{KEY}` is not a dependency of the generated crate; add it to \
+         `[dependencies]` in `counterpart.toml`, using `Cargo.toml` syntax"
     ))
 }
 
@@ -216,8 +216,8 @@ impl<'b> SchemaFile<'b> {
     fn advice_on_dialect(&self, of_contract: Dialect) -> Option<String> {
         let own = self.dialect.filter(|own| *own != of_contract)?;
         Some(format!(
-            "`{}` reads `{}` as {own}, and this contract reads it as {of_contract}; write `{}` at \
-             the top of that file, and generate its crate again",
+            "`{}` reads `{}` as {own}, but this contract reads it as {of_contract}; add `{}` at \
+             the top of that file and regenerate its crate",
             self.module,
             self.path.file_name().unwrap_or_default().display(),
             of_contract.declaration()
@@ -227,8 +227,8 @@ impl<'b> SchemaFile<'b> {
     fn schema(&self, place: &Place) -> Result<TypeId, String> {
         self.schemas.get(place).copied().ok_or_else(|| {
             format!(
-                "`{}` has no type for `#{}` of `{}`; move the schema next to the others of that \
-                 file",
+                "`{}` has no type for `#{}` in `{}`; move the schema next to that file's other \
+                 schemas",
                 self.module,
                 render::escape(&place.pointer),
                 place.file.display()

@@ -37,7 +37,7 @@ impl Manifest {
     fn parse(version: &Path) -> Result<Self, String> {
         let path = version.join(MANIFEST);
         let fault =
-            |error: &dyn std::fmt::Display| format!("`{}` cannot be read: {error}", path.display());
+            |error: &dyn std::fmt::Display| format!("failed to read `{}`: {error}", path.display());
         let text = fs::read_to_string(&path).map_err(|error| fault(&error))?;
         let Self { entries, declarations } =
             toml::from_str(&text).map_err(|error| fault(&error.message()))?;

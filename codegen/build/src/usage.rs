@@ -42,14 +42,14 @@ pub(crate) fn language(inputs: &[PathBuf]) -> Result<Language, UsageError> {
         let other = other.display();
         if found != language {
             return Err(UsageError(format!(
-                "`{first}` and `{other}` cannot be one contract; generate {language} and {found} \
-                 separately"
+                "cannot combine `{first}` and `{other}` into one contract; generate {language} \
+                 and {found} separately"
             )));
         }
         if language == Language::OpenApi {
             return Err(UsageError(format!(
-                "`{first}` and `{other}` cannot be one contract; name only the root document, \
-                 which refers to the others"
+                "cannot combine `{first}` and `{other}` into one contract; pass only the root \
+                 document, which references the others"
             )));
         }
     }
@@ -60,8 +60,8 @@ pub(crate) fn check_options(build: &Build, language: Language) -> Result<(), Usa
     use Language::{Crd, OpenApi, Proto};
     if let Some(path) = build.own.derives.first().filter(|_| language == Proto) {
         return Err(UsageError(format!(
-            "`derive` has no effect on protos; write `\".\" = \"#[derive({path})]\"` in \
-             `[prost.message-attribute]`, or in `[prost.type-attribute]` to include enums"
+            "`derive` has no effect on protos; add `\".\" = \"#[derive({path})]\"` to \
+             `[prost.message-attribute]`, or to `[prost.type-attribute]` to include enums"
         )));
     }
     let options: [(&str, bool, &[Language]); 16] = [
@@ -88,22 +88,25 @@ pub(crate) fn check_options(build: &Build, language: Language) -> Result<(), Usa
         return Err(without_effect(flag, &language));
     }
     if build.version.is_some() && build.project.is_none() && language != Crd {
-        let place =
-            if language == Proto { "`version` in their declarations" } else { "`info.version`" };
+        let place = if language == Proto {
+            "`version` in their declarations file"
+        } else {
+            "`info.version`"
+        };
         return Err(UsageError(format!(
-            "`--version` has no effect on {language}, which have {place}; remove it"
+            "`--version` has no effect on {language}, which use {place}; remove it"
         )));
     }
     if build.layout == Layout::Modules && !build.dependencies.is_empty() {
         return Err(without_effect(
             "--dependency",
-            &"modules, which use the dependencies of your crate",
+            &"modules, which use your crate's dependencies",
         ));
     }
     match language {
         OpenApi if build.is_for_progenitor() => check_progenitor(build),
         OpenApi if build.is_tolerant && build.sides == Sides::Server => {
-            Err(without_effect("--tolerant", &"servers, whose setting is `Service::tolerant`"))
+            Err(without_effect("--tolerant", &"servers, which use `Service::tolerant` instead"))
         }
         Proto => check_protos(build),
         OpenApi => crate::own_types::check_paths(build),
@@ -114,8 +117,8 @@ pub(crate) fn check_options(build: &Build, language: Language) -> Result<(), Usa
 fn check_progenitor(build: &Build) -> Result<(), UsageError> {
     if let Some(key) = build.own.first_key().filter(|key| *key != "derive") {
         return Err(UsageError(format!(
-            "`{key}` has no effect on clients with the interface of progenitor; use `convert`, \
-             `replace` or `patch` in `[progenitor]`"
+            "`{key}` has no effect on progenitor-style clients; use `convert`, `replace` or \
+             `patch` in `[progenitor]`"
         )));
     }
     let options = [
@@ -127,7 +130,7 @@ fn check_progenitor(build: &Build) -> Result<(), UsageError> {
         ("--interface legacy", build.interface == Interface::Legacy),
     ];
     match options.iter().find(|(_, is_set)| *is_set) {
-        Some((flag, _)) => Err(without_effect(flag, &"clients with the interface of progenitor")),
+        Some((flag, _)) => Err(without_effect(flag, &"progenitor-style clients")),
         None => Ok(()),
     }
 }
@@ -141,14 +144,14 @@ fn check_protos(build: &Build) -> Result<(), UsageError> {
         .find(is_missing)
     {
         return Err(UsageError(format!(
-            "the include folder `{}` does not exist or is not a folder",
+            "include path `{}` does not exist or is not a directory",
             folder.display()
         )));
     }
     for (package, module) in build.extern_paths() {
         if !package.split('.').all(is_identifier) {
             return Err(UsageError(format!(
-                "`{package}` is not the name of a package or type, such as `google.type`"
+                "`{package}` is not a valid package or type name, such as `google.type`"
             )));
         }
         // Only modules are a part of the user's crate.
@@ -158,8 +161,8 @@ fn check_protos(build: &Build) -> Result<(), UsageError> {
             path.split("::").all(|name| is_identifier(name.trim_start_matches("r#")))
         }) {
             return Err(UsageError(format!(
-                "`{module}` is not the absolute path of a module or type in another crate, such \
-                 as `::google_types::r#type`"
+                "`{module}` is not an absolute path to a module or type in another crate, such as \
+                 `::google_types::r#type`"
             )));
         }
     }
@@ -189,7 +192,7 @@ pub(crate) fn check_extern_packages(
         if build.prost.has_extern_path(name) { "prost.extern-path" } else { "--extern-package" };
     Err(without_effect(
         &format!("{option} {name}"),
-        &"protos that neither have nor import a package or type of this name",
+        &"protos that don't define or import a package or type with this name",
     ))
 }
 

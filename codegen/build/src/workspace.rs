@@ -117,7 +117,7 @@ impl GeneratedWorkspace {
             if lines.is_empty() {
                 Ok(())
             } else {
-                Err(format!("the crate is outdated\n  {}", lines.join("\n  ")))
+                Err(format!("the crate is out of date\n  {}", lines.join("\n  ")))
             }
         })
     }

@@ -133,7 +133,7 @@ pub fn check_replaceable(folder: &Path, files: &[File]) -> io::Result<()> {
     }
     let message = format!(
         "refusing to replace files that Counterpart did not generate: `{}`; nothing was written; \
-         choose another folder, or move these files away",
+         choose another directory, or move these files",
         foreign.join("`, `")
     );
     Err(io::Error::new(io::ErrorKind::AlreadyExists, message))

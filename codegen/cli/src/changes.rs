@@ -70,7 +70,7 @@ impl Changes {
         if left.is_empty() {
             Err(format!("{message}; nothing was written"))
         } else {
-            Err(format!("{message}\nthese changes could not be taken back:\n{}", left.join("\n")))
+            Err(format!("{message}\nfailed to roll back these changes:\n{}", left.join("\n")))
         }
     }
 
@@ -116,7 +116,7 @@ fn replace(path: &Path, before: &str, after: &str) -> io::Result<()> {
         return Err(io::Error::other("the file is read-only"));
     }
     if fs::read_to_string(&path)? != before {
-        return Err(io::Error::other("another program has changed the file"));
+        return Err(io::Error::other("the file was modified by another program"));
     }
 
     write::replace(&path, after)?;

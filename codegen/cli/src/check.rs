@@ -61,7 +61,7 @@ fn inspect(source: &Source, check: &Check) -> Result<ExitStatus, String> {
     }
     if check.fail_on_warnings && !product.diagnostics.is_empty() {
         anstream::eprintln!(
-            "error: `--fail-on-warnings` is set; correct the contract, or allow a kind of warning \
+            "error: `--fail-on-warnings` is set; fix the contract, or allow specific warnings \
              with `--accept CODE`"
         );
         return Ok(ExitStatus::Failure);
@@ -102,14 +102,14 @@ fn as_for_init(generation: &mut Generation, build: Build) -> Option<String> {
     *generation = present;
 
     let counts = [
-        (omitted, "with the earlier interfaces of `generate` and of build scripts"),
-        (withheld, "in a crate from `init`"),
+        (omitted, "with the earlier interfaces that `generate` and build scripts default to"),
+        (withheld, "in a crate created by `init`"),
     ];
     let clauses = counts.into_iter().filter(|(count, _)| *count > 0).map(|(count, condition)| {
         format!("{count} more {} {condition}", if count == 1 { "report" } else { "reports" })
     });
     let clauses: Vec<String> = clauses.collect();
-    (!clauses.is_empty()).then(|| format!("the contract gets {}", clauses.join(", and ")))
+    (!clauses.is_empty()).then(|| format!("this contract triggers {}", clauses.join(", and ")))
 }
 
 /// The code of a diagnostic with its file and offset, which are the same in each run.

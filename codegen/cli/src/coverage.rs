@@ -73,8 +73,9 @@ pub(crate) fn run(arguments: &Coverage) -> Result<ExitStatus, String> {
     let coverage = arguments.coverage()?;
     let report = match arguments.tests.split_first() {
         Some((program, words)) => {
-            let folder = temporary_folder()
-                .map_err(|error| format!("no folder for the records: {error}"))?;
+            let folder = temporary_folder().map_err(|error| {
+                format!("failed to create a directory for coverage records: {error}")
+            })?;
             run_tests(program, words, folder.path())?;
             coverage.report(folder.path())?
         }
@@ -100,8 +101,8 @@ impl Coverage {
         let coverage =
             builds.iter().try_fold(coverage::Coverage::default(), coverage::Coverage::contract)?;
         if coverage.is_empty() {
-            return Err("there is no contract with a server; run this in a workspace with a \
-                        `counterpart.toml`, or name the document: `counterpart coverage \
+            return Err("no contract with a server found; run this in a workspace with a \
+                        `counterpart.toml`, or specify the document: `counterpart coverage \
                         openapi.yaml -- cargo test`"
                 .to_owned());
         }
@@ -117,8 +118,7 @@ impl Coverage {
     fn build(&self, document: &str) -> Result<Build, String> {
         if document == "cargo" && !Path::new(document).exists() {
             return Err(
-                "put `--` before the command of the tests: `counterpart coverage -- cargo test`"
-                    .to_owned(),
+                "put `--` before the test command: `counterpart coverage -- cargo test`".to_owned()
             );
         }
         let build = match document.split_once('=') {
@@ -135,7 +135,8 @@ impl Coverage {
     fn records(&self) -> Result<PathBuf, String> {
         let of_variable =
             || std::env::var_os(VARIABLE).filter(|folder| !folder.is_empty()).map(PathBuf::from);
-        let advice = "name the command that runs the tests: `counterpart coverage -- cargo test`";
+        let advice =
+            "specify the command that runs your tests: `counterpart coverage -- cargo test`";
         self.records.clone().or_else(of_variable).ok_or_else(|| advice.to_owned())
     }
 }
@@ -151,7 +152,7 @@ fn without_comment(line: &str) -> &str {
 
 fn workspace_builds() -> Result<Vec<Build>, String> {
     let advice = |error| {
-        format!("{error}\nif a build script generates the server, name its document instead")
+        format!("{error}\nif a build script generates the server, pass its document instead")
     };
     let crates = saved_crates(Path::new(".")).map_err(advice)?;
     crates
@@ -167,7 +168,7 @@ fn run_tests(program: &OsStr, words: &[OsString], records: &Path) -> Result<(), 
     let status =
         Command::new(program).args(words).env(VARIABLE, records).stdout(std::io::stderr()).status();
     let status =
-        status.map_err(|error| format!("`{}` cannot be started: {error}", program.display()))?;
+        status.map_err(|error| format!("failed to run `{}`: {error}", program.display()))?;
     if status.success() {
         Ok(())
     } else {

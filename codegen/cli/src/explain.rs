@@ -9,7 +9,9 @@ pub(crate) fn run(code: Option<&str>) -> Result<ExitStatus, String> {
         None => codes::all().for_each(|code| anstream::println!("{}  {}", code.id, code.title)),
         Some(id) => {
             let code = codes::find(id).ok_or_else(|| {
-                format!("there is no diagnostic `{id}`; `counterpart explain` lists all of them")
+                format!(
+                    "unknown diagnostic code `{id}`; run `counterpart explain` to list all codes"
+                )
             })?;
             anstream::println!("{}", code.explain());
         }

@@ -105,8 +105,7 @@ impl FromStr for ExternPackage {
     type Err = &'static str;
 
     fn from_str(text: &str) -> Result<Self, Self::Err> {
-        let expected =
-            "expected a package, an equals sign and a path: `google.type=::google_types::r#type`";
+        let expected = "expected `PACKAGE=PATH`, such as `google.type=::google_types::r#type`";
         let (package, module) = text.split_once('=').ok_or(expected)?;
         Ok(Self { package: package.trim().to_owned(), module: module.trim().to_owned() })
     }
@@ -123,8 +122,8 @@ impl FromStr for Dependency {
     type Err = &'static str;
 
     fn from_str(text: &str) -> Result<Self, Self::Err> {
-        let expected = "expected a crate, an equals sign and a version, a git repository or a \
-                        folder: `google-types=0.3`";
+        let expected = "expected `CRATE=SOURCE`, such as `google-types=0.3`, where the source is \
+                        a version, git repository or directory";
         let (name, source) = text.split_once('=').ok_or(expected)?;
         Ok(Self { name: name.trim().to_owned(), source: source.trim().to_owned() })
     }
@@ -143,9 +142,7 @@ impl Dependency {
         } else if Path::new(source).join("Cargo.toml").is_file() {
             table.insert("path".to_owned(), relative(Path::new(source), folder)?.into());
         } else {
-            return Err(format!(
-                "`{source}` is not a version, a git repository or the folder of a crate"
-            ));
+            return Err(format!("`{source}` is not a version, git repository or crate directory"));
         }
         Ok(table.into())
     }

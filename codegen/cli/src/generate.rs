@@ -27,7 +27,7 @@ fn generate_selected(arguments: &Generate) -> Result<ExitStatus, String> {
     {
         if arguments.options != CrateOptions::default() {
             return Err(
-                "these options apply to one crate, so name its directory with `--output`\n  \
+                "these options apply to one crate, so specify its directory with `--output`\n  \
                  help: to change an option permanently, such as `include` for `-I`, edit the \
                  crate's `counterpart.toml`"
                     .to_owned(),
@@ -58,7 +58,8 @@ fn generate_selected(arguments: &Generate) -> Result<ExitStatus, String> {
 pub(crate) fn note_earlier_interface(format: Format) {
     if format == Format::Text {
         anstream::eprintln!(
-            "note: this crate has an earlier interface; `counterpart init` gives the present one"
+            "note: this crate uses an earlier interface; `counterpart init` creates crates with \
+             the current one"
         );
     }
 }

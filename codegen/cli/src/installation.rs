@@ -84,16 +84,16 @@ pub(crate) fn warn_unless_published() {
     static WARNING: Once = Once::new();
     let reason = match known_source() {
         Some(RuntimeSource::Version(_)) => return,
-        Some(_) => "this command was not installed from there",
-        None => "it is unknown where this command was installed from",
+        Some(_) => "this CLI wasn't installed from there",
+        None => "this CLI's installation source is unknown",
     };
     WARNING.call_once(|| {
         anstream::eprintln!(
-            "warning: the runtime is named by its version {}, which may not be on crates.io: \
+            "warning: the crate depends on runtime version {}, which may not be on crates.io: \
              {reason}\n  \
-             help: write `runtime = \"URL#COMMIT\"` or `runtime = \"FOLDER\"` in the crate's \
-             `counterpart.toml` and generate again, or pass that value to `init` as `--runtime`; \
-             the folder is `codegen/runtime` in a clone",
+             help: set `runtime = \"URL#COMMIT\"` or `runtime = \"DIR\"` in the crate's \
+             `counterpart.toml` and regenerate, or pass that value to `init` as `--runtime`; DIR \
+             is `codegen/runtime` in a clone of Counterpart",
             env!("CARGO_PKG_VERSION")
         );
     });

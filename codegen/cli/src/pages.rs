@@ -11,10 +11,10 @@ pub(crate) fn print_suggestions(suggestions: &[PageSuggestion]) {
         _ => format!("{count} operations look"),
     };
     let advice = format!(
-        "compare these rules with the API's documentation, and append them to `{}`",
+        "check these rules against the API's documentation and append them to `{}`",
         config::FILE
     );
-    anstream::eprintln!("note: {subject} paged; for pagers in the client, {advice}:");
+    anstream::eprintln!("note: {subject} paginated; to enable pagination in the client, {advice}:");
     suggestions.iter().for_each(|suggestion| anstream::eprint!("\n{}", table(suggestion)));
     anstream::eprintln!();
 }
@@ -46,8 +46,8 @@ fn table(suggestion: &PageSuggestion) -> String {
     let keys: Vec<_> = keys.lines().map(escape).collect();
     let open = suggestion.open_question.as_deref().map(|question| {
         format!(
-            "# The document does not show {}.\n\
-             # Find that out, since the wrong number loses or repeats items:\n\
+            "# The document doesn't say {}.\n\
+             # Check the API docs, since the wrong number skips or repeats items:\n\
              # first = ?\n",
             escape(question)
         )

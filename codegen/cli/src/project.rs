@@ -51,7 +51,7 @@ pub(crate) fn owners_of_contract(format: Format) -> Result<Vec<Owner>, String> {
 /// The error for a command that takes only one of these documents.
 pub(crate) fn several_documents<'p>(documents: impl Iterator<Item = &'p PathBuf>) -> String {
     let names: Vec<_> = documents.map(|path| path.to_string_lossy()).collect();
-    format!("the project has several documents; name one of `{}`", names.join("`, `"))
+    format!("the project has multiple documents; specify one of `{}`", names.join("`, `"))
 }
 
 /// Goes on after a broken crate, so that one run reports the problems of all.

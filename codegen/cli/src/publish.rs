@@ -15,9 +15,8 @@ pub(crate) fn run(arguments: &Publish) -> Result<ExitStatus, String> {
     source::print_note(&[&source]);
     let build = arguments.version.iter().fold(source.build_to_inspect()?, Build::version);
     let mut generation = report::with_progress(&build.judged())?;
-    let publication = generation
-        .publish()
-        .map_err(|error| format!("the contract cannot be published: {error}"))?;
+    let publication =
+        generation.publish().map_err(|error| format!("failed to publish the contract: {error}"))?;
     report::print(&generation, arguments.format);
     match publication {
         Publication::New(path) => {
@@ -51,7 +50,8 @@ fn asks_for_version(generation: &Generation) -> bool {
 fn explain_first_version(generation: &Generation) {
     let version = generation.version().map_or("", |version| version.rust.as_str());
     anstream::eprintln!(
-        "\nThis is the first published version. Run `counterpart generate`, then name the version in your code:\n  \
+        "\nThis is the first published version. Run `counterpart generate`, then declare the \
+         version in your code:\n  \
          in each trait implementation  type Implements = version::{version};\n  \
          for each client               Client::new(transport, version::{version})"
     );

@@ -85,13 +85,17 @@ pub(crate) fn print_losses(product: &Product) {
     if !parts.is_empty() && !product.has_errors() {
         // The user may have accepted all of them.
         let places =
-            if product.diagnostics.is_empty() { "" } else { "; the diagnostics name the places" };
+            if product.diagnostics.is_empty() { "" } else { "; see the diagnostics for details" };
         anstream::eprintln!("note: {}{places}", parts.join(", and "));
     }
 }
 
 fn untyped_schemas(product: &Product) -> Option<String> {
-    counted(product.diagnostics.losses().types, "schema became `Json`", "schemas became `Json`")
+    counted(
+        product.diagnostics.losses().types,
+        "schema fell back to `Json`",
+        "schemas fell back to `Json`",
+    )
 }
 
 /// A number with its words, or `None` for zero.
@@ -112,13 +116,13 @@ pub(crate) fn print_failure(product: &Product) {
     let mut codes: Vec<&str> = product.faults().map(|fault| fault.code.id).collect();
     let subject = match codes.len() {
         0 => return,
-        1 => "1 reference cannot be followed".to_owned(),
-        count => format!("{count} references cannot be followed"),
+        1 => "failed to resolve 1 reference".to_owned(),
+        count => format!("failed to resolve {count} references"),
     };
     codes.sort_unstable();
     codes.dedup();
     anstream::eprintln!(
-        "error: {subject} ({}), so this command fails; correct the document, or use an overlay",
+        "error: {subject} ({}); fix the document, or patch it with an overlay",
         codes.join(", ")
     );
 }
@@ -186,7 +190,7 @@ fn print_verdict(verdict: &Verdict, product: &Product, format: Format) {
             );
             if !findings.gaps.is_empty() {
                 anstream::eprintln!(
-                    "parts that were not compared: {}; `counterpart diff` lists them",
+                    "parts that were not compared: {}; run `counterpart diff` to list them",
                     findings.gaps.len()
                 );
             }
@@ -222,7 +226,7 @@ fn changes(changes: &Changes) -> String {
     }
     let more = changes.notes.len().saturating_sub(LISTED_CHANGES);
     if more > 0 {
-        text += &format!("  and {more} more; `--format json` lists all\n");
+        text += &format!("  and {more} more; use `--format json` to list them all\n");
     }
     text
 }

@@ -31,9 +31,9 @@ impl Target {
         let found = Config::read(&folder)?;
         if arguments.output.is_none() && found.is_none() {
             return Err(format!(
-                "this folder has no `{}`; create a crate with `counterpart init CONTRACT`, or name \
-                 its folder with `--output my-api`; `--workspace` generates all crates of a \
-                 workspace",
+                "could not find `{}` in this directory; create a crate with `counterpart init \
+                 CONTRACT`, select an existing one with `--output my-api`, or pass `--workspace` \
+                 to generate every crate in the workspace",
                 config::FILE
             ));
         }
@@ -41,7 +41,7 @@ impl Target {
         let saved = found.unwrap_or_default();
 
         let contract = Contract::new(arguments.input.paths(), &saved, &folder)
-            .ok_or("name a document: `counterpart generate openapi.yaml --output my-api`")?;
+            .ok_or("specify a document: `counterpart generate openapi.yaml --output my-api`")?;
         let build = contract.build();
         let language = build.language()?;
 
@@ -108,7 +108,8 @@ impl Target {
 
         if product.diagnostics.iter().any(|found| found.code == codes::load::NO_VERSION) {
             anstream::eprintln!(
-                "note: for a file that has only schemas, `--only types` generates a crate of types"
+                "note: if the file only contains schemas, pass `--only types` to generate a \
+                 types-only crate"
             );
         }
         anstream::eprintln!("nothing was written");

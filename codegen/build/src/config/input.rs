@@ -178,17 +178,13 @@ fn for_progenitor(build: Build, options: &Config) -> Result<Build, String> {
         if is_builder { crate::InterfaceStyle::Builder } else { crate::InterfaceStyle::Positional };
     // These clients are not closed either, so the library's default is no choice here.
     if options.enums.is_some() {
-        return Err(
-            "`--enums` has no effect on clients with the interface of progenitor; remove it"
-                .to_owned(),
-        );
+        return Err("`--enums` has no effect on progenitor-style clients; remove it".to_owned());
     }
     Ok(build.progenitor(style))
 }
 
 #[cfg(not(feature = "progenitor"))]
 fn for_progenitor(_: Build, _: &Config) -> Result<Build, String> {
-    Err("clients with the interface of progenitor need the feature `progenitor` of \
-         `counterpart-build`"
+    Err("progenitor-style clients require the `progenitor` feature of `counterpart-build`"
         .to_owned())
 }

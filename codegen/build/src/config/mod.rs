@@ -160,9 +160,7 @@ impl TryFrom<toml::Value> for Paths {
     fn try_from(value: toml::Value) -> Result<Self, Self::Error> {
         match value {
             toml::Value::String(path) => Ok(Self(vec![path])),
-            list => {
-                list.try_into().map(Self).map_err(|_| "expected a string, or a list of strings")
-            }
+            list => list.try_into().map(Self).map_err(|_| "expected a string or a list of strings"),
         }
     }
 }
@@ -195,7 +193,7 @@ impl Config {
         if let Some((key, _)) = config.dependencies.iter().find(|(_, value)| !is_dependency(value))
         {
             let message = format!(
-                "`{key}` in `[dependencies]` has neither a version nor a table; if it is an \
+                "`{key}` in `[dependencies]` must be a version or a table; if you meant it as an \
                  option, move it above the first table"
             );
             let value = table.get("dependencies").and_then(|all| all.get_ref().get(key.as_str()));

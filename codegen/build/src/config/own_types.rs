@@ -70,15 +70,16 @@ pub(crate) fn apply(mut build: Build, options: &Config) -> Result<Build, String>
     };
     for (format, Choice(table)) in &options.formats {
         let ty = table.rust_type().filter(|_| table.derive.0.is_empty());
-        let ty =
-            ty.ok_or_else(|| wrong("formats", format, "needs a `type`, and cannot have `derive`"))?;
+        let ty = ty.ok_or_else(|| {
+            wrong("formats", format, "requires `type` and doesn't support `derive`")
+        })?;
         build = build.format_type(format, ty);
     }
     for (schema, Choice(table)) in &options.schemas {
         match table.rust_type() {
             Some(ty) => build = build.schema_type(schema, ty),
             None if table.via.is_some() => {
-                return Err(wrong("schemas", schema, "has `via`, but no `type`"));
+                return Err(wrong("schemas", schema, "sets `via` without `type`"));
             }
             None => {}
         }

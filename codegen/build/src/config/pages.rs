@@ -16,7 +16,9 @@ pub struct SavedPages {
 impl SavedPages {
     pub fn new(owner: &Owner) -> Result<Self, String> {
         if owner.options.pages.is_empty() {
-            return Err("it has no `[[pages]]`; `counterpart check` suggests rules".to_owned());
+            return Err(
+                "no `[[pages]]` rules found; run `counterpart check` for suggestions".to_owned()
+            );
         }
         Ok(Self { build: with_options(Build::new("api"), &owner.options)? })
     }

@@ -17,7 +17,7 @@ use crate::{Build, Layout, Runtime};
 pub(super) const OWN_VERSION: &str = env!("CARGO_PKG_VERSION");
 
 /// The instruction that moves a runtime from the registry.
-const UPDATE: &str = "run `cargo update`, and regenerate";
+const UPDATE: &str = "run `cargo update` and regenerate";
 
 /// The warning for a crate in `folder`, with its help in a second line. `generator` is the source
 /// of the program that generates the crate.
@@ -27,11 +27,12 @@ pub fn runtime_warning(build: &Build, folder: &Path, generator: &RuntimeSource) 
         return None;
     }
 
-    let headline = format!("the runtime of `{}` is not that of the generator", folder.display());
+    let headline = format!("`{}` uses a different runtime than the generator", folder.display());
     if let Some(older) = &build.older_runtime {
         return Some(format!(
-            "{headline}, but {}; the crate may lack fixes, and additions that need a newer runtime \
-             are omitted\n  help: {}",
+            "{headline}: {}; the crate may be missing fixes, and features that need a newer \
+             runtime are omitted\n  \
+             help: {}",
             older.description(),
             older.remedies(folder, generator)
         ));
@@ -44,7 +45,7 @@ pub fn runtime_warning(build: &Build, folder: &Path, generator: &RuntimeSource) 
             let version = locked.filter(|locked| locked.repository().is_none())?.version;
             // Otherwise cargo chooses a later version by itself.
             let stays = VersionReq::parse(requirement).ok()?.matches(&version);
-            let found = format!("version {version}, which `Cargo.lock` names");
+            let found = format!("version {version} (from `Cargo.lock`)");
             (stays && is_older(&version)).then(|| (found, UPDATE.to_owned()))?
         }
         Runtime::Git { url, revision: Some(revision) } => {
@@ -54,7 +55,7 @@ pub fn runtime_warning(build: &Build, folder: &Path, generator: &RuntimeSource) 
                 return None;
             }
             let pinned = RuntimeSource::Git { url: url.clone(), revision: Some(revision.clone()) };
-            (format!("the revision `{revision}`"), remedies(folder, &pinned, generator))
+            (format!("revision `{revision}`"), remedies(folder, &pinned, generator))
         }
         Runtime::Git { url, revision: None } => {
             let locked = locked.filter(|locked| locked.is_from_git(url))?;
@@ -62,13 +63,13 @@ pub fn runtime_warning(build: &Build, folder: &Path, generator: &RuntimeSource) 
             if is_of_generator(commit, Some(&locked), generator) {
                 return None;
             }
-            let found = format!("the revision `{commit}`, which `Cargo.lock` names");
+            let found = format!("revision `{commit}` (from `Cargo.lock`)");
             let pinned = RuntimeSource::Git { url: url.clone(), revision: Some(commit.to_owned()) };
             (found, remedies(folder, &pinned, generator))
         }
     };
     Some(format!(
-        "{headline}, but {found}; the crate may lack fixes, or fail to compile\n  help: {help}"
+        "{headline}: {found}; the crate may be missing fixes or fail to compile\n  help: {help}"
     ))
 }
 
@@ -179,7 +180,7 @@ pub(super) fn regeneration_step(folder: &Path, source: &RuntimeSource) -> String
         Some(saved) if saved == wanted => format!("run `{command}`"),
         // The next run would undo the flag.
         Some(_) => format!(
-            "write `runtime = {}` in `{}`, and run `{command}`",
+            "set `runtime = {}` in `{}` and run `{command}`",
             toml::Value::from(String::from(wanted)),
             folder.join(FILE).display()
         ),
@@ -225,7 +226,7 @@ fn remedies(folder: &Path, pinned: &RuntimeSource, generator: &RuntimeSource) ->
     let step = upgrade_step(folder, generator);
     let mut help = format!("to move the crate to the generator's runtime, {step}");
     if let Ok(install) = pinned.install_command(Path::new(".")) {
-        help += &format!("\n  help: to keep its runtime, run `{install}`, and regenerate");
+        help += &format!("\n  help: to keep its runtime, run `{install}` and regenerate");
     }
     help
 }

@@ -36,8 +36,8 @@ impl FromStr for RuntimeSource {
             Ok(Self::Version(requirement))
         } else {
             Err(format!(
-                "generated code needs the version of this command, {own}, which `{text}` does not \
-                 allow"
+                "generated code requires runtime {own} to match this CLI, but `{text}` doesn't \
+                 allow that version"
             ))
         }
     }
@@ -153,7 +153,7 @@ fn runtime_folder(path: &Path, language: Language) -> Result<PathBuf, String> {
     [path.to_owned(), real, without_suffix].into_iter().find(leads_to_it).ok_or_else(|| {
         let next_to_it =
             if suffix.is_empty() { String::new() } else { format!(" with `{needed}` next to it") };
-        format!("`{}` is not the folder of the crate `counterpart`{next_to_it}", path.display())
+        format!("`{}` is not the `counterpart` crate's directory{next_to_it}", path.display())
     })
 }
 

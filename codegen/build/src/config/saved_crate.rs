@@ -42,7 +42,8 @@ impl SavedCrate {
         let folder = &self.folder;
         let saved = Config::read(folder)?.unwrap_or_default();
         let contract = Contract::new(Inputs::default(), &saved, folder);
-        let build = contract.ok_or_else(|| format!("`{FILE}` names no `document`"))?.build();
+        let build =
+            contract.ok_or_else(|| format!("`{FILE}` is missing the `document` key"))?.build();
         let language = build.language()?;
         let runtime = match saved.runtime.clone() {
             Some(source) => source.in_folder(folder).dependency(folder, language)?,
@@ -69,8 +70,8 @@ fn present_runtime(folder: &Path, saved: &Config, language: Language) -> Result<
             Ok(own_version())
         }
         None => Err(format!(
-            "neither `{FILE}` nor `Cargo.toml` names the source of the runtime; set `runtime`, or \
-             run `counterpart generate` in that folder once"
+            "neither `{FILE}` nor `Cargo.toml` specifies the runtime's source; set `runtime`, or \
+             run `counterpart generate` in that directory once"
         )),
     }
 }

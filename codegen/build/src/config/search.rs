@@ -28,7 +28,8 @@ pub fn saved_crates(start: &Path) -> Result<Vec<SavedCrate>, String> {
     let found = search_crates(start)?;
     if found.is_empty() {
         return Err(format!(
-            "the workspace `{}` has no `{FILE}`; create a crate with `counterpart init CONTRACT`",
+            "could not find `{FILE}` in workspace `{}`; create a crate with `counterpart init \
+             CONTRACT`",
             Workspace::around(start)?.root.display()
         ));
     }
@@ -44,7 +45,7 @@ pub fn search_crates(start: &Path) -> Result<Vec<SavedCrate>, String> {
             found.push(SavedCrate::new(folder, path_below(folder, &root)));
         } else if let Some(file) = misnamed_file(folder) {
             return Err(format!(
-                "`{}` is not read under this name; rename it to `{FILE}`",
+                "`{}` is ignored because of its name; rename it to `{FILE}`",
                 file.display()
             ));
         }
@@ -119,7 +120,9 @@ fn workspace_root(start: &Path) -> Result<(&Path, Metadata), String> {
             break;
         }
     }
-    package.ok_or_else(|| format!("there is no `Cargo.toml` in `{}` or above it", start.display()))
+    package.ok_or_else(|| {
+        format!("could not find `Cargo.toml` in `{}` or any parent directory", start.display())
+    })
 }
 
 /// Symbolic links are not followed, since they can form a loop or lead out of the workspace.

@@ -50,6 +50,6 @@ impl Unreadable {
 impl From<Unreadable> for String {
     fn from(error: Unreadable) -> Self {
         let reason = errors(&error.diagnostics, &error.sources);
-        format!("the options of a crate cannot be read\n{reason}")
+        format!("failed to read a crate's configuration\n{reason}")
     }
 }

@@ -42,7 +42,7 @@ impl Declared {
         if product.has_errors() {
             let text = render::text(&product.diagnostics, &product.sources, Style::Plain);
             return Err(UsageError(format!(
-                "the contract `{name}` has errors\n{}",
+                "the `{name}` contract has errors\n{}",
                 text.trim_end()
             )));
         }

@@ -52,8 +52,9 @@ impl Coverage {
         let name = &contract.recorded_name;
         if !name.is_empty() && self.contracts.iter().any(|other| other.recorded_name == *name) {
             return Err(UsageError(format!(
-                "two contracts have the name `{name}`, so their errors cannot be told apart; call \
-                 `.name(\"NAME\")` in the build script of one, and pass it as `NAME=DOCUMENT`"
+                "two contracts are named `{name}`, so their errors can't be told apart; call \
+                 `.name(\"NAME\")` in one contract's build script, and pass that contract as \
+                 `NAME=DOCUMENT`"
             )));
         }
         self.contracts.push(contract);
@@ -103,15 +104,13 @@ impl Coverage {
             }
             report.notes.extend(self.other_contracts(&records).iter().map(|name| {
                 format!(
-                    "a server of the contract `{name}` has run; to check it, pass it as \
+                    "the tests ran a server for the `{name}` contract; to check it, pass \
                      `{name}=DOCUMENT`"
                 )
             }));
         }
         let unused = self.unused_exemptions(&report);
-        report.notes.extend(
-            unused.iter().map(|pattern| format!("the exemption `{pattern}` excuses nothing")),
-        );
+        report.notes.extend(unused.iter().map(|pattern| format!("unused exemption `{pattern}`")));
         Ok(report)
     }
 
@@ -143,13 +142,15 @@ impl Coverage {
         let unmatched = self.handlers.unmatched(&counted);
         if unmatched.is_empty() {
             return vec![
-                "if an ignored type is no test double, name all real handlers with `--handlers`"
+                "if an ignored type isn't a test double, list all real handlers with `--handlers`"
                     .to_owned(),
             ];
         }
         unmatched
             .iter()
-            .map(|path| format!("`--handlers {path}` matches no handler that has sent an error"))
+            .map(|path| {
+                format!("`--handlers {path}` doesn't match any handler that returned an error")
+            })
             .collect()
     }
 
@@ -157,8 +158,10 @@ impl Coverage {
         let counted: BTreeSet<&String> =
             contracts.iter().flat_map(|contract| &contract.counted).collect();
         let doubtful = counted.into_iter().filter(|handler| self.handlers.is_doubtful(handler));
-        let advice = "if it is a test double, name the real handlers with `--handlers`";
-        doubtful.map(|handler| format!("the errors of `{handler}` count; {advice}")).collect()
+        let advice = "if it's a test double, list the real handlers with `--handlers`";
+        doubtful
+            .map(|handler| format!("errors from `{handler}` count toward coverage; {advice}"))
+            .collect()
     }
 
     fn pairs(&self, contract: &str, operation: &Operation, mut sent: BTreeSet<&str>) -> Vec<Pair> {
@@ -220,10 +223,10 @@ fn read_records(folder: &Path) -> Result<Records, UsageError> {
     files.retain(|file| file.extension().is_some_and(|extension| extension == EXTENSION));
     if files.is_empty() {
         return Err(UsageError(format!(
-            "there are no records, because no generated server has handled a request while \
-             `{VARIABLE}` named their folder; run `counterpart coverage -- cargo test`, without \
-             `--release`, and pass the variable on to servers that tests start with an empty \
-             environment"
+            "no coverage records found, because no generated server handled a request with \
+             `{VARIABLE}` set to the records directory; run `counterpart coverage -- cargo test` \
+             without `--release`, and forward the variable to any server that your tests start \
+             with an empty environment"
         )));
     }
     let mut records = Records::new();

@@ -108,7 +108,7 @@ impl fmt::Display for Report {
                 writeln!(f, "missing: {}", pair.line(&contract.name))?;
             }
             if !rejections.is_empty() {
-                writeln!(f, "sent by the runtime, such as for invalid requests:")?;
+                writeln!(f, "sent by the runtime, for example for invalid requests:")?;
             }
             for pair in rejections {
                 writeln!(f, "missing: {}", pair.line(&contract.name))?;
@@ -123,7 +123,7 @@ impl fmt::Display for Report {
             let excused = if exempt > 0 { format!(", {exempt} exempt") } else { String::new() };
             writeln!(
                 f,
-                "{}: {provoked} of {declared} declared errors provoked{excused}",
+                "{}: {provoked} of {declared} declared errors triggered{excused}",
                 escape(&contract.name)
             )?;
         }

@@ -131,15 +131,15 @@ fn copy(files: &[PathBuf]) -> Result<Vec<ContractFile>, Box<Diagnostic>> {
 }
 
 fn unreadable(path: &Path, error: &std::io::Error) -> Diagnostic {
-    Diagnostic::error(codes::load::FILE, format!("`{}` cannot be read: {error}", path.display()))
+    Diagnostic::error(codes::load::FILE, format!("failed to read `{}`: {error}", path.display()))
 }
 
 fn without_version(model: &Model) -> Diagnostic {
     Diagnostic::error(
         codes::proto::NO_VERSION,
-        "the definitions have no version, so they cannot be published",
+        "cannot publish CRDs without a version",
     )
-    .at(model.place(), "no label `app.kubernetes.io/version`")
+    .at(model.place(), "missing the `app.kubernetes.io/version` label")
     .help(
         "add `app.kubernetes.io/version: 1.0.0` to `metadata.labels`, or publish with `--version \
          1.0.0`",

@@ -42,12 +42,13 @@ impl Language {
         let shown = input.display();
         if input.to_string_lossy().ends_with(".counterpart.toml") {
             return Err(UsageError(format!(
-                "`{shown}` has declarations, which are found by themselves; name only their proto"
+                "`{shown}` is a declarations file, which is loaded automatically; pass only its \
+                 proto"
             )));
         }
         if input.starts_with("http:") || input.starts_with("https:") {
             return Err(UsageError(format!(
-                "`{shown}` is a URL; download the document, and name its file"
+                "`{shown}` is a URL; download the document and pass its path"
             )));
         }
         if input.is_file() {
@@ -65,8 +66,8 @@ impl Language {
             _ if crd::has_definitions(input) => Ok(Self::Crd),
             _ if counterpart_proto::has_protos(input) => Ok(Self::Proto),
             _ => Err(UsageError(format!(
-                "`{shown}` is a folder without protos or CustomResourceDefinitions; the latter \
-                 must be directly in it, and for OpenAPI, name the root document"
+                "no protos or CustomResourceDefinitions found in directory `{shown}`; CRDs must \
+                 be at its top level, and for OpenAPI, pass the root document"
             ))),
         }
     }

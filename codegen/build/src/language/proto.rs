@@ -187,7 +187,7 @@ fn summary(contract: &Contract) -> String {
     let services = contract.services.len() + contract.standard_services.len();
     let messages = count(contract.messages.len(), "message");
     if services == 0 {
-        return format!("{messages}, and no service");
+        return format!("{messages} and no services");
     }
     format!(
         "{} with {}, and {messages}",
@@ -199,10 +199,10 @@ fn summary(contract: &Contract) -> String {
 fn project_without_version(project: &Project, product: &mut Product) -> Diagnostic {
     Diagnostic::error(
         codes::proto::NO_VERSION,
-        format!("the contract `{}` has no version", project.name),
+        format!("the `{}` contract has no version", project.name),
     )
     .at(project.version_place(&mut product.sources), "`version` is missing")
-    .help("write `version = \"1.0.0\"`")
+    .help("add `version = \"1.0.0\"`")
 }
 
 /// Names the file of declarations that exists, or the one to create.
@@ -213,9 +213,6 @@ fn without_version(input: &Input) -> Diagnostic {
     let to_create =
         first(Role::Entry).unwrap_or(Path::new("api")).with_extension("counterpart.toml");
     let file = first(Role::Declarations).unwrap_or(&to_create).display();
-    Diagnostic::error(
-        codes::proto::NO_VERSION,
-        "the protos have no version, so they cannot be published",
-    )
-    .help(format!("write `version = \"1.0.0\"` in the first line of `{file}`"))
+    Diagnostic::error(codes::proto::NO_VERSION, "cannot publish protos without a version")
+        .help(format!("add `version = \"1.0.0\"` as the first line of `{file}`"))
 }

@@ -34,8 +34,8 @@ pub(super) fn check(key: &str, written: &str) -> Result<(), String> {
     let Some((_, kind)) = KEYS.iter().find(|(known, _)| *known == key) else {
         let known = KEYS.map(|(known, _)| known).join("`, `");
         return Err(format!(
-            "`{key}` cannot be set in `[package]`, which takes `{known}`; if it is an option, \
-             move it above the first table"
+            "`{key}` cannot be set in `[package]`, which supports `{known}`; if you meant it as \
+             an option, move it above the first table"
         ));
     };
     match written.parse::<Value>() {

@@ -49,7 +49,7 @@ impl Generation {
 pub(crate) fn check_keys(build: &Build) -> Result<(), UsageError> {
     if build.layout == Layout::Modules && !build.package.is_empty() {
         return Err(UsageError(
-            "`[package]` has no effect on modules, which are a part of your crate".to_owned(),
+            "`[package]` has no effect on modules, which are part of your crate".to_owned(),
         ));
     }
     let errors: Vec<String> =

@@ -13,7 +13,7 @@ pub(super) fn publishing_notes(manifest: &toml::Table) -> Vec<String> {
     let features = manifest.get("features").and_then(Value::as_table).map_or(0, toml::Table::len);
     if package.is_some() && features > MAX_FEATURES {
         notes.push(format!(
-            "crates.io allows {MAX_FEATURES} features, and this crate has {features}; ask for an \
+            "crates.io allows {MAX_FEATURES} features, but this crate has {features}; ask for an \
              exception, or merge tags with an overlay"
         ));
     }
@@ -39,8 +39,8 @@ fn crates_io_notes(package: &Value) -> Vec<String> {
     }
     for keyword in list(package, "keywords").into_iter().filter(|keyword| !is_keyword(keyword)) {
         notes.push(format!(
-            "crates.io refuses the keyword {keyword:?}: use at most {MAX_KEYWORD_LENGTH} ASCII \
-             letters, digits, `-`, `_` or `+`, and begin with a letter or a digit"
+            "crates.io rejects the keyword {keyword:?}: use at most {MAX_KEYWORD_LENGTH} ASCII \
+             letters, digits, `-`, `_` or `+`, starting with a letter or digit"
         ));
     }
     notes
@@ -58,8 +58,8 @@ fn dependency_note(name: &str, dependency: &Value) -> Option<String> {
     let source = ["path", "git"].into_iter().find(|key| dependency.get(*key).is_some())?;
     Some(if dependency.get("version").is_some() {
         format!(
-            "to publish this crate, the registry must have `{name}`; the package shows its \
-             `{source}` in `Cargo.toml.orig`"
+            "to publish this crate, `{name}` must be in the registry; its `{source}` will be \
+             visible in the package's `Cargo.toml.orig`"
         )
     } else {
         format!("to publish this crate, give `{name}` a `version` in `[dependencies]`")

@@ -96,11 +96,11 @@ pub(crate) fn check_options(build: &Build) -> Result<(), UsageError> {
                 .to_owned(),
         )),
         Layout::Modules if options.has_extra() => {
-            Err(without_effect("extra", &"modules, which are a part of your crate"))
+            Err(without_effect("extra", &"modules, which are part of your crate"))
         }
         Layout::Crate(_) if options.has_client_path() => Err(without_effect(
             "client-path",
-            &"a generated crate, which has the client at its root",
+            &"a generated crate, whose client is always at the root",
         )),
         _ => Ok(()),
     }
@@ -163,7 +163,7 @@ fn check_crates(build: &Build, output: &Output) -> Result<(), UsageError> {
         if path.starts_with("crate::") && !is_reachable {
             return Err(UsageError(format!(
                 "`{path}` is not in the generated crate; set `extra = true` in `[progenitor]`, \
-                 define it in `src/extra.rs`, and begin its path with `crate::extra`"
+                 define the item in `src/extra.rs`, and start its path with `crate::extra`"
             )));
         }
         let crates = rust_path::crates_of(path, Kind::Type).unwrap_or_default();

@@ -32,8 +32,8 @@ pub(crate) fn note_missing(target: &Target, generation: &Generation) {
     let gaps = gaps(&users);
     if !gaps.is_empty() {
         anstream::eprintln!(
-            "note: your code lacks {}\n  \
-             help: `counterpart generate --handlers` adds what is missing",
+            "note: your code is missing {}\n  \
+             help: run `counterpart generate --handlers` to add stubs",
             names(gaps.iter())
         );
     }
@@ -46,7 +46,7 @@ pub(crate) fn add_missing(
 ) -> Result<(), String> {
     let Some(users) = User::all(target, generation) else { return Ok(()) };
     for path in users.iter().flat_map(|user| &user.broken) {
-        anstream::eprintln!("warning: `{}` is no valid Rust, so it is left as it is", shown(path));
+        anstream::eprintln!("warning: skipping `{}` because it isn't valid Rust", shown(path));
     }
     if users.iter().all(|user| user.found.is_empty() && user.broken.is_empty()) {
         let name = || library_name(target.config.name.as_deref().unwrap_or("api"));
@@ -57,7 +57,7 @@ pub(crate) fn add_missing(
 
     let gaps = gaps(&users);
     if gaps.is_empty() {
-        anstream::eprintln!("no handler is missing");
+        anstream::eprintln!("no handlers are missing");
     }
     let mut edits = Edits::default();
     let mut messages = Vec::new();
@@ -84,7 +84,10 @@ fn print_all(api: &Api) {
     let declaration = format!("#[derive(Clone)]\npub struct {APP};");
     let code = code.replacen(&format!("use crate::{APP};"), &declaration, 1);
     if !code.is_empty() {
-        anstream::eprintln!("your code has no handlers for `{}` yet; begin with these:", api.name);
+        anstream::eprintln!(
+            "your code has no handlers for `{}` yet; start with these stubs:",
+            api.name
+        );
         anstream::print!("{}", insert::formatted(&code, Path::new(".")));
     }
 }
@@ -300,9 +303,9 @@ fn names<'g>(gaps: impl Iterator<Item = &'g Gap<'g>>) -> String {
     let listed = all.iter().take(NAMED).cloned().collect::<Vec<_>>().join(", ");
     match all.len() {
         0 => "an `impl` block for a service without methods".to_owned(),
-        1 => format!("the handler {listed}"),
-        2..=NAMED => format!("the handlers {listed}"),
-        count => format!("the handlers {listed} and {} more", count - NAMED),
+        1 => format!("a handler for {listed}"),
+        2..=NAMED => format!("handlers for {listed}"),
+        count => format!("handlers for {listed} and {} more", count - NAMED),
     }
 }
 

@@ -36,7 +36,7 @@ pub(super) fn copy_contract(
     changes: &mut Changes,
 ) -> Result<(), String> {
     let copy = ContractCopy::new(generation, &target.build.inputs())
-        .map_err(|error| format!("the contract: {error}"))?;
+        .map_err(|error| format!("failed to read the contract: {error}"))?;
     // The options of the copy are those of a crate one level below the project.
     let moved = |paths: &Paths| {
         let paths = paths.0.iter().map(|path| PathBuf::from(path.trim_start_matches("../")));
@@ -55,7 +55,8 @@ pub(super) fn copy_overlays(
     changes: &mut Changes,
 ) -> Result<(), String> {
     let overlays: Vec<PathBuf> = overlays.iter().map(|path| normalized(path)).collect();
-    let files = with_relative_paths(&overlays).map_err(|error| format!("an overlay: {error}"))?;
+    let files = with_relative_paths(&overlays)
+        .map_err(|error| format!("failed to read an overlay: {error}"))?;
 
     let mut copies = Vec::new();
     for file in files {
@@ -97,7 +98,7 @@ pub(super) fn project(
     for file in fitted(here, files) {
         changes.create(file.path.into(), file.text);
     }
-    Ok(format!("created the {kind} `{name}`; next:\n  {}", next.trim_start()))
+    Ok(format!("created the `{name}` {kind}; next:\n  {}", next.trim_start()))
 }
 
 /// For a contract without a server, or one that the templates cannot serve.
@@ -108,7 +109,7 @@ fn program(project: &Service, generation: &Generation, needs: &Needs) -> Result<
     manifest::add_to_package(&mut manifest, &entry, &[])?;
 
     let (main, first_step) = match caller(&project.api, project.interface, generation) {
-        Some(main) => (main, Some(("cargo run -- URL".to_owned(), "makes a first call"))),
+        Some(main) => (main, Some(("cargo run -- URL".to_owned(), "makes an example call"))),
         None => (EMPTY.to_owned(), None),
     };
     let files = [
@@ -142,9 +143,9 @@ pub(super) fn crate_alone(place: &Place, changes: &mut Changes) -> String {
         format!("  cd {}\n", shell::quoted(&place.folder.to_string_lossy()))
     };
     format!(
-        "created the crate `{}`; next:\n{entering}  \
-         cargo doc --open        shows what it has\n  \
-         counterpart generate    after each change of the contract, or of `counterpart.toml`",
+        "created the `{}` crate; next:\n\
+         {entering}  cargo doc --open        opens its documentation\n  \
+         counterpart generate    regenerates it after you edit the contract or `counterpart.toml`",
         place.name
     )
 }

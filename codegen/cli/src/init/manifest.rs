@@ -41,13 +41,13 @@ pub(super) fn add_crate(
         let joins = is_inside && !is_member_of_workspace(&place.folder);
         add_to_workspace(&mut manifest, &entry, joins.then_some(&entry.path))
             .map_err(|error| fault(&error))?;
-        Some((format!("cargo add {name} --package MEMBER"), "lets a member use it"))
+        Some((format!("cargo add {name} --package MEMBER"), "adds it to a workspace member"))
     } else {
-        return Err(fault(&"it has neither `[package]` nor `[workspace]`"));
+        return Err(fault(&"missing a `[package]` or `[workspace]` table"));
     };
 
     let message = format!(
-        "generated the crate `{name}` in `{}`, and added it to `{}`; next:\n{}",
+        "created the `{name}` crate in `{}` and added it to `{}`; next:\n{}",
         place.folder.display(),
         file.display(),
         needs.next_steps(first_step)

@@ -31,7 +31,7 @@ const MANY_OPERATIONS: usize = 400;
 pub(crate) fn run(arguments: &Init) -> Result<ExitStatus, String> {
     let input = arguments.options.input.paths();
     let contract = Contract::new(input, &Config::default(), Path::new(""));
-    let contract = contract.ok_or("name a contract: `counterpart init openapi.yaml`")?.build();
+    let contract = contract.ok_or("specify a contract: `counterpart init openapi.yaml`")?.build();
     let language = contract.language()?;
 
     let mut options = with_advised_options(&arguments.options, language);
@@ -148,9 +148,8 @@ fn warn_of_misplaced_workflow() {
         && exists(Path::new(WORKFLOW))
     {
         anstream::eprintln!(
-            "warning: GitHub does not run `{WORKFLOW}`, since it is not at the top of the \
-             repository\n  \
-             help: move it to `{}`, and set `defaults.run.working-directory` to `{}` in it",
+            "warning: GitHub won't run `{WORKFLOW}` because it isn't at the repository root\n  \
+             help: move it to `{}` and set its `defaults.run.working-directory` to `{}`",
             root.join(".github/workflows").display(),
             below.display()
         );
@@ -163,8 +162,8 @@ fn note_size(target: &Target, generation: &Generation) {
     let is_whole = target.config.tag.0.is_empty() && target.config.operation.0.is_empty();
     if is_whole && contract.operations.len() >= MANY_OPERATIONS {
         anstream::eprintln!(
-            "note: so many operations are slow to compile; select yours with `--tag` or \
-             `--operation`, or with these keys in `{}`",
+            "note: this many operations will be slow to compile; select the ones you need with \
+             `--tag` or `--operation`, or with the same keys in `{}`",
             target.folder.join(config::FILE).display()
         );
     }
@@ -173,7 +172,7 @@ fn note_size(target: &Target, generation: &Generation) {
 fn note_pages(target: &Target, generation: &Generation) {
     if !generation.page_suggestions().is_empty() {
         anstream::eprintln!(
-            "note: some operations look paged; `{}` has rules for them as comments",
+            "note: some operations look paginated; see the commented-out pagination rules in `{}`",
             target.folder.join(config::FILE).display()
         );
     }

@@ -99,10 +99,10 @@ impl Needs {
 
         let api = library_name(target.config.name.as_deref().unwrap_or_default());
         let import = match (has_file("src/prelude.rs"), has_client, has_server) {
-            (true, true, true) => ("prelude::*", "has `Client`, and the traits to implement"),
-            (true, true, false) => ("prelude::*", "has `Client`"),
-            (true, false, _) => ("prelude::*", "has the traits to implement"),
-            (false, ..) => ("*", "has the generated code"),
+            (true, true, true) => ("prelude::*", "imports `Client` and the traits to implement"),
+            (true, true, false) => ("prelude::*", "imports `Client`"),
+            (true, false, _) => ("prelude::*", "imports the traits to implement"),
+            (false, ..) => ("*", "imports the generated code"),
         };
         Self {
             features: features.map(|(name, _)| *name).collect(),
@@ -118,10 +118,15 @@ impl Needs {
         let mut steps: Vec<(String, &str)> =
             first.into_iter().chain([self.import.clone()]).collect();
         if self.has_server {
-            steps
-                .push(("counterpart generate --handlers".to_owned(), "prints handlers to fill in"));
+            steps.push((
+                "counterpart generate --handlers".to_owned(),
+                "prints handler stubs to fill in",
+            ));
         }
-        steps.push(("counterpart generate".to_owned(), "after each change of the contract"));
+        steps.push((
+            "counterpart generate".to_owned(),
+            "regenerates the crate after you edit the contract",
+        ));
 
         let width = steps.iter().map(|(step, _)| step.len()).max().unwrap_or_default();
         let lines = steps.iter().map(|(step, purpose)| format!("  {step:width$}    {purpose}"));

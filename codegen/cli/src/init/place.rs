@@ -45,8 +45,8 @@ impl Place {
         };
         if let (Project::New(_), Some(path)) = (&project, part_of_package(Path::new(""))) {
             return Err(format!(
-                "this folder has `{}`, but no `Cargo.toml`; run `cargo init` first, or use an \
-                 empty folder",
+                "this directory contains `{}` but no `Cargo.toml`; run `cargo init` first, or use \
+                 an empty directory",
                 path.display()
             ));
         }
@@ -79,7 +79,7 @@ fn existing_project() -> Result<Option<PathBuf>, String> {
     }
     if exists(&folder.join(config::FILE)) {
         return Err(format!(
-            "`{}` is a generated crate; `counterpart generate` updates it",
+            "`{}` is a generated crate; run `counterpart generate` to update it",
             project::normalized(&folder).display()
         ));
     }
@@ -115,7 +115,10 @@ fn default_folder(
 
     let name = name_of_contract(contract).or((!is_other_crate).then(|| "generated-api".to_owned()));
     name.map(|name| root.join(name)).ok_or_else(|| {
-        format!("`{DEFAULT}` is the crate of another contract; name this one: `--name billing`")
+        format!(
+            "`{DEFAULT}` was generated from another contract; give the new crate a name, such as \
+             `--name billing`"
+        )
     })
 }
 
@@ -138,19 +141,21 @@ fn check_free(folder: &Path, project: &Project) -> Result<(), String> {
     if matches!(project, Project::New(_)) && (folder == Path::new(".") || folder.starts_with(".."))
     {
         return Err(
-            "the crate of a new project needs a folder inside it: `--output api`".to_owned()
+            "the generated crate must be in a subdirectory of the new project, such as `--output \
+             api`"
+                .to_owned(),
         );
     }
     if exists(&folder.join(config::FILE)) {
         return Err(format!(
-            "`{}` is a generated crate already; `counterpart generate` updates it, and `--name` \
-             names a further one",
+            "`{}` is already a generated crate; run `counterpart generate` to update it, or pass \
+             `--name` to add another",
             folder.display()
         ));
     }
     obstacle(folder).map_or(Ok(()), |path| {
         Err(format!(
-            "`{}` already exists; choose another folder for the crate with `--output`",
+            "`{}` already exists; choose another directory for the crate with `--output`",
             path.display()
         ))
     })
@@ -169,12 +174,12 @@ fn choose_name(
     if let Some(name) = &options.name {
         return match name {
             _ if is_free(name) => Ok(name.clone()),
-            _ if is_usable_name(name) => {
-                Err(format!("the project has or needs another crate `{name}`; choose another name"))
-            }
+            _ if is_usable_name(name) => Err(format!(
+                "the project already contains or needs a crate named `{name}`; choose another name"
+            )),
             _ => Err(format!(
-                "`{name}` cannot name a crate; use letters, digits, `-` and `_`, and no keyword of \
-                 Rust"
+                "invalid crate name `{name}`; use letters, digits, `-` and `_`, and avoid Rust \
+                 keywords"
             )),
         };
     }
@@ -183,7 +188,7 @@ fn choose_name(
     let above = project::normalized(folder).parent().map(package_name).unwrap_or_default();
     let names = [Some(own.clone()), Some(format!("{above}-{own}")), name_of_contract(contract)];
     names.into_iter().flatten().find(is_free).ok_or_else(|| {
-        format!("the project has another crate `{own}`; choose a name with `--name`")
+        format!("the project already has a crate named `{own}`; choose another name with `--name`")
     })
 }
 

@@ -49,7 +49,7 @@ fn platform_warning(family: &str) -> Option<&'static str> {
 /// Fails if the folder has a package already.
 fn check_new(folder: &Path) -> Result<(), String> {
     match part_of_package(folder).or_else(|| Some(folder.join(API)).filter(|api| exists(api))) {
-        Some(path) => Err(format!("`{}` already exists; name a new folder", path.display())),
+        Some(path) => Err(format!("`{}` already exists; specify a new directory", path.display())),
         None => Ok(()),
     }
 }
@@ -63,9 +63,11 @@ fn create_service(arguments: &New) -> Result<ExitStatus, String> {
     let given = Contract::new(input, &Config::default(), folder).map(|contract| contract.build());
     let language = given.as_ref().map_or(Ok(Language::OpenApi), Build::language)?;
     if language == Language::Crd {
-        return Err("CustomResourceDefinitions describe no service; use `counterpart init` for \
-                    their types"
-            .to_owned());
+        return Err(
+            "CustomResourceDefinitions don't describe a service; use `counterpart init` to \
+             generate their types"
+                .to_owned(),
+        );
     }
     let (service, package) = describe_service(arguments, language)?;
 
@@ -83,7 +85,7 @@ fn create_service(arguments: &New) -> Result<ExitStatus, String> {
 
     let Code { mut files, next } = service.code(&generation)?;
     let contract = ContractCopy::new(&generation, &build.inputs())
-        .map_err(|error| format!("the document: {error}"))?;
+        .map_err(|error| format!("failed to read the document: {error}"))?;
     let mut config = contract.config.clone();
     config.name = Some(service.api.clone());
     config.interface = Some(InterfaceName::for_new_crate(language));
@@ -99,7 +101,7 @@ fn create_service(arguments: &New) -> Result<ExitStatus, String> {
     service::format(folder);
 
     anstream::eprintln!(
-        "created the service `{}`; next:\n  cd {}\n  {next}",
+        "created the `{}` service; next:\n  cd {}\n  {next}",
         service.name,
         shell::quoted(&folder.to_string_lossy())
     );

@@ -102,7 +102,8 @@ const ALL: &[Template] = &[
             ("tests/life_cycle.rs", include_str!("../../templates/plugin/tests/life_cycle.rs")),
         ],
         links: &[],
-        next: "cargo test    takes a stack through its life in the example cloud of `src/cloud.rs`, which you replace",
+        next: "cargo test    tests a stack's lifecycle against the example cloud in \
+               `src/cloud.rs`, which you'll replace",
     },
     Template {
         name: "provisioner",
@@ -142,7 +143,7 @@ impl Template {
         let has_kinds = self.files.iter().any(|(path, _)| path.starts_with("crds/"));
         if has_kinds && (name.contains('_') || name.len() > 63) {
             return Err(format!(
-                "`{name}` cannot name a Kubernetes object; use up to 63 letters, digits and `-`"
+                "invalid Kubernetes object name `{name}`; use up to 63 letters, digits and `-`"
             ));
         }
         let source = arguments.runtime.clone().unwrap_or_else(RuntimeSource::of_this_command);

@@ -90,8 +90,8 @@ pub(crate) fn print(generation: &Generation, settings: &Path) {
     let mut causes = diagnostics.lost_parts().filter_map(|loss| loss.cause.as_ref());
     if causes.any(|cause| cause.actions().next().is_some()) {
         losses += &format!(
-            "note: put these actions into a file below `overlay: 1.1.0` and `actions:`, and name \
-             it as `overlay` in `{}`, by a path relative to that file\n",
+            "note: to apply these actions, save them in a file that starts with `overlay: 1.1.0` \
+             and `actions:`, then set `overlay` in `{}` to its relative path\n",
             settings.display()
         );
     }
@@ -106,7 +106,11 @@ pub(crate) fn print(generation: &Generation, settings: &Path) {
     super::print_history(generation, Format::Text);
 
     let counts = [
-        super::counted(remarks.len(), "remark is not shown", "remarks are not shown"),
+        super::counted(
+            remarks.len(),
+            "minor diagnostic is not shown",
+            "minor diagnostics are not shown",
+        ),
         super::untyped_schemas(product),
     ];
     let counts: Vec<String> = counts.into_iter().flatten().collect();

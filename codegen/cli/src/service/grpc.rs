@@ -60,8 +60,8 @@ const PROVIDED: [&str; 3] = [
 ];
 
 const NEXT: &str = "cargo run     serves http://127.0.0.1:50051\n  \
-    cargo test    calls it without a socket\n\
-    Fill in the handlers in `src/handlers/`.";
+                    cargo test    calls it in-process\n\
+                    Fill in the handlers in `src/handlers/`.";
 
 pub(super) fn code(
     project: &Service,
@@ -132,7 +132,7 @@ fn rest_parts(project: &Service) -> [(&'static str, String); 3] {
 fn served(contract: &Contract) -> Result<Vec<&StandardService>, String> {
     if let Some(service) = contract.services.first() {
         return Err(format!(
-            "`{}` has the option `counterpart.v1.service`, for which there is no template; use \
+            "`{}` uses the `counterpart.v1.service` option, which no template supports; use \
              `counterpart init`",
             service.name.wire
         ));
@@ -141,7 +141,7 @@ fn served(contract: &Contract) -> Result<Vec<&StandardService>, String> {
     let services: Vec<&StandardService> =
         contract.standard_services.iter().filter(is_own).collect();
     if services.is_empty() {
-        Err("the entry files have no service to implement".to_owned())
+        Err("the input files don't define a service to implement".to_owned())
     } else {
         Ok(services)
     }

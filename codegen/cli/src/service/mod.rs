@@ -151,10 +151,10 @@ pub(crate) fn warn_of_local_runtime(chosen: Option<&RuntimeSource>) {
         chosen.cloned().unwrap_or_else(RuntimeSource::of_this_command)
     {
         anstream::eprintln!(
-            "warning: the project depends on the folder `{}`, so it does not build on other \
+            "warning: the project depends on the local directory `{}`, so it won't build on other \
              machines\n  \
-             help: create it with `--runtime URL#COMMIT`, or install this command with `cargo \
-             install --git URL`",
+             help: create it with `--runtime URL#COMMIT`, or install the CLI with `cargo install \
+             --git URL`",
             folder.display()
         );
     }

@@ -40,13 +40,10 @@ enum Links {
 impl Export {
     pub(super) fn new(revision: &str, folder: TempDir) -> Result<Self, String> {
         let top = top_of_repository().map_err(|error| {
-            format!(
-                "no file has this name, and `{revision}` cannot be read as a git revision: {error}"
-            )
+            format!("no such file, and failed to read `{revision}` as a git revision: {error}")
         })?;
         let id = tree_of(revision).ok_or_else(|| unknown_revision(revision))?;
-        let tree =
-            Tree::open(id, &top).map_err(|error| format!("git cannot be started: {error}"))?;
+        let tree = Tree::open(id, &top).map_err(|error| format!("failed to run git: {error}"))?;
         Ok(Self { revision: revision.to_owned(), tree, top, folder })
     }
 
@@ -89,8 +86,8 @@ impl Export {
         match self.copy_contract(&path, overlays) {
             Ok(true) => Ok(self.folder.path().join(path)),
             Ok(false) => Err(format!(
-                "`{}` does not exist in the revision `{}`; if it is new, there is nothing to \
-                 compare, and if it was moved, name its old path",
+                "`{}` does not exist in revision `{}`; if it's new, there is nothing to compare, \
+                 and if it was moved, specify its old path",
                 path.display(),
                 self.revision
             )),
@@ -123,8 +120,9 @@ impl Export {
         let folder = folder.to_string_lossy();
         if git(&["ls-files", "--", &folder]).is_ok_and(|files| !files.is_empty()) {
             anstream::eprintln!(
-                "warning: `{}` has no folder `{folder}`, so its imports are those of the working \
-                 tree; if the folder was moved, name the old one, in `diff` with `--old-include`",
+                "warning: `{}` has no `{folder}` directory, so its imports are read from the \
+                 working tree; if the directory was moved, specify its old path (with \
+                 `--old-include` for `diff`)",
                 self.revision
             );
         }
@@ -280,7 +278,7 @@ impl Export {
     }
 
     fn failure(&self, error: &io::Error) -> String {
-        format!("the files of the revision `{}` cannot be copied: {error}", self.revision)
+        format!("failed to copy files from revision `{}`: {error}", self.revision)
     }
 }
 
@@ -306,5 +304,5 @@ fn unknown_revision(revision: &str) -> String {
     } else {
         "check its name, or fetch it first".to_owned()
     };
-    format!("the git repository has no revision `{revision}`; {advice}")
+    format!("git revision `{revision}` not found; {advice}")
 }

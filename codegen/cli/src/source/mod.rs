@@ -146,7 +146,7 @@ impl Source {
             if has_port && git::tree_of(revision).is_none() {
                 let text = argument.display();
                 return Err(format!(
-                    "`{revision}` is no git revision; for a URL, write `http://{text}`"
+                    "`{revision}` is not a git revision; if you meant a URL, use `http://{text}`"
                 ));
             }
             let path = (!path.is_empty()).then(|| PathBuf::from(path));
@@ -158,7 +158,8 @@ impl Source {
             let is_missing = !located(argument, include).exists();
             return match argument.to_str() {
                 Some(name) if is_missing && git::tree_of(name).is_some() => Err(format!(
-                    "`{name}` is no file; for the git revision, write `{name}:` or `{name}:PATH`"
+                    "`{name}` is not a file; if you meant the git revision, use `{name}:` or \
+                     `{name}:PATH`"
                 )),
                 _ => Self::in_working_tree(location),
             };
@@ -171,7 +172,7 @@ impl Source {
 
         let folder = new_folder()?;
         source.files.first = copy_pipe(argument, folder.path())
-            .map_err(|error| format!("`{}` cannot be read: {error}", argument.display()))?;
+            .map_err(|error| format!("failed to read `{}`: {error}", argument.display()))?;
         let prefix = argument.with_file_name("").display().to_string();
         Ok(Self { copy: Some(TemporaryCopy { folder, prefix }), ..source })
     }
@@ -210,7 +211,7 @@ impl Source {
     pub(crate) fn load_with(&self, overlays: &[PathBuf]) -> Result<LoadedDocument, String> {
         let loaded = match self.download() {
             Some(_) if !self.files.includes.is_empty() => {
-                return Err("`-I` has no effect on the URL of a document; remove it".to_owned());
+                return Err("`-I` has no effect when the document is a URL; remove it".to_owned());
             }
             Some(download) => download.load(overlays),
             None => LoadedDocument::open(self.input_with(overlays)?, &Disk),
@@ -270,8 +271,8 @@ impl Source {
             Some(owner) => Contract::of_owner(location.inputs, owner),
             None => Contract::new(location.inputs, &Config::default(), Path::new("")),
         };
-        let files =
-            files.ok_or("name a document, or run this in a project from `counterpart init`")?;
+        let files = files
+            .ok_or("specify a document, or run this in a project created by `counterpart init`")?;
         Ok(Self {
             path: files.first.clone(),
             files,
@@ -408,5 +409,5 @@ fn new_folder() -> Result<TempDir, String> {
         // The search for the imports of protos ends at the top of a repository.
         std::fs::create_dir(folder.path().join(".git")).map(|()| folder)
     };
-    create().map_err(|error| format!("a temporary folder cannot be created: {error}"))
+    create().map_err(|error| format!("failed to create a temporary directory: {error}"))
 }

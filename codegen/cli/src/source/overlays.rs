@@ -23,15 +23,15 @@ impl SavedOverlays {
     pub(super) fn of_owners(owners: &[Owner], role: Role, typed: &[PathBuf]) -> Vec<Self> {
         let Some((first, others)) = owners.split_first() else { return Vec::new() };
         let omission = match role {
-            Role::Finished => Some("it was generated, and has their result"),
-            Role::Foreign => Some("that crate has an earlier interface"),
+            Role::Finished => Some("it was generated with them already applied"),
+            Role::Foreign => Some("that crate uses an earlier interface"),
             _ if !typed.is_empty() => Some("`--overlay` replaces them"),
             _ => None,
         };
 
         let others = others.iter().filter(|other| other.overlays() != first.overlays());
-        let others =
-            others.map(|other| (other, Some("another crate comes first outside that folder")));
+        let others = others
+            .map(|other| (other, Some("another crate takes precedence outside that directory")));
         let all = std::iter::once((first, omission)).chain(others).map(|(owner, omission)| Self {
             paths: owner.overlays(),
             folder: owner.folder.clone(),
@@ -43,7 +43,11 @@ impl SavedOverlays {
     /// `[fix.yaml]` of `api` is "the overlays of `api/counterpart.toml` (`fix.yaml`)".
     fn description(&self) -> String {
         let paths: Vec<_> = self.paths.iter().map(|path| path.to_string_lossy()).collect();
-        format!("the overlays of `{}` (`{}`)", self.folder.join(FILE).display(), paths.join("`, `"))
+        format!(
+            "the overlays from `{}` (`{}`)",
+            self.folder.join(FILE).display(),
+            paths.join("`, `")
+        )
     }
 }
 
@@ -80,7 +84,7 @@ impl Source {
         }
 
         saved.paths.retain(|path| !missing.contains(path));
-        let omission = Some("the revision lacks them".to_owned());
+        let omission = Some("they don't exist in that revision".to_owned());
         let missing = SavedOverlays { paths: missing, folder: saved.folder.clone(), omission };
         self.saved_overlays.push(missing);
         self.files.overlays = copies;
@@ -98,10 +102,10 @@ pub(crate) fn print_note(sources: &[&Source]) {
             let overlays = saved.description();
             match &saved.omission {
                 Some(reason) => {
-                    clauses.push(format!("`{name}` is read without {overlays}, since {reason}"));
+                    clauses.push(format!("reading `{name}` without {overlays}, since {reason}"));
                 }
                 None if source.role == Role::Project => {}
-                None => clauses.push(format!("`{name}` is read with {overlays}")),
+                None => clauses.push(format!("reading `{name}` with {overlays}")),
             }
         }
     }

@@ -57,7 +57,7 @@ impl Owners {
             && project::nearest_manifest(Path::new(".")).is_some()
             && let Err(reason) = config::search_crates(Path::new("."))
         {
-            anstream::eprintln!("warning: the document's crate cannot be looked for: {reason}");
+            anstream::eprintln!("warning: failed to search for the document's crate: {reason}");
         }
         Ok(Self::choose(owners, Origin::Repository, location))
     }

@@ -71,8 +71,8 @@ impl Tree {
             let Ok(inside) = path.strip_prefix(&submodule.path) else { continue };
             let Some(tree) = &submodule.tree else {
                 return Err(io::Error::other(format!(
-                    "the submodule `{}` is not checked out, or lacks the recorded commit; run \
-                     `git submodule update --init`, and `git fetch` in the submodule",
+                    "submodule `{}` is not checked out or is missing the recorded commit; run \
+                     `git submodule update --init`, and `git fetch` inside the submodule",
                     submodule.path.display()
                 )));
             };
@@ -165,8 +165,7 @@ pub(super) fn git(arguments: &[&str]) -> io::Result<String> {
 
 fn git_in(repository: Option<&Path>, arguments: &[&str]) -> io::Result<String> {
     let output = command(repository).args(arguments).stdin(Stdio::null()).output();
-    let output =
-        output.map_err(|error| io::Error::other(format!("git cannot be started: {error}")))?;
+    let output = output.map_err(|error| io::Error::other(format!("failed to run git: {error}")))?;
     if !output.status.success() {
         return Err(io::Error::other(
             String::from_utf8_lossy(&output.stderr).trim().trim_start_matches("fatal: "),
@@ -207,7 +206,7 @@ impl Objects {
         // `ID TYPE SIZE`; `REASON SIZE` for a link that leads nowhere; `NAME missing` or
         // `ID submodule` without content.
         let words: Vec<&str> = header.split_whitespace().collect();
-        let last = words.last().ok_or_else(|| io::Error::other("git ended early"))?;
+        let last = words.last().ok_or_else(|| io::Error::other("git exited unexpectedly"))?;
         let Ok(size) = last.parse::<u64>() else { return Ok(Object::Missing) };
         let mut content = Vec::new();
         self.output.by_ref().take(size).read_to_end(&mut content)?;

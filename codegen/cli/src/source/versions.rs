@@ -51,7 +51,7 @@ impl Versions {
 /// the other one has their result already. `raw_command` compares both without overlays.
 fn agree_on_overlays(own: &mut Source, other: &mut Source, raw_command: &str) {
     let difference = match other.role {
-        Role::Foreign => "the other version is not the document of a crate",
+        Role::Foreign => "the other version doesn't belong to a crate",
         Role::Upstream => "the other version's crate has no server",
         Role::Project | Role::Document | Role::Finished => return,
     };
@@ -72,8 +72,8 @@ fn agree_on_overlays(own: &mut Source, other: &mut Source, raw_command: &str) {
     } else if is_served {
         let mut saved = saved.clone();
         saved.omission = Some(format!(
-            "the crate's server shows their result (if this is a third party's document, run \
-             `{raw_command}`)"
+            "the crate's server serves its document with them applied (if this is a third-party \
+             document, run `{raw_command}`)"
         ));
         other.saved_overlays = vec![saved];
     } else {

@@ -73,11 +73,8 @@ fn dialect(lowering: &mut Lowering<'_>) {
         node.as_str().is_some_and(|dialect| DIALECTS.contains(&dialect.trim_end_matches('#')));
     if !known {
         lowering.diagnostics.push(
-            Diagnostic::unsupported(
-                codes::operation::DIALECT,
-                "unsupported dialect of JSON Schema",
-            )
-            .at(node.span(), "read as in OpenAPI 3.1"),
+            Diagnostic::unsupported(codes::operation::DIALECT, "unsupported JSON Schema dialect")
+                .at(node.span(), "treated as the OpenAPI 3.1 dialect"),
         );
     }
 }

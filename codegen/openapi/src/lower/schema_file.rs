@@ -44,8 +44,8 @@ pub(super) fn lower<'a>(lowering: Lowering<'a>, settings: &Settings) -> (Lowered
     if types.is_empty() {
         diagnostics.push(
             Diagnostic::warning(codes::operation::NO_OPERATIONS, "the file has no schemas")
-                .at(Span::at(root.source(), root.span().start as usize), "the crate has no types")
-                .help("move them to `components.schemas`, or remove `components`"),
+                .at(Span::at(root.source(), root.span().start as usize), "no types are generated")
+                .help("move the schemas to `components.schemas`, or remove `components`"),
         );
     }
     diagnostics.sort();

@@ -43,8 +43,10 @@ impl Skipped {
         for (reference, position) in resolver.broken_references() {
             if places.contains(&reference.span()) {
                 let actions = without_target(resolver.workspace(), reference, position);
-                self.repairs
-                    .insert(reference.span(), ("add the target, or accept any content", actions));
+                self.repairs.insert(
+                    reference.span(),
+                    ("define the missing target, or accept any content", actions),
+                );
             }
         }
         diagnostics.amend(|found| self.repaired(found));

@@ -65,7 +65,11 @@ pub(super) fn data<'a>(
         };
     }
     let is_json = schemas.iter().all(Option::is_some);
-    let label = if is_json { "the data is any JSON value" } else { "the data is a string" };
+    let label = if is_json {
+        "`data` is treated as any JSON value"
+    } else {
+        "`data` is treated as a string"
+    };
     let diagnostic = Diagnostic::unsupported(
         codes::operation::BINARY_SCHEMA,
         "the events have different schemas for `data`",
@@ -266,11 +270,11 @@ fn schema_of<'a>(lowering: &mut Lowering<'a>, data: Node<'a>) -> Option<Node<'a>
         return Some(data);
     }
 
-    let message = "`data` of these events is JSON, but generated code has a `String` for it";
+    let message = "these events carry JSON in `data`, but it's generated as a `String`";
     lowering.diagnostics.push(
         Diagnostic::warning(codes::operation::STREAM_TYPE, message)
             .at(data.place(), "this schema is not enforced")
-            .help("select the interface `v4`, or move the schema into `contentSchema`"),
+            .help("use the `v4` interface, or move the schema into `contentSchema`"),
     );
     None
 }

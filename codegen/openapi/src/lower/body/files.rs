@@ -15,7 +15,8 @@ pub(super) fn report_alternative<'a>(lowering: &mut Lowering<'a>, subject: &str,
     let mut waiting = vec![schema];
     while let Some(next) = waiting.pop() {
         if lowering.is_binary(next) {
-            let message = format!("{subject} can be a file, but its type cannot hold one");
+            let message =
+                format!("{subject} may be a file, but its generated type cannot hold binary data");
             let actions = if has_only_strings(lowering, schema) {
                 as_file(lowering, schema)
             } else {
@@ -48,10 +49,10 @@ pub(super) fn report_range<'a>(lowering: &mut Lowering<'a>, medium: &Medium<'_, 
         return;
     }
 
-    let advice = "name the media type, or describe the body as a file to get its bytes";
+    let advice = "specify the media type, or describe the body as a file to get its bytes";
     let message = format!("{subject} is read and written as a JSON string");
     let warning = Diagnostic::warning(codes::operation::UNHELD_FILE, message)
-        .at(schema.place(), "a file is no valid value")
+        .at(schema.place(), "this schema doesn't accept a file")
         .help_with_actions(advice, &as_file(lowering, schema));
     lowering.report_loss(LossKind::File, schema, warning);
 }
@@ -79,9 +80,10 @@ pub(super) fn report_encoding<'a>(
     } else {
         as_file(lowering, schema)
     };
-    let message = format!("part `{}` has `contentEncoding: binary`, but is text", part.name);
+    let message =
+        format!("part `{}` has `contentEncoding: binary`, but is treated as text", part.name);
     let warning = Diagnostic::warning(codes::operation::BINARY_ENCODING, message)
-        .at(encoding.place(), "a file that is not UTF-8 can be neither sent nor received")
+        .at(encoding.place(), "only UTF-8 files can be sent or received")
         .help_with_actions("add `format: binary`", &actions);
     lowering.report_loss(LossKind::File, part.schema, warning);
 }

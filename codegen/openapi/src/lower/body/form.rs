@@ -101,7 +101,7 @@ fn field<'a>(
         // Plain values are sent as text in any case.
         Some(Family::Text) if unstyled && kind.as_ref().is_ok_and(is_scalar) => {}
         _ => {
-            let message = format!("`contentType` of the field `{name}` has no effect");
+            let message = format!("`contentType` has no effect on field `{name}`");
             content.into_iter().for_each(|node| unused(lowering, node, &message));
         }
     }
@@ -161,7 +161,7 @@ fn fieldless<'a>(lowering: &mut Lowering<'a>, medium: &Medium<'_, 'a>) -> Report
     lowering.report(
         Diagnostic::skipped(
             codes::operation::BODY_FIELDS,
-            format!("schema of `{}` has no fields", medium.name),
+            format!("the `{}` schema has no fields", medium.name),
         )
         .at(medium.node.place(), "the media type is skipped")
         .help("describe the fields as `properties` of an object"),
@@ -178,13 +178,13 @@ pub(super) fn encodings<'a>(
     for (name, node) in lowering.map(medium.node, "encoding") {
         if properties.contains(&name) {
             lowering.known(node, "an encoding", &[ENCODING, NESTED].concat());
-            lowering.unused(node, NESTED, "the nested encodings of OpenAPI 3.2 are not supported");
+            lowering.unused(node, NESTED, "OpenAPI 3.2 nested encodings are not supported");
             encodings.push((name, node));
         } else {
             unused(
                 lowering,
                 node,
-                &format!("`encoding` names `{name}`, which is not a property of the schema"),
+                &format!("`encoding` refers to `{name}`, which is not a property of the schema"),
             );
         }
     }
@@ -203,7 +203,7 @@ pub(super) fn unused_members<'a>(
         unused(
             lowering,
             node,
-            &format!("`{member}` has no effect in an encoding of `{}`", medium.name),
+            &format!("`{member}` has no effect in an encoding for `{}`", medium.name),
         );
     }
 }

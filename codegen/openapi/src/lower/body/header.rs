@@ -95,10 +95,10 @@ fn field<'a>(
     lowering.known(node, "a header", HEADER);
     lowering.known_aside(node);
     if name.eq_ignore_ascii_case("content-type") {
-        return Ok(dropped(lowering, reference, name, "the media type describes it"));
+        return Ok(dropped(lowering, reference, name, "it's determined by the media type"));
     }
     if node.get("style").is_some_and(|style| style.as_str() != Some("simple")) {
-        lowering.unused(node, &["style"], "headers always have the style `simple`");
+        lowering.unused(node, &["style"], "headers always use the `simple` style");
     }
     if node.get("schema").is_some() {
         lowering.unused(node, &["content"], "`schema` is used instead");
@@ -153,7 +153,7 @@ fn dropped(
         lowering.diagnostics.push(diagnostic);
     } else {
         let name = format!("{}.{name}", lowering.resolver.workspace().name_of(node));
-        let diagnostic = diagnostic.help("make it a string to get its text");
+        let diagnostic = diagnostic.help("declare it as a string to get its raw value");
         lowering.diagnostics.push_loss(LossKind::Field, name, diagnostic);
     }
     None

@@ -125,7 +125,7 @@ fn untyped(lowering: &Lowering<'_>, name: &str, node: Node<'_>) -> Option<Repair
     let workspace = lowering.resolver.workspace();
     let Some(essence) = essence(name) else {
         let actions = overlay::replace(workspace, node, overlay::ANY_CONTENT);
-        return Some(("correct the media type, or handle the body as bytes", actions));
+        return Some(("fix the media type, or handle the body as bytes", actions));
     };
     let schema = node.get("schema").filter(|_| matches!(family(&essence), Family::Xml))?;
     let actions = overlay::replace(workspace, schema, &format!("{{ schema: {} }}", overlay::FILE));
@@ -187,7 +187,7 @@ fn newer<'a>(lowering: &mut Lowering<'a>, keyword: Option<Node<'a>>) -> Result<(
     Err(lowering.report(
         Diagnostic::skipped(
             codes::operation::NEWER_CONSTRUCT,
-            format!("`{}` is a feature of OpenAPI 3.2", member.key().unwrap_or_default()),
+            format!("`{}` is an unsupported OpenAPI 3.2 feature", member.key().unwrap_or_default()),
         )
         .at(member.place(), "the media type is skipped"),
     ))
@@ -238,11 +238,13 @@ fn is_gateway_stream<'a>(lowering: &mut Lowering<'a>, medium: &Medium<'_, 'a>) -
         return true;
     }
 
-    let message = format!("the stream of `{item}` is read as one value, and fails at its second");
+    let message = format!(
+        "the `{item}` stream is read as a single value, so decoding fails on the second message"
+    );
     lowering.diagnostics.push(
         Diagnostic::warning(codes::operation::STREAM_TYPE, message)
-            .at(title.place(), "grpc-gateway sends one such object on each line")
-            .help("select the interface `v4`, which has `Lines` for it"),
+            .at(title.place(), "grpc-gateway sends one of these objects per line")
+            .help("use the `v4` interface, which streams them as `Lines`"),
     );
     false
 }
@@ -286,9 +288,9 @@ fn unenforced<'a>(lowering: &mut Lowering<'a>, schema: Node<'a>) {
         lowering.diagnostics.push(
             Diagnostic::unsupported(
                 codes::operation::BINARY_SCHEMA,
-                "the schema of this body is not enforced",
+                "this body's schema is not enforced",
             )
-            .at(schema.place(), "the body is passed on without validation"),
+            .at(schema.place(), "the body is passed through without validation"),
         );
     }
 }

@@ -69,7 +69,7 @@ fn report_ignored(lowering: &mut Lowering<'_>, site: &Site<'_>, body: Node<'_>) 
     let message = format!("request body of `{}` is ignored", site.method.as_str());
     let diagnostic = Diagnostic::unsupported(codes::operation::BODY_IGNORED, message)
         .at(body.place(), "not allowed in OpenAPI 3.0")
-        .help("use another method, or OpenAPI 3.1");
+        .help("use another method, or upgrade to OpenAPI 3.1");
 
     let is_empty = body.get("content").is_some_and(|content| {
         let mut media = content.members();

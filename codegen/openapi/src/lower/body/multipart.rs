@@ -30,7 +30,7 @@ pub(super) fn content<'a>(
         return Err(lowering.report(
             Diagnostic::skipped(
                 codes::operation::BODY_FIELDS,
-                format!("schema of `{}` has no parts", medium.name),
+                format!("the `{}` schema has no parts", medium.name),
             )
             .at(medium.node.place(), "the media type is skipped")
             .help_with_actions("describe the parts as `properties` of an object", &listing),
@@ -143,7 +143,8 @@ fn report_unenforced<'a>(lowering: &mut Lowering<'a>, keywords: Vec<Node<'a>>) {
         let is_for_other_parts =
             keyword == "patternProperties" || OTHER_PROPERTIES.contains(&keyword);
         if is_for_other_parts && node.is_object() {
-            let help = "such parts have no field; list those that you need in `properties`";
+            let help =
+                "no fields are generated for these parts; list the ones you need in `properties`";
             lowering.report_loss(LossKind::Field, node, diagnostic.help(help));
         } else {
             lowering.diagnostics.push(diagnostic);

@@ -18,7 +18,7 @@ const DEPTH: usize = 64;
 /// The reason why a schema cannot be sent as XML, for messages.
 type Why = String;
 
-const ANY: &str = "any JSON value has no XML representation";
+const ANY: &str = "an arbitrary JSON value has no XML representation";
 const UNION: &str = "a value with several types has no XML representation";
 const TUPLE: &str = "a tuple has no XML representation";
 

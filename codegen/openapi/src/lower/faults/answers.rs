@@ -189,7 +189,7 @@ fn fill(
         }
         Found::Open(_, ErrorKind::Coded(_)) => None,
     };
-    let filled = filled.ok_or("the server cannot write its body")?;
+    let filled = filled.ok_or("the server cannot construct its body")?;
     // The implementation of the authorization check creates these problems itself.
     let by_hand =
         matches!(raised.fault, Fault::Denied | Fault::GateUnavailable) && !raised.optional;
@@ -212,7 +212,7 @@ pub(in super::super) fn rejects<'a>(
         let source = Source::without_violations(known.types);
         let Filled { answer, unfilled, .. } = prepare::coded(source, *id, problem);
         if !unfilled.is_empty() {
-            let message = format!("the response `{}` cannot be generated", problem.code);
+            let message = format!("cannot generate the `{}` response", problem.code);
             diagnostics.push(
                 Diagnostic::error(codes::policy::FAULT_UNFILLED, message)
                     .at(node.span(), format!("no known value for {}", unfilled.join(" and "))),

@@ -53,7 +53,7 @@ impl<'a> Gap<'a> {
         match &self.reason {
             Reason::Unanswered => Diagnostic::error(
                 codes::policy::FAULT_UNANSWERED,
-                format!("`{name}` has no response for the fault `{fault}`"),
+                format!("`{name}` has no response for the `{fault}` fault"),
             )
             .at(self.span, "this operation")
             .help(format!("add `{fault}` to `faults`")),
@@ -61,30 +61,28 @@ impl<'a> Gap<'a> {
                 let (what, help) = match answer.kind {
                     AnswerKind::Code(code) => (
                         format!("code `{code}`"),
-                        format!("add `{code}` to the `problems` of the operation"),
+                        format!("add `{code}` to the operation's `problems`"),
                     ),
                     AnswerKind::Status(status) => (
                         format!("status {status} without a code"),
-                        format!("add `'{status}'` to the `responses` of the operation"),
+                        format!("add `'{status}'` to the operation's `responses`"),
                     ),
                 };
                 let message = format!(
-                    "`{name}` responds to the fault `{fault}` with {what}, which it does not \
+                    "`{name}` responds to the `{fault}` fault with {what}, which it does not \
                      document"
                 );
                 Diagnostic::error(codes::policy::FAULT_UNDOCUMENTED, message)
                     .at(self.span, "this operation")
-                    .at(answer.node.span(), "response to the fault")
+                    .at(answer.node.span(), "fault response declared here")
                     .help(help)
             }
             Reason::Unfilled(answer, why) => Diagnostic::error(
                 codes::policy::FAULT_UNFILLED,
-                format!(
-                    "the response of `{name}` to the fault `{fault}` cannot be generated: {why}"
-                ),
+                format!("cannot generate `{name}`'s response to the `{fault}` fault: {why}"),
             )
             .at(self.span, "this operation")
-            .at(answer.node.span(), "response to the fault"),
+            .at(answer.node.span(), "fault response declared here"),
         }
     }
 }

@@ -68,25 +68,25 @@ pub(super) fn why_unusable(
     })?;
 
     let general = example(status);
-    let response = format!("the response for {status}");
+    let response = format!("the {status} response");
     Some(match outcome.err()? {
         Obstacle::SpecificCodes => format!(
-            "{response} has only specific codes; add `{general}`, or name one of them in \
-             `x-counterpart.faults.{}`",
+            "{response} has no general-purpose code; add `{general}`, or select an existing code \
+             in `x-counterpart.faults.{}`",
             fault_name(fault)
         ),
         Obstacle::Body => format!(
-            "the server cannot write the body of {response}; make that, or one variant if it is a \
-             union, a JSON object with a `message`"
+            "the server cannot construct the body of {response}; make the body (or one variant, \
+             if it's a union) a JSON object with a `message`"
         ),
         Obstacle::Unfilled(parts) => format!(
-            "the server has no value for {} of {response}; make that optional, or give it a \
-             `const`, or an `enum` with `{general}`",
+            "the server cannot fill in {} of {response}; make it optional, or give it a `const` \
+             or an `enum` that includes `{general}`",
             parts.join(" and ")
         ),
         Obstacle::Limits => format!(
-            "the server's text could break the `pattern`, `format` or length of a required \
-             property of {response}; remove that limit"
+            "the server's message could violate the `pattern`, `format` or length limit of a \
+             required property in {response}; remove that constraint"
         ),
     })
 }

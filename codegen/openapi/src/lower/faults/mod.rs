@@ -67,7 +67,7 @@ pub(super) fn parameters_known(
             diagnostics.push(
                 Diagnostic::warning(
                     codes::policy::FAULT_PARAMETER,
-                    format!("no operation has a parameter `{name}`"),
+                    format!("no operation has a parameter named `{name}`"),
                 )
                 .at(entry.answer.node.place(), "unknown parameter"),
             );
@@ -84,12 +84,15 @@ pub(super) fn violations_used(prepared: &Prepared<'_>, diagnostics: &mut Diagnos
     diagnostics.push(
         Diagnostic::error(
             codes::policy::VIOLATIONS,
-            format!("no response to a fault has a property `{}` for violations", violations.into),
+            format!(
+                "cannot send validation errors: no rejection response has a property named `{}`",
+                violations.into
+            ),
         )
-        .at(violations.node.span(), "violations are not sent")
+        .at(violations.node.span(), "validation errors are not sent")
         .help(
-            "add the property to the problem: a string, an array of strings, or an array of \
-             objects with `pointer` and `detail`",
+            "add the property to the problem's schema as a string, an array of strings, or an \
+             array of objects with `pointer` and `detail`",
         ),
     );
 }

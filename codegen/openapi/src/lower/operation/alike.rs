@@ -62,7 +62,7 @@ pub(super) fn left_out(lowering: &mut Lowering<'_>, one: &Found<'_>, first: &Sit
     lowering.diagnostics.push(
         Diagnostic::skipped(codes::operation::PATH_CONFLICT, text)
             .at(one.path.place(), "skipped")
-            .at(first.path_span, "same path, except for names of parameters"),
+            .at(first.path_span, "same path, apart from parameter names"),
     );
 }
 
@@ -77,12 +77,12 @@ pub(super) fn for_clients(
         Diagnostic::unsupported(
             codes::operation::PATH_CONFLICT,
             format!(
-                "`{own}` is generated for clients only: the server handles its requests as \
+                "`{own}` is generated for clients only: the server routes its requests to \
                  `{serving}`"
             ),
         )
         .at(site.path_span, "same path as another operation")
-        .at(first.path_span, "handles the requests"),
+        .at(first.path_span, "this operation handles the requests"),
     );
     Served::By(serving.clone())
 }

@@ -101,7 +101,7 @@ fn report_no_success(lowering: &mut Lowering<'_>, site: &Site<'_>) {
     let message = format!("`{}` has no successful response", site.names.wire);
     let warning = Diagnostic::warning(codes::operation::NO_SUCCESS, message)
         .at(site.operation.place(), "every call fails")
-        .help_with_actions("describe the response, or accept any", &actions);
+        .help_with_actions("document the success response, or accept any response", &actions);
     lowering.diagnostics.push_loss(LossKind::Success, operation_name(site), warning);
 }
 

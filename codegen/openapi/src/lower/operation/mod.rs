@@ -37,8 +37,8 @@ const OPERATION: &[&str] = &[
     "servers",
 ];
 
-pub(super) const WEBHOOKS_HELP: &str = "to generate a sender and a receiver, select the interface \
-                                        `v4`: `interface = \"v4\"` in `counterpart.toml`";
+pub(super) const WEBHOOKS_HELP: &str =
+    "to generate a sender and a receiver, set `interface = \"v4\"` in `counterpart.toml`";
 
 /// An operation whose error responses are not complete yet.
 #[derive(Debug)]
@@ -128,7 +128,7 @@ fn notation<'a>(lowering: &mut Lowering<'a>, site: &Site<'a>) -> Option<Operatio
     lowering.unused(
         site.operation,
         &[x_counterpart::EXTENSION],
-        "webhooks and callbacks have no policies",
+        "webhooks and callbacks don't support policies",
     );
     None
 }

@@ -137,8 +137,8 @@ pub(in super::super) fn unknown_preferred_path(
     let is_known = sites.iter().any(|site| is_below(site.path, preferred));
     (!is_known).then(|| {
         format!(
-            "no operation is below the path `{preferred}` of `keep-repeated-ids`; write the first \
-             segments of a path, or `/` for any"
+            "no operation is under `{preferred}`, the path set in `keep-repeated-ids`; use the \
+             leading segments of a path, or `/` to match all paths"
         )
     })
 }
@@ -162,14 +162,14 @@ fn report_duplicates<'a>(
         }
     }
     for (id, operations) in same.into_iter().filter(|(_, operations)| operations.len() > 1) {
-        let message = format!("{} operations have the `operationId` `{id}`", operations.len());
+        let message = format!("{} operations share the `operationId` `{id}`", operations.len());
         let diagnostic = Diagnostic::warning(codes::operation::OPERATION_ID, message);
         let diagnostic = operations.into_iter().fold(diagnostic, |diagnostic, (node, wire)| {
             diagnostic.at(node.span(), format!("named `{wire}` instead"))
         });
         lowering.diagnostics.push(diagnostic.help(
-            "give each operation an `operationId` of its own, or write `keep-repeated-ids = \"/\"` \
-             in `counterpart.toml`, so that the one with the shortest path keeps it",
+            "give each operation a unique `operationId`, or set `keep-repeated-ids = \"/\"` in \
+             `counterpart.toml` so that the operation with the shortest path keeps it",
         ));
     }
 }

@@ -23,7 +23,7 @@ pub(super) fn are_generated(lowering: &mut Lowering<'_>) -> bool {
     lowering.diagnostics.push(
         Diagnostic::unsupported(codes::load::NOT_CONVERTED, message)
             .at(paths.place(), "ignored")
-            .help("select the interface `v4`, or copy them to `paths` with an overlay"),
+            .help("use the `v4` interface, or copy them to `paths` with an overlay"),
     );
     false
 }

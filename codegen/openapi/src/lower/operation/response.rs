@@ -47,9 +47,12 @@ pub(super) fn lower<'a>(lowering: &mut Lowering<'a>, site: &Site<'a>) -> Result<
         match status::parse(key) {
             Some(status) => written.push((status, node)),
             None => lowering.diagnostics.push(
-                Diagnostic::warning(codes::operation::STATUS, format!("`{key}` is not a status"))
-                    .at(node.place(), "ignored")
-                    .unless_invisible(key),
+                Diagnostic::warning(
+                    codes::operation::STATUS,
+                    format!("`{key}` is not a valid status code"),
+                )
+                .at(node.place(), "ignored")
+                .unless_invisible(key),
             ),
         }
     }

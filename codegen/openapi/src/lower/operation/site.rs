@@ -197,10 +197,10 @@ fn template<'a>(lowering: &mut Lowering<'a>, text: &str, node: Node<'a>) -> Opti
             format!("no separator between the path parameters `{first}` and `{second}`"),
         ),
     };
-    let mut diagnostic = Diagnostic::skipped(code, message)
-        .at(node.place(), "the operations of this path are skipped");
+    let mut diagnostic =
+        Diagnostic::skipped(code, message).at(node.place(), "this path's operations are skipped");
     if path::parse_with_patterns(text).is_ok() {
-        diagnostic = diagnostic.help("select the interface `v4`, which knows such patterns");
+        diagnostic = diagnostic.help("use the `v4` interface, which supports these patterns");
     }
     lowering.diagnostics.push(diagnostic);
     None
@@ -245,7 +245,7 @@ fn newer<'a>(lowering: &mut Lowering<'a>, item: Node<'a>) {
         lowering.diagnostics.push(
             Diagnostic::skipped(
                 codes::operation::NEWER_CONSTRUCT,
-                format!("`{name}` is a feature of OpenAPI 3.2"),
+                format!("`{name}` is an unsupported OpenAPI 3.2 feature"),
             )
             .at(node.place(), "skipped"),
         );
@@ -276,7 +276,7 @@ fn report_servers<'a>(lowering: &mut Lowering<'a>, of: Node<'a>) {
         lowering.diagnostics.push(
             Diagnostic::unsupported(
                 codes::operation::OWN_SERVERS,
-                "`servers` of a path or operation are not supported",
+                "`servers` is not supported on paths or operations",
             )
             .at(node.place(), "ignored"),
         );

@@ -81,20 +81,21 @@ pub(super) fn warning(
     let (name, read, other) = doubtful.next()?;
 
     let message = format!(
-        "rule {number} for pages has no `items`, so `{name}` is assumed to have them at `{read}`"
+        "pagination rule {number} doesn't set `items`, so `{name}` is assumed to return its items \
+         at `{read}`"
     );
     let (kind, span, alternative) = match other {
         OtherList::Array(other, span) => ("array", span, format!("`items = \"{other}\"`")),
         OtherList::Map(span) => ("map", span, format!("`except = \"{name}\"`")),
     };
     let warning = Diagnostic::warning(codes::operation::UNCERTAIN_ITEMS, message)
-        .at(span, format!("if they are in this {kind}, the pager loses them"))
+        .at(span, format!("the pager will miss any items in this {kind}"))
         .help(format!("set `items = \"{read}\"` or {alternative} in a rule for `{name}`"));
     let others: Vec<String> = doubtful.map(|(name, ..)| format!("`{name}`")).collect();
     if others.is_empty() {
         return Some(warning);
     }
-    Some(warning.note(format!("the same holds for {}", others.join(", "))))
+    Some(warning.note(format!("the same applies to {}", others.join(", "))))
 }
 
 /// The types of the values that a map has, or an object next to its named properties.

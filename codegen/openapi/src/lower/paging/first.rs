@@ -84,12 +84,13 @@ pub(super) fn error(
     let span = declared.map_or(operation.origin.span, |declared| declared.origin.span);
 
     let message = format!(
-        "rule {number} for pages needs `first`, since the document does not show where `{}` begins",
+        "pagination rule {number} must set `first`, because the document doesn't say where `{}` \
+         starts",
         operation.names.wire
     );
     let error = Diagnostic::error(codes::operation::FIRST_POSITION, message)
         .at(span, "the parameter is declared here")
-        .note("with a wrong guess, the pager would lose or repeat items")
+        .note("a wrong guess would make the pager skip or repeat items")
         .help(format!("find out {}, and set `first` in the rule", question(rule)));
     Some(error)
 }
@@ -119,20 +120,23 @@ pub(super) fn warning(
     let operation = *doubtful.first()?;
 
     let name = &operation.names.wire;
-    let title = format!("rule {number} for pages");
+    let title = format!("pagination rule {number}");
     let contradicted = rule.first.zip(documented(operation)).filter(|(own, shown)| own != shown);
     let (message, help) = if let Some((first, shown)) = contradicted {
         (
-            format!("{title} has `first = {first}`, but the document has {shown} for `{name}`"),
             format!(
-                "remove `first`, or set it to {shown}; if the document is wrong, name the operation in `operation`"
+                "{title} sets `first = {first}`, but the document specifies {shown} for `{name}`"
+            ),
+            format!(
+                "remove `first`, or set it to {shown}; if the document is wrong, list the \
+                 operation in `operation`"
             ),
         )
     } else if let Some((first, minimum)) = rule.first.zip(violated_minimum(operation)) {
         (
-            format!("{title} has `first = {first}`, but the minimum is {minimum} for `{name}`"),
-            "the first request has this number, so the server may refuse it; correct `first`, or \
-             name the operation in `operation` if the document is wrong"
+            format!("{title} sets `first = {first}`, but the minimum is {minimum} for `{name}`"),
+            "the first request sends this number, so the server may reject it; fix `first`, or \
+             list the operation in `operation` if the document is wrong"
                 .to_owned(),
         )
     } else {
@@ -141,7 +145,7 @@ pub(super) fn warning(
             _ => 0,
         };
         (
-            format!("{title} has no `first`, so `{name}` is assumed to count from {assumed}"),
+            format!("{title} doesn't set `first`, so `{name}` is assumed to count from {assumed}"),
             format!("find out {}, and set `first` in the rule", question(rule)),
         )
     };
@@ -150,7 +154,7 @@ pub(super) fn warning(
     let span = declared.map_or(operation.origin.span, |declared| declared.origin.span);
     let mut warning = Diagnostic::warning(codes::operation::FIRST_POSITION, message)
         .at(span, "the parameter is declared here")
-        .note("if the server counts in another way, the pager loses or repeats items")
+        .note("if the server counts differently, the pager will skip or repeat items")
         .help(help);
     if doubtful.len() > 1 {
         warning = warning.note(format!("this applies to {} operations", doubtful.len()));

@@ -103,7 +103,7 @@ impl Trial<'_> {
         let item = self.types.item_at(body.ty, &items).ok_or_else(|| {
             let place = rule.items.as_deref().unwrap_or_default();
             Stage::Items
-                .misfit(format!("its response has no array with one type of items at `{place}`"))
+                .misfit(format!("its response has no array with a single item type at `{place}`"))
         })?;
         let id = rule.id.as_deref().map(|pointer| {
             let expected = if rule.style == Style::LastItem { position } else { Expected::Any };
@@ -175,7 +175,7 @@ impl Trial<'_> {
         match self.find(parameter.ty, "", Expected::Scalar) {
             Some(_) => Ok(input),
             None => Err(Stage::Request
-                .misfit(format!("its parameter `{name}` is neither a string nor a number"))),
+                .misfit(format!("its `{name}` parameter is not a string or a number"))),
         }
     }
 
@@ -200,12 +200,12 @@ impl Trial<'_> {
                 "it is a pass-through operation".to_owned()
             }
             _ if !operation.body.iter().flat_map(|body| &body.media).all(is_whole) => {
-                "its request body can be a stream, which cannot be sent for each page".to_owned()
+                "its request body may be a stream, which cannot be resent for each page".to_owned()
             }
             Method::Get => return Ok(()),
             Method::Post if !follows_urls && is_search => return Ok(()),
             Method::Post if !follows_urls => {
-                "it is a `POST`; if it only reads, name it in `operation`".to_owned()
+                "it is a `POST`; if it's read-only, list it in `operation`".to_owned()
             }
             _ => format!("its method is `{}`", method.as_str()),
         };
@@ -221,8 +221,8 @@ impl Trial<'_> {
                 return Ok(());
             }
             Err(Stage::Position.misfit(format!(
-                "it documents no header `{name}`; name a `parameter` of the operations that \
-                 send one"
+                "it doesn't document the `{name}` header; set `parameter` to match the operations \
+                 that send it"
             )))
         };
         if let Some(header) = self.rule.next_header.clone() {
@@ -246,7 +246,7 @@ impl Trial<'_> {
                 }
                 Ok(PagingStyle::NextUrl { next: path })
             }
-            (_, None) => Err(Stage::Parameter.misfit("the rule names no parameter")),
+            (_, None) => Err(Stage::Parameter.misfit("the rule doesn't specify a parameter")),
             (Style::Cursor, Some(input)) => {
                 let next =
                     self.in_response(body, next, position_type(Some(&input)), Stage::Position)?;
@@ -258,7 +258,7 @@ impl Trial<'_> {
                 let stated = self.stated_first(&input);
                 let hints = Hints::of(&input, self.operation, self.types);
                 let first = stated.or(hints.assumed_page(self.rule)).ok_or_else(|| {
-                    Stage::Details.misfit("its pages may count from 0 or from 1; set `first`")
+                    Stage::Details.misfit("its page numbers could start at 0 or 1; set `first`")
                 })?;
                 Ok(PagingStyle::PageNumber { input, first, is_stated: stated.is_some() })
             }
@@ -280,7 +280,8 @@ impl Trial<'_> {
         let mut names = query(self.operation).map(|parameter| parameter.name.wire.as_str());
         match names.find(|name| folded(name) == switch) {
             Some(name) if !self.is_named => Err(Stage::Details.misfit(format!(
-                "its cursors depend on `{name}`; if your requests set that, name it in `operation`"
+                "its cursors depend on `{name}`; if your requests set that parameter, list the \
+                 operation in `operation`"
             ))),
             _ => Ok(()),
         }
@@ -299,11 +300,11 @@ impl Trial<'_> {
         match arrays.first() {
             Some(only) if arrays.len() == 1 => Ok(vec![(*only).clone()]),
             Some(_) => {
-                Err(Stage::Items.misfit("its response has several arrays; name one in `items`"))
+                Err(Stage::Items
+                    .misfit("its response has multiple arrays; select one with `items`"))
             }
-            None => {
-                Err(Stage::Items.misfit("its response has no array; name a nested one in `items`"))
-            }
+            None => Err(Stage::Items
+                .misfit("its response has no top-level array; select a nested one with `items`")),
         }
     }
 

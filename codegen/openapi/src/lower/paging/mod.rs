@@ -105,7 +105,7 @@ pub(super) fn apply(
                 }
             }
             Err(errors) => {
-                let located = |error: &String| format!("rule {number} of `[[pages]]`: {error}");
+                let located = |error: &String| format!("`[[pages]]` rule {number}: {error}");
                 report.errors.extend(errors.iter().map(located));
             }
         }
@@ -165,7 +165,7 @@ fn apply_rule(
                 covered.push(index);
             }
             Err(misfit) if is_named => {
-                errors.push(format!("`{name}` does not fit: {}", misfit.reason));
+                errors.push(format!("`{name}` does not match: {}", misfit.reason));
             }
             Err(misfit) => misfits.push((name, misfit)),
         }
@@ -173,15 +173,17 @@ fn apply_rule(
     if covered.is_empty() && errors.is_empty() {
         errors.push(match misfits.iter().min_by_key(|(_, misfit)| Reverse(misfit.stage)) {
             _ if shadowed > 0 => {
-                "earlier rules cover every operation that fits; move it up or remove it".to_owned()
+                "earlier rules already cover every matching operation; move this rule up or \
+                 remove it"
+                    .to_owned()
             }
             Some((name, misfit)) if contract.operations.len() < sites.all.len() => format!(
-                "none of the generated operations fits; the nearest is `{name}`, but {}; remove \
-                 the rule if its operations are not selected",
+                "no generated operation matches; the closest is `{name}`, but {}; remove the rule \
+                 if its operations are not selected",
                 misfit.reason
             ),
             Some((name, misfit)) => {
-                format!("no operation fits; the nearest is `{name}`, but {}", misfit.reason)
+                format!("no operation matches; the closest is `{name}`, but {}", misfit.reason)
             }
             None => "none of its operations is generated".to_owned(),
         });

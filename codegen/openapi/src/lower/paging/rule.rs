@@ -83,7 +83,7 @@ impl From<End> for ListEnd {
 
 fn names<'de, D: Deserializer<'de>>(deserializer: D) -> Result<Vec<String>, D::Error> {
     #[derive(Deserialize)]
-    #[serde(untagged, expecting = "expected a string, or a list of strings")]
+    #[serde(untagged, expecting = "expected a string or a list of strings")]
     enum Names {
         One(String),
         Several(Vec<String>),
@@ -288,25 +288,26 @@ impl PageRule {
         };
         let missing = required.iter().filter(|key| !has(key));
         let mut faults: Vec<String> =
-            missing.map(|key| format!("its style needs the key `{key}`")).collect();
+            missing.map(|key| format!("this style requires the `{key}` key")).collect();
         let has_effect = |key: &&str| {
             [required, optional, &["items", "more", "done"]].iter().any(|keys| keys.contains(key))
         };
         let useless = self.keys().filter(|key| !has_effect(key));
-        faults.extend(useless.map(|key| format!("`{key}` has no effect on its style; remove it")));
+        faults
+            .extend(useless.map(|key| format!("`{key}` has no effect with this style; remove it")));
 
         if self.next.is_some() && self.next_header.is_some() {
-            faults.push("it has both `next` and `next-header`; remove one".to_owned());
+            faults.push("cannot set both `next` and `next-header`; remove one".to_owned());
         }
         if let Some(name) = self.next_header.as_deref().filter(|name| !is_header_name(name)) {
-            faults.push(format!("`{name}` in `next-header` is not the name of a header field"));
+            faults.push(format!("`{name}` in `next-header` is not a valid header name"));
         }
         for (key, text) in self.texts() {
             let is_name =
                 |text: &str| ["parameter", "limit"].contains(&key) && !text.starts_with('/');
             if let Some(text) = text.filter(|text| !is_name(text) && !is_json_pointer(text)) {
                 let other =
-                    if key == "next" { "; a header field is named in `next-header`" } else { "" };
+                    if key == "next" { "; to read a header, use `next-header`" } else { "" };
                 faults.push(format!(
                     "`{text}` in `{key}` is not a JSON pointer, such as `/meta/next`{other}"
                 ));

@@ -7,7 +7,8 @@ use super::kind::{PINNED, Why, is_scalar, of_literal};
 use counterpart_model::{Kind, Literal};
 use std::collections::BTreeSet;
 
-const CONFLICT: Why = "a value is text in one of its types, and a number or boolean in another";
+const CONFLICT: Why =
+    "the same value is a string in one of its types and a number or boolean in another";
 
 /// The variants of a union, grouped: plain values, lists, and one object with all properties.
 #[derive(Default)]

@@ -21,9 +21,9 @@ const PARTIAL_SIZE: usize = 1_000;
 /// The reason why a type cannot be used for a parameter, for messages.
 pub(in super::super) type Why = &'static str;
 
-const ENDLESS: Why = "its type is nested too deeply, or recursive";
+const ENDLESS: Why = "its type is recursive or too deeply nested";
 const TOO_LARGE: Why = "its type is too complex";
-pub(super) const PINNED: Why = "its type has a constant array or object";
+pub(super) const PINNED: Why = "its type contains a constant array or object";
 
 /// What remains of both limits.
 struct Left {

@@ -151,10 +151,10 @@ fn written<'a>(
             return Err(lowering.report(
                 Diagnostic::skipped(
                     codes::operation::WRONG_TYPE,
-                    format!("unknown location `{other}` of a parameter"),
+                    format!("unknown parameter location `{other}`"),
                 )
                 .at(node.place(), "operations with this parameter are skipped")
-                .help("write `path`, `query`, `header` or `cookie`"),
+                .help("use `path`, `query`, `header` or `cookie`"),
             ));
         }
     };
@@ -177,7 +177,8 @@ fn is_reserved(name: &str) -> bool {
 
 fn report_reserved(lowering: &mut Lowering<'_>, name: &str, node: Node<'_>) {
     let message = format!(
-        "header parameter `{name}` is ignored: media types and security schemes describe it"
+        "header parameter `{name}` is ignored: OpenAPI describes it with media types or security \
+         schemes instead"
     );
     let mut diagnostic = Diagnostic::unsupported(codes::operation::PARAMETER_RESERVED, message)
         .at(node.place(), "no effect");
@@ -195,7 +196,7 @@ fn newer<'a>(lowering: &mut Lowering<'a>, node: Node<'a>) -> Reported {
     lowering.report(
         Diagnostic::skipped(
             codes::operation::NEWER_CONSTRUCT,
-            "`in: querystring` is a feature of OpenAPI 3.2",
+            "`in: querystring` is an unsupported OpenAPI 3.2 feature",
         )
         .at(node.place(), "operations with this parameter are skipped"),
     )
@@ -212,7 +213,7 @@ fn parameter<'a>(
     let (style, kind, ty, schema) = match node.get("content") {
         Some(content) => {
             let styled = ["schema", "style", "explode", "allowReserved"];
-            lowering.unused(node, &styled, "`content` defines the format of the parameter");
+            lowering.unused(node, &styled, "`content` defines the parameter's format");
             content_form(lowering, written, content, &hint)?
         }
         None => schema_form(lowering, written, &hint)?,
@@ -290,8 +291,9 @@ fn schema_form<'a>(
     let named = lowering.text(node, "style");
     let explode = node.get("explode").and_then(Node::as_bool);
     let Some(style) = style::style(written.place, named, explode) else {
-        let why = format!("`style: {}` is not allowed for its location", named.unwrap_or_default());
-        let help = "name the style that the server reads, or remove `style` for the default";
+        let why = format!("`style: {}` is not allowed in this location", named.unwrap_or_default());
+        let help =
+            "specify the style that the server expects, or remove `style` to use the default";
         return Err(lowering.report(unserializable(written, &why).help(help)));
     };
     let kind = match kind::kind(&lowering.schemas, &ty) {
@@ -309,12 +311,10 @@ fn schema_form<'a>(
         return Err(lowering.report(
             Diagnostic::skipped(
                 codes::operation::PARAMETER_STYLE,
-                "`style: cookie` needs the interface `v3` or later",
+                "`style: cookie` requires interface `v3` or later",
             )
             .at(written.origin.span, "the operation is skipped")
-            .help(
-                "select the interface `v4`, or remove `style` if the value may be percent-encoded",
-            ),
+            .help("use the `v4` interface, or remove `style` if the value may be percent-encoded"),
         ));
     }
     Ok((style, kind, ty, schema))
@@ -325,7 +325,8 @@ fn styleless(lowering: &mut Lowering<'_>, written: &Written<'_>, why: &str) -> R
         AS_STRING.to_owned()
     } else {
         format!(
-            "if the server reads JSON, use `content: {{ application/json: … }}`; or {AS_STRING}"
+            "if the server expects JSON, use `content: {{ application/json: … }}`; otherwise, \
+             {AS_STRING}"
         )
     };
     let actions = as_string(lowering, written, "schema");
@@ -338,7 +339,7 @@ fn unserializable(written: &Written<'_>, why: &str) -> Diagnostic {
         .at(written.origin.span, "the operation is skipped")
 }
 
-const AS_STRING: &str = "make it a string, and write its text in your code";
+const AS_STRING: &str = "declare it as a string and serialize the value yourself";
 
 /// The actions that give a parameter a string in place of its `schema` or `content`.
 fn as_string(lowering: &Lowering<'_>, written: &Written<'_>, keyword: &str) -> Vec<String> {
@@ -377,7 +378,7 @@ fn contentless(lowering: &mut Lowering<'_>, written: &Written<'_>, why: &str) ->
     lowering.report(
         Diagnostic::skipped(
             codes::operation::PARAMETER_CONTENT,
-            format!("unsupported `content` of parameter `{}`: {why}", written.name),
+            format!("unsupported `content` for parameter `{}`: {why}", written.name),
         )
         .at(written.origin.span, "the operation is skipped")
         .help_with_actions(AS_STRING, &actions),
@@ -393,11 +394,11 @@ fn unused<'a>(lowering: &mut Lowering<'a>, site: &Site<'a>, written: &Written<'a
 
     let message = match site.webhook {
         Some(_) => format!(
-            "path parameter `{}` has no effect: the sender is given the whole URL",
+            "path parameter `{}` has no effect: the sender takes a complete URL",
             written.name
         ),
         None => {
-            format!("path parameter `{}` does not occur in `{}`", written.name, site.template.text)
+            format!("path parameter `{}` does not appear in `{}`", written.name, site.template.text)
         }
     };
     lowering.diagnostics.push(
@@ -416,7 +417,8 @@ fn undeclared<'a>(lowering: &mut Lowering<'a>, site: &Site<'a>, parameters: &mut
             continue;
         }
         let help = if segments::is_unread_pattern(lowering, name) {
-            "for a pattern, select the interface `v4`, as `counterpart init` does".to_owned()
+            "if this is a pattern, use the `v4` interface (the default for `counterpart init`)"
+                .to_owned()
         } else {
             format!("add `{{ name: {name}, in: path, required: true, {string} }}`")
         };

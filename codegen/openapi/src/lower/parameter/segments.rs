@@ -47,7 +47,7 @@ pub(super) fn apply_extension<'a>(
         parameter.allow_reserved = true;
         return;
     } else {
-        "select the interface `v4`, which keeps slashes and escapes"
+        "use the `v4` interface, which preserves slashes and escapes"
     };
 
     let message = format!("`{}` is percent-encoded despite `{SKIP_ENCODING}`", parameter.name.wire);

@@ -8,12 +8,12 @@ pub(super) const BRACKETS: usize = 16;
 
 const NESTED: Why = "its style does not support nested values";
 const DELIMITED: Why = "its style only supports lists of simple values";
-const DOTTED: Why = "its items are separated by dots, which a simple value can contain";
+const DOTTED: Why = "its items are separated by dots, which can also appear in a simple value";
 const OBJECT: Why = "its style cannot distinguish an object from its other types";
-const OPEN: Why = "properties of any name cannot be distinguished from its other types";
+const OPEN: Why = "its additional properties cannot be distinguished from its other types";
 const OWN_NAME: Why = "one of its properties has the same name as the parameter";
-const NUMBERED: Why = "a number in brackets can be the index of an item or the name of a property";
-const BRACKETED: Why = "the name of a property is empty or contains a bracket";
+const NUMBERED: Why = "a number in brackets could be either an array index or a property name";
+const BRACKETED: Why = "a property name is empty or contains a bracket";
 const DEEP: Why = "it is nested more than 16 levels deep";
 
 /// The style of the document, or the default for the place of the parameter. `None` if the place

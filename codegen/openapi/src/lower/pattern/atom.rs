@@ -24,7 +24,7 @@ pub(super) const LINE_ENDS: &str = r"\n\r\u{2028}\u{2029}";
 pub(super) fn escape(cursor: &mut Cursor, in_class: bool) -> Result<Atom, Failure> {
     let start = cursor.at().saturating_sub(1);
     let Some(character) = cursor.next() else {
-        return Err(Failure::syntax(start, "backslash at the end"));
+        return Err(Failure::syntax(start, "trailing backslash"));
     };
     Ok(match character {
         'd' => Atom::Set(DIGIT.to_owned()),
@@ -101,8 +101,7 @@ fn property(cursor: &mut Cursor, complement: bool, start: usize) -> Result<Atom,
     let proper =
         |character: char| character.is_ascii_alphanumeric() || character == '_' || character == '=';
     let name = name.filter(|name| !name.is_empty() && name.chars().all(proper));
-    let name =
-        name.ok_or_else(|| Failure::syntax(start, "`\\p` without the name of a property"))?;
+    let name = name.ok_or_else(|| Failure::syntax(start, "`\\p` without a property name"))?;
     let set = format!("\\p{{{name}}}");
     Ok(if complement { Atom::Complement(set) } else { Atom::Set(set) })
 }

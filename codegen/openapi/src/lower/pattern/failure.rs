@@ -50,7 +50,7 @@ impl Failure {
                 format!("pattern `{shown}` is invalid and not enforced: {what}"),
             )
             .note(format!("at character {}", at + 1))
-            .help("correct the pattern; its syntax is that of JavaScript (ECMA-262)"),
+            .help("fix the pattern, using JavaScript (ECMA-262) syntax"),
             Self::NotLinear { at, what } => Diagnostic::unsupported(
                 codes::PATTERN_NOT_LINEAR,
                 format!("pattern `{shown}` is not enforced because it uses {what}"),
@@ -64,7 +64,7 @@ impl Failure {
                 ),
             )
             .help(
-                "select the interface `v4`, or use fewer repetitions and limit the length with \
+                "use the `v4` interface, or use fewer repetitions and limit the length with \
                  `maxLength`",
             ),
             Self::TooLarge => Diagnostic::unsupported(

@@ -89,7 +89,7 @@ fn group(cursor: &mut Cursor, at: usize, depth: usize) -> Result<String, Failure
     } else if cursor.take("?") {
         let flags =
             cursor.until(':').filter(|flags| flags.chars().all(|flag| "ims-".contains(flag)));
-        let flags = flags.ok_or_else(|| Failure::syntax(at, "unknown kind of group"))?;
+        let flags = flags.ok_or_else(|| Failure::syntax(at, "unknown group type"))?;
         out = format!("(?{flags}:");
     }
     alternatives(cursor, &mut out, depth + 1)?;
@@ -136,7 +136,7 @@ fn bounds(cursor: &mut Cursor, at: usize) -> Result<Option<String>, Failure> {
         return Err(Failure::TooLarge);
     }
     if most.is_some_and(|most| most < least) {
-        return Err(Failure::syntax(at, "repetition out of order"));
+        return Err(Failure::syntax(at, "repetition bounds out of order"));
     }
     Ok(Some(match most {
         None => format!("{{{least},}}"),

@@ -59,6 +59,6 @@ pub(super) fn items_of<'a>(lowering: &mut Lowering<'a>, ty: &Type, at: Node<'a>)
     if let Type::Array(array) = lowering.schemas.target(ty) {
         return Some(array.items.clone());
     }
-    lowering.x_expect(at, false, "the path of an array");
+    lowering.x_expect(at, false, "a path to an array");
     None
 }

@@ -71,7 +71,7 @@ pub(in super::super) fn finish<'a>(
     if let Some(values) = values(lowering, &field.ty)
         && !values.variants.iter().any(|variant| variant.value == running_value)
     {
-        lowering.x_expect(is, false, "a value that the property can have");
+        lowering.x_expect(is, false, "one of the property's allowed values");
         return None;
     }
     Some(LongRunning {

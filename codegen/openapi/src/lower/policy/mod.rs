@@ -91,7 +91,7 @@ fn defer<'a>(lowering: &mut Lowering<'a>, node: Node<'a>, operation: &Operation)
 
 fn bodyless(lowering: &mut Lowering<'_>, node: Node<'_>) {
     let message = format!(
-        "`{}` needs a request body that the operation does not have",
+        "`{}` requires a suitable request body, but the operation has none",
         node.key().unwrap_or_default()
     );
     lowering.diagnostics.push(

@@ -59,7 +59,7 @@ fn cursor<'a>(
     };
     if let Some(why) = never_absent(
         &found.presence,
-        "there is no cursor for the first page, so it cannot be required",
+        "the first page has no cursor, so the cursor cannot be required",
     ) {
         unfit(lowering, named, why);
         return None;
@@ -112,7 +112,7 @@ fn text(lowering: &Lowering<'_>, ty: &Type) -> Option<Text> {
 
 /// Checks the property for the next cursor.
 fn next_holds<'a>(lowering: &mut Lowering<'a>, next: &Member, at: Node<'a>) -> Option<Text> {
-    let required = "there is no next cursor on the last page, so it cannot be required";
+    let required = "the last page has no next cursor, so the cursor cannot be required";
     let ends_with_null = next.presence == Presence::Required && is_nullable(lowering, &next.ty);
     if let Some(why) = never_absent(&next.presence, required).filter(|_| !ends_with_null) {
         unfit(lowering, at, why);
@@ -130,7 +130,7 @@ fn never_absent(presence: &Presence, required: &'static str) -> Option<&'static 
     match presence {
         Presence::Required => Some(required),
         Presence::Defaulted(_) => {
-            Some("only the server creates cursors, so there can be no default")
+            Some("a cursor cannot have a default, because only the server creates cursors")
         }
         Presence::Optional => None,
     }

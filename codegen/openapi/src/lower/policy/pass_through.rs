@@ -40,11 +40,11 @@ fn check_messages(lowering: &mut Lowering<'_>, notation: Node<'_>, operation: &O
         refuse(
             "a `requestBody`",
             body.origin.span,
-            "remove it; the handler receives any body, unchecked",
+            "remove it; the handler receives the body without validation",
         );
     }
     for response in operation.responses.iter().filter(|response| !response.media.is_empty()) {
-        let help = "remove `content`; the response of the handler is sent unchecked";
+        let help = "remove `content`; the handler's response is sent without validation";
         refuse("`content` in a successful response", response.origin.span, help);
     }
     for policy in ["audit", "event"] {
@@ -73,21 +73,23 @@ fn check_rest(
     let is_object_id =
         operation.policy.gate.as_ref().is_some_and(|gate| gate.id == GateId::Path(name.clone()));
     let (reason, help) = if !is_last || !path.query.is_empty() {
-        ("it is not the whole last segment", format!("end the path with `/{{{name}}}`"))
+        ("it is not the entire last segment", format!("end the path with `/{{{name}}}`"))
     } else if !is_string || !matches!(rest.style, ParameterStyle::Simple { .. }) {
         (
             "it is not a plain string",
-            "write `schema: { type: string }`, without `format`, `enum` or `style`".to_owned(),
+            "use `schema: { type: string }` without `format`, `enum` or `style`".to_owned(),
         )
     } else if is_object_id {
         (
-            "`gate` uses it as an id",
-            "use another parameter for `gate`; a path has many spellings".to_owned(),
+            "`gate` uses it as an ID",
+            "use another parameter for `gate`, since the same path can be spelled in many ways"
+                .to_owned(),
         )
     } else {
         return;
     };
-    let message = format!("parameter `{name}` cannot take the rest of the path, because {reason}");
+    let message =
+        format!("parameter `{name}` cannot capture the rest of the path, because {reason}");
     let diagnostic = Diagnostic::error(codes::policy::PASS_THROUGH, message)
         .at(named.span(), "unsuitable parameter");
     lowering.diagnostics.push(diagnostic.help(help));

@@ -59,7 +59,7 @@ pub(super) fn member<'a>(
         nowhere(
             lowering,
             pointer,
-            "expected a slash and the name of a property, such as `/items`",
+            "expected a slash followed by a property name, such as `/items`",
             &[],
         );
         return None;

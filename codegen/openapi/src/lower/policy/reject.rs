@@ -56,7 +56,7 @@ fn one<'a>(
         lowering.diagnostics.push(
             Diagnostic::error(
                 codes::policy::FAULT_UNDOCUMENTED,
-                format!("`{}` does not document the problem `{code}`", operation.names.wire),
+                format!("`{}` does not document the `{code}` problem", operation.names.wire),
             )
             .at(operation.origin.span, "this operation")
             .at(at.span(), "used here")
@@ -73,7 +73,7 @@ fn one<'a>(
         lowering.diagnostics.push(
             Diagnostic::error(
                 codes::policy::REJECT,
-                format!("`{member}` is a property of the request body"),
+                format!("`{member}` is listed in `reject`, but is a property of the request body"),
             )
             .at(named.span(), "rejected here")
             .help("remove it from the schema, or from `reject`"),

@@ -47,8 +47,8 @@ fn problem<'a>(
                 codes::policy::NO_ENVELOPE,
                 format!("problem `{}` has no schema", entry.code),
             )
-            .at(entry.node.place(), "no `schema` here")
-            .at(registry.node.place(), "no default `schema` here"),
+            .at(entry.node.place(), "missing `schema`")
+            .at(registry.node.place(), "missing a default `schema`"),
         );
         return None;
     };
@@ -58,15 +58,10 @@ fn problem<'a>(
     let order: Vec<&str> =
         lowering.properties(schema).iter().map(|property| property.name).collect();
     if !order.contains(&discriminator) {
-        return envelope(lowering, entry, schema, &format!("it has no property `{discriminator}`"));
+        return envelope(lowering, entry, schema, &format!("it has no `{discriminator}` property"));
     }
     if object.additional == Additional::Closed && !entry.members.is_empty() {
-        return envelope(
-            lowering,
-            entry,
-            schema,
-            "it forbids the additional `members` of the code",
-        );
+        return envelope(lowering, entry, schema, "it forbids the code's additional `members`");
     }
     let facts = Facts {
         discriminator,
@@ -77,7 +72,7 @@ fn problem<'a>(
         rfc9457: true,
     };
     let Ok(mut members) = members(&object, &order, facts, &lowering.schemas) else {
-        return envelope(lowering, entry, schema, "it requires another status");
+        return envelope(lowering, entry, schema, "it requires a different status");
     };
     pinned_code(lowering, entry, schema, discriminator, &travels)?;
     extend(lowering, entry, &hint, &mut members);
@@ -127,7 +122,7 @@ fn envelope(
     lowering.diagnostics.push(
         Diagnostic::error(
             codes::policy::ENVELOPE,
-            format!("schema does not fit the problem `{}`: {why}", entry.code),
+            format!("schema is incompatible with problem `{}`: {why}", entry.code),
         )
         .at(schema.place(), "this schema")
         .at(entry.node.place(), "used by this code"),
@@ -148,7 +143,7 @@ fn extend<'a>(
                 Diagnostic::error(
                     codes::policy::MEMBER_CLASH,
                     format!(
-                        "schema of the problem `{}` already has the property `{}`",
+                        "the schema for problem `{}` already has a property named `{}`",
                         entry.code, member.name
                     ),
                 )

@@ -55,15 +55,18 @@ fn number_warning(problem: &Problem, all: &[Problem]) -> Option<Diagnostic> {
         return None;
     }
 
-    let message = format!("the problem `{code}` gets the numbered name `{rust}`");
+    let message = format!("problem `{code}` was given the numbered name `{rust}`");
     let warning = Diagnostic::warning(codes::lint::NUMBERED_PROBLEM, message)
-        .at(problem.origin.span, "another code can take this name, and handlers still compile")
-        .help("run `counterpart publish`, which keeps the names in later versions");
+        .at(
+            problem.origin.span,
+            "this name could later move to another code without causing a compile error",
+        )
+        .help("run `counterpart publish` to keep names stable in later versions");
     Some(match rival {
         Some(rival) if rival.code == *code => {
-            warning.note(format!("`{plain}` is another response with this code"))
+            warning.note(format!("`{plain}` is taken by another response with this code"))
         }
-        Some(rival) => warning.note(format!("`{plain}` is the problem `{}`", rival.code)),
+        Some(rival) => warning.note(format!("`{plain}` is taken by problem `{}`", rival.code)),
         None => warning,
     })
 }

@@ -133,10 +133,11 @@ fn is_vocabulary<'a>(
         lowering.diagnostics.push(
             Diagnostic::warning(
                 codes::operation::VOCABULARY,
-                "schema lists problem codes for several statuses, without assigning them",
+                "schema lists problem codes for several statuses without saying which status each \
+                 belongs to",
             )
-            .at(target.node.place(), "errors have no variant per code")
-            .help("use one schema per status, with the codes of this status"),
+            .at(target.node.place(), "error enums won't have a variant for each code")
+            .help("use a separate schema for each status, listing only its own codes"),
         );
     }
     true
@@ -160,7 +161,7 @@ fn body<'a>(lowering: &mut Lowering<'a>, variant: &Pinned<'a>, hint: &Hint) -> O
             lowering.diagnostics.push(
                 Diagnostic::unsupported(
                     codes::operation::PROBLEM_SCHEMA,
-                    "only the properties of this schema are enforced, since it describes a problem",
+                    "this schema describes a problem, so only its properties are enforced",
                 )
                 .at(schema.place(), "other keywords are ignored"),
             );
@@ -207,7 +208,7 @@ fn problem<'a>(
             Diagnostic::skipped(
                 codes::policy::STATUS_PIN,
                 format!(
-                    "schema of problem `{}` requires another status than {}",
+                    "the schema for problem `{}` requires a status other than {}",
                     facts.code, facts.status
                 ),
             )

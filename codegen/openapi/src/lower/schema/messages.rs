@@ -35,15 +35,16 @@ impl<'a> SchemaReader<'a> {
             Diagnostic::unsupported(codes::NOT_A_SCHEMA, message)
                 .at(node.place(), "not a schema")
                 .help(
-                    "write an object with keywords, such as `type: string`; `{}` accepts any value",
+                    "use an object with keywords such as `type: string`, or `{}` to accept any \
+                     value",
                 ),
         );
     }
 
     pub(super) fn report_reference_for_properties(&mut self, properties: Node<'a>) {
         self.report.push_grouped(properties, "$ref", codes::PROPERTIES, || {
-            let message = "`properties` is a reference; the properties that it names are used";
-            let help = "refer to a schema with these properties in `allOf`";
+            let message = "`properties` is a reference; using the properties it points to";
+            let help = "use `allOf` to reference a schema with these properties";
             (
                 Diagnostic::warning(codes::PROPERTIES, message).help(help),
                 "OpenAPI does not allow a reference here",
@@ -57,8 +58,8 @@ impl<'a> SchemaReader<'a> {
     }
 
     pub(super) fn report_schemas_reference(&mut self, reference: Node<'a>) {
-        let message =
-            "`components.schemas` is a reference, which OpenAPI only allows for each schema in it";
+        let message = "`components.schemas` is a reference, but OpenAPI only allows references \
+                       for individual schemas";
         let target = reference.as_str().unwrap_or_default();
         self.report.push_once(
             reference,
@@ -76,17 +77,17 @@ impl<'a> SchemaReader<'a> {
         let help = match (limit_of(keyword), value.as_number()) {
             // Earlier drafts of JSON Schema wrote tuples this way.
             _ if keyword == Keyword::Items && value.is_array() => {
-                "for a tuple, use `prefixItems` of OpenAPI 3.1; otherwise write one schema"
+                "for a tuple, use `prefixItems` from OpenAPI 3.1; otherwise, use a single schema"
                     .to_owned()
             }
             // These two are the forms of the other version of OpenAPI.
             (Some(limit), Some(number)) if self.version == Version::V3_0 => {
-                format!("write `{limit}: {number}` with `{name}: true`")
+                format!("use `{limit}: {number}` with `{name}: true`")
             }
             (Some(limit), None) if value.as_bool() == Some(true) => {
-                format!("write the number of `{limit}` here, and remove `{limit}`")
+                format!("move the value of `{limit}` here, and remove `{limit}`")
             }
-            _ => format!("write {wanted}, or remove `{name}`"),
+            _ => format!("use {wanted}, or remove `{name}`"),
         };
         self.report.push_once(
             value,
@@ -111,8 +112,11 @@ impl<'a> SchemaReader<'a> {
         let name = keyword.name();
         self.report.push_grouped(flag, name, codes::FLAG_WITHOUT_LIMIT, || {
             let message = format!("`{name}` has no effect without `{limit}`");
-            let help = format!("add `{limit}` with the number that is excluded");
-            (Diagnostic::warning(codes::FLAG_WITHOUT_LIMIT, message).help(help), "sets no limit")
+            let help = format!("set `{limit}` to the exclusive bound");
+            (
+                Diagnostic::warning(codes::FLAG_WITHOUT_LIMIT, message).help(help),
+                "doesn't set a limit",
+            )
         });
     }
 
@@ -127,12 +131,12 @@ impl<'a> SchemaReader<'a> {
                 Version::V3_1 => "OpenAPI 3.1",
             };
             if name == "defaultMapping" {
-                let message = "`defaultMapping` of OpenAPI 3.2 is not supported";
+                let message = "`defaultMapping` from OpenAPI 3.2 is not supported";
                 return (Diagnostic::unsupported(codes::UNKNOWN_KEYWORD, message), "ignored");
             }
             let diagnostic = Diagnostic::unsupported(
                 codes::UNKNOWN_KEYWORD,
-                format!("`{name}` is not a keyword of {of}"),
+                format!("`{name}` is not a keyword in {of}"),
             );
             let help = match nearest_name(name, Keyword::ALL.iter().map(|keyword| keyword.name())) {
                 _ if Keyword::named(name).is_some() => {
@@ -152,7 +156,7 @@ impl<'a> SchemaReader<'a> {
         let is_unquoted_null = name.is_null() && self.version != Version::V3_0;
         let message = match text {
             Some(_) if is_unquoted_null => {
-                "`type` expects the string `'null'`, found the value null".to_owned()
+                "`type` expects the string `'null'`, found a null value".to_owned()
             }
             Some(text) => format!("unknown type `{text}`"),
             None => format!("`type` expects a string, found {}", name.described()),
@@ -161,17 +165,19 @@ impl<'a> SchemaReader<'a> {
             _ if is_unquoted_null => "quote it, as in `type: [string, 'null']`",
             _ if name.is_array() => "use `anyOf`, or OpenAPI 3.1, which allows several types",
             "null" => "add `nullable: true` to another type instead",
-            "file" => "write `type: string` with `format: binary`",
-            "int" => "write `integer`",
-            "float" | "double" => "write `number` with this `format`",
-            "date" | "datetime" | "date-time" | "uuid" => "write `type: string` with this `format`",
+            "file" => "use `type: string` with `format: binary`",
+            "int" => "use `integer`",
+            "float" | "double" => "use `number`, and move this value to `format`",
+            "date" | "datetime" | "date-time" | "uuid" => {
+                "use `type: string`, and move this value to `format`"
+            }
             "any" => "remove `type` to accept any value",
-            _ => "write one of `string`, `number`, `integer`, `boolean`, `array`, `object`",
+            _ => "use one of `string`, `number`, `integer`, `boolean`, `array`, `object`",
         };
         self.report.push_once(
             name,
             Diagnostic::unsupported(codes::UNKNOWN_TYPE, message)
-                .at(name.place(), "not a type of this version")
+                .at(name.place(), "not a valid type in this OpenAPI version")
                 .help(help)
                 .unless_invisible(text.unwrap_or_default()),
         );
@@ -182,9 +188,8 @@ impl<'a> SchemaReader<'a> {
             let diagnostic =
                 Diagnostic::warning(codes::NULLABLE, "`nullable` does not exist in OpenAPI 3.1");
             (
-                diagnostic
-                    .help("write `type: [string, 'null']`, or add `type: 'null'` to the union"),
-                "read as in OpenAPI 3.0",
+                diagnostic.help("use `type: [string, 'null']`, or add `type: 'null'` to the union"),
+                "interpreted as in OpenAPI 3.0",
             )
         });
     }
@@ -192,9 +197,9 @@ impl<'a> SchemaReader<'a> {
     /// Reports `nullable: true` in a part of `allOf` if another part excludes `null`.
     pub(super) fn report_excluded_null(&mut self, part: Node<'a>) {
         let Some(value) = part.get("nullable") else { return };
-        let message = "`nullable` has no effect because another schema of `allOf` excludes `null`";
+        let message = "`nullable` has no effect because another schema in `allOf` excludes `null`";
         self.report.push_grouped(value, message, codes::INEFFECTIVE_KEYWORD, || {
-            let help = "write `nullable: true` next to `allOf`";
+            let help = "add `nullable: true` next to `allOf`";
             (Diagnostic::warning(codes::INEFFECTIVE_KEYWORD, message).help(help), "ignored")
         });
     }
@@ -223,7 +228,7 @@ impl<'a> SchemaReader<'a> {
             (
                 Diagnostic::unsupported(codes::UNKNOWN_ENCODING, message)
                     .help("use `base64`, or decode the string in your handler"),
-                "passed on as it is",
+                "passed through unchanged",
             )
         });
     }
@@ -234,7 +239,7 @@ impl<'a> SchemaReader<'a> {
         }
         self.report.push_grouped(node, &format!("{format} {of}"), codes::UNKNOWN_FORMAT, || {
             let message = format!("`format: {format}` is not enforced {of}");
-            let help = "only other keywords, such as `pattern`, restrict the value";
+            let help = "to restrict the value, use other keywords such as `pattern`";
             let diagnostic = Diagnostic::unsupported(codes::UNKNOWN_FORMAT, message).help(help);
             (diagnostic.unless_invisible(format), "this keyword has no effect")
         });
@@ -268,7 +273,7 @@ impl<'a> SchemaReader<'a> {
         };
         let message = "`format: int-or-string` allows integers, but the type is a string";
         let warning = Diagnostic::warning(codes::INT_OR_STRING, message)
-            .at(format.place(), "an integer can be neither read nor sent")
+            .at(format.place(), "integers cannot be sent or received")
             .help_with_actions("allow both types", &actions);
         self.report_loss(LossKind::Values, format, warning);
     }
@@ -323,8 +328,7 @@ impl<'a> SchemaReader<'a> {
             LossKind::Type,
             node,
             diagnostic.help(
-                "make one of them less strict; if a value may satisfy only one of them, use \
-                 `anyOf`",
+                "relax one of the schemas, or use `anyOf` if values only need to match one of them",
             ),
         );
     }
@@ -334,10 +338,11 @@ impl<'a> SchemaReader<'a> {
         let value = quoted(value);
         self.report.push_grouped(place, &value, codes::LOST_VALUE, || {
             let message = format!(
-                "{value} is valid, but generated code rejects it because the Rust type lacks it"
+                "{value} is valid, but generated code rejects it because the Rust type cannot \
+                 represent it"
             );
             let help =
-                "select the interface `v4`, or list the value in exactly one schema of the union";
+                "use the `v4` interface, or list the value in exactly one of the union's schemas";
             (Diagnostic::warning(codes::LOST_VALUE, message).help(help), "allows this value")
         });
     }

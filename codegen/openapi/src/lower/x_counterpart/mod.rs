@@ -70,9 +70,12 @@ pub(super) fn unknown_discriminator(root: Node<'_>, diagnostics: &mut Diagnostic
     let Some(node) = problems.and_then(|problems| problems.get("discriminator")) else { return };
     let Some(name) = node.as_str().filter(|name| !matches!(*name, "code" | "type")) else { return };
     diagnostics.push(
-        Diagnostic::error(codes::policy::VALUE, format!("no error response has codes in `{name}`"))
-            .at(node.span(), "unknown property")
-            .help("name a required property at the top of the body that has `const` or `enum`"),
+        Diagnostic::error(
+            codes::policy::VALUE,
+            format!("no error response defines codes in `{name}`"),
+        )
+        .at(node.span(), "unknown property")
+        .help("use a required top-level property of the body that has `const` or `enum`"),
     );
 }
 
@@ -83,13 +86,13 @@ fn version(lowering: &mut Lowering<'_>, node: Node<'_>) {
     }
     let diagnostic = match written {
         Some(written) => {
-            Diagnostic::error(codes::policy::NOTATION, "unsupported version of `x-counterpart`")
+            Diagnostic::error(codes::policy::NOTATION, "unsupported `x-counterpart` version")
                 .at(written.span(), "expected `1`")
         }
-        None => Diagnostic::error(codes::policy::NOTATION, "missing version of `x-counterpart`")
-            .at(node.place(), "no `notation` here"),
+        None => Diagnostic::error(codes::policy::NOTATION, "missing `x-counterpart` version")
+            .at(node.place(), "missing `notation`"),
     };
-    lowering.diagnostics.push(diagnostic.help("write `notation: 1`"));
+    lowering.diagnostics.push(diagnostic.help("add `notation: 1`"));
 }
 
 fn violations<'a>(lowering: &mut Lowering<'a>, node: Node<'a>) -> Option<Violations<'a>> {

@@ -49,7 +49,7 @@ pub(super) fn order<'a>(lowering: &mut Lowering<'a>, node: Node<'a>) -> Vec<Phas
         }
         let Some(phase) = find(PHASES, name) else { continue };
         if order.contains(&phase) {
-            misplaced(lowering, at, format!("phase `{name}` occurs twice"));
+            misplaced(lowering, at, format!("phase `{name}` is listed twice"));
         } else {
             order.push(phase);
         }
@@ -107,9 +107,9 @@ fn dependencies<'a>(lowering: &mut Lowering<'a>, node: Node<'a>, order: &[Phase]
 }
 
 fn misplaced(lowering: &mut Lowering<'_>, node: Node<'_>, message: String) {
-    lowering
-        .diagnostics
-        .push(Diagnostic::error(codes::policy::ORDER, message).at(node.place(), "in this order"));
+    lowering.diagnostics.push(
+        Diagnostic::error(codes::policy::ORDER, message).at(node.place(), "invalid phase order"),
+    );
 }
 
 #[cfg(test)]

@@ -125,7 +125,7 @@ impl<'a> Lowering<'a> {
         self.x_expect(
             node,
             milliseconds.is_some(),
-            "a duration of days, hours, minutes and seconds, such as `PT30S`",
+            "a duration in days, hours, minutes and seconds, such as `PT30S`",
         );
         milliseconds
     }

@@ -69,7 +69,7 @@ impl<'a> Walk<'_, 'a> {
             return Ok(XmlMember { wire, name: own, form, place: XmlPlace::Element });
         }
         if nullable {
-            return Err("a list that can be `null` needs `wrapped: true`".to_owned());
+            return Err("a nullable list requires `wrapped: true`".to_owned());
         }
         let items = self.lowering.keyword(schema, "items").ok_or(super::TUPLE)?;
         // The name of a list is only used with `wrapped: true`.

@@ -66,7 +66,8 @@ impl<'a> Schemas<'a> {
         if self.inlining.depth >= DEEPEST {
             self.reader.report_bound(
                 node,
-                "conditions are nested more than 64 levels deep; inner ones are not enforced",
+                "conditions are nested more than 64 levels deep; deeper conditions are not \
+                 enforced",
             );
             return Vec::new();
         }

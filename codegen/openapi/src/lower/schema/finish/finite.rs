@@ -16,7 +16,7 @@ pub(super) fn report(schemas: &mut Schemas<'_>) {
         let mut diagnostic =
             Diagnostic::warning(codes::INFINITE, message).at(definition.origin.span, "this schema");
         if let Some(member) = endless_member(definition, &finite) {
-            diagnostic = diagnostic.at(member, "this required property never ends");
+            diagnostic = diagnostic.at(member, "this required property recurses without end");
         }
         schemas.reader.report.diagnostics().push_loss(
             LossKind::Type,

@@ -26,7 +26,8 @@ impl<'a> SchemaReader<'a> {
             } else {
                 self.report_bound(
                     node,
-                    "more than 64 `$ref` and `allOf` follow each other; further ones are ignored",
+                    "`$ref` and `allOf` are chained more than 64 levels deep; deeper levels are \
+                     ignored",
                 );
             }
             return Rc::new(Facts::anything(Some(node)));

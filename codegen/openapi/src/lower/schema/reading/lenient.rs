@@ -29,15 +29,18 @@ impl<'a> SchemaReader<'a> {
         let code = codes::lower::SCHEMA_HOLDER;
         self.report.push_grouped(reference, &target.pointer(), code, || {
             let list = written_list(target, is_swagger);
-            let message = format!("expected a schema, found a reference to `{name}` of `{list}`");
+            let message = format!("expected a schema, found a reference to `{name}` in `{list}`");
             let fix = right_reference(reference, target, inner, is_swagger).map_or_else(
-                || "write the type of the parameter here".to_owned(),
+                || "inline the parameter's type".to_owned(),
                 |right| format!("refer to `{right}`"),
             );
             let (other_fix, label) = if is_followed {
-                ("", "the schema in it is used")
+                ("", "the target's schema is used instead")
             } else {
-                (", or select the interface `v4`, which uses that schema", "any value is accepted")
+                (
+                    ", or switch to the `v4` interface, which uses that schema",
+                    "any value is accepted",
+                )
             };
             let help = format!("{fix}{other_fix}");
             (Diagnostic::warning(code, message).help(help), label)
@@ -91,11 +94,15 @@ impl<'a> SchemaReader<'a> {
         let code = codes::lint::TOLERANCE_LIMIT;
         self.report.push_grouped(found.node, found.name, code, || {
             let message = format!(
-                "the client cannot keep `{}`, whose schemas contradict each other",
+                "the client drops `{}` because its schemas contradict each other",
                 found.name
             );
-            let help = "select the interface `v4`, which keeps it; or correct it with an overlay";
-            (Diagnostic::warning(code, message).help(help), "it has no field")
+            let help = "use the `v4` interface, which keeps the property, or fix its schemas with \
+                        an overlay";
+            (
+                Diagnostic::warning(code, message).help(help),
+                "no field is generated for this property",
+            )
         });
     }
 
@@ -106,13 +113,13 @@ impl<'a> SchemaReader<'a> {
             let name = owner_name(node).map_or("a number".to_owned(), |name| format!("`{name}`"));
             let message = format!("{name} has `format: {format}`, but is rounded to `f64`");
             let help = format!(
-                "to keep all digits, select the interface `v4`; or choose a type such as \
-                 `rust_decimal::Decimal` for `{format}` in the table `[formats]` of \
-                 `counterpart.toml`, or with `Build::format_type`"
+                "to keep all digits, use the `v4` interface, or map `{format}` to a type such as \
+                 `rust_decimal::Decimal` with `[formats]` in `counterpart.toml` or \
+                 `Build::format_type`"
             );
             (
                 Diagnostic::unsupported(code, message).help(help),
-                "only 15 digits are sure to be kept",
+                "only 15 digits of precision are guaranteed",
             )
         });
     }

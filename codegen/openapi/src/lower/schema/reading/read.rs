@@ -220,12 +220,7 @@ impl<'a> SchemaReader<'a> {
         let newer = self.version != Version::V3_0;
         let properties = self.properties(node);
         let patterns = node.get("patternProperties").filter(|_| newer).and_then(|value| {
-            self.expect(
-                value,
-                Keyword::PatternProperties,
-                value.is_object(),
-                "an object of schemas",
-            )
+            self.expect(value, Keyword::PatternProperties, value.is_object(), "a map of schemas")
         });
         let additional = node
             .get("additionalProperties")
@@ -250,7 +245,7 @@ impl<'a> SchemaReader<'a> {
     fn properties(&mut self, node: Node<'a>) -> Option<Node<'a>> {
         let value = node.get("properties")?;
         let properties =
-            self.expect(value, Keyword::Properties, value.is_object(), "an object of schemas")?;
+            self.expect(value, Keyword::Properties, value.is_object(), "a map of schemas")?;
         if properties.get("$ref").is_none_or(|reference| reference.as_str().is_none()) {
             return Some(properties);
         }

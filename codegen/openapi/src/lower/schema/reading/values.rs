@@ -50,7 +50,7 @@ impl<'a> SchemaReader<'a> {
             return;
         }
         facts.values = None;
-        let message = "`enum` next to `type: array` lists no arrays";
+        let message = "`type` is `array`, but none of the `enum` values is an array";
         self.report.push_grouped(list, message, codes::ENUM_IMPOSSIBLE, || {
             let help = "move `enum` to the schema in `items`, or remove it";
             (Diagnostic::warning(codes::ENUM_IMPOSSIBLE, message).help(help), "ignored")
@@ -105,13 +105,13 @@ impl<'a> SchemaReader<'a> {
             found,
             Diagnostic::warning(codes::ENUM_NAMES, message)
                 .at(found.place(), "ignored")
-                .at(list.place(), "values of `enum`")
-                .help("write one entry per value, in the same order"),
+                .at(list.place(), "the `enum` values")
+                .help("provide one entry per value, in the same order"),
         );
     }
 
     fn report_repeated_value(&mut self, item: Node<'a>, first: Node<'a>) {
-        let message = format!("{} occurs twice in `enum`", quoted(&literal(item)));
+        let message = format!("{} appears twice in `enum`", quoted(&literal(item)));
         // `1.1` and `1.10` are one number.
         let is_spelled_otherwise = item.as_number().is_some() && item.written() != first.written();
         let help = if is_spelled_otherwise {
@@ -155,7 +155,7 @@ pub(crate) fn quoting_advice(value: Node<'_>, types: TypeSet) -> Option<String> 
         Kind::String(_) if !types.meets(TypeSet::STRING) => {
             let is_number = types.meets(TypeSet::NUMBER) && text.parse().is_ok_and(f64::is_finite);
             let is_boolean = types.meets(TypeSet::BOOLEAN) && matches!(text, "true" | "false");
-            (is_number || is_boolean).then(|| format!("write it without quotes: `{text}`"))
+            (is_number || is_boolean).then(|| format!("remove the quotes: `{text}`"))
         }
         _ => None,
     }

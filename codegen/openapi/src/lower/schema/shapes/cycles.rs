@@ -132,7 +132,7 @@ impl<'a> Schemas<'a> {
             }
 
             let name = self.reader.resolver.workspace().name_of(place);
-            let message = format!("`{name}` refines a schema that leads back to `{name}`");
+            let message = format!("`{name}` refines a schema that refers back to `{name}`");
             let actions = self.move_to_component(&inline.all, &component).unwrap_or_default();
             let diagnostic = Diagnostic::unsupported(codes::BOUND, message)
                 .at(place.place(), "expanded up to a limit, then treated as any JSON value")

@@ -94,7 +94,7 @@ fn impossible_value(value: &Value<'_>, by: &str) -> Diagnostic {
     let message = format!("{} in `enum` is excluded by {by}", quoted(&value.literal));
     Diagnostic::warning(codes::ENUM_IMPOSSIBLE, message)
         .at(value.node.place(), "ignored")
-        .help("correct the value, or the keyword that excludes it")
+        .help("fix either the value or the keyword that excludes it")
 }
 
 pub(crate) fn enum_of(values: &[Value<'_>]) -> Enum {

@@ -36,7 +36,7 @@ impl<'a> SchemaReader<'a> {
             let reason = if stated_least > stated_greatest {
                 "`minimum` is greater than `maximum`"
             } else {
-                "the limits exclude all values of the format"
+                "the limits are outside the format's range"
             };
             self.report_empty_range(facts, reason);
             return LoweredSchema::never();
@@ -134,13 +134,12 @@ impl<'a> SchemaReader<'a> {
                     "`format: {format}` is not enforced for numbers, which are rounded to `f64`"
                 );
                 let help = format!(
-                    "to keep all digits, choose a type such as `rust_decimal::Decimal` for \
-                     `{format}` in the table `[formats]` of `counterpart.toml`, or with \
-                     `Build::format_type`"
+                    "to keep all digits, map `{format}` to a type such as `rust_decimal::Decimal` \
+                     with `[formats]` in `counterpart.toml` or `Build::format_type`"
                 );
                 (
                     Diagnostic::unsupported(codes::UNKNOWN_FORMAT, message).help(help),
-                    "only 15 digits are sure to be kept",
+                    "only 15 digits of precision are guaranteed",
                 )
             },
         );
@@ -153,7 +152,7 @@ impl<'a> SchemaReader<'a> {
             place,
             Diagnostic::warning(codes::EMPTY_RANGE, format!("{reason}, so no value is valid"))
                 .at(place.place(), "in this schema")
-                .help("correct one of the limits"),
+                .help("fix one of the limits"),
         );
     }
 
@@ -168,8 +167,8 @@ impl<'a> SchemaReader<'a> {
             self.report.push_once(
                 end.node,
                 Diagnostic::warning(codes::LIMIT_BEYOND, message)
-                    .at(end.node.place(), "the limit of the type is used instead")
-                    .help("correct the limit, or use a larger `format`"),
+                    .at(end.node.place(), "the type's own limit is used instead")
+                    .help("fix the limit, or use a larger `format`"),
             );
         }
     }

@@ -190,7 +190,7 @@ impl<'a> SchemaReader<'a> {
         self.report.push_grouped(node, &value, codes::DEFAULT, || {
             let message = format!("default {value} does not satisfy its own schema");
             let help = quoting_advice(node, facts.types)
-                .unwrap_or_else(|| "correct the default, or the schema".to_owned());
+                .unwrap_or_else(|| "fix either the default or the schema".to_owned());
             (Diagnostic::warning(codes::DEFAULT, message).help(help), "ignored")
         });
         None

@@ -238,13 +238,13 @@ impl<'a> SchemaReader<'a> {
             )
             .at(found.node.place(), "this property")
             .at(closed.place(), "forbids all properties that are not listed next to it")
-            .help("write `unevaluatedProperties: false` next to `allOf` instead"),
+            .help("use `unevaluatedProperties: false` next to `allOf` instead"),
             None if found.required => Diagnostic::warning(
                 codes::CONFLICT,
-                format!("no value is valid for the property `{}`", found.name),
+                format!("property `{}` has no valid values", found.name),
             )
             .at(found.node.place(), "this property")
-            .help("correct the schema of the property, or make it optional"),
+            .help("fix the property's schema, or make the property optional"),
             None => return,
         };
         if found.required {

@@ -123,12 +123,12 @@ impl<'a> Schemas<'a> {
     pub(crate) fn is_beyond_bounds(&mut self, facts: &Facts<'a>) -> bool {
         let message = if self.depth >= DEEPEST {
             format!(
-                "schemas are nested more than {DEEPEST} levels deep; inner ones accept any JSON \
-                 value"
+                "schemas are nested more than {DEEPEST} levels deep; deeper schemas accept any \
+                 JSON value"
             )
         } else if self.budget.is_spent() {
-            "a schema expands to too many inline schemas and properties; further ones accept any \
-             JSON value"
+            "a schema expands to too many inline schemas and properties; the rest accept any JSON \
+             value"
                 .to_owned()
         } else {
             return false;
@@ -298,7 +298,7 @@ impl<'a> SchemaReader<'a> {
             }
             let message = format!("`{}` has no effect on `type: {}`", member.name, kind.name());
             self.report.push_grouped(member.value, &message, codes::INEFFECTIVE_KEYWORD, || {
-                let help = "remove the keyword, or correct `type`";
+                let help = "remove the keyword, or change `type`";
                 (Diagnostic::warning(codes::INEFFECTIVE_KEYWORD, &message).help(help), "ignored")
             });
         }

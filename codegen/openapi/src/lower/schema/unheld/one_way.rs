@@ -56,7 +56,7 @@ pub(super) fn compare<'a>(
                         .help("a property cannot have both `readOnly` and `writeOnly`; remove one")
                 } else {
                     let advice =
-                        format!("write `{keyword}: true` in the outermost schema of the property");
+                        format!("set `{keyword}: true` on the property's outermost schema");
                     warning.help_with_actions(&advice, &actions(reader, member, all, keyword))
                 };
                 ignored.push(IgnoredKeyword { owner, keyword, property, diagnostic });
@@ -95,10 +95,10 @@ fn keywords<'a>(reader: &mut SchemaReader<'a>, all: &All<'a>) -> (Option<Span>, 
 }
 
 fn warning(member: &Member, keyword: &str, place: Span) -> Diagnostic {
-    let message = format!("`{keyword}` has no effect on the property `{}`", member.name.wire);
+    let message = format!("`{keyword}` has no effect on property `{}`", member.name.wire);
     let result = match keyword {
-        WRITE_ONLY => "responses have this property, so a handler can send it back",
-        _ => "requests must have this property",
+        WRITE_ONLY => "responses still include this property, so a handler could send it back",
+        _ => "requests must still include this property",
     };
     Diagnostic::warning(codes::UNHELD_DIRECTION, message)
         .at(place, "ignored")

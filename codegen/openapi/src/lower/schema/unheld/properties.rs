@@ -197,11 +197,13 @@ fn dependent_names<'a>(facts: &Facts<'a>) -> Vec<Node<'a>> {
 fn loss(workspace: &Workspace, lack: &Lack<'_, '_>, listing: Option<Vec<String>>) -> Lost {
     let shown = |name: Option<&str>| match name {
         Some(name) => format!("`{name}`"),
-        None => "further properties".to_owned(),
+        None => "additional properties".to_owned(),
     };
     let names: Vec<String> = lack.declared.keys().copied().map(shown).collect();
-    let message =
-        format!("the type has no field for {}, which the schema declares", names.join(", "));
+    let message = format!(
+        "the generated type has no field for {}, which the schema declares",
+        names.join(", ")
+    );
 
     let (advice, update) = if lack.declared.contains_key(&None) {
         ("keep them with `additionalProperties`", "{ additionalProperties: true }".to_owned())
@@ -218,7 +220,7 @@ fn loss(workspace: &Workspace, lack: &Lack<'_, '_>, listing: Option<Vec<String>>
     let warning = Diagnostic::warning(codes::UNHELD_PROPERTY, message);
     let diagnostic = declarations
         .fold(warning, |warning, span| warning.at(*span, "declared here"))
-        .at(lack.origin.span, "the type of this object can neither receive nor send it")
+        .at(lack.origin.span, "the type generated for this object cannot send or receive it")
         .help_with_actions(advice, &actions.unwrap_or_default());
 
     let owner = object.map(|object| workspace.name_of(object)).unwrap_or_default();

@@ -46,8 +46,8 @@ fn odata_type(workspace: &Workspace, received: &Structs<'_>) -> Option<Lost> {
 
     let message = format!("`{ODATA_TYPE}` is required, but OData services usually omit it");
     let diagnostic = Diagnostic::warning(codes::ODATA_TYPE, message)
-        .at(nodes.first()?.place(), "a response without it cannot be read")
-        .help_with_actions("remove it from each `required`", action.as_slice());
+        .at(nodes.first()?.place(), "responses that omit it fail to decode")
+        .help_with_actions("remove it from every `required` list", action.as_slice());
     let names = nodes.iter().map(|node| workspace.name_of(*node)).collect();
     Some(Lost { kind: LossKind::Values, names, diagnostic })
 }
@@ -75,12 +75,15 @@ fn write_only(schemas: &Schemas<'_>, received: &Structs<'_>) -> Vec<Lost> {
 
         let keys: Vec<_> = dropped.iter().filter_map(|one| one.property.key()).collect();
         let message = format!("responses drop `{}` because of `writeOnly`", keys.join("`, `"));
-        let evidence =
-            if is_empty { "no field remains" } else { "an example of a response has it" };
+        let evidence = if is_empty {
+            "this leaves the response with no fields"
+        } else {
+            "a response example includes this property"
+        };
         let actions = readable(workspace, &dropped).unwrap_or_default();
         let diagnostic = Diagnostic::warning(codes::WRITE_ONLY_RESPONSE, message)
             .at(first.property.place(), evidence)
-            .help_with_actions("unless it guards a secret, remove `writeOnly`", &actions);
+            .help_with_actions("remove `writeOnly`, unless it protects a secret", &actions);
         let names = dropped.iter().map(|one| workspace.name_of(one.property)).collect();
         lost.push(Lost { kind: LossKind::Field, names, diagnostic });
     }

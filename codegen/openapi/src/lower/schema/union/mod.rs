@@ -39,7 +39,7 @@ impl<'a> Schemas<'a> {
             if let (Form::Inline(Type::Json), Some(place)) = (&lowered.shape, facts.place()) {
                 self.reader.report_untyped(
                     place,
-                    "the unions of this schema have too many combinations for an enum",
+                    "this schema's unions have too many combinations to generate an enum",
                 );
             }
             return lowered;
@@ -177,7 +177,8 @@ impl<'a> Schemas<'a> {
                 && !self.reader.is_union_of_objects(&variant.facts)
         }) {
             if let Some(discriminator) = union.discriminator {
-                self.reader.report_no_tag(discriminator, "a schema of the union is not an object");
+                self.reader
+                    .report_no_tag(discriminator, "one of the union's schemas is not an object");
             }
             return None;
         }
@@ -187,7 +188,8 @@ impl<'a> Schemas<'a> {
         }?;
         if self.reader.have_one_target(variants) {
             if let Some(discriminator) = union.discriminator {
-                self.reader.report_no_tag(discriminator, "two schemas of the union are the same");
+                self.reader
+                    .report_no_tag(discriminator, "two of the union's schemas are identical");
             }
             return None;
         }

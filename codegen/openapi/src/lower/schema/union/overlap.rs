@@ -20,15 +20,15 @@ impl<'a> SchemaReader<'a> {
         let variants = variants.get(..MAX_COMPARED).unwrap_or(variants);
         let Some((one, other, value)) = self.find_overlap(variants) else { return };
         let message =
-            format!("two schemas of `oneOf` accept the same values, such as {}", quoted(&value));
+            format!("two `oneOf` schemas accept the same values, such as {}", quoted(&value));
         self.report.push_once(
             union.variants,
             Diagnostic::warning(codes::OVERLAP, message)
                 .at(one.node.place(), "this schema")
                 .at(other.node.place(), "and this one")
                 .note(
-                    "in requests, such values are rejected; in responses, the schema that \
-                     declares most of a value is used",
+                    "requests with these values are rejected; responses use the schema that \
+                     describes the value most completely",
                 )
                 .help(
                     "add a `discriminator` or a required property that tells them apart, or use \

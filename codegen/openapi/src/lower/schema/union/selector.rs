@@ -30,7 +30,7 @@ impl<'a> SchemaReader<'a> {
             if selection.is_none() {
                 self.report_no_tag(
                     discriminator,
-                    "it needs a different `const` or `mapping` for each schema",
+                    "each schema needs a distinct `const` or `mapping`",
                 );
             }
             return selection;

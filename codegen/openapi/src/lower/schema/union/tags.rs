@@ -52,7 +52,7 @@ impl<'a> SchemaReader<'a> {
             if !carries && is_closed(&variant.facts) {
                 self.report_no_tag(
                     discriminator,
-                    "a schema with `additionalProperties: false` does not have the property",
+                    "a schema with `additionalProperties: false` does not declare the property",
                 );
                 return None;
             }
@@ -236,7 +236,7 @@ impl<'a> SchemaReader<'a> {
         self.report.push_once(
             discriminator,
             Diagnostic::warning(codes::DISCRIMINATOR, message)
-                .at(discriminator.place(), "the schemas are tried one after the other")
+                .at(discriminator.place(), "the schemas are tried in turn instead")
                 .help(
                     "move each schema to `components`, or give the property a different `const` \
                      in each",
@@ -253,13 +253,16 @@ impl<'a> SchemaReader<'a> {
         let list = |values: &[String]| {
             values.iter().map(|value| format!("`{value}`")).collect::<Vec<_>>().join(", ")
         };
-        let message =
-            format!("`mapping` names {}, but the schema requires {}", list(mapped), list(pinned));
+        let message = format!(
+            "`mapping` specifies {}, but the schema requires {}",
+            list(mapped),
+            list(pinned)
+        );
         self.report.push_once(
             discriminator,
             Diagnostic::warning(codes::MAPPING, message)
-                .at(discriminator.place(), "the value of the schema is used")
-                .help("write the value that the schema requires"),
+                .at(discriminator.place(), "the schema's value is used")
+                .help("use the value that the schema requires"),
         );
     }
 
@@ -276,8 +279,9 @@ impl<'a> SchemaReader<'a> {
             {
                 continue;
             }
-            let message =
-                format!("`mapping` of `{value}` names a schema that is not part of the union");
+            let message = format!(
+                "the `mapping` for `{value}` refers to a schema that is not part of the union"
+            );
             self.report.push_once(
                 *node,
                 Diagnostic::warning(codes::MAPPING, message)

@@ -211,7 +211,7 @@ impl<'a> SchemaReader<'a> {
             union.variants,
             Diagnostic::warning(
                 codes::IDENTICAL_VARIANTS,
-                "two schemas of `oneOf` accept the same values",
+                "two `oneOf` schemas accept the same values",
             )
             .at(union.variants.place(), "treated as one schema")
             .help("remove one of them, or use `anyOf`"),

@@ -44,7 +44,7 @@ impl<'a> Checker<'a> {
             None => 1,
         };
         if self.depth + levels > DEEPEST {
-            return Err(CompileError::Unsupported("more than 24 levels"));
+            return Err(CompileError::Unsupported("more than 24 levels of nesting"));
         }
 
         self.depth += levels;
@@ -56,8 +56,10 @@ impl<'a> Checker<'a> {
             Expr::Comprehension(comprehension) => self.comprehension(comprehension),
             Expr::List(list) => self.common(list.elements.iter()).map(Type::list),
             Expr::Map(map) => self.map(map),
-            Expr::Struct(_) => Err(CompileError::Unsupported("literals of messages")),
-            Expr::Unspecified => Err(CompileError::Invalid("a part is missing".to_owned())),
+            Expr::Struct(_) => Err(CompileError::Unsupported("message literals")),
+            Expr::Unspecified => {
+                Err(CompileError::Invalid("the expression is incomplete".to_owned()))
+            }
         };
         self.depth -= levels;
         result
@@ -79,14 +81,16 @@ impl<'a> Checker<'a> {
             return Ok(Type::Name);
         }
         if self.pool.get_message_by_name(name).is_some() {
-            return Err(CompileError::Unsupported("names of messages"));
+            return Err(CompileError::Unsupported("message names"));
         }
 
         let value = name.rsplit_once('.').and_then(|(enumeration, value)| {
             self.pool.get_enum_by_name(enumeration)?.get_value_by_name(value)
         });
         let value = value.ok_or_else(|| {
-            CompileError::Invalid(format!("`{written}` is neither a variable nor a full name"))
+            CompileError::Invalid(format!(
+                "`{written}` is not a variable or a fully qualified name"
+            ))
         })?;
         self.constants.push((name.to_owned(), value.number()));
         Ok(Type::Int)
@@ -128,7 +132,7 @@ impl<'a> Checker<'a> {
         let name = qualified.as_deref().unwrap_or(&call.func_name);
         if MACROS.contains(&name) {
             // The parser has expanded those that have the right arguments.
-            let reason = format!("`{name}` is written as `list.{name}(item, expression)`");
+            let reason = format!("`{name}` must be called as `list.{name}(item, expression)`");
             return Err(CompileError::Invalid(reason));
         }
 
@@ -151,7 +155,9 @@ impl<'a> Checker<'a> {
             Type::Dyn => Type::Dyn,
             Type::List(item) | Type::Map(item, _) => *item,
             other => {
-                return Err(CompileError::Invalid(format!("`{other}` is neither list nor map")));
+                return Err(CompileError::Invalid(format!(
+                    "expected a list or map, found `{other}`"
+                )));
             }
         };
         let initial = self.check(&parts.accu_init)?;
@@ -163,7 +169,9 @@ impl<'a> Checker<'a> {
             // The list starts empty, so only the added items tell its type.
             let condition = condition.map_or(Ok(Type::Bool), |one| self.check(one))?;
             if !condition.can_be(&Type::Bool) {
-                return Err(CompileError::Invalid(format!("a condition is `{condition}`")));
+                return Err(CompileError::Invalid(format!(
+                    "expected a `bool` condition, found `{condition}`"
+                )));
             }
             self.check(added)?
         } else {

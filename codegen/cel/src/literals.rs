@@ -21,7 +21,7 @@ pub(crate) fn check(call: &CallExpr, style: Style) -> Result<(), CompileError> {
 
     let expected = match (function, style) {
         ("matches", _) => return patterns::check(text),
-        ("duration", Style::Function) => "a duration such as `1h30m`, whose largest unit is `h`",
+        ("duration", Style::Function) => "a duration such as `1h30m` (the largest unit is `h`)",
         ("timestamp", Style::Function) => "a time such as `2030-01-31T12:00:00Z`",
         // `getHours` and the like.
         (_, Style::Method) if function.starts_with("get") => {

@@ -71,7 +71,7 @@ impl Program {
         let mut checker = Checker::new(subject.pool(), variables);
         let result = checker.check(&expression)?;
         if !result.can_be(&Type::Bool) && result != Type::String {
-            let reason = format!("the result is `{result}`, but must be `bool` or `string`");
+            let reason = format!("expected a `bool` or `string` result, found `{result}`");
             return Err(CompileError::Invalid(reason));
         }
 
@@ -194,7 +194,7 @@ fn syntax_error(errors: &ParseErrors) -> CompileError {
     let reason = reason.trim_start_matches("Syntax error: ");
     CompileError::Invalid(match first.pos {
         (1, column) => format!("{reason}, at character {column}"),
-        (line @ 2.., column) => format!("{reason}, at character {column} of its line {line}"),
+        (line @ 2.., column) => format!("{reason}, at character {column} of line {line}"),
         _ => reason.to_owned(),
     })
 }

@@ -55,7 +55,7 @@ pub(crate) fn function(name: &str, style: Style, arguments: &[Type]) -> Result<T
 }
 
 fn is_declared(name: &str, style: Style, arguments: &[Type]) -> Result<bool, CompileError> {
-    let unknown = || CompileError::Invalid(format!("there is no function `{name}`"));
+    let unknown = || CompileError::Invalid(format!("unknown function `{name}`"));
     let mut overloads = environment().function(name).ok_or_else(unknown)?.overloads();
     Ok(overloads.any(|overload| {
         overload.is_member_function() == (style == Style::Method)
@@ -111,5 +111,5 @@ fn is_ordered(value: &Type) -> bool {
 
 fn misfit(name: &str, arguments: &[Type]) -> CompileError {
     let types: Vec<String> = arguments.iter().map(Type::to_string).collect();
-    CompileError::Invalid(format!("`{name}` does not apply to ({})", types.join(", ")))
+    CompileError::Invalid(format!("`{name}` cannot be called with ({})", types.join(", ")))
 }

@@ -49,7 +49,7 @@ fn other_property(contract: &Contract) -> Option<String> {
     let (property, operations) =
         operations.into_iter().max_by_key(|(name, own)| (own.len(), is_usual(name)))?;
     Some(format!(
-        "the errors of `{}` differ in `{property}`; for a variant for each value, add \
+        "errors from `{}` differ in `{property}`; to generate a variant for each value, add \
          `x-counterpart: {{ notation: 1, problems: {{ discriminator: {property} }} }}` to the \
          document",
         operations.first()?
@@ -70,9 +70,9 @@ fn unusable_property(contract: &Contract) -> Option<String> {
         })?;
 
         Some(format!(
-            "the errors of `{}` list codes in `{property}` that have no variants; for those, it \
-             must be required, have its own values for each status, and be the `discriminator` of \
-             `x-counterpart.problems` (by default `code`)",
+            "errors from `{}` list codes in `{property}` that have no variants; to generate them, \
+             make the property required, give each status its own values, and set it as the \
+             `discriminator` in `x-counterpart.problems` (the default is `code`)",
             operation.names.wire
         ))
     })

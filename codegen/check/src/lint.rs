@@ -30,9 +30,9 @@ pub fn errors_without_codes(contract: &Contract) -> Diagnostics {
     for (place, mut operations) in places {
         operations.dedup();
         let Some((first, others)) = operations.split_first() else { continue };
-        let message = format!("an error response of `{first}` has no codes");
+        let message = format!("`{first}` has an error response without codes");
         let diagnostic = Diagnostic::warning(codes::lint::OPEN_ERROR, message)
-            .at(place, "other errors of the operation have codes, but this one has none")
+            .at(place, "the operation's other errors have codes, but this response has none")
             .help(
                 "list the codes in the schema with `const` or `enum`, or accept this warning if \
                  callers need only the status",
@@ -51,14 +51,14 @@ pub fn lossy_unions(contract: &Contract) -> Diagnostics {
     });
     let Some(first) = lossy.next() else { return diagnostics };
     let message = format!(
-        "`{}` drops properties of values that satisfy several schemas of `anyOf`",
+        "`{}` drops properties from values that match multiple `anyOf` schemas",
         first.name.rust
     );
     let diagnostic = Diagnostic::warning(codes::lint::LOSSY_UNION, message)
-        .at(first.origin.span, "only the properties of one schema are kept")
+        .at(first.origin.span, "only one schema's properties are kept")
         .help(
-            "select the interface `v4`, whose enum keeps all of them; or use `oneOf` if only one \
-             schema may match",
+            "use the `v4` interface, whose enum keeps them all, or use `oneOf` if only one schema \
+             may match",
         );
     diagnostics.push(also(
         diagnostic,
@@ -75,12 +75,15 @@ pub fn unchecked_scopes(contract: &Contract) -> Diagnostics {
     let mut scoped = contract.operations.iter().filter(|operation| operation.security.has_scopes());
     let Some(first) = scoped.next() else { return diagnostics };
     let message = format!(
-        "`{}` requires scopes, but a caller passes if the authenticator reports none",
+        "`{}` requires scopes, but callers are let through if the authenticator doesn't report any",
         first.names.wire
     );
     let diagnostic = Diagnostic::warning(codes::lint::UNCHECKED_SCOPES, message)
-        .at(first.origin.span, "scopes are checked only for callers with `Caller::with_scopes`")
-        .help("select the interface `v4`, or call `require_scopes()` on the service");
+        .at(
+            first.origin.span,
+            "scopes are only checked for callers created with `Caller::with_scopes`",
+        )
+        .help("use the `v4` interface, or call `require_scopes()` on the service");
     diagnostics
         .push(also(diagnostic, &scoped.map(|other| other.names.wire.as_str()).collect::<Vec<_>>()));
     diagnostics
@@ -116,7 +119,11 @@ const FURTHER_CHECKS: &[Check] = &[
         status: 403,
     },
     Check { faults: &[Fault::TooLarge], requests: "bodies that are too large", status: 413 },
-    Check { faults: &[Fault::MediaType], requests: "bodies of another media type", status: 415 },
+    Check {
+        faults: &[Fault::MediaType],
+        requests: "bodies with an unsupported media type",
+        status: 415,
+    },
     Check { faults: &[Fault::Panic], requests: "requests whose handler fails", status: 500 },
 ];
 
@@ -160,18 +167,18 @@ impl Check {
         let Self { requests, status, .. } = self;
         let (first, others) = operations.split_first()?;
         let message = format!(
-            "`{}` documents no response that the server can send to {requests}",
+            "`{}` doesn't document a response that the server can send for {requests}",
             first.names.wire
         );
         let help = self.remedy(contract, first).cloned().unwrap_or_else(|| {
-            format!("add a response for `{status}` or `default`, which needs only a `description`")
+            format!("add a `{status}` or `default` response (a `description` is enough)")
         });
         let diagnostic = Diagnostic::warning(code, message)
             .at(
                 first.origin.span,
                 format!("callers receive an undocumented response with status {status}"),
             )
-            .help(format!("{help}; or write the response yourself with `on_refusal`"));
+            .help(format!("{help}; or build the response yourself with `on_refusal`"));
         let others: Vec<&str> = others.iter().map(|other| other.names.wire.as_str()).collect();
         Some(also(diagnostic, &others))
     }

@@ -106,7 +106,10 @@ fn as_for_init(generation: &mut Generation, build: Build) -> Option<String> {
         (withheld, "in a crate created by `init`"),
     ];
     let clauses = counts.into_iter().filter(|(count, _)| *count > 0).map(|(count, condition)| {
-        format!("{count} more {} {condition}", if count == 1 { "report" } else { "reports" })
+        format!(
+            "{count} more {} {condition}",
+            if count == 1 { "diagnostic" } else { "diagnostics" }
+        )
     });
     let clauses: Vec<String> = clauses.collect();
     (!clauses.is_empty()).then(|| format!("this contract triggers {}", clauses.join(", and ")))

@@ -191,7 +191,7 @@ struct Reader<'d> {
 impl Reader<'_> {
     fn invalid(&mut self, place: Node<'_>, message: String) {
         let error = Diagnostic::error(codes::crd::INVALID, message);
-        self.diagnostics.push(error.at(place.place(), "the definition is incomplete here"));
+        self.diagnostics.push(error.at(place.place(), "invalid or incomplete definition"));
     }
 
     /// A name that becomes a part of paths and identifiers. Kubernetes allows no other characters
@@ -211,7 +211,8 @@ impl Reader<'_> {
             || !text.chars().all(is_allowed)
         {
             let message = format!(
-                "`{}` must consist of letters and digits, with only `{signs}` between them",
+                "`{}` must start with a letter or digit, and contain only letters, digits and \
+                 `{signs}`",
                 dotted(pointer)
             );
             self.invalid(node.at(pointer)?, message);
@@ -236,7 +237,7 @@ impl Reader<'_> {
         if nodes().next().is_none() {
             self.invalid(
                 root.get("spec").unwrap_or(root),
-                "`spec.versions` must have an item".to_owned(),
+                "`spec.versions` must not be empty".to_owned(),
             );
         }
         // Catalogues have a file for each version, so a definition may lack both a stored and a
@@ -252,13 +253,10 @@ impl Reader<'_> {
             }
             let name = self.name(node, "/name", "-")?;
             if versions.iter().any(|other| other.name == name) {
-                self.invalid(node, format!("`spec.versions` has the version `{name}` twice"));
+                self.invalid(node, format!("duplicate version `{name}` in `spec.versions`"));
             }
             let Some(schema) = node.at(SCHEMA).filter(|schema| schema.is_object()) else {
-                self.invalid(
-                    node,
-                    format!("the version `{name}` must have `schema.openAPIV3Schema`"),
-                );
+                self.invalid(node, format!("version `{name}` is missing `schema.openAPIV3Schema`"));
                 continue;
             };
             let warning = node.get("deprecationWarning").and_then(Node::as_str).unwrap_or_default();

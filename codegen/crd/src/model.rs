@@ -70,11 +70,13 @@ pub fn load(
         }
     }
     if definitions.is_empty() && !found.has_errors() {
-        let error =
-            Diagnostic::error(codes::crd::INVALID, "the input has no CustomResourceDefinition");
-        found.push(error.help(
-            "name a YAML or JSON file with definitions, or the folder that contains such files",
-        ));
+        let error = Diagnostic::error(
+            codes::crd::INVALID,
+            "no CustomResourceDefinitions found in the input",
+        );
+        found.push(
+            error.help("pass a YAML or JSON file that contains CRDs, or a directory of such files"),
+        );
     }
     findings.report(&mut found);
     let has_errors = found.has_errors();
@@ -120,7 +122,7 @@ fn add(definition: Definition, all: &mut Vec<Definition>, diagnostics: &mut Diag
     let Some(earlier) = all.iter().find(overlaps) else { return all.push(definition) };
     if crate::evolution::differ(earlier, &definition) {
         let message = format!(
-            "the kind `{}` of `{}` has two different definitions",
+            "kind `{}` in `{}` has two conflicting definitions",
             definition.kind, definition.group
         );
         let error = Diagnostic::error(codes::crd::INVALID, message).help("remove one of them");

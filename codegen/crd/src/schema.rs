@@ -149,8 +149,8 @@ impl Reader<'_> {
         let mut schema = Schema { place: Some(node.place()), ..Schema::default() };
         if self.depth > MAX_DEPTH {
             let message = format!(
-                "values below {MAX_DEPTH} levels have no types, and are not checked by generated \
-                 code"
+                "values nested more than {MAX_DEPTH} levels deep are untyped, and are not checked \
+                 by generated code"
             );
             self.findings.unsupported(message, node.place());
             schema.flags.push(Flag::Nullable);
@@ -159,7 +159,7 @@ impl Reader<'_> {
         }
         if !node.is_object() && !node.is_null() {
             self.findings
-                .unsupported("a schema that is not an object allows every value", node.place());
+                .unsupported("a schema that is not an object accepts any value", node.place());
         }
         self.depth += 1;
         // As in Go, `null` is the same as a missing keyword.
@@ -213,7 +213,7 @@ impl Reader<'_> {
                 schema.rules_without_old =
                     array(value)?.filter(is_without_old).filter_map(expression).collect();
                 self.findings.unsupported(
-                    "`x-kubernetes-validations` is checked only with the feature `cel`",
+                    "`x-kubernetes-validations` is only checked with the `cel` feature",
                     name_span,
                 );
             }
@@ -260,7 +260,10 @@ impl Reader<'_> {
     fn pattern(&mut self, written: &str, place: Span) -> Option<Pattern> {
         let report = |reason| {
             self.findings.unsupported(
-                format!("a pattern is not checked, because it is invalid in Go: {reason}"),
+                format!(
+                    "pattern is not checked because it is not a valid Go regular expression: \
+                     {reason}"
+                ),
                 place,
             );
         };

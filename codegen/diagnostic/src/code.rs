@@ -5,7 +5,7 @@
 pub struct Code {
     /// A stable number such as `CP0001`, which is never reused.
     pub id: &'static str,
-    /// The problem in a few words, in lower case and without a full stop.
+    /// A short summary of the problem, in lowercase and without a final period.
     pub title: &'static str,
     /// The lines of the explanation: the rule, an example that violates it, and the corrected
     /// example.

@@ -3,7 +3,7 @@
 use crate::{Code, Loss, LossKind, Span, codes};
 use std::collections::HashSet;
 
-/// The consequence of a diagnostic, most severe first.
+/// How a diagnostic affects generation, most severe first.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Severity {
     /// Nothing is generated.
@@ -27,48 +27,48 @@ impl std::fmt::Display for Severity {
     }
 }
 
-/// A position in a document, with a short text next to it.
+/// A span in a document, with a short description.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Label {
     pub span: Span,
     pub text: String,
 }
 
-/// A message to the author of a document.
+/// An error or warning about a document.
 ///
-/// The `message` names what is wrong, in lower case and without a full stop: "`maxLength` has no
-/// effect on `type: integer`". The text of the first label says what happens as a result, such as
-/// "ignored", and `help` how to fix it.
+/// The `message` says what's wrong, in lowercase and without a final period: "`maxLength` has no
+/// effect on `type: integer`". The first label gives the consequence, such as "ignored", and `help`
+/// gives the fix.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Diagnostic {
     pub code: &'static Code,
     pub severity: Severity,
     pub message: String,
-    /// Positions in documents. The first one is the primary position.
+    /// The relevant source locations. The first label is the primary one.
     pub labels: Vec<Label>,
-    /// Further facts.
+    /// Additional context.
     pub notes: Vec<String>,
     /// How to fix the problem.
     pub help: Option<String>,
 }
 
 impl Diagnostic {
-    /// A problem because of which nothing can be generated.
+    /// Creates an error, which prevents all code generation.
     pub fn error(code: &'static Code, message: impl Into<String>) -> Self {
         Self::new(Severity::Error, code, message)
     }
 
-    /// A problem because of which a part of the document is skipped.
+    /// Creates a diagnostic for a part of the document that's skipped.
     pub fn skipped(code: &'static Code, message: impl Into<String>) -> Self {
         Self::new(Severity::Skipped, code, message)
     }
 
-    /// A problem that does not prevent generation.
+    /// Creates a warning, which doesn't prevent generation.
     pub fn warning(code: &'static Code, message: impl Into<String>) -> Self {
         Self::new(Severity::Warning, code, message)
     }
 
-    /// A feature that is ignored because it is not supported.
+    /// Creates a diagnostic for an unsupported feature that's ignored.
     pub fn unsupported(code: &'static Code, message: impl Into<String>) -> Self {
         Self::new(Severity::Unsupported, code, message)
     }
@@ -105,13 +105,12 @@ impl Diagnostic {
         self
     }
 
-    /// If a name or a line contains a character that the author cannot see, names it as the cause
-    /// and replaces the help.
+    /// If `text` contains an invisible character, reports it as the cause and replaces the help.
     #[must_use]
     pub fn unless_invisible(mut self, text: &str) -> Self {
         let Some(character) = crate::invisible_character(text) else { return self };
         self.message = format!("{}, because of {character}", self.message);
-        self.help("remove this character, or replace it with an ordinary space")
+        self.help("remove this character, or replace it with a regular space")
     }
 
     /// The code, the primary position and the message, which identify a diagnostic in one run.
@@ -120,7 +119,7 @@ impl Diagnostic {
     }
 }
 
-/// The diagnostics of one stage, in the order in which they were found.
+/// The diagnostics from a generator stage, in the order they were found.
 #[derive(Debug, Default, Clone, PartialEq, Eq)]
 pub struct Diagnostics {
     all: Vec<Diagnostic>,
@@ -128,7 +127,7 @@ pub struct Diagnostics {
     lost: Vec<Loss>,
 }
 
-/// Types and checks of the document that generated code lacks. The diagnostics name the places.
+/// Counts the types and checks missing from generated code. The diagnostics give their locations.
 #[derive(Debug, Default, Clone, Copy, PartialEq, Eq)]
 #[non_exhaustive]
 pub struct Losses {
@@ -173,7 +172,7 @@ impl Diagnostics {
         self.all.push(diagnostic);
     }
 
-    /// Counts schemas that accept any JSON value, and dropped checks whose code does not tell so.
+    /// Adds to the counts of untyped schemas and of dropped checks that no diagnostic code implies.
     pub fn count_losses(&mut self, types: usize, checks: usize) {
         self.losses.types += types;
         self.losses.checks += checks;
@@ -183,19 +182,19 @@ impl Diagnostics {
         self.losses
     }
 
-    /// Adds a diagnostic, and marks the part with this name as lost because of it.
+    /// Adds a diagnostic and records it as the reason that the named part is missing.
     pub fn push_loss(&mut self, kind: LossKind, name: String, diagnostic: Diagnostic) {
         self.mark_loss(kind, name, Some(diagnostic.clone()));
         self.push(diagnostic);
     }
 
-    /// Marks a part as lost because of a diagnostic that is added separately.
+    /// Records a missing part whose diagnostic is added separately.
     pub fn mark_loss(&mut self, kind: LossKind, name: String, cause: Option<Diagnostic>) {
         self.lost.push(Loss { kind, name, cause });
     }
 
-    /// The parts that generated code lacks: all operations, and the other parts whose diagnostics
-    /// were neither accepted nor removed.
+    /// Returns the parts missing from generated code. Operations are always included, while other
+    /// parts are left out if their diagnostic was accepted or removed.
     pub fn lost_parts(&self) -> impl Iterator<Item = &Loss> {
         let reported: HashSet<_> = self.all.iter().map(Diagnostic::key).collect();
         self.lost.iter().filter(move |loss| {
@@ -204,7 +203,7 @@ impl Diagnostics {
         })
     }
 
-    /// Replaces each diagnostic for which the function returns another one.
+    /// Replaces each diagnostic for which `amended` returns `Some`.
     pub fn amend(&mut self, amended: impl Fn(&Diagnostic) -> Option<Diagnostic>) {
         for diagnostic in &mut self.all {
             if let Some(new) = amended(diagnostic) {
@@ -213,14 +212,14 @@ impl Diagnostics {
         }
     }
 
-    /// Adds the diagnostics of another stage.
+    /// Appends the diagnostics from another stage.
     pub fn extend(&mut self, others: Self) {
         self.count_losses(others.losses.types, others.losses.checks);
         self.all.extend(others.all);
         self.lost.extend(others.lost);
     }
 
-    /// Returns `true` if there is an error, so that nothing can be generated.
+    /// Returns `true` if any diagnostic is an error, which prevents generation.
     pub fn has_errors(&self) -> bool {
         self.all.iter().any(|diagnostic| diagnostic.severity == Severity::Error)
     }
@@ -242,18 +241,18 @@ impl Diagnostics {
         self.all.iter().filter(|diagnostic| diagnostic.severity == severity).count()
     }
 
-    /// Keeps only the diagnostics that pass a test. The [`losses`](Self::losses) stay as they are.
+    /// Keeps only the diagnostics that match a predicate. Doesn't affect [`losses`](Self::losses).
     pub fn retain(&mut self, is_kept: impl FnMut(&Diagnostic) -> bool) {
         self.all.retain(is_kept);
     }
 
-    /// Removes the diagnostics with these codes. The [`losses`](Self::losses) stay as they are.
+    /// Removes the diagnostics with these codes. Doesn't affect [`losses`](Self::losses).
     pub fn remove_codes(&mut self, removed: &[&Code]) {
         self.all.retain(|diagnostic| removed.iter().all(|code| code.id != diagnostic.code.id));
     }
 
-    /// Removes the warnings and unsupported features with these codes. Errors and skipped parts
-    /// stay, because generated code lacks what they name.
+    /// Removes the warnings and unsupported features with these codes. Errors and skipped parts are
+    /// kept, because they mean that generated code is missing.
     pub fn accept(&mut self, accepted: &[&Code]) {
         self.all.retain(|diagnostic| {
             matches!(diagnostic.severity, Severity::Error | Severity::Skipped)
@@ -263,9 +262,9 @@ impl Diagnostics {
 
     /// Sorts by the primary position, then by code. Diagnostics without a position come first.
     ///
-    /// Of those with the same words and positions, one is kept and counted. A shared response is
-    /// read for each of its operations, and the copies of a schema for the media types of a Swagger
-    /// document share their position.
+    /// Duplicates with the same text and positions are removed and only counted once. They occur
+    /// because a shared response is read once per operation, and because Swagger schemas are copied
+    /// for each media type.
     pub fn sort(&mut self) {
         self.all.sort_by_key(|diagnostic| {
             (diagnostic.labels.first().map(|label| label.span), diagnostic.code.id)

@@ -1,8 +1,8 @@
-//! Diagnostics with stable codes and positions in documents, and their output as text and JSON.
+//! Diagnostics with stable codes and source locations, rendered as text or JSON.
 //!
-//! Each stage of the generator adds what it finds to [`Diagnostics`] and goes on, so that one run
-//! reports all problems of a document. [`codes`] lists every kind of diagnostic with its
-//! explanation, and [`render`] prints them.
+//! Each generator stage adds what it finds to [`Diagnostics`] and continues, so that a single run
+//! reports every problem in a document. [`codes`] lists and explains each kind of diagnostic, and
+//! [`render`] prints them.
 //!
 //! ```
 //! use counterpart_diagnostic::render::{Style, text};
@@ -20,8 +20,8 @@
 //! assert!(text(&diagnostics, &sources, Style::Plain).contains("openapi.yaml:1:10"));
 //! ```
 //!
-//! This crate is a part of Counterpart's code generator. To generate code, use the command
-//! `counterpart` or the library `counterpart-build`.
+//! This crate is part of Counterpart's code generator. To generate code, use the `counterpart` CLI
+//! or the `counterpart-build` library.
 
 mod code;
 pub mod codes;

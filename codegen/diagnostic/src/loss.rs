@@ -6,30 +6,30 @@
 
 use crate::Diagnostic;
 
-/// One part that generated code lacks.
+/// A part of the document that's missing from generated code.
 #[derive(Debug, Clone, PartialEq, Eq)]
 #[non_exhaustive]
 pub struct Loss {
     pub kind: LossKind,
     /// The name in the document, such as `listPets` or `Pet.tags`.
     pub name: String,
-    /// The diagnostic with the reason. Only an operation can lack one.
+    /// The diagnostic that explains why. This can only be `None` for an operation.
     pub cause: Option<Diagnostic>,
 }
 
-/// What is lost, the most serious first.
+/// The kind of loss, most serious first.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash)]
 #[non_exhaustive]
 pub enum LossKind {
     /// An operation is not generated.
     Operation,
-    /// Every call of an operation fails.
+    /// Every call to an operation fails.
     Success,
-    /// A body, or a media type that no other one replaces, is not generated.
+    /// A body, or a media type with no equivalent alternative, is not generated.
     Body,
     /// A type has no valid value.
     Type,
-    /// A type refuses some values that the service uses.
+    /// A type rejects some values that the service uses.
     Values,
     /// A file is read as text.
     File,
@@ -52,7 +52,7 @@ impl LossKind {
             Self::Success => "operations that always fail",
             Self::Body => "missing bodies",
             Self::Type => "types without a valid value",
-            Self::Values => "types that refuse real values",
+            Self::Values => "types that reject real values",
             Self::File => "files that are read as text",
             Self::Field => "missing fields",
             Self::Credential => "operations without their `Authorization` header",
@@ -67,8 +67,8 @@ const BEFORE_ACTIONS: &str = "; in an overlay: `";
 const BETWEEN_ACTIONS: &str = "`, `";
 
 impl Diagnostic {
-    /// Sets the help to an advice, and the actions of an overlay that carry it out together. An
-    /// action is one line of YAML without a backtick.
+    /// Sets the help to `advice`, followed by the overlay actions that apply it. Each action must
+    /// be a single line of YAML without backticks.
     #[must_use]
     pub fn help_with_actions(self, advice: &str, actions: &[String]) -> Self {
         if actions.is_empty() {
@@ -77,12 +77,12 @@ impl Diagnostic {
         self.help(format!("{advice}{BEFORE_ACTIONS}{}`", actions.join(BETWEEN_ACTIONS)))
     }
 
-    /// The help without its actions.
+    /// Returns the help without its overlay actions.
     pub fn advice(&self) -> Option<&str> {
         self.help.as_deref()?.split(BEFORE_ACTIONS).next()
     }
 
-    /// The actions in the help, in the order in which an overlay needs them.
+    /// Returns the help's overlay actions, in the order they must be applied.
     pub fn actions(&self) -> impl Iterator<Item = &str> {
         let parts = self.help.as_deref().and_then(|help| help.split_once(BEFORE_ACTIONS));
         parts.into_iter().flat_map(|(_, all)| all.trim_end_matches('`').split(BETWEEN_ACTIONS))

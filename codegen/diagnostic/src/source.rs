@@ -11,7 +11,7 @@ pub struct SourceId(u32);
 pub struct Span {
     pub source: SourceId,
     pub start: u32,
-    /// The byte after the last one.
+    /// The exclusive end offset.
     pub end: u32,
 }
 
@@ -21,7 +21,7 @@ impl Span {
         Self { source, start, end }
     }
 
-    /// An empty range before a byte.
+    /// Creates an empty span at a byte offset.
     #[must_use]
     pub fn at(source: SourceId, byte: usize) -> Self {
         let byte = u32::try_from(byte).unwrap_or(u32::MAX);
@@ -60,7 +60,7 @@ pub struct Position {
 }
 
 impl Source {
-    /// The name in diagnostics, usually a path relative to the working directory.
+    /// Returns the name shown in diagnostics, usually a path relative to the working directory.
     pub fn name(&self) -> &str {
         &self.name
     }
@@ -69,12 +69,12 @@ impl Source {
         &self.text
     }
 
-    /// The text, without copying it.
+    /// Returns a shared handle to the text, without copying it.
     pub fn shared_text(&self) -> Arc<str> {
         Arc::clone(&self.text)
     }
 
-    /// The position of a byte. Offsets beyond the end give the end of the text.
+    /// Returns the position of a byte offset, clamped to the end of the text.
     pub fn position(&self, byte: u32) -> Position {
         let byte = (byte as usize).min(self.text.len());
         let lines = &self.index().lines;
@@ -83,7 +83,7 @@ impl Source {
         Position { line, column: self.characters_before(byte) - self.characters_before(start) + 1 }
     }
 
-    /// A line without its line break. Lines start at one.
+    /// Returns a line without its line break. Line numbers start at 1.
     pub fn line(&self, line: usize) -> &str {
         let start = self.line_start(line);
         let end = self.index().lines.get(line).copied().unwrap_or(self.text.len());
@@ -132,7 +132,7 @@ fn characters(bytes: &[u8]) -> usize {
     bytes.iter().filter(|byte| **byte & 0xC0 != 0x80).count()
 }
 
-/// All documents of one run.
+/// All documents loaded during a run.
 #[derive(Debug, Default)]
 pub struct Sources {
     all: Vec<Source>,
@@ -155,8 +155,8 @@ impl Sources {
         SourceId(id)
     }
 
-    /// Gives a part of a document a name, which the text of a diagnostic shows for each position
-    /// in it. That is for minified files, whose lines and excerpts do not tell the place.
+    /// Names a span, so that diagnostics inside it show the name. This helps in minified files,
+    /// where line numbers and excerpts don't identify the location.
     pub fn name_part(&mut self, span: Span, name: String) {
         if let Some(source) = self.all.get_mut(span.source.0 as usize) {
             source.parts.push((span, name));

@@ -5,7 +5,7 @@ const MOST_NAMES: usize = 2_000;
 /// Longer names are not compared; the cost grows with the square of the length.
 const LONGEST: usize = 64;
 
-/// The candidate that needs the fewest edits to become `written`, if at most a third of its
+/// Returns the candidate closest to `written` by edit distance, if at most a third of its
 /// characters differ.
 ///
 /// Case, hyphens and underscores are ignored.
@@ -30,8 +30,8 @@ pub fn nearest_name<'c>(
         .map(|(_, candidate)| candidate)
 }
 
-/// Names the first character of a text that looks like a space or like nothing, as they come with
-/// copied text.
+/// Describes the first character that's invisible or looks like a space. Such characters often come
+/// from pasted text.
 ///
 /// ```
 /// use counterpart_diagnostic::invisible_character;

@@ -117,7 +117,7 @@ fn find_test_crate(
 }
 
 fn report_failure(error: &io::Error) {
-    eprintln!("errors cannot be recorded in the folder that `{VARIABLE}` names: {error}");
+    eprintln!("failed to record errors in the `{VARIABLE}` directory: {error}");
 }
 
 fn line(fields: [&str; 5]) -> String {

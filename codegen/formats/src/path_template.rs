@@ -138,10 +138,10 @@ impl PathTemplate {
         let (variable, rest) = variable.split_once('}').ok_or("a `{` is not closed")?;
         let (field, pattern) = variable.split_once('=').unwrap_or((variable, "*"));
         if !field.split('.').all(is_identifier) {
-            return Err("a variable must begin with the name of a field");
+            return Err("a variable must begin with a field name");
         }
         if self.variables.iter().any(|earlier| earlier.field == field) {
-            return Err("two variables have the same field");
+            return Err("two variables refer to the same field");
         }
         let start = self.segments.len();
         for part in pattern.split('/') {

@@ -85,7 +85,7 @@ pub(crate) fn generate_what_works(
     }
     if omitted.is_empty() {
         let message =
-            "progenitor cannot generate all operations together, although it accepts each of them";
+            "progenitor accepts each operation individually, but cannot generate them all together";
         let diagnostic = Diagnostic::skipped(codes::progenitor::REJECTED, message);
         omitted.push(diagnostic.at(contract.origin.span, "this contract").note(reason));
     }
@@ -137,7 +137,7 @@ pub(crate) fn run<T>(
             .downcast_ref::<String>()
             .map(String::as_str)
             .or_else(|| panic.downcast_ref().copied());
-        Err(message.unwrap_or("it panics").to_owned())
+        Err(message.unwrap_or("it panicked").to_owned())
     });
     result.map_err(|message: String| message.lines().next().unwrap_or_default().to_owned())
 }

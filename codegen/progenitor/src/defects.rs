@@ -86,7 +86,7 @@ fn missing_default(types: &[Item]) -> Option<String> {
         search.lacking.remove(&name);
     }
     types.iter().for_each(|item| search.visit_item(item));
-    search.found.map(|name| format!("it needs `Default` for `{name}`, which lacks that trait"))
+    search.found.map(|name| format!("it requires `Default`, which `{name}` does not implement"))
 }
 
 #[derive(Default)]

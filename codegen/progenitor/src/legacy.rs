@@ -61,7 +61,7 @@ impl Build {
         else {
             return Err(io::Error::new(
                 io::ErrorKind::NotFound,
-                "only build scripts have `OUT_DIR`; name a folder",
+                "`OUT_DIR` is only set in build scripts; specify an output directory",
             ));
         };
         let (text, omitted) = client_with(contract, &self.settings);

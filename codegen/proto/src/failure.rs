@@ -17,7 +17,7 @@ pub(crate) fn report(error: &protox::Error, places: &Places, diagnostics: &mut D
 
 /// The error for descriptors that exceed a limit of the decoder.
 pub(crate) fn undecodable() -> Diagnostic {
-    Diagnostic::error(codes::proto::SYNTAX, "the compiled documents cannot be decoded")
+    Diagnostic::error(codes::proto::SYNTAX, "failed to decode the compiled protos")
 }
 
 /// Skips diagnostics that were already reported, since an invalid file can be imported several
@@ -32,7 +32,7 @@ fn diagnostic(said: &dyn miette::Diagnostic, file: &str, places: &Places) -> Dia
     let mut diagnostic = Diagnostic::error(codes::proto::SYNTAX, sentence(said));
     for label in said.labels().into_iter().flatten() {
         if let Some(span) = places.compiled_range(file, label.offset(), label.len()) {
-            diagnostic = diagnostic.at(span, backticked(label.label().unwrap_or("here")));
+            diagnostic = diagnostic.at(span, backticked(label.label().unwrap_or("reported here")));
         }
     }
     if diagnostic.labels.is_empty()

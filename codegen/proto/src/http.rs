@@ -158,7 +158,9 @@ impl Rule {
         let path_fields = path_fields.collect::<Result<_, _>>()?;
         let body = match body.as_str() {
             "" => Body::None,
-            _ if http_method == "GET" => return Err("a `GET` request has no body".to_owned()),
+            _ if http_method == "GET" => {
+                return Err("a `GET` request cannot have a body".to_owned());
+            }
             "*" => Body::Whole,
             name => Body::Field(field(&request, name)?),
         };
@@ -183,7 +185,7 @@ fn path_field(request: &MessageDescriptor, path: &str) -> Result<Vec<FieldDescri
     for name in path.split('.') {
         let message = kind
             .as_message()
-            .ok_or_else(|| format!("`{path}` leads through a field that is no message"))?;
+            .ok_or_else(|| format!("`{path}` goes through a field that is not a message"))?;
         let next = field(message, name)?;
         if next.is_list() || next.is_map() {
             return Err(format!("the path cannot set `{name}`, which is repeated"));

@@ -30,7 +30,7 @@ pub(crate) fn check(
 ) {
     for root in roots.iter().filter(|root| !files.contains_key(*root)) {
         let reason = if library::built_in_file(root).is_some() {
-            "is built in already"
+            "is already built in"
         } else {
             "does not exist"
         };
@@ -44,7 +44,7 @@ pub(crate) fn check(
     if let Some(file) =
         roots.iter().find_map(|root| imported_too_deeply(root, files, LONGEST_CHAIN, &mut seen))
     {
-        let message = format!("more than {LONGEST_CHAIN} imports follow each other");
+        let message = format!("chain of imports is more than {LONGEST_CHAIN} levels deep");
         diagnostics.push(
             Diagnostic::error(codes::proto::IMPORT, message)
                 .at(
@@ -82,17 +82,17 @@ fn check_file(name: &str, document: &Document, places: &Places, diagnostics: &mu
     if let Some(at) = text.invalid.first() {
         let diagnostic = Diagnostic::warning(
             codes::proto::ENCODING,
-            format!("a comment in `{shown}` is not UTF-8"),
+            format!("a comment in `{shown}` is not valid UTF-8"),
         );
         diagnostics.push(
             diagnostic
-                .at(character(*at), "replaced in documentation")
+                .at(character(*at), "replaced in the generated documentation")
                 .help("save the file as UTF-8"),
         );
     }
     if let Some(edition) = edition {
         for (range, error) in &edition.errors {
-            diagnostics.push(error.clone().at(place(range.start, range.len()), "here"));
+            diagnostics.push(error.clone().at(place(range.start, range.len()), "not allowed"));
         }
     } else {
         for range in editions::feature_options(&text.text) {
@@ -103,7 +103,7 @@ fn check_file(name: &str, document: &Document, places: &Places, diagnostics: &mu
         Content::Unreadable(reason) => diagnostics.push(unreadable(shown, reason)),
         Content::Parsed(_) => {
             if let Some(at) = text.deeper_than(DEEPEST) {
-                let message = format!("a value or a name has more than {DEEPEST} levels");
+                let message = format!("a value or name is nested more than {DEEPEST} levels deep");
                 diagnostics.push(
                     Diagnostic::error(codes::proto::SYNTAX, message)
                         .at(place(at, 1), "limit exceeded here"),
@@ -180,7 +180,7 @@ fn missing_import_help(name: &str, documents: &Documents) -> String {
 fn features_without_edition(place: Span) -> Diagnostic {
     let message = "`features` has no effect in a file without an edition";
     Diagnostic::warning(codes::proto::STRAY_FEATURES, message)
-        .at(place, "`protoc` refuses this option")
+        .at(place, "`protoc` rejects this option")
         .help("remove the option, or convert the file to `edition = \"2023\";`")
 }
 
@@ -191,5 +191,5 @@ pub(crate) fn not_utf8(shown: &str, place: Span) -> Diagnostic {
 }
 
 pub(crate) fn unreadable(shown: &str, reason: &dyn std::fmt::Display) -> Diagnostic {
-    Diagnostic::error(codes::proto::IMPORT, format!("`{shown}` cannot be read: {reason}"))
+    Diagnostic::error(codes::proto::IMPORT, format!("failed to read `{shown}`: {reason}"))
 }

@@ -130,7 +130,7 @@ fn find_losses(schema: &Schema, findings: &mut Findings) {
     if let Some(format @ ("duration" | "time")) = schema.format.as_deref() {
         warn(
             &format!(
-                "`format: {format}` has the meaning of OpenAPI, so valid objects cannot be read"
+                "`format: {format}` is interpreted as in OpenAPI, so valid objects fail to decode"
             ),
             schema,
             findings,
@@ -142,18 +142,15 @@ fn find_losses(schema: &Schema, findings: &mut Findings) {
 fn warn(message: &str, schema: &Schema, findings: &mut Findings) {
     let warning = Diagnostic::warning(
         codes::crd::INTERFACE_LOSES,
-        format!("with the interface `v1`, {message}"),
+        format!("with the `v1` interface, {message}"),
     )
     .help(
-        "set `interface = \"v4\"` in `counterpart.toml`; its types keep everything, and have \
-         other names",
+        "set `interface = \"v4\"` in `counterpart.toml`; its types are lossless, but have \
+         different names",
     );
-    findings.add(
-        schema
-            .place
-            .into_iter()
-            .fold(warning, |warning, place| warning.at(place, "the type cannot hold this")),
-    );
+    findings.add(schema.place.into_iter().fold(warning, |warning, place| {
+        warning.at(place, "the generated type cannot represent this")
+    }));
 }
 
 /// A documentation comment. Its text cannot contain Markdown links, which rustdoc would try to

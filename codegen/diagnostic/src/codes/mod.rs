@@ -1,7 +1,7 @@
 //! All diagnostic codes, with one module per subject.
 //!
-//! To add a code, declare it in the module of its subject with the next free number. Its doc
-//! comment is the text of `counterpart explain`.
+//! To add a code, declare it in the relevant module with the next free number. `counterpart
+//! explain` prints its doc comment.
 
 pub mod crd;
 pub mod evolution;
@@ -43,7 +43,7 @@ pub fn all() -> impl Iterator<Item = &'static Code> {
     STAGES.iter().flat_map(|stage| stage.codes).copied()
 }
 
-/// Finds a code by its number, in upper or lower case.
+/// Finds a code by its ID, ignoring case.
 pub fn find(id: &str) -> Option<&'static Code> {
     all().find(|code| code.id.eq_ignore_ascii_case(id))
 }

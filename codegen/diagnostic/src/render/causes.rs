@@ -85,9 +85,9 @@ fn merged(first: &Diagnostic, others: &[&Diagnostic]) -> Diagnostic {
     let has_other_names = others.iter().any(|other| other.message != first.message);
     match hidden {
         0 => diagnostic,
-        more if has_other_names => {
-            diagnostic.note(format!("and {more} more with other names; `--format json` lists all"))
-        }
+        more if has_other_names => diagnostic.note(format!(
+            "and {more} more with other names; use `--format json` to list them all"
+        )),
         1 => diagnostic.note("and 1 more place"),
         more => diagnostic.note(format!("and {more} more places")),
     }

@@ -4,8 +4,8 @@ use crate::{Diagnostic, Diagnostics, Label, LossKind, Sources};
 use std::collections::HashMap;
 use std::fmt::Write as _;
 
-/// All diagnostics, with one JSON object per line. One because of which operations are missing
-/// has their names in `missing_operations`.
+/// Renders all diagnostics as one JSON object per line. If a diagnostic causes operations to be
+/// skipped, `missing_operations` lists their names.
 #[must_use]
 pub fn json(diagnostics: &Diagnostics, sources: &Sources) -> String {
     let mut missing: HashMap<_, Vec<&str>> = HashMap::new();
@@ -28,7 +28,7 @@ pub fn json(diagnostics: &Diagnostics, sources: &Sources) -> String {
     out
 }
 
-/// A diagnostic as a JSON object without line breaks.
+/// Renders a diagnostic as a single-line JSON object.
 ///
 /// Lines and columns start at one, and columns count characters. `end_line` and `end_column` are
 /// the position after the last character. The position at the top level is the primary one, or

@@ -17,7 +17,7 @@ const SHOWN: usize = 3;
 /// The column at which a list of names wraps.
 const WIDTH: usize = 100;
 
-/// An entry for each reason why operations are missing, and then one for each other kind of loss.
+/// Renders one entry for each cause of missing operations, then one for each other kind of loss.
 ///
 /// With `sources`, an entry that has no overlay action gives the location of its first cause.
 #[must_use]
@@ -39,7 +39,7 @@ pub fn losses(diagnostics: &Diagnostics, style: Style) -> String {
     loss_report(diagnostics, None, style)
 }
 
-/// The diagnostics that [`loss_report`] does not stand for.
+/// Returns the diagnostics that [`loss_report`] doesn't cover.
 #[must_use]
 pub fn without_losses(diagnostics: &Diagnostics) -> Vec<&Diagnostic> {
     let causes = diagnostics.lost_parts().filter_map(|loss| loss.cause.as_ref());
@@ -47,7 +47,7 @@ pub fn without_losses(diagnostics: &Diagnostics) -> Vec<&Diagnostic> {
     diagnostics.iter().filter(|found| !causes.contains(&found.key())).collect()
 }
 
-/// A line such as ``missing operations: `addFile` (CP1542)``, or `None` if all are generated.
+/// Returns a line such as ``missing operations: `addFile` (CP1542)``, or `None` if there are none.
 #[must_use]
 pub fn missing_operations(diagnostics: &Diagnostics) -> Option<String> {
     let missing = diagnostics.lost_parts().filter(|loss| loss.kind == LossKind::Operation);

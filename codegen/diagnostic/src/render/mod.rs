@@ -1,4 +1,4 @@
-//! Output of diagnostics as text or JSON.
+//! Renders diagnostics as text or JSON.
 
 mod actions;
 mod causes;
@@ -16,7 +16,7 @@ pub use text::{summary, text, text_of};
 pub enum Style {
     #[default]
     Plain,
-    /// With ANSI colour codes.
+    /// With ANSI color codes.
     Coloured,
 }
 
@@ -50,8 +50,8 @@ impl Style {
     }
 }
 
-/// Escapes control characters and those that reorder or hide text, so that text of a document can
-/// be printed to a terminal.
+/// Escapes control characters and characters that reorder or hide text, so that a document's
+/// contents are safe to print to a terminal.
 #[must_use]
 pub fn escape(text: &str) -> std::borrow::Cow<'_, str> {
     if !text.chars().any(is_harmful) {

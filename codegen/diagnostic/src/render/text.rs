@@ -5,8 +5,8 @@ use super::excerpt::Frame;
 use super::{Role, Style, escape};
 use crate::{Diagnostic, Diagnostics, Label, Severity, SourceId, Sources};
 
-/// All diagnostics, each followed by a blank line. Those with the same cause are printed as one,
-/// with the first few places.
+/// Renders all diagnostics, each followed by a blank line. Diagnostics with the same cause are
+/// merged, and only their first few locations are shown.
 #[must_use]
 pub fn text(diagnostics: &Diagnostics, sources: &Sources, style: Style) -> String {
     let mut out = String::new();
@@ -17,7 +17,7 @@ pub fn text(diagnostics: &Diagnostics, sources: &Sources, style: Style) -> Strin
     out
 }
 
-/// One diagnostic.
+/// Renders a single diagnostic.
 ///
 /// ```
 /// use counterpart_diagnostic::render::{Style, text_of};

@@ -315,7 +315,7 @@ impl Builder {
             findings.push(
                 Diagnostic::error(
                     codes::load::DUPLICATE_MEMBER,
-                    format!("duplicate name `{}` in an object", self.key(member)),
+                    format!("duplicate key `{}` in an object", self.key(member)),
                 )
                 .at(findings.span(start, end), "defined again here")
                 .at(findings.span(first_start, first_end), "first defined here")

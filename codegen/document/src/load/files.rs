@@ -18,7 +18,7 @@ impl Files for Disk {
     fn read(&self, path: &Path, limit: u64) -> io::Result<Vec<u8>> {
         let kind = path.metadata()?;
         if kind.is_dir() {
-            return Err(io::Error::new(ErrorKind::IsADirectory, "is a folder"));
+            return Err(io::Error::new(ErrorKind::IsADirectory, "is a directory"));
         }
         if !kind.is_file() {
             return Err(io::Error::new(ErrorKind::InvalidInput, "not a regular file"));

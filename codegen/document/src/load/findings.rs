@@ -55,7 +55,7 @@ impl Findings {
         for (code, count) in &self.counts {
             let last = self.found.iter_mut().rev().find(|diagnostic| diagnostic.code == *code);
             if let (Some(last), Some(more)) = (last, count.checked_sub(MAX_PER_CODE + 1)) {
-                last.notes.push(format!("{} more of this kind are not shown", more + 1));
+                last.notes.push(format!("{} more similar diagnostics are not shown", more + 1));
             }
         }
         for diagnostic in self.found {
@@ -80,6 +80,6 @@ pub(super) fn too_many(place: Span) -> Fault {
         format!("the document contains more than {MAX_NODES} values"),
     )
     .at(place, "limit exceeded here")
-    .help("divide the contract into several")
+    .help("split it into smaller contracts")
     .into()
 }

@@ -118,7 +118,7 @@ impl Scanner<'_> {
     /// Reads the name of an object entry and its colon.
     fn member(&mut self) -> Result<Expect, Fault> {
         if self.peek() != Some(b'"') {
-            return Err(self.unexpected("a name in double quotes"));
+            return Err(self.unexpected("a double-quoted key"));
         }
         let start = self.at;
         let text = self.string()?;
@@ -211,10 +211,13 @@ impl Scanner<'_> {
     fn advice(&self) -> Option<String> {
         let before = self.text.get(..self.at)?.trim_end();
         let advice = match self.peek()? {
-            b'}' | b']' if before.ends_with(',') => "remove the comma before it",
-            b'/' => "JSON has no comments: remove it, or rename the file to `.yaml` and write `#`",
+            b'}' | b']' if before.ends_with(',') => "remove the trailing comma",
+            b'/' => {
+                "JSON doesn't support comments: remove it, or rename the file to `.yaml` and use \
+                 `#`"
+            }
             b'\'' => "use double quotes",
-            b'N' | b'I' => "JSON has no `NaN` and no `Infinity`",
+            b'N' | b'I' => "JSON doesn't support `NaN` or `Infinity`",
             _ => return None,
         };
         Some(advice.to_owned())

@@ -104,8 +104,7 @@ fn markup(id: SourceId, text: &str) -> Option<Diagnostic> {
     let kind = if tag.starts_with("?xml") { "XML" } else { "an HTML page" };
     let diagnostic =
         Diagnostic::error(codes::load::MARKUP, format!("the file is {kind}, not JSON or YAML"));
-    let help = "download the document itself, such as the raw file, instead of a page that shows \
-                it or asks for a login";
+    let help = "download the raw document, not a web page that displays it or asks you to log in";
     Some(diagnostic.at(Span::at(id, text.len() - rest.len()), "the markup begins here").help(help))
 }
 
@@ -126,7 +125,7 @@ fn with_invisible_cause(mut fault: Diagnostic, text: &str) -> Diagnostic {
         // The character can also be content of a block scalar, so the parser's position stays.
         let stops = std::mem::take(&mut fault.labels);
         let mut fault =
-            fault.at(Span::at(source, cause), "YAML needs an ordinary space after the colon");
+            fault.at(Span::at(source, cause), "YAML requires a regular space after the colon");
         fault.labels.extend(stops);
         return fault.unless_invisible(text.get(cause..).unwrap_or_default());
     }
@@ -197,7 +196,7 @@ pub fn parse_part(
             {
                 Diagnostic::error(fault.code, "the file has an unresolved merge conflict")
                     .at(place, "the conflict begins here")
-                    .help("keep one of the versions, and remove the markers")
+                    .help("keep one version and remove the conflict markers")
             }
             _ => with_invisible_cause(*fault, source.text()),
         });

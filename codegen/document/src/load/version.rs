@@ -36,9 +36,9 @@ impl Version {
                     codes::load::VERSION_FORM,
                     format!("`{text}` is not a complete OpenAPI version"),
                 )
-                .at(version.span(), "expected a string with three numbers")
+                .at(version.span(), "expected a `major.minor.patch` string")
                 .help(format!(
-                    "write `openapi: {}`",
+                    "use `openapi: {}`",
                     if text.starts_with("3.2") { "3.2.0" } else { found.written() }
                 )),
             );
@@ -89,12 +89,12 @@ fn no_version(root: Node<'_>) -> Diagnostic {
     // This is how the files that configure buf begin.
     if matches!(root.get("version").and_then(Node::as_str), Some("v1beta1" | "v1" | "v2")) {
         return fault.help(
-            "if this is a file such as `buf.yaml`, pass its folder instead, or the result of `buf \
-             build --output api.binpb`",
+            "if this is a file such as `buf.yaml`, pass its directory instead, or the output of \
+             `buf build --output api.binpb`",
         );
     }
     fault.help(
-        "begin with `openapi: 3.1.0`; if this file is only a part of a contract, pass the root \
+        "add `openapi: 3.1.0` at the top; if this file is only part of a contract, pass the root \
          document instead",
     )
 }
@@ -110,18 +110,18 @@ fn not_converted(root: Node<'_>, swagger: Node<'_>) -> Diagnostic {
     }
     Diagnostic::error(
         codes::load::VERSION,
-        format!("expected version 2.0 of Swagger, found {}", swagger.described()),
+        format!("expected Swagger version 2.0, found {}", swagger.described()),
     )
     .at(swagger.place(), SUPPORTED)
-    .help("write `swagger: '2.0'`, or `openapi` with a version of OpenAPI")
+    .help("use `swagger: '2.0'`, or `openapi` with an OpenAPI version")
 }
 
 fn not_read(version: Node<'_>, text: &str) -> Diagnostic {
     let message = match text {
-        "" => format!("expected a version of OpenAPI, found {}", version.kind().noun()),
+        "" => format!("expected an OpenAPI version, found {}", version.kind().noun()),
         text => format!("OpenAPI `{text}` is not supported"),
     };
     Diagnostic::error(codes::load::VERSION, message)
         .at(version.span(), SUPPORTED)
-        .help("write `openapi: 3.1.0` if the document uses no newer feature")
+        .help("use `openapi: 3.1.0` if the document doesn't need newer features")
 }

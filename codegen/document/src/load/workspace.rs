@@ -203,7 +203,7 @@ impl Failure {
     /// reference.
     pub(crate) fn diagnostic(&self, asked: Option<Span>) -> Diagnostic {
         let is_missing_root = asked.is_none() && self.code == codes::load::FILE;
-        let help = if is_missing_root { "check the path of the file" } else { self.help };
+        let help = if is_missing_root { "check the file path" } else { self.help };
         // Only what contains the reference is skipped. Without a root document, there is nothing to
         // generate.
         let found = match asked {
@@ -240,7 +240,7 @@ impl Loader<'_> {
             Entry::Failed(Failure {
                 code: codes::load::LIMIT,
                 message: format!("the contract refers to more than {MAX_FILES} files"),
-                help: "divide the contract into several",
+                help: "split it into smaller contracts",
                 place: None,
             })
         } else {
@@ -283,7 +283,7 @@ impl Loader<'_> {
             .ok_or_else(|| Failure {
             code: codes::load::LIMIT,
             message: format!("the documents contain more than {MAX_NODES} values"),
-            help: "divide the contract into several",
+            help: "split it into smaller contracts",
             place: None,
         })?;
         self.workspace.by_source.insert(id, self.workspace.files.len());
@@ -303,7 +303,7 @@ impl Loader<'_> {
         for diagnostic in found.iter().cloned() {
             let is_empty = diagnostic.code == codes::load::EMPTY;
             diagnostics.push(if is_empty {
-                diagnostic.help("begin with `overlay: 1.0.0`")
+                diagnostic.help("add `overlay: 1.0.0` at the top")
             } else {
                 diagnostic
             });
@@ -362,20 +362,25 @@ fn unreadable(name: &str, error: &io::Error) -> Failure {
         ErrorKind::NotFound => (
             codes::load::FILE,
             format!("file `{name}` does not exist"),
-            "paths are relative to the folder of the file that contains the reference",
+            "paths are relative to the directory of the file that contains the reference",
         ),
-        ErrorKind::IsADirectory => {
-            (codes::load::FILE, format!("`{name}` is a folder"), "refer to a file in this folder")
-        }
+        ErrorKind::IsADirectory => (
+            codes::load::FILE,
+            format!("`{name}` is a directory"),
+            "refer to a file in this directory",
+        ),
         ErrorKind::FileTooLarge => (
             codes::load::LIMIT,
-            format!("the documents exceed {} MiB with `{name}`", MAX_BYTES / 1024 / 1024),
-            "divide the contract into several",
+            format!(
+                "the documents exceed {} MiB in total after loading `{name}`",
+                MAX_BYTES / 1024 / 1024
+            ),
+            "split it into smaller contracts",
         ),
         _ => (
             codes::load::FILE,
-            format!("`{name}` cannot be read: {error}"),
-            "check that it is a file, and its permissions",
+            format!("failed to read `{name}`: {error}"),
+            "check that it's a file and that you have permission to read it",
         ),
     };
     Failure { code, message, help, place: None }

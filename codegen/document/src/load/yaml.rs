@@ -66,7 +66,7 @@ pub(super) fn read(
     if reader.documents == 0 {
         return Err(Diagnostic::error(codes::load::EMPTY, "the document is empty")
             .at(reader.findings.span(0, 0), "expected a document")
-            .help("begin with `openapi: 3.1.0`")
+            .help("start the file with `openapi: 3.1.0`")
             .into());
     }
     Ok(())
@@ -201,12 +201,12 @@ impl Reader<'_> {
         self.skip.nodes = nodes;
         let end = range.end.max(range.start + 1);
         self.report_unsupported(
-            Diagnostic::error(
-                codes::load::YAML_NAME,
-                "the name of an object entry is not a string",
-            )
-            .at(self.findings.span(range.start, end), "expected a string, found an array or object")
-            .help("quote the name"),
+            Diagnostic::error(codes::load::YAML_NAME, "object key is not a string")
+                .at(
+                    self.findings.span(range.start, end),
+                    "expected a string, found an array or object",
+                )
+                .help("quote the key"),
         );
     }
 
@@ -315,8 +315,8 @@ impl Reader<'_> {
                 codes::load::SEVERAL_DOCUMENTS,
                 "the file contains more than one YAML document",
             )
-            .at(self.findings.span(range.start, range.end), "the second one begins here")
-            .help("move each document to a file of its own"),
+            .at(self.findings.span(range.start, range.end), "the second document starts here")
+            .help("move each document to its own file"),
         );
     }
 }

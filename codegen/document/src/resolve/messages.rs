@@ -17,7 +17,7 @@ pub(super) fn not_a_string(reference: Node<'_>) -> Diagnostic {
         format!("expected a reference, found {found}"),
     )
     .at(reference.span(), "expected a string")
-    .help("write `$ref: '#/components/…'`, or the path of a file")
+    .help("use `$ref: '#/components/…'` or a file path")
 }
 
 pub(super) fn bad_fragment(
@@ -25,8 +25,11 @@ pub(super) fn bad_fragment(
     fragment: &str,
     help: Option<String>,
 ) -> Diagnostic {
-    let label =
-        if fragment.starts_with('/') { "invalid `%`" } else { "a JSON pointer begins with `#/`" };
+    let label = if fragment.starts_with('/') {
+        "invalid `%`"
+    } else {
+        "a JSON pointer must start with `#/`"
+    };
     let message = format!("`#{fragment}` is not a valid JSON pointer");
     let mut found =
         Diagnostic::skipped(codes::resolve::REFERENCE_FORM, message).at(reference.span(), label);
@@ -36,7 +39,7 @@ pub(super) fn bad_fragment(
 
 pub(super) fn circle(nodes: &[Node<'_>]) -> Diagnostic {
     let message = match nodes.len() {
-        1 => "reference refers to itself",
+        1 => "reference points to itself",
         _ => "references form a cycle",
     };
     let mut found = Diagnostic::skipped(codes::resolve::CIRCLE, message);
@@ -53,7 +56,7 @@ pub(super) fn circle(nodes: &[Node<'_>]) -> Diagnostic {
 pub(super) fn chain(nodes: &[Node<'_>]) -> Diagnostic {
     let found = Diagnostic::skipped(
         codes::resolve::CHAIN,
-        format!("more than {MAX_CHAIN} references follow each other"),
+        format!("chain of references is more than {MAX_CHAIN} levels deep"),
     );
     let found = nodes
         .first()
@@ -67,7 +70,7 @@ pub(super) fn remote(reference: Node<'_>, uri: &str) -> Diagnostic {
         codes::resolve::REMOTE,
         format!("remote document `{uri}` is not downloaded"),
     )
-    .at(reference.span(), "expected the path of a file")
+    .at(reference.span(), "expected a file path")
     .help("save the document next to this one, and refer to the file")
 }
 
@@ -86,7 +89,7 @@ pub(super) fn ambiguous(reference: Node<'_>, name: &str, anchors: &[Node<'_>]) -
     .at(reference.span(), "ambiguous reference");
     let found =
         anchors.iter().take(2).fold(found, |found, anchor| found.at(anchor.span(), "defined here"));
-    found.help("give each schema an anchor of its own, or refer to the schema by its path")
+    found.help("give each schema a unique anchor, or refer to the schema by its path")
 }
 
 pub(super) fn dynamic(reference: Node<'_>, anchors: &[Node<'_>]) -> Diagnostic {

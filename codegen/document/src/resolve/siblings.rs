@@ -53,11 +53,11 @@ pub(super) fn report(
     let is_in_target = |member: &Member<'_>| target.and_then(|it| it.get(member.name)).is_some();
     let diagnostic = match position {
         Position::Object if ignored.iter().all(is_in_target) => {
-            diagnostic.help("remove them, since the target of the reference has its own")
+            diagnostic.help("remove them, since the reference's target defines its own")
         }
         Position::Schema => diagnostic.help("move the `$ref` into `allOf`, or use OpenAPI 3.1"),
         Position::PathItem | Position::Object => {
-            diagnostic.help("move them to the target of the reference")
+            diagnostic.help("move them to the reference's target")
         }
     };
     // A target that builds on other schemas may have a property from there.

@@ -147,8 +147,8 @@ impl<'w> Resolver<'w> {
         diagnostics: &mut Diagnostics,
     ) -> Option<Node<'w>> {
         let Some(decoded) = percent_decode(fragment) else {
-            let help = "write two hexadecimal digits after `%`, or `%25` for the character itself"
-                .to_owned();
+            let help =
+                "follow `%` with two hexadecimal digits, or use `%25` for a literal `%`".to_owned();
             diagnostics.push(messages::bad_fragment(reference, fragment, Some(help)));
             return None;
         };
@@ -219,7 +219,7 @@ impl<'w> Resolver<'w> {
         };
         let mut dangling = Diagnostic::skipped(
             codes::resolve::DANGLING,
-            format!("target `{text}` does not exist"),
+            format!("reference target `{text}` does not exist"),
         )
         .at(reference.span(), label);
         if reached.get("$ref").is_some() {

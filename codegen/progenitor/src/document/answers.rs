@@ -45,7 +45,8 @@ impl<'a> Schemas<'a> {
     }
 
     fn refuse_second<T>(&mut self, operation: &Operation, response: &Response) -> Option<T> {
-        let message = format!("`{}` succeeds with different bodies", operation.names.wire);
+        let message =
+            format!("`{}` has success responses with different bodies", operation.names.wire);
         let diagnostic = Diagnostic::skipped(codes::progenitor::SUCCESS_BODIES, message);
         let diagnostic =
             diagnostic.at(response.origin.span, "has a different body from the first response");
@@ -82,7 +83,7 @@ impl<'a> Schemas<'a> {
             Status::Range(2) | Status::Default => Some(StatusCode::Range(2)),
             Status::Exact(_) | Status::Range(_) => {
                 let message = format!(
-                    "`{}` of `{}` is not a success for progenitor",
+                    "progenitor does not treat the `{}` response of `{}` as a success",
                     response.rust, operation.names.wire
                 );
                 let diagnostic = Diagnostic::unsupported(codes::progenitor::STATUS, message);
@@ -99,7 +100,7 @@ impl<'a> Schemas<'a> {
             response.headers.iter().map(|header| header.name.wire.as_str()).collect();
         if !names.is_empty() {
             let message = format!(
-                "header fields `{}` of `{}` have no type in progenitor's client",
+                "headers `{}` of `{}` are untyped in progenitor's client",
                 names.join("`, `"),
                 operation.names.wire
             );

@@ -101,7 +101,7 @@ impl<'a> Schemas<'a> {
                 let plain = |style: &ParameterStyle| matches!(style, ParameterStyle::Form { .. });
                 let flat = self.object_of(ty).is_some_and(|object| self.is_plain(object));
                 if !flat || fields.iter().any(|field| !plain(&field.style)) {
-                    return Err(UnsupportedType::new("members that are no plain values"));
+                    return Err(UnsupportedType::new("properties that are not simple values"));
                 }
                 Ok((essence, self.schema(ty, place)?))
             }
@@ -120,7 +120,7 @@ impl<'a> Schemas<'a> {
                         }
                         Ok((essence, make::typed(openapiv3::Type::String(StringType::default()))))
                     }
-                    _ => Err(UnsupportedType::new("a text that is more than a string")),
+                    _ => Err(UnsupportedType::new("a text body that is not a plain string")),
                 }
             }
             Content::Bytes if essence == "application/octet-stream" => {

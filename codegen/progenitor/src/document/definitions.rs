@@ -80,7 +80,7 @@ impl<'a> Schemas<'a> {
         place: &Place<'a>,
     ) -> Result<Option<AdditionalProperties>, UnsupportedType> {
         if !object.patterns.is_empty() {
-            let message = "`patternProperties` is not supported by OpenAPI 3.0 and ignored";
+            let message = "`patternProperties` is ignored because OpenAPI 3.0 does not support it";
             self.unsupported(codes::progenitor::NOT_CHECKED, message, place, "declared here");
         }
         Ok(match &object.additional {
@@ -172,7 +172,7 @@ impl<'a> Schemas<'a> {
             values.variants.iter().map(|variant| variant.value.clone()).collect();
         let strings = values.iter().filter_map(Literal::as_str);
         distinct_variants(strings)
-            .ok_or_else(|| UnsupportedType::new("two values get one name in Rust"))?;
+            .ok_or_else(|| UnsupportedType::new("two values map to the same Rust name"))?;
         let mut groups: Vec<Vec<Literal>> = Vec::new();
         for value in values {
             let fits = |group: &&mut Vec<Literal>| {
@@ -192,7 +192,7 @@ impl<'a> Schemas<'a> {
         });
         let variants: Vec<_> = variants.collect::<Result<_, UnsupportedType>>()?;
         if variants.is_empty() {
-            Err(UnsupportedType::new("a set without a value"))
+            Err(UnsupportedType::new("an enum with no values"))
         } else {
             Ok(make::one_of(variants))
         }
@@ -208,7 +208,7 @@ impl<'a> Schemas<'a> {
         for variant in &union.variants {
             let Some(object) = self.object_of(&variant.ty) else {
                 return Err(UnsupportedType::new(format!(
-                    "the variant `{}` is no object that could carry the tag",
+                    "variant `{}` is not an object, so it cannot carry the tag",
                     variant.rust
                 )));
             };
@@ -253,6 +253,6 @@ fn fields_differ(ty: &ObjectType) -> Result<(), UnsupportedType> {
     if distinct(fields) {
         Ok(())
     } else {
-        Err(UnsupportedType::new("two members get one name in Rust"))
+        Err(UnsupportedType::new("two properties map to the same Rust name"))
     }
 }

@@ -130,7 +130,7 @@ impl<'a> Schemas<'a> {
         for (case, body) in cases {
             if let ErrorBody::Other(media_type) = body {
                 let message = format!(
-                    "an error of `{}` is returned as undecoded bytes (`{media_type}`)",
+                    "an error from `{}` is returned as undecoded bytes (`{media_type}`)",
                     operation.names.wire
                 );
                 let diagnostic = Diagnostic::unsupported(codes::progenitor::BYTES, message);
@@ -161,7 +161,7 @@ impl<'a> Schemas<'a> {
             let variant = &case.rust;
             let (code, how) = match &own {
                 Some(_) => (codes::progenitor::STATUS, "an unexpected response"),
-                None => (codes::progenitor::ERROR_BODIES, "a payload that cannot be read"),
+                None => (codes::progenitor::ERROR_BODIES, "an invalid payload"),
             };
             let diagnostic = Diagnostic::unsupported(
                 code,

@@ -46,7 +46,7 @@ impl<'a> Schemas<'a> {
             self.merged(&bodies, &place)
         } else {
             let message = format!(
-                "the errors of `{}` have no common type and are returned as any JSON value",
+                "errors from `{}` have no common type and are returned as untyped JSON",
                 operation.names.wire
             );
             self.unsupported(
@@ -95,7 +95,9 @@ impl<'a> Schemas<'a> {
             }
         }
         if !distinct(names.iter().map(|wire| snake(wire))) {
-            return Err(UnsupportedType::new("two members of its errors get one name in Rust"));
+            return Err(UnsupportedType::new(
+                "two of its error properties map to the same Rust name",
+            ));
         }
         let mut ty = ObjectType::default();
         for wire in names {
@@ -147,10 +149,15 @@ impl<'a> Schemas<'a> {
             return Ok(make::typed(openapiv3::Type::Boolean(BooleanType::default())));
         }
         let message = format!(
-            "error property `{wire}` is returned as any JSON value, because its type differs \
-             between errors"
+            "error property `{wire}` is returned as untyped JSON because its type differs between \
+             errors"
         );
-        self.unsupported(codes::progenitor::ERROR_BODIES, message, place, "has these errors");
+        self.unsupported(
+            codes::progenitor::ERROR_BODIES,
+            message,
+            place,
+            "this operation returns those errors",
+        );
         Ok(make::any())
     }
 }

@@ -65,7 +65,7 @@ fn info(contract: &Contract, omitted: &mut Diagnostics) -> Info {
     let version = plain.collect::<String>().trim().to_owned();
     if version != contract.version.text {
         let message = format!(
-            "version `{}` contains characters that are not allowed in a header field",
+            "version `{}` contains characters that are not allowed in a header",
             contract.version.text
         );
         let diagnostic = Diagnostic::unsupported(codes::progenitor::VERSION, message);

@@ -127,20 +127,20 @@ impl<'a> Schemas<'a> {
     /// query in the path. Paths that differ only in parameter names are the same path to it.
     fn path(&mut self, operation: &Operation) -> Option<String> {
         if let Served::By(serving) = &operation.served {
-            let label = format!("the same as that of `{serving}`");
+            let label = format!("same path as `{serving}`");
             return self.refuse(
                 codes::progenitor::PATH,
                 operation,
-                "progenitor cannot write the path of",
+                "progenitor cannot build the path for",
                 &label,
             );
         }
         if let Some(passing) = &operation.policy.pass_through {
-            let label = format!("`{}` has any number of segments", passing.rest);
+            let label = format!("`{}` can span any number of segments", passing.rest);
             return self.refuse(
                 codes::progenitor::PATH,
                 operation,
-                "progenitor cannot write the path of",
+                "progenitor cannot build the path for",
                 &label,
             );
         }
@@ -166,7 +166,7 @@ impl<'a> Schemas<'a> {
             return self.refuse(
                 codes::progenitor::PATH,
                 operation,
-                "progenitor cannot write the path of",
+                "progenitor cannot build the path for",
                 "this path",
             );
         }
@@ -189,9 +189,10 @@ impl<'a> Schemas<'a> {
         if !used && names.insert(method.clone()) {
             return Some(());
         }
-        let label = if used { "the client uses it itself" } else { "an earlier operation has it" };
+        let label =
+            if used { "reserved by the client" } else { "already used by an earlier operation" };
         let message =
-            format!("progenitor's client already has a method `{method}`, which is the name of");
+            format!("progenitor's client already has a `{method}` method, which conflicts with");
         self.refuse(codes::progenitor::OPERATION_NAME, operation, &message, label)
     }
 
@@ -209,7 +210,7 @@ impl<'a> Schemas<'a> {
         self.refuse(
             codes::progenitor::NEEDS_TYPE,
             operation,
-            "progenitor cannot express a schema that is needed by",
+            "progenitor cannot express a schema required by",
             &label,
         )
     }

@@ -62,11 +62,11 @@ impl<'a> Schemas<'a> {
             return false;
         }
         let message = format!(
-            "two parameters of `{}` get the same name in progenitor's client",
+            "two parameters of `{}` map to the same name in progenitor's client",
             operation.names.wire
         );
         let label = used.map_or_else(
-            || "two get one name".to_owned(),
+            || "conflicting parameter names".to_owned(),
             |name| format!("`{name}` is used by the client"),
         );
         let diagnostic = Diagnostic::skipped(codes::progenitor::PARAMETER_NAME, message)
@@ -151,11 +151,11 @@ impl<'a> Schemas<'a> {
         if parameter.place == In::Header
             && (!is_token(wire) || wire.eq_ignore_ascii_case("api-version"))
         {
-            return Err(LeftOut::Style("a header of this name"));
+            return Err(LeftOut::Style("unsupported header name"));
         }
         let ty = not_null(&parameter.ty);
         match self.scalar(ty) {
-            None => Err(LeftOut::Style("several values")),
+            None => Err(LeftOut::Style("multiple values")),
             // `Display` of the type for `date-time` is not what RFC 3339 says, so it stays a
             // string.
             Some(Scalar::DateTime) => {
@@ -192,7 +192,7 @@ impl<'a> Schemas<'a> {
             Resolved::Shape(Shape::Object(object)) if self.is_flat(object) => {
                 self.schema(ty, place).map_err(LeftOut::Type)
             }
-            _ => Err(LeftOut::Style("values inside values")),
+            _ => Err(LeftOut::Style("nested values")),
         }
     }
 
@@ -261,10 +261,10 @@ impl LeftOut {
         let name = &operation.names.wire;
         let message = match parameter.presence {
             Presence::Required => {
-                format!("progenitor cannot write `{wire}`, which `{name}` demands")
+                format!("progenitor cannot serialize `{wire}`, which `{name}` requires")
             }
             Presence::Optional | Presence::Defaulted(_) => {
-                format!("progenitor cannot write `{wire}` of `{name}`")
+                format!("progenitor cannot serialize `{wire}` for `{name}`")
             }
         };
         severity(code, message).at(parameter.origin.span, label)

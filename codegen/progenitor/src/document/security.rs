@@ -14,12 +14,10 @@ impl Schemas<'_> {
     /// Adds every scheme that OpenAPI 3.0 supports.
     pub(super) fn security_schemes(&mut self) {
         for scheme in &self.contract.schemes {
-            let message = format!(
-                "progenitor's client does not send the credentials of `{}`",
-                scheme.name.wire
-            );
+            let message =
+                format!("progenitor's client does not send credentials for `{}`", scheme.name.wire);
             let diagnostic = Diagnostic::unsupported(codes::progenitor::CREDENTIALS, message);
-            let help = "set them as default headers of the `reqwest::Client`, or in a hook";
+            let help = "set them as default headers on the `reqwest::Client`, or in a hook";
             self.diagnostics.push(diagnostic.at(scheme.origin.span, "this scheme").help(help));
             if let Some(lowered) = security_scheme(scheme) {
                 self.components
@@ -36,7 +34,7 @@ impl Schemas<'_> {
                 problem.headers.iter().map(|header| header.name.wire.as_str()).collect();
             if !names.is_empty() {
                 let message = format!(
-                    "header fields `{}` of problem `{}` have no type in progenitor's client",
+                    "headers `{}` of problem `{}` are untyped in progenitor's client",
                     names.join("`, `"),
                     problem.code
                 );

@@ -130,7 +130,8 @@ impl<'a> Schemas<'a> {
     }
 
     fn tuple(&mut self, tuple: &Tuple, place: &Place<'_>) -> ReferenceOr<Schema> {
-        let message = "`prefixItems` is not supported by OpenAPI 3.0: each item is any JSON value";
+        let message =
+            "`prefixItems` is not supported by OpenAPI 3.0, so the items are untyped JSON";
         self.unsupported(codes::progenitor::NOT_CHECKED, message, place, "these items");
         let all = if tuple.rest.is_none() { Some(tuple.prefix.len()) } else { None };
         let most = tuple.max_items.and_then(|max| make::limit(Some(max)));
@@ -145,7 +146,7 @@ impl<'a> Schemas<'a> {
         place: &Place<'a>,
     ) -> Result<ReferenceOr<Schema>, UnsupportedType> {
         if map.keys.as_ref().is_some_and(|keys| !keys.is_plain()) {
-            let message = "`propertyNames` is not supported by OpenAPI 3.0 and ignored";
+            let message = "`propertyNames` is ignored because OpenAPI 3.0 does not support it";
             self.unsupported(codes::progenitor::NOT_CHECKED, message, place, "declared here");
         }
         let values = self.schema(&map.values, &place.part("Value"))?;
@@ -206,7 +207,7 @@ fn means_the_same(pattern: &str) -> bool {
 /// Constants of one JSON type as an `enum`.
 pub(super) fn constants(values: &[Literal]) -> Result<ReferenceOr<Schema>, UnsupportedType> {
     let mismatch =
-        || UnsupportedType::new("values that are neither strings nor numbers that Rust holds");
+        || UnsupportedType::new("values that cannot be represented as Rust strings or numbers");
     match values.first() {
         Some(Literal::Null) => Ok(make::null()),
         Some(Literal::String(_)) => {

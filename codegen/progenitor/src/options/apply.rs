@@ -11,7 +11,7 @@ use syn::{Attribute, Expr, Ident, Path, Type, TypePath};
 use super::{Hooks, Patch, ProgenitorOptions, Tags, Trait, UnknownCrates};
 
 const TYPE: &str = "a Rust type, such as `std::net::IpAddr`";
-const HOOK: &str = "the path of a function, or a closure";
+const HOOK: &str = "a function path or a closure";
 const PATH: &str = "a Rust path, such as `schemars::JsonSchema`";
 
 impl ProgenitorOptions {
@@ -30,7 +30,7 @@ impl ProgenitorOptions {
             settings.with_cli_bounds(checked::<Path>("cli-bounds", bound, PATH)?);
         }
         if let Some(path) = &self.client_path {
-            checked::<Path>("client-path", path, "the path of a module, such as `crate::api`")?;
+            checked::<Path>("client-path", path, "a module path, such as `crate::api`")?;
         }
         Ok(())
     }
@@ -108,7 +108,7 @@ impl ProgenitorOptions {
             let (original, version) =
                 value.split_once('@').unwrap_or((name.as_str(), value.as_str()));
             let expected =
-                "a version such as `1.2.0`, `*` or `!`, optionally after `original-name@`";
+                "a version such as `1.2.0`, `*` or `!`, optionally prefixed with `original-name@`";
             let version = CrateVers::parse(version)
                 .ok_or_else(|| wrong(&format!("crates.{name}"), value, expected))?;
             settings.with_crate(original, version, (original != name).then_some(name));
@@ -121,7 +121,7 @@ impl Patch {
     fn to_progenitor(&self, key: &str) -> Result<TypePatch, String> {
         let mut patch = TypePatch::default();
         if let Some(name) = &self.rename {
-            patch.with_rename(checked::<Ident>(key, name, "a name for a Rust type")?);
+            patch.with_rename(checked::<Ident>(key, name, "a valid Rust type name")?);
         }
         for derive in &self.derives {
             patch.with_derive(checked::<Path>(key, derive, PATH)?);

@@ -84,8 +84,8 @@ impl ErrorDefinition {
             StatusCode::ALL.into_iter().find(|status| status.wire == entry.status.get_ref());
         if status.is_none() {
             let known = StatusCode::ALL.map(|status| status.wire);
-            let diagnostic = undefined("status code of an error", file, &entry.status, known);
-            diagnostics.push(diagnostic.note(format!("the codes are {}", known.join(", "))));
+            let diagnostic = undefined("valid error status code", file, &entry.status, known);
+            diagnostics.push(diagnostic.note(format!("valid codes are {}", known.join(", "))));
         }
         let text = |text: &Option<Text>| text.as_ref().map(|text| text.get_ref().clone());
         let identity = Identity {
@@ -110,7 +110,7 @@ fn check_texts(file: &Parsed, name: &Text, entry: &ErrorEntry, diagnostics: &mut
     let mut report = |text: &Text, message: String, help: &str| {
         diagnostics.push(
             Diagnostic::error(codes::proto::DECLARATIONS, message)
-                .at(file.span(text), "here")
+                .at(file.span(text), "invalid declaration")
                 .help(help),
         );
     };
@@ -119,15 +119,12 @@ fn check_texts(file: &Parsed, name: &Text, entry: &ErrorEntry, diagnostics: &mut
         && written.chars().all(|letter| letter.is_ascii_alphanumeric())
         && written != "Self";
     if !is_type_name {
-        let help = "use ASCII letters and digits, and begin with a capital: `LeaseNotFound`";
-        report(name, format!("`{written}` cannot be the name of an error"), help);
+        let help =
+            "use ASCII letters and digits, starting with an uppercase letter: `LeaseNotFound`";
+        report(name, format!("invalid error name `{written}`"), help);
     }
     if let (Some(domain), None) = (&entry.domain, &entry.reason) {
-        report(
-            domain,
-            format!("the error `{written}` has a `domain`, but no `reason`"),
-            "add `reason`",
-        );
+        report(domain, format!("error `{written}` has a `domain` but no `reason`"), "add `reason`");
     }
     if let Some(message) =
         entry.message.as_ref().filter(|message| message.get_ref().len() > LONGEST_MESSAGE)
@@ -144,7 +141,7 @@ fn check_texts(file: &Parsed, name: &Text, entry: &ErrorEntry, diagnostics: &mut
     {
         report(
             detail,
-            format!("the `reason` of `{written}` is sent as this detail already"),
+            format!("`{written}` already uses this detail type to send its `reason`"),
             "remove `detail`",
         );
     }
@@ -165,9 +162,7 @@ fn resolve_detail(
         let messages: Vec<MessageDescriptor> = pool.all_messages().collect();
         let known = messages.iter().map(MessageDescriptor::full_name).chain(STANDARD_DETAILS);
         let diagnostic = undefined("message", file, name, known);
-        diagnostics.push(
-            diagnostic.note("its file must be among the inputs, or be imported by one of them"),
-        );
+        diagnostics.push(diagnostic.note("its file must be an input, or be imported by an input"));
     }
     found.map(Detail::Message)
 }

@@ -92,7 +92,7 @@ impl Parsed {
 fn malformed(file: &DeclarationFile, error: &toml::de::Error) -> Diagnostic {
     let range = error.span().unwrap_or_default();
     let diagnostic = Diagnostic::error(codes::proto::DECLARATIONS, error.message().trim());
-    let diagnostic = diagnostic.at(span(file.source, range.clone()), "here");
+    let diagnostic = diagnostic.at(span(file.source, range.clone()), "parsing stopped here");
     let line_start =
         file.text.get(..range.start).and_then(|before| before.rfind('\n')).map_or(0, |at| at + 1);
     let line = file.text.get(line_start..).and_then(|rest| rest.lines().next()).unwrap_or_default();

@@ -123,10 +123,13 @@ impl Declarations {
         let span = file.span(version);
         match &self.version {
             Some(first) if first.text != text => diagnostics.push(
-                Diagnostic::error(codes::proto::DECLARATIONS, "the contract has two versions")
-                    .at(span, "this one")
-                    .at(first.span, "and this one")
-                    .help("keep `version` in one file"),
+                Diagnostic::error(
+                    codes::proto::DECLARATIONS,
+                    "the contract's version is declared twice",
+                )
+                .at(span, "declared here")
+                .at(first.span, "also declared here")
+                .help("set `version` in only one file"),
             ),
             Some(_) => {}
             None => self.version = Some(DeclaredVersion { text, span }),
@@ -140,11 +143,14 @@ impl Declarations {
                 Some(first) if first.identity != definition.identity => diagnostics.push(
                     Diagnostic::error(
                         codes::proto::DECLARATIONS,
-                        format!("the error `{name}` has two definitions"),
+                        format!("error `{name}` is defined twice"),
                     )
-                    .at(definition.span, "this one")
-                    .at(first.span, "and this one")
-                    .help("the files of a contract share their errors; rename or remove one"),
+                    .at(definition.span, "declared here")
+                    .at(first.span, "also declared here")
+                    .help(
+                        "errors are shared across a contract's files; rename or remove one \
+                         definition",
+                    ),
                 ),
                 Some(_) => {}
                 None => drop(self.errors.insert(name.get_ref().clone(), definition)),
@@ -256,7 +262,7 @@ impl Declarations {
                 diagnostics.push(
                     Diagnostic::error(codes::proto::ALIKE_ERRORS, message)
                         .at(error.span, "this error")
-                        .at(twin.span, "is sent like this one")
+                        .at(twin.span, "is identical to this error on the wire")
                         .help("give one of them a `reason`, a `detail` or a `message`"),
                 );
             }
@@ -274,8 +280,8 @@ fn require_standard(
 ) {
     if !known.contains(key.get_ref()) {
         diagnostics.push(undefined(kind, file, key, known.iter().map(String::as_str)).note(
-            "errors can be declared for the services of the input files, unless they have the \
-             option `counterpart.v1.service`",
+            "errors can only be declared for services in the input files that don't use the \
+             `counterpart.v1.service` option",
         ));
     }
 }

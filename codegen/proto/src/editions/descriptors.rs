@@ -85,15 +85,13 @@ impl<'a> Items<'a> {
         for field in &self.fields {
             let name = &field.full_name;
             let error = if let Some(feature) = field.misplaced_feature() {
-                let message =
-                    format!("this value of `features.{feature}` cannot apply to `{name}`");
+                let message = format!("this `features.{feature}` value is not valid for `{name}`");
                 Diagnostic::error(codes::proto::SYNTAX, message).help("remove the option")
             } else if field.is(DELIMITED) {
-                let message =
-                    format!("`{name}` has the encoding `DELIMITED`, which is not supported");
+                let message = format!("`{name}` uses the unsupported `DELIMITED` encoding");
                 Diagnostic::error(codes::proto::FEATURE, message).help(
-                    "declare it as a `group` in a file of proto2, which has the same encoding; \
-                     `features.message_encoding = LENGTH_PREFIXED` changes the encoding",
+                    "declare it as a `group` in a proto2 file to keep the same encoding, or \
+                     change the encoding with `features.message_encoding = LENGTH_PREFIXED`",
                 )
             } else {
                 continue;
@@ -137,7 +135,7 @@ impl<'a> Items<'a> {
                 Diagnostic::unsupported(codes::proto::OPEN_ENUM, message)
                     .at(self.places.span(enumeration.path()), "generated code treats it as open")
                     .at(cause, "this needs proto2")
-                    .help("if you serve reflection, move the open enums to a file of their own"),
+                    .help("if you serve reflection, move the open enums to a separate file"),
             );
         }
         Syntax::Proto2
@@ -161,7 +159,7 @@ impl<'a> Items<'a> {
         }
 
         let extended = self.messages.iter().filter(|one| one.extension_ranges().len() > 0);
-        needs.extend(extended.map(|one| (one.path(), "a range of extensions")));
+        needs.extend(extended.map(|one| (one.path(), "an extension range")));
         // proto3 allows the extensions that define options.
         let of_data = self
             .extensions

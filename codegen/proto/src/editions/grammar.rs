@@ -65,10 +65,10 @@ impl<'t> Scan<'t> {
                 }
                 whole @ [keyword, .., body] if is_block(body) => {
                     if let ["group", ..] | [_, "group", _, "=", ..] = whole {
-                        let help = "declare the group in a file of proto2";
+                        let help = "declare the group in a proto2 file";
                         self.refuse(
                             keyword,
-                            "begins a group, which an edition does not allow",
+                            "starts a group, which is not allowed in editions",
                             help,
                         );
                         self.remove(whole);
@@ -86,7 +86,7 @@ impl<'t> Scan<'t> {
     fn reserved(&mut self, tokens: &[&str]) {
         let [name] = tokens else { return };
         if name.starts_with(['"', '\'']) {
-            self.refuse(name, "is not allowed in an edition", "remove the quotes");
+            self.refuse(name, "is not allowed in editions", "remove the quotes");
         } else if name.starts_with(|first: char| first.is_ascii_alphabetic() || first == '_') {
             self.replace(name, &format!("\"{name}\""));
         }
@@ -97,7 +97,7 @@ impl<'t> Scan<'t> {
             [label @ ("optional" | "required"), ..] => {
                 let help = "remove the label; a field is optional unless \
                             `features.field_presence` is `IMPLICIT` or `LEGACY_REQUIRED`";
-                self.refuse(label, "is not allowed in an edition", help);
+                self.refuse(label, "is not allowed in editions", help);
             }
             ["repeated", ..] => {}
             ["map", types, ..] if types.starts_with('<') => {}
@@ -145,9 +145,9 @@ impl<'t> Scan<'t> {
             }
             ["features", "=", literal] => self.feature_literal(&inside(literal), owner),
             [name @ "packed", ..] => {
-                let help =
-                    "a list is packed unless `features.repeated_field_encoding` is `EXPANDED`";
-                self.refuse(name, "is not allowed in an edition", help);
+                let help = "repeated fields are packed unless `features.repeated_field_encoding` \
+                            is `EXPANDED`";
+                self.refuse(name, "is not allowed in editions", help);
             }
             _ => {}
         }

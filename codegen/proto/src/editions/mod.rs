@@ -89,9 +89,8 @@ impl Edition {
     }
 
     fn unsupported(place: Range<usize>) -> Self {
-        let error =
-            Diagnostic::error(codes::proto::EDITION, "the edition of this file is not supported")
-                .help("write `edition = \"2023\";` or `edition = \"2024\";`");
+        let error = Diagnostic::error(codes::proto::EDITION, "unsupported protobuf edition")
+            .help("use `edition = \"2023\";` or `edition = \"2024\";`");
         Self { proto2: Rewrite::default(), errors: vec![(place, error)] }
     }
 }

@@ -126,12 +126,12 @@ pub(super) fn report_strays(input: &Input, sources: &mut Sources, diagnostics: &
                 None => continue,
             };
             let shown = path.strip_prefix(".").unwrap_or(path).display().to_string();
-            let message = format!("`{shown}` is not read, because {reason}");
+            let message = format!("`{shown}` is ignored because {reason}");
             diagnostics.push(
                 Diagnostic::warning(codes::proto::STRAY_DECLARATIONS, message)
                     .at(Span::at(sources.add(shown, text()), 0), "has no effect")
                     .help(
-                        "name the file after an entry file: `shop.counterpart.toml` for \
+                        "name the file after an input file: `shop.counterpart.toml` for \
                          `shop.proto`",
                     ),
             );

@@ -65,7 +65,7 @@ pub(super) fn decode(
             "expected a binary `FileDescriptorSet` with at least one file",
         )
         .help(
-            "write it with `protoc --descriptor_set_out` or `buf build --output`, or name the \
+            "create it with `protoc --descriptor_set_out` or `buf build --output`, or pass the \
              `.proto` files",
         );
         return Err(Box::new(diagnostic));

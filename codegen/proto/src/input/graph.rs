@@ -223,10 +223,10 @@ impl<'a> Graph<'a> {
         let meant = meant.display();
         let chosen = chosen.path.display();
         let message = format!(
-            "`{importer}` imports `{name}`, which is the name of both `{meant}` and `{chosen}`"
+            "`{importer}` imports `{name}`, which could refer to either `{meant}` or `{chosen}`"
         );
-        let help = "import the files by paths below one include folder, or generate a crate for \
-                    each folder";
+        let help = "use import paths relative to a single include directory, or generate a crate \
+                    for each directory";
         Some(Diagnostic::error(codes::proto::IMPORT, message).help(help))
     }
 

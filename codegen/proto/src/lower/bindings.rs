@@ -39,24 +39,24 @@ pub(super) fn report(lowering: &Lowering<'_>, diagnostics: &mut Diagnostics) {
         lowering.places(&method.parent_file()).span_of(method.path(), http::OPTION)
     };
     for Invalid { method, reason } in &lowering.rest.invalid {
-        let message = format!("a rule of `{}` is invalid: {reason}", method.name());
+        let message = format!("invalid HTTP rule on `{}`: {reason}", method.name());
         diagnostics.push(
             Diagnostic::unsupported(codes::proto::HTTP_RULE, message)
-                .at(span(method), "not served as REST"),
+                .at(span(method), "not served over REST"),
         );
     }
     for Conflict { binding, earlier } in &lowering.rest.conflicts {
         let request = format!("{} {}", binding.http_method, binding.template.text);
         let name = binding.method.name();
         let message = format!(
-            "`{request}` of `{name}` matches the same requests as a rule of `{}`",
+            "`{request}` on `{name}` matches the same requests as a rule on `{}`",
             earlier.name()
         );
         diagnostics.push(
             Diagnostic::unsupported(codes::proto::HTTP_CONFLICT, message)
-                .at(span(&binding.method), "not served as REST")
+                .at(span(&binding.method), "not served over REST")
                 .at(span(earlier), "this method receives the requests")
-                .help("give one of them another path, or a verb such as `:find`"),
+                .help("give one of them a different path, or a custom verb such as `:find`"),
         );
     }
 }

@@ -125,7 +125,7 @@ fn check_well_known(field: &Field, diagnostics: &mut Diagnostics) {
             .iter()
             .any(|lacking| format!("{inside}.").starts_with(&format!("{lacking}.")))
     {
-        let text = format!("the crate `prost-types` has no type for `{}`", name.wire);
+        let text = format!("the `prost-types` crate has no type for `{}`", name.wire);
         let help = "use `bytes` in place of a message and `int32` in place of an enum; the binary \
                     format is the same";
         diagnostics.push(
@@ -179,9 +179,12 @@ fn check_modules(
             diagnostics.push(
                 Diagnostic::error(
                     codes::proto::NAME_CLASH,
-                    format!("the package `{}` needs the module `{module}`", package.name),
+                    format!(
+                        "package `{}` needs a module named `{module}`, but that name is taken",
+                        package.name
+                    ),
                 )
-                .at(span, "this type has a module of that name, for its nested types")
+                .at(span, "this type uses that module name for its nested types")
                 .help("rename the type; the binary format does not depend on names"),
             );
         }

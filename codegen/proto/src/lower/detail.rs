@@ -20,11 +20,11 @@ pub(super) fn lower(
     diagnostics: &mut Diagnostics,
 ) -> Option<Detail> {
     let Some(message) = lowering.compiled.pool.get_message_by_name(&option.error_detail) else {
-        let text = format!("`{}` is not a message of this contract", option.error_detail);
+        let text = format!("cannot find message `{}` in this contract", option.error_detail);
         diagnostics.push(
             Diagnostic::error(codes::proto::ERROR_DETAIL, text)
                 .at(span, "not found")
-                .help("write the full name of the message, with its package"),
+                .help("use the message's fully qualified name"),
         );
         return None;
     };
@@ -33,7 +33,7 @@ pub(super) fn lower(
     let outcomes = outcome(&message).and_then(|enumeration| numbers(&enumeration));
     let grouped = message.oneofs().any(|oneof| !types::is_synthetic(&oneof));
     let (true, Some(outcomes), false) = (missing.is_empty(), outcomes, grouped) else {
-        let text = format!("`{}` is not an error message", option.error_detail);
+        let text = format!("`{}` is not a valid error message type", option.error_detail);
         let mut diagnostic =
             Diagnostic::error(codes::proto::ERROR_DETAIL, text).at(span, "used here");
         for member in missing {
@@ -47,7 +47,7 @@ pub(super) fn lower(
         if grouped {
             diagnostic = diagnostic.note("a `oneof` is not supported here");
         }
-        diagnostics.push(diagnostic.help("correct the message, or use another one"));
+        diagnostics.push(diagnostic.help("fix the message, or use a different one"));
         return None;
     };
     let member = |wire: &str| Name::new(wire, name::snake(wire));

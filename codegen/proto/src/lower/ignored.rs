@@ -12,7 +12,7 @@ use crate::http;
 /// Options of methods, with the consequence of ignoring them.
 const METHOD_OPTIONS: [(&str, &str); 2] = [
     ("google.api.routing", "clients do not set `x-goog-request-params`; add it as metadata"),
-    ("idempotency_level", "clients never repeat a call by themselves"),
+    ("idempotency_level", "clients never retry calls automatically"),
 ];
 
 pub(super) fn report(
@@ -28,7 +28,7 @@ pub(super) fn report(
         let spans = uses
             .map(|method| lowering.places(&method.parent_file()).span_of(method.path(), option));
         report_uses(
-            &format!("the option `{option}` has no effect"),
+            &format!("the `{option}` option has no effect"),
             consequence,
             spans,
             diagnostics,
@@ -40,15 +40,15 @@ pub(super) fn report(
     let spans = uses
         .map(|method| lowering.places(&method.parent_file()).span_of(method.path(), http::OPTION));
     let consequence =
-        "strict services are not served as REST; a gateway in front of the server can do that";
-    report_uses("the option `google.api.http` has no effect", consequence, spans, diagnostics);
+        "strict services are not served over REST; use a gateway in front of the server for that";
+    report_uses("the `google.api.http` option has no effect", consequence, spans, diagnostics);
 
     let fields = messages.iter().flat_map(|message| &message.fields);
     let required = fields
         .filter(|field| field.cardinality == Cardinality::Required)
         .map(|field| field.origin.span);
     let consequence = "as in prost, a missing field is read as its default value";
-    report_uses("the label `required` is not enforced", consequence, required, diagnostics);
+    report_uses("the `required` label is not enforced", consequence, required, diagnostics);
 
     let extensions = entries.files.iter().flat_map(FileDescriptor::extensions);
     // Options and predefined rules take effect when code is generated.
@@ -76,7 +76,7 @@ fn report_uses(
     let spans: Vec<Span> = spans.collect();
     let Some(first) = spans.first() else { return };
     let label = if spans.len() == 1 {
-        "here".to_owned()
+        "used here".to_owned()
     } else {
         format!("the first of {} uses", spans.len())
     };

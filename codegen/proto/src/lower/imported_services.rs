@@ -35,11 +35,11 @@ pub(super) fn report(lowering: &Lowering<'_>, entries: &Entries, diagnostics: &m
             diagnostic
                 .at(
                     lowering.places(&file).span_of(first.path(), first.name()),
-                    "has no client and no server",
+                    "no client or server is generated",
                 )
                 .help(
-                    "if you need its services, name this file as a further input, in a build \
-                     script with `input`",
+                    "if you need its services, add this file as another input (with `input` in a \
+                     build script)",
                 ),
         );
     }

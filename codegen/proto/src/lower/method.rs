@@ -35,7 +35,7 @@ pub(super) fn lower(
     let Some(option) = lowering.options.method(&method.options()) else {
         let said = Diagnostic::error(
             codes::proto::METHOD_OPTION,
-            format!("method `{}` has no option `counterpart.v1.method`", method.name()),
+            format!("method `{}` is missing the `counterpart.v1.method` option", method.name()),
         );
         let said = said.at(context.span_of(method.name()), "this method");
         diagnostics.push(
@@ -126,8 +126,8 @@ impl Context<'_, '_> {
             format!("`{code}` is not a value of `{}`", among.code_enum.wire),
         )
         .at(place, format!("listed by method `{}`", self.method.name()))
-        .note(format!("the codes are {}", known.join(", ")))
-        .help("correct the code, or add it to the enum")
+        .note(format!("valid codes are {}", known.join(", ")))
+        .help("fix the code, or add it to the enum")
     }
 
     fn effect(&self, option: &MethodOption, diagnostics: &mut Diagnostics) -> Option<Effect> {
@@ -186,7 +186,7 @@ impl Context<'_, '_> {
                     Diagnostic::error(codes::proto::EVENT_STREAM, message)
                         .at(self.span_of("event_stream"), "event stream")
                         .help(format!(
-                            "write `returns (stream {})`, or remove `event_stream`",
+                            "use `returns (stream {})`, or remove `event_stream`",
                             self.method.output().name()
                         )),
                 );

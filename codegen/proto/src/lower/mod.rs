@@ -113,15 +113,17 @@ pub(crate) fn lower(
 }
 
 fn nothing_to_generate(lowering: &Lowering<'_>) -> Diagnostic {
-    let diagnostic =
-        Diagnostic::error(codes::proto::NO_SERVICE, "the contract has no service, message or enum");
+    let diagnostic = Diagnostic::error(
+        codes::proto::NO_SERVICE,
+        "the contract has no services, messages or enums",
+    );
     let document = lowering.compiled.roots.first().and_then(|root| lowering.files.get(root));
     let diagnostic = match document {
         Some(places) => diagnostic.at(places.span(&[]), "nothing is generated from this file"),
         None => diagnostic,
     };
     diagnostic.help(
-        "name the files that define them: imported files contribute only the types that are used",
+        "pass the files that define them; imported files only contribute the types that are used",
     )
 }
 

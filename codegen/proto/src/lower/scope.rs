@@ -36,8 +36,8 @@ impl Scope {
         let message = format!("`{wire}` and `{}` are both named `{rust}` in Rust", other.wire);
         diagnostics.push(
             Diagnostic::error(codes::proto::NAME_CLASH, message)
-                .at(span, "this one")
-                .at(other.span, "and this one")
+                .at(span, "declared here")
+                .at(other.span, "also declared here")
                 .help("rename one of them"),
         );
         false

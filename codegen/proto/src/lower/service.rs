@@ -68,11 +68,11 @@ fn lower_codes(
 ) -> Option<Known> {
     let places = lowering.places(&service.parent_file());
     let Some(enumeration) = lowering.compiled.pool.get_enum_by_name(&option.errors_from) else {
-        let message = format!("`{}` is not an enum of this contract", option.errors_from);
+        let message = format!("cannot find enum `{}` in this contract", option.errors_from);
         diagnostics.push(
             Diagnostic::error(codes::proto::ERRORS_FROM, message)
                 .at(places.span_of(&option_path(service), &option.errors_from), "not found")
-                .help("write the full name of the enum, with its package"),
+                .help("use the enum's fully qualified name"),
         );
         return None;
     };
@@ -102,8 +102,8 @@ fn lower_code(
             Diagnostic::error(codes::proto::CODE_OPTION, message)
                 .at(places.span(value.path()), "this code")
                 .help(
-                    "add `[(counterpart.v1.code) = {grpc_status: 13 retry: RETRY_RULE_NEVER}]`; \
-                     the status is 1 to 16",
+                    "add `[(counterpart.v1.code) = {grpc_status: 13 retry: RETRY_RULE_NEVER}]`, \
+                     with a status from 1 to 16",
                 ),
         );
     }
@@ -128,19 +128,19 @@ fn check_unique(methods: &[Method], diagnostics: &mut Diagnostics) {
         if let Some(there) =
             operations.insert(&method.operation, span).filter(|_| !method.operation.is_empty())
         {
-            let message = format!("`{}` is the operation name of two methods", method.operation);
+            let message = format!("two methods share the operation name `{}`", method.operation);
             diagnostics.push(
                 Diagnostic::error(codes::proto::OPERATION, message)
-                    .at(span, "this one")
-                    .at(there, "and this one"),
+                    .at(span, "declared here")
+                    .at(there, "also declared here"),
             );
         }
         if let Some(there) = functions.insert(&method.name.rust, span) {
             let message = format!("two methods are named `{}` in Rust", method.name.rust);
             diagnostics.push(
                 Diagnostic::error(codes::proto::NAME_CLASH, message)
-                    .at(span, "this one")
-                    .at(there, "and this one"),
+                    .at(span, "declared here")
+                    .at(there, "also declared here"),
             );
         }
     }

@@ -49,9 +49,12 @@ impl Check<'_, '_> {
         }
         let span = self.places.span_of(path, name);
         self.diagnostics.push(
-            Diagnostic::error(codes::proto::MESSAGES, format!("`{name}` cannot be a name in Rust"))
-                .at(span, "contains neither a letter nor a digit")
-                .help("rename it"),
+            Diagnostic::error(
+                codes::proto::MESSAGES,
+                format!("`{name}` cannot be converted to a Rust identifier"),
+            )
+            .at(span, "contains no letters or digits")
+            .help("rename it"),
         );
     }
 

@@ -58,12 +58,12 @@ fn check_method_options(
     if options.any(|option| !option.errors.is_empty() || option.event_stream) {
         let places = lowering.places(&service.parent_file());
         let message =
-            format!("service `{}` has no option `counterpart.v1.service`", service.name());
+            format!("service `{}` is missing the `counterpart.v1.service` option", service.name());
         diagnostics.push(
             Diagnostic::error(codes::proto::SERVICE_OPTION, message)
                 .at(
                     places.span_of(service.path(), service.name()),
-                    "its methods have `error` or `event_stream`",
+                    "its methods use `error` or `event_stream`",
                 )
                 .help(
                     "add `option (counterpart.v1.service) = { errors_from: … error_detail: … };`",

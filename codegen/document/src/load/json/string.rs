@@ -57,7 +57,13 @@ impl Scanner<'_> {
     }
 
     fn unclosed(&self, start: usize) -> Fault {
-        self.fault(codes::load::JSON_SYNTAX, start, start + 1, "unterminated string", "begins here")
+        self.fault(
+            codes::load::JSON_SYNTAX,
+            start,
+            start + 1,
+            "unterminated string",
+            "string starts here",
+        )
     }
 
     /// Reports an unescaped control character, and keeps it.
@@ -69,7 +75,7 @@ impl Scanner<'_> {
                 format!("unescaped control character `{}` in a string", found.escape_default()),
             )
             .at(self.findings.span(self.at, self.at + 1), "not allowed here")
-            .help(format!("write `\\u{:04x}`", u32::from(found))),
+            .help(format!("escape it as `\\u{:04x}`", u32::from(found))),
         );
         self.builder.owned().push(found);
         self.at += 1;

@@ -41,7 +41,7 @@ impl Document {
     pub(super) fn remove(&mut self, targets: &[NodeId]) -> Edited {
         let mut by_parent: BTreeMap<NodeId, BTreeSet<u32>> = BTreeMap::new();
         for id in targets {
-            let parent = self.node(*id).parent().ok_or("the whole document cannot be removed")?;
+            let parent = self.node(*id).parent().ok_or("cannot remove the entire document")?;
             by_parent.entry(parent.id()).or_default().insert(id.0);
         }
         for (parent, removed) in by_parent {

@@ -49,19 +49,16 @@ fn actions(overlay: Node<'_>) -> Result<Node<'_>, Invalid> {
     match overlay.get("overlay").and_then(Node::scalar_text) {
         Some(version) if version.starts_with("1.") => {}
         Some(version) => {
-            return Err(invalid(
-                overlay,
-                format!("version `{version}` of overlays is not supported"),
-            ));
+            return Err(invalid(overlay, format!("unsupported overlay version `{version}`")));
         }
         None => {
-            return Err(invalid(overlay, "the file is not an overlay: it lacks `overlay: 1.0.0`"));
+            return Err(invalid(overlay, "the file is not an overlay: missing `overlay: 1.0.0`"));
         }
     }
     overlay
         .get("actions")
         .filter(|actions| actions.is_array())
-        .ok_or_else(|| invalid(overlay, "expected a list `actions`"))
+        .ok_or_else(|| invalid(overlay, "expected an `actions` list"))
 }
 
 fn apply_action(
@@ -93,7 +90,7 @@ fn apply_action(
             other => {
                 return Err(invalid(
                     copy,
-                    format!("`copy` must select one value, not {}", other.len()),
+                    format!("`copy` must select exactly one value, found {}", other.len()),
                 ));
             }
         },
@@ -103,7 +100,7 @@ fn apply_action(
         _ => {
             return Err(invalid(
                 action,
-                "an action needs one of `update`, `copy` and `remove: true`",
+                "an action requires one of `update`, `copy` or `remove: true`",
             ));
         }
     };
@@ -118,17 +115,17 @@ fn idle_target(target: Node<'_>, document: &Document) -> Diagnostic {
     let query = target.as_str().and_then(|text| parse::query(text).ok());
     let help = match query.and_then(|(query, _)| query.reference_in_the_way(document.root())) {
         Some(reference) if reference.starts_with('#') => {
-            format!("overlays do not follow references; select the value at `{reference}` itself")
+            format!("overlays do not follow references; target `{reference}` directly")
         }
         Some(reference) => {
             format!(
-                "overlays do not reach other files; change `{reference}`, or bundle the document \
+                "overlays cannot modify other files; edit `{reference}`, or bundle the document \
                  into one file"
             )
         }
-        None => "correct the path; to add a property, `update` the object that gets it".to_owned(),
+        None => "fix the path; to add a property, `update` its parent object".to_owned(),
     };
-    Diagnostic::warning(codes::load::OVERLAY_TARGET, "`target` selects nothing")
+    Diagnostic::warning(codes::load::OVERLAY_TARGET, "`target` doesn't match anything")
         .at(target.span(), "the action has no effect")
         .help(help)
 }

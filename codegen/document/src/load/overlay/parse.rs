@@ -73,9 +73,7 @@ impl<'t> Parser<'t> {
         if self.take(":") {
             return Err("slices are not supported; list the indices".to_owned());
         }
-        index
-            .map(Selector::Index)
-            .or_else(|_| self.expected("a name in quotes, an index, `*` or `?`"))
+        index.map(Selector::Index).or_else(|_| self.expected("a quoted name, an index, `*` or `?`"))
     }
 
     fn alternatives(&mut self) -> Result<Filter, String> {
@@ -136,7 +134,7 @@ impl<'t> Parser<'t> {
             name if !name.is_empty() && self.take("(") => {
                 Err(format!("functions such as `{name}` are not supported"))
             }
-            _ => self.expected("`@`, a string in quotes, or another value"),
+            _ => self.expected("`@`, a quoted string or another value"),
         }
     }
 
@@ -159,7 +157,7 @@ impl<'t> Parser<'t> {
                 }
             });
         }
-        Err(format!("the closing {quote} is missing"))
+        Err(format!("missing closing {quote}"))
     }
 
     fn separated<T>(

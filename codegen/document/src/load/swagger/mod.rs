@@ -56,7 +56,7 @@ pub(super) fn convert(workspace: &Workspace, diagnostics: &mut Diagnostics) -> O
 fn too_large(place: Span) -> Fault {
     Diagnostic::error(
         codes::load::LIMIT,
-        "the contract is too large after its conversion to OpenAPI 3.0",
+        "the contract is too large after conversion to OpenAPI 3.0",
     )
     .at(place, "limit exceeded here")
     .help("list fewer media types, or move schemas to `definitions`")

@@ -83,13 +83,15 @@ impl<'w> Plan<'w> {
             .get("name")
             .and_then(Node::scalar_text)
             .unwrap_or_default();
-        let message =
-            format!("parameter `{name}` is ignored, because another one is the whole body");
+        let message = format!(
+            "parameter `{name}` is ignored because another parameter already defines the body"
+        );
         let diagnostic = Diagnostic::warning(codes::load::NOT_CONVERTED, message)
             .at(parameter.place(), "ignored");
         self.report(
             parameter,
-            diagnostic.help("use either one parameter `in: body`, or parameters `in: formData`"),
+            diagnostic
+                .help("use either a single `in: body` parameter or `in: formData` parameters"),
         );
     }
 
@@ -102,9 +104,12 @@ impl<'w> Plan<'w> {
         if let Some(list) = operation.get("schemes").filter(|_| is_narrower) {
             let diagnostic = Diagnostic::unsupported(
                 codes::load::NOT_CONVERTED,
-                "`schemes` of an operation is ignored",
+                "`schemes` is ignored on operations",
             );
-            self.report(list, diagnostic.at(list.place(), "the base URL of the client decides"));
+            self.report(
+                list,
+                diagnostic.at(list.place(), "the client's base URL determines the scheme"),
+            );
         }
     }
 }

@@ -107,13 +107,13 @@ impl<'w> Plan<'w> {
         };
         let origin = node.get("collectionFormat").or_else(|| node.get("type")).unwrap_or(node);
         let Some(style) = style(format, encoding, origin) else {
-            self.report_format(node, origin, &format!("the format `{format}`"));
+            self.report_format(node, origin, &format!("the `{format}` format"));
             return Serialization { schema: string_schema(origin), style: Object::default() };
         };
         if let Some(items) = items {
             let item = self.references.follow(items);
             if text(item, "type") == Some("array") {
-                self.report_format(node, items, "the format of the inner arrays");
+                self.report_format(node, items, "the nested array format");
                 schema.set("items", items, Value::Object(string_schema(items)));
                 schema.remove(&["default", "enum"]);
             } else if item.get("enum").is_some() {
@@ -155,7 +155,7 @@ impl<'w> Plan<'w> {
             .and_then(Node::scalar_text)
             .or_else(|| parameter.key())
             .unwrap_or_default();
-        let message = format!("{format} of `{name}` cannot be converted");
+        let message = format!("cannot convert {format} of `{name}`");
         let diagnostic = Diagnostic::unsupported(codes::load::COLLECTION_FORMAT, message);
         let help = "join and split the items in your code";
         self.report(

@@ -101,8 +101,10 @@ impl<'w> Plan<'w> {
             return vec![name.to_owned()];
         }
         if self.schemes.is_empty() {
-            let diagnostic =
-                Diagnostic::unsupported(codes::load::NO_SCHEME, "the document specifies no scheme");
+            let diagnostic = Diagnostic::unsupported(
+                codes::load::NO_SCHEME,
+                "the document doesn't specify a URL scheme",
+            );
             let diagnostic = diagnostic.at(host.span(), "`https` is assumed for this host");
             self.report(host, diagnostic.help("add `schemes: [https]` or `schemes: [http]`"));
             return vec![format!("https://{name}")];

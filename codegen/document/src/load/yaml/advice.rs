@@ -23,10 +23,9 @@ fn advice(kind: &ErrorKind) -> Option<&'static str> {
         | ErrorKind::TabInBlockIndentation
         | ErrorKind::TabInIndentation => "indent with spaces; YAML does not allow tabs here",
         ErrorKind::MappingValueNotAllowed | ErrorKind::InvalidColonPlacement => {
-            "quote values that contain `: `, and write an ordinary space after the colon of each \
-             name"
+            "quote values that contain `: `, and put a regular space after each key's colon"
         }
-        ErrorKind::UnclosedQuotedScalar => "close the quotes",
+        ErrorKind::UnclosedQuotedScalar => "add the closing quote",
         ErrorKind::UnclosedFlowCollection { .. }
         | ErrorKind::UnexpectedEofFlowSequence
         | ErrorKind::UnexpectedEofFlowMapping
@@ -40,10 +39,10 @@ fn advice(kind: &ErrorKind) -> Option<&'static str> {
             "write `\\\\` for a backslash in double quotes, or use single quotes"
         }
         ErrorKind::InvalidIndentation | ErrorKind::ExpectedBlockMappingKey => {
-            "begin all entries of an object in the same column"
+            "indent all of an object's keys to the same column"
         }
         ErrorKind::SimpleKeyExpected | ErrorKind::InvalidSimpleKey => {
-            "write `: ` after the name, on the same line"
+            "add `: ` after the key, on the same line"
         }
         _ => return None,
     };

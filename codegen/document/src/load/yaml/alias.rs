@@ -28,8 +28,8 @@ impl Reader<'_> {
     pub(super) fn unknown_alias(&mut self, name: &str, range: Range<usize>) {
         self.findings.push(
             Diagnostic::error(codes::load::YAML_ALIAS, format!("undefined alias `*{name}`"))
-                .at(self.findings.span(range.start, range.end), "no anchor of this name before it")
-                .help(format!("write `&{name}` before a value that comes earlier in the file")),
+                .at(self.findings.span(range.start, range.end), "no earlier anchor has this name")
+                .help(format!("add `&{name}` to a value earlier in the file")),
         );
     }
 
@@ -155,7 +155,7 @@ impl Reader<'_> {
                     self.findings.span(cause.start, cause.end),
                     "expected an object, or an array of objects",
                 )
-                .help("write `<<: *anchor`; to define an entry that is named `<<`, quote the name"),
+                .help("use `<<: *anchor`, or quote `<<` if it's meant as a literal key"),
         );
     }
 }

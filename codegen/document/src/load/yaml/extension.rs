@@ -51,7 +51,8 @@ impl Reader<'_> {
 
         let mut warning =
             Diagnostic::warning(codes::load::YAML_IN_EXTENSION, error.message).help(format!(
-                "`{extension}` differs in the JSON of the document; give other tools this file"
+                "the generated `openapi.json` can't preserve `{extension}`; give tools that need \
+                 it the original YAML"
             ));
         warning.labels = error.labels;
         self.findings.push(warning);

@@ -66,8 +66,11 @@ impl Reader<'_> {
                 codes::load::YAML_NUMBER,
                 format!("`{}` is not a finite number", scalar.value),
             )
-            .at(self.findings.span(scalar.range.start, scalar.range.end), "JSON has no such number")
-            .help("write a finite number, or quote the value if it is meant as a string"),
+            .at(
+                self.findings.span(scalar.range.start, scalar.range.end),
+                "cannot be represented in JSON",
+            )
+            .help("use a finite number, or quote the value if it's meant to be a string"),
         );
     }
 
@@ -113,9 +116,9 @@ impl Reader<'_> {
         self.report_unsupported(
             Diagnostic::error(
                 codes::load::YAML_TAG,
-                format!("tag `{written}` is unknown or does not fit the value"),
+                format!("tag `{written}` is unknown or does not match the value"),
             )
-            .at(self.findings.span(range.start, end), "value with this tag")
+            .at(self.findings.span(range.start, end), "tagged value")
             .help("remove the tag; to include another file, use `$ref`"),
         );
     }

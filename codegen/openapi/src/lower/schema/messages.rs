@@ -169,7 +169,7 @@ impl<'a> SchemaReader<'a> {
             "int" => "use `integer`",
             "float" | "double" => "use `number`, and move this value to `format`",
             "date" | "datetime" | "date-time" | "uuid" => {
-                "use `type: string`, and move this value to `format`"
+                "use `type: string` with the corresponding `format`"
             }
             "any" => "remove `type` to accept any value",
             _ => "use one of `string`, `number`, `integer`, `boolean`, `array`, `object`",

@@ -106,7 +106,7 @@ impl CelReader<'_> {
             Fault::Gap(gap) => self.findings.gap(gap, span),
             Fault::Invalid(reason) => {
                 let owner = predefined.map_or(self.subject.name(), |(rule, _)| rule.full_name());
-                let message = format!("a rule of `{owner}` cannot be compiled: {reason}");
+                let message = format!("failed to compile a rule on `{owner}`: {reason}");
                 let diagnostic = Diagnostic::error(codes::proto::RULE_EXPRESSION, message);
                 self.findings.error_once(diagnostic.at(span, "this expression"));
             }

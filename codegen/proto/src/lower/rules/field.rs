@@ -131,18 +131,17 @@ impl FieldReader<'_> {
 
     fn misfit(&mut self, given: &str, expected: Option<RuleGroup>, written: &str) {
         let message = format!(
-            "`{given}` rules do not apply to `{written}`, in the field `{}`",
+            "`{given}` rules do not apply to `{written}` (field `{}`)",
             self.field.origin.pointer
         );
         let help = match expected {
             Some(RuleGroup::Repeated) => {
-                "write `repeated` rules, and those for each item in `repeated.items`".to_owned()
+                "use `repeated` rules, and put per-item rules in `repeated.items`".to_owned()
             }
             Some(RuleGroup::Map) => {
-                "write `map` rules, and those for each entry in `map.keys` and `map.values`"
-                    .to_owned()
+                "use `map` rules, and put per-entry rules in `map.keys` and `map.values`".to_owned()
             }
-            Some(group) => format!("write `{}` rules", group.word()),
+            Some(group) => format!("use `{}` rules", group.word()),
             None => "put the rules on the fields of that message".to_owned(),
         };
         let diagnostic = Diagnostic::error(codes::proto::RULE_TYPE, message);

@@ -103,7 +103,7 @@ impl Findings {
         for (gap, spans) in self.gaps {
             let Some(first) = spans.iter().min() else { continue };
             let label = if spans.len() == 1 {
-                "here".to_owned()
+                "used here".to_owned()
             } else {
                 format!("the first of {} uses", spans.len())
             };
@@ -127,51 +127,51 @@ impl Gap {
         let in_handler = "check the condition in the handler";
         // `check` also reports this for a proto that has no crate yet.
         let before_present = |what: &str| {
-            let message = format!("{what} are not enforced before the interface `v4`");
+            let message = format!("{what} are not enforced by interfaces earlier than `v4`");
             Diagnostic::unsupported(codes::proto::RULE_NOT_ENFORCED, message).help(
-                "`counterpart init` creates a crate with `v4`, which enforces them; otherwise \
-                 check the condition in the handler",
+                "use `counterpart init` to create a `v4` crate, which enforces them, or check the \
+                 condition in the handler",
             )
         };
         match self {
-            Self::Cel => before_present("rules in CEL"),
+            Self::Cel => before_present("CEL rules"),
             Self::CelWith(what) => Diagnostic::unsupported(
                 codes::proto::RULE_EXPRESSION,
-                format!("rules in CEL with {what} are not enforced"),
+                format!("CEL rules with {what} are not enforced"),
             )
             .help(in_handler),
             Self::CelFeature => Diagnostic::error(
                 codes::proto::RULE_NOT_ENFORCED,
-                "rules in CEL need the feature `cel` of `counterpart-build`",
+                "CEL rules require the `cel` feature of `counterpart-build`",
             )
             .help("in `Cargo.toml`, enable `cel` for `counterpart-build` and `counterpart-grpc`"),
             Self::Predefined => before_present("predefined rules").note("they are written in CEL"),
-            Self::Legacy => rule("rules of protoc-gen-validate are")
+            Self::Legacy => rule("protoc-gen-validate rules are")
                 .note("`buf.validate` rules on the same fields are enforced")
                 .help("convert them to protovalidate: https://protovalidate.com/migration-guides/"),
             Self::Unknown(name) => rule(&format!("the unknown rule `{name}` is")).help(in_handler),
-            Self::InvalidExtern => rule("the rules of an extern message with an invalid rule are")
+            Self::InvalidExtern => rule("an extern message has an invalid rule, so its rules are")
                 .help(
                     "run `counterpart check` on its file to see the error, or check the message \
                      in the handler",
                 ),
-            Self::UnknownType => rule("rules behind a field of an extern message are")
+            Self::UnknownType => rule("rules nested in an extern message's field are")
                 .note(
-                    "the package of the field's message is not extern, so its type in the other \
+                    "the field's message is not in an extern package, so its type in the other \
                      crate is unknown",
                 )
-                .help("name that package in `extern-package` too"),
-            Self::Zero => required("numbers, booleans and enums whose zero is a value")
+                .help("add that package to `extern-package` too"),
+            Self::Zero => required("numbers, booleans and enums for which zero is a valid value")
                 .note(
-                    "a field without presence is not sent if it is zero, and zero can be what the \
-                     caller means",
+                    "a field without presence is omitted when it's zero, so a deliberate zero \
+                     looks like a missing value",
                 )
                 .help(
                     "make the field `optional`, or reject zero with \
                      `(buf.validate.field).required`",
                 ),
             Self::Alternative => required("fields of a `oneof` that also has other fields").help(
-                "to demand one of its fields, mark them all, or use \
+                "to require one of its fields, mark them all, or use \
                  `(buf.validate.oneof).required`",
             ),
             Self::FirstMessage => {

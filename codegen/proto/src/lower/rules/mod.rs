@@ -164,8 +164,10 @@ impl MessageReader<'_> {
                 let message = format!("the `oneof` rule of `{}` {fault}", self.message.name.wire);
                 let diagnostic =
                     Diagnostic::error(codes::proto::ONEOF_RULE, message).at(span, "this rule");
-                self.findings
-                    .error(diagnostic.help("list fields of this message in `fields`, each once"));
+                self.findings.error(
+                    diagnostic
+                        .help("list only this message's fields in `fields`, without duplicates"),
+                );
             })
             .ok()
     }
@@ -180,7 +182,7 @@ impl MessageReader<'_> {
             }
             positions.push(position);
         }
-        if positions.is_empty() { Err("lists no field".to_owned()) } else { Ok(positions) }
+        if positions.is_empty() { Err("lists no fields".to_owned()) } else { Ok(positions) }
     }
 
     fn span(&self, path: &[i32], text: &str) -> Span {

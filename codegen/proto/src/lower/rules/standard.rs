@@ -138,7 +138,7 @@ impl GroupReader<'_> {
                 ) =>
             {
                 let message = format!(
-                    "`unique` does not apply to messages, in the field `{}`",
+                    "`unique` does not apply to messages (field `{}`)",
                     self.field.origin.pointer
                 );
                 let diagnostic = Diagnostic::error(codes::proto::RULE_TYPE, message);
@@ -159,12 +159,11 @@ impl GroupReader<'_> {
             ),
             Err(reason) => {
                 let message =
-                    format!("the pattern of `{}` is invalid: {reason}", self.field.origin.pointer);
+                    format!("invalid pattern on `{}`: {reason}", self.field.origin.pointer);
                 let diagnostic = Diagnostic::error(codes::proto::RULE_PATTERN, message)
                     .at(self.field.origin.span, "this field");
                 self.findings.error(
-                    diagnostic
-                        .help("use the syntax of RE2: https://github.com/google/re2/wiki/Syntax"),
+                    diagnostic.help("use RE2 syntax: https://github.com/google/re2/wiki/Syntax"),
                 );
                 Outcome::Nothing
             }

@@ -127,14 +127,15 @@ mod tests {
             &deep,
         ]) {
             assert!(
-                crates_of(text, Kind::Type).is_err_and(|error| error.contains("is not the path")),
+                crates_of(text, Kind::Type)
+                    .is_err_and(|error| error.contains("is not a valid path")),
                 "{text}"
             );
         }
         assert!(crates_of("a::B<u8>", Kind::Derive).is_err());
         assert!(
             crates_of("a::B<Utc>", Kind::Type)
-                .is_err_and(|error| error.starts_with("`Utc` needs the name"))
+                .is_err_and(|error| error.starts_with("`Utc` must start with"))
         );
     }
 }

@@ -206,8 +206,8 @@ mod tests {
         };
         let fix = "call `.interface(Interface::V4)` on `counterpart_build::Build`";
         let scopes = format!(
-            "`purge` requires scopes, but a caller passes if the authenticator reports none \
-             (CP2903); {fix}"
+            "`purge` requires scopes, but callers are let through if the authenticator doesn't \
+             report any (CP2903); {fix}"
         );
         let webhooks = format!("webhook `paid` is not generated (CP1523); {fix}");
 

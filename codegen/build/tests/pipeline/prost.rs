@@ -77,7 +77,7 @@ fn each_mistake_is_explained() {
             Prost::new().extern_path(".shop.v1.Mony", "::a::B"),
             "`prost.extern-path shop.v1.Mony` has no effect",
         ),
-        (Prost::new().extern_path(".shop.v1.Money", "Money"), "`Money` is not the absolute path"),
+        (Prost::new().extern_path(".shop.v1.Money", "Money"), "`Money` is not an absolute path"),
         (
             Prost::new().extern_path(".shop", "::a").extern_path("shop", "::b"),
             "`shop` has two extern paths",

@@ -108,8 +108,8 @@ Rust client for \<b\>\*A\*\</b\>  \`\`\` \[x\](y), version 1\_0.
 fn options_are_refused_in_any_order() {
     let build = || build("refused", &[INFO, "paths: {}"]);
     let error = |build: Build| build.generate(&mut |_| ()).unwrap_err().to_string();
-    assert!(error(build().interface(Interface::V2).sdk()).contains("needs the interface `v3`"));
-    assert!(error(build().sdk().interface(Interface::V2)).contains("needs the interface `v3`"));
+    assert!(error(build().interface(Interface::V2).sdk()).contains("requires interface `v3`"));
+    assert!(error(build().sdk().interface(Interface::V2)).contains("requires interface `v3`"));
     assert!(error(build().sdk().layout(Layout::Modules)).contains("a whole crate, not modules"));
     assert!(
         error(build().layout(Layout::Modules).package_key("publish", "true"))

@@ -23,13 +23,13 @@ fn the_advice_for_a_schema_leads_to_what_its_author_means() {
         (
             "3.0.3",
             "{ type: number, exclusiveMinimum: 0 }",
-            "write `minimum: 0` with `exclusiveMinimum: true`",
+            "use `minimum: 0` with `exclusiveMinimum: true`",
         ),
         ("3.0.3", "{ type: number, exclusiveMaximum: true }", "no effect without `maximum`"),
         (
             "3.1.0",
             "{ type: number, maximum: 1, exclusiveMaximum: true }",
-            "the number of `maximum` here",
+            "the value of `maximum` here",
         ),
         ("3.1.0", &union, "two schemas have the same value"),
     ] {

@@ -27,14 +27,15 @@ fn what_only_earlier_interfaces_lack_is_counted_in_a_note() {
 
     assert_eq!(
         run(&root, "check openapi.yaml --fail-on-warnings", 0),
-        "note: the contract gets 1 more report with the earlier interfaces of `generate` and of \
-         build scripts\n1 of 1 operations are supported\n"
+        "note: this contract triggers 1 more diagnostic with the earlier interfaces that `generate` \
+         and build scripts default to\n\
+         1 of 1 operations are supported\n"
     );
 
     run(&root, "generate openapi.yaml --output api", 0);
     let printed = run(&root, "check openapi.yaml --fail-on-warnings", 1);
     assert!(
-        printed.contains("`servers` of a path") && !printed.contains("more report"),
+        printed.contains("`servers` is not supported") && !printed.contains("more diagnostic"),
         "{printed}"
     );
 }
@@ -47,7 +48,7 @@ fn what_only_the_present_interface_reports_does_not_fail() {
     fs::write(root.join("openapi.yaml"), format!("{DOCUMENT}{paths}")).unwrap();
 
     let printed = run(&root, "check openapi.yaml", 0);
-    assert!(printed.contains("1 more report in a crate from `init`"), "{printed}");
+    assert!(printed.contains("1 more diagnostic in a crate created by `init`"), "{printed}");
 }
 
 #[test]

@@ -165,7 +165,7 @@ fn the_example_of_a_parameter_may_be_serialized() {
 fn the_last_note_points_to_no_diagnostics_that_were_accepted() {
     let operation = parameter("schema: { type: string, format: breed }");
     let (_, printed) = check("unenforced", &operation, "", &[]);
-    assert!(printed.contains("1 check is not enforced; the diagnostics name"), "{printed}");
+    assert!(printed.contains("1 check is not enforced; see the diagnostics"), "{printed}");
 
     let (_, printed) = check("unenforced-accepted", &operation, "", &["--accept=CP1105"]);
     assert!(printed.contains("note: 1 check is not enforced\n"), "{printed}");

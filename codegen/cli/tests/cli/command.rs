@@ -341,7 +341,7 @@ fn a_service_is_only_created_from_a_valid_document_in_a_new_folder() {
     std::fs::write(folder.join("Cargo.toml"), "").unwrap();
     let output = counterpart(&folder, &["new", ".", "--from", "openapi.yaml"]);
     assert_eq!(code(&output), Some(2));
-    assert_eq!(text(&output), "error: `./Cargo.toml` already exists; name a new folder\n");
+    assert_eq!(text(&output), "error: `./Cargo.toml` already exists; specify a new directory\n");
 
     let output = counterpart(&folder, &["new", "pets", "--from", "missing.yaml"]);
     assert_eq!(code(&output), Some(2));
@@ -370,7 +370,7 @@ fn a_new_project_that_builds_on_one_machine_only_gets_a_warning() {
     let warns = |arguments: &[&str]| {
         let output = counterpart(&folder, arguments);
         assert_eq!(code(&output), Some(0), "{}", text(&output));
-        text(&output).contains("does not build on other machines")
+        text(&output).contains("won't build on other machines")
     };
     let local = concat!(env!("CARGO_MANIFEST_DIR"), "/../runtime");
     assert!(warns(&["new", "service", "--runtime", local]));

@@ -22,7 +22,7 @@ paths:
 /// Records that `Buy` of the contract `shop` has failed with 409.
 const TESTS: &str = r#"echo running; printf 'shop\tBuy\t409\tRouter<app::App>\t\n' > "$COUNTERPART_COVERAGE/1.errors""#;
 
-const SHOP: &str = "missing: shop Buy 5XX\nshop: 1 of 2 declared errors provoked\n";
+const SHOP: &str = "missing: shop Buy 5XX\nshop: 1 of 2 declared errors triggered\n";
 
 fn project(name: &str) -> PathBuf {
     let folder = command::folder(&format!("coverage-{name}"));
@@ -59,10 +59,8 @@ fn a_missing_error_is_named_until_it_is_exempt() {
     )
     .unwrap();
     let output = coverage(&folder, "shop.yaml --exempt exempt.txt", Some(TESTS), 0);
-    assert_eq!(report(&output), "shop: 1 of 2 declared errors provoked, 1 exempt\n");
-    assert!(
-        text(&output).ends_with("running\nnote: the exemption `shop Sell 404` excuses nothing\n")
-    );
+    assert_eq!(report(&output), "shop: 1 of 2 declared errors triggered, 1 exempt\n");
+    assert!(text(&output).ends_with("running\nnote: unused exemption `shop Sell 404`\n"));
 }
 
 #[test]
@@ -91,9 +89,10 @@ fn a_complete_report_names_ignored_and_doubtful_handlers() {
     std::fs::write(folder.join("1.errors"), records).unwrap();
     std::fs::write(folder.join("exempt.txt"), "shop Buy 5XX").unwrap();
     let output = coverage(&folder, "shop.yaml --records . --exempt exempt.txt", None, 0);
-    let expected = "ignored as a test double: shop app::FakeApp\nshop: 1 of 2 declared errors provoked, 1 exempt\n";
+    let expected = "ignored as a test double: shop app::FakeApp\n\
+                    shop: 1 of 2 declared errors triggered, 1 exempt\n";
     assert_eq!(report(&output), expected);
-    assert!(text(&output).contains("note: the errors of `test_results::App` count;"));
+    assert!(text(&output).contains("note: errors from `test_results::App` count toward coverage;"));
 }
 
 #[test]
@@ -105,7 +104,7 @@ fn each_server_of_the_workspace_has_its_own_errors() {
         assert!(counterpart(&folder, &words).status.success());
     }
     let store =
-        "missing: store Buy 409\nmissing: store Buy 5XX\nstore: 0 of 2 declared errors provoked\n";
+        "missing: store Buy 409\nmissing: store Buy 5XX\nstore: 0 of 2 declared errors triggered\n";
     assert_eq!(report(&coverage(&folder, "", Some(TESTS), 1)), format!("{SHOP}{store}"));
 }
 
@@ -113,12 +112,12 @@ fn each_server_of_the_workspace_has_its_own_errors() {
 fn without_a_verdict_the_message_says_what_to_do() {
     let folder = project("usage");
     for (options, script, message) in [
-        ("shop.yaml", None, "name the command that runs the tests"),
+        ("shop.yaml", None, "specify the command that runs your tests"),
         ("shop.yaml cargo test", None, "put `--` before"),
-        ("shop.yaml", Some("true"), "there are no records"),
+        ("shop.yaml", Some("true"), "no coverage records found"),
         ("shop.yaml --records nowhere", None, "without `--release`"),
         ("shop.yaml", Some("exit 101"), "the tests failed"),
-        ("shop.yaml shop=openapi.yaml", Some(TESTS), "two contracts have the name `shop`"),
+        ("shop.yaml shop=openapi.yaml", Some(TESTS), "two contracts are named `shop`"),
         ("shop.yaml --exempt absent.txt", Some(TESTS), "`absent.txt`"),
         ("", Some(TESTS), "`counterpart.toml`"),
     ] {
@@ -136,9 +135,7 @@ fn exemptions_can_have_comments_and_come_from_windows() {
         std::fs::write(folder.join("exempt.txt"), bytes).unwrap();
         let printed = text(&coverage(&folder, "shop.yaml --exempt exempt.txt", Some(TESTS), 0));
         assert!(
-            printed.ends_with(
-                "running\nnote: the exemption `shop orders#create 404` excuses nothing\n"
-            ),
+            printed.ends_with("running\nnote: unused exemption `shop orders#create 404`\n"),
             "{printed}"
         );
     }
@@ -148,7 +145,7 @@ fn exemptions_can_have_comments_and_come_from_windows() {
 fn a_misspelled_path_of_handlers_is_named() {
     let printed =
         text(&coverage(&project("misspelled"), "shop.yaml --handlers app::Ap", Some(TESTS), 1));
-    assert!(printed.contains("note: `--handlers app::Ap` matches no handler"), "{printed}");
+    assert!(printed.contains("note: `--handlers app::Ap` doesn't match any handler"), "{printed}");
     assert!(
         printed.contains("outside `--handlers`: shop app::App") && !printed.contains("double"),
         "{printed}"

@@ -37,8 +37,9 @@ fn the_last_note_counts_lost_types_and_checks() {
                 untyped.chain(unchecked).collect::<Vec<_>>().join(", ")
             ),
         );
-        let expected =
-            format!("note: {types} schemas became `Json`, and {checks} checks are not enforced;");
+        let expected = format!(
+            "note: {types} schemas fell back to `Json`, and {checks} checks are not enforced;"
+        );
         for line in [
             "check openapi.yaml",
             "generate openapi.yaml -o api",
@@ -57,7 +58,7 @@ fn messages_name_the_cause() {
     for (schema, cause) in [
         ("{ type: string, enum: [010, many] }", "quote it to make it a string: `\"010\"`"),
         ("{ type: string, enum: [true, many] }", "quote it to make it a string: `\"true\"`"),
-        ("{ type: integer, enum: ['1', 2] }", "write it without quotes: `1`"),
+        ("{ type: integer, enum: ['1', 2] }", "remove the quotes: `1`"),
         ("{ type: string, maxlength: 3 }", "help: did you mean `maxLength`?"),
         ("{ type: string, minLenght: 3 }", "help: did you mean `minLength`?"),
         ("{ type: string, owner: 3 }", "help: remove it, or rename it to `x-owner` if"),
@@ -224,7 +225,7 @@ fn the_advice_in_a_workspace_of_buf_names_its_modules() {
     fs::write(folder.join("buf.yaml"), "version: v2\nmodules: [{ path: proto }]\n").unwrap();
 
     for (input, advice) in [
-        ("buf.yaml", "pass its folder instead"),
+        ("buf.yaml", "pass its directory instead"),
         ("proto", "`buf.yaml` is not read, so each of its other modules needs `-I`"),
     ] {
         let printed = text(&counterpart(&folder, &["init", input]));
@@ -270,7 +271,7 @@ fn the_style_cookie_is_generated_only_with_v3() {
     );
     let printed = text(&counterpart(&folder, &["generate", "openapi.yaml", "-o", "old"]));
     assert!(
-        printed.contains("`style: cookie` needs the interface `v3`") && printed.contains("0 of 1"),
+        printed.contains("`style: cookie` requires interface `v3`") && printed.contains("0 of 1"),
         "{printed}"
     );
     assert!(run(&folder, "generate openapi.yaml -o api --interface v3").contains("1 of 1"));
@@ -286,12 +287,9 @@ fn messages_about_other_files_name_the_cause() {
     assert_eq!(run(&folder, "check openapi.yaml"), "2 of 2 operations are supported\n");
 
     for (target, help) in [
-        ("$.paths['/x'].get", "overlays do not reach other files; change `x.yaml`"),
-        (
-            "$.paths['/y'].get",
-            "overlays do not follow references; select the value at `#/paths/~1x`",
-        ),
-        ("$.paths['/z'].get", "correct the path"),
+        ("$.paths['/x'].get", "overlays cannot modify other files; edit `x.yaml`"),
+        ("$.paths['/y'].get", "overlays do not follow references; target `#/paths/~1x`"),
+        ("$.paths['/z'].get", "fix the path"),
     ] {
         let overlay = format!("overlay: 1.0.0\nactions: [{{ target: {target:?}, remove: true }}]");
         fs::write(folder.join("overlay.yaml"), overlay).unwrap();
@@ -332,7 +330,7 @@ fn syntax_errors_name_the_cause() {
         ("overlay: 1.0.0\ninfo:\u{a0}\n  title: A\n", format!("{space}:2:6")),
         ("overlay: 'a:\u{a0}b'\ninfo: a: b\n", "help: quote values".to_owned()),
         ("overlay: |\n  Note:\u{a0}b\ninfo: a: b\n", "3 | info: a: b".to_owned()),
-        ("", "help: begin with `overlay: 1.0.0`".to_owned()),
+        ("", "help: add `overlay: 1.0.0` at the top".to_owned()),
     ] {
         fs::write(folder.join("overlay.yaml"), overlay).unwrap();
         let printed =

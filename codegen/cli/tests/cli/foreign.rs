@@ -112,7 +112,7 @@ fn idempotent_operations_are_named_by_id_or_method() {
         ("idempotent = '*'\nonly = 'server'", "`idempotent` has no effect on servers"),
         (
             "idempotent = '*'\nclient = 'progenitor'",
-            "`idempotent` has no effect on clients with the interface of",
+            "`idempotent` has no effect on progenitor-style clients",
         ),
     ] {
         let output = generate(lines);

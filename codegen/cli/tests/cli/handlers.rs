@@ -30,7 +30,7 @@ fn generate_names_a_missing_handler_and_the_flag_adds_it() {
         let code = format!("{head}{tail}").replace('\n', line_end);
         let root = project("handlers-added", &code);
         let printed = run(&root, "generate", 0);
-        assert!(printed.contains("lacks the handler `ping`"), "{printed}");
+        assert!(printed.contains("is missing a handler for `ping`"), "{printed}");
         assert!(printed.contains("`counterpart generate --handlers`"), "{printed}");
         assert!(run(&root, "generate --handlers --dry-run", 0).contains("async fn ping("));
         assert_eq!(read(&root, "src/main.rs"), code);
@@ -43,7 +43,7 @@ fn generate_names_a_missing_handler_and_the_flag_adds_it() {
             read(&root, "src/main.rs"),
             format!("{head}{added}{tail}").replace('\n', line_end)
         );
-        assert!(run(&root, "generate --handlers", 0).contains("no handler is missing"));
+        assert!(run(&root, "generate --handlers", 0).contains("no handlers are missing"));
     }
 }
 
@@ -86,11 +86,11 @@ fn names_are_written_as_the_module_can_resolve_them() {
 #[test]
 fn code_that_is_not_understood_stays_as_it_is() {
     for (code, message) in [
-        ("use api::prelude::*;\nimpl Api for App {\n    fn (\n}\n", "no valid Rust"),
-        ("use api::prelude::*;\nimpl Api for App {\n    all!();\n}\n", "no handler is missing"),
+        ("use api::prelude::*;\nimpl Api for App {\n    fn (\n}\n", "isn't valid Rust"),
+        ("use api::prelude::*;\nimpl Api for App {\n    all!();\n}\n", "no handlers are missing"),
         (
             "use api::prelude::*;\nimpl Api for App { fn list_pets() {} }\n",
-            "add the handler `ping`",
+            "add a handler for `ping`",
         ),
         (
             "use other::prelude::*;\nimpl Api for App {\n    fn list_pets() {}\n}\n",

@@ -117,7 +117,7 @@ fn a_package_gets_the_crate_and_what_a_program_needs() {
     for command in ["generate --check", "generate --check --output api", "check"] {
         run(&root, command, 0);
     }
-    assert!(run(&root, "init openapi.yaml", 2).contains("`counterpart generate` updates it"));
+    assert!(run(&root, "init openapi.yaml", 2).contains("`counterpart generate` to update it"));
 }
 
 #[test]
@@ -218,7 +218,7 @@ fn rules_for_pages_are_comments_that_work() {
     let root = package("init-pages");
     let parameter = "listPets\n      parameters: [{ name: page, in: query, schema: { type: integer, default: 1 } }]";
     write_if_changed(&root.join("openapi.yaml"), &DOCUMENT.replace("listPets", parameter));
-    assert!(run(&root, "init openapi.yaml --only client", 0).contains("look paged"));
+    assert!(run(&root, "init openapi.yaml --only client", 0).contains("look paginated"));
     run(&root, "generate --check", 0);
 
     let options = read(&root, "api/counterpart.toml");
@@ -235,7 +235,7 @@ fn rules_for_pages_are_comments_that_work() {
 fn a_folder_without_a_project_gets_one() {
     let root = empty("init-service");
     write_if_changed(&root.join("README.md"), "mine");
-    assert!(run(&root, "init openapi.yaml", 0).contains("created the service `init-service`"));
+    assert!(run(&root, "init openapi.yaml", 0).contains("created the `init-service` service"));
     assert!(read(&root, "src/handlers.rs").contains("async fn list_pets("));
     assert_eq!(read(&root, "README.md"), "mine");
     assert!(!root.join("contract").exists(), "the user's document stays the only one");
@@ -320,8 +320,8 @@ fn a_failure_leaves_nothing_behind() {
     check(&root, "init broken.yaml", 1, "nothing was written");
     check(&root, "init openapi.yaml --dry-run", 0, "change Cargo.toml");
     check(&root, "init openapi.yaml --tag none", 2, "none");
-    check(&root, "init openapi.yaml --name fn", 2, "cannot name a crate");
-    check(&root, "init openapi.yaml --name shop", 2, "another crate `shop`");
+    check(&root, "init openapi.yaml --name fn", 2, "invalid crate name");
+    check(&root, "init openapi.yaml --name shop", 2, "a crate named `shop`");
     check(&root, "init openapi.yaml --output .", 2, "already exists");
 
     write_if_changed(&root.join("api/src/lib.rs"), "// mine\n");
@@ -342,7 +342,7 @@ fn a_failure_leaves_nothing_behind() {
 
 #[test]
 fn released_commands_keep_their_interface_and_name_init() {
-    const NOTE: &str = "`counterpart init` gives the present one";
+    const NOTE: &str = "`counterpart init` creates crates with the current one";
     let root = empty("init-note");
     for (arguments, options) in [
         ("generate openapi.yaml --output one", "one/counterpart.toml"),
@@ -518,7 +518,7 @@ fn a_workflow_below_the_top_of_the_repository_gets_a_warning() {
 
     let printed = run(&service, "init ../../openapi.yaml", 0);
 
-    assert!(printed.contains("warning: GitHub does not run"), "{printed}");
+    assert!(printed.contains("warning: GitHub won't run"), "{printed}");
 }
 
 #[test]

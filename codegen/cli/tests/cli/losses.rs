@@ -52,7 +52,7 @@ fn returning(medium: &str) -> String {
 fn a_client_gets_its_losses_and_a_count_of_the_rest() {
     let root = project("losses-short", LOSSY);
     let expected = "missing operations: `addFile`
-  CP1542: schema of `multipart/form-data` has no parts
+  CP1542: the `multipart/form-data` schema has no parts
   at openapi.yaml:7:33
   help: describe the parts as `properties` of an object
 types without a valid value: `Move`
@@ -61,16 +61,13 @@ types without a valid value: `Move`
   - { target: \"$.components.schemas.Move.required[?@ == 'shelve']\", remove: true }
 types without a valid value: `Kiln.a`, `Kiln.b`, `Kiln.c`, and 1 more
 ";
-    let end = "note: 1 remark is not shown; see `counterpart check`
+    let end = "note: 1 minor diagnostic is not shown; see `counterpart check`
 0 of 1 operations are supported
 ";
     for command in [INIT, "generate"] {
         let printed = run(&root, command, 0);
         assert!(printed.contains(expected) && printed.contains(end), "{printed}");
-        assert!(
-            printed.contains("counterpart.toml`, by a path relative to that file"),
-            "{printed}"
-        );
+        assert!(printed.contains("counterpart.toml` to its relative path"), "{printed}");
         assert!(!printed.contains("-->"), "{printed}");
     }
     for command in ["check", "generate --format json", "generate --format github"] {
@@ -160,7 +157,7 @@ fn only_what_costs_something_is_a_loss() {
         (format!("get: {{ {json} }}, post: {{ {json} }}"), ""),
         (format!("get: {{ {} }}", body("application/json: { schema: { properties: {} } }")), ""),
         (get("{ schema: { type: string, enum: [a, 4] } }"), ""),
-        (get(&format!("{{ schema: {either} }}")), "types that refuse real values: `GET /a`"),
+        (get(&format!("{{ schema: {either} }}")), "types that reject real values: `GET /a`"),
         (get(&format!("{{ schema: {{ oneOf: [{either}, {{ type: integer }}] }} }}")), ""),
         (post("application/json: { schema: { required: ['@odata.type'] } }"), ""),
         (get(&format!("{{ {user}, example: {{ id: 1 }} }}")), ""),
@@ -256,7 +253,8 @@ fn failures_wrong_data_and_overlays_stay_whole_and_failures_come_last() {
 
     for command in ["generate", "check"] {
         let printed = run(&root, command, 1);
-        let parts = ["[CP0041]", "[CP1105]", "[CP1001]", "became `Json`", "1 of 1", "error: 1"];
+        let parts =
+            ["[CP0041]", "[CP1105]", "[CP1001]", "fell back to `Json`", "1 of 1", "error: 1"];
         assert!(parts.map(|part| printed.find(part).unwrap()).is_sorted(), "{printed}");
     }
 }
@@ -428,7 +426,7 @@ paths:
         let printed = run(&project("losses-codes", &document), INIT, 0);
         match expected {
             Some(note) => assert!(printed.contains(note), "{printed}"),
-            None => assert!(!printed.contains("note: the errors of"), "{printed}"),
+            None => assert!(!printed.contains("note: errors from"), "{printed}"),
         }
     }
 }

@@ -116,7 +116,8 @@ actions:
     let log = std::io::read_to_string(program.stderr.take().unwrap()).unwrap();
     for printed in [log, report.to_string()] {
         assert!(
-            printed.contains("`target` selects nothing") && printed.contains("overlay.yaml:10"),
+            printed.contains("`target` doesn't match anything")
+                && printed.contains("overlay.yaml:10"),
             "{printed}"
         );
     }

@@ -64,7 +64,7 @@ fn a_listed_word_is_whole_in_every_name_and_unchanged_on_the_wire() {
 fn the_shortest_path_below_the_preferred_one_keeps_a_repeated_id() {
     let root = project("names-repeated", "");
     let printed = run(&root, "check openapi.yaml", 0);
-    assert!(printed.contains("write `keep-repeated-ids = \"/\"`"), "{printed}");
+    assert!(printed.contains("set `keep-repeated-ids = \"/\"`"), "{printed}");
 
     for (preferred, keeps, loses) in [
         ("/", "post_signal", "post_api_v1_signal"),
@@ -102,8 +102,11 @@ fn a_key_that_would_have_no_effect_is_refused() {
     for (keys, expected) in [
         ("words = ['ids']", "`ids` in `words` has no effect"),
         ("words = ['IDs, IPs']", "`IDs, IPs` in `words` has no effect"),
-        ("keep-repeated-ids = '/api/v'", "no operation is below the path `/api/v`"),
-        ("words = 'IDs'\nclient = 'progenitor'", "`words` has no effect on clients"),
+        ("keep-repeated-ids = '/api/v'", "no operation is under `/api/v`"),
+        (
+            "words = 'IDs'\nclient = 'progenitor'",
+            "`words` has no effect on progenitor-style clients",
+        ),
     ] {
         let printed = run(&project("names-refused", keys), "generate --output api", 2);
         assert!(printed.contains(expected), "{printed}");

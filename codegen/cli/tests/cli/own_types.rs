@@ -45,7 +45,7 @@ fn run(folder: &Path, command: &str, code: i32) -> String {
 #[test]
 fn the_diagnostic_about_rounding_names_the_setting_that_ends_it() {
     assert!(
-        run(&project("own-rounded", ""), "check", 0).contains("`[formats]` of `counterpart.toml`")
+        run(&project("own-rounded", ""), "check", 0).contains("`[formats]` in `counterpart.toml`")
     );
     let folder =
         project("own-exact", "formats.decimal = 'exact::Decimal'\ndependencies.exact = '1'");
@@ -81,7 +81,7 @@ fn wrong_choices_are_refused() {
     let cases = [
         (
             "[dependencies]\ndb = '1'\ntolerant = true",
-            "`tolerant` in `[dependencies]` has neither a version nor a table",
+            "`tolerant` in `[dependencies]` must be a version or a table",
         ),
         ("[dependencies]\ninterface = 'v2'", "move it above the first table"),
         ("format.decimal = 'f64'", "unknown field `format`"),
@@ -95,13 +95,16 @@ fn wrong_choices_are_refused() {
             "unknown variant `json`, expected `serde`",
         ),
         ("formats.decimal.derive = 'Eq'", "`decimal` in `[formats]` needs a `type`"),
-        ("schemas.Order.via = 'serde'", "`Order` in `[schemas]` has `via`, but no `type`"),
-        ("formats.decimal = 'a::B<'", "`a::B<` is not the path of a Rust type"),
-        ("formats.decimal = 'Decimal'", "`Decimal` needs the name of its crate"),
-        ("formats.decimal = 'exact::Decimal'", "the crate `exact`, which is no dependency"),
-        ("formats.decimal = 'crate::Decimal'", "would be in the generated crate"),
-        ("derive = 'Eq, Hash'", "`Eq, Hash` is not the path of a derive macro"),
-        ("formats.decimel = 'f64'", "no string or number with `format: decimel`"),
+        ("schemas.Order.via = 'serde'", "`Order` in `[schemas]` sets `via` without `type`"),
+        ("formats.decimal = 'a::B<'", "`a::B<` is not a valid path to a Rust type"),
+        ("formats.decimal = 'Decimal'", "`Decimal` must start with its crate's name"),
+        ("formats.decimal = 'exact::Decimal'", "the `exact` crate, which is not a dependency"),
+        ("formats.decimal = 'crate::Decimal'", "points into the generated crate"),
+        ("derive = 'Eq, Hash'", "`Eq, Hash` is not a valid path to a derive macro"),
+        (
+            "formats.decimel = 'f64'",
+            "no string or number in the generated code uses `format: decimel`",
+        ),
         ("schemas.Ordre = 'u8'", "no schema `Ordre`"),
         ("schemas.order.derive = 'Eq'", "no schema `order`; did you mean `Order`?"),
         ("schemas.Name.derive = 'Eq'", "`Name` is an alias of another type"),
@@ -114,7 +117,7 @@ fn wrong_choices_are_refused() {
         ),
         (
             "client = 'progenitor'\nschemas.Order = 'u8'",
-            "`schemas` has no effect on clients with the interface of",
+            "`schemas` has no effect on progenitor-style clients",
         ),
     ];
     for (options, message) in cases {

@@ -80,8 +80,8 @@ id = "/key"
 [[pages]]
 style = "page-number"
 parameter = "page"
-# The document does not show whether `page` is 0 or 1 for the first page.
-# Find that out, since the wrong number loses or repeats items:
+# The document doesn't say whether `page` is 0 or 1 for the first page.
+# Check the API docs, since the wrong number skips or repeats items:
 # first = ?
 "#;
 
@@ -144,7 +144,7 @@ fn suggestions_have_no_effect_until_they_are_pasted() {
     let folder = project("pages-suggested", "");
     let printed = run(&folder, &["check"], 0);
     assert!(
-        printed.contains("note: 5 operations look paged") && printed.contains(SUGGESTED),
+        printed.contains("note: 5 operations look paginated") && printed.contains(SUGGESTED),
         "{printed}"
     );
     assert!(printed.lines().last().unwrap().contains("operations are supported"), "{printed}");
@@ -186,7 +186,7 @@ fn a_count_of_pages_needs_more_than_a_minimum_of_zero() {
     fs::write(folder.join("openapi.yaml"), document).unwrap();
     let printed = run(&folder, &["generate"], 2);
     assert!(
-        printed.contains("`dropshot`, but its pages may count from 0 or from 1; set `first`"),
+        printed.contains("`dropshot`, but its page numbers could start at 0 or 1; set `first`"),
         "{printed}"
     );
 }
@@ -240,7 +240,7 @@ fn a_rule_without_effect_is_an_error_that_gives_the_reason() {
     for (rule, expected) in [
         (
             "style = 'offset', parameter = 'pagetoken'",
-            "rule 1 of `[[pages]]`: no operation fits; the nearest is `dropshot`, but it has no \
+            "`[[pages]]` rule 1: no operation matches; the closest is `dropshot`, but it has no \
              query parameter `pagetoken`; did you mean `page_token`?",
         ),
         (
@@ -249,32 +249,35 @@ fn a_rule_without_effect_is_an_error_that_gives_the_reason() {
         ),
         (
             "style = 'next-url', next = '/onward'",
-            "`azure`, but its response has several arrays; name one in `items`",
+            "`azure`, but its response has multiple arrays; select one with `items`",
         ),
         (
             "style = 'page-number', parameter = 'page', more = '/more'",
             "`listCats`, but its response has no boolean at",
         ),
-        ("style = 'link'", "it documents no header `Link`"),
+        ("style = 'link'", "it doesn't document the `Link` header"),
         (
             "style = 'link', operation = ['listCats', 'feedCats']",
-            "`feedCats` does not fit: its method is `POST`",
+            "`feedCats` does not match: its method is `POST`",
         ),
         ("style = 'link', tag = 'cat'", "no operation has the tag `cat`; did you mean `cats`?"),
-        ("style = 'cursor', parameter = 'page'", "its style needs the key `next`"),
-        ("style = 'link', first = 0", "`first` has no effect on its style"),
+        ("style = 'cursor', parameter = 'page'", "this style requires the `next` key"),
+        ("style = 'link', first = 0", "`first` has no effect with this style"),
         ("style = 'link', items = 'data'", "`data` in `items` is not a JSON pointer"),
         ("style = 'offset', parameter = 'page', end = 'empty-page'", "`end` has no effect"),
         ("style = 'link', end = 'empty'", "expected `empty-page` or `repeated-cursor`"),
-        ("style = 'next-url', next = 'Next-Page'", "a header field is named in `next-header`"),
-        ("style = 'next-url', next-header = 'Next-Page'", "it documents no header `Next-Page`"),
-        ("style = 'next-url', next-header = '/next'", "is not the name of a header field"),
+        ("style = 'next-url', next = 'Next-Page'", "to read a header, use `next-header`"),
+        (
+            "style = 'next-url', next-header = 'Next-Page'",
+            "it doesn't document the `Next-Page` header",
+        ),
+        ("style = 'next-url', next-header = '/next'", "is not a valid header name"),
         ("style = 'next-url', next = '/a', next-header = 'a'", "both `next` and `next-header`"),
         ("style = 'link', except = 'listCat'", "did you mean `listCats`?"),
         ("style = 'link', size = 9", "unknown field `size`"),
         (
             "style = 'link', parameter = 'page' }, { style = 'offset', parameter = 'page'",
-            "rule 2 of `[[pages]]`: earlier rules cover every operation that fits",
+            "`[[pages]]` rule 2: earlier rules already cover every matching operation",
         ),
     ] {
         let printed =
@@ -330,7 +333,10 @@ fn a_first_that_contradicts_the_document_needs_the_name_of_the_operation() {
     let list = [("name: page, schema: { type: integer, default: 0 }", "")];
     let rule = "[[pages]]\nstyle = 'page-number'\nparameter = 'page'\nfirst = 1";
     let printed = run(&lists("pages-contrary", rule, &list), &["generate"], 0);
-    assert!(printed.contains("has `first = 1`, but the document has 0 for `list0`"), "{printed}");
+    assert!(
+        printed.contains("sets `first = 1`, but the document specifies 0 for `list0`"),
+        "{printed}"
+    );
 
     let named = format!("{rule}\noperation = 'list0'");
     let printed = run(&lists("pages-contrary", &named, &list), &["generate"], 0);
@@ -536,7 +542,7 @@ fn no_rule_is_suggested_whose_types_disagree() {
 #[test]
 fn rules_are_only_suggested_for_the_operations_that_are_generated() {
     let printed = run(&project("pages-selected", "tag = 'cats'"), &["check"], 0);
-    assert!(printed.contains("note: 1 operation looks paged"), "{printed}");
+    assert!(printed.contains("note: 1 operation looks paginated"), "{printed}");
     let rules = printed.split("\n\n").find(|part| part.contains("[[pages]]")).unwrap();
     assert_eq!(
         pagers(&project("pages-selected", &format!("tag = 'cats'\n{rules}"))),

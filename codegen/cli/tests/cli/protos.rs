@@ -73,7 +73,7 @@ fn later_runs_tolerate_line_ends_and_point_out_other_inputs() {
     project.run(
         "check protos/shop/v1/stock.proto protos/shop/v1/stock.counterpart.toml",
         2,
-        "name only their proto",
+        "pass only its proto",
     );
 }
 
@@ -130,7 +130,7 @@ fn include_folders_can_have_a_prefix() {
     project.run(
         "check protos/shop/v1/orders.proto -I money=nowhere",
         2,
-        "the include folder `nowhere` does not exist",
+        "include path `nowhere` does not exist",
     );
 
     project.write("a=b/money/money.proto", MONEY);
@@ -171,24 +171,28 @@ fn wrong_inputs_and_options_without_effect_are_refused() {
         ("openapi.yaml --tolerant --only server", "`--tolerant` has no effect on servers"),
         (
             "openapi.yaml --tolerant --client progenitor",
-            "`--tolerant` has no effect on clients with the interface",
+            "`--tolerant` has no effect on progenitor-style clients",
         ),
         ("vendor --client progenitor", "`--client` has no effect on protos"),
-        ("vendor -I nowhere", "the include folder `nowhere` does not exist"),
-        ("vendor --extern-package money=my_money", "`my_money` is not the absolute path"),
+        ("vendor -I nowhere", "include path `nowhere` does not exist"),
+        ("vendor --extern-package money=my_money", "`my_money` is not an absolute path"),
         ("vendor --extern-package mone=::prost_types", "`--extern-package mone` has no effect"),
-        ("vendor --dependency prost=0.13", "cannot be added to `Cargo.toml`: duplicate key"),
+        ("vendor --dependency prost=0.13", "to `Cargo.toml`: duplicate key"),
         ("vendor crds", "generate protos and CustomResourceDefinitions separately"),
-        ("openapi.yaml openapi.yaml", "name only the root document"),
-        ("empty", "a folder without protos or CustomResourceDefinitions"),
+        ("openapi.yaml openapi.yaml", "pass only the root document"),
+        ("empty", "no protos or CustomResourceDefinitions found"),
         ("missing.proto", "`missing.proto` does not exist"),
     ] {
         project.run(&format!("generate {arguments} -o api"), 2, message);
     }
     project.run("publish vendor --version 1.0.0", 2, "`--version` has no effect on protos");
-    project.run("conform http://127.0.0.1:1 vendor", 2, "no method that is served as REST");
-    project.run("new service --from crds", 2, "describe no service");
-    project.run("new service --from vendor", 2, "no service to implement");
+    project.run(
+        "conform http://127.0.0.1:1 vendor",
+        2,
+        "none of the methods in these protos is served over REST",
+    );
+    project.run("new service --from crds", 2, "don't describe a service");
+    project.run("new service --from vendor", 2, "don't define a service to implement");
     assert!(!project.0.join("api").exists() && !project.0.join("service").exists());
 }
 
@@ -198,7 +202,7 @@ fn a_published_version_needs_nothing_outside_its_folder() {
     project.run(
         &format!("publish {BOTH}"),
         1,
-        "in the first line of `protos/shop/v1/orders.counterpart.toml`",
+        "as the first line of `protos/shop/v1/orders.counterpart.toml`",
     );
     project.write("protos/shop/v1/orders.counterpart.toml", "version = \"1.0.0\"\n");
     project.run(

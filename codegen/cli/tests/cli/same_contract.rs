@@ -261,7 +261,7 @@ fn a_workspace_that_cannot_be_searched_gets_a_warning() {
     let root = project("");
     write(&root, &[("Cargo.toml", "<<<<<<< HEAD")]);
     assert_eq!(number_after(&run(&root, "check openapi.yaml", 0), "at most "), 50);
-    assert!(run(&root, "check copy.yaml", 0).contains("crate cannot be looked for"));
+    assert!(run(&root, "check copy.yaml", 0).contains("failed to search for the document's crate"));
 }
 
 #[test]
@@ -327,12 +327,12 @@ fn one_line_says_whether_the_overlays_of_the_project_apply() {
     assert_eq!(note("check") + &note("diff main:") + &note("check copy.yaml"), "");
     assert_eq!(
         note("check openapi.yaml"),
-        "note: `openapi.yaml` is read with the overlays of `api/counterpart.toml` (`fix.yaml`)"
+        "note: reading `openapi.yaml` with the overlays from `api/counterpart.toml` (`fix.yaml`)"
     );
     for (line, expected) in [
-        ("diff main: openapi.yaml", "`main:openapi.yaml` is read with the"),
-        ("diff copy.yaml", "`copy.yaml` is read with the"),
-        ("diff copy.yaml openapi.yaml", "since the other version is not the document of a crate"),
+        ("diff main: openapi.yaml", "reading `main:openapi.yaml` with the"),
+        ("diff copy.yaml", "reading `copy.yaml` with the"),
+        ("diff copy.yaml openapi.yaml", "since the other version doesn't belong to a crate"),
         ("check --overlay typed.yaml", "since `--overlay` replaces them"),
         ("check api/openapi.json", "since it was generated"),
     ] {
@@ -340,7 +340,7 @@ fn one_line_says_whether_the_overlays_of_the_project_apply() {
     }
 
     edit(&root, "api/counterpart.toml", "\"v4\"", "\"v3\"");
-    assert!(note("check openapi.yaml").contains("since that crate has an earlier interface"));
+    assert!(note("check openapi.yaml").contains("since that crate uses an earlier interface"));
     assert_eq!(limit_of_mock(&root, "openapi.yaml"), Some(100));
     assert!(run(&root.join("api"), "diff main:../openapi.yaml", 0).contains("no changes"));
 }
@@ -352,7 +352,7 @@ fn of_two_crates_the_first_reads_their_document_unless_a_server_is_judged() {
 
     let checked = run(&root, "check openapi.yaml", 0);
     assert_eq!(number_after(&checked, "at most "), 5);
-    assert!(checked.contains("without the overlays of `api/counterpart.toml`"), "{checked}");
+    assert!(checked.contains("without the overlays from `api/counterpart.toml`"), "{checked}");
     assert_eq!(limit_of_mock(&root, ""), Some(5));
     assert_eq!(limit_of_mock(&root.join("api"), "../openapi.yaml"), Some(50));
 
@@ -397,7 +397,7 @@ fn a_named_proto_gets_the_imports_of_its_crate() {
     run(&root, "diff main: protos/shop.proto", 1);
 
     git(&root, "mv vendor moved");
-    assert!(run(&root, "diff main: -I moved", 0).contains("`main` has no folder `moved`"));
+    assert!(run(&root, "diff main: -I moved", 0).contains("`main` has no `moved` directory"));
     run(&root, "diff main: -I moved --old-include vendor", 1);
 }
 

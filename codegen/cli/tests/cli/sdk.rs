@@ -135,7 +135,9 @@ fn the_runtime_of_a_publishable_crate_has_a_version_in_every_language() {
             let folder = project("sdk-runtime", &options);
             let printed = run(&folder, "generate -o pets", 0);
             assert!(
-                printed.contains(&format!("must have `{runtime}`; the package shows its `{key}`")),
+                printed.contains(&format!(
+                    "`{runtime}` must be in the registry; its `{key}` will be visible"
+                )),
                 "{printed}"
             );
             assert!(!printed.contains("crates.io"), "{printed}");
@@ -159,7 +161,7 @@ fn notes_name_what_crates_io_would_refuse() {
         notes(&printed).into_iter().filter_map(|note| note.split(':').next()).collect();
     let expected = [
         "crates.io allows at most 5 `keywords` in `[package]`",
-        "crates.io refuses the keyword \"pet shop\"",
+        "crates.io rejects the keyword \"pet shop\"",
         "to publish this crate, give `geo` a `version` in `[dependencies]`",
     ];
     assert_eq!(starts, expected);
@@ -168,21 +170,25 @@ fn notes_name_what_crates_io_would_refuse() {
 #[test]
 fn wrong_options_are_refused() {
     let cases = [
-        ("pets.proto --sdk", "", "`--sdk` is only for OpenAPI documents"),
-        ("crds.yaml", "sdk = true", "`--sdk` is only for OpenAPI documents"),
-        ("openapi.yaml --sdk --only server", "", "`--sdk` generates a client and no server"),
-        ("openapi.yaml --sdk --interface v1", "", "`--sdk` needs the interface `v3`"),
-        ("openapi.yaml --sdk", "interface = 'v2'", "`--sdk` needs the interface `v3`"),
-        ("openapi.yaml --sdk --client progenitor", "", "not that of progenitor"),
+        ("pets.proto --sdk", "", "`--sdk` only supports OpenAPI documents"),
+        ("crds.yaml", "sdk = true", "`--sdk` only supports OpenAPI documents"),
+        (
+            "openapi.yaml --sdk --only server",
+            "",
+            "`--sdk` always generates a client without a server",
+        ),
+        ("openapi.yaml --sdk --interface v1", "", "`--sdk` requires interface `v3`"),
+        ("openapi.yaml --sdk", "interface = 'v2'", "`--sdk` requires interface `v3`"),
+        ("openapi.yaml --sdk --client progenitor", "", "not a progenitor-style client"),
         (
             "openapi.yaml",
             "package.licence = 'MIT'",
-            "`licence` cannot be set in `[package]`, which takes `authors`,",
+            "`licence` cannot be set in `[package]`, which supports `authors`,",
         ),
         (
             "openapi.yaml",
             "[package]\nsdk = true",
-            "if it is an option, move it above the first table",
+            "if you meant it as an option, move it above the first table",
         ),
         (
             "openapi.yaml",

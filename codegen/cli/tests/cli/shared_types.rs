@@ -114,20 +114,20 @@ fn what_cannot_be_shared_is_refused() {
         (
             PRICE,
             format!("client = 'progenitor'\n{SHARING}"),
-            "`extern-schemas` has no effect on clients",
+            "`extern-schemas` has no effect on progenitor-style clients",
         ),
-        (PRICE, SHARING.replace("'::common'", "'common'"), "is not the absolute path of a crate"),
+        (PRICE, SHARING.replace("'::common'", "'common'"), "is not an absolute crate path"),
         (PRICE, SHARING.replace("'::common'", "'::common::types'"), "write `::common`"),
         (
             PRICE,
             SHARING.replace("'::common'", "'::other'"),
-            "`other` in `extern-schemas` is no dependency",
+            "`other` crate in `extern-schemas` is not a dependency",
         ),
         (PRICE, SHARING.replace("common.yaml", "missing.yaml"), "does not exist"),
         (
             PRICE,
             "only = 'types'\ntolerant = true".to_owned(),
-            "`--tolerant` has no effect on a crate that has only types",
+            "`--tolerant` has no effect on a types-only crate",
         ),
     ];
     for (schemas, options, expected) in cases {
@@ -200,7 +200,7 @@ fn a_file_of_schemas_has_the_version_that_it_names_or_that_its_keywords_show() {
     for (version, interface) in [("3.0.3", "v2"), ("3.1.0", "v4")] {
         let printed = run(&project_with_jar(version, JAR, interface), "generate", 2);
         assert!(printed.contains("because the property `lid` differs"), "{printed}");
-        assert!(printed.contains(&format!("write `openapi: {version}` at the top")), "{printed}");
+        assert!(printed.contains(&format!("add `openapi: {version}` at the top")), "{printed}");
     }
 }
 
@@ -228,7 +228,7 @@ fn a_contract_in_swagger_advises_its_own_version() {
     write_if_changed(&root.join("openapi.yaml"), contract);
     write_if_changed(&root.join("common.yaml"), common);
     let printed = run(&api, "generate", 2);
-    assert!(printed.contains("write `swagger: '2.0'` at the top"), "{printed}");
+    assert!(printed.contains("add `swagger: '2.0'` at the top"), "{printed}");
 
     write_if_changed(&root.join("common.yaml"), &format!("swagger: '2.0'\n{common}"));
     run(&api, "generate", 0);

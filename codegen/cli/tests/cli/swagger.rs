@@ -147,7 +147,7 @@ fn the_last_line_names_a_broken_reference_that_no_operation_uses() {
         let printed = text(&output);
         assert_eq!(output.status.code(), Some(1), "{printed}");
         let last = printed.lines().last().unwrap();
-        assert!(last.starts_with("error: 1 reference cannot be followed (CP1001)"), "{printed}");
+        assert!(last.starts_with("error: failed to resolve 1 reference (CP1001)"), "{printed}");
     }
 }
 

@@ -123,7 +123,7 @@ fn a_version_is_only_named_silently_by_a_command_from_the_registry() {
 #[test]
 #[cfg(unix)]
 fn an_earlier_revision_of_the_runtime_is_reported() {
-    const WARNING: &str = "is not that of the generator, but the revision `aaaa`";
+    const WARNING: &str = "uses a different runtime than the generator: revision `aaaa`";
     let command = Installed::new("revision");
     let root = package("warnings-revision");
     command.record(&format!("git+{URL}#aaaa"));
@@ -151,12 +151,12 @@ fn an_earlier_revision_of_the_runtime_is_reported() {
     let pinned = format!("{}runtime = '{URL}#aaaa'\n", read(&root, "api/counterpart.toml"));
     write_if_changed(&root.join("api/counterpart.toml"), &pinned);
     let printed = command.run(&root, "generate --output api");
-    assert!(printed.contains(&format!("write `runtime = \"{URL}#bbbb\"`")), "{printed}");
+    assert!(printed.contains(&format!("set `runtime = \"{URL}#bbbb\"`")), "{printed}");
 
     // A command that does not know its source must not recommend crates.io.
     fs::remove_file(command.home.join(".crates.toml")).unwrap();
     let printed = command.run(&root, "generate --output api");
-    assert!(printed.contains("write `runtime = \"URL#COMMIT\"`"), "{printed}");
+    assert!(printed.contains("set `runtime = \"URL#COMMIT\"`"), "{printed}");
 }
 
 #[test]
@@ -185,7 +185,7 @@ fn a_changed_pin_is_reported_with_the_way_back() {
     let from_library = generate_workspace(&root).unwrap().diagnostics();
     for printed in [from_library, command.run(&root, "generate")] {
         assert!(printed.contains(&format!("from `{URL}#bbbb` to `{URL}#cccc`")), "{printed}");
-        assert!(printed.contains(&format!("write `runtime = \"{URL}#bbbb\"`")), "{printed}");
+        assert!(printed.contains(&format!("set `runtime = \"{URL}#bbbb\"`")), "{printed}");
     }
 }
 
@@ -326,19 +326,19 @@ fn a_version_is_only_suggested_once_cargo_has_found_it() {
 fn a_documented_response_that_the_server_cannot_send_has_a_reason() {
     let root = package("warnings-unusable");
     for (schema, reason) in [
-        ("{ type: integer }", "the server cannot write the body of the response for 400"),
+        ("{ type: integer }", "the server cannot construct the body of the 400 response"),
         (
             "{ anyOf: [{ required: [a], properties: { a: { type: integer } }, type: object }, \
              { required: [b], properties: { b: { type: integer } }, type: object }] }",
-            "one variant if it is a union",
+            "one variant, if it's a union",
         ),
         (
             "{ required: [shelf], properties: { shelf: { type: integer } } }",
-            "the server has no value for property `shelf` of the response for 400",
+            "the server cannot fill in property `shelf` of the 400 response",
         ),
         (
             "{ required: [code], properties: { code: { const: out_of_stock } } }",
-            "only specific codes; add `invalid_request`",
+            "no general-purpose code; add `invalid_request`",
         ),
     ] {
         let document = format!(
@@ -387,5 +387,5 @@ paths:
     assert!(check("", 0).contains(suggested));
     assert!(!check(suggested, 0).contains("discriminator"));
     let printed = check(&suggested.replace("errorCode", "errorcode"), 1);
-    assert!(printed.contains("no error response has codes in `errorcode`"), "{printed}");
+    assert!(printed.contains("no error response defines codes in `errorcode`"), "{printed}");
 }

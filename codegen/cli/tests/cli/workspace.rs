@@ -135,7 +135,7 @@ fn wrong_usage_is_explained() {
     let root = folder("workspace-empty");
     write_if_changed(&root.join("Cargo.toml"), "[workspace]\n");
     assert!(run(&root, "generate --workspace", 2).contains("has no `counterpart.toml`"));
-    assert!(run(&root, "generate", 2).contains("`--workspace` generates all crates"));
+    assert!(run(&root, "generate", 2).contains("`--workspace` to generate every crate"));
     for arguments in ["openapi.yaml", "--output api", "--only client", "--tolerant"] {
         assert!(
             run(&root, &format!("generate --workspace {arguments}"), 2)
@@ -153,5 +153,5 @@ fn a_name_in_another_case_is_reported() {
     write_if_changed(&root.join("Cargo.toml"), "[workspace]\n");
     write_if_changed(&root.join("api/Counterpart.toml"), "document = '../openapi.yaml'\n");
     let printed = run(&root, "generate --workspace --check", 2);
-    assert!(printed.contains("api/Counterpart.toml` is not read under this name"), "{printed}");
+    assert!(printed.contains("api/Counterpart.toml` is ignored because of its name"), "{printed}");
 }

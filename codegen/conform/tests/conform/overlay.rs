@@ -129,7 +129,7 @@ impl Project {
             .record(&overlay)
             .check_server(&client, &document, &mut report)
             .unwrap();
-        let signs = ["response with status", "is not declared", "selects nothing"];
+        let signs = ["response with status", "is not declared", "doesn't match anything"];
         let complaints = complaints(&report);
         let differences =
             complaints.lines().filter(|line| signs.iter().any(|sign| line.contains(sign)));

@@ -257,7 +257,7 @@ fn an_operation_that_cannot_be_read_is_named_and_counted() {
     assert_eq!(skipped, ["TRACE /ping", "GET /tasks", "POST /tasks", "/notes", "QUERY /search"]);
     assert_eq!(report.count(Outcome::Warn), 0, "{}", complaints(&report));
 
-    let expected = "skip GET /tasks: not called, because it cannot be read: target \
+    let expected = "skip GET /tasks: not called, because it cannot be read: reference target \
                     `#/components/parameters/total` does not exist";
     assert!(complaints(&report).contains(expected), "{}", complaints(&report));
     let totals = &json_of(&report)["coverage"]["totals"];

@@ -40,9 +40,9 @@ fn targets() {
         ("$.*[?(@.n && !(@.n < 2.0))]", r#"{"a/b":[{"n":1,"x-y":"q"},{"m":{"n":3}}],"200":"ok"}"#),
         ("$.*[?@.n != 1]", r#"{"a/b":[{"n":1,"x-y":"q"}],"200":"ok"}"#),
         ("$[200, 'a/b']", "{}"),
-        ("$", "the whole document cannot be removed"),
+        ("$", "cannot remove the entire document"),
         ("paths", "invalid JSONPath: expected `$` before `paths`"),
-        ("$.a[", "invalid JSONPath: expected a name in quotes, an index, `*` or `?` at the end"),
+        ("$.a[", "invalid JSONPath: expected a quoted name, an index, `*` or `?` at the end"),
         ("$.a[0:2]", "invalid JSONPath: slices are not supported; list the indices"),
         ("$[?length(@) > 1]", "invalid JSONPath: functions such as `length` are not supported"),
     ] {
@@ -71,8 +71,8 @@ fn actions() {
             r#"{"d":"x","g":{"b":1,"c":[1]}}"#,
         ),
         ("{ target: $.a, update: 1 }", "an object can only be updated with an object"),
-        ("{ target: $.a, copy: $.* }", "`copy` must select one value, not 2"),
-        ("{ target: $.a }", "an action needs one of `update`, `copy` and `remove: true`"),
+        ("{ target: $.a, copy: $.* }", "`copy` must select exactly one value, found 2"),
+        ("{ target: $.a }", "an action requires one of `update`, `copy` or `remove: true`"),
     ] {
         assert_eq!(overlaid(document, actions), result);
     }

@@ -95,7 +95,7 @@ fn ignored_parts_are_listed() {
         mock(&format!("paths:\n  /a: {{ gett: {{ {DONE} }} }}\n  /b: {{ $ref: '#/nothing' }}"))
             .to_string();
     let expected = "Pets 1.0.0: 0 of 0 operations are mocked
-warning: target `#/nothing` does not exist (openapi.yaml:5)
+warning: reference target `#/nothing` does not exist (openapi.yaml:5)
 warning: `gett` is not a property of a path item (openapi.yaml:4)";
     assert_eq!(typo, expected);
     let many = mock("paths: { /a: { a: 1, b: 1, c: 1, d: 1, e: 1, f: 1, g: 1 } }").to_string();

@@ -79,7 +79,7 @@ paths:
     get: { operationId: getFile, responses: { '204': { description: Here. } } }
 ";
     let text = lowered(&document(fragment)).text();
-    assert!(text.contains("help: for a pattern, select the interface `v4`"), "{text}");
+    assert!(text.contains("help: if this is a pattern, use the `v4` interface"), "{text}");
 }
 
 #[test]

@@ -108,7 +108,7 @@ fn rules_in_cel_are_enforced_or_an_error_names_the_feature() {
 
     let is_enforced = loaded.map(|loaded| loaded.contract.rules.use_cel());
     assert_eq!(is_enforced, cfg!(feature = "cel").then_some(true));
-    let names_feature = diagnostics.iter().any(|one| one.message.contains("the feature `cel`"));
+    let names_feature = diagnostics.iter().any(|one| one.message.contains("the `cel` feature"));
     assert_eq!(names_feature, !cfg!(feature = "cel"));
 }
 

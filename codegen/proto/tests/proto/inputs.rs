@@ -323,7 +323,7 @@ fn an_import_that_can_mean_two_files_is_refused() {
     for line in ["a/a.proto b/b.proto", "a/a.proto b/types.proto -Ia -Ib"] {
         let Outcome { loaded, diagnostics, .. } = tree.load(line);
         assert!(
-            loaded.is_none() && diagnostics.contains("which is the name of both"),
+            loaded.is_none() && diagnostics.contains("which could refer to either"),
             "{line}: {diagnostics}"
         );
     }
@@ -340,7 +340,11 @@ fn depths_that_would_overflow_the_stack_are_errors() {
         "depths",
         &chain.iter().map(String::as_str).chain(["f1002.proto: a"]).collect::<Vec<_>>(),
     );
-    assert!(tree.load("f1.proto").diagnostics.contains("more than 1000 imports follow each other"));
+    assert!(
+        tree.load("f1.proto")
+            .diagnostics
+            .contains("chain of imports is more than 1000 levels deep")
+    );
     std::thread::scope(|scope| {
         let like_main = std::thread::Builder::new().stack_size(8 << 20);
         like_main.spawn_scoped(scope, || assert!(tree.load("f2.proto").loaded.is_some())).unwrap();
@@ -355,7 +359,7 @@ fn depths_that_would_overflow_the_stack_are_errors() {
     };
     let nested = |depth: usize| format!("(x) = {}{{}}{}", "{ a: ".repeat(depth), "}".repeat(depth));
     for option in [nested(20_000), format!("(x){} = {{}}", ".a".repeat(20_000))] {
-        assert!(load(&option).diagnostics.contains("has more than 200 levels"));
+        assert!(load(&option).diagnostics.contains("is nested more than 200 levels"));
     }
     assert!(load(&format!("{} /* {} */", nested(20), "{.".repeat(300))).loaded.is_some());
 }

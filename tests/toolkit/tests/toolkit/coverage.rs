@@ -78,9 +78,10 @@ async fn errors_count_for_their_own_contract_and_for_real_handlers() {
 
     assert_eq!(
         report(coverage("market").handlers(REAL)).to_string(),
-        "missing: market Buy 500\nmissing: market Look 404\n\
+        "missing: market Buy 500\n\
+         missing: market Look 404\n\
          ignored as outside `--handlers`: market toolkit::coverage::EmptyShelf\n\
-         market: 2 of 4 declared errors provoked\n"
+         market: 2 of 4 declared errors triggered\n"
     );
 
     let all = report(coverage("market").handlers("toolkit").exempt("market * 500"));
@@ -96,6 +97,6 @@ async fn errors_count_for_their_own_contract_and_for_real_handlers() {
     assert_eq!(other.lines(State::Missing).len(), 4);
     assert_eq!(
         other.notes,
-        ["a server of the contract `market` has run; to check it, pass it as `market=DOCUMENT`"]
+        ["the tests ran a server for the `market` contract; to check it, pass `market=DOCUMENT`"]
     );
 }

@@ -130,7 +130,7 @@ fn projects_compile_before_and_after_a_change() {
 
     let mut coverage = counterpart(&mapped);
     coverage.args(["coverage", "mapped-api=openapi.yaml", "--records"]).arg(records);
-    assert!(run(&mut coverage).contains("mapped-api: 1 of 1 declared errors provoked"));
+    assert!(run(&mut coverage).contains("mapped-api: 1 of 1 declared errors triggered"));
 }
 
 /// Only `cargo xtask soak` runs it, because it takes minutes.

@@ -148,8 +148,8 @@ webhooks:
         product.diagnostics.iter().map(|found| found.message.as_str()).collect();
     let expected = [
         "undefined security scheme `missing`",
-        "`x-counterpart` has no effect: webhooks and callbacks have no policies",
-        "path parameter `id` has no effect: the sender is given the whole URL",
+        "`x-counterpart` has no effect: webhooks and callbacks don't support policies",
+        "path parameter `id` has no effect: the sender takes a complete URL",
         "callback `again` is not generated",
     ];
     assert_eq!(messages, expected);

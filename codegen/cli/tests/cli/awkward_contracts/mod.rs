@@ -193,7 +193,7 @@ fn handlers_are_found_under_any_file_name() {
     let printed = run(&root, "generate --handlers", 0);
 
     assert!(
-        printed.ends_with("added the handler `op2` to `src/handlers/usuários.rs`\n"),
+        printed.ends_with("added a handler for `op2` to `src/handlers/usuários.rs`\n"),
         "{printed}"
     );
 }

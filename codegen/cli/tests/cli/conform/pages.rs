@@ -51,8 +51,8 @@ fn the_options_of_a_crate_name_the_document_and_the_rules() {
     for (rules, path, code, expected) in [
         (format!("{rule}\nfirst = 0"), "api", 0, "9 items with the page sizes 3 and 100"),
         (format!("{rule}\nfirst = 1"), "api/counterpart.toml", 1, "set `first = 0` in the rule"),
-        (format!("{rule}\ntag = 'cats'"), "api", 2, "rule 1 of `[[pages]]`: no operation has"),
-        (String::new(), "api", 2, "it has no `[[pages]]`"),
+        (format!("{rule}\ntag = 'cats'"), "api", 2, "`[[pages]]` rule 1: no operation has"),
+        (String::new(), "api", 2, "no `[[pages]]` rules found"),
         (String::new(), "other.toml", 2, "other.toml: "),
     ] {
         let options = format!("document = '../openapi.yaml'\noverlay = 'pages.yaml'\n{rules}");

@@ -74,7 +74,7 @@ fn versions_that_cannot_be_compared_exit_with_two() {
         ("a.proto ok.yaml", "protos cannot be compared with OpenAPI documents"),
         ("ok.yaml ok.yaml -I .", "`-I` has no effect"),
         ("ok.yaml ok.yaml --accept missing.txt", "`missing.txt` cannot be read"),
-        ("ok.yaml", "name a document"),
+        ("ok.yaml", "specify a document"),
         ("localhost:8080/openapi.json ok.yaml", "`http://localhost:8080/openapi.json`"),
     ];
     for (arguments, expected) in cases {
@@ -279,7 +279,7 @@ fn check_and_publish_judge_the_changes_and_the_version() {
     let published = run(&folder, "publish openapi.yaml", 0);
     assert!(
         published.contains("CP3006")
-            && published.contains("need a major step, and the version is 1.0.1"),
+            && published.contains("require a major version bump, but the version is 1.0.1"),
         "{published}"
     );
 }

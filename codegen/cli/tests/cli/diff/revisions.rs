@@ -103,7 +103,7 @@ fn protos_in_a_submodule_come_from_the_recorded_commit() {
     assert!(
         check(2)
             .iter()
-            .all(|printed| printed.contains("the submodule `vendor/common` is not checked out"))
+            .all(|printed| printed.contains("submodule `vendor/common` is not checked out"))
     );
     // The contract does not need the submodule.
     run(&folder, "diff main: vendor/own.proto", 0);
@@ -209,13 +209,13 @@ fn a_revision_that_cannot_be_read_is_explained() {
         let printed = run(&folder.join(place), &format!("diff {arguments}"), 2);
         assert!(printed.contains(expected), "{arguments}: {printed}");
     };
-    fails("", "mian: openapi.yaml", "has no revision `mian`; check its name");
-    fails("", "main openapi.yaml", "for the git revision, write `main:`");
-    fails("", "main: new.yaml", "`new.yaml` does not exist in the revision `main`; if it is new");
-    fails("sub", "main: openapi.yaml", "`sub/openapi.yaml` does not exist in the revision");
+    fails("", "mian: openapi.yaml", "revision `mian` not found; check its name");
+    fails("", "main openapi.yaml", "if you meant the git revision, use `main:`");
+    fails("", "main: new.yaml", "`new.yaml` does not exist in revision `main`; if it's new");
+    fails("sub", "main: openapi.yaml", "`sub/openapi.yaml` does not exist in revision");
     fails("", "main:../openapi.yaml openapi.yaml", "is outside the git repository");
     fails("", "main:bad.yaml openapi.yaml", "main:bad.yaml:1:");
-    fails("", "-- --all:openapi.yaml openapi.yaml", "has no revision `--all`");
+    fails("", "-- --all:openapi.yaml openapi.yaml", "revision `--all` not found");
     run(&folder, "diff a:b.yaml openapi.yaml", 0);
 
     git(&folder, "branch release");

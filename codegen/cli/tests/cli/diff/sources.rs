@@ -38,7 +38,7 @@ fn a_document_can_come_from_a_pipe() {
 fn a_project_supplies_the_path_for_a_revision() {
     let manifest = "[package]\nname = 'shop'\n";
     let folder = repository(&[("Cargo.toml", manifest), ("openapi.yaml", &pets("1.0.0", 9))]);
-    assert!(run(&folder, "diff main:", 2).contains("name a document"));
+    assert!(run(&folder, "diff main:", 2).contains("specify a document"));
     run(&folder, "init openapi.yaml", 0);
 
     write(&folder, &[("openapi.yaml", &pets("2.0.0", 3))]);
@@ -49,7 +49,7 @@ fn a_project_supplies_the_path_for_a_revision() {
     run(&folder, "check main:", 0);
     run(&folder, "init billing.yaml --only client", 0);
     let printed = run(&folder, "mock --listen 0", 2);
-    assert!(printed.contains("name one of `billing.yaml`, `openapi.yaml`"), "{printed}");
+    assert!(printed.contains("specify one of `billing.yaml`, `openapi.yaml`"), "{printed}");
 }
 
 #[test]
@@ -84,5 +84,5 @@ fn a_folder_below_an_include_wins_over_a_branch() {
     let proto = "syntax = 'proto3';\npackage main;\nmessage Item { string name = 1; }\n";
     let folder = repository(&[("protos/main/item.proto", proto)]);
     run(&folder, "check main -I protos", 0);
-    assert!(run(&folder, "check main", 2).contains("`main` is no file"));
+    assert!(run(&folder, "check main", 2).contains("`main` is not a file"));
 }

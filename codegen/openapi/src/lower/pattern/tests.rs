@@ -63,10 +63,10 @@ fn unsupported_patterns_are_reported() {
         ("*", Failure::syntax(0, "nothing to repeat")),
         ("a**", Failure::syntax(2, "nothing to repeat")),
         ("[z-a]", Failure::syntax(1, "range out of order")),
-        ("a{3,2}", Failure::syntax(1, "repetition out of order")),
-        (r"a\", Failure::syntax(1, "backslash at the end")),
+        ("a{3,2}", Failure::syntax(1, "repetition bounds out of order")),
+        (r"a\", Failure::syntax(1, "trailing backslash")),
         (r"\Z", Failure::syntax(0, "unknown escape sequence `\\Z`")),
-        (r"(?>a)", Failure::syntax(0, "unknown kind of group")),
+        (r"(?>a)", Failure::syntax(0, "unknown group type")),
         ("((a{1000}){1000}){1000}", Failure::TooLarge),
         ("a{99999999999999999999}", Failure::TooLarge),
     ] {

@@ -30,8 +30,8 @@ fn each_mistake_is_reported_once_with_its_remedy() {
         ("[services.\"shop.v1.Shop\"]\nerrors = [“NotFound”]", "typographic quotes"),
         ("[errors]\nGone = \"NOT_FOUND\"", "expected a table such as"),
         ("[errors]\nGone = { status = \"NotFound\" }", "did you mean `NOT_FOUND`?"),
-        ("[errors]\nGone = { status = \"OK\" }", "the codes are CANCELLED"),
-        ("[errors]\nnot_there = { status = \"NOT_FOUND\" }", "begin with a capital"),
+        ("[errors]\nGone = { status = \"OK\" }", "valid codes are CANCELLED"),
+        ("[errors]\nnot_there = { status = \"NOT_FOUND\" }", "starting with an uppercase letter"),
         ("[errors]\nGone = { status = \"NOT_FOUND\", domain = \"a\" }", "add `reason`"),
         (
             "[errors]\nGone = { status = \"NOT_FOUND\", detail = \"Item\" }",

@@ -233,7 +233,10 @@ fn valid_protos_compile_whatever_their_names_are() {
 fn names_that_prost_cannot_generate_are_reported() {
     let cases = [
         ("message _1 { message A {} }", "`a._1.*` and `a._1` are both named `a::_1`"),
-        ("message B { message A {} }", "the package `a.b` needs the module `a::b`"),
+        (
+            "message B { message A {} }",
+            "package `a.b` needs a module named `a::b`, but that name is taken",
+        ),
         (
             "enum E { X = 0; } message M { E kind = 1; optional bool set_kind = 2; }",
             "are both named `set_kind`",

@@ -230,10 +230,10 @@ fn a_fault_is_reported_at_its_expression() {
         format!("{} {}: {} at `{text}`", one.severity, one.code, one.message)
     });
     assert_snapshot!(lines.collect::<Vec<_>>().join("\n"), @r"
-    error CP5065: a rule of `buf.validate.above` cannot be compiled: `buf.validate.Int32Rules` has no field `above` at `this > rules.above`
-    error CP5065: a rule of `shop.A` cannot be compiled: `shop.A` has no field `z` at `this.b > 0 && `
-    error CP5065: a rule of `shop.A.a` cannot be compiled: `>` does not apply to (string, int) at `this > 1`
-    unsupported CP5065: rules in CEL with literals of messages are not enforced at `this != shop.A{}`
+    error CP5065: failed to compile a rule on `buf.validate.above`: `buf.validate.Int32Rules` has no field `above` at `this > rules.above`
+    error CP5065: failed to compile a rule on `shop.A`: `shop.A` has no field `z` at `this.b > 0 && `
+    error CP5065: failed to compile a rule on `shop.A.a`: `>` cannot be called with (string, int) at `this > 1`
+    unsupported CP5065: CEL rules with message literals are not enforced at `this != shop.A{}`
     ");
 }
 

@@ -36,15 +36,15 @@ fn wrong_rules_are_errors() {
     assert_snapshot!(diagnostics(declarations), @r"
     error CP5062: the `oneof` rule of `shop.A` lists the unknown field `z` (this rule)
     error CP5062: the `oneof` rule of `shop.A` lists `a` twice (this rule)
-    error CP5062: the `oneof` rule of `shop.A` lists no field (this rule)
-    error CP5060: `int32` rules do not apply to `int64`, in the field `shop.A.a` (this field)
-    error CP5060: `string` rules do not apply to `repeated string`, in the field `shop.A.b` (this field)
-    error CP5060: `string` rules do not apply to `int32`, in the field `shop.A.c` (this field)
-    error CP5060: `duration` rules do not apply to `shop.A`, in the field `shop.A.c` (this field)
-    error CP5060: `unique` does not apply to messages, in the field `shop.A.d` (this field)
-    error CP5061: the pattern of `shop.A.e` is invalid: look-ahead and look-behind are not supported (this field)
-    error CP5061: the pattern of `shop.A.f` is invalid: invalid character class range, the start must be <= the end (this field)
-    error CP5061: the pattern of `shop.A.g` is invalid: Unicode property not found (this field)
+    error CP5062: the `oneof` rule of `shop.A` lists no fields (this rule)
+    error CP5060: `int32` rules do not apply to `int64` (field `shop.A.a`) (this field)
+    error CP5060: `string` rules do not apply to `repeated string` (field `shop.A.b`) (this field)
+    error CP5060: `string` rules do not apply to `int32` (field `shop.A.c`) (this field)
+    error CP5060: `duration` rules do not apply to `shop.A` (field `shop.A.c`) (this field)
+    error CP5060: `unique` does not apply to messages (field `shop.A.d`) (this field)
+    error CP5061: invalid pattern on `shop.A.e`: look-ahead and look-behind are not supported (this field)
+    error CP5061: invalid pattern on `shop.A.f`: invalid character class range, the start must be <= the end (this field)
+    error CP5061: invalid pattern on `shop.A.g`: Unicode property not found (this field)
     ");
 }
 
@@ -77,12 +77,12 @@ fn rules_that_are_not_enforced_are_reported_once_for_each_kind() {
     let (contract, lines) = load(documents(declarations, &validate));
     assert_eq!(with_rules(&contract.unwrap()), [""; 0]);
     assert_snapshot!(lines.join("\n"), @r"
-    unsupported CP5063: rules in CEL are not enforced before the interface `v4` (the first of 3 uses)
-    unsupported CP5063: rules of protoc-gen-validate are not enforced (the first of 2 uses)
-    unsupported CP5064: `REQUIRED` is not enforced on numbers, booleans and enums whose zero is a value (here)
-    unsupported CP5064: `REQUIRED` is not enforced on fields of a `oneof` that also has other fields (here)
-    unsupported CP5064: `REQUIRED` is not enforced on fields whose comment limits them to the first message of a stream (here)
-    unsupported CP5063: predefined rules are not enforced before the interface `v4` (here)
+    unsupported CP5063: CEL rules are not enforced by interfaces earlier than `v4` (the first of 3 uses)
+    unsupported CP5063: protoc-gen-validate rules are not enforced (the first of 2 uses)
+    unsupported CP5064: `REQUIRED` is not enforced on numbers, booleans and enums for which zero is a valid value (used here)
+    unsupported CP5064: `REQUIRED` is not enforced on fields of a `oneof` that also has other fields (used here)
+    unsupported CP5064: `REQUIRED` is not enforced on fields whose comment limits them to the first message of a stream (used here)
+    unsupported CP5063: predefined rules are not enforced by interfaces earlier than `v4` (used here)
     ");
 }
 
@@ -97,9 +97,9 @@ fn rules_of_extern_messages_that_cannot_be_enforced_are_reported() {
     let (contract, lines) = load(shop());
     assert!(contract.unwrap().rules.messages.is_empty());
     assert_snapshot!(lines.join("\n"), @r"
-    unsupported CP5063: rules behind a field of an extern message are not enforced (here)
-    unsupported CP5063: rules in CEL are not enforced before the interface `v4` (here)
-    unsupported CP5063: the rules of an extern message with an invalid rule are not enforced (here)
+    unsupported CP5063: rules nested in an extern message's field are not enforced (used here)
+    unsupported CP5063: CEL rules are not enforced by interfaces earlier than `v4` (used here)
+    unsupported CP5063: an extern message has an invalid rule, so its rules are not enforced (used here)
     ");
 
     let (contract, lines) = load(shop().with_extern_package("validate", "::other"));
@@ -124,10 +124,10 @@ fn rules_of_later_versions_are_reported() {
     let (contract, lines) = load(documents(declarations, &validate));
     assert_eq!(with_rules(&contract.unwrap()), ["shop.A"]);
     assert_snapshot!(lines.join("\n"), @r"
-    unsupported CP5063: the unknown rule `string.iban` is not enforced (here)
-    unsupported CP5063: the unknown rule `string.max_len` is not enforced (here)
-    unsupported CP5063: the unknown rule `money` is not enforced (here)
-    unsupported CP5063: the unknown rule `ignore = IGNORE_SOMETIMES` is not enforced (here)
+    unsupported CP5063: the unknown rule `string.iban` is not enforced (used here)
+    unsupported CP5063: the unknown rule `string.max_len` is not enforced (used here)
+    unsupported CP5063: the unknown rule `money` is not enforced (used here)
+    unsupported CP5063: the unknown rule `ignore = IGNORE_SOMETIMES` is not enforced (used here)
     ");
 }
 

@@ -60,7 +60,7 @@ fn every_rule_of_public_apis_is_in_the_model() {
     }
     insta::assert_snapshot!(summary, @r"
     authzed: 113 rules
-      rules of protoc-gen-validate are not enforced (the first of 103 uses)
+      protoc-gen-validate rules are not enforced (the first of 103 uses)
     buf-registry: 300 rules
     ");
 }

@@ -50,19 +50,19 @@ pub(crate) fn check_options(build: &Build, language: Language) -> Result<(), Usa
     }
     let conflict = if language != Language::OpenApi {
         format!(
-            "is only for OpenAPI documents; remove it, and set `publish = true` in `[package]` to \
-             publish {language}"
+            "only supports OpenAPI documents; remove it, and set `publish = true` in `[package]` \
+             to publish {language}"
         )
     } else if build.layout == Layout::Modules {
-        "generates a whole crate, not modules; remove it, or choose the layout of a crate"
-            .to_owned()
+        "generates a whole crate, not modules; remove it, or use the crate layout".to_owned()
     } else if build.is_for_progenitor() {
-        "generates Counterpart's own client, not that of progenitor; remove `--client`".to_owned()
+        "generates Counterpart's native client, not a progenitor-style client; remove `--client`"
+            .to_owned()
     } else if build.sides != Sides::Client {
-        "generates a client and no server; remove `--only`".to_owned()
+        "always generates a client without a server; remove `--only`".to_owned()
     } else if !build.interface.has(Difference::OpenUnions) {
         // Without them, a new variant in the API would break each published version of the SDK.
-        "needs the interface `v3` or later; set `interface = \"v4\"`, or remove `--interface`"
+        "requires interface `v3` or later; set `interface = \"v4\"`, or remove `--interface`"
             .to_owned()
     } else {
         return Ok(());

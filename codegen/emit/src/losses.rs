@@ -66,14 +66,14 @@ struct Loss {
 
 const DROPPED: Loss = Loss {
     code: codes::lint::RESPONSE_TYPE_IN_REQUEST,
-    message: ["requests lose ", ", because they contain the type for responses"],
+    message: ["requests drop ", " because they use the response type"],
     label: "clients cannot send it, and handlers do not receive it",
-    help: "select the interface `v4`, in which requests contain the type for requests",
+    help: "use the `v4` interface, where requests use the request type",
 };
 
 const DEMANDED: Loss = Loss {
-    message: ["requests need ", " despite `readOnly`, because they contain the type for responses"],
-    label: "a valid request without it is refused",
+    message: ["requests require ", " despite `readOnly`, because they use the response type"],
+    label: "valid requests that omit it are rejected",
     ..DROPPED
 };
 
@@ -81,14 +81,17 @@ const NULL: Loss = Loss {
     code: codes::lint::NULL_NOT_SENT,
     message: ["the server cannot send `null` for ", ""],
     label: "`None` omits it",
-    help: "select the interface `v4`, which has `Option<Option<T>>` in a crate with a server",
+    help: "use the `v4` interface, which generates `Option<Option<T>>` in crates with a server",
 };
 
 const OBJECT: Loss = Loss {
     code: codes::lint::TOLERANCE_LIMIT,
-    message: ["the client needs objects in ", ", although Swagger 2.0 often means any value"],
-    label: "with another value, the whole response is lost",
-    help: "select the interface `v4`, which keeps any value; or remove `type` with an overlay",
+    message: [
+        "the client only accepts objects in ",
+        ", although Swagger 2.0 often means any value",
+    ],
+    label: "any other value makes the whole response fail to decode",
+    help: "use the `v4` interface, which accepts any value, or remove `type` with an overlay",
 };
 
 impl Loss {

@@ -137,7 +137,7 @@ pub fn check_version<C: Versioned>(
     let message = format!("the contract differs from its published version {version}");
     let diagnostic = Diagnostic::error(codes::evolution::VERSION_REUSED, message)
         .at(place, "this version is already published")
-        .help("raise the version");
+        .help("bump the version");
     (!changes.is_empty())
         .then(|| sentences(&changes).into_iter().fold(diagnostic, Diagnostic::note))
 }

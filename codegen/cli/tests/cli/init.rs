@@ -228,7 +228,7 @@ fn rules_for_pages_are_comments_that_work() {
         &format!("{head}\n# {}", rules.replace("\n# ", "\n")),
     );
     assert!(run(&root, "generate --check", 1).contains("stale "));
-    assert!(!run(&root, "check", 0).contains("paged"));
+    assert!(!run(&root, "check", 0).contains("paginated"));
 }
 
 #[test]

@@ -78,8 +78,8 @@ types without a valid value: `Kiln.a`, `Kiln.b`, `Kiln.c`, and 1 more
     let options = read(&root, "api/counterpart.toml") + "accept = ['CP1108', 'CP1131', 'CP1542']";
     fs::write(root.join("api/counterpart.toml"), options).unwrap();
     let printed = run(&root, "generate", 0);
-    assert!(!printed.contains("Move") && !printed.contains("remark"), "{printed}");
-    assert!(printed.contains("CP1542: schema"), "{printed}");
+    assert!(!printed.contains("Move") && !printed.contains("minor diagnostic"), "{printed}");
+    assert!(printed.contains("CP1542: the `multipart/form-data` schema"), "{printed}");
 }
 
 #[test]
@@ -284,7 +284,7 @@ fn one_round_of_copying_repairs_the_mistakes_of_frameworks() {
     fs::write(root.join("overlay.yaml"), overlay).unwrap();
     let printed = run(&root, &format!("{INIT} --overlay overlay.yaml"), 0);
     assert!(printed.contains("6 of 6 operations are supported\n"), "{printed}");
-    assert!(!printed.contains("CP") && !printed.contains("remark"), "{printed}");
+    assert!(!printed.contains("CP") && !printed.contains("minor diagnostic"), "{printed}");
 }
 
 #[test]

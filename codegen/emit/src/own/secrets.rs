@@ -62,8 +62,10 @@ pub fn secret_aliases(contract: &Contract, settings: &Settings) -> Diagnostics {
 
     let mut diagnostics = Diagnostics::default();
     for (_, Definition { name, origin, .. }) in aliases {
-        let message =
-            format!("`{}` is an alias with a type of yours, so it cannot hide a secret", name.rust);
+        let message = format!(
+            "`{}` is an alias that uses a custom type, so it cannot hide a secret",
+            name.rust
+        );
         let warning = Diagnostic::warning(codes::lint::SECRET_IN_ALIAS, message)
             .at(origin.span, "outside of a generated struct or enum, `Debug` can show this value")
             .help("keep the generated type, or accept this warning if your type hides the value");

@@ -188,7 +188,7 @@ fn earlier_interfaces_count_what_they_lack_and_name_the_present_one() {
     assert_eq!(earlier.summary(), Some("2 of 8 operations are supported"));
     for code in ["CP0051", "CP1510", "CP1516"] {
         let found = earlier.product().diagnostics.iter().find(|one| one.code.id == code).unwrap();
-        assert!(found.help.as_ref().unwrap().contains("`v4`"), "{code}");
+        assert!(found.help.as_ref().unwrap().contains("`v4` interface"), "{code}");
     }
 }
 

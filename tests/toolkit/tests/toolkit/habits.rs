@@ -39,7 +39,7 @@ fn advice(build: &Build) -> Vec<String> {
     let advising = product
         .diagnostics
         .iter()
-        .filter(|diagnostic| diagnostic.help.as_ref().is_some_and(|help| help.contains("`v4`")));
+        .filter(|diagnostic| diagnostic.help.as_ref().is_some_and(|help| help.contains("`v4` interface")));
     let mut lines: Vec<String> =
         advising.map(|diagnostic| format!("{} {}", diagnostic.code, diagnostic.message)).collect();
     lines.sort();

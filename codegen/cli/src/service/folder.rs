@@ -79,18 +79,18 @@ pub(crate) fn fitted(folder: &Path, mut files: Vec<File>) -> Vec<File> {
     files.retain(|file| !(KEPT.contains(&file.path.as_str()) && exists(&folder.join(&file.path))));
     if is_member_of_workspace(folder) {
         let manifests = files.iter_mut().filter(|file| file.path == "Cargo.toml");
-        manifests.for_each(|manifest| manifest.text = without_workspace(&manifest.text));
+        manifests.for_each(|manifest| manifest.text = without_root_tables(&manifest.text));
     }
     files
 }
 
-/// Removes the table `workspace`. The crate `api` becomes a member of the outer one, because the
-/// package depends on it.
-fn without_workspace(manifest: &str) -> String {
+/// Removes the tables that only belong in a workspace's root manifest. The generated crate joins
+/// the outer workspace, because the package depends on it.
+fn without_root_tables(manifest: &str) -> String {
     let mut is_inside = false;
     let kept = manifest.split_inclusive('\n').filter(|line| {
         if line.starts_with('[') {
-            is_inside = line.trim_end() == "[workspace]";
+            is_inside = line.trim_end() == "[workspace]" || line.starts_with("[profile.");
         }
         !is_inside
     });

@@ -11,12 +11,11 @@ pub(super) const MANIFEST: &str = include_str!("../../templates/service/manifest
 /// The call in templates. Documents without an operation that is as simple get no such files.
 const CALL: &str = "list_entries()";
 
-/// The lines of the templates that are about the client.
-const FOR_CLIENT: [&str; 2] = [
-    "# Used by the example. For `https://` URLs, use the `reqwest` feature, which adds a \
-     TLS library.\nmy-service-api = { path = \"api\", features = [\"reqwest-no-tls\"] }\n",
-    "cargo run --example client       # calls the running server\n",
-];
+/// The generated crate's features in the manifest.
+const FEATURES: &str = r#"["plain-http", "serve"]"#;
+
+/// The README's line about the example.
+const EXAMPLE_COMMAND: &str = "cargo run --example client       # calls the running server\n";
 
 /// The router in templates.
 const ROUTER: &str = "my_service_api::server::Router { my_service_api: self }";
@@ -29,8 +28,9 @@ const URL: &str = "\"http://127.0.0.1:8080\"";
 /// The operations in the router of [`LEGACY_SERVER`].
 const LEGACY_MOUNT: &str = "axum::Router::from(self.into_service())";
 
-/// The line of the manifest that only the test of [`LEGACY_SERVER`] needs.
-const FOR_LEGACY_TEST: &str = "tower = { version = \"0.5\", features = [\"util\"] }\n";
+/// The part of the manifest that only the test of [`LEGACY_SERVER`] needs.
+const FOR_LEGACY_TEST: &str =
+    "\n[dev-dependencies]\ntower = { version = \"0.5\", features = [\"util\"] }\n";
 
 /// The same URL in the README.
 const SERVES: &str = "serves http://127.0.0.1:8080";
@@ -104,15 +104,28 @@ pub(super) fn code(project: &Service, generation: &Generation) -> Result<Code, S
         parts.push((CALL, call));
         next += "  cargo run --example client    calls it\n";
     } else {
-        let [dependency, command] = FOR_CLIENT;
-        parts.push((command, String::new()));
-        parts.extend((!project.has_client).then(|| (dependency, String::new())));
+        parts.push((EXAMPLE_COMMAND, String::new()));
     }
 
+    parts.push((FEATURES, features(project).to_owned()));
     let mut files = project.fill_in(&templates, &parts);
     allocator::add(project, allocator::HTTP_COMMENT, &mut files);
     files.extend(handlers::new_files(generation, &api, project.interface));
     Ok(Code { files, next: next + "Fill in the handlers in `src/handlers.rs`." })
+}
+
+/// Returns the generated crate's features, including a transport for the example.
+///
+/// A dev-dependency for the transport would change the features of tokio, hyper and the runtime,
+/// so `cargo test` would compile them, and everything above them, a second time.
+fn features(project: &Service) -> &'static str {
+    if !project.has_client {
+        r#"["serve"]"#
+    } else if project.has_present_interface() {
+        FEATURES
+    } else {
+        r#"["reqwest-no-tls", "serve"]"#
+    }
 }
 
 /// The replacements that fit [`SERVER_FILES`] to a base path.

@@ -3,6 +3,7 @@
 mod advice;
 mod awkward_contracts;
 mod before_init;
+mod build_times;
 mod check;
 mod command;
 mod conform;

@@ -1,4 +1,7 @@
 //! Calls the service. Run it with `cargo run --example client`, optionally passing a base URL.
+//!
+//! To call an `https://` URL, enable the `reqwest` feature of `my-service-api` in `Cargo.toml`,
+//! which adds a TLS library.
 
 use my_service_api::prelude::Client;
 

@@ -1,4 +1,7 @@
 //! Calls the service: `cargo run --example client`, or with another URL as an argument.
+//!
+//! To call an `https://` URL, enable the `reqwest` feature of `my-service-api` in `Cargo.toml`,
+//! which adds a TLS library.
 
 use my_service_api::client::Client;
 use my_service_api::counterpart::client::ReqwestTransport;

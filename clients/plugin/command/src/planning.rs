@@ -3,7 +3,7 @@
 use std::path::Path;
 
 use counterpart_clients::console::Failure;
-use counterpart_plugin_launcher::extensions::{AS_APPLIED, NATIVE_STATE};
+use counterpart_plugin_launcher::internal::HostRequest;
 use counterpart_yaml::{Problem, Severity};
 use plugin::types::{
     Envelope, PlanRequest, PlanResponse, PreviewOwnership, ProviderState, StateSupport, StoredPlan,
@@ -70,14 +70,14 @@ impl Project {
         if environment.target.has_references() {
             return check_schema(session, environment);
         }
-        Self::ask_provider(session, environment, &[AS_APPLIED]).await
+        Self::ask_provider(session, environment, &[HostRequest::AsApplied]).await
     }
 
     /// Returns the problems that the schema and the provider find.
     async fn ask_provider(
         session: &Session<'_>,
         environment: &Environment,
-        extensions: &[&'static str],
+        extensions: &[HostRequest<'_>],
     ) -> Result<Vec<Problem>, Failure> {
         let Environment { target, .. } = environment;
         let mut problems = check_schema(session, environment)?;
@@ -129,7 +129,8 @@ impl Project {
             format: 0,
             sha256: Sha256::digest(file).to_vec(),
         });
-        let client = session.client_for(native_state.map(|_| NATIVE_STATE).as_slice(), None);
+        let client =
+            session.client_for(native_state.map(|_| HostRequest::NativeState).as_slice(), None);
         let request = PlanRequest {
             context: Some(call_context(Uuid::now_v7())),
             envelope: Some(planned_envelope(session, environment, record)),

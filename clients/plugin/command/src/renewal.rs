@@ -10,7 +10,7 @@
 //! may differ.
 
 use counterpart_clients::console::Failure;
-use counterpart_plugin_launcher::extensions::{AS_APPLIED, SUPPLIED_VALUES};
+use counterpart_plugin_launcher::internal::HostRequest;
 use counterpart_secret_names::is_secret_name;
 use plugin::method::{PLAN, PREVIEW, STATUS, VALIDATE_CONFIG};
 use plugin::types::{
@@ -75,7 +75,7 @@ impl Project {
     ) -> Result<(), Failure> {
         let Some(target) = self
             .target_with_references(session, stack)
-            .filter(|_| session.has_capability(SUPPLIED_VALUES))
+            .filter(|_| session.has_capability(HostRequest::SuppliedValues.key()))
         else {
             return Ok(());
         };
@@ -83,7 +83,7 @@ impl Project {
             target: Some(target_block(&target.reference_values(self.folder()))),
             runtime: String::new(),
         };
-        let client = session.client_for(&[SUPPLIED_VALUES], None);
+        let client = session.client_for(&[HostRequest::SuppliedValues], None);
         Box::pin(session.read(|| client.validate_config(request.clone()))).await.map(drop)
     }
 
@@ -101,7 +101,7 @@ impl Project {
             target: Some(target_block(&settings)),
             runtime: runtime.unwrap_or_default(),
         };
-        let client = session.client_for(&[AS_APPLIED], None);
+        let client = session.client_for(&[HostRequest::AsApplied], None);
         // A deletion does not depend on the values of references, and the rest of the block is
         // checked separately.
         let _ = Box::pin(session.try_read(|| client.validate_config(request.clone()))).await;
@@ -180,7 +180,7 @@ pub(crate) fn origin(environment: &Environment, application: &Application) -> Op
     })
 }
 
-/// A request for [`AS_APPLIED`], which plans a stored plan again with other settings.
+/// A request for [`HostRequest::AsApplied`], which plans a stored plan again with other settings.
 pub(crate) fn request_as_applied(
     stored: &StoredPlan,
     settings: &Json,
@@ -243,7 +243,7 @@ async fn plan_again(
     application: Option<Application>,
 ) -> Result<StoredPlan, Failure> {
     let request = request_as_applied(stored, settings, application);
-    let client = session.client_for(&[AS_APPLIED], None);
+    let client = session.client_for(&[HostRequest::AsApplied], None);
     let response = session.read(|| client.plan(request.clone())).await?;
     let mut plan = checked_plan(response.plan, &request, &stored.provider_id)?;
     plan.state = plan.state.or(request.prior_state);

@@ -9,8 +9,9 @@ use std::sync::{Mutex, MutexGuard, OnceLock, PoisonError};
 
 use counterpart_clients::console::{Failure, JsonFlag, Line, Progress, printable};
 use counterpart_grpc::EventHead;
-use counterpart_plugin_launcher::preview::DESCRIPTION;
+use counterpart_plugin_launcher::internal::PreviewNote;
 use counterpart_yaml::{Problem, Severity};
+use plugin::types::LogLine;
 use plugin::types::log_line::Level;
 use serde_json::{Value as Json, json};
 
@@ -70,7 +71,7 @@ impl Reporter {
             return self.write_json(event.to_json(head));
         }
         match event {
-            Event::Log(log) if log.source == DESCRIPTION => self.note(&log.message),
+            Event::Log(log) if is_description(log) => self.note(&log.message),
             Event::Log(log) if !matches!(log.level(), Level::Trace | Level::Debug) => {
                 self.progress.print(
                     &self
@@ -165,4 +166,9 @@ impl Reporter {
 fn write(output: &mut impl Write, bytes: &[u8]) -> io::Result<()> {
     output.write_all(bytes)?;
     output.flush()
+}
+
+fn is_description(line: &LogLine) -> bool {
+    let note = PreviewNote::from_log_line(&line.source, &line.message);
+    matches!(note, Some(PreviewNote::Description(_)))
 }

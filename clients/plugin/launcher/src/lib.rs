@@ -82,7 +82,7 @@ mod trust;
 
 pub use connection::{Checkpoints, Connection, PendingCheckpoint};
 pub use counterpart_plugin_protocol::{
-    LogLevel, TEARDOWN_NEEDS_DESTROY, extensions, preview, transcode,
+    LogLevel, TEARDOWN_NEEDS_DESTROY, extensions, internal, preview, transcode,
 };
 pub use error::{ProviderError, Reason};
 pub use install::{Comparison, InstallError, InstallRequest, Installation, Reproduction};

@@ -25,6 +25,8 @@ pub mod environment;
 pub mod extensions;
 mod generated;
 mod handshake;
+#[doc(hidden)]
+pub mod internal;
 mod log_entry;
 pub mod preview;
 mod tls;

@@ -1,6 +1,6 @@
 //! The state with which a plan begins.
 
-use counterpart_plugin_sdk::extensions::{AS_APPLIED, NATIVE_STATE, is_requested};
+use counterpart_plugin_sdk::extensions::Requests;
 use counterpart_plugin_sdk::operations::PlanError;
 use counterpart_plugin_sdk::problem::Invalid;
 use counterpart_plugin_sdk::settings::{error, invalid, read, warning};
@@ -19,7 +19,7 @@ pub(crate) async fn state(
     supplied: &Supplied,
 ) -> Result<StackState, PlanError> {
     let prior = match &request.prior_state {
-        Some(file) if is_requested(call, NATIVE_STATE) => {
+        Some(file) if Requests::from_call(call).native_state => {
             let mut state = with_present_module(request, supplied).await?;
             state.set_tofu_state(&imported(request, &file.content).await?);
             return Ok(state);
@@ -28,7 +28,7 @@ pub(crate) async fn state(
         None => return for_new_stack(request, supplied).await,
     };
 
-    if is_requested(call, AS_APPLIED) {
+    if Requests::from_call(call).as_applied {
         let renewed = read(request.target.as_ref()).map_err(|problem| invalid(vec![problem]))?;
         let mut state = prior;
         let before = std::mem::replace(&mut state.settings, renewed);

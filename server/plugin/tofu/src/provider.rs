@@ -6,15 +6,15 @@ use counterpart_plugin_sdk::events::{
     PreviewEventSender, RefreshEventSender, RestoreEventSender, TeardownEventSender,
 };
 use counterpart_plugin_sdk::extensions::{
-    AS_APPLIED, NATIVE_STATE, NO_REFRESH, SHARED_STATE, SLOW_READS, SUPPLIED_VALUES,
-    UNAPPLIED_EDITS, UPGRADE_MODULES, is_requested,
+    NATIVE_STATE, NO_REFRESH, Requests, SLOW_READS, SUPPLIED_VALUES, UNAPPLIED_EDITS,
+    UPGRADE_MODULES,
 };
 use counterpart_plugin_sdk::operations::{
     ApplyError, BackupError, DescribeError, DestroyError, ExecError, LogsError, OutputsError,
     PlanError, PreviewError, RedactedOutputsError, RefreshCredentialsError, RefreshError,
     RestoreError, StatusError, TeardownError, ValidateConfigError,
 };
-use counterpart_plugin_sdk::preview::{self, DESCRIPTION, FingerprintRequest, NAMES_MISSING};
+use counterpart_plugin_sdk::preview::{self, FingerprintRequest, NAMES_MISSING};
 use counterpart_plugin_sdk::problem::{Conflict, Invalid};
 use counterpart_plugin_sdk::settings::read;
 use counterpart_plugin_sdk::types::exec_input::Input;
@@ -78,9 +78,9 @@ impl Provider for TofuProvider {
         request: types::ValidateConfigRequest,
     ) -> Result<types::ValidateConfigResponse, ValidateConfigError> {
         let block = request.target.as_ref();
-        let problems = if is_requested(&call, SUPPLIED_VALUES) {
+        let problems = if Requests::from_call(&call).supplied_values {
             read(block).map(|values| self.supplied.replace(values)).err().into_iter().collect()
-        } else if is_requested(&call, AS_APPLIED) {
+        } else if Requests::from_call(&call).as_applied {
             settings::check_for_applied_stack(block).await
         } else {
             settings::check(block).await.map_or_else(|errors| errors, |checked| checked.warnings)
@@ -94,7 +94,7 @@ impl Provider for TofuProvider {
         request: types::PlanRequest,
     ) -> Result<types::PlanResponse, PlanError> {
         let state = Box::pin(planning::state(&call, &request, &self.supplied)).await?;
-        let warning = if is_requested(&call, UNAPPLIED_EDITS) {
+        let warning = if Requests::from_call(&call).unapplied_edits {
             state.settings.unapplied_edits(&state.module)
         } else {
             planning::ignored(&request)
@@ -120,13 +120,13 @@ impl Provider for TofuProvider {
         let mut steps = Steps::start(events, PROFILE.started(request.context.as_ref()), 1).await?;
         steps.next(Action::Read, "resources", "compare them with the module").await?;
         let failed = unchanged::<PreviewError>;
-        if is_requested(&call, UPGRADE_MODULES) {
+        if Requests::from_call(&call).upgrade_modules {
             let variables = stack.variables(&self.supplied).map_err(failed)?;
             Box::pin(stack.workspace.upgrade(&variables)).await.map_err(failed)?;
         }
         let plan = Box::pin(stack.plan(&self.supplied)).await.map_err(failed)?;
 
-        if is_requested(&call, DESCRIPTION) {
+        if Requests::from_call(&call).description {
             let pins = stack.workspace.pins(&plan).map_err(failed)?;
             for change in pins.changes_since(&stack.state.module.pins) {
                 steps.log(preview::description(&change)).await?;
@@ -187,7 +187,7 @@ impl Provider for TofuProvider {
         if request.envelope.as_ref().is_some_and(|envelope| envelope.protected) {
             return Err(Conflict::new(Outcome::NothingChanged, "the stack is protected").into());
         }
-        if is_requested(&call, NO_REFRESH) {
+        if Requests::from_call(&call).no_refresh {
             stack.workspace.skip_refresh();
         }
         let variables = stack.variables(&self.supplied).map_err(unchanged::<DestroyError>)?;
@@ -234,7 +234,7 @@ impl Provider for TofuProvider {
         request: types::OutputsRequest,
     ) -> Result<types::OutputsResponse, OutputsError> {
         let state = StackState::open(request.envelope.as_ref(), request.plan.as_ref())?;
-        if is_requested(&call, NATIVE_STATE) {
+        if Requests::from_call(&call).native_state {
             let file = state.tofu.map(|text| (NATIVE_STATE, outputs::state_file(text)));
             return Ok(output::select(&request, file)?);
         }
@@ -330,7 +330,7 @@ impl Provider for TofuProvider {
             stack.state.settings.commands.backup.clone().ok_or_else(|| unsupported("backup"))?;
         let mut steps = Steps::start(events, PROFILE.started(request.context.as_ref()), 1).await?;
         steps.next(Action::Read, "database", "").await?;
-        if is_requested(&call, SHARED_STATE)
+        if Requests::from_call(&call).shared_state
             && let Some(warning) = backups::local_warning(&stack)
         {
             steps.log(warning).await?;

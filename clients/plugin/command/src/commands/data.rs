@@ -3,7 +3,7 @@
 use std::time::SystemTime;
 
 use counterpart_clients::console::Failure;
-use counterpart_plugin_launcher::extensions::SHARED_STATE;
+use counterpart_plugin_launcher::internal::HostRequest;
 use plugin::method::{BACKUP, RESTORE};
 use plugin::types::{
     BackupItem, BackupRequest, BackupResult, DataClass, RestoreRequest, RestoreResult,
@@ -29,7 +29,7 @@ pub(super) async fn backup(project: &Project, arguments: &Backup) -> Result<(), 
     let expires_at = SystemTime::now().checked_add(*arguments.keep).map(Timestamp::from);
     let work = async |session: &Session<'_>| {
         let record = project.renew(session, &record).await?;
-        let shared = stack.store.is_shared().then_some(SHARED_STATE);
+        let shared = stack.store.is_shared().then_some(HostRequest::SharedState);
         let client = session.client_for(shared.as_slice(), arguments.limit.timeout);
         let mut change = stack.begin(session, &BACKUP, Some(record.clone())).await?;
         let request = BackupRequest {

@@ -2,7 +2,7 @@
 
 use counterpart_clients::console::Failure;
 use counterpart_grpc::standard::Transport;
-use counterpart_plugin_launcher::extensions::NO_REFRESH;
+use counterpart_plugin_launcher::internal::HostRequest;
 use plugin::client::Client;
 use plugin::method::{DESTROY, PREVIEW, TEARDOWN};
 use plugin::types::{StackResult, StoredPlan, TeardownRequest};
@@ -22,7 +22,7 @@ pub(super) async fn destroy(project: &Project, arguments: &Destroy) -> Result<()
     consent::require_unprotected(project, &name, Some(&record))?;
     let work = async |session: &Session<'_>| {
         let client = client(session, arguments.limit);
-        let no_refresh = arguments.no_refresh.then_some(NO_REFRESH);
+        let no_refresh = arguments.no_refresh.then_some(HostRequest::NoRefresh);
         if let Some(capability) = no_refresh {
             session.require_capability(capability, "`--no-refresh`")?;
         }
@@ -97,7 +97,7 @@ async fn show_losses(
 }
 
 fn with_way_on(session: &Session<'_>, failure: Failure) -> Failure {
-    if !session.has_capability(NO_REFRESH) {
+    if !session.has_capability(HostRequest::NoRefresh.key()) {
         return failure;
     }
     Failure::work(format!(

@@ -6,7 +6,7 @@ use std::os::unix::fs::OpenOptionsExt;
 use std::path::Path;
 
 use counterpart_clients::console::Failure;
-use counterpart_plugin_launcher::extensions::NATIVE_STATE;
+use counterpart_plugin_launcher::internal::HostRequest;
 use plugin::method::{OUTPUTS, PLAN, VALIDATE_CONFIG};
 use plugin::types::value::Kind;
 use plugin::types::{OutputsRequest, output};
@@ -38,7 +38,7 @@ pub(super) async fn import(project: &Project, arguments: &ImportState) -> Result
     }
 
     let work = async |session: &Session<'_>| {
-        session.require_capability(NATIVE_STATE, "`import-state`")?;
+        session.require_capability(HostRequest::NativeState, "`import-state`")?;
         let prior = Prior { record: before.as_ref(), native_state: Some(&file) };
         let (plan, _) = Box::pin(project.plan_from(session, environment, prior)).await?;
 
@@ -62,15 +62,19 @@ pub(super) async fn export(project: &Project, arguments: &ExportState) -> Result
     record.require_settled()?;
 
     let work = async |session: &Session<'_>| {
-        session.require_capability(NATIVE_STATE, "`export-state`")?;
-        let client = session.client_for(&[NATIVE_STATE], None);
+        session.require_capability(HostRequest::NativeState, "`export-state`")?;
+        let client = session.client_for(&[HostRequest::NativeState], None);
         let request = OutputsRequest {
             envelope: record.plan.envelope.clone(),
             plan: Some(record.plan.clone()),
             keys: Vec::new(),
         };
         let mut response = session.read(|| client.outputs(request.clone())).await?;
-        let value = match response.outputs.remove(NATIVE_STATE).and_then(|output| output.value) {
+        let value = match response
+            .outputs
+            .remove(HostRequest::NativeState.key())
+            .and_then(|output| output.value)
+        {
             Some(output::Value::Secret(secret)) => secret.value.and_then(|value| value.kind),
             Some(output::Value::Plain(_)) | None => None,
         };

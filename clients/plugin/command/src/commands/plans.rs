@@ -186,7 +186,7 @@ pub(super) async fn cost(project: &Project, stack: &Stack) -> Result<(), Failure
 pub(super) async fn preview(project: &Project, arguments: &Preview) -> Result<(), Exit> {
     let show = async |session: &Session<'_>, draft: Draft| -> Result<ChangeReport, Failure> {
         let metadata = preview_metadata(session, arguments.upgrade_modules)?;
-        let client = session.client_with(&metadata, arguments.limit.timeout);
+        let client = session.client_for(&metadata, arguments.limit.timeout);
         let planned = &draft.planned;
         let call = client.preview(stack_request(
             call_context(Uuid::now_v7()),

@@ -3,9 +3,8 @@
 
 use counterpart_clients::console::Failure;
 use counterpart_grpc::standard::Transport;
-use counterpart_plugin_launcher::preview::{
-    CREDENTIAL, DESCRIPTION, FINGERPRINT, MISSING, NAMES_MISSING,
-};
+use counterpart_plugin_launcher::internal::PreviewNote;
+use counterpart_plugin_launcher::preview::NAMES_MISSING;
 use plugin::client::Client;
 use plugin::types::log_line::Level;
 use plugin::types::preview_event::Event;
@@ -52,7 +51,6 @@ impl Preview {
         client: &Client<impl Transport>,
         record: &Record,
     ) -> Result<Self, CallFailure> {
-        let names_missing = session.has_capability(NAMES_MISSING);
         let call = || async {
             let context = call_context(Uuid::now_v7());
             let request = stack_request(context, record.plan.clone(), record.ownership());
@@ -60,22 +58,29 @@ impl Preview {
 
             let mut preview = Self::default();
             let changes = events.done_after(|next| {
-                let Event::Log(line) = next.event else { return };
-                preview.words.add(&line);
-                let LogLine { source, message, level, .. } = line;
-                match source.as_str() {
-                    MISSING if names_missing => preview.missing.push(message),
-                    FINGERPRINT => preview.fingerprint = Some(message),
-                    CREDENTIAL => preview.credentials.push(message),
-                    DESCRIPTION => preview.description.push(message),
-                    MISSING => {}
-                    _ if level == i32::from(Level::Warn) => preview.warnings.push(message),
-                    _ => {}
+                if let Event::Log(line) = next.event {
+                    preview.add(&line);
                 }
             });
             let changes = changes.await;
+            if !session.has_capability(NAMES_MISSING) {
+                preview.missing.clear();
+            }
             changes.map(|changes| Self { changes, ..preview })
         };
         Box::pin(session.try_read(call)).await
+    }
+
+    fn add(&mut self, line: &LogLine) {
+        self.words.add(line);
+        match PreviewNote::from_log_line(&line.source, &line.message) {
+            Some(PreviewNote::Missing(resource)) => self.missing.push(resource.to_owned()),
+            Some(PreviewNote::Fingerprint(text)) => self.fingerprint = Some(text.to_owned()),
+            Some(PreviewNote::Credential(pointer)) => self.credentials.push(pointer.to_owned()),
+            Some(PreviewNote::Description(text)) => self.description.push(text.to_owned()),
+            Some(PreviewNote::Action { .. }) | None => {
+                self.warnings.extend((line.level() == Level::Warn).then(|| line.message.clone()));
+            }
+        }
     }
 }

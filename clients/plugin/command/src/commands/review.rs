@@ -2,8 +2,7 @@
 //! it.
 
 use counterpart_clients::console::{Agreement, AllowedLosses, Failure, Risk, RiskFlags};
-use counterpart_plugin_launcher::extensions::{UPGRADE_MODULES, YES};
-use counterpart_plugin_launcher::preview::{DESCRIPTION, FINGERPRINT, NEW_FINGERPRINT};
+use counterpart_plugin_launcher::internal::HostRequest;
 use plugin::client::Client;
 use plugin::method::PREVIEW;
 use plugin::types::progress::Action;
@@ -49,13 +48,13 @@ impl Review<'_> {
         }
         match purpose {
             Purpose::Apply => {}
-            Purpose::Save => metadata.push((FINGERPRINT, NEW_FINGERPRINT)),
+            Purpose::Save => metadata.push(HostRequest::Fingerprint { saved: None }),
             Purpose::ApplySaved(saved) => {
-                metadata.push((FINGERPRINT, saved.fingerprint().unwrap_or(NEW_FINGERPRINT)));
+                metadata.push(HostRequest::Fingerprint { saved: saved.fingerprint() });
             }
         }
 
-        let client = session.client_with(&metadata, self.limit.timeout);
+        let client = session.client_for(&metadata, self.limit.timeout);
         let preview = Preview::read(session, &client, planned).await?;
         for line in &preview.description {
             session.reporter.note(line);
@@ -195,11 +194,11 @@ impl Review<'_> {
 pub(super) fn preview_metadata<'v>(
     session: &Session<'_>,
     upgrades_modules: bool,
-) -> Result<Vec<(&'static str, &'v str)>, Failure> {
-    let mut metadata = vec![(DESCRIPTION, YES)];
+) -> Result<Vec<HostRequest<'v>>, Failure> {
+    let mut metadata = vec![HostRequest::Description];
     if upgrades_modules {
-        session.require_capability(UPGRADE_MODULES, "`--upgrade-modules`")?;
-        metadata.push((UPGRADE_MODULES, YES));
+        session.require_capability(HostRequest::UpgradeModules, "`--upgrade-modules`")?;
+        metadata.push(HostRequest::UpgradeModules);
     }
     Ok(metadata)
 }

@@ -1,6 +1,6 @@
 //! The warning about edits that a `destroy` would ignore, since it uses the stored plan.
 
-use counterpart_plugin_launcher::extensions::{AS_APPLIED, UNAPPLIED_EDITS};
+use counterpart_plugin_launcher::internal::HostRequest;
 
 use crate::host::Project;
 use crate::renewal::request_as_applied;
@@ -13,7 +13,7 @@ pub(super) async fn warn(project: &Project, session: &Session<'_>, record: &Reco
     let target = &environment.target;
     if record.facts.is_destroyed
         || target.provider != record.plan.provider_id
-        || !session.has_capability(UNAPPLIED_EDITS)
+        || !session.has_capability(HostRequest::UnappliedEdits.key())
     {
         return;
     }
@@ -21,7 +21,7 @@ pub(super) async fn warn(project: &Project, session: &Session<'_>, record: &Reco
     // A deletion does not need the values of `!env` and `!file`.
     let settings = target.peek_available(project.folder());
     let request = request_as_applied(&record.plan, &settings, None);
-    let client = session.client_for(&[AS_APPLIED, UNAPPLIED_EDITS], None);
+    let client = session.client_for(&[HostRequest::AsApplied, HostRequest::UnappliedEdits], None);
     let response = Box::pin(session.try_read(|| client.plan(request.clone()))).await;
     for warning in response.map(|response| response.warnings).unwrap_or_default() {
         session.reporter.note(&format!("warning: {}", warning.message));

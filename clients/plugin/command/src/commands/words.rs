@@ -4,7 +4,7 @@
 
 use std::collections::BTreeMap;
 
-use counterpart_plugin_launcher::preview::{ACTION, FORGET};
+use counterpart_plugin_launcher::internal::{ActionWord, PreviewNote};
 use plugin::types::{ChangeCounts, LogLine, ResourceChange};
 
 use crate::event::action;
@@ -12,36 +12,39 @@ use crate::report::Report;
 
 /// By the names of the resources.
 #[derive(Clone, Default)]
-pub(super) struct Words(BTreeMap<String, String>);
+pub(super) struct Words(BTreeMap<String, ActionWord>);
 
 impl Words {
     /// Ignores a line about anything else.
     pub(super) fn add(&mut self, line: &LogLine) {
-        if line.source == ACTION
-            && let Some((word, resource)) = line.message.split_once(": ")
-        {
-            self.0.insert(resource.to_owned(), word.to_owned());
+        let note = PreviewNote::from_log_line(&line.source, &line.message);
+        if let Some(PreviewNote::Action { word, resource }) = note {
+            self.0.insert(resource.to_owned(), word);
         }
     }
 
     pub(super) fn for_change(&self, change: &ResourceChange) -> String {
-        self.0.get(&change.resource).cloned().unwrap_or_else(|| action(change.action()))
+        let word = self.0.get(&change.resource);
+        word.map_or_else(|| action(change.action()), |word| word.as_str().to_owned())
     }
 
     /// The resources that leave the state and continue to exist.
     pub(super) fn forgotten(&self) -> Vec<&str> {
-        self.with_word(FORGET)
+        let found = self.0.iter().filter(|(_, word)| **word == ActionWord::Forget);
+        found.map(|(resource, _)| resource.as_str()).collect()
     }
 
     pub(super) fn counts(&self, summary: &str, counts: Option<ChangeCounts>) -> Report {
-        let count = |word: &str| u32::try_from(self.with_word(word).len()).unwrap_or(u32::MAX);
-        let updates =
-            [(count("import"), "imported"), (count("move"), "moved"), (count(FORGET), "forgotten")];
+        let [mut imported, mut moved, mut forgotten] = [0; 3];
+        for word in self.0.values() {
+            match word {
+                ActionWord::Import => imported += 1,
+                ActionWord::Move => moved += 1,
+                ActionWord::Forget => forgotten += 1,
+                ActionWord::Other(_) => {}
+            }
+        }
+        let updates = [(imported, "imported"), (moved, "moved"), (forgotten, "forgotten")];
         Report::counts(summary, counts, &updates)
-    }
-
-    fn with_word(&self, word: &str) -> Vec<&str> {
-        let found = self.0.iter().filter(|(_, other)| *other == word);
-        found.map(|(resource, _)| resource.as_str()).collect()
     }
 }

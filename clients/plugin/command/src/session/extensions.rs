@@ -4,7 +4,8 @@ use std::time::Duration;
 
 use counterpart_clients::console::Failure;
 use counterpart_grpc::standard::Transport;
-use counterpart_plugin_launcher::extensions::{SLOW_READS, YES};
+use counterpart_plugin_launcher::extensions::SLOW_READS;
+use counterpart_plugin_launcher::internal::HostRequest;
 use plugin::client::Client;
 
 use super::Session;
@@ -14,8 +15,12 @@ const SLOW_READ: Duration = Duration::from_mins(10);
 
 impl Session<'_> {
     /// Fails unless the provider can do what `feature`, a flag or a command, needs.
-    pub(crate) fn require_capability(&self, name: &str, feature: &str) -> Result<(), Failure> {
-        if self.has_capability(name) {
+    pub(crate) fn require_capability(
+        &self,
+        request: HostRequest<'_>,
+        feature: &str,
+    ) -> Result<(), Failure> {
+        if self.has_capability(request.key()) {
             return Ok(());
         }
         let description = self.provider.description();
@@ -25,22 +30,14 @@ impl Session<'_> {
         )))
     }
 
-    /// A client that sends these keys with each call.
+    /// A client that sends these requests with each call.
     pub(crate) fn client_for(
         &self,
-        keys: &[&'static str],
+        requests: &[HostRequest<'_>],
         timeout: Option<Duration>,
     ) -> Client<impl Transport + use<>> {
-        let metadata: Vec<_> = keys.iter().map(|key| (*key, YES)).collect();
-        self.client_with(&metadata, timeout)
-    }
-
-    pub(crate) fn client_with(
-        &self,
-        metadata: &[(&'static str, &str)],
-        timeout: Option<Duration>,
-    ) -> Client<impl Transport + use<>> {
-        let client = self.provider.client_with(metadata);
+        let metadata: Vec<_> = requests.iter().copied().map(HostRequest::to_metadata).collect();
+        let client = self.provider.client_with(&metadata);
         match timeout {
             Some(timeout) => client.with_timeout(timeout),
             None => client,

@@ -6,7 +6,8 @@ use std::path::{MAIN_SEPARATOR, Path};
 use counterpart_build::diagnostic::render::{self, Style};
 use counterpart_build::write::{self, File};
 use counterpart_build::{
-    Build, Interface, Language, Layout, Package, Product, Project, Publication, Severity,
+    Build, Interface, Language, Layout, Package, Product, Project, ProjectKind, Publication,
+    Severity,
 };
 
 use crate::workspace::{Outcome, root};
@@ -154,7 +155,28 @@ fn is_kept(path: &Path) -> bool {
 /// The files of a contract's crate, and its page of documentation.
 pub(crate) fn product(project: &Project) -> Outcome<(Vec<File>, String)> {
     let Product { files, page, .. } = complete(&build(project)?, &project.name)?;
-    Ok((files, page.unwrap_or_default()))
+    let page = match schema_file(project) {
+        Some(file) => schema_page(&project.name, file)?,
+        None => page.unwrap_or_default(),
+    };
+    Ok((files, page))
+}
+
+/// Returns the document of a types-only contract, which is named `schemas.yaml` by convention.
+fn schema_file(project: &Project) -> Option<&Path> {
+    let ProjectKind::OpenApi { document } = &project.kind else { return None };
+    document.ends_with("schemas.yaml").then_some(document.as_path())
+}
+
+/// Returns the page for a types-only contract. With no operations to list, it shows the schemas.
+fn schema_page(name: &str, file: &Path) -> Outcome<String> {
+    let path = shown(file);
+    let schemas = std::fs::read_to_string(file).map_err(|error| format!("{path}: {error}"))?;
+    Ok(format!(
+        "# Contract `{name}`\n\nThis contract only defines types.\n\
+         To generate them in your language, use [`schemas.yaml`](../../{path}).\n\n\
+         ```yaml\n{schemas}```\n"
+    ))
 }
 
 /// Generates a contract and prints its diagnostics. Fails if a part of it was not generated.
@@ -178,6 +200,7 @@ fn build(project: &Project) -> Outcome<Build> {
     // Without an `interface` key, a published crate has `v1` and a private one has `v2`.
     let is_v2 = project.interface().is_none() && project.package.is_none();
     let build = if is_v2 { build.interface(Interface::V2) } else { build };
+    let build = if schema_file(project).is_some() { build.only_types() } else { build };
     let document = build.inputs().remove(0);
     Ok(build.shown(shown(&document)))
 }

@@ -13,51 +13,38 @@
 //! continues with the operations that provisioners have accepted, and changes without a known
 //! outcome are applied again.
 
-mod adoption;
-mod apply;
+// `protocol`, `planning`, `control_plane` and `applying` build on each other in that order, and all
+// use the remaining modules. `cargo xtask tidy` rejects imports in the other direction.
+mod applying;
 mod batch;
-mod call;
 mod control_plane;
-mod details;
 mod error;
-mod extension;
 mod files;
-mod fingerprint;
-mod inspect;
-mod judge;
-mod loss;
 mod moves;
-mod plan;
-mod proposal;
-mod propose;
+mod planning;
 mod protection;
+mod protocol;
 mod reference;
-mod remote;
 mod resource;
-mod safeguards;
-mod saved_plan;
 mod secrets;
-mod sensitive;
-mod stale;
 mod state;
-mod unchanged_outputs;
-mod versions;
 
-pub use self::adoption::Replacement;
-pub use self::apply::ChangeOutcome;
-pub use self::call::{OnFailure, Polling};
-pub use self::control_plane::{ControlPlane, Inspected, Options, Plan};
-pub use self::details::Details;
+pub use self::applying::adoption::Replacement;
+pub use self::applying::apply::ChangeOutcome;
+pub use self::applying::versions::Rollback;
+pub use self::control_plane::{ControlPlane, Inspected};
 pub use self::error::ControlError;
 pub use self::files::{Application, Catalogue, Files, InvalidFiles, ResourceType, read_files};
-pub use self::inspect::{DAMAGE, Inspection};
-pub use self::loss::Effect;
 pub use self::moves::Move;
-pub use self::plan::{Difference, PlannedChange, Presence, Reason};
-pub use self::proposal::{Proposal, ProtectionChange, Rename, Scope};
+pub use self::planning::loss::Effect;
+pub use self::planning::plan::{Difference, PlannedChange, Presence, Reason};
+pub use self::planning::proposal::{Plan, Proposal, ProtectionChange, Rename, Scope};
+pub use self::planning::saved_plan::SavedPlan;
 pub use self::protection::Protection;
+pub use self::protocol::call::{OnFailure, Polling};
+pub use self::protocol::extension::Details;
+pub use self::protocol::inspect::{DAMAGE, Inspection};
+pub use self::protocol::remote::Options;
 pub use self::resource::{Pair, Resource, ResourceKey, Settings};
-pub use self::saved_plan::SavedPlan;
 pub use self::secrets::mask_secrets;
 pub use self::state::{Progress, Record};
-pub use self::versions::Rollback;

@@ -1,4 +1,4 @@
-//! Resources and their names.
+//! Resources, with their names and settings.
 
 use std::cmp::Ordering;
 use std::collections::BTreeSet;
@@ -7,6 +7,10 @@ use std::fmt;
 use provisioner::types::Kind;
 use serde::Serialize;
 use serde_json::{Map, Value};
+use sha2::{Digest, Sha256};
+
+/// Shown instead of a secret.
+pub(crate) const MASK: &str = "(sensitive)";
 
 /// The settings or the outputs of a resource.
 pub type Settings = Map<String, Value>;
@@ -80,4 +84,12 @@ impl fmt::Display for ResourceKey {
             None => f.write_str(&self.id),
         }
     }
+}
+
+/// SHA-256 in hexadecimal digits. The order of properties does not matter.
+pub(crate) fn digest(value: &Value) -> String {
+    let mut value = value.clone();
+    value.sort_all_objects();
+    let bytes = Sha256::digest(value.to_string());
+    bytes.iter().fold(String::new(), |digits, byte| digits + &format!("{byte:02x}"))
 }

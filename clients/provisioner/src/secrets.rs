@@ -9,17 +9,13 @@ use std::sync::{Mutex, MutexGuard, PoisonError};
 
 use counterpart_formats::redaction::{find_secrets, replace_ranges, secret_forms};
 use serde_json::Value;
-use sha2::{Digest, Sha256};
 
 use crate::files::SensitiveSettings;
 use crate::reference::{references, visit_texts};
-use crate::resource::{ResourceKey, Settings};
+use crate::resource::{MASK, ResourceKey, Settings, digest};
 use crate::state::Record;
 
 const SEAL: &str = "sensitive:sha256:";
-
-/// Shown instead of a secret.
-pub(crate) const MASK: &str = "(sensitive)";
 
 /// Takes the place of a value of which it is unknown whether it is a secret.
 const WITHHELD: &str = "sensitive:sha256:unknown";
@@ -189,14 +185,6 @@ pub fn mask_secrets(value: &mut Value) {
         Value::Object(members) => members.values_mut().for_each(mask_secrets),
         _ => {}
     }
-}
-
-/// SHA-256 in hexadecimal digits. The order of properties does not matter.
-pub(crate) fn digest(value: &Value) -> String {
-    let mut value = value.clone();
-    value.sort_all_objects();
-    let bytes = Sha256::digest(value.to_string());
-    bytes.iter().fold(String::new(), |digits, byte| digits + &format!("{byte:02x}"))
 }
 
 /// Replaces each text in double quotes. A quotation that was cut off reaches to the end.

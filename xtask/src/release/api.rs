@@ -24,6 +24,9 @@ const GROWTH: [&str; 4] = [
     "enum_no_repr_variant_discriminant_changed",
 ];
 
+/// Libraries that may change in any release, because their dependents pin them with `=`.
+const INTERNAL: [&str; 2] = ["counterpart_provisioner_protocol", "provisioner_extensions"];
+
 const RUSTDOC_FLAGS: &str = "-Z unstable-options --output-format=json --document-private-items \
                              --document-hidden-items --cap-lints=allow";
 
@@ -109,5 +112,6 @@ fn describe(source: &Path, folder: &Path, name: &str) -> Outcome<PathBuf> {
 fn published_library(package: &Value) -> Option<String> {
     let library =
         package["targets"].as_array()?.iter().find(|target| target["kind"][0] == "lib")?;
-    library["name"].as_str().filter(|_| package["publish"].is_null()).map(str::to_owned)
+    let name = library["name"].as_str()?;
+    (package["publish"].is_null() && !INTERNAL.contains(&name)).then(|| name.to_owned())
 }

@@ -1,4 +1,4 @@
-//! Each part of the runtime imports only from the parts below it.
+//! Each part of the runtime and of the control plane imports only from the parts below it.
 
 use std::path::Path;
 
@@ -6,10 +6,8 @@ use proc_macro2::{TokenStream, TokenTree};
 
 use crate::workspace;
 
-const SOURCES: &str = "codegen/runtime/src";
-
-/// The entries of [`SOURCES`] besides `lib.rs`, the lowest first.
-const PARTS: [&str; 10] = [
+/// The runtime's parts, lowest first. A part is any entry of `src` other than `lib.rs`.
+const RUNTIME: &[&str] = &[
     "clock",
     "json",
     "types",
@@ -22,28 +20,54 @@ const PARTS: [&str; 10] = [
     "legacy",
 ];
 
+/// The control plane's parts, lowest first. The last three belong to its binary.
+const CONTROL_PLANE: &[&str] = &[
+    "error",
+    "resource",
+    "reference",
+    "protection",
+    "batch",
+    "state",
+    "moves",
+    "files",
+    "secrets",
+    "protocol",
+    "planning",
+    "control_plane",
+    "applying",
+    "text",
+    "command",
+    "main",
+];
+
 /// A sentence for each file outside the parts, and for each path that leads upwards.
 pub(super) fn check() -> Vec<String> {
-    let sources = workspace::root().join(SOURCES);
+    let mut findings = check_crate("codegen/runtime/src", RUNTIME);
+    findings.extend(check_crate("clients/provisioner/src", CONTROL_PLANE));
+    findings
+}
+
+fn check_crate(directory: &str, parts: &[&str]) -> Vec<String> {
+    let sources = workspace::root().join(directory);
     let mut findings = Vec::new();
     for path in workspace::files(&sources, "rs") {
         let file = path.strip_prefix(&sources).unwrap_or(&path);
         let text = std::fs::read_to_string(&path).unwrap_or_default();
-        let shown = |finding| format!("{SOURCES}/{}: {finding}", file.display());
-        findings.extend(check_file(file, &text).into_iter().map(shown));
+        let shown = |finding| format!("{directory}/{}: {finding}", file.display());
+        findings.extend(check_file(file, &text, parts).into_iter().map(shown));
     }
     findings
 }
 
-fn check_file(file: &Path, text: &str) -> Vec<String> {
+fn check_file(file: &Path, text: &str, parts: &[&str]) -> Vec<String> {
     let name = file.to_string_lossy();
     // Tests may use the whole crate.
     if name == "lib.rs" || name.ends_with("tests.rs") {
         return Vec::new();
     }
     let part = name.split(['/', '\\', '.']).next().unwrap_or_default();
-    let Some(level) = PARTS.iter().position(|known| *known == part) else {
-        return vec![format!("`{part}` is none of the parts {}", PARTS.join(", "))];
+    let Some(level) = parts.iter().position(|known| *known == part) else {
+        return vec![format!("`{part}` is none of the parts {}", parts.join(", "))];
     };
     let tokens = match text.parse() {
         Ok(tokens) => tokens,
@@ -59,7 +83,7 @@ fn check_file(file: &Path, text: &str) -> Vec<String> {
     }
 
     // A name at the root, such as `crate::Json`, would hide which part it comes from.
-    let is_allowed = |name: &str| PARTS[..=level].contains(&name);
+    let is_allowed = |name: &str| parts[..=level].contains(&name);
     first_segments(tokens)
         .into_iter()
         .filter(|(_, name)| !is_allowed(name))
@@ -106,6 +130,17 @@ mod tests {
     use super::*;
 
     #[test]
+    fn the_control_plane_has_no_cycle_between_its_layers() {
+        assert_eq!(check_crate("clients/provisioner/src", CONTROL_PLANE), [""; 0]);
+        for (file, text) in [
+            ("protocol/a.rs", "use crate::planning::plan::PlannedChange;"),
+            ("planning/a.rs", "use crate::applying::apply::ChangeOutcome;"),
+        ] {
+            assert_eq!(check_file(file.as_ref(), text, CONTROL_PLANE).len(), 1, "{file}");
+        }
+    }
+
+    #[test]
     fn only_paths_that_lead_upwards_are_findings() {
         let cases = [
             ("message/a.rs", "use crate::json::Tape; use crate::message::Draft;", 0),
@@ -122,7 +157,7 @@ mod tests {
             ("helpers.rs", "", 1),
         ];
         for (file, text, count) in cases {
-            assert_eq!(check_file(file.as_ref(), text).len(), count, "{file}: {text}");
+            assert_eq!(check_file(file.as_ref(), text, RUNTIME).len(), count, "{file}: {text}");
         }
     }
 }

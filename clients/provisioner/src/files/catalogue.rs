@@ -12,7 +12,6 @@ use serde_json::{Map, Value};
 use super::SensitiveSettings;
 use super::document::{Document, validator};
 use super::token::Token;
-use crate::loss::Updates;
 use crate::resource::{Pair, Settings};
 
 #[derive(Debug, Default)]
@@ -58,6 +57,17 @@ struct TypeEntry {
     updates: Updates,
     #[serde(default)]
     outputs: Map<String, Value>,
+}
+
+/// What the catalogue states about the updates of a type, or a provisioner about one change.
+#[derive(Debug, Clone, Copy, Default, PartialEq, Eq, Deserialize)]
+#[serde(rename_all = "kebab-case")]
+pub(crate) enum Updates {
+    /// No statement.
+    #[default]
+    AsDescribed,
+    KeepData,
+    MayDeleteData,
 }
 
 impl Catalogue {

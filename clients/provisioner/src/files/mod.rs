@@ -9,6 +9,7 @@ mod token;
 
 pub use self::application::Application;
 pub(crate) use self::application::Lifecycle;
+pub(crate) use self::catalogue::Updates;
 pub use self::catalogue::{Catalogue, ResourceType};
 pub use self::document::InvalidFiles;
 pub(crate) use self::sensitive::SensitiveSettings;
@@ -20,7 +21,7 @@ use counterpart_clients::journal::Location;
 use serde_json::json;
 
 use self::document::Document;
-use crate::secrets::digest;
+use crate::resource::digest;
 
 /// The contents of both files.
 #[derive(Debug)]

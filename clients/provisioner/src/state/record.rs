@@ -10,8 +10,7 @@ use serde::{Deserialize, Serialize};
 use serde_json::json;
 
 use crate::protection::Protection;
-use crate::resource::{Pair, ResourceKey, Settings};
-use crate::secrets::MASK;
+use crate::resource::{MASK, Pair, ResourceKey, Settings};
 
 /// The stored progress of a resource that was imported, and not applied since.
 const IMPORTED: &str = "imported";

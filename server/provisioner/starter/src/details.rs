@@ -4,12 +4,12 @@
 //! other gets the texts at the end of the description, as far as they fit.
 
 use counterpart_process::Failure;
+use counterpart_provisioner_protocol::types as wire;
 use serde::Serialize;
 use serde_json::{Map, Value};
 
 use crate::resource_type::Success;
-
-const DETAILS: &str = "x-details";
+use crate::settings::to_outputs;
 
 /// In bytes. The results of all changes in a request must fit into one response.
 const LONGEST_TEXT: usize = 256 << 10;
@@ -44,13 +44,31 @@ pub struct Details {
 }
 
 impl Details {
-    pub(crate) fn add_to_outputs(mut self, planned: Success) -> Result<Success, Failure> {
+    pub(crate) fn into_wire(mut self) -> Result<wire::Details, Failure> {
         let end = self.text.floor_char_boundary(LONGEST_TEXT);
         let omitted = self.text.split_off(end).lines().count();
         if omitted > 0 {
             self.warnings.push(format!("the last {omitted} lines of the plan are not shown"));
         }
-        planned.with_output(DETAILS, serde_json::to_value(self)?)
+
+        let Self {
+            text,
+            warnings,
+            losses,
+            missing,
+            forgotten,
+            secret_addresses,
+            unchanged_outputs,
+        } = self;
+        Ok(wire::Details {
+            text: Some(text),
+            warnings: Some(warnings),
+            losses: Some(losses),
+            missing: Some(missing),
+            forgotten: Some(forgotten),
+            secret_addresses,
+            unchanged_outputs: to_outputs(&unchanged_outputs)?,
+        })
     }
 
     pub(crate) fn add_to_description(self, planned: Success) -> Success {
@@ -64,5 +82,32 @@ impl Details {
         parts.extend(warnings);
         parts.extend((!words.is_empty()).then(|| words.join(" ")));
         Success { description: parts.join(". "), ..planned }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use serde_json::json;
+
+    use super::Details;
+
+    /// Releases up to 0.1.7 sent the output of the derived `Serialize`.
+    #[test]
+    fn details_keep_their_released_bytes() {
+        let outputs =
+            json!({"a": [1.0, -0.0, 1e300, 1e16, 0.1 + 0.2, u64::MAX, i64::MIN], "b": null});
+        let full = Details {
+            text: "\u{1b}\u{8}\u{2028}é\n".to_owned(),
+            warnings: vec!["w".to_owned()],
+            losses: vec!["l".to_owned()],
+            missing: vec!["m".to_owned()],
+            forgotten: vec!["f".to_owned()],
+            secret_addresses: Some(Vec::new()),
+            unchanged_outputs: outputs.as_object().unwrap().clone(),
+        };
+        for details in [Details::default(), full] {
+            let released = json!(details).to_string();
+            assert_eq!(json!(details.into_wire().unwrap()).to_string(), released);
+        }
     }
 }

@@ -13,7 +13,6 @@ use crate::resource_type::{
     INSPECTION_LIMIT, ResourceType, Step, Success, Work, applied, check_resolved, inspected,
     planned_removal, planned_with_placeholders,
 };
-use crate::sensitive::SENSITIVE;
 use crate::settings::read_settings;
 use crate::target::Target;
 
@@ -134,22 +133,23 @@ impl<D: DynamicResource> Dynamic<D> {
                 self.0.plan_unresolved(target, known).await?;
             }
             return self
-                .name_sensitive(planned_with_placeholders(change, target, Effect::Unknown)?)
+                .name_sensitive(planned_with_placeholders(change, target, Effect::Unknown))
                 .await;
         }
         let Some(settings) = &change.spec else {
-            return planned_removal(target, self.0.plan_removal(target).await?);
+            return Ok(planned_removal(target, self.0.plan_removal(target).await?));
         };
         let Planned { text, effect } =
             self.0.plan(target, change.action, read_settings(settings)?).await?;
-        self.name_sensitive(Success::planned(target, &text, effect)?).await
+        self.name_sensitive(Success::planned(target, &text, effect)).await
     }
 
     /// Like the effect, the output `x-sensitive` only reaches a control plane that has asked for
     /// effects.
-    async fn name_sensitive(&self, planned: Success) -> Result<Success, Failure> {
+    async fn name_sensitive(&self, mut planned: Success) -> Result<Success, Failure> {
         let names = self.0.sensitive_settings().await?;
-        if names.is_empty() { Ok(planned) } else { planned.with_output(SENSITIVE, names.into()) }
+        planned.extensions.x_sensitive = (!names.is_empty()).then_some(names);
+        Ok(planned)
     }
 
     async fn apply(&self, change: &Change, target: &Target) -> Result<Success, Failure> {

@@ -4,15 +4,8 @@
 //! output `x-effect`, but only if the request has the header `Prefer: x-effect`: another control
 //! plane may check the outputs of a plan against its catalogue.
 
-use counterpart::JsonObject;
 use counterpart::server::Call;
-use counterpart_process::Failure;
-use serde_json::Map;
-
-use crate::settings::to_object;
-
-/// The name of the output, and of the preference that asks for it.
-const EFFECT: &str = "x-effect";
+use counterpart_provisioner_protocol::types::{self as wire, Preference};
 
 /// What [`Resource::apply`](crate::Resource::apply) does to the data of a resource that exists.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -30,26 +23,20 @@ pub enum Effect {
 }
 
 impl Effect {
-    /// The outputs of a plan with this effect.
-    pub(crate) fn to_outputs(self) -> Result<Option<JsonObject>, Failure> {
-        let value = match self {
-            Self::Unknown => return Ok(None),
-            Self::KeepsData => "keep-data",
-            Self::MayDeleteData => "may-delete-data",
-            Self::CreatesMissing => "creates-missing",
-        };
-        to_object(&Map::from_iter([(EFFECT.to_owned(), value.into())])).map(Some)
+    pub(crate) fn to_wire(self) -> Option<wire::Effect> {
+        match self {
+            Self::Unknown => None,
+            Self::KeepsData => Some(wire::Effect::KeepData),
+            Self::MayDeleteData => Some(wire::Effect::MayDeleteData),
+            Self::CreatesMissing => Some(wire::Effect::CreatesMissing),
+        }
     }
 }
 
-/// Whether the header `Prefer` (RFC 7240) of a request asks for effects.
-pub(crate) fn is_requested(call: &Call) -> bool {
-    prefers(call, EFFECT)
-}
-
-pub(crate) fn prefers(call: &Call, name: &str) -> bool {
+/// Returns whether the request's `Prefer` header (RFC 7240) lists a preference.
+pub(crate) fn prefers(call: &Call, preference: Preference) -> bool {
     let lists = call.headers().get_all("prefer").iter().filter_map(|value| value.to_str().ok());
     lists
         .flat_map(|list| list.split(','))
-        .any(|preference| preference.trim().eq_ignore_ascii_case(name))
+        .any(|item| item.trim().eq_ignore_ascii_case(preference.as_str()))
 }

@@ -7,6 +7,7 @@ use std::time::Duration;
 
 use counterpart::Uuid;
 use counterpart_process::Failure;
+use counterpart_provisioner_protocol::{inspection_limit, sensitive};
 use provisioner::types::{
     Change, ChangeSet, InspectOutcome, InspectRequest, InspectResource, InspectResult,
     OperationOutcome, OperationState, Outcome, ResultSchema,
@@ -15,13 +16,13 @@ use tokio::sync::oneshot;
 use tokio::time::{Instant, sleep, timeout, timeout_at};
 
 use crate::batch::Batch;
-use crate::fingerprint::{self, SavedFingerprints};
+use crate::fingerprint::SavedFingerprints;
 use crate::operations::{OperationRecord, Operations};
 use crate::outcome::{
     change_result, inspect_result, operation_outcome, summarize, without_results,
 };
 use crate::resource_type::{INSPECTION_LIMIT, ResourceType, Step, Success, Work};
-use crate::sensitive;
+use crate::settings::{to_outputs, to_properties};
 use crate::target::{Progress, Target};
 use crate::text::shorten_name;
 use crate::turns::{Turn, Turns};
@@ -29,8 +30,6 @@ use crate::turns::{Turn, Turns};
 /// The control plane stops waiting for an operation after this time. Continuing later could undo
 /// newer changes.
 const OPERATION_LIMIT: Duration = Duration::from_mins(30);
-/// A control plane with this in the header `Prefer` waits as long as it is told to.
-pub(crate) const LIMIT_PREFERENCE: &str = "x-inspection-limit";
 /// Pause before the database is tried again.
 const RETRY: Duration = Duration::from_secs(5);
 
@@ -250,7 +249,10 @@ impl Engine {
                     (Err(failure), Ok(own)) if shows_settings => {
                         let names = timeout_at(deadline, own.find_sensitive_settings()).await;
                         let names = names.ok().and_then(Result::ok);
-                        Err(sensitive::add_to_failure(failure, names.as_deref()))
+                        Err(Failure::new(sensitive::add_list(
+                            names.as_deref(),
+                            &failure.to_string(),
+                        )))
                     }
                     (done, _) => done,
                 };
@@ -318,7 +320,7 @@ impl Engine {
             return None;
         }
 
-        let reason = format!("{LIMIT_PREFERENCE}={}", limit.as_secs());
+        let reason = inspection_limit::to_reason(limit);
         let unknown = |resource| inspect_result(resource, Err(Failure::new(reason.clone())));
         Some(InspectOutcome { results: resources.iter().map(unknown).collect() })
     }
@@ -376,11 +378,17 @@ impl Job {
 }
 
 /// Adds what a resource has reported to its plan.
-fn add_reported(planned: Success, target: &Target, has_outputs: bool) -> Result<Success, Failure> {
-    let planned = fingerprint::add_reported(planned, target)?;
+fn add_reported(
+    mut planned: Success,
+    target: &Target,
+    has_outputs: bool,
+) -> Result<Success, Failure> {
+    planned.extensions.x_fingerprint = target.reported_fingerprint.get().cloned();
     match target.reported_details.get().cloned() {
-        Some(details) if has_outputs => details.add_to_outputs(planned),
-        Some(details) => Ok(details.add_to_description(planned)),
-        None => Ok(planned),
+        Some(details) if has_outputs => planned.extensions.x_details = Some(details.into_wire()?),
+        Some(details) => planned = details.add_to_description(planned),
+        None => {}
     }
+    planned.outputs = to_outputs(&to_properties(&planned.extensions)?)?;
+    Ok(planned)
 }

@@ -7,14 +7,7 @@
 
 use counterpart::server::Call;
 use counterpart_process::Failure;
-
-use crate::resource_type::Success;
-use crate::target::Target;
-
-/// The name of the output, and of the header.
-const FINGERPRINT: &str = "x-fingerprint";
-
-const NONE: &str = "-";
+use counterpart_provisioner_protocol::fingerprint::{HEADER, from_header};
 
 /// The header of an apply. It is saved with an operation, so it also holds after a restart.
 #[derive(Debug, Clone, Default)]
@@ -22,7 +15,7 @@ pub(crate) struct SavedFingerprints(pub(crate) Option<String>);
 
 impl SavedFingerprints {
     pub(crate) fn from_call(call: &Call) -> Self {
-        let values = call.headers().get_all(FINGERPRINT).iter();
+        let values = call.headers().get_all(HEADER).iter();
         let lists: Vec<_> = values.map(|value| String::from_utf8_lossy(value.as_bytes())).collect();
         Self((!lists.is_empty()).then(|| lists.join(",")))
     }
@@ -30,20 +23,14 @@ impl SavedFingerprints {
     /// The fingerprint of the change at a position, in a change set with `count` changes.
     pub(crate) fn get(&self, position: usize, count: usize) -> Result<Option<String>, Failure> {
         let Some(list) = &self.0 else { return Ok(None) };
-        let items: Vec<&str> = list.split(',').map(str::trim).collect();
+        let items = from_header(list);
         match items.get(position) {
-            Some(&item) if items.len() == count => Ok((item != NONE).then(|| item.to_owned())),
+            Some(&item) if items.len() == count => Ok(item.map(str::to_owned)),
             _ => Err(Failure::new(format!(
-                "the header `{FINGERPRINT}` needs an item for each of the {count} changes, \
+                "the header `{HEADER}` needs an item for each of the {count} changes, \
                  but has {}",
                 items.len()
             ))),
         }
     }
-}
-
-/// Adds the fingerprint that a resource has reported to the outputs of its plan.
-pub(crate) fn add_reported(planned: Success, target: &Target) -> Result<Success, Failure> {
-    let Some(fingerprint) = target.reported_fingerprint.get() else { return Ok(planned) };
-    planned.with_output(FINGERPRINT, fingerprint.as_str().into())
 }

@@ -67,7 +67,6 @@ mod readiness;
 mod resource;
 mod resource_type;
 mod secret_url;
-mod sensitive;
 mod settings;
 mod target;
 mod text;

@@ -17,7 +17,7 @@ pub(crate) fn describe(text: &str) -> Description {
 /// The result of a change. The contract requires that id and environment are returned unchanged.
 pub(crate) fn change_result(change: &Change, done: Result<Success, Failure>) -> ResultSchema {
     let (outcome, description, outputs) = match done {
-        Ok(Success { description, outputs }) => (WorkOutcome::Succeeded, description, outputs),
+        Ok(Success { description, outputs, .. }) => (WorkOutcome::Succeeded, description, outputs),
         Err(failure) => (WorkOutcome::Failed, failure.to_string(), None),
     };
     ResultSchema {

@@ -5,6 +5,7 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use counterpart::server::{Call, Failure, Internal, Options, Service};
+use counterpart_provisioner_protocol::types::Preference;
 use provisioner::operations::{
     ApplyError, ApplyRequest, ApplyResponse, GetOperationError, GetOperationRequest,
     GetOperationResponse, InspectError, InspectRequest, InspectResponse, PlanError, PlanRequest,
@@ -16,7 +17,7 @@ use provisioner::version;
 
 use crate::dynamic::{Dynamic, DynamicResource};
 use crate::effect;
-use crate::engine::{Answer, Engine, Job, LIMIT_PREFERENCE};
+use crate::engine::{Answer, Engine, Job};
 use crate::fingerprint::SavedFingerprints;
 use crate::operations::Operations;
 use crate::readiness::Readiness;
@@ -119,7 +120,7 @@ impl provisioner::server::Provisioner for Handlers {
     ) -> Result<PlanResponse, Failure<PlanError>> {
         let PlanRequest { body } = request;
         let mut job = Job::new(Step::Plan, body);
-        job.states_effects = effect::is_requested(&call);
+        job.states_effects = effect::prefers(&call, Preference::XEffect);
         Ok(match self.run(job).await? {
             Answer::Done(outcome) => PlanResponse::Ok(outcome),
             Answer::Accepted(id) => PlanResponse::Accepted(accepted(id)?),
@@ -145,7 +146,7 @@ impl provisioner::server::Provisioner for Handlers {
         call: Call,
         request: InspectRequest,
     ) -> Result<InspectResponse, Failure<InspectError>> {
-        if effect::prefers(&call, LIMIT_PREFERENCE)
+        if effect::prefers(&call, Preference::XInspectionLimit)
             && let Some(outcome) = self.0.announce_limit(&request.body.resources)
         {
             return Ok(InspectResponse::Ok(outcome));

@@ -15,7 +15,7 @@ use crate::target::Target;
 ///
 /// The provisioner API only knows drift of settings. `counterpart-control` also treats this
 /// property as drift.
-pub const DAMAGE: &str = "x-damage";
+pub const DAMAGE: &str = counterpart_provisioner_protocol::DAMAGE;
 
 /// A type of resource that a provisioner manages.
 ///

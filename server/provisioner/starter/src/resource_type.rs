@@ -7,12 +7,13 @@ use std::time::Duration;
 
 use counterpart::JsonObject;
 use counterpart_process::Failure;
+use counterpart_provisioner_protocol::types::{InspectedSettings, PlanOutputs};
 use provisioner::types::{Action, Change, Kind};
 use serde_json::{Map, Value};
 
 use crate::effect::Effect;
-use crate::resource::{DAMAGE, Resource};
-use crate::settings::{read_settings, to_object, to_properties};
+use crate::resource::Resource;
+use crate::settings::{read_settings, to_object, to_outputs, to_properties};
 use crate::target::Target;
 use crate::text::{self, clean, shorten_name};
 
@@ -32,23 +33,17 @@ pub(crate) enum Step {
 pub(crate) struct Success {
     pub(crate) description: String,
     pub(crate) outputs: Option<JsonObject>,
+    /// A plan's extensions, which become its outputs if the control plane asked for them.
+    pub(crate) extensions: PlanOutputs,
 }
 
 impl Success {
-    pub(crate) fn planned(target: &Target, text: &str, effect: Effect) -> Result<Self, Failure> {
-        Ok(Self {
+    pub(crate) fn planned(target: &Target, text: &str, effect: Effect) -> Self {
+        Self {
             description: format!("{} {text}", shorten_name(&target.id)),
-            outputs: effect.to_outputs()?,
-        })
-    }
-
-    pub(crate) fn with_output(self, name: &str, value: Value) -> Result<Self, Failure> {
-        let mut outputs: Map<String, Value> = match &self.outputs {
-            Some(outputs) => read_settings(outputs)?,
-            None => Map::new(),
-        };
-        outputs.insert(name.to_owned(), value);
-        Ok(Self { outputs: Some(to_object(&outputs)?), ..self })
+            outputs: None,
+            extensions: PlanOutputs { x_effect: effect.to_wire(), ..PlanOutputs::default() },
+        }
     }
 }
 
@@ -131,10 +126,10 @@ async fn plan<R: Resource>(
     target: &Target,
 ) -> Result<Success, Failure> {
     if !change.unresolved_fields.is_empty() {
-        return planned_with_placeholders(change, target, R::UPDATE_EFFECT);
+        return Ok(planned_with_placeholders(change, target, R::UPDATE_EFFECT));
     }
     let Some(settings) = &change.spec else {
-        return planned_removal(target, resource.plan_removal(target).await?);
+        return Ok(planned_removal(target, resource.plan_removal(target).await?));
     };
     let settings: R::Settings = read_settings(settings)?;
     resource.plan(target, &settings).await?;
@@ -145,7 +140,7 @@ async fn plan<R: Resource>(
             if change.action == Action::Created { Effect::KeepsData } else { Effect::Unknown };
         let text = own
             .map_or_else(|| "will be created".to_owned(), |own| format!("will be created: {own}"));
-        return Success::planned(target, &text, effect);
+        return Ok(Success::planned(target, &text, effect));
     };
     let wanted = to_properties(&settings)?;
     let differences =
@@ -160,7 +155,7 @@ async fn plan<R: Resource>(
     };
     let parts: Vec<String> = changes.into_iter().chain(repairs).collect();
     let text = if parts.is_empty() { "is up to date".to_owned() } else { parts.join(". It ") };
-    Success::planned(target, &text, resource.effect_of_apply(target, &settings).await?)
+    Ok(Success::planned(target, &text, resource.effect_of_apply(target, &settings).await?))
 }
 
 /// Lists the settings that can be read and have another value than the wanted one.
@@ -191,7 +186,7 @@ pub(crate) fn planned_with_placeholders(
     change: &Change,
     target: &Target,
     effect: Effect,
-) -> Result<Success, Failure> {
+) -> Success {
     let fields = change.unresolved_fields.join(", ");
     let text = format!(
         "will be checked when it is applied, because these settings are not known yet: {fields}"
@@ -199,10 +194,7 @@ pub(crate) fn planned_with_placeholders(
     Success::planned(target, &text, effect)
 }
 
-pub(crate) fn planned_removal(
-    target: &Target,
-    deleted: Option<String>,
-) -> Result<Success, Failure> {
+pub(crate) fn planned_removal(target: &Target, deleted: Option<String>) -> Success {
     let text = deleted
         .map_or_else(|| "does not exist".to_owned(), |text| format!("will be removed: {text}"));
     Success::planned(target, &text, Effect::MayDeleteData)
@@ -221,10 +213,10 @@ pub(crate) fn applied(
     target: &Target,
     outputs: &Map<String, Value>,
 ) -> Result<Success, Failure> {
-    let outputs = if outputs.is_empty() { None } else { Some(to_object(outputs)?) };
     Ok(Success {
         description: format!("{} was {}", shorten_name(&target.id), change.action),
-        outputs,
+        outputs: to_outputs(outputs)?,
+        extensions: PlanOutputs::default(),
     })
 }
 
@@ -236,7 +228,8 @@ pub(crate) fn inspected(
 ) -> Result<JsonObject, Failure> {
     present.retain(|name, _| requested.contains(name));
     if !damage.is_empty() {
-        present.insert(DAMAGE.to_owned(), clean(&damage.join("; "), text::DAMAGE).into());
+        let x_damage = Some(clean(&damage.join("; "), text::DAMAGE));
+        present.extend(to_properties(&InspectedSettings { x_damage })?);
     }
     to_object(&present)
 }

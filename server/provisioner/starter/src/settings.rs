@@ -38,6 +38,11 @@ pub(crate) fn to_object(properties: &Map<String, Value>) -> Result<JsonObject, F
     Ok(serde_json::to_string(properties)?.parse()?)
 }
 
+/// Converts a result's outputs, which are `null` rather than empty.
+pub(crate) fn to_outputs(outputs: &Map<String, Value>) -> Result<Option<JsonObject>, Failure> {
+    if outputs.is_empty() { Ok(None) } else { to_object(outputs).map(Some) }
+}
+
 #[cfg(test)]
 mod tests {
     use super::*;

@@ -17,8 +17,13 @@ use counterpart_test_support::root;
 
 /// The crates that use the contract. Their libraries stay in the repository, so that cargo compiles
 /// them only once.
-const CRATES: &[&str] =
-    &["generated/provisioner", "server/provisioner/starter", "clients/provisioner"];
+const CRATES: &[&str] = &[
+    "generated/provisioner",
+    "generated/provisioner-extensions",
+    "server/provisioner/protocol",
+    "server/provisioner/starter",
+    "clients/provisioner",
+];
 
 /// Edits of the contract: old text, new text.
 const CHANGES: &[(&str, &str)] = &[
@@ -37,15 +42,24 @@ const CHANGES: &[(&str, &str)] = &[
     ),
 ];
 
+/// Renames a property of the `x-details` extension.
+const EXTENSION_CHANGES: &[(&str, &str)] = &[("        losses:\n", "        loses:\n")];
+
 /// All errors that the changes cause: file, function or type, error code.
 const EXPECTED: &[(&str, &str, &str)] = &[
-    // The caller destructures the response.
-    ("clients/provisioner/src/call.rs", "from", "E0027"),
-    // One line in each client names the version.
-    ("clients/provisioner/src/control_plane.rs", "default", "E0277"),
     // The caller matches on the enumeration.
-    ("clients/provisioner/src/remote.rs", "verb", "E0004"),
+    ("clients/provisioner/src/planning/consult.rs", "verb", "E0004"),
+    // The caller destructures the response.
+    ("clients/provisioner/src/protocol/call.rs", "from", "E0027"),
+    // The caller reads the extension's property.
+    ("clients/provisioner/src/protocol/extension.rs", "find", "E0609"),
+    ("clients/provisioner/src/protocol/extension.rs", "from_wire", "E0026"),
+    // One line in each client names the version.
+    ("clients/provisioner/src/protocol/remote.rs", "default", "E0277"),
+    // The caller's records match on the enumeration too.
     ("clients/provisioner/src/state/record.rs", "should_exist", "E0004"),
+    // The handlers write the extension's property.
+    ("server/provisioner/starter/src/details.rs", "into_wire", "E0560"),
     // The handlers convert and construct the response.
     ("server/provisioner/starter/src/outcome.rs", "operation_outcome", "E0027"),
     ("server/provisioner/starter/src/outcome.rs", "summarize", "E0063"),
@@ -58,7 +72,10 @@ const EXPECTED: &[(&str, &str, &str)] = &[
 /// Texts that the errors of a code must contain.
 const MENTIONED: &[(&str, &[&str])] = &[
     ("E0004", &["Adopted"]),
+    ("E0026", &["losses"]),
     ("E0027", &["ended_at"]),
+    ("E0560", &["losses"]),
+    ("E0609", &["losses"]),
     ("E0063", &["missing field"]),
     (
         "E0277",
@@ -79,7 +96,8 @@ fn a_changed_contract_breaks_only_the_code_that_uses_the_change() {
     regenerate(&folder);
     assert_eq!(compile(&folder), Vec::new(), "the copy compiles before anything changes");
 
-    change_contract(&folder);
+    change_contract(&folder, "provisioner/openapi.yaml", CHANGES);
+    change_contract(&folder, "provisioner-extensions/schemas.yaml", EXTENSION_CHANGES);
     regenerate(&folder);
     let errors = compile(&folder);
     let mut found: Vec<(&str, &str, &str)> = errors
@@ -110,7 +128,11 @@ fn compile(folder: &Path) -> Vec<CompilerError> {
 
 fn copy_crates(folder: &Path) {
     let _ = std::fs::remove_dir_all(folder);
-    for name in CRATES.iter().chain(&["contracts/provisioner", "Cargo.lock"]) {
+    for name in CRATES.iter().chain(&[
+        "contracts/provisioner",
+        "contracts/provisioner-extensions",
+        "Cargo.lock",
+    ]) {
         copy(&root().join(name), &folder.join(name));
     }
     // The tests of the control plane would bring in the original of the generated crate.
@@ -148,10 +170,10 @@ fn copy(from: &Path, to: &Path) {
     }
 }
 
-fn change_contract(folder: &Path) {
-    let path = folder.join("contracts/provisioner/openapi.yaml");
+fn change_contract(folder: &Path, document: &str, changes: &[(&str, &str)]) {
+    let path = folder.join("contracts").join(document);
     let mut text = std::fs::read_to_string(&path).unwrap();
-    for (from, to) in CHANGES {
+    for (from, to) in changes {
         assert_eq!(text.matches(from).count(), 1, "the contract contains {from:?} once");
         text = text.replace(from, to);
     }

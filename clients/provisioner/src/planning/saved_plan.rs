@@ -1,8 +1,8 @@
 //! A plan in a file, for review.
 //!
 //! The file has no settings that could be sent. `apply` plans again, and goes on only if the files,
-//! the state, the resources, the resulting changes and their [fingerprints](crate::fingerprint) are
-//! all the same. So the file needs no secrets, and an edited one has no effect.
+//! the state, the resources, the resulting changes and their fingerprints are all the same.
+//! So the file needs no secrets, and an edited one has no effect.
 
 use std::collections::BTreeMap;
 use std::path::{Path, PathBuf};
@@ -10,17 +10,16 @@ use std::path::{Path, PathBuf};
 use counterpart_clients::console::printable;
 use counterpart_clients::journal::{Entry, Location};
 use counterpart_clients::plan_file::{self, PlanFile};
+use counterpart_provisioner_protocol::fingerprint::lasting_parts;
 use serde::{Deserialize, Serialize};
 use serde_json::{Value, json};
 
+use super::plan::{Knowledge, PlannedChange, drift};
+use super::proposal::{Proposal, Scope};
 use crate::error::ControlError;
-use crate::fingerprint::lasting_parts;
-use crate::inspect::Inspection;
-use crate::plan::{Knowledge, PlannedChange, drift};
-use crate::proposal::{Proposal, Scope};
-use crate::resource::Resource;
-use crate::secrets::{digest, mask_secrets};
-use crate::sensitive::SENSITIVE;
+use crate::protocol::inspect::Inspection;
+use crate::resource::{Resource, digest};
+use crate::secrets::mask_secrets;
 use crate::state::{Record, Records};
 
 const FORMAT: &str = "counterpart-control plan 1";
@@ -178,7 +177,7 @@ impl SavedPlan {
         ignored.extend(self.plan["changes"][0].get("effect").is_none().then_some("effect"));
         // Older plans show values that are now withheld. The basis still covers those values.
         if self.scope.predates_extension_checks
-            && proposal.plan.changes.iter().any(|change| change.malformed.contains(SENSITIVE))
+            && proposal.plan.changes.iter().any(|change| change.malformed.sensitive)
         {
             ignored.push("differences");
         }

@@ -1,32 +1,29 @@
-//! The control plane of one application.
+//! The control plane of one application, which connects its files, state and provisioners.
+
+mod propose;
+mod unchanged_outputs;
 
 use std::collections::{BTreeMap, BTreeSet};
-use std::fmt;
 use std::path::Path;
 use std::sync::Arc;
 
-use counterpart::client::ReqwestTransport;
-use counterpart_clients::console::Progress;
 use counterpart_clients::journal::{
     Author, Entry, EntryId, JournalError, Location, LockWait, SubjectLock,
 };
-use provisioner::client::Client;
 use provisioner::types::{Action, ApplicationId};
-use provisioner::version::V0_2_0;
 use serde::Serialize;
 use serde_json::Value;
 use tokio::sync::Mutex;
 use tokio::task::JoinSet;
 
-use crate::call::Polling;
 use crate::error::ControlError;
 use crate::files::{Application, Catalogue, Files, Lifecycle, ResourceType};
-use crate::inspect::{Inspection, Subject};
-use crate::plan::{PlannedChange, drift};
-use crate::proposal::Scope;
-use crate::remote::Provisioner;
+use crate::planning::plan::drift;
+use crate::planning::proposal::{Plan, Scope};
+use crate::planning::saved_plan::state_name;
+use crate::protocol::inspect::{Inspection, Subject};
+use crate::protocol::remote::{Options, Provisioner};
 use crate::resource::{Pair, Resource, ResourceKey, Settings};
-use crate::saved_plan::state_name;
 use crate::secrets::Secrets;
 use crate::state::{self, Record, Records, State};
 
@@ -41,48 +38,6 @@ pub struct ControlPlane {
     pub(crate) state_name: String,
     provisioners: BTreeMap<Pair, Arc<Provisioner>>,
     pub(crate) state: Arc<Mutex<State>>,
-}
-
-/// Settings that no file contains.
-pub struct Options {
-    pub polling: Polling,
-    pub progress: Progress,
-    /// Creates the client of a provisioner from its base URL.
-    pub connect: Box<dyn Fn(&str) -> Client>,
-}
-
-impl Default for Options {
-    fn default() -> Self {
-        let connect = |address: &str| Client::new(ReqwestTransport::new(address), V0_2_0);
-        Self {
-            polling: Polling::default(),
-            progress: Progress::silent(),
-            connect: Box::new(connect),
-        }
-    }
-}
-
-impl fmt::Debug for Options {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        f.debug_struct("Options").field("polling", &self.polling).finish_non_exhaustive()
-    }
-}
-
-/// The changes that need a provisioner.
-#[derive(Debug, Default, Serialize)]
-pub struct Plan {
-    /// In the order in which they are applied, except that independent changes are made at the same
-    /// time.
-    pub changes: Vec<PlannedChange>,
-    /// Reasons why the present state of resources is unknown. They are planned from the record.
-    pub notes: Vec<String>,
-}
-
-impl Plan {
-    /// Whether a change is not possible. Such a plan removes nothing.
-    pub fn has_errors(&self) -> bool {
-        self.changes.iter().any(|change| change.objection.is_some())
-    }
 }
 
 /// A recorded resource with its present state.

@@ -1,16 +1,16 @@
 //! Finds the resources that an apply has left with outdated values of their references.
 //!
-//! A plan skips a resource if the provisioner predicts that the outputs it uses
-//! [won't change](crate::unchanged_outputs). That prediction can be wrong, for example if a module
-//! reads a file that an earlier change in the same run rewrites.
+//! A plan skips a resource if the provisioner predicts that the outputs it uses won't change.
+//! That prediction can be wrong, for example if a module reads a file that an earlier change in the
+//! same run rewrites.
 
 use std::collections::BTreeMap;
 
 use counterpart_clients::journal::JournalError;
 
-use crate::apply::ChangeOutcome;
+use super::apply::ChangeOutcome;
 use crate::control_plane::ControlPlane;
-use crate::plan::output;
+use crate::planning::plan::output;
 use crate::reference::{Reference, has_reference, resolve};
 use crate::resource::{Resource, ResourceKey, Settings};
 use crate::state::Records;

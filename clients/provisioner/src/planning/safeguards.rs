@@ -4,13 +4,13 @@
 use counterpart_clients::console::{Agreement, AllowedLosses, Refusal, Risk, Safeguards};
 use provisioner::types::Action;
 
-use crate::details::{FORGOTTEN, not_allowed};
+use super::details::not_allowed;
+use super::loss::Effect;
+use super::plan::{Knowledge, PlannedChange, Presence};
+use super::proposal::{Proposal, Scope};
 use crate::files::Lifecycle;
-use crate::inspect::Inspection;
-use crate::loss::Effect;
-use crate::plan::{Knowledge, PlannedChange, Presence};
-use crate::proposal::{Proposal, Scope};
 use crate::protection::Protection;
+use crate::protocol::inspect::Inspection;
 use crate::state::Record;
 
 impl Lifecycle {
@@ -107,7 +107,7 @@ fn allow_named_parts(change: &mut PlannedChange, allowed: &AllowedLosses) -> Vec
         missing = None;
     }
 
-    if !named.is_empty() || !details.forgotten.is_empty() || change.malformed.contains(FORGOTTEN) {
+    if !named.is_empty() || !details.forgotten.is_empty() || change.malformed.forgotten {
         change.agreement = change.agreement.max(Agreement::OnTerminal);
     }
     change.allowed_losses = named;

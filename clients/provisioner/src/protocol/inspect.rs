@@ -6,6 +6,8 @@ use std::time::Duration;
 use counterpart::client::CallError;
 use counterpart::{Json, JsonObject};
 use counterpart_clients::console::printable;
+use counterpart_provisioner_protocol::inspection_limit;
+use counterpart_provisioner_protocol::types::Preference;
 use http::StatusCode;
 use provisioner::operations::{InspectRequest, InspectResponse};
 use provisioner::types::{
@@ -14,18 +16,17 @@ use provisioner::types::{
 use serde::Serialize;
 use serde_json::Value;
 
+use super::call::explain;
+use super::extension::take_damage;
+use super::remote::Provisioner;
 use crate::batch::{batches, json_bytes};
-use crate::call::explain;
-use crate::extension::Malformed;
-use crate::plan::is_same;
 use crate::reference::has_reference;
-use crate::remote::Provisioner;
 use crate::resource::{ResourceKey, Settings};
 use crate::secrets::is_sealed;
 
 /// A property with which a provisioner reports a defect that no setting describes, and that an
 /// update repairs.
-pub const DAMAGE: &str = "x-damage";
+pub const DAMAGE: &str = counterpart_provisioner_protocol::DAMAGE;
 
 /// The [`DAMAGE`] with which `counterpart-provisioner` asks for an update that changes no resource.
 const EDITED: &str = "the module has changed since the last apply";
@@ -35,9 +36,7 @@ const NOT_IMPLEMENTED: &str = "the provisioner does not implement inspection";
 /// The contract's limit for resources in a request.
 const MOST_RESOURCES: usize = 1000;
 
-/// With this preference, a provisioner that needs more than the usual time responds at once. The
-/// reason of each result is then its limit in seconds, as in `x-inspection-limit=300`.
-const TIME_LIMIT: &str = "x-inspection-limit";
+/// The most time that a slow provisioner can ask for.
 const LONGEST_TIME_LIMIT: Duration = Duration::from_hours(24);
 /// The time for a response to arrive after the provisioner's limit.
 const TIME_MARGIN: Duration = Duration::from_secs(10);
@@ -121,7 +120,8 @@ impl Provisioner {
         body: types::InspectRequest,
     ) -> Vec<Inspection> {
         let request = InspectRequest { body };
-        let mut response = self.client.inspect(&request).with_header("prefer", TIME_LIMIT).await;
+        let preference = Preference::XInspectionLimit.as_str();
+        let mut response = self.client.inspect(&request).with_header("prefer", preference).await;
         if let Ok(InspectResponse::Ok(outcome)) = &response
             && let Some(limit) = outcome.results.first().and_then(announced_limit)
         {
@@ -144,7 +144,8 @@ impl Provisioner {
     ) -> Inspection {
         match inspection {
             Inspection::Present(mut actual) => {
-                let damage = self.take_damage(&subject.key, &mut actual);
+                let (damage, warnings) = take_damage(&mut actual);
+                warnings.iter().for_each(|warning| self.warn(&subject.key, warning));
                 for (name, value) in &mut actual {
                     if sealed.contains(name) || self.known.sensitive.contains(&subject.key, name) {
                         // Digests can only be compared exactly.
@@ -166,16 +167,23 @@ impl Provisioner {
             inspection => inspection,
         }
     }
+}
 
-    /// Removes the [`DAMAGE`] from inspected settings, and warns if it's malformed.
-    fn take_damage(&self, key: &ResourceKey, actual: &mut Settings) -> Option<String> {
-        let extensions: Value = actual.remove_entry(DAMAGE).into_iter().collect();
-        let mut malformed = Malformed::default();
-        let damage = malformed.decode(&extensions, DAMAGE, "a string");
-        for warning in malformed.warnings() {
-            self.warn(key, &warning);
+/// Whether a present value agrees with the one that was sent: `20.0` with `20`, and objects in the
+/// members that were sent and could be read.
+pub(crate) fn is_same(sent: &Value, actual: &Value) -> bool {
+    match (sent, actual) {
+        (Value::Number(sent), Value::Number(actual)) => {
+            sent == actual || sent.as_f64() == actual.as_f64()
         }
-        damage
+        (Value::Array(sent), Value::Array(actual)) => {
+            sent.len() == actual.len()
+                && sent.iter().zip(actual).all(|(sent, actual)| is_same(sent, actual))
+        }
+        (Value::Object(sent), Value::Object(actual)) => sent
+            .iter()
+            .all(|(name, sent)| actual.get(name).is_none_or(|actual| is_same(sent, actual))),
+        _ => sent == actual,
     }
 }
 
@@ -198,8 +206,8 @@ fn request(
 }
 
 fn announced_limit(result: &InspectResult) -> Option<Duration> {
-    let seconds = result.reason.as_deref()?.strip_prefix(TIME_LIMIT)?.strip_prefix('=')?;
-    Some(Duration::from_secs(seconds.parse().ok()?).min(LONGEST_TIME_LIMIT))
+    let limit = inspection_limit::from_reason(result.reason.as_deref()?)?.ok()?;
+    Some(limit.min(LONGEST_TIME_LIMIT))
 }
 
 /// Converts settings for a request.

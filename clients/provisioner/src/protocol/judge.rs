@@ -5,7 +5,7 @@ use std::collections::HashMap;
 use counterpart_clients::console::printable;
 use provisioner::types::{ResultSchema, WorkOutcome};
 
-use crate::call::Outcome;
+use super::call::Outcome;
 use crate::files::ResourceType;
 use crate::resource::{ResourceKey, Settings};
 

@@ -6,8 +6,8 @@ use provisioner::types::Action;
 
 use crate::control_plane::ControlPlane;
 use crate::error::ControlError;
-use crate::inspect::{Inspection, Subject};
 use crate::protection::Protection;
+use crate::protocol::inspect::{Inspection, Subject};
 use crate::resource::{ResourceKey, Settings};
 use crate::state::{Amendment, Event, Progress, Record};
 

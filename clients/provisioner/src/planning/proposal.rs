@@ -4,13 +4,11 @@ use counterpart_clients::console::{Agreement, AllowedLosses, RiskFlags};
 use provisioner::types::Action;
 use serde::{Deserialize, Serialize};
 
-use crate::control_plane::Plan;
-use crate::details::FORGOTTEN;
-use crate::loss::Effect;
+use super::loss::Effect;
+use super::plan::{PlannedChange, Presence};
+use super::saved_plan::Basis;
 use crate::moves::Move;
-use crate::plan::{PlannedChange, Presence};
 use crate::resource::ResourceKey;
-use crate::saved_plan::Basis;
 use crate::state::Amendment;
 
 /// The part of an application that a command concerns. The default is all of it.
@@ -98,6 +96,23 @@ pub struct Proposal {
     pub(crate) amendment: Amendment,
 }
 
+/// The changes that need a provisioner.
+#[derive(Debug, Default, Serialize)]
+pub struct Plan {
+    /// In the order in which they are applied, except that independent changes are made at the same
+    /// time.
+    pub changes: Vec<PlannedChange>,
+    /// Reasons why the present state of resources is unknown. They are planned from the record.
+    pub notes: Vec<String>,
+}
+
+impl Plan {
+    /// Whether a change is not possible. Such a plan removes nothing.
+    pub fn has_errors(&self) -> bool {
+        self.changes.iter().any(|change| change.objection.is_some())
+    }
+}
+
 /// A resource whose protection begins or ends.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize)]
 #[non_exhaustive]
@@ -172,7 +187,7 @@ impl Proposal {
     /// Lists the resources whose `forgotten` list is malformed. Even a saved plan can't show its
     /// reviewer which parts they give up.
     pub fn unknown_forgotten_parts(&self) -> Option<String> {
-        self.names(|change| change.malformed.contains(FORGOTTEN))
+        self.names(|change| change.malformed.forgotten)
     }
 
     /// Risks with which a script goes on. An operator at a terminal has to agree to them too.
@@ -200,7 +215,7 @@ impl Proposal {
             self.unknown_forgotten_parts().map(|names| {
                 format!(
                     "parts of {names} may continue to exist without being managed, since \
-                     `{FORGOTTEN}` can't be read"
+                     `x-details.forgotten` can't be read"
                 )
             }),
         ];

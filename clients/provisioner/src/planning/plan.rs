@@ -7,11 +7,10 @@ use provisioner::types::Action;
 use serde::Serialize;
 use serde_json::Value;
 
+use super::loss::Effect;
 use crate::batch::json_bytes;
-use crate::details::Details;
-use crate::extension::Malformed;
-use crate::inspect::{DAMAGE, Inspection};
-use crate::loss::Effect;
+use crate::protocol::extension::{Details, Malformed};
+use crate::protocol::inspect::{DAMAGE, Inspection, is_same};
 use crate::reference::{Reference, has_reference, references, resolve, visit_texts};
 use crate::resource::{Resource, ResourceKey, Settings};
 use crate::state::{Progress, Record, Records};
@@ -50,7 +49,7 @@ pub struct PlannedChange {
     /// The extension values in the provisioner's plan that couldn't be decoded.
     #[serde(skip)]
     pub(crate) malformed: Malformed,
-    /// The result of [`Details::are_strictly_valid`].
+    /// Whether releases up to 0.1.7 could read the details.
     #[serde(skip)]
     pub(crate) has_strictly_valid_details: bool,
     /// The settings that the provisioner calls sensitive, or has called so before.
@@ -370,24 +369,6 @@ pub(crate) fn drift(record: &Record, inspection: &Inspection) -> BTreeMap<String
     });
     let damage = actual.get(DAMAGE).filter(|damage| damage.is_string());
     differing.chain(damage.map(|damage| (DAMAGE.to_owned(), damage.clone()))).collect()
-}
-
-/// Whether a present value agrees with the one that was sent: `20.0` with `20`, and objects in the
-/// members that were sent and could be read.
-pub(crate) fn is_same(sent: &Value, actual: &Value) -> bool {
-    match (sent, actual) {
-        (Value::Number(sent), Value::Number(actual)) => {
-            sent == actual || sent.as_f64() == actual.as_f64()
-        }
-        (Value::Array(sent), Value::Array(actual)) => {
-            sent.len() == actual.len()
-                && sent.iter().zip(actual).all(|(sent, actual)| is_same(sent, actual))
-        }
-        (Value::Object(sent), Value::Object(actual)) => sent
-            .iter()
-            .all(|(name, sent)| actual.get(name).is_none_or(|actual| is_same(sent, actual))),
-        _ => sent == actual,
-    }
 }
 
 fn removal(record: &Record, inspection: Option<&Inspection>) -> PlannedChange {

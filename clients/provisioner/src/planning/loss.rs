@@ -1,24 +1,15 @@
 //! What a change does to the data of a resource.
 //!
 //! The contract has no field for that. The catalogue can state it for a type, and a provisioner for
-//! a change, in the output [`EFFECT`] of its plan. Without a statement the effect is unknown, and
+//! a change, in the output `x-effect` of its plan. Without a statement the effect is unknown, and
 //! the words of the plan can only make that worse.
 
 use counterpart_clients::console::Risk;
-use serde::{Deserialize, Serialize};
-use serde_json::Value;
+use serde::Serialize;
 
-use crate::extension::Malformed;
-use crate::plan::{PlannedChange, Presence};
+use super::plan::{PlannedChange, Presence};
+use crate::files::Updates;
 use crate::secrets::replace_quotations;
-
-/// The output of a plan that states its effect, and the preference with which a request asks for
-/// it.
-pub(crate) const EFFECT: &str = "x-effect";
-
-/// The value of [`EFFECT`] for a change that creates vanished parts of a resource again, and keeps
-/// the data of the others.
-const CREATES_MISSING: &str = "creates-missing";
 
 /// The beginnings of words that announce a loss. A false alarm only costs a question, so "is not
 /// deleted" counts too.
@@ -86,28 +77,7 @@ impl Effect {
     }
 }
 
-/// What the catalogue states about the updates of a type, or a provisioner about one change.
-#[derive(Debug, Clone, Copy, Default, PartialEq, Eq, Deserialize)]
-#[serde(rename_all = "kebab-case")]
-pub(crate) enum Updates {
-    /// No statement.
-    #[default]
-    AsDescribed,
-    KeepData,
-    MayDeleteData,
-}
-
 impl Updates {
-    /// The statement in the outputs of a plan. A value that this version does not know is none.
-    pub(crate) fn stated_in(outputs: &Value, malformed: &mut Malformed) -> Self {
-        if creates_missing(outputs) {
-            Self::KeepData
-        } else {
-            let expected = "`keep-data`, `may-delete-data` or `creates-missing`";
-            malformed.decode(outputs, EFFECT, expected).unwrap_or_default()
-        }
-    }
-
     /// The effect of a change of this type. `stated` and `texts` are from the provisioner's plan.
     pub(crate) fn effect(self, change: &PlannedChange, stated: Self, texts: [&str; 2]) -> Effect {
         let settings = change
@@ -128,12 +98,6 @@ impl Updates {
             _ => Effect::Unknown,
         }
     }
-}
-
-/// Returns whether the plan's outputs report missing parts of the resource. The catalogue cannot
-/// override this.
-pub(crate) fn creates_missing(outputs: &Value) -> bool {
-    outputs[EFFECT] == CREATES_MISSING
 }
 
 /// Quoted values and the `names` are the user's words, not the provisioner's.

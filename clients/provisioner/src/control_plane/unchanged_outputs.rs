@@ -1,7 +1,7 @@
 //! Plans the resources that refer to outputs which an update leaves as they are.
 //!
 //! The outputs of a resource with a change are unknown at first, so each resource that refers to
-//! one has a change too. The [details](crate::details) of a plan can then list outputs that keep
+//! one has a change too. The [details](crate::Details) of a plan can then list outputs that keep
 //! their values. With these, such a resource turns out to need no change, or gets a complete plan,
 //! which can list outputs in turn.
 
@@ -10,9 +10,9 @@ use std::collections::{BTreeMap, BTreeSet};
 use provisioner::types::Action;
 
 use crate::control_plane::ControlPlane;
-use crate::loss::Effect;
-use crate::plan::{Knowledge, PlannedChange, compare};
-use crate::proposal::Scope;
+use crate::planning::loss::Effect;
+use crate::planning::plan::{Knowledge, PlannedChange, compare};
+use crate::planning::proposal::Scope;
 use crate::resource::{Resource, ResourceKey, Settings};
 
 impl ControlPlane {

@@ -3,20 +3,22 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use counterpart_clients::console::printable;
 use counterpart_clients::journal::{Entry, JournalError};
 use provisioner::types::Action;
 use tokio::task::JoinSet;
 
-use crate::control_plane::{ControlPlane, Plan, next};
+use crate::control_plane::{ControlPlane, next};
 use crate::error::ControlError;
-use crate::inspect::{Inspection, Subject};
 use crate::moves::{self, Move};
-use crate::plan::{Knowledge, PlannedChange, Presence};
-use crate::proposal::{Proposal, ProtectionChange, Rename, Scope};
+use crate::planning::plan::{Knowledge, PlannedChange, Presence};
+use crate::planning::proposal::{Plan, Proposal, ProtectionChange, Rename, Scope};
+use crate::planning::safeguards::hold_back_losses;
+use crate::planning::saved_plan::Basis;
 use crate::protection::Protection;
+use crate::protocol::inspect::{Inspection, Subject};
+use crate::reference::{references, visit_texts};
 use crate::resource::{Pair, Resource, ResourceKey};
-use crate::safeguards::hold_back_losses;
-use crate::saved_plan::Basis;
 use crate::state::{Amendment, Event, Records};
 
 type Inspections = BTreeMap<ResourceKey, Inspection>;
@@ -275,6 +277,31 @@ impl ControlPlane {
                 .extend(parts.into_iter().flatten().map(|change| (change.key.clone(), change)));
         }
         order.iter().filter_map(|key| consulted.remove(key)).collect()
+    }
+
+    /// A sensitive output is the address of a secret. Only the catalogue tells that before the
+    /// output has a value, and only the provisioner knows whether it would fetch the secret.
+    fn warn_of_secret_addresses(&self, change: &mut PlannedChange) {
+        let Some(found) = change.details.secret_addresses.take() else { return };
+        for (name, value) in &change.settings {
+            let mut has_address = found.contains(name);
+            visit_texts(value, "", &mut |_, text| {
+                for reference in references(text).unwrap_or_default() {
+                    let source = change.uses.iter().find(|key| key.id == reference.id);
+                    let source = source.and_then(|key| self.provisioner(&key.pair).ok());
+                    has_address |=
+                        source.is_some_and(|it| it.known.has_sensitive_output(reference.output));
+                }
+            });
+
+            if has_address {
+                change.details.warnings.push(format!(
+                    "`{}` gets the address of a secret, not its value; if it needs the value, \
+                     pass that with `!env` or `!file`",
+                    printable(name, 255)
+                ));
+            }
+        }
     }
 
     /// Updates the parts of records that no provisioner sees: the protection, and the spelling of

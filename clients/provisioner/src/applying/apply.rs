@@ -11,15 +11,14 @@ use tokio::sync::Mutex;
 use tokio::task::JoinSet;
 
 use crate::batch::{MOST_CHANGES, batches};
-use crate::call::{self, Outcome, Response};
 use crate::control_plane::{ControlPlane, next};
-use crate::fingerprint;
-use crate::judge::{check_outputs, judge};
-use crate::loss::Effect;
-use crate::plan::{PlannedChange, Reason, output};
-use crate::proposal::Proposal;
+use crate::planning::loss::Effect;
+use crate::planning::plan::{PlannedChange, Reason, output};
+use crate::planning::proposal::Proposal;
+use crate::protocol::call::{self, Outcome, Response};
+use crate::protocol::judge::{check_outputs, judge};
+use crate::protocol::remote::Provisioner;
 use crate::reference::{Reference, resolve};
-use crate::remote::Provisioner;
 use crate::resource::{Pair, ResourceKey, Settings};
 use crate::state::{Amendment, Event, Progress, Record, State};
 
@@ -416,7 +415,8 @@ async fn apply_batch(
     let noun = if records.len() == 1 { "change" } else { "changes" };
     provisioner.show(&format!("applying {} {noun}", records.len()));
     state.lock().await.begin(&mut records).await?;
-    let outcome = match call::apply(&provisioner.client, set, fingerprint::header(&changes)).await {
+    let fingerprints: Vec<_> = changes.iter().map(|change| change.fingerprint.as_deref()).collect();
+    let outcome = match call::apply(&provisioner.client, set, &fingerprints).await {
         Ok(Response::Finished(outcome)) => Ok(outcome),
         Ok(Response::Accepted(operation)) => {
             state.lock().await.accept(&mut records, operation).await?;

@@ -10,6 +10,8 @@ use std::time::Duration;
 use counterpart::Json;
 use counterpart::client::CallError;
 use counterpart_clients::console::printable;
+use counterpart_provisioner_protocol::fingerprint;
+use counterpart_provisioner_protocol::types::Preference;
 use provisioner::client::Client;
 use provisioner::operations::{
     ApplyError, ApplyRequest, ApplyResponse, GetOperationError, GetOperationRequest,
@@ -21,8 +23,7 @@ use provisioner::types::{
 use serde_json::Value;
 use tokio::time::{Instant, sleep};
 
-use crate::fingerprint::FINGERPRINT;
-use crate::loss::EFFECT;
+use crate::resource::ResourceKey;
 
 /// The contract's limit for texts.
 pub(crate) const LONGEST_TEXT: usize = 4096;
@@ -83,16 +84,31 @@ pub(crate) enum Response {
 /// A final outcome.
 #[derive(Debug)]
 pub(crate) struct Outcome {
-    pub(crate) overall: WorkOutcome,
-    pub(crate) description: String,
-    pub(crate) results: Vec<ResultSchema>,
+    pub(super) overall: WorkOutcome,
+    pub(super) description: String,
+    pub(super) results: Vec<ResultSchema>,
+}
+
+impl Outcome {
+    pub(super) fn result(&self, key: &ResourceKey) -> Option<&ResultSchema> {
+        let mut results = self.results.iter();
+        results.find(|result| result.id.as_str() == key.id && result.environment == key.environment)
+    }
+
+    /// Returns a resource's description, and the overall summary unless that repeats a description.
+    pub(crate) fn texts(&self, key: &ResourceKey) -> [&str; 2] {
+        let description = self.result(key).map_or("", |result| result.description.as_str());
+        let is_repeated =
+            self.results.iter().any(|result| result.description.as_str() == self.description);
+        [description, if is_repeated { "" } else { self.description.as_str() }]
+    }
 }
 
 /// Sends a change set to `plan`.
 pub(crate) async fn plan(client: &Client, body: ChangeSet) -> Result<Response, PlanFailure> {
     match client
         .plan(&PlanRequest { body })
-        .with_header("prefer", EFFECT)
+        .with_header("prefer", Preference::XEffect.as_str())
         .with_timeout(RESPONSE_TIMEOUT)
         .await
     {
@@ -109,12 +125,12 @@ pub(crate) async fn plan(client: &Client, body: ChangeSet) -> Result<Response, P
 pub(crate) async fn apply(
     client: &Client,
     body: ChangeSet,
-    fingerprints: Option<String>,
+    fingerprints: &[Option<&str>],
 ) -> Result<Response, String> {
     let request = ApplyRequest { body };
     let mut call = client.apply(&request).with_timeout(RESPONSE_TIMEOUT);
-    if let Some(fingerprints) = fingerprints {
-        call = call.with_header(FINGERPRINT, fingerprints.as_str());
+    if let Some(header) = fingerprint::to_header(fingerprints) {
+        call = call.with_header(fingerprint::HEADER, header.as_str());
     }
     match call.await {
         Ok(ApplyResponse::Accepted(accepted)) => Ok(Response::Accepted(accepted.operation_id)),

@@ -163,4 +163,8 @@ pub const RULES: &[Rule] = &[
         "Inspect does not report a setting that the request omits because its value is a \
          reference.",
     ),
+    should("P-90", "Extensions in a plan's outputs match the `provisioner-extensions` contract."),
+    should("P-91", "A failed plan's list of sensitive settings ends with `]` and a space."),
+    should("P-92", "If an inspection reports `x-damage`, it's a string."),
+    should("P-93", "An announced `x-inspection-limit` is a whole number of seconds."),
 ];

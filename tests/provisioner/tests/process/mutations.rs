@@ -82,6 +82,23 @@ fn faults_that_only_show_in_the_state_of_resources_are_found() {
 }
 
 #[test]
+fn malformed_extensions_are_only_warnings() {
+    for (id, expected) in [
+        ("P-90", "`x-details.losses`: expected a list of strings; the change would be rejected"),
+        ("P-91", "unterminated"),
+        ("P-92", "`x-damage`: expected a string"),
+        ("P-93", "invalid inspection limit"),
+    ] {
+        let world = World::new("");
+        let provisioner = world.serve(&["--broken", id]);
+        let rules = ["--rule=P-90", "--rule=P-93"];
+        let report = Report::run(world.kit(provisioner.address()).args(rules));
+        report.assert_findings(0, &[id]);
+        assert!(report.check(id).to_string().contains(expected), "{}", report.check(id));
+    }
+}
+
+#[test]
 fn each_fault_breaks_its_rule_and_at_most_two_others() {
     let check_rule = |id: &str, level: Level| {
         let operation_limit = if id == "P-55" { "1s" } else { "5m" };

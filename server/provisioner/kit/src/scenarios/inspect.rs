@@ -2,14 +2,12 @@
 
 use std::slice::from_ref;
 
+use counterpart_provisioner_protocol::DAMAGE;
 use serde_json::{Value, json};
 
 use crate::change::{Call, Change, Settings};
 use crate::session::{Blocked, Checked, Session};
 use crate::state::{State, is_same};
-
-/// The property with which the starter reports damage that is no setting.
-const DAMAGE: &str = "x-damage";
 
 pub(super) fn never_created(session: &mut Session<'_>) -> Checked {
     let resource = session.new_resource("never");

@@ -7,6 +7,7 @@
 //! bystanders. Many scenarios therefore only send changes.
 
 mod apply;
+mod extensions;
 mod identity;
 mod inspect;
 mod invalid;
@@ -83,4 +84,7 @@ pub(crate) const SCENARIOS: &[Scenario] = &[
     scenario(&["P-68"], inspect::backend_down),
     scenario(&["P-59"], operation::restart),
     scenario(&["P-74"], invalid::excessive),
+    // These come last, so that their requests can't affect any other rule.
+    scenario(&["P-93"], extensions::announced_limit),
+    scenario(&["P-90", "P-91"], extensions::plans),
 ];

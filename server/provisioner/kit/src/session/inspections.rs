@@ -1,6 +1,8 @@
 //! Sends inspections, and checks their responses.
 
 use counterpart_conform::http::Request;
+use counterpart_provisioner_protocol::decode;
+use counterpart_provisioner_protocol::types::InspectedSettings;
 use serde_json::{Value, json};
 
 use super::{Blocked, Checked, Session};
@@ -64,6 +66,12 @@ impl Session<'_> {
             self.violate("P-03", mismatch, &request);
         }
         let results = body["results"].as_array().map_or(&[][..], Vec::as_slice);
+        self.exercise(&["P-92"]);
+        for result in results {
+            for warning in decode::<InspectedSettings>(&result["spec"]).warnings {
+                self.violate("P-92", warning, &request);
+            }
+        }
         let result =
             |change: &Change| results.iter().find(|result| result["id"] == *change.id).cloned();
         let found: Option<Vec<Value>> = resources.iter().map(result).collect();

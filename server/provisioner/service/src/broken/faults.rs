@@ -204,6 +204,17 @@ fn distort_result(rule: &str, request: &Request, result: &mut Value, seen: &mut 
             json!({ "spec": { "note": "first" } })
         }
         ("P-75", "failed") => json!({ "description": request.body["resourceType"] }),
+        ("P-90", "succeeded") if result["outputs"]["x-effect"].is_string() => {
+            json!({ "outputs": { "x-details": { "losses": "disk" }, "x-fingerprint": "a,b" } })
+        }
+        ("P-91", "failed") => json!({ "description": "[x-sensitive: note" }),
+        ("P-92", "present") => {
+            result["spec"]["x-damage"] = json!(true);
+            return;
+        }
+        ("P-93", "present" | "absent") if request.has_preference => {
+            json!({ "state": "unknown", "spec": null, "reason": "x-inspection-limit=5m" })
+        }
         _ => return,
     };
     for (name, value) in changed.as_object().into_iter().flatten() {

@@ -40,8 +40,7 @@ impl Layer {
     async fn handle(self: Arc<Self>, request: http::Request<Body>) -> http::Response<Body> {
         let seen = || self.seen.lock().unwrap_or_else(PoisonError::into_inner);
         let (mut head, body) = request.into_parts();
-        let mut request =
-            Request::new(head.uri.path(), to_bytes(body, MAX_BODY).await.unwrap_or_default());
+        let mut request = Request::new(&head, to_bytes(body, MAX_BODY).await.unwrap_or_default());
         if let Some(response) = faults::intercept(self.rule.id, &mut request, &mut seen()) {
             return response.into_http();
         }
@@ -62,6 +61,7 @@ impl Layer {
 
 struct Request {
     path: String,
+    has_preference: bool,
     text: Bytes,
     /// Null if the text is not JSON.
     body: Value,
@@ -70,11 +70,12 @@ struct Request {
 }
 
 impl Request {
-    fn new(path: &str, text: Bytes) -> Self {
+    fn new(head: &http::request::Parts, text: Bytes) -> Self {
         let body: Value = serde_json::from_slice(&text).unwrap_or_default();
         let change = counterpart::decode::<ChangeSet>(&text)
             .map_or(Value::Null, |_| body["changes"][0].clone());
-        Self { path: path.to_owned(), text, body, change }
+        let has_preference = head.headers.contains_key("prefer");
+        Self { path: head.uri.path().to_owned(), has_preference, text, body, change }
     }
 
     fn changes(&self) -> impl Iterator<Item = &Value> {

@@ -136,7 +136,7 @@ fn get_agreement(proposal: &Proposal, flags: &ApplyFlags, output: Output) -> Res
         return Ok(false);
     }
     if questions.is_empty() {
-        questions.push("Make these changes?".to_owned());
+        questions.push("Apply these changes?".to_owned());
     }
     if flags.yes.confirm(&questions.join("\n"))? {
         Ok(!flags.yes.yes)

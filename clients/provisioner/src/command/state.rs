@@ -39,10 +39,10 @@ pub(super) async fn forget(
     let _lock = control.lock().await?;
     let mut records = control.records_named(name).await.map_err(failure)?;
     let is_protected = records.iter().any(|record| record.protection == Protection::Protected);
-    let lost = if is_protected { "its record and its protection are" } else { "its record is" };
-    if !yes
-        .confirm(&format!("The resource and its data stay, but {lost} deleted. Forget `{name}`?"))?
-    {
+    let lost = if is_protected { "record and protection" } else { "record" };
+    let question =
+        format!("This keeps the resource and its data, but removes its {lost}. Forget `{name}`?");
+    if !yes.confirm(&question)? {
         return Err(Failure::work("nothing was changed"));
     }
     control.forget(&records).await.map_err(failure)?;
@@ -128,7 +128,7 @@ async fn roll_back(
         .iter()
         .for_each(|key| inform(&format!("warning: version {number} does not know `{key}`")));
     if !yes.confirm(&format!(
-        "The resources stay as they are. Replace their records by those of version {number}?"
+        "The resources themselves won't change. Roll their records back to version {number}?"
     ))? {
         return Err(Failure::work("nothing was changed"));
     }

@@ -144,36 +144,34 @@ impl Proposal {
         let questions = [
             list(&self.similar_applications).map(|others| {
                 format!(
-                    "The state has the same resources for the application {others}. Is this a new \
-                     application, with new and empty resources?"
+                    "The state already has these resources under application {others}. Is this a \
+                     new application that needs its own, empty resources?"
                 )
             }),
             self.take_overs().map(|names| {
                 format!(
-                    "Resources exist that this state does not know, so another state may manage \
-                     them. Take over {names}?"
+                    "Some resources already exist but aren't in this state, so another state may \
+                     manage them. Take over {names}?"
                 )
             }),
             names(&is_created_again).map(|names| {
                 format!(
-                    "Resources are gone, or their provisioner uses another server now. Create \
-                     {names} again, without any data?"
+                    "Some resources are missing, or their provisioner now uses a different \
+                     server. Recreate {names} without any data?"
                 )
             }),
             names(&|change| change.creates_missing).map(|names| {
                 format!(
-                    "Parts of resources are gone, or out of reach. Create those of {names} again, \
-                     without any data?"
+                    "Parts of {names} are missing or unreachable. Recreate them without their data?"
                 )
             }),
             names(&|change| change.effect == Effect::Unknown).map(|names| {
-                format!("A change whose effect is unknown may delete data. Change {names}?")
+                format!("Changes with an unknown effect may delete data. Change {names}?")
             }),
-            names(&|change| change.deletes_data && change.action != Action::Removed).map(|names| {
-                format!("An update may delete the data of a resource. Update {names}?")
-            }),
+            names(&|change| change.deletes_data && change.action != Action::Removed)
+                .map(|names| format!("This update may delete data. Update {names}?")),
             names(&|change| change.action == Action::Removed)
-                .map(|names| format!("A removal deletes all data of a resource. Remove {names}?")),
+                .map(|names| format!("Removing a resource deletes all its data. Remove {names}?")),
         ];
         questions.into_iter().flatten().collect()
     }

@@ -29,7 +29,7 @@ impl YesFlag {
         }
         if !has_terminal() {
             return Err(Failure::usage(format!(
-                "{question} There is no terminal to ask on; use `--yes` to confirm in advance"
+                "{question} Cannot prompt without a terminal; pass `--yes` to confirm in advance"
             )));
         }
         #[cfg(unix)]

@@ -73,11 +73,7 @@ fn the_text_of_the_provisioner_is_shown_and_a_loss_needs_agreement() {
         (Some(LOSS), Some(true))
     );
     for command in ["apply", "apply --json"] {
-        let printed = site.expect(
-            2,
-            command,
-            "An update may delete the data of a resource. Update `prod/db`?",
-        );
+        let printed = site.expect(2, command, "This update may delete data. Update `prod/db`?");
         assert!(
             printed.contains(LOSS) && printed.contains(", which may delete its data"),
             "{printed}"
@@ -164,7 +160,7 @@ fn without_protection_a_script_goes_on_with_a_warning_unless_the_file_says_stop(
         site.expect(
             2,
             "apply",
-            "A change whose effect is unknown may delete data. Change `prod/db`?",
+            "Changes with an unknown effect may delete data. Change `prod/db`?",
         );
         site.expect(0, &format!("apply {flag}"), "prod/db: succeeded");
     }

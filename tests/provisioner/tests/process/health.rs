@@ -43,7 +43,7 @@ fn a_changed_application_id_is_an_error_or_a_question() {
     site.expect(
         2,
         "apply",
-        &format!("The state has the same resources for the application `{APPLICATION}`"),
+        &format!("The state already has these resources under application `{APPLICATION}`"),
     );
     assert_eq!(site.data(), [1]);
     site.expect(0, "apply --yes", "");
@@ -55,7 +55,7 @@ fn another_server_is_a_question() {
     let site = Site::applied(&["db"]);
     site.cloud().disks.clear();
     site.expect(0, "drift", "does not exist any more");
-    site.expect(2, "apply", "uses another server now. Create `prod/db` again, without any data?");
+    site.expect(2, "apply", "a different server. Recreate `prod/db` without any data?");
     assert!(site.data().is_empty());
     site.expect(0, "apply --yes", "it will be empty");
 }

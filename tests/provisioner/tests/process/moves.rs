@@ -11,7 +11,7 @@ fn a_rename_needs_moved_or_allow_delete() {
     site.expect(
         2,
         "apply --allow-delete",
-        "A removal deletes all data of a resource. Remove `prod/db`?",
+        "Removing a resource deletes all its data. Remove `prod/db`?",
     );
     // If the successor were created in spite of the error, the next plan would not look like a
     // rename.
@@ -176,7 +176,7 @@ fn a_forgotten_resource_stays_and_can_be_imported() {
     let site = Site::applied(&["db, protected: true, settings: {size: 1}"]);
     site.declare(&[], "");
     site.expect(2, "forget prod/bd --yes", "the state has no resource `prod/bd`");
-    site.expect(2, "forget prod/db", "its record and its protection are deleted");
+    site.expect(2, "forget prod/db", "removes its record and protection");
     site.expect(0, "forget prod/db --yes", "the provisioner keeps it as prod/db");
     site.expect(0, "apply --yes", "everything is as the application declares it");
 

@@ -101,8 +101,12 @@ async fn approve(
     let agreement = review.judge(preview.as_ref(), &risks, arguments.risks)?.max(for_names);
     // To apply a saved plan is to agree to it.
     if saved.is_none() && agreement.needs_question() {
-        consent::require_agreement(session, arguments.yes, &format!("Apply this to `{name}`?"))
-            .await?;
+        consent::require_agreement(
+            session,
+            arguments.yes,
+            &format!("Apply these changes to `{name}`?"),
+        )
+        .await?;
     }
     Ok(preview)
 }

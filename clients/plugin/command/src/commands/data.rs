@@ -110,7 +110,7 @@ pub(super) async fn restore(project: &Project, arguments: &Restore) -> Result<()
         consent::require_agreement(
             session,
             arguments.yes,
-            &format!("Replace the present data of `{name}`?"),
+            &format!("Overwrite the current data in `{name}`?"),
         )
         .await?;
 

@@ -34,7 +34,7 @@ pub(super) async fn destroy(project: &Project, arguments: &Destroy) -> Result<()
         consent::require_agreement(
             session,
             arguments.yes,
-            &format!("Delete all resources and data of `{name}`?"),
+            &format!("Delete all resources and data in `{name}`?"),
         )
         .await?;
 

@@ -29,7 +29,7 @@ pub(super) async fn refresh(project: &Project, arguments: &Refresh) -> Result<()
         if !agreement.needs_question() {
             return Ok(());
         }
-        let question = format!("Forget the missing resources of `{name}`?");
+        let question = format!("Forget the resources that are missing from `{name}`?");
         consent::require_agreement(session, arguments.yes, &question).await
     };
     let work = async |session: &Session<'_>| {

@@ -101,10 +101,7 @@ async fn forget(project: &Project, arguments: &Edit) -> Result<(), Failure> {
     let (mut stack, record) = project.lock_existing(&arguments.stack.environment).await?;
     let name = stack.name.clone();
     consent::require_unprotected(project, &name, Some(&record))?;
-    confirm(
-        arguments,
-        &format!("Forget `{name}`, and leave its resources and backups unmanaged?"),
-    )?;
+    confirm(arguments, &format!("Forget `{name}` and leave its resources and backups unmanaged?"))?;
     keep_copy(project, &mut stack.store, std::slice::from_ref(&name)).await?;
     stack.store.edit(&name, Update::Forget, "state forget").await?;
     project
@@ -119,10 +116,7 @@ async fn unprotect(project: &Project, arguments: &Edit) -> Result<(), Failure> {
     let name = stack.name.clone();
     consent::require_unprotected(project, &name, None)?;
     if Protection::of(project, &name, Some(&record)).is_some() {
-        confirm(
-            arguments,
-            &format!("End the protection of `{name}`, so that its data can be deleted?"),
-        )?;
+        confirm(arguments, &format!("Unprotect `{name}`, allowing its data to be deleted?"))?;
         record.facts.is_protected = false;
         stack.store.edit(&name, Update::Replace(&record), "state unprotect").await?;
     }
@@ -182,8 +176,8 @@ async fn roll_back(project: &Project, arguments: &Edit, number: i64) -> Result<(
     confirm(
         arguments,
         &format!(
-            "The resources stay as they are. Return `{name}` to its state before `{action}` of \
-             {time}?"
+            "The resources themselves won't change. Roll `{name}` back to its state before the \
+             `{action}` at {time}?"
         ),
     )?;
     stack.store.edit(&name, Update::Replace(&record), "state rollback").await?;

@@ -75,8 +75,8 @@ pub(super) async fn teardown(project: &Project, arguments: &Teardown) -> Result<
                 "its resources and backups stay, but count as deleted",
             );
         }
-        let backups = if arguments.delete_backups { " and its backups" } else { "" };
-        let question = format!("Delete all remaining resources and data of `{name}`{backups}?");
+        let backups = if arguments.delete_backups { ", including its backups" } else { "" };
+        let question = format!("Delete all remaining resources and data in `{name}`{backups}?");
         consent::require_agreement(session, arguments.yes, &question).await?;
         let done = if let Some(stack) = &mut stack {
             let mut change = stack.begin(session, &TEARDOWN, record.clone()).await?;

@@ -67,7 +67,7 @@ impl Setback {
         } else {
             Agreement::OnTerminal
         };
-        if agreement.needs_question() && !flags.yes.confirm("Replace the present state?")? {
+        if agreement.needs_question() && !flags.yes.confirm("Overwrite the current state?")? {
             return Err(Failure::work("not confirmed; nothing was changed"));
         }
         Ok(())

@@ -13,6 +13,7 @@
 
 #![allow(clippy::approx_constant, clippy::complexity, clippy::perf, clippy::style, reason = "the contract decides")]
 
+pub mod fingerprints;
 pub mod types;
 
 /// The runtime, whose types handlers and callers need too.

@@ -70,9 +70,9 @@ function render() {
 function summary(shown) {
   if (!catalogue) return "";
   if (!catalogue.providers.length) return "There are no providers yet.";
-  if (!shown.length) return "No provider matches.";
+  if (!shown.length) return "No matching providers.";
   const count = `${shown.filter(({ binding }) => binding?.state === "enabled").length} of ${shown.length} enabled.`;
-  return catalogue.mayEnable ? count : `${count} You may not enable providers here.`;
+  return catalogue.mayEnable ? count : `${count} You don't have permission to enable providers here.`;
 }
 
 function card(provider) {
@@ -93,8 +93,8 @@ function card(provider) {
       ? note("warn", `Enable ${displayNames(missing)} first.`)
       : note("", dependencies.length && `Requires ${displayNames(dependencies)}`),
     note("", rejected.length && `No access to ${rejected.join(", ")}`),
-    note("", binding?.state === "enabled" && provider.apiExport && !provider.isUsable && "You may not use this provider."),
-    note("warn", undecided.length ? `A decision is needed: it asks for new access to ${undecided.join(", ")}` : binding?.message),
+    note("", binding?.state === "enabled" && provider.apiExport && !provider.isUsable && "You don't have permission to use this provider."),
+    note("warn", undecided.length ? `Review needed: this provider is requesting new access to ${undecided.join(", ")}` : binding?.message),
     note("bad", !ready && `Not ready: ${provider.notReadyReason}`),
     element("footer", {},
       state ? element("span", { className: `badge ${state.tone}` }, state.text) : ready && element("small", {}, "Ready"),
@@ -140,7 +140,7 @@ async function enable(provider) {
   if (!acceptedClaims) return;
   // The hub grants the verbs that the provider declares now, which must be those that the user has seen.
   if (JSON.stringify(find(provider.name)?.permissionClaims) !== JSON.stringify(provider.permissionClaims)) {
-    return showError(`${provider.displayName} has just changed what it asks for. Please decide again.`, "change");
+    return showError(`${provider.displayName} just changed its requested permissions. Please review them again.`, "change");
   }
   await change(provider, path, { acceptedClaims });
 }
@@ -169,8 +169,8 @@ function rememberPlace() {
 
 // Why a provider cannot be enabled or disabled, from the catalogue or from a problem of the hub.
 function obstacle({ displayName }, { missing, dependents }) {
-  if (missing?.length) return `${displayName} requires ${displayNames(missing)}. Enable that first.`;
-  if (dependents?.length) return `${displayName} is required by ${displayNames(dependents)}. Disable that first.`;
+  if (missing?.length) return `To enable ${displayName}, first enable ${displayNames(missing)}.`;
+  if (dependents?.length) return `${displayName} is required by ${displayNames(dependents)}, which you must disable first.`;
   return null;
 }
 

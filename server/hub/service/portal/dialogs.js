@@ -10,13 +10,13 @@ export const claimName = ({ group, resource }) => (group ? `${resource}.${group}
 export async function askForClaims({ displayName, permissionClaims: claims, binding }, kinds) {
   const rows = claims.map((claim) => claimRow(claim, binding));
   const details = [
-    kinds.length && element("p", {}, `It adds these kinds: ${kinds.join(", ")}`),
-    element("p", {}, "The provider can read and change the objects of its own API in this workspace."),
+    kinds.length && element("p", {}, `Adds these resource kinds: ${kinds.join(", ")}`),
+    element("p", {}, "This provider can read and modify its own API's objects in this workspace."),
     claims.length && element("fieldset", {},
-      element("legend", {}, "It also asks for these permissions, and may not work completely without them. Tick those that you grant."),
+      element("legend", {}, "It also requests the following permissions, and some features may not work without them. Select the ones you want to grant."),
       ...rows),
   ];
-  const [question, textContent] = binding ? [`Permissions of ${displayName}`, "Save"] : [`Enable ${displayName}?`, "Enable"];
+  const [question, textContent] = binding ? [`Permissions for ${displayName}`, "Save"] : [`Enable ${displayName}?`, "Enable"];
   if (!await confirmed(question, details, { textContent, className: "primary" })) return null;
   return claims.filter((_, index) => rows[index].control.checked).map(({ group, resource }) => ({ group, resource }));
 }
@@ -32,37 +32,37 @@ function claimRow(claim, binding) {
       element("b", {}, claimName(claim)), `: ${claim.verbs.join(", ")} `,
       undecided && badge("New", "new"),
       ...risks(claim).map((risk) => badge(risk, "warn")),
-      accepted && rejected && element("small", {}, `Granted so far: ${accepted.verbs.join(", ")}. Without a tick, this ends too.`)));
+      accepted && rejected && element("small", {}, `Currently granted: ${accepted.verbs.join(", ")}. Leaving this unchecked also revokes these permissions.`)));
 }
 
 function risks({ group, resource, verbs }) {
   return [
     verbs.some((verb) => !READ_VERBS.includes(verb)) && "Write access",
     !group && ["secrets", "serviceaccounts"].includes(resource) && "Credentials",
-    group === "rbac.authorization.k8s.io" && "Access rights",
+    group === "rbac.authorization.k8s.io" && "Access control",
   ].filter(Boolean);
 }
 
 // `counts` has the `kind` and the `count` of the provider's objects. It is `null` if the hub could not count them.
 export function askToDisable({ displayName }, { org, workspace }, counts) {
   const warning = element("p", { className: "bad" },
-    `All objects of this provider in ${org} / ${workspace} will be deleted. Enabling it again does not restore them.`);
+    `All of this provider's objects in ${org} / ${workspace} will be deleted. Re-enabling the provider won't restore them.`);
   const details = [warning, ...describeCounts(counts)];
   return confirmed(`Disable ${displayName}?`, details, { textContent: "Disable and delete", className: "danger" });
 }
 
 function describeCounts(counts) {
   const summary = (text) => element("p", { id: "object-count" }, element("b", {}, text));
-  if (!counts) return [summary("The objects could not be counted.")];
+  if (!counts) return [summary("Couldn't count the objects.")];
 
   const kinds = counts.filter(({ count }) => count !== 0);
-  if (!kinds.length) return [summary("There are no such objects at present.")];
+  if (!kinds.length) return [summary("There are currently no objects to delete.")];
 
   const total = kinds.reduce((sum, { count }) => sum + (count ?? 0), 0);
   const isComplete = kinds.every(({ count }) => count !== undefined);
   const row = ({ kind, count }) => element("li", {}, `${kind}: ${count ?? "unknown"}`);
   return [
-    summary(isComplete ? `This deletes ${total} ${total === 1 ? "object" : "objects"}:` : "Not all objects could be counted:"),
+    summary(isComplete ? `This will delete ${total} ${total === 1 ? "object" : "objects"}:` : "Some objects couldn't be counted:"),
     element("ul", {}, ...kinds.map(row)),
   ];
 }

@@ -59,8 +59,8 @@ const download = (credentials) => attempt("kubeconfig", async () => {
 
 // The plugin has a session of its own. The portal's refresh token cannot be shared: an issuer may accept it only once.
 function kubelogin(login) {
-  const lack = hasTls ? !login && "a public client at the issuer" : "TLS";
-  if (lack) throw new Error(`kubelogin needs ${lack}, which this hub lacks. Download the kubeconfig with your token instead.`);
+  const lack = hasTls ? !login && "a public OIDC client" : "TLS";
+  if (lack) throw new Error(`kubelogin requires ${lack}, which isn't configured for this hub. Download the kubeconfig with your token instead.`);
   const args = ["oidc-login", "get-token", `--oidc-issuer-url=${login.issuer}`, `--oidc-client-id=${login.client}`,
     ...login.scopes.filter((scope) => scope !== "openid").map((scope) => `--oidc-extra-scope=${scope}`)];
   return { exec: { apiVersion: "client.authentication.k8s.io/v1", command: "kubectl", args, interactiveMode: "Never" } };

@@ -35,11 +35,11 @@ function links({ name, displayName, children = [] }) {
 
 function showPage({ url }, provider) {
   const explain = (text) => update(byId("page"), [element("p", { className: "panel" }, text)]);
-  if (!provider?.hasUI) return explain("There is no such page.");
-  if (!provider.isUsable) return explain(`${provider.displayName} is not enabled in this workspace, or you may not use it.`);
+  if (!provider?.hasUI) return explain("Page not found.");
+  if (!provider.isUsable) return explain(`${provider.displayName} isn't enabled in this workspace, or you don't have permission to use it.`);
   // An open page stays through a short outage, since it may hold input of the user.
   if (byId("page").querySelector("iframe")) return;
-  if (!provider.ready) return explain(`${provider.displayName} is not ready: ${provider.notReadyReason}`);
+  if (!provider.ready) return explain(`${provider.displayName} isn't ready: ${provider.notReadyReason}`);
   byId("page").replaceChildren(providerFrame(provider, url));
 }
 

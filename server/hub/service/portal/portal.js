@@ -65,7 +65,7 @@ function leaveWorkspace() {
   const { org, workspace, ...rest } = session;
   history.replaceState(null, "", "/#/workspaces");
   setSession(rest);
-  showError(`You have no access to ${org} / ${workspace}.`);
+  showError(`You don't have access to ${org} / ${workspace}.`);
 }
 
 async function navigate() {

@@ -31,7 +31,7 @@ export async function send(method, path, { token, body } = {}) {
   const headers = { ...token && { "Authorization": `Bearer ${token}` }, ...body && { "Content-Type": "application/json" } };
   for (let count = 1; ; count++) {
     const response = await fetch(path, { method, headers, body: JSON.stringify(body) }).catch(() => {
-      throw new Error("The hub cannot be reached.");
+      throw new Error("Couldn't reach the hub.");
     });
     // A proxy in front of the hub may respond with something other than JSON.
     const content = await response.json().catch(() => null);

@@ -42,15 +42,15 @@ async function complete(response) {
   const pending = JSON.parse(sessionStorage.getItem("attempt"));
   history.replaceState(null, "", "/");
   if (!pending || response.get("state") !== pending.state) {
-    throw new Error("This sign-in did not begin in this tab. Sign in again.");
+    throw new Error("This sign-in wasn't started in this tab. Sign in again.");
   }
   sessionStorage.removeItem("attempt");
   if (response.has("iss") && response.get("iss") !== await findIssuer()) {
-    throw new Error("The response comes from another issuer. Sign in again.");
+    throw new Error("The response came from an unexpected identity provider. Sign in again.");
   }
   if (response.has("error")) {
     const reason = [response.get("error"), response.get("error_description")].filter(Boolean).join(": ");
-    throw new Error(`The issuer did not sign you in (${reason}).`);
+    throw new Error(`Your identity provider didn't sign you in (${reason}).`);
   }
   const { verifier, nonce, org, workspace, page } = pending;
   const tokens = await send("POST", "/api/sign-in/complete", { body: { code: response.get("code"), verifier, nonce } });
@@ -61,7 +61,7 @@ async function complete(response) {
 
 // The session only begins when the hub has accepted the token and the workspace.
 async function useToken({ token = "", org, workspace }) {
-  if (!org !== !workspace) throw new Error("Name both the organization and the workspace, or neither.");
+  if (!org !== !workspace) throw new Error("Enter both an organization and a workspace, or leave both blank.");
   const invalid = new Error("Your token is invalid or has expired.");
   if (!/^[!-~]+$/.test(token)) throw invalid;
   await send("GET", org ? providersPath({ org, workspace }, "enabled") : "/api/providers", { token }).catch((error) => {

@@ -17,7 +17,7 @@ export function showNames() {
     if (own !== lookups) return;
     const code = (text) => element("code", {}, text);
     for (const place of places) {
-      place.append("In role bindings, you are the user ", code(name), " in the groups ", ...groups.flatMap((group) => [code(group), " "]));
+      place.append("In role bindings, your username is ", code(name), " and your groups are ", ...groups.flatMap((group) => [code(group), " "]));
     }
   });
 }
@@ -51,9 +51,9 @@ async function load(organization) {
 }
 
 function note({ items, complete }, organization) {
-  if (!complete) return `There are too many workspaces to list all of yours, or some are unavailable. Enter ${organization ? "its name" : "your organization"} below.`;
-  if (items.length) return "Choose where you want to work.";
-  return `You have no workspace ${organization ? `in ${organization}` : "yet"}. Ask an administrator for access.`;
+  if (!complete) return `This list may be incomplete because there are too many workspaces or some are unavailable. Enter ${organization ? "the workspace name" : "your organization"} below.`;
+  if (items.length) return "Choose a workspace.";
+  return `You don't have any workspaces ${organization ? `in ${organization}` : "yet"}. Ask an administrator for access.`;
 }
 
 function choice({ org, name }) {

@@ -40,7 +40,7 @@ async fn a_user_signs_in_at_the_issuer_and_works_with_the_rights_of_a_group() {
     assert_eq!(browser.value("sessionStorage.session").await, "null");
     browser.click("#at-issuer").await;
     log_in(&browser, "bob").await;
-    browser.sees("#workspace-note", "You have no workspace yet").await;
+    browser.sees("#workspace-note", "You don't have any workspaces yet").await;
     browser.sees("#workspaces .names code", "bob").await;
 }
 
@@ -85,8 +85,8 @@ async fn foreign_responses_are_refused(browser: &Browser, hub: &str, issuer: &Is
     let attempt = r#"sessionStorage.attempt = '{"state": "own"}'"#;
     browser.open(hub).await;
     for (query, message) in [
-        ("code=c&state=other".to_owned(), "did not begin in this tab"),
-        ("code=c&state=own&iss=https://else.example".to_owned(), "another issuer"),
+        ("code=c&state=other".to_owned(), "wasn't started in this tab"),
+        ("code=c&state=own&iss=https://else.example".to_owned(), "unexpected identity provider"),
         (
             format!("error=e&error_description=<i>no</i>&state=own&iss={}", issuer.url),
             "(e: <i>no</i>)",
@@ -101,7 +101,7 @@ async fn foreign_responses_are_refused(browser: &Browser, hub: &str, issuer: &Is
     browser.screenshot("sign-in").await;
     browser.click("#at-issuer").await;
     browser.click("a[href$='/abort']").await;
-    browser.sees("#error", "The issuer did not sign you in (access_denied").await;
+    browser.sees("#error", "didn't sign you in (access_denied").await;
 }
 
 /// Fills in the pages of the issuer.
@@ -138,7 +138,7 @@ async fn choose_workspace(browser: &Browser) {
     browser.click("#confirm").await;
     browser.sees("#summary", "4 of 12 enabled").await;
     browser.sees("#provider-previews", "Requires Application Templates").await;
-    browser.sees("#kubectl .names", "you are the user ada in the groups shopkeepers").await;
+    browser.sees("#kubectl .names", "your username is ada and your groups are shopkeepers").await;
 }
 
 async fn twelve_providers_fit(browser: &Browser) {
@@ -213,7 +213,7 @@ async fn a_guest_cannot_change_anything(browser: &Browser) {
     browser.sees("#error", "Not a member").await;
     browser.sees("#workspace", "acme / shop").await;
     browser.click("[value='acme/lab']").await;
-    browser.sees("#summary", "0 of 12 enabled. You may not enable providers here").await;
+    browser.sees("#summary", "0 of 12 enabled. You don't have permission to enable").await;
     assert_eq!(
         browser.value("document.querySelectorAll('article button, #pages a').length").await,
         0

@@ -46,8 +46,8 @@ async fn a_tenant_enables_uses_and_disables_a_provider() {
 
 async fn unknown_numbers_do_not_look_like_none(browser: &Browser) {
     for (counts, text) in [
-        (Value::Null, "The objects could not be counted"),
-        (json!([{ "kind": "a", "count": 0 }, { "kind": "b" }]), "Not all objects could be counted"),
+        (Value::Null, "Couldn't count the objects"),
+        (json!([{ "kind": "a", "count": 0 }, { "kind": "b" }]), "Some objects couldn't be counted"),
     ] {
         let ask = format!("module => void module.askToDisable({{}}, {{}}, {counts})");
         browser.value(&format!("import('/portal/dialogs.js').then({ask})")).await;
@@ -94,7 +94,7 @@ async fn sign_in(browser: &Browser, world: &World) {
     browser
         .sees(
             "#workspaces .names",
-            "you are the user <i>eve</i> in the groups system:authenticated",
+            "your username is <i>eve</i> and your groups are system:authenticated",
         )
         .await;
     browser.click("#sign-out").await;
@@ -125,7 +125,7 @@ async fn enable(browser: &Browser) {
     browser.type_into("#provider-quickstart .enable", ENTER).await;
     browser.sees("dialog", "configmaps: get, list, watch").await;
     browser
-        .sees("dialog", "It adds these kinds: greetings.quickstart.providers.kedge.faros.sh")
+        .sees("dialog", "Adds these resource kinds: greetings.quickstart.providers.kedge.faros.sh")
         .await;
     assert_eq!(browser.value(TICKED).await, json!([]));
     browser.type_into("#confirm", ENTER).await;
@@ -141,7 +141,7 @@ async fn enable(browser: &Browser) {
 async fn download_kubeconfig(browser: &Browser, world: &World, cluster: &str) {
     browser.sees("#kinds", "Quickstart: greetings.quickstart.providers.kedge.faros.sh").await;
     browser.click("#with-kubelogin").await;
-    browser.sees("#error", "kubelogin needs TLS").await;
+    browser.sees("#error", "kubelogin requires TLS").await;
     let file = browser.download("#with-own-token", "acme-shop.kubeconfig").await;
     let file: Value = serde_json::from_str(&file).unwrap();
     let token = browser.value("JSON.parse(sessionStorage.session).token").await;
@@ -158,9 +158,7 @@ async fn decide_about_new_claims(browser: &Browser, reports: &ProviderAccess) {
     browser.sees("#provider-hostile:has(.enable:enabled)", "Requires Sales Reports").await;
 
     declare_claims(reports, &["get", "list"]).await;
-    browser
-        .sees("#provider-reports", "A decision is needed: it asks for new access to secrets")
-        .await;
+    browser.sees("#provider-reports", "this provider is requesting new access to secrets").await;
     browser.click("#provider-reports .permissions").await;
     browser.sees("dialog label:has([value=secrets])", "New").await;
     browser.screenshot("permissions").await;
@@ -173,9 +171,9 @@ async fn decide_about_new_claims(browser: &Browser, reports: &ProviderAccess) {
     declare_claims(reports, &["get", "list", "delete"]).await;
     browser.sees("#provider-reports", "new access to configmaps").await;
     browser.click("#confirm").await;
-    browser.sees("#error", "decide again").await;
+    browser.sees("#error", "review them again").await;
     browser.click("#provider-reports .permissions").await;
-    browser.sees("dialog", "Granted so far: get, list.").await;
+    browser.sees("dialog", "Currently granted: get, list.").await;
     assert_eq!(browser.value(TICKED).await, json!([]));
     browser.click("#cancel").await;
 }
@@ -234,14 +232,14 @@ async fn disable(browser: &Browser, world: &World) {
         world.tenant("ada", SHOP, "enabled", None).await.json()["items"].as_array().unwrap().len()
     };
     browser.click("#provider-reports .disable").await;
-    browser.sees("dialog", "All objects of this provider in acme / shop will be deleted").await;
-    browser.sees("#object-count", "There are no such objects").await;
+    browser.sees("dialog", "this provider's objects in acme / shop will be deleted").await;
+    browser.sees("#object-count", "no objects to delete").await;
     // The event `close` of the first dialog must not end the second.
     let clicks = "['#cancel', '#provider-quickstart .disable'].forEach(button => \
                   document.querySelector(button).click())";
     browser.value(clicks).await;
     browser.sees("dialog", "Disable Quickstart?").await;
-    browser.sees("#object-count", "This deletes 1 object:").await;
+    browser.sees("#object-count", "This will delete 1 object:").await;
     browser.sees("dialog li", "greetings.quickstart.providers.kedge.faros.sh: 1").await;
     browser.screenshot("disable").await;
     assert_eq!(enabled().await, 2);

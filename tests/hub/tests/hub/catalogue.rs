@@ -112,6 +112,21 @@ async fn heartbeats_survive_a_restart_and_count_for_the_condition_too() {
 }
 
 #[tokio::test(flavor = "multi_thread")]
+async fn a_heartbeat_from_the_future_is_ignored_and_replaced() {
+    let world = World::start().await;
+    let backend = Backend::start().await;
+    let provider =
+        world.add_provider("quickstart", catalogue_entry("quickstart", &backend.url)).await;
+    let status = json!({ "lastHeartbeat": "2999-01-01T00:00:00Z", "backendHealthy": true });
+    let path = format!("{ENTRIES}/quickstart/status");
+    provider.account.patch(&path, &json!({ "status": status })).await;
+    eventually("it isn't ready", async || world.listed("quickstart").await["ready"] == false).await;
+
+    assert_eq!(world.heartbeat("quickstart", &provider.token, "{}").await.status, 200);
+    eventually("it's ready", async || world.listed("quickstart").await["ready"] == true).await;
+}
+
+#[tokio::test(flavor = "multi_thread")]
 async fn writes_of_heartbeats_are_throttled() {
     let world = World::start().await;
     let backend = Backend::start().await;

@@ -49,9 +49,9 @@ pub(super) fn readiness(
     }
     let last = entry.status.as_ref().and_then(|status| status.last_heartbeat.as_ref());
     let seconds = last.and_then(|last| u64::try_from(last.unix_seconds()).ok());
-    let since =
-        seconds.map(|seconds| now.duration_since(UNIX_EPOCH + Duration::from_secs(seconds)));
-    if since.is_some_and(|since| since.is_ok_and(|since| since >= HEARTBEAT_LIFETIME)) {
+    // A heartbeat far in the future was recorded with a wrong clock, so its age is unknown.
+    let now = now.duration_since(UNIX_EPOCH).unwrap_or_default();
+    if seconds.is_some_and(|last| now.abs_diff(Duration::from_secs(last)) >= HEARTBEAT_LIFETIME) {
         return Readiness::not(
             Reason::HeartbeatMissing,
             "the provider has not sent a heartbeat for 90 seconds",
@@ -99,6 +99,7 @@ mod tests {
             Reason::EndpointsResolved,
             "another clock is ahead"
         );
+        assert_eq!(reason(&spec, Some("2027-01-15T09:00:00Z")), Reason::HeartbeatMissing);
     }
 
     #[test]

@@ -24,7 +24,7 @@ use serde_json::json;
 
 /// Seconds between two writes of a provider's heartbeat. Providers send one every 30 seconds, so
 /// that all of those are written, but a provider that sends more cannot burden the control plane.
-const WRITE_INTERVAL: i64 = 20;
+const WRITE_INTERVAL: u64 = 20;
 
 impl Providers for Handlers {
     async fn list_providers(
@@ -77,9 +77,10 @@ impl Handlers {
             let last = status.last_heartbeat.as_ref().map_or(i64::MIN, DateTime::unix_seconds);
             let is_same = (&status.reported_version, &status.reported_status)
                 == (&heartbeat.version, &heartbeat.status);
+            // After a clock correction, the stored heartbeat can be in the future.
             if is_same
                 && status.backend_healthy == healthy
-                && now.unix_seconds().saturating_sub(last) < WRITE_INTERVAL
+                && now.unix_seconds().abs_diff(last) < WRITE_INTERVAL
             {
                 return Ok(());
             }

@@ -12,8 +12,10 @@ use spicedb::grpc::details::ErrorInfo;
 use spicedb::grpc::{CallError, Code, StatusError};
 use spicedb::types::authzed::api::v1 as api;
 use spicedb::{permissions_service, schema_service};
+use tokio::sync::Mutex;
 use tracing::Instrument;
 
+use crate::backoff::{Backoff, NEEDS_REPAIR};
 use crate::options::Options;
 
 /// How often a call is sent if it fails for a moment.
@@ -33,6 +35,8 @@ pub struct Error {
 pub(crate) enum ErrorKind {
     /// Another write came first.
     Conflict,
+    /// A write's precondition failed. [`Client::write`] decides whether that's a conflict.
+    FailedPrecondition,
     /// There is no schema, or it lacks a definition.
     Undefined,
     /// The consistency token may be from another datastore, or from a state that a restore has
@@ -96,6 +100,7 @@ pub(crate) struct Client {
     permissions: permissions_service::Client,
     schemas: schema_service::Client,
     token: String,
+    backoff: Mutex<Backoff>,
     pub(crate) url: String,
     pub(crate) timeout: Duration,
     pub(crate) calls: Family<[(&'static str, &'static str); 1], Counter>,
@@ -120,6 +125,7 @@ impl Client {
             permissions: permissions.with_metadata("authorization", &bearer).map_err(invalid)?,
             schemas: schemas.with_metadata("authorization", &bearer).map_err(invalid)?,
             token,
+            backoff: Mutex::default(),
             url: options.url(),
             timeout,
             calls: Family::default(),
@@ -137,13 +143,24 @@ impl Client {
     /// Returns the token of the new revision.
     pub(crate) async fn write(&self, request: api::WriteRequest) -> Result<String, Error> {
         let call = || async { self.permissions.write_relationships(request.clone()).await };
-        Ok(self
-            .call("WriteRelationships", call)
-            .await?
-            .into_inner()
-            .revision
-            .unwrap_or_default()
-            .token)
+        // Working on a copy makes concurrent writes that lose the same race count only once.
+        let mut backoff = self.backoff.lock().await.clone();
+        let error = match self.call("WriteRelationships", call).await {
+            Ok(response) => {
+                *self.backoff.lock().await = Backoff::default();
+                return Ok(response.into_inner().revision.unwrap_or_default().token);
+            }
+            Err(error) if error.kind == ErrorKind::FailedPrecondition => error,
+            Err(error) => return Err(error),
+        };
+
+        backoff.record_failure(request.conditions);
+        self.backoff.lock().await.clone_from(&backoff);
+        tokio::time::sleep(backoff.delay()).await;
+        if backoff.is_stuck() {
+            return Err(Error::new(NEEDS_REPAIR));
+        }
+        Err(Error { kind: ErrorKind::Conflict, ..error })
     }
 
     /// A read without a limit has no deadline either.
@@ -255,8 +272,8 @@ fn is_transient(error: &CallError<StatusError>) -> bool {
 
 fn classify(error: &CallError<StatusError>) -> ErrorKind {
     match error.find_detail::<ErrorInfo>().unwrap_or_default().reason.as_str() {
-        "ERROR_REASON_WRITE_OR_DELETE_PRECONDITION_FAILURE"
-        | "ERROR_REASON_SERIALIZATION_FAILURE"
+        "ERROR_REASON_WRITE_OR_DELETE_PRECONDITION_FAILURE" => ErrorKind::FailedPrecondition,
+        "ERROR_REASON_SERIALIZATION_FAILURE"
         | "ERROR_REASON_INMEMORY_TOO_MANY_CONCURRENT_UPDATES" => ErrorKind::Conflict,
         "ERROR_REASON_UNKNOWN_DEFINITION" => ErrorKind::Undefined,
         _ if error.code() == Code::Aborted => ErrorKind::Conflict,

@@ -8,6 +8,7 @@
 //! revoked, and how a database notices that it is behind SpiceDB. Only [`SpiceDb::take_over`] ends
 //! that state.
 
+mod backoff;
 mod check;
 mod client;
 mod copy;

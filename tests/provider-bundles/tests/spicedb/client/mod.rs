@@ -5,6 +5,7 @@
 mod behind;
 mod checks;
 mod copy;
+mod restore;
 mod schema;
 mod slow_log;
 

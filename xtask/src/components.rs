@@ -258,6 +258,12 @@ pub(crate) const ALL: &[Component] = &[
 /// compared with our commands.
 pub(crate) const PEERS: &[Component] = &[
     Component {
+        name: "MCP Python SDK",
+        variable: "COUNTERPART_MCP",
+        program: None,
+        needs: "a Python interpreter with `pip install mcp==2.4.1`",
+    },
+    Component {
         name: "oasdiff",
         variable: "COUNTERPART_OASDIFF",
         program: Some("oasdiff"),

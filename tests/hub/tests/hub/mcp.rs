@@ -1,5 +1,7 @@
 //! The MCP server of a workspace, called with the client of the official SDK.
 
+mod revisions;
+
 use crate::sdk::{SHOP, start_quickstart};
 use axum::Router;
 use axum::body::Body;

@@ -3,7 +3,7 @@
 
 use super::access::{OpenRequest, UsableProviders};
 use super::{Handlers, access_ended, not_a_member};
-use crate::mcp::{McpReply, provider_of_call};
+use crate::mcp::{McpReply, StatusOverride, provider_of_call};
 use crate::platform::TENANTS;
 use crate::proxy::{Identity, Permit};
 use crate::tenants::TenantName;
@@ -40,6 +40,8 @@ impl Tools for Handlers {
         let identity =
             Identity { user: call.caller().subject().to_owned(), tenant: Some(tenant.clone()) };
         let headers = call.headers().clone();
+        let status_override =
+            call.extensions().get::<StatusOverride>().cloned().unwrap_or_default();
         let permit = match provider_of_call(&request.body, &providers).cloned() {
             Some(provider) => self.permit(OpenRequest {
                 call,
@@ -54,7 +56,10 @@ impl Tools for Handlers {
             .limit(Box::pin(federation.handle(&headers, &request.body, permit.clone())))
             .await;
         match reply.ok_or_else(access_ended)?? {
-            McpReply::Response(response) => Ok(CallMcpResponse::Ok(CallMcpOkBody::Json(response))),
+            McpReply::Response(status, response) => {
+                status_override.set(status);
+                Ok(CallMcpResponse::Ok(CallMcpOkBody::Json(response)))
+            }
             McpReply::Stream(messages) => {
                 Ok(CallMcpResponse::Ok(CallMcpOkBody::EventStream(messages)))
             }

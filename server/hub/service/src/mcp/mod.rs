@@ -8,11 +8,14 @@
 //! There are no sessions: each message gets a [`Federation`] of its own, and any replica can handle
 //! it.
 
+mod elicitation;
 mod resource;
+mod status;
 mod streaming;
 mod upstream;
 
 pub(crate) use self::resource::ProtectedResource;
+pub(crate) use self::status::StatusOverride;
 
 use self::streaming::RunningCall;
 use self::upstream::{Offer, ToolCall, Upstreams};
@@ -70,13 +73,21 @@ impl Gateway {
         server: McpServer,
     ) -> Federation {
         let upstreams = self.upstreams.clone();
-        Federation { upstreams, identity, providers, server, instructions: None, stream: None }
+        Federation {
+            upstreams,
+            identity,
+            providers,
+            server,
+            instructions: None,
+            called_tool: None,
+            stream: None,
+        }
     }
 }
 
 /// The outcome of a message.
 pub(crate) enum McpReply {
-    Response(JsonObject),
+    Response(StatusCode, JsonObject),
     /// Notifications, and then the response.
     Stream(Events<JsonObject>),
     /// The message was a notification.
@@ -92,6 +103,8 @@ pub(crate) struct Federation {
     server: McpServer,
     /// Only collected for the messages whose response contains them.
     instructions: Option<String>,
+    /// Only looked up for a call with `Mcp-Param-*` headers, which must match its arguments.
+    called_tool: Option<Tool>,
     /// Receives notifications for the client, if the response may be an event stream.
     stream: Option<Sender<JsonObject>>,
 }
@@ -110,20 +123,32 @@ impl Federation {
         if message["method"] == "initialize" || message["method"] == "server/discover" {
             self.instructions = self.collect_instructions().await;
         }
+        if headers.keys().any(|name| name.as_str().starts_with("mcp-param-"))
+            && let Some(name) = message["params"]["name"].as_str()
+        {
+            self.called_tool = self.find_tool(name).await;
+        }
+
         let request = transport_request(headers, &message)?;
+        let fixed_status =
+            (!status::expects_error_status(headers, &message)).then_some(StatusCode::OK);
         if message["method"] != "tools/call" || !accepts_stream(headers) {
-            return self.respond(request).await;
+            return self.respond(request, fixed_status).await;
         }
         let (stream, notifications) = mpsc::channel(PENDING_NOTIFICATIONS);
         self.stream = Some(stream);
-        RunningCall { reply: Box::pin(self.respond(request)), notifications, permit }
+        RunningCall { reply: Box::pin(self.respond(request, fixed_status)), notifications, permit }
             .into_reply()
             .await
     }
 
     /// Passes a message through the HTTP transport of the SDK, which negotiates the version of the
     /// protocol.
-    async fn respond(self, request: Request<Body>) -> Result<McpReply, Internal> {
+    async fn respond(
+        self,
+        request: Request<Body>,
+        fixed_status: Option<StatusCode>,
+    ) -> Result<McpReply, Internal> {
         let federation = Arc::new(self);
         let config = StreamableHttpServerConfig::default()
             .with_legacy_session_mode(false)
@@ -134,11 +159,12 @@ impl Federation {
         if response.status() == StatusCode::ACCEPTED {
             return Ok(McpReply::Accepted);
         }
+        let status = fixed_status.unwrap_or(response.status());
         // The responses of providers are bounded already.
         let body = axum::body::to_bytes(Body::new(response.into_body()), usize::MAX).await?;
         match serde_json::from_slice::<Value>(&body) {
             Ok(response) if !response["id"].is_null() => {
-                Ok(McpReply::Response(response.to_string().parse()?))
+                Ok(McpReply::Response(status, response.to_string().parse()?))
             }
             _ => Ok(McpReply::Invalid),
         }
@@ -159,6 +185,18 @@ impl Federation {
             .reduce(|all, next| all + "\n\n" + &next)
     }
 
+    /// Splits a tool's name into its provider and the name that the provider uses.
+    fn resolve<'n>(&self, name: &'n str) -> Option<(&Listing, &'n str)> {
+        let (provider, tool) = name.split_once(SEPARATOR)?;
+        Some((self.providers.iter().find(|own| own.name == provider)?, tool))
+    }
+
+    async fn find_tool(&self, name: &str) -> Option<Tool> {
+        let (provider, name) = self.resolve(name)?;
+        let offer = self.upstreams.offer(provider, &self.identity).await;
+        offer.tools.iter().find(|tool| tool.name == name && self.includes(tool)).cloned()
+    }
+
     fn includes(&self, tool: &Tool) -> bool {
         match self.server {
             McpServer::Default => true,
@@ -174,6 +212,10 @@ impl ServerHandler for Federation {
         let mut config = ServerConfig::new(ServerCapabilities::builder().enable_tools().build());
         config.instructions.clone_from(&self.instructions);
         config.with_server_info(Implementation::new("counterpart-hub", env!("CARGO_PKG_VERSION")))
+    }
+
+    fn get_tool(&self, _: &str) -> Option<Tool> {
+        self.called_tool.clone()
     }
 
     async fn list_tools(
@@ -199,19 +241,19 @@ impl ServerHandler for Federation {
         let unknown = || {
             ErrorData::invalid_params(format!("this server has no tool `{}`", request.name), None)
         };
-        let (provider, tool) = request.name.split_once(SEPARATOR).ok_or_else(unknown)?;
-        let provider =
-            self.providers.iter().find(|own| own.name == provider).ok_or_else(unknown)?;
+        let (provider, tool) = self.resolve(&request.name).ok_or_else(unknown)?;
         if self.server == McpServer::ReadOnly {
-            let offer = self.upstreams.offer(provider, &self.identity).await;
-            offer
-                .tools
-                .iter()
-                .find(|own| own.name == tool && self.includes(own))
-                .ok_or_else(unknown)?;
+            self.find_tool(&request.name).await.ok_or_else(unknown)?;
         }
+
         let mut parameters = CallToolRequestParams::new(tool.to_owned());
         parameters.arguments = request.arguments;
+        let forms = elicitation::form_capability(&context);
+        if forms.is_some() {
+            parameters.input_responses = request.input_responses;
+            parameters.request_state = request.request_state;
+        }
+
         let report = |mut progress: ProgressNotificationParam| {
             // A client only gets progress if it has asked for it, under the token that it has
             // chosen.
@@ -226,14 +268,15 @@ impl ServerHandler for Federation {
                 let _ = stream.try_send(message);
             }
         };
-        let call = ToolCall { provider, identity: &self.identity, parameters, report: &report };
+        let call =
+            ToolCall { provider, identity: &self.identity, parameters, forms, report: &report };
         let limit = if self.stream.is_some() {
             self.upstreams.tool_timeout
         } else {
             self.upstreams.silence_timeout
         };
         match context.ct.run_until_cancelled(self.upstreams.call(call, limit)).await {
-            Some(result) => result.map(Into::into),
+            Some(result) => result,
             None => Err(ErrorData::internal_error("the client has disconnected", None)),
         }
     }

@@ -41,7 +41,7 @@ impl RunningCall {
             };
             Some(match step {
                 Step::Notification(message) => (Ok(message), Some(call)),
-                Step::End(Ok(McpReply::Response(message))) => (Ok(message), None),
+                Step::End(Ok(McpReply::Response(_, message))) => (Ok(message), None),
                 Step::End(_) => {
                     (Err(BodyError::Failed("the call of a tool has no response".into())), None)
                 }

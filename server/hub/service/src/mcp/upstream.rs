@@ -1,5 +1,6 @@
 //! The hub as an MCP client of providers, with limits on the time and the size of their responses.
 
+use super::elicitation;
 use crate::catalogue::{Catalogue, Listing};
 use crate::proxy::{Forwarder, Identity, Shares};
 use crate::recent::Recent;
@@ -7,9 +8,11 @@ use crate::signing_keys::SigningKeys;
 use counterpart_process::Failure;
 use reqwest::redirect::{Action, Attempt, Policy};
 use rmcp::model::{
-    CallToolRequestParams, CallToolResult, ContentBlock, ProgressNotificationParam, Tool,
+    CallToolRequestParams, CallToolResponse, CallToolResult, ClientConfig, ContentBlock,
+    ElicitationCapability, ErrorCode, FormElicitationCapability, ProgressNotificationParam,
+    ProtocolVersion, Tool,
 };
-use rmcp::service::{NotificationContext, RunningService};
+use rmcp::service::{ClientLifecycleMode, ClientServiceExt, NotificationContext, RunningService};
 use rmcp::transport::StreamableHttpClientTransport;
 use rmcp::transport::streamable_http_client::StreamableHttpClientTransportConfig;
 use rmcp::{ClientHandler, ErrorData, RoleClient, ServiceError, ServiceExt};
@@ -20,6 +23,8 @@ use tokio::sync::mpsc::{self, Sender};
 use tokio::time::{sleep, timeout};
 
 const DISCOVERY_TIMEOUT: Duration = Duration::from_secs(8);
+/// How long to wait for `server/discover`, which an older provider may never answer.
+const PROBE_TIMEOUT: Duration = Duration::from_secs(4);
 const MAX_PAGES: usize = 32;
 /// Maximum size of all tools of a provider as JSON, and of its instructions.
 const MAX_OFFER_BYTES: usize = 256 << 10;
@@ -37,19 +42,34 @@ pub(super) struct ToolCall<'a> {
     pub(super) provider: &'a Listing,
     pub(super) identity: &'a Identity,
     pub(super) parameters: CallToolRequestParams,
+    /// Set if the client can answer the tool's questions.
+    pub(super) forms: Option<FormElicitationCapability>,
     pub(super) report: &'a (dyn Fn(ProgressNotificationParam) + Sync),
 }
 
-/// Receives the progress of the only call on its connection.
-struct ProgressListener(Sender<ProgressNotificationParam>);
+/// The hub's end of a connection to a provider, which carries at most one call.
+#[derive(Clone, Default)]
+struct HubClient {
+    progress: Option<Sender<ProgressNotificationParam>>,
+    forms: Option<FormElicitationCapability>,
+}
 
-impl ClientHandler for ProgressListener {
+impl ClientHandler for HubClient {
+    fn get_info(&self) -> ClientConfig {
+        let mut config = ClientConfig::default();
+        config.capabilities.elicitation =
+            self.forms.clone().map(|forms| ElicitationCapability::new().with_form(forms));
+        config
+    }
+
     async fn on_progress(
         &self,
         progress: ProgressNotificationParam,
         _: NotificationContext<RoleClient>,
     ) {
-        let _ = self.0.try_send(progress);
+        if let Some(sender) = &self.progress {
+            let _ = sender.try_send(progress);
+        }
     }
 }
 
@@ -118,9 +138,10 @@ impl Upstreams {
         &self,
         call: ToolCall<'_>,
         limit: Duration,
-    ) -> Result<CallToolResult, ErrorData> {
+    ) -> Result<CallToolResponse, ErrorData> {
         let provider = &call.provider.name;
-        let failed = |text: String| Ok(CallToolResult::error(vec![ContentBlock::text(text)]));
+        let failed =
+            |text: String| Ok(CallToolResult::error(vec![ContentBlock::text(text)]).into());
         let Some(_place) = self.waiting.take(provider) else {
             return failed(format!(
                 "the provider `{provider}` is overloaded; the call was not sent"
@@ -140,16 +161,18 @@ impl Upstreams {
     async fn follow(
         &self,
         call: ToolCall<'_>,
-    ) -> Result<Result<CallToolResult, ErrorData>, Failure> {
-        let ToolCall { provider, identity, parameters, report } = call;
+    ) -> Result<Result<CallToolResponse, ErrorData>, Failure> {
+        let ToolCall { provider, identity, parameters, forms, report } = call;
         let (sender, mut reports) = mpsc::channel(super::PENDING_NOTIFICATIONS);
         let mut exchange = pin!(async {
-            let client = self
-                .connect(provider, identity, MAX_RESULT_BYTES, ProgressListener(sender))
-                .await?;
-            match client.call_tool(parameters).await {
+            let handler = HubClient { progress: Some(sender), forms };
+            let client = self.connect(provider, identity, MAX_RESULT_BYTES, handler).await?;
+            match Box::pin(call_with_headers(&client, parameters)).await {
+                Err(ServiceError::McpError(error)) if error.code == elicitation::URL_REQUIRED => {
+                    Ok(Ok(elicitation::unsupported(&provider.name)))
+                }
                 Err(ServiceError::McpError(error)) => Ok(Err(error)),
-                result => Ok(Ok(result?)),
+                result => Ok(Ok(elicitation::relay(result?, &provider.name))),
             }
         });
         let mut reached = f64::NEG_INFINITY;
@@ -171,7 +194,8 @@ impl Upstreams {
     }
 
     async fn discover(&self, provider: &Listing, identity: &Identity) -> Result<Offer, Failure> {
-        let client = self.connect(provider, identity, MAX_OFFER_BYTES, ()).await?;
+        let client =
+            self.connect(provider, identity, MAX_OFFER_BYTES, HubClient::default()).await?;
         let tools = client.list_all_tools_with_max_pages(MAX_PAGES).await?.items;
         if serde_json::to_vec(&tools)?.len() > MAX_OFFER_BYTES {
             return Err(Failure::new(format!("the tools have more than {MAX_OFFER_BYTES} bytes")));
@@ -183,13 +207,16 @@ impl Upstreams {
     }
 
     /// Opens a connection, which ends when it is dropped.
-    async fn connect<H: ClientHandler>(
+    ///
+    /// It tries MCP 2026-07-28 first, and the older handshake after any failure. The SDK's `Auto`
+    /// mode would give up on older providers that answer an unknown method with a 500, for example.
+    async fn connect(
         &self,
         provider: &Listing,
         identity: &Identity,
         max_bytes: usize,
-        handler: H,
-    ) -> Result<RunningService<RoleClient, H>, Failure> {
+        handler: HubClient,
+    ) -> Result<RunningService<RoleClient, HubClient>, Failure> {
         let url = self
             .catalogue
             .backend_url(provider, "/mcp")
@@ -202,10 +229,58 @@ impl Upstreams {
             .max_json_response_size(max_bytes)
             .max_sse_event_size(max_bytes)
             .reinit_on_expired_session(false);
-        Ok(Box::pin(
-            handler.serve(StreamableHttpClientTransport::with_client(self.http.clone(), config)),
-        )
-        .await?)
+
+        let transport =
+            StreamableHttpClientTransport::with_client(self.http.clone(), config.clone());
+        let lifecycle = ClientLifecycleMode::Discover {
+            preferred_versions: vec![ProtocolVersion::V_2026_07_28],
+        };
+        let probe = Box::pin(handler.clone().serve_with_lifecycle(transport, lifecycle));
+        let probe_failure = match timeout(PROBE_TIMEOUT, probe).await {
+            Ok(Ok(client)) => return Ok(client),
+            Ok(Err(error)) => error.to_string(),
+            Err(elapsed) => elapsed.to_string(),
+        };
+
+        // Older providers ask questions in the middle of a call, which needs a session to relay.
+        let handler = HubClient { forms: None, ..handler };
+        let transport = StreamableHttpClientTransport::with_client(self.http.clone(), config);
+        Box::pin(handler.serve(transport)).await.map_err(|error| {
+            Failure::new(format!("{error}; `server/discover` also failed: {probe_failure}"))
+        })
+    }
+}
+
+/// Calls a tool that may require some of its arguments as `Mcp-Param-*` headers.
+///
+/// The SDK only sends those once it has seen the tool's schema on the same connection. A provider
+/// checks headers before it runs the tool, so the retry is safe.
+async fn call_with_headers(
+    client: &RunningService<RoleClient, HubClient>,
+    parameters: CallToolRequestParams,
+) -> Result<CallToolResponse, ServiceError> {
+    let uses_headers =
+        client.peer_info().is_some_and(|info| !info.protocol_version.has_initialize());
+    match send_call(client, parameters.clone()).await {
+        Err(ServiceError::McpError(error))
+            if uses_headers && error.code == ErrorCode::HEADER_MISMATCH =>
+        {
+            client.list_all_tools_with_max_pages(MAX_PAGES).await?;
+            send_call(client, parameters).await
+        }
+        result => result,
+    }
+}
+
+/// Sends a call. If the user can't be asked, the SDK rejects the tool's questions.
+async fn send_call(
+    client: &RunningService<RoleClient, HubClient>,
+    parameters: CallToolRequestParams,
+) -> Result<CallToolResponse, ServiceError> {
+    if client.service().forms.is_some() {
+        client.call_tool_once(parameters).await
+    } else {
+        client.call_tool(parameters).await.map(Into::into)
     }
 }
 

@@ -3,7 +3,7 @@
 
 use super::clusters::{PassThrough, is_for_control_plane};
 use crate::handlers::Services;
-use crate::mcp::ProtectedResource;
+use crate::mcp::{ProtectedResource, StatusOverride};
 use crate::portal::PortalFiles;
 use crate::settings::{Options, Settings};
 use axum::body::Body;
@@ -71,7 +71,7 @@ impl Operations for Front {
         match request.uri().path() {
             path if is_for_control_plane(path) => self.pass_through.handle(request).await,
             path if Mount::containing(path).is_some() => self.for_any_origin(request).await,
-            path if path.starts_with(MCP_SERVERS) => self.with_challenge(request).await,
+            path if path.starts_with(MCP_SERVERS) => self.for_mcp_client(request).await,
             path if path.starts_with(PORTAL_API) => Operations::handle(&self.portal, request).await,
             path if path.starts_with(INVENTORY_API) => {
                 Operations::handle(&self.inventory, request).await
@@ -121,10 +121,15 @@ impl Front {
         response
     }
 
-    /// The challenge depends on the address of the request, which an authenticator does not know.
-    async fn with_challenge(&self, request: Request<Body>) -> Response<Body> {
+    /// Adds what the generated service can't: a protocol error's status, and a challenge that
+    /// depends on the request's URL.
+    async fn for_mcp_client(&self, mut request: Request<Body>) -> Response<Body> {
         let challenge = self.resource.challenge(request.headers(), request.uri().path());
+        let status_override = StatusOverride::default();
+        request.extensions_mut().insert(status_override.clone());
+
         let mut response = self.operation(request).await;
+        status_override.apply_to(response.status_mut());
         if let Some(challenge) = challenge.filter(|_| response.status() == StatusCode::UNAUTHORIZED)
         {
             response.headers_mut().insert(WWW_AUTHENTICATE, challenge);

@@ -30,12 +30,21 @@ pub(super) fn has_scheme(target: &str) -> bool {
     ["http://", "https://", "mailto:"].iter().any(|scheme| target.starts_with(scheme))
 }
 
-/// Appends text that is neither code nor the syntax of a link. Emphasis and the markers of blocks
-/// stay, and a bare URL becomes a link, since rustdoc warns of it.
-pub(super) fn push_escaped(text: &str, out: &mut String) {
+/// What to do with a URL in plain text.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(super) enum BareUrls {
+    /// Turn it into a link, since rustdoc warns about it otherwise.
+    Link,
+    /// Leave it as text, because it's already inside a link.
+    Keep,
+}
+
+/// Appends text that's neither code nor link syntax. Emphasis and block markers are preserved.
+pub(super) fn push_escaped(text: &str, urls: BareUrls, out: &mut String) {
     let mut characters = text.chars();
     loop {
-        if let Some((url, rest)) = split_url(characters.as_str())
+        if urls == BareUrls::Link
+            && let Some((url, rest)) = split_url(characters.as_str())
             && !out.ends_with(char::is_alphanumeric)
         {
             out.push_str(&format!("<{url}>"));
@@ -61,8 +70,12 @@ fn split_url(text: &str) -> Option<(&str, &str)> {
     }
     let ends_url = |c: char| c.is_whitespace() || matches!(c, '<' | '>' | '`' | '"' | '\'');
     let mut url = text.split(ends_url).next()?;
-    if let Some((before, _)) = url.split_once(')').filter(|(before, _)| !before.contains('(')) {
-        url = before;
+    for [open, close] in [['(', ')'], ['[', ']']] {
+        if let Some((before, _)) =
+            url.split_once(close).filter(|(before, _)| !before.contains(open))
+        {
+            url = before;
+        }
     }
     text.split_at_checked(url.trim_end_matches(['.', ',', ';', ':', '!', '?', '*', '_']).len())
 }

@@ -27,7 +27,10 @@ impl Line {
         }
     }
 
-    /// Appends the wrapped line. It is never broken before a word that would begin a new block.
+    /// Appends the wrapped text. It's never broken before a word that would begin a new block.
+    ///
+    /// The author's line breaks are kept if every line fits. Otherwise the whole text is reflowed,
+    /// since wrapping each line separately would leave a short remainder after it.
     pub(super) fn wrap(&self, width: usize, out: &mut Vec<String>) {
         let (text, margin) = match self {
             Self::Prose { text, margin } => (text, margin),
@@ -36,6 +39,13 @@ impl Line {
 
         // The markers of a list item keep their spacing, on which the margin depends.
         let (markers, words) = text.split_at_checked(margin.len()).unwrap_or(("", text));
+        let fits = |line: &str| margin.len() + line.chars().count() <= width;
+        if words.contains('\n') && words.lines().all(fits) {
+            let starts = std::iter::once(markers).chain(std::iter::repeat(margin.as_str()));
+            out.extend(starts.zip(words.lines()).map(|(start, line)| format!("{start}{line}")));
+            return;
+        }
+
         let mut words = words.split_whitespace();
         let mut row = format!("{markers}{}", words.next().unwrap_or_default());
         for word in words {
@@ -56,7 +66,8 @@ pub(super) fn begins_block(text: &str) -> bool {
     let is_numbered = after_digits.len() < text.len() && after_digits.starts_with(['.', ')']);
     is_numbered
         || begins_html(text)
-        || text.starts_with(['#', '>', '|', '=', '~', '`', '+', '*', '-'])
+        || text.starts_with("```")
+        || text.starts_with(['#', '>', '|', '=', '~', '+', '*', '-'])
 }
 
 pub(super) fn begins_html(text: &str) -> bool {

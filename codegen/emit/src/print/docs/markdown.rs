@@ -5,9 +5,10 @@
 
 use std::ops::Range;
 
-use pulldown_cmark::{CodeBlockKind, Event, LinkType, Parser, Tag, TagEnd};
+use pulldown_cmark::{CodeBlockKind, Event, Parser, Tag, TagEnd};
 
-use super::escape::{clean, has_scheme, push_escaped};
+use super::escape::clean;
+use super::inline::Markup;
 use super::line::{Line, begins_block, begins_html};
 use super::preformatted::{LANGUAGES, OPTIONS, fenced};
 
@@ -29,10 +30,10 @@ enum Kind {
 
 pub(super) fn lines(text: &str) -> Vec<Line> {
     let source = clean(text);
-    let (leaves, kept) = find_parts(&source);
+    let (leaves, markup) = find_parts(&source);
 
     // Escaping adds no line, so both texts have the same line numbers.
-    let escaped = escape_except(&source, kept);
+    let escaped = markup.escape_rest(&source);
     let mut rows = escaped.split('\n').map(str::trim_end);
     let breaks: Vec<usize> = source.match_indices('\n').map(|(at, _)| at).collect();
     let row_of = |at: usize| breaks.partition_point(|line_break| *line_break < at);
@@ -58,12 +59,12 @@ pub(super) fn lines(text: &str) -> Vec<Line> {
     lines
 }
 
-/// Returns the leaves, and the ranges that must not be escaped.
-fn find_parts(source: &str) -> (Vec<Leaf>, Vec<Range<usize>>) {
+/// Returns the leaves, and the markup that must not be escaped.
+fn find_parts(source: &str) -> (Vec<Leaf>, Markup) {
     // Most descriptions are one plain line. Parsing them takes 7 % of the instructions in a profile
     // of generating from Svix's document.
     if source.starts_with(char::is_alphabetic) && !source.contains(['\n', '`', '[', '<']) {
-        return (vec![Leaf { range: 0..source.len(), kind: Kind::Paragraph }], Vec::new());
+        return (vec![Leaf { range: 0..source.len(), kind: Kind::Paragraph }], Markup::default());
     }
 
     // HTML is going to be text, so the parser must not take it for blocks and tags either.
@@ -73,10 +74,11 @@ fn find_parts(source: &str) -> (Vec<Leaf>, Vec<Range<usize>>) {
     let without_html: String = source.char_indices().map(hide_tag).collect();
 
     let mut leaves: Vec<Leaf> = Vec::new();
-    let mut kept = Vec::new();
+    let mut markup = Markup::default();
     let mut in_leaf = false;
-    for (event, mut range) in Parser::new_ext(&without_html, OPTIONS).into_offset_iter() {
-        kept.extend(kept_ranges(&event, range.clone(), source));
+    let mut events = Parser::new_ext(&without_html, OPTIONS).into_offset_iter();
+    while let Some((event, mut range)) = events.next() {
+        markup.add(&event, range.clone(), source, events.reference_definitions());
         let kind = match &event {
             Event::Start(Tag::CodeBlock(kind)) => {
                 if kind.is_indented() {
@@ -102,7 +104,7 @@ fn find_parts(source: &str) -> (Vec<Leaf>, Vec<Range<usize>>) {
         leaves.push(Leaf { range, kind });
         in_leaf = true;
     }
-    (leaves, kept)
+    (leaves, markup)
 }
 
 impl Leaf {
@@ -136,42 +138,6 @@ fn language(kind: &CodeBlockKind<'_>) -> &'static str {
     LANGUAGES.iter().find(|known| ***known == **written).unwrap_or(&"text")
 }
 
-/// A code span, or the syntax of an absolute link. The text of a link is escaped like any other.
-fn kept_ranges(event: &Event<'_>, range: Range<usize>, source: &str) -> Vec<Range<usize>> {
-    let link_type = match event {
-        Event::Code(_) => return vec![range],
-        Event::Start(
-            Tag::Link { link_type, dest_url, .. } | Tag::Image { link_type, dest_url, .. },
-        ) if has_scheme(dest_url) => *link_type,
-        _ => return Vec::new(),
-    };
-    if link_type == LinkType::Autolink {
-        return vec![range];
-    }
-
-    let written = source.get(range.clone()).unwrap_or_default();
-    let Some((start, target)) = written.split_once("](") else { return Vec::new() };
-    let Some((mark, text)) = start.split_once('[') else { return Vec::new() };
-    // A URL in the text would become a link within a link, and a title could hold a tag.
-    if text.contains(['[', ']']) || text.contains("http") || target.contains([' ', '\n', '<']) {
-        return Vec::new();
-    }
-    vec![range.start..range.start + mark.len() + 1, range.start + start.len()..range.end]
-}
-
-fn escape_except(source: &str, mut kept: Vec<Range<usize>>) -> String {
-    kept.sort_by_key(|range| range.start);
-    let mut escaped = String::with_capacity(source.len());
-    let mut done = 0;
-    for range in kept {
-        push_escaped(source.get(done..range.start).unwrap_or_default(), &mut escaped);
-        done = range.end;
-        escaped.push_str(source.get(range).unwrap_or_default());
-    }
-    push_escaped(source.get(done..).unwrap_or_default(), &mut escaped);
-    escaped
-}
-
 /// What further lines of a block begin with: `"> 1. "` gives `">    "`.
 fn margin(markers: &str) -> String {
     markers.chars().map(|character| if character == '>' { '>' } else { ' ' }).collect()
@@ -198,6 +164,10 @@ fn push_paragraph(rows: &[&str], markers: &str, lines: &mut Vec<Line>) {
             {
                 text.push_str(&format!(" {words}"));
             }
+            // A backslash is a hard break, so the text can't be reflowed across it.
+            Some(Line::Prose { text, .. }) if !begins_block(words) && !text.ends_with('\\') => {
+                text.push_str(&format!("\n{words}"));
+            }
             _ => {
                 lines
                     .push(Line::Prose { text: format!("{margin}{words}"), margin: margin.clone() });
@@ -216,7 +186,7 @@ fn push_code(language: &str, text: &str, markers: &str, lines: &mut Vec<Line>) {
     }
 }
 
-/// Empty lines, rules, and definitions of links, which are text once they are escaped.
+/// Empty lines, rules, and unused link definitions, which are text once they are escaped.
 fn push_between_leaves<'a>(rows: impl Iterator<Item = &'a str>, lines: &mut Vec<Line>) {
     for row in rows {
         if !row.is_empty() || lines.last().is_some_and(|last| !is_empty(last)) {

@@ -1,6 +1,7 @@
 //! Documentation comments: Markdown from the contract, made safe for rustdoc and wrapped.
 
 mod escape;
+mod inline;
 mod line;
 mod markdown;
 mod preformatted;
@@ -101,7 +102,7 @@ impl Paragraphs {
     #[must_use]
     pub(crate) fn and(mut self, text: impl Into<String>) -> Self {
         // Sentences of the generator quote names from the contract.
-        self.parts.push(vec![Line::prose(escape::clean(&text.into()))]);
+        self.parts.push(vec![Line::prose(one_line(&text.into()))]);
         self
     }
 
@@ -223,6 +224,45 @@ mod tests {
     }
 
     #[test]
+    fn absolute_links_are_unchanged() {
+        for link in [
+            "[https://a.b](https://a.b)",
+            "[the http docs](https://a.b)",
+            "[a](https://a.b \"Title\")",
+            "[a](<https://a.b>)",
+            "[`a[0]`](https://a.b)",
+            "[![a](https://a.b/c.svg)](https://a.b)",
+        ] {
+            assert_eq!(check(link), link);
+        }
+        assert_eq!(check("[a [b]](https://a.b)"), r"[a \[b\]](https://a.b)");
+        assert_eq!(check("[https://a.b]"), r"\[<https://a.b>\]");
+    }
+
+    #[test]
+    fn reference_links_become_inline_links() {
+        for link in ["[a][A]", "[a][]", "[a]"] {
+            let text = format!("{link} {link}\n\n[a]: https://a.b\n\nEnd.");
+            assert_eq!(check(&text), "[a](https://a.b) [a](https://a.b)\n\nEnd.");
+        }
+        assert!(!check("[a]\n\n[a]: https://a.b/&#x202e;").contains('\u{202e}'));
+    }
+
+    #[test]
+    fn a_paragraph_with_a_long_line_is_reflowed() {
+        assert_eq!(
+            check("This line is just a little too long for `the`\ncomment.\n\nThese\nfit."),
+            "This line is just a little too long for\n`the` comment.\n\nThese\nfit."
+        );
+    }
+
+    #[test]
+    fn hard_breaks_are_kept() {
+        assert_eq!(check("a  \nb\\\nc"), "a\\\nb\\\nc");
+        assert_eq!(check("> a  \n> b"), "> a\\\n> b");
+    }
+
+    #[test]
     fn backticks_that_are_no_code_span_hide_no_tag() {
         assert_eq!(check("Paste `a\n<script>b` here."), "Paste `a <script>b` here.");
         assert_eq!(
@@ -239,7 +279,11 @@ mod tests {
     fn random_markdown_keeps_its_words_and_gets_no_tag_test_or_link_to_an_item() {
         use pulldown_cmark::{BrokenLink, CodeBlockKind, Event, Parser, Tag};
 
-        const PIECES: [&str; 24] = [
+        const PIECES: [&str; 28] = [
+            "[r]",
+            "[]",
+            "!",
+            "\n\n[r]: https://r.s\n\n",
             "Q",
             "Q",
             " Q ",

@@ -237,7 +237,7 @@ impl Origin {
         request.headers.push(("Accept".to_owned(), ACCEPT.to_owned()));
         let client = self.client.clone();
         let (sender, receiver) = mpsc::channel();
-        std::thread::spawn(move || drop(sender.send(client.send(&request))));
+        std::thread::spawn(move || drop(sender.send(client.download(&request))));
         receiver.recv_timeout(left).map_err(|_| late())?.map_err(|error| error.to_string())
     }
 }
@@ -251,7 +251,14 @@ fn body_of(response: Response) -> Result<Vec<u8>, String> {
             "it is a web page, such as a login or a viewer; name the JSON or YAML document itself"
                 .to_owned(),
         ),
-        200 => Ok(response.body),
+        200 => match response.header("content-encoding") {
+            Some(coding) if str::from_utf8(text).is_err() => Err(format!(
+                "failed to decode the response (`Content-Encoding: {}`); expected UTF-8 text, \
+                 optionally compressed with gzip or deflate",
+                coding.escape_debug()
+            )),
+            _ => Ok(response.body),
+        },
         status @ (401 | 403) => Err(format!(
             "the server asks for a login (status {status}); download the document, and name its \
              file"

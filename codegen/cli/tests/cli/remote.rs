@@ -25,6 +25,11 @@ pub(crate) struct Site {
 impl Site {
     /// Each page has a request target, a status with any header fields below it, and a body.
     pub(crate) fn start(pages: &[[&str; 3]]) -> Self {
+        Self::start_encoding(pages, |body| body.into())
+    }
+
+    /// Like `start`, but passes each body through `encode`.
+    fn start_encoding(pages: &[[&str; 3]], encode: fn(&str) -> Vec<u8>) -> Self {
         let pages: Vec<[String; 3]> = pages.iter().map(|page| page.map(str::to_owned)).collect();
         let listener = TcpListener::bind("127.0.0.1:0").unwrap();
         let site = Self {
@@ -42,11 +47,12 @@ impl Site {
                 let (status, body) = page
                     .map_or(("404 No", ""), |[_, status, body]| (status.as_str(), body.as_str()));
                 requests.lock().unwrap().push(head.to_lowercase());
+                let body = encode(body);
                 let length = body.len();
                 let response = format!(
-                    "HTTP/1.1 {status}\r\nConnection: close\r\nContent-Length: {length}\r\n\r\n{body}"
+                    "HTTP/1.1 {status}\r\nConnection: close\r\nContent-Length: {length}\r\n\r\n"
                 );
-                let _ = connection.write_all(response.as_bytes());
+                let _ = connection.write_all(&[response.into_bytes(), body].concat());
             }
         });
         site
@@ -316,4 +322,36 @@ fn mock_and_conform_recognize_a_crd_at_a_url() {
         let output = run(folder(), &format!("{command} {url}/crd.yaml"), 2);
         assert!(output.contains("does not support CustomResourceDefinitions"), "{output}");
     }
+}
+
+const GZIP: &str = "200 OK\r\nContent-Encoding: gzip";
+
+fn gzip(text: &str) -> Vec<u8> {
+    let mut encoder = flate2::write::GzEncoder::new(Vec::new(), flate2::Compression::fast());
+    encoder.write_all(text.as_bytes()).unwrap();
+    encoder.finish().unwrap()
+}
+
+#[test]
+fn compressed_documents_and_references_are_decompressed() {
+    let document = format!("{HEAD}paths: {{ /pets: {{ $ref: pets.yaml }} }}");
+    let pages = [
+        ["/api.yaml", GZIP, &document],
+        ["/pets.yaml", GZIP, "get: { responses: { 204: { description: Done } } }"],
+        ["/brotli.yaml", "200 OK\r\nContent-Encoding: br", &document],
+    ];
+    let site = Site::start_encoding(&pages, gzip);
+    run(folder(), &format!("check {}/api.yaml", site.url), 0);
+    assert!(site.has_seen("/pets.yaml"));
+
+    let printed = run(folder(), &format!("check {}/brotli.yaml", site.url), 2);
+    assert!(printed.contains("`Content-Encoding: br`"), "{printed}");
+}
+
+#[test]
+fn the_size_limit_applies_after_decompression() {
+    let mebibyte = " ".repeat(1 << 20);
+    let site = Site::start_encoding(&[["/", GZIP, &mebibyte]], |body| gzip(body).repeat(33));
+    let printed = run(folder(), &format!("check {}", site.url), 2);
+    assert!(printed.contains("32 MiB"), "{printed}");
 }

@@ -258,6 +258,13 @@ impl Client {
         self.send_without(request, &[]).map_err(|failure| failure.error)
     }
 
+    /// Like [`send`](Self::send), but decompresses a gzip or deflate body. The size limit also
+    /// applies to the decompressed body.
+    #[doc(hidden)]
+    pub fn download(self, request: &Request) -> Result<Response, SendError> {
+        self.accepting_only_decodable().send_decoding(request, &[]).map_err(|failure| failure.error)
+    }
+
     /// Like [`send_without`](Self::send_without), but decompresses the body.
     pub(super) fn send_decoding(
         &self,

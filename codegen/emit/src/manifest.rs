@@ -162,7 +162,7 @@ fn sdk_features(parts: &Features) -> Vec<String> {
     lines.push(forwarded("serde"));
 
     // Without `client`, the compiler would find no `Client`, and would not say why.
-    let mut all: Vec<&str> = parts.tags().into_keys().collect();
+    let mut all: Vec<&str> = parts.tags().into_iter().collect();
     let mut of_parts: Vec<String> = all.iter().map(|name| feature(name, ["client"])).collect();
     all.push(OTHER_TYPES);
     of_parts.push(feature(OTHER_TYPES, []));

@@ -52,9 +52,9 @@ impl Patterns {
     /// Prints the statics, whose type is spelled `ty`, with the same attribute in front of each
     /// item.
     pub(crate) fn print(&self, ty: &str, attribute: Option<&str>, sheet: &mut Sheet) {
-        let mut sorted: Vec<(&Pattern, &Vec<String>)> = self.names.iter().collect();
-        sorted.sort_by_key(|(_, names)| names.first());
-        for (pattern, names) in sorted {
+        // Sorting by name would move a static whenever its first user changes, and merging two
+        // such changes would declare the other names twice.
+        for (pattern, names) in &self.names {
             let Some((first, others)) = names.split_first() else { continue };
             let ecma = string(&pattern.ecma);
             let rust = string(&pattern.rust);

@@ -88,7 +88,7 @@ pub(crate) fn print_groups<T>(
             sheet.line(format!("pub use self::{module}::*;"));
         } else {
             sheet.line("#[allow(unused_imports, reason = \"the list may be complete\")]");
-            sheet.code(format!("pub use self::{module}::{{{}, *}};", names.join(", ")));
+            sheet.list(format!("pub use self::{module}::{{"), names.into_iter().chain(["*"]), "};");
         }
     }
 }

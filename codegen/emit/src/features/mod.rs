@@ -130,13 +130,9 @@ impl Features {
         self.problems.get(&id).unwrap_or(&NEVER)
     }
 
-    /// The features of operations, and how many each of them enables.
-    pub(crate) fn tags(&self) -> BTreeMap<&str, usize> {
-        let mut tags = BTreeMap::new();
-        for feature in self.operations.values().flat_map(|condition| &condition.0) {
-            *tags.entry(feature.as_str()).or_default() += 1;
-        }
-        tags
+    /// Returns the features that enable operations.
+    pub(crate) fn tags(&self) -> BTreeSet<&str> {
+        self.operations.values().flat_map(|condition| &condition.0).map(String::as_str).collect()
     }
 
     pub(crate) fn has_webhooks(&self) -> bool {

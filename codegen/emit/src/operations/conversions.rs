@@ -102,9 +102,7 @@ fn print_group(
     if let Some(condition) = condition {
         sheet.line(format!("#[cfg({})]", condition.predicate()));
     }
-    sheet.open("group {");
-    group.iter().for_each(|operation| sheet.line(format!("{},", operation.names.error)));
-    sheet.close("}");
+    sheet.list("group {", group.iter().map(|operation| &operation.names.error), "}");
     for (number, clause) in (1..).zip(clauses) {
         sheet.code(format!("{clause}{}", if number == clauses.len() { ";" } else { "" }));
     }

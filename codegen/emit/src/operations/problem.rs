@@ -89,10 +89,10 @@ fn print_serde(problems: &[&Problem], sheet: &mut Sheet) {
     let lists: [(&str, Vec<&Problem>); 2] =
         [("serialize_problems", problems.to_vec()), ("deserialize_problems", readable.collect())];
     for (name, problems) in lists.into_iter().filter(|(_, problems)| !problems.is_empty()) {
-        let names: Vec<&str> = problems.iter().map(|problem| problem.rust.as_str()).collect();
+        let names = problems.iter().map(|problem| &problem.rust);
         sheet.blank();
         sheet.line("#[cfg(feature = \"serde\")]");
-        sheet.code(format!("counterpart::{name}! {{ {} }}", names.join(", ")));
+        sheet.list(format!("counterpart::{name}! {{"), names, "}");
     }
 }
 

@@ -1,5 +1,7 @@
 //! The text of a generated file.
 
+use std::fmt::Display;
+
 use super::docs::Paragraphs;
 use super::layout;
 use crate::outline::{MethodOutline, ModuleOutline, TraitOutline};
@@ -26,6 +28,21 @@ impl Sheet {
     /// Prints an item that was written as one line. It is broken if it is too long.
     pub(crate) fn code(&mut self, code: impl AsRef<str>) {
         layout::print(code.as_ref(), self);
+    }
+
+    /// Prints a list with one item per line.
+    ///
+    /// Use this for items that come from all over the contract. If they shared lines, unrelated
+    /// changes would conflict in git.
+    pub(crate) fn list(
+        &mut self,
+        head: impl AsRef<str>,
+        items: impl IntoIterator<Item = impl Display>,
+        end: &str,
+    ) {
+        self.open_unbroken(head);
+        items.into_iter().for_each(|item| self.line(format!("{item},")));
+        self.close(end);
     }
 
     /// Prints the head of a block, and indents what follows.

@@ -58,7 +58,7 @@ pub(crate) fn example_operation(contract: &Contract) -> Option<&Operation> {
 }
 
 /// For each security scheme, the number of operations that name it.
-pub(super) fn scheme_counts(contract: &Contract) -> Vec<usize> {
+fn scheme_counts(contract: &Contract) -> Vec<usize> {
     let names = |operation: &Operation, index: usize| {
         let mut all = operation.security.alternatives.iter().flat_map(|one| &one.schemes);
         all.any(|(id, _)| id.0 as usize == index)

@@ -3,7 +3,7 @@
 use counterpart_model::Contract;
 use counterpart_model::interface::Difference;
 
-use super::program::{example_operation, example_program, scheme_counts};
+use super::program::{example_operation, example_program};
 use crate::client::credential_setter_name;
 use crate::features::{FULL, Features, OTHER_TYPES, WEBHOOKS};
 use crate::interface::Interface;
@@ -83,9 +83,10 @@ fn about_calls(contract: &Contract, interface: Interface) -> String {
 }
 
 fn credentials_section(contract: &Contract, interface: Interface) -> String {
-    let head = "## Credentials\n\n| Client method | Operations that use it |\n|---|---|\n";
-    let rows = contract.schemes.iter().zip(scheme_counts(contract)).map(|(scheme, count)| {
-        format!("| `{}` | {count} |\n", credential_setter_name(scheme, contract, interface))
+    let head = "## Credentials\n\n| Client method | Security scheme |\n|---|---|\n";
+    let rows = contract.schemes.iter().map(|scheme| {
+        let setter = credential_setter_name(scheme, contract, interface);
+        format!("| `{setter}` | {} |\n", literal_text(&scheme.name.wire).replace('|', "\\|"))
     });
     std::iter::once(head.to_owned()).chain(rows).collect()
 }
@@ -106,10 +107,9 @@ fn parts_section(features: &Features, contract: &Contract, package: &str) -> Str
         "| Feature | Enables |\n|---|---|".to_owned(),
     ];
 
-    lines.extend(features.tags().into_iter().map(|(feature, count)| match count {
-        1 => format!("| `{feature}` | 1 operation and its types |"),
-        count => format!("| `{feature}` | {count} operations and their types |"),
-    }));
+    for feature in features.tags() {
+        lines.push(format!("| `{feature}` | This tag's operations and their types |"));
+    }
     if features.has_webhooks() {
         lines.push(format!("| `{WEBHOOKS}` | The webhook receiver and its types |"));
     }

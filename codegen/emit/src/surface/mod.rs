@@ -40,8 +40,7 @@ pub(crate) fn surface_files(contract: &Contract, modules: &Modules<'_>) -> Vec<F
         .iter()
         .for_each(|(name, value)| sheet.code(format!("{name}: {value},")));
     if modules.is_split() {
-        let parts = list(modules.names().map(|name| format!("{name}::OPERATIONS")));
-        sheet.code(format!("operations: &joined::<{}>({parts}),", contract.operations.len()));
+        print_joined_operations(modules, &mut sheet);
     } else {
         sheet.open("operations: &[");
         modules.whole(|part, root| print_operations(&tables, part, root, &mut scope, &mut sheet));
@@ -56,6 +55,20 @@ pub(crate) fn surface_files(contract: &Contract, modules: &Modules<'_>) -> Vec<F
         Vec::new()
     };
     std::iter::once(root).chain(parts).collect()
+}
+
+/// Prints the `operations` field of a split module.
+///
+/// The compiler computes the total. If it were a literal, two branches that each add an operation
+/// would make the same edit to it, and git would merge them into the wrong number.
+fn print_joined_operations(modules: &Modules<'_>, sheet: &mut Sheet) {
+    sheet.open_unbroken("operations: &joined::<{");
+    for (index, name) in modules.names().enumerate() {
+        let plus = if index == 0 { "" } else { "+ " };
+        sheet.line(format!("{plus}{name}::OPERATIONS.len()"));
+    }
+    sheet.dedent();
+    sheet.list("}>(&[", modules.names().map(|name| format!("{name}::OPERATIONS")), "]),");
 }
 
 fn surface_scope(contract: &Contract) -> Scope<'_> {

@@ -67,7 +67,7 @@ impl<'a> Implementations<'a> {
     pub(super) fn print(&self, sheet: &mut Sheet) {
         for (name, types) in &self.lists {
             sheet.blank();
-            sheet.code(format!("counterpart::{name}! {{ {} }}", types.join(", ")));
+            sheet.list(format!("counterpart::{name}! {{"), types, "}");
         }
     }
 
@@ -78,10 +78,7 @@ impl<'a> Implementations<'a> {
             if serde == Serde::Feature {
                 sheet.line("#[cfg(feature = \"serde\")]");
             }
-            sheet.code(format!(
-                "counterpart::serde_bridge! {{ {} }}",
-                self.without_serde.join(", ")
-            ));
+            sheet.list("counterpart::serde_bridge! {", &self.without_serde, "}");
         }
     }
 }

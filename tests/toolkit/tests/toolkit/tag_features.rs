@@ -85,7 +85,7 @@ fn tags_and_paths_name_the_features() {
         enabled_by("full", &files).join(" "),
         "tag-baths tag-care-feeding tag-client tag-pets tag-root other-types webhooks"
     );
-    assert!(text(&files, "README.md").contains("| `tag-pets` | 2 operations and their types |"));
+    assert!(text(&files, "README.md").contains("| `tag-pets` | This tag's operations"));
 
     let released = self::files(&sdk(&zoo(), "zoo").interface(Interface::V3));
     assert!(released.iter().all(|file| !file.text.contains("tag-")));

@@ -5,8 +5,9 @@ use counterpart_model::rpc::{
     primitive_type,
 };
 
-use super::rule::{self, Patterns, pascal};
+use super::rule::{self, pascal};
 use super::{cel, is_missing};
+use crate::patterns::Patterns;
 use crate::print::{Sheet, literal};
 use crate::rpc::rust_type;
 

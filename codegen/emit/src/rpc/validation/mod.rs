@@ -25,10 +25,10 @@ use counterpart_model::runtime::{Capability, TargetRuntime};
 use prost_types::FileDescriptorSet;
 
 use self::field::FieldPrinter;
-use self::rule::Patterns;
 use super::folder::{file, sheet};
 use super::{Input, rust_type};
 use crate::options::File;
+use crate::patterns::Patterns;
 use crate::print::{Sheet, literal};
 
 /// How a server checks the request of a method.
@@ -86,7 +86,7 @@ pub(super) fn validation_file(input: Input<'_>, set: &FileDescriptorSet) -> Opti
         }
     }
     sheet.blank();
-    patterns.print(&mut sheet);
+    patterns.print("Pattern", None, &mut sheet);
     Some(file(input, "validation.rs", sheet))
 }
 
@@ -125,6 +125,7 @@ fn print_message(
     }
     for (index, rules) in &rules.fields {
         let Some(field) = message.fields.get(*index) else { continue };
+        patterns.begin(&format!("{}.{}", message.name.wire, field.name.wire));
         FieldPrinter { message, field, patterns, sheet }.print(rules);
     }
     sheet.close("}");

@@ -1,29 +1,12 @@
 //! The call of the runtime that checks one rule on `value`.
 
+use std::collections::BTreeSet;
+
+use counterpart_model::Pattern;
 use counterpart_model::rpc::{Literal, Rule, RuleGroup, Scalar};
 
-use crate::print::{Sheet, literal};
-
-/// The distinct patterns of a contract, as arguments of `Pattern::new`. Each is compiled once.
-#[derive(Default)]
-pub(super) struct Patterns(Vec<String>);
-
-impl Patterns {
-    pub(super) fn print(&self, sheet: &mut Sheet) {
-        for (index, arguments) in self.0.iter().enumerate() {
-            sheet.code(format!("static PATTERN_{index}: Pattern = Pattern::new({arguments});"));
-        }
-    }
-
-    fn reference(&mut self, original: &str, translated: &str) -> String {
-        let arguments = literal::joined([original, translated].map(literal::string));
-        let index = self.0.iter().position(|known| *known == arguments).unwrap_or_else(|| {
-            self.0.push(arguments);
-            self.0.len() - 1
-        });
-        format!("&PATTERN_{index}")
-    }
-}
+use crate::patterns::Patterns;
+use crate::print::literal;
 
 pub(super) fn call(rule: &Rule, patterns: &mut Patterns) -> String {
     let Rule { group, name, arguments } = rule;
@@ -73,7 +56,10 @@ fn expression(value: &Literal, patterns: &mut Patterns) -> String {
         Literal::Bytes(bytes) => format!("b\"{}\"", bytes.escape_ascii()),
         Literal::Duration { seconds, nanos } => format!("Span::new({seconds}, {nanos})"),
         Literal::Timestamp { seconds, nanos } => format!("Time::new({seconds}, {nanos})"),
-        Literal::Pattern { original, translated } => patterns.reference(original, translated),
+        Literal::Pattern { original, translated } => {
+            let pattern = Pattern { ecma: original.clone(), rust: translated.clone() };
+            format!("&{}", patterns.name(&pattern, &BTreeSet::new()))
+        }
         Literal::List(items) => literal::list(items.iter().map(|item| expression(item, patterns))),
     }
 }

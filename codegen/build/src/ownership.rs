@@ -7,7 +7,7 @@
 use std::fs;
 use std::path::{Path, PathBuf};
 
-use crate::config::{Config, with_stored_name};
+use crate::config::{Config, our_lines, with_stored_name};
 use crate::reserved_names::module_name;
 use crate::write::{File, HEADER, path_below};
 
@@ -134,7 +134,7 @@ fn generated_text(path: &Path) -> Option<String> {
 /// Looks for the whole header in the comment at the top, because those of other generators begin
 /// with the same words.
 fn has_header(text: &str) -> bool {
-    let lines = text.trim_start_matches('\u{feff}').lines();
+    let lines = our_lines(text.trim_start_matches('\u{feff}'));
     let is_comment =
         |line: &str| ["//", "#", "<!--"].into_iter().any(|start| line.starts_with(start));
     let comment = lines.take_while(|line| is_comment(line) || line.is_empty());

@@ -5,6 +5,7 @@
 //! in any release.
 
 mod choices;
+mod git;
 mod input;
 mod lock_file;
 mod older_runtime;
@@ -28,6 +29,8 @@ use serde::{Deserialize, Serialize};
 use toml::de::DeTable;
 
 pub use self::choices::{ClientInterface, EnumKind, InterfaceName, Side};
+pub use self::git::git_command;
+pub(crate) use self::git::our_lines;
 pub use self::input::{Contract, Inputs, for_inspection, with_options};
 pub(crate) use self::older_runtime::OlderRuntime;
 pub use self::older_runtime::with_pinned_runtime;

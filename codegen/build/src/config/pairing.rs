@@ -1,7 +1,6 @@
 //! Warns of a runtime that may be older than the generator, and refuses one that is too old.
 
 use std::path::Path;
-use std::process::Command;
 
 use counterpart_emit::required_runtime::{may_be_too_old, required_release};
 use semver::{Version, VersionReq};
@@ -252,7 +251,7 @@ fn is_of_generator(revision: &str, locked: Option<&Locked>, generator: &RuntimeS
 
 fn checked_out_commit(folder: &Path) -> Option<String> {
     let output =
-        Command::new("git").args(["rev-parse", "HEAD"]).current_dir(folder).output().ok()?;
+        super::git_command().args(["rev-parse", "HEAD"]).current_dir(folder).output().ok()?;
     output.status.success().then(|| String::from_utf8_lossy(&output.stdout).trim().to_owned())
 }
 
@@ -261,5 +260,5 @@ pub(super) fn is_older(version: &Version) -> bool {
 }
 
 pub(super) fn table(file: &Path) -> Option<toml::Table> {
-    std::fs::read_to_string(file).ok()?.parse().ok()
+    super::git::parse_our_side(&std::fs::read_to_string(file).ok()?).ok()
 }

@@ -77,7 +77,7 @@ fn present_runtime(folder: &Path, saved: &Config, language: Language) -> Result<
 }
 
 fn runtime_in(manifest: &str) -> Option<Runtime> {
-    let manifest: toml::Table = manifest.parse().ok()?;
+    let manifest = super::git::parse_our_side(manifest).ok()?;
     let dependencies = manifest.get("dependencies")?;
     let (suffix, entry) =
         RUNTIMES.iter().find_map(|(name, suffix)| Some((*suffix, dependencies.get(*name)?)))?;

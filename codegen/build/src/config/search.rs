@@ -2,11 +2,11 @@
 
 use std::collections::BTreeSet;
 use std::path::{Path, PathBuf};
-use std::process::Command;
 use std::{fs, io};
 
 use serde::Deserialize;
 
+use super::git::{git_command, parse_our_side};
 use super::{FILE, SavedCrate};
 use crate::write::path_below;
 
@@ -86,7 +86,7 @@ impl Workspace {
     pub fn manifests(&self) -> impl Iterator<Item = (&Path, toml::Table)> {
         self.folders.iter().filter_map(|folder| {
             let text = fs::read_to_string(folder.join("Cargo.toml")).ok()?;
-            Some((folder.as_path(), text.parse().ok()?))
+            Some((folder.as_path(), parse_our_side(&text).ok()?))
         })
     }
 }
@@ -107,7 +107,7 @@ fn workspace_root(start: &Path) -> Result<(&Path, Metadata), String> {
         let fault = |error: &dyn std::fmt::Display| format!("{}: {error}", path.display());
         if path.is_file() {
             let text = fs::read_to_string(&path).map_err(|error| fault(&error))?;
-            let manifest = text.parse::<toml::Table>().map_err(|error| fault(&error))?;
+            let manifest = parse_our_side(&text).map_err(|error| fault(&error))?;
             if let Some(workspace) = manifest.get("workspace") {
                 let table =
                     workspace.get("metadata").and_then(|metadata| metadata.get("counterpart"));
@@ -160,7 +160,7 @@ pub fn is_boundary(folder: &Path) -> bool {
 /// workspace.
 fn ignored_by_git(root: &Path) -> BTreeSet<PathBuf> {
     let git = |arguments: &[&str]| {
-        let output = Command::new("git").args(arguments).current_dir(root).output().ok()?;
+        let output = git_command().args(arguments).current_dir(root).output().ok()?;
         output.status.success().then_some(output.stdout)
     };
     if git(&["check-ignore", "--quiet", "."]).is_some() {

@@ -175,7 +175,7 @@ fn git_in(repository: Option<&Path>, arguments: &[&str]) -> io::Result<String> {
 }
 
 fn command(repository: Option<&Path>) -> Command {
-    let mut command = Command::new("git");
+    let mut command = counterpart_build::config::git_command();
     command.envs(repository.map(|path| ("GIT_DIR", path)));
     command
 }

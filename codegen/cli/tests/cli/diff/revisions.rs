@@ -223,3 +223,22 @@ fn a_revision_that_cannot_be_read_is_explained() {
     fails("shallow", "HEAD~1: openapi.yaml", "this is a shallow clone");
     fails("shallow", "release: openapi.yaml", "did you mean `origin/release`?");
 }
+
+/// Runs `diff` against `main` with `GIT_DIR` set, and returns the exit code.
+fn diff_with_git_dir(directory: &Path, git_dir: &Path) -> Option<i32> {
+    let mut command = Command::new(env!("CARGO_BIN_EXE_counterpart"));
+    command.args(["diff", "main:openapi.yaml", "openapi.yaml"]).env("GIT_DIR", git_dir);
+    command.current_dir(directory).output().unwrap().status.code()
+}
+
+#[test]
+fn a_hook_in_a_linked_worktree_can_change_directory() {
+    let folder =
+        repository(&[("api/openapi.yaml", &pets("1.0.0", 3)), ("openapi.yaml", &pets("1.0.0", 9))]);
+    git(&folder, "worktree add --quiet linked");
+    let api = folder.join("linked/api");
+    assert_eq!(diff_with_git_dir(&api, &folder.join(".git/worktrees/linked")), Some(0));
+
+    // Naming another repository still makes the current directory the root of its working tree.
+    assert_eq!(diff_with_git_dir(&api, &folder.join(".git")), Some(1));
+}

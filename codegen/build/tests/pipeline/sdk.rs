@@ -149,7 +149,7 @@ fn the_example_can_succeed_with_the_credential_that_most_operations_need() {
         "Rust client for first.\n",
         "client.list_files().await?",
         ".with_api_key(std::env::var(",
-        "| `with_login` | 2 |\n| `with_api_key` | 4 |\n",
+        "| `with_login` | login |\n| `with_api_key` | apiKey |\n",
     ] {
         assert!(readme.contains(part), "{part}\n{readme}");
     }

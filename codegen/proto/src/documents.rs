@@ -184,6 +184,8 @@ impl Documents {
                 open.extend_from_slice(document.imports());
                 files.extend(document.language_features());
                 files.insert(name, document);
+            } else {
+                open.extend(library::fallback_imports(&name));
             }
         }
         files

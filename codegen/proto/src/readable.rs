@@ -119,7 +119,8 @@ fn check_file(name: &str, document: &Document, places: &Places, diagnostics: &mu
     }
 }
 
-/// Reports each missing file once, where it is imported first.
+/// Reports each missing file once, where it's first imported, and explains once how to get each
+/// repository.
 fn check_imports(
     files: &Files,
     documents: &Documents,
@@ -127,6 +128,7 @@ fn check_imports(
     diagnostics: &mut Diagnostics,
 ) {
     let mut seen = BTreeSet::new();
+    let mut advised = BTreeSet::new();
     for file in
         files.values().filter_map(|document| document.file()).map(File::file_descriptor_proto)
     {
@@ -137,10 +139,16 @@ fn check_imports(
             {
                 continue;
             }
+            let help = match Library::of(name) {
+                Some(Library { repository, .. }) if !advised.insert(repository) => {
+                    format!("get this file from the `{repository}` repository too")
+                }
+                _ => missing_import_help(name, documents),
+            };
             diagnostics.push(
                 Diagnostic::error(codes::proto::IMPORT, format!("import `{name}` not found"))
                     .at(places.of_descriptor(file).span(&[DEPENDENCY, index]), "imported here")
-                    .help(missing_import_help(name, documents)),
+                    .help(help),
             );
         }
     }

@@ -220,7 +220,7 @@ fn a_url_is_not_taken_for_a_missing_file() {
 fn the_advice_in_a_workspace_of_buf_names_its_modules() {
     let folder = folder("buf-workspace");
     fs::create_dir_all(folder.join("proto")).unwrap();
-    let proto = r#"syntax = "proto3"; import "google/api/annotations.proto";"#;
+    let proto = r#"syntax = "proto3"; import "google/api/client.proto";"#;
     fs::write(folder.join("proto/shop.proto"), proto).unwrap();
     fs::write(folder.join("buf.yaml"), "version: v2\nmodules: [{ path: proto }]\n").unwrap();
 

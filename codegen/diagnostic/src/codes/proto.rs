@@ -23,7 +23,9 @@ crate::code::codes! {
     /// `include` in `counterpart.toml`.
     ///
     /// `google/protobuf/…` and `counterpart/v1/options.proto` are always available, as are
-    /// `status.proto`, `code.proto` and `error_details.proto` in `google/rpc`.
+    /// `status.proto`, `code.proto` and `error_details.proto` in `google/rpc`, and
+    /// `annotations.proto`, `http.proto`, `httpbody.proto` and `field_behavior.proto` in
+    /// `google/api`.
     IMPORT = "CP5002" "document cannot be read";
     /// The input files define no service, message or enum, so there is nothing to generate.
     ///

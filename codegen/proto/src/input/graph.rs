@@ -147,7 +147,11 @@ impl<'a> Graph<'a> {
             open.extend(node.document.imports().iter().map(|name| (Some(index), name.clone())));
         }
         while let Some((importer, name)) = open.pop() {
-            let Some(index) = self.resolve(&name, importer) else { continue };
+            let Some(index) = self.resolve(&name, importer) else {
+                let imports = library::fallback_imports(&name);
+                open.extend(imports.into_iter().map(|import| (importer, import)));
+                continue;
+            };
             if let Some(diagnostic) = self.ambiguity(&name, importer, index) {
                 diagnostics.push(diagnostic);
             }

@@ -20,6 +20,7 @@ use self::folder::Folder;
 use self::graph::Graph;
 pub use self::include::Include;
 use crate::documents::{Documents, read};
+use crate::library;
 use crate::readable::unreadable;
 
 /// The inputs of a contract, as on the command line of `protoc`.
@@ -49,13 +50,9 @@ impl Input {
     pub fn packages(&self) -> BTreeSet<String> {
         let files = self.documents.with_imports(&self.roots);
         let imports = files.values().flat_map(|document| document.imports());
-        let built_in = imports.filter(|name| name.starts_with("google/rpc/")).map(|_| "google.rpc");
-        files
-            .values()
-            .map(|document| document.package())
-            .chain(built_in)
-            .map(str::to_owned)
-            .collect()
+        let fallbacks = imports.filter_map(|name| library::fallback_file(name));
+        let built_in = fallbacks.map(|file| file.file_descriptor_proto().package().to_owned());
+        files.values().map(|document| document.package().to_owned()).chain(built_in).collect()
     }
 }
 

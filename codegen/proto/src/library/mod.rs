@@ -1,8 +1,10 @@
 //! Files that many contracts import: those that are built in, and the origin of the others.
 
+mod api;
 mod rpc;
 
 use heck::ToSnakeCase;
+use prost_types::FileDescriptorProto;
 use protox::file::{File, FileResolver as _, GoogleFileResolver};
 
 /// `counterpart/v1/options.proto`, which contracts can import without a copy in their folder.
@@ -12,7 +14,7 @@ pub(crate) const OPTIONS: &str = include_str!("../../options/counterpart/v1/opti
 pub(crate) struct Library {
     prefixes: &'static [&'static str],
     /// The repository on GitHub.
-    repository: &'static str,
+    pub(crate) repository: &'static str,
     /// The folder of the repository that imports are relative to.
     root: &'static str,
 }
@@ -93,6 +95,7 @@ pub(crate) fn file_of(full_name: &str) -> Option<String> {
         ("buf.validate", _) => "buf/validate/validate",
         ("google.api", "http") => "google/api/annotations",
         ("google.api", "field_behavior") => "google/api/field_behavior",
+        ("google.api", "HttpBody") => "google/api/httpbody",
         ("google.rpc", "Status") => "google/rpc/status",
         ("google.protobuf", "Struct" | "Value" | "ListValue" | "NullValue") => {
             "google/protobuf/struct"
@@ -108,7 +111,25 @@ pub(crate) fn file_of(full_name: &str) -> Option<String> {
 }
 
 pub(crate) fn built_in_file(name: &str) -> Option<File> {
-    well_known_file(name).or_else(|| rpc::file(name))
+    well_known_file(name).or_else(|| fallback_file(name))
+}
+
+/// Returns a built-in file that's only used if the user doesn't have a copy.
+pub(crate) fn fallback_file(name: &str) -> Option<File> {
+    api::file(name).or_else(|| rpc::file(name))
+}
+
+/// Returns a [fallback file](fallback_file)'s imports, for which the user may still have copies.
+pub(crate) fn fallback_imports(name: &str) -> Vec<String> {
+    fallback_file(name).map(|file| FileDescriptorProto::from(file).dependency).unwrap_or_default()
+}
+
+fn parse_declarations(name: &str, package: &str, declarations: &str) -> File {
+    let source = format!("syntax = 'proto3'; package {package}; {declarations}");
+    let parsed = File::from_source(name, &source).expect("the declarations are valid");
+
+    // Positions in text that users can't see would only be misleading.
+    FileDescriptorProto { source_code_info: None, ..parsed.into() }.into()
 }
 
 /// A file of `google/protobuf`. It wins over the user's copies, because its types are those of

@@ -3,7 +3,6 @@
 //! The crate `tonic-types` has two of them, but every build script would then compile tonic and
 //! tokio. So the names and numbers are listed here, and a test compares them with that crate.
 
-use prost_types::FileDescriptorProto;
 use protox::file::File;
 
 /// The name of a message with its fields, each as `TYPE NAME`. They are numbered from 1.
@@ -66,12 +65,7 @@ pub(super) fn file(name: &str) -> Option<File> {
         "error_details.proto" => messages("duration", ERROR_DETAILS),
         _ => return None,
     };
-
-    let source = format!("syntax = 'proto3'; package google.rpc; {declarations}");
-    let parsed = File::from_source(name, &source).expect("the declarations are valid");
-
-    // Positions in a text that users cannot see would only mislead.
-    Some(FileDescriptorProto { source_code_info: None, ..parsed.into() }.into())
+    Some(super::parse_declarations(name, "google.rpc", &declarations))
 }
 
 fn codes() -> String {

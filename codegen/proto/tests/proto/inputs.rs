@@ -9,6 +9,7 @@ use std::path::{Path, PathBuf};
 use counterpart_diagnostic::render::{self, Style};
 use counterpart_diagnostic::{Diagnostics, Sources};
 use counterpart_proto::{Loaded, Request, Role, Search};
+use counterpart_test_support::components::component;
 use prost::Message as _;
 use prost_types::FileDescriptorSet;
 
@@ -178,7 +179,7 @@ fn a_folder_has_its_own_protos_only() {
 fn google_rpc_is_built_in_and_other_libraries_name_their_source() {
     let tree = Tree::new(
         "libraries",
-        &["missing.proto: shop google/api/http.proto buf/validate/validate.proto my/own.proto"],
+        &["missing.proto: shop google/api/client.proto buf/validate/validate.proto my/own.proto"],
     );
     let imports = ["status", "code", "error_details"]
         .map(|name| format!("import \"google/rpc/{name}.proto\";"))
@@ -366,10 +367,72 @@ fn depths_that_would_overflow_the_stack_are_errors() {
 
 #[test]
 fn a_missing_import_names_its_repository_next_to_a_buf_file() {
-    let tree = Tree::new("buf", &["api.proto: a google/api/http.proto"]);
+    let tree = Tree::new("buf", &["api.proto: a google/api/client.proto"]);
     tree.write("buf.yaml", "version: v2\n");
     let printed = tree.load("api.proto").diagnostics;
     for advice in ["git clone https://github.com/googleapis/googleapis", "buf export"] {
         assert!(printed.contains(advice), "{printed}");
+    }
+}
+
+#[test]
+fn the_advice_to_clone_a_repository_is_printed_once() {
+    let proto = "a.proto: a google/type/date.proto gogoproto/gogo.proto google/api/client.proto";
+    let printed = Tree::new("advice-once", &[proto]).load("a.proto").diagnostics;
+    assert_eq!(printed.matches("error[CP5002]").count(), 3, "{printed}");
+    assert_eq!(printed.matches("git clone").count(), 2, "{printed}");
+    assert!(printed.contains("from the `googleapis/googleapis` repository too"), "{printed}");
+}
+
+const ANNOTATED: &str = "syntax = 'proto3'; import 'google/api/annotations.proto';
+import 'google/api/field_behavior.proto'; import 'google/api/httpbody.proto';
+message Ask { string name = 1 [(google.api.field_behavior) = REQUIRED]; }
+service Files {
+  rpc Get(Ask) returns (google.api.HttpBody) { option (google.api.http).get = '/{name}'; }
+}";
+
+#[test]
+fn google_api_is_built_in_unless_the_user_has_a_copy() {
+    let tree = Tree::new("google-api", &[]);
+    tree.write("api.proto", ANNOTATED);
+    let contract = tree.check("api.proto", "api.proto |").contract;
+    assert_eq!(contract.standard_services[0].methods[0].bindings[0].template, "/{name}");
+    assert!(contract.has_rules("Ask"));
+
+    // Only the built-in `annotations.proto` imports this file.
+    let own = "syntax = 'proto3'; package google.api; message HttpRule { string get = 2; }";
+    tree.write("lib/google/api/http.proto", own);
+    let loaded = tree.check("api.proto -Ilib", "api.proto | google/api/http.proto");
+    assert_eq!(descriptor(&loaded, "google/api/http.proto").message_type.len(), 1);
+}
+
+fn descriptor(loaded: &Loaded, name: &str) -> prost_types::FileDescriptorProto {
+    let set = FileDescriptorSet::decode(&*loaded.descriptors).unwrap();
+    set.file.into_iter().find(|file| file.name() == name).unwrap()
+}
+
+#[test]
+fn the_built_in_google_api_files_match_the_originals() {
+    let Some(protos) = component("COUNTERPART_PROTOS") else { return };
+    let tree = Tree::new("google-api-originals", &[]);
+    tree.write("api.proto", ANNOTATED);
+    let built_in = tree.check("api.proto", "api.proto |");
+
+    // None of the public protos include `httpbody.proto`.
+    for name in ["annotations", "http", "field_behavior"] {
+        let name = format!("google/api/{name}.proto");
+        tree.write(&name, fs::read(protos.join("pubsub").join(&name)).unwrap());
+        let original = descriptor(&tree.load("api.proto").loaded.unwrap(), &name);
+        let own = descriptor(&built_in, &name);
+
+        assert!(original.options.is_some(), "only the original has a `go_package`");
+        assert_eq!(own.dependency, original.dependency);
+        assert_eq!(own.message_type, original.message_type);
+        assert_eq!(own.extension, original.extension);
+        assert_eq!(own.enum_type.len(), original.enum_type.len());
+        for (own, original) in own.enum_type.iter().zip(&original.enum_type) {
+            // This copy predates `NON_EMPTY_DEFAULT` and `IDENTIFIER`.
+            assert!(own.name == original.name && own.value.starts_with(&original.value));
+        }
     }
 }

@@ -94,10 +94,6 @@ fn create_service(project: &Path) {
     // `init` looks for no project above a repository.
     fs::create_dir_all(project.join(".git")).unwrap();
     write_if_changed(&project.join("notes.proto"), PROTO);
-    for name in ["annotations.proto", "http.proto", "httpbody.proto"] {
-        let text = fs::read_to_string(root().join("tests/toolkit/protos/google/api").join(name));
-        write_if_changed(&project.join("google/api").join(name), &text.unwrap());
-    }
     let runtime = root().join("codegen/runtime");
     run(counterpart(project).args(["init", "notes.proto", "-I", ".", "--runtime"]).arg(runtime));
 

@@ -46,13 +46,6 @@ fn the_code_of_the_page_works() {
             None => assert_eq!(block.head, "sh", "this block is not tested: {}", block.text),
         }
     }
-    let protos = root().join("tests/toolkit/protos");
-    for name in ["google/api/annotations.proto", "google/api/http.proto"] {
-        write_if_changed(
-            &project.join("imports").join(name),
-            &std::fs::read_to_string(protos.join(name)).unwrap(),
-        );
-    }
 
     let arguments = page.lines().find_map(|line| line.strip_prefix("counterpart init ")).unwrap();
     let mut generate = Command::new(program("counterpart"));

@@ -59,6 +59,8 @@ capabilities! {
     OneofFieldNames = Release(0, 1, 5),
     /// The `metrics` feature.
     GrpcMetrics = Release(0, 1, 7),
+    /// The `descriptor_set!` macro.
+    DescriptorParts = Release(0, 1, 8),
     /// The `standard::upstream` module, and deadline and token forwarding in both runtimes.
     UpstreamCalls = Release(0, 1, 8),
 }

@@ -124,6 +124,7 @@ mod bindings;
 mod call_labels;
 mod compatibility;
 mod coverage;
+mod descriptor_set;
 mod interruption;
 // Only for generated code. What a release has generated keeps compiling with all of 0.1.
 #[cfg(feature = "serde")]
@@ -148,6 +149,7 @@ pub mod validation;
 pub mod __private {
     pub use crate::bindings::{Binding, Defaults};
     pub use crate::coverage::served_by;
+    pub use crate::descriptor_set::DescriptorPart;
     pub use crate::interruption::noticing_cancellation;
     pub use crate::redacted::{Redacted, last_segment};
     pub use crate::strict::codec::{ClientCodec, ServerCodec, ValidatingCodec};

@@ -36,10 +36,9 @@ fn advice(build: &Build) -> Vec<String> {
     let product = generate(build);
     assert!(!product.has_errors() && product.count(Severity::Skipped) == 0);
 
-    let advising = product
-        .diagnostics
-        .iter()
-        .filter(|diagnostic| diagnostic.help.as_ref().is_some_and(|help| help.contains("`v4` interface")));
+    let advising = product.diagnostics.iter().filter(|diagnostic| {
+        diagnostic.help.as_ref().is_some_and(|help| help.contains("`v4` interface"))
+    });
     let mut lines: Vec<String> =
         advising.map(|diagnostic| format!("{} {}", diagnostic.code, diagnostic.message)).collect();
     lines.sort();

@@ -101,6 +101,11 @@ fn findings(respond: Handler, calls: Calls) -> String {
     let mut report = Report::new(Format::Json);
     let options = Options { calls, ..all() };
     check_server(&client, &Document::parse(DOCUMENT).unwrap(), &options, &mut report).unwrap();
+    for one in report.differences() {
+        let line = format!("{} {}\n", one.id, one.operation);
+        assert!(include_str!("server_ids.txt").contains(&line), "new or changed ID: {line}");
+    }
+
     let text =
         report.checks().iter().filter(|check| check.outcome.as_str() != "pass").map(|check| {
             let curl = check.curl.as_deref().unwrap_or_default();

@@ -17,19 +17,6 @@ const SETTINGS_SKIPPED: &str = "skip PUT /settings: it would change data that th
                                 created; name a resource with `--value`, or allow it with \
                                 `--overwrite 'PUT /settings'`";
 
-/// Faults with an id that they cause. Users store ids, so these never change, even if a message
-/// gets other words.
-const IDS: [(&str, &str); 8] = [
-    ("highest count", "valid-refused:54c38080dbf9"),
-    ("bytes", "valid-refused:b21e3568baff"),
-    ("lost", "life-cycle:54c380dd506e"),
-    ("kept", "life-cycle:5de284448272"),
-    ("any token", "credentials:54c380d4460a"),
-    ("any token", "credentials:54c380f5360f"),
-    ("open removal", "credentials:5de284b85aae"),
-    ("closed list", "credentials:cb899feeb60e"),
-];
-
 #[derive(Default)]
 struct Shop {
     fault: &'static str,
@@ -170,14 +157,12 @@ fn each_kind_of_fault_is_found() {
         "open removal",
         "closed list",
     ];
+    let mut ids = String::new();
     let reports = faults.map(|fault| {
         let (report, shop) = visit(fault, TOKEN, Plan::new(all()));
         assert!(existing_products().keys().all(|id| shop.products.contains_key(id)), "{fault}");
         assert!(!report.json().contains("hunter2"), "{fault}");
-        let differences = report.differences();
-        for (_, id) in IDS.iter().filter(|(cause, _)| *cause == fault) {
-            assert!(differences.iter().any(|one| one.id == *id), "{id}: {differences:#?}");
-        }
+        ids.extend(report.differences().iter().map(|one| format!("{} {fault}\n", one.id)));
         format!(
             "# {fault}\n{}",
             complaints(&report).replace(SETTINGS_SKIPPED, "").replace("\n\n", "\n").trim()
@@ -185,6 +170,7 @@ fn each_kind_of_fault_is_found() {
     });
     assert!(reports.iter().all(|report| report.contains("\nfail ")), "{reports:#?}");
     insta::assert_snapshot!(reports.join("\n"));
+    assert!(ids == include_str!("shop_ids.txt"), "users store IDs, so only add lines:\n{ids}");
 }
 
 #[test]

@@ -153,9 +153,11 @@ fn with_second_version(flags: &str, first: (&str, &str)) -> String {
 fn each_rule_has_a_case() {
     let mut unused: BTreeSet<&str> = RULES.iter().map(|rule| rule.id).collect();
     assert_eq!(unused.len(), RULES.len());
+    let mut ids = String::new();
     let mut case = |title: String, old: &str, new: &str| {
         let report = compare(old, new);
         unused.retain(|id| report.changes.iter().all(|change| change.rule.id != *id));
+        ids.extend(report.changes.iter().map(|one| format!("{} {}\n", one.id(), one.place)));
         format!("{title}\n{}\n", lines(&report))
     };
 
@@ -180,6 +182,7 @@ fn each_rule_has_a_case() {
     });
     insta::assert_snapshot!("schemas", schemas.collect::<String>());
     assert_eq!(unused, BTreeSet::new());
+    assert!(ids == include_str!("diff_ids.txt"), "users store IDs, so only add lines:\n{ids}");
 }
 
 #[test]

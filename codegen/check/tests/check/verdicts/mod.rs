@@ -100,6 +100,17 @@ fn documents_are_judged() {
 }
 
 #[test]
+fn ids_match_the_recorded_ones() {
+    let mut ids = String::new();
+    for Case { name, old, new } in cases::all() {
+        for (arrow, report) in [('>', compare(&old, &new)), ('<', compare(&new, &old))] {
+            ids.extend(report.changes.iter().map(|one| format!("{} {arrow} {name}\n", one.id())));
+        }
+    }
+    assert!(ids == include_str!("ids.txt"), "users store IDs, so only add lines:\n{ids}");
+}
+
+#[test]
 fn each_rule_is_listed_once_and_has_a_case() {
     let listed: Vec<&str> = rules().iter().map(|rule| rule.id).collect();
     let mut used = BTreeSet::new();

@@ -85,12 +85,14 @@ fn line(change: &Change) -> String {
 fn each_rule_has_a_case() {
     let mut unused: BTreeSet<&str> = RULES.iter().map(|rule| rule.id).collect();
     assert_eq!(unused.len(), RULES.len());
+    let mut ids = String::new();
     for Group { name, base, edits } in cases::GROUPS {
         let mut output = String::new();
         for edits in *edits {
             let report = compare(base, &edited(base, edits));
             output.extend(edits.iter().map(|(from, to)| format!("{from:?} -> {to:?}\n")));
             output.extend(report.changes.iter().map(line));
+            ids.extend(report.changes.iter().map(|one| format!("{} {}\n", one.id(), one.place)));
             output.extend(
                 report.not_compared.iter().map(|gap| format!("  not compared: {}\n", gap.sentence)),
             );
@@ -100,6 +102,7 @@ fn each_rule_has_a_case() {
         insta::assert_snapshot!(*name, output);
     }
     assert_eq!(unused, BTreeSet::new());
+    assert!(ids == include_str!("ids.txt"), "users store IDs, so only add lines:\n{ids}");
 }
 
 #[test]

@@ -62,7 +62,7 @@ Exit codes:
      `--fail-on-untested` was triggered
   2  usage error, unreadable document, or the server could not be reached";
 
-const ORDER: &str = "the URL of the server comes first: `counterpart conform URL DOCUMENT`";
+const ORDER: &str = "the server URL must come first: `counterpart conform URL DOCUMENT`";
 
 #[derive(Debug, Args)]
 #[command(after_help = CONFORM_HELP)]
@@ -319,7 +319,7 @@ pub(crate) fn run(arguments: &Conform) -> Result<ExitStatus, String> {
     let headers = pairs(
         &arguments.header,
         ':',
-        "`--header` needs a name, a colon and a value: `X-Api-Key: 123`",
+        "invalid `--header`: expected `NAME: VALUE`, such as `X-Api-Key: 123`",
     )?;
     if let Some(file) = &arguments.pages {
         return pages::run(arguments, file, headers);
@@ -347,13 +347,13 @@ pub(crate) fn run(arguments: &Conform) -> Result<ExitStatus, String> {
         .iter()
         .fold(plan, |plan, file| accepted::add_to_plan(plan, file, &contract.version.text));
     anstream::eprintln!(
-        "comparing {} with {}, seed {}",
+        "testing {} against {} (seed {})",
         client.base(),
         escape(&title),
         arguments.seed
     );
-    let interruption =
-        interruption::listen().map_err(|error| format!("cannot handle Ctrl-C: {error}"))?;
+    let interruption = interruption::listen()
+        .map_err(|error| format!("failed to install the Ctrl-C handler: {error}"))?;
     let plan = plan.interrupt_on(interruption);
     let mut report = Report::new(arguments.format.into());
     plan.check_server(&client, &document, &mut report).map_err(|error| error.to_string())?;
@@ -370,12 +370,12 @@ pub(crate) fn run(arguments: &Conform) -> Result<ExitStatus, String> {
     };
     if let Some(name) = missing_parameter(&report, contract, &selection).map(escape) {
         anstream::eprintln!(
-            "if the base path is right, the run lacks an existing `{name}`: pass `--value \
+            "if the base path is correct, an existing `{name}` is needed: pass `--value \
              {name}=VALUE`, or also select the operation that lists them"
         );
     }
     if !arguments.all && report.count(Outcome::Skip) > 0 {
-        anstream::eprintln!("`--all` also calls operations that may change data");
+        anstream::eprintln!("pass `--all` to also call operations that may modify data");
     }
     if let Some((overlay, path)) = overlay.zip(output) {
         write_overlay(&overlay, path)?;
@@ -425,7 +425,8 @@ fn open_overlay(
     let is_applied = real.is_some() && applied.iter().any(|own| own.canonicalize().ok() == real);
     if is_applied && arguments.overlay.is_empty() {
         return Err(format!(
-            "`{}` is an overlay of the crate; to add to it, also pass it as the last `--overlay`",
+            "`{}` is one of the crate's overlays; to append to it, also pass it as the last \
+             `--overlay`",
             path.display()
         ));
     }
@@ -435,7 +436,7 @@ fn open_overlay(
 fn write_overlay(overlay: &Overlay, path: &Path) -> Result<(), String> {
     let written = overlay.write()?;
     for omission in &written.omissions {
-        anstream::eprintln!("warning: not in the overlay: {}", escape(omission));
+        anstream::eprintln!("warning: not added to the overlay: {}", escape(omission));
     }
     let noun = if written.actions == 1 { "action" } else { "actions" };
     anstream::eprintln!("wrote {} {noun} to {}", written.actions, path.display());
@@ -446,11 +447,11 @@ fn options(arguments: &Conform, document: &Document) -> Result<Options, String> 
     let values = pairs(
         &arguments.value,
         '=',
-        "`--value` needs a name, an equals sign and a value: `petId=7`",
+        "invalid `--value`: expected `NAME=VALUE`, such as `petId=7`",
     )?;
     for (name, _) in values.iter().filter(|(name, _)| !is_declared(&document.contract, name)) {
         anstream::eprintln!(
-            "warning: `--value` has no effect, because no parameter or property is named `{name}`"
+            "warning: `--value` has no effect: no parameter or property is named `{name}`"
         );
     }
     Ok(Options {
@@ -481,10 +482,7 @@ fn plan(arguments: &Conform, document: &Document) -> Result<Plan, String> {
             has_route || *name == operation.names.wire
         });
         let unknown = || {
-            format!(
-                "the document has no operation `{name}`; write an `operationId`, or a method and \
-                 a path"
-            )
+            format!("operation `{name}` not found; expected an `operationId`, or a method and path")
         };
         plan = plan.overwrite(operation.ok_or_else(unknown)?);
     }

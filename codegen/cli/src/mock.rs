@@ -90,7 +90,7 @@ pub(crate) struct Mock {
 fn address(text: &str) -> Result<SocketAddr, &'static str> {
     let port = text.strip_prefix("localhost:").unwrap_or(text).parse::<u16>();
     let address = port.map(|port| (Ipv4Addr::LOCALHOST, port).into()).or_else(|_| text.parse());
-    address.map_err(|_| "expected an IP address and a port such as `127.0.0.1:4010`, or a port")
+    address.map_err(|_| "expected a port, or an IP address and port such as `127.0.0.1:4010`")
 }
 
 pub(crate) fn run(arguments: &Mock) -> Result<ExitStatus, String> {
@@ -102,11 +102,12 @@ pub(crate) fn run(arguments: &Mock) -> Result<ExitStatus, String> {
     let listener = TcpListener::bind(arguments.listen).map_err(|error| match error.kind() {
         ErrorKind::AddrInUse => {
             format!(
-                "{} is already in use; choose another port with `--listen`, or 0 for any",
+                "{} is already in use; choose another port with `--listen`, or use 0 to pick a \
+                 free one",
                 arguments.listen
             )
         }
-        _ => format!("cannot listen on {}: {error}", arguments.listen),
+        _ => format!("failed to listen on {}: {error}", arguments.listen),
     })?;
     let address = listener.local_addr().map_err(|error| error.to_string())?;
     // Browsers refuse 0.0.0.0.

@@ -28,7 +28,7 @@ impl FromStr for AllowedOrigin {
         if has_host || origin == "*" || origin == "null" {
             return Ok(Self(origin));
         }
-        Err("expected a scheme and a host such as `https://app.example.com`, or `null`, or `*`")
+        Err("expected an origin such as `https://app.example.com`, `null` or `*`")
     }
 }
 
@@ -93,7 +93,7 @@ impl Access {
     pub(crate) fn note(&self) -> Option<String> {
         let Self::Denied(origin) = self else { return None };
         let origin = String::from_utf8_lossy(origin.as_bytes());
-        Some(format!("pages of `{origin}` cannot read responses; `--allow-origin` allows them"))
+        Some(format!("origin `{origin}` is blocked by CORS; allow it with `--allow-origin`"))
     }
 }
 

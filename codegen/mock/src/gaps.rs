@@ -53,12 +53,16 @@ pub(crate) fn find(loaded: &LoadedDocument) -> Vec<Gap> {
         let reason = match declared.model {
             Ok(operation) if is_mocked(operation) => return None,
             Ok(Operation { served: Served::By(other), .. }) => {
-                format!("no request distinguishes it from `{other}`, which responds")
+                format!(
+                    "its requests are indistinguishable from `{other}`, which handles them instead"
+                )
             }
-            Ok(operation) if operation.responses.is_empty() => "it declares no response".to_owned(),
-            Ok(_) => "it only succeeds with a status below 200, as WebSockets do".to_owned(),
+            Ok(operation) if operation.responses.is_empty() => {
+                "it declares no responses".to_owned()
+            }
+            Ok(_) => "it only succeeds with a 1xx status, such as a WebSocket upgrade".to_owned(),
             Err(UnreadOperation { cause: Some(cause), .. }) => with_line(&cause, &loaded.sources),
-            Err(_) => "it is not supported; `counterpart check` has the details".to_owned(),
+            Err(_) => "it isn't supported; run `counterpart check` for details".to_owned(),
         };
         Some(Gap { method: declared.method?, path: declared.path.to_owned(), reason })
     };

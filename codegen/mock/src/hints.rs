@@ -28,9 +28,9 @@ fn credential(kind: &SchemeKind) -> String {
         SchemeKind::Bearer => "`Authorization: Bearer TOKEN`".to_owned(),
         SchemeKind::Basic => "`Authorization: Basic BASE64`".to_owned(),
         SchemeKind::Http(scheme) => format!("`Authorization: {scheme} VALUE`"),
-        SchemeKind::ApiKey(ApiKeyPlace::Header, name) => format!("the header `{name}`"),
-        SchemeKind::ApiKey(ApiKeyPlace::Query, name) => format!("the query parameter `{name}`"),
-        SchemeKind::ApiKey(ApiKeyPlace::Cookie, name) => format!("the cookie `{name}`"),
+        SchemeKind::ApiKey(ApiKeyPlace::Header, name) => format!("the `{name}` header"),
+        SchemeKind::ApiKey(ApiKeyPlace::Query, name) => format!("the `{name}` query parameter"),
+        SchemeKind::ApiKey(ApiKeyPlace::Cookie, name) => format!("the `{name}` cookie"),
         SchemeKind::MutualTls => "a client certificate".to_owned(),
     }
 }

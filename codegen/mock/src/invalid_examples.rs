@@ -231,7 +231,7 @@ fn part_type<'t>(types: &'t Types, ty: &'t Type, step: &str) -> Option<&'t Type>
 }
 
 fn warning(place: Span, mistake: String) -> Diagnostic {
-    Diagnostic::warning(codes::lint::INVALID_EXAMPLE, "an example violates its schema")
+    Diagnostic::warning(codes::lint::INVALID_EXAMPLE, "example doesn't match its schema")
         .at(place, mistake)
-        .help("correct the example or the schema")
+        .help("fix the example or the schema")
 }

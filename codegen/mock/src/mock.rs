@@ -481,7 +481,8 @@ impl fmt::Display for Mock {
         if omissions.len() > SHOWN_OMISSIONS {
             write!(
                 f,
-                "\nwarning: further parts of the document are ignored; `counterpart check` lists them"
+                "\nwarning: more of the document was ignored; run `counterpart check` for the \
+                 full list"
             )?;
         }
         Ok(())

@@ -41,11 +41,11 @@ impl Preferences {
             "code" => {
                 let status = value.parse().ok().filter(|status| (200..600).contains(status));
                 self.status =
-                    Some(status.ok_or("the preference `code` must be a status from 200 to 599")?);
+                    Some(status.ok_or("the `code` preference must be a status from 200 to 599")?);
             }
             "dynamic" => {
                 self.is_dynamic =
-                    value.parse().map_err(|_| "the preference `dynamic` must be true or false")?;
+                    value.parse().map_err(|_| "the `dynamic` preference must be true or false")?;
             }
             "example" => self.example = Some(value),
             "problem" => self.problem = Some(value),
@@ -54,7 +54,7 @@ impl Preferences {
                 let known =
                     if unknown == "status" { Some("code") } else { nearest_name(unknown, NAMES) };
                 let note = |known| {
-                    format!("the preference `{unknown}` is ignored; did you mean `{known}`?")
+                    format!("ignoring unknown preference `{unknown}`; did you mean `{known}`?")
                 };
                 self.typos.extend(known.map(note));
             }

@@ -167,8 +167,8 @@ impl Server {
             return None;
         }
 
-        let note = "the document is only shown under `localhost`, a loopback address, or the host \
-                    of an origin in `--allow-origin`";
+        let note = "the document is only served on `localhost`, loopback addresses and hosts \
+                    listed in `--allow-origin`";
         let mut response = (StatusCode::FORBIDDEN, note).into_response();
         response
             .extensions_mut()
@@ -199,7 +199,7 @@ impl fmt::Display for Event<'_> {
             }
             Self::Reloaded(mock) => write!(f, "reloaded {mock}"),
             Self::ReloadFailed(errors) => {
-                write!(f, "{errors}\nthe document is invalid; its previous version is still served")
+                write!(f, "{errors}\nthe document is invalid; still serving the previous version")
             }
         }
     }

@@ -146,7 +146,7 @@ impl fmt::Display for Rule {
         match self {
             Self::Never => f.write_str("is not allowed"),
             Self::Json(error) => write!(f, "is not valid JSON: {error}"),
-            Self::Utf8 => f.write_str("is not UTF-8"),
+            Self::Utf8 => f.write_str("is not valid UTF-8"),
             Self::Type { expected, found } => {
                 let expected: Vec<&str> = expected.iter().copied().map(type_name).collect();
                 write!(f, "must be {}", expected.join(" or "))?;
@@ -180,18 +180,18 @@ impl fmt::Display for Rule {
             }
             Self::Format(format) => f.write_str(format.message()),
             Self::Pattern(pattern) => write!(f, "must match the pattern `{pattern}`"),
-            Self::Unique => f.write_str("must not contain equal items"),
+            Self::Unique => f.write_str("must not contain duplicate items"),
             Self::UniqueBy(names) => {
                 write!(f, "must not contain two items with the same {}", list(names))
             }
-            Self::Required(names) => write!(f, "lacks the required {}", properties(names)),
-            Self::Unknown(names) => write!(f, "has the unknown {}", properties(names)),
-            Self::WriteOnly => f.write_str("must not be in a response, because it is `writeOnly`"),
-            Self::Not => f.write_str("matches the schema of `not`, which is forbidden"),
+            Self::Required(names) => write!(f, "is missing required {}", properties(names)),
+            Self::Unknown(names) => write!(f, "has unknown {}", properties(names)),
+            Self::WriteOnly => f.write_str("is `writeOnly` and must not appear in a response"),
+            Self::Not => f.write_str("must not match the `not` schema"),
             Self::Ambiguous(count) => {
-                write!(f, "must match one alternative of `oneOf`, and matches {count}")
+                write!(f, "must match exactly one `oneOf` variant, but matches {count}")
             }
-            Self::TooDeep => f.write_str("is nested too deeply to be checked"),
+            Self::TooDeep => f.write_str("is too deeply nested to validate"),
         }
     }
 }

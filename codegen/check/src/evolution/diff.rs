@@ -160,8 +160,12 @@ impl Operation<'_> {
     }
 
     fn change(&self, text: &str) -> Change {
-        let sentence =
-            Sentence { text: text.to_owned(), is_in_schema: false, lacks_subject: false };
+        let sentence = Sentence {
+            key: text.to_owned(),
+            text: text.to_owned(),
+            is_in_schema: false,
+            lacks_subject: false,
+        };
         Change { affected: vec![self.affected()], sentence, concerns_clients: true }
     }
 }

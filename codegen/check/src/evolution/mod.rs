@@ -21,6 +21,7 @@ mod diff;
 mod graph;
 mod inclusion;
 pub mod judge;
+mod labels;
 mod meaning;
 mod note;
 pub mod outline;

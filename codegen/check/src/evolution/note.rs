@@ -3,6 +3,7 @@
 use counterpart_diagnostic::Span;
 
 use super::graph::{Component, Node, NodeId, Part, Role};
+use super::labels::edit_label;
 use super::place::Place;
 use super::topic::Topic;
 use super::words::{Difference, Verb, Wording};
@@ -25,6 +26,8 @@ pub(super) struct Note {
 
 #[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord)]
 pub(super) struct Sentence {
+    /// The text without labels. Changes are sorted and merged by it, which affects their IDs.
+    pub key: String,
     /// "property `Bundle.slug`: maximum length changed from 60 to 40"
     pub text: String,
     /// Set if the text is about a component, which requests and responses may share. It then lacks
@@ -46,8 +49,8 @@ pub(super) enum Edit {
     },
     /// The nodes are schemas of different types, or different components.
     Replaced,
-    /// The nodes differ inside a keyword such as `not`.
-    Condition,
+    /// The nodes differ inside a keyword such as `not`. It's empty if no single keyword changed.
+    Condition(&'static str),
     VariantsMoved,
     /// An error response was divided into codes (`Added`), or its codes were merged (`Removed`).
     Codes {
@@ -179,18 +182,13 @@ impl Location {
 }
 
 impl Sentence {
-    pub(super) fn new(place: &Place, difference: &Wording) -> Self {
-        let is_in_schema = place.is_in_schema();
-        let place = place.to_string();
-        let joint = match difference {
-            _ if place.is_empty() => "",
-            Wording::State(_) | Wording::Predicate(_) => " ",
-            Wording::Clause(_) => ": ",
-        };
+    pub(super) fn new(place: &Place, edit: &Edit, wording: &Wording) -> Self {
+        let place_key = place.key();
         Self {
-            text: format!("{place}{joint}{}", difference.as_str()),
-            is_in_schema,
-            lacks_subject: place.is_empty() && matches!(difference, Wording::State(_)),
+            key: wording.after(&place_key),
+            text: edit_label(edit).as_ref().unwrap_or(wording).after(&place.label()),
+            is_in_schema: place.is_in_schema(),
+            lacks_subject: place_key.is_empty() && matches!(wording, Wording::State(_)),
         }
     }
 }

@@ -2,6 +2,7 @@
 //! `Age`".
 
 use super::graph::{Component, Node, Part};
+use super::labels::phrase_label;
 
 /// The way from an operation or a component to a part of it.
 #[derive(Debug, Clone, Default)]
@@ -80,6 +81,21 @@ impl Place {
         next
     }
 
+    /// The text to display for this place.
+    pub(super) fn label(&self) -> String {
+        self.join(phrase_label)
+    }
+
+    /// The text that IDs hash, which must never change.
+    pub(super) fn key(&self) -> String {
+        self.join(|section| section)
+    }
+
+    fn join(&self, name: fn(&str) -> &str) -> String {
+        let sections = self.sections.iter().map(|section| name(section).to_owned());
+        sections.chain(self.path_in_words()).collect::<Vec<_>>().join(", ")
+    }
+
     fn member(&mut self, noun: &'static str, name: &str) {
         if !self.path.is_empty() {
             self.path.push('.');
@@ -104,13 +120,5 @@ impl Place {
 
     fn path_in_words(&self) -> Option<String> {
         (!self.path.is_empty()).then(|| format!("{} `{}`", self.noun, self.path))
-    }
-}
-
-impl std::fmt::Display for Place {
-    fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
-        let words: Vec<String> =
-            self.sections.iter().cloned().chain(self.path_in_words()).collect();
-        f.write_str(&words.join(", "))
     }
 }

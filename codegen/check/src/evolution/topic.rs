@@ -1,7 +1,7 @@
 //! The names of facts.
 //!
-//! Verdicts depend on a [`Topic`], and never on its words. The words are a part of the ids that
-//! users store.
+//! Verdicts depend on a [`Topic`], never on its text. That text is a key, which is hashed into the
+//! IDs that users store. To change what's displayed, see `labels`.
 
 use std::borrow::Cow;
 use std::fmt;

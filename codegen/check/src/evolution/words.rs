@@ -1,4 +1,7 @@
 //! The differences between the facts of two nodes, and their sentences.
+//!
+//! These sentences double as sort keys, and the order of changes can affect their IDs. To change
+//! what's displayed, see `labels`.
 
 use std::collections::BTreeSet;
 
@@ -7,12 +10,11 @@ use super::topic::Topic;
 use crate::constraints::Keyword;
 
 /// The order of variants changed.
-pub(super) const VARIANTS_MOVED: &str =
-    "order of the variants changed, and the first one that accepts a value is used";
+pub(super) const VARIANTS_MOVED: &str = "order of the variants changed (the first match wins)";
 
 /// Follows the sentence of a change that breaks a party only because variants overlap.
 pub(super) const BY_OVERLAP: &str =
-    "; this changes which values match exactly one of the overlapping variants of `oneOf`";
+    "; the `oneOf` variants overlap, so this changes which values match exactly one";
 
 /// The value of [`Topic::Authentication`] for the alternative `{}`. Ids depend on this text.
 pub(super) const NO_CREDENTIALS: &str = "none";
@@ -48,6 +50,16 @@ impl Wording {
     pub(super) fn as_str(&self) -> &str {
         let (Self::State(text) | Self::Predicate(text) | Self::Clause(text)) = self;
         text
+    }
+
+    /// Builds a sentence that starts with `place`, which may be empty.
+    pub(super) fn after(&self, place: &str) -> String {
+        let separator = match self {
+            _ if place.is_empty() => "",
+            Self::State(_) | Self::Predicate(_) => " ",
+            Self::Clause(_) => ": ",
+        };
+        format!("{place}{separator}{}", self.as_str())
     }
 }
 

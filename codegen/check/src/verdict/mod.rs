@@ -1,14 +1,16 @@
-//! Verdicts on the changes between two versions of a contract: whom each one breaks, and the
-//! version step that it needs.
+//! Verdicts on the changes between two versions of a contract: what each change breaks, and the
+//! version bump it requires.
 //!
-//! Each language of contracts has its [`Rule`]s, and fills a [`Report`] with [`Change`]s.
+//! Each contract language defines its own [`Rule`]s and produces a [`Report`] of [`Change`]s.
 //!
 //! ```
 //! use counterpart_check::verdict::{Breaks, Change, Rule, Step};
 //!
-//! const SHORTER: Rule = Rule::new("request-max-length-decreased", "Strings have to be shorter.", Breaks::CALLERS);
+//! const SHORTER: Rule =
+//!     Rule::new("request-max-length-decreased", "`maxLength` decreased.", Breaks::CALLERS);
 //!
-//! let change = Change::new(&SHORTER, "schema Pet.name", "`Pet.name`: maximum length changed from 9 to 3").values(9, 3);
+//! let sentence = "`Pet.name`: maximum length changed from 9 to 3";
+//! let change = Change::new(&SHORTER, "schema Pet.name", sentence).values(9, 3);
 //! assert_eq!(change.step, Step::Major);
 //! assert!(change.id().starts_with("request-max-length-decreased:"));
 //! ```
@@ -22,48 +24,49 @@ use counterpart_model::{Place, TypeId};
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
 #[non_exhaustive]
 pub struct Report {
-    /// In the order of the contract. No two have the same [`id`](Change::id).
+    /// The changes, in contract order. Each has a unique [`id`](Change::id).
     pub changes: Vec<Change>,
-    /// Parts of either version that could hide further changes.
+    /// Parts of either version that couldn't be compared, and may contain more changes.
     pub not_compared: Vec<NotCompared>,
-    /// The parts of both versions, including those without a change. A part can be repeated.
+    /// Every scope in either version, whether or not it changed. May contain duplicates.
     pub scopes: Vec<Scope>,
 }
 
 impl Report {
-    /// The largest step that a change needs. `None` if there is no change.
+    /// Returns the largest version bump that any change requires, or `None` if nothing changed.
     pub fn step(&self) -> Option<Step> {
         self.changes.iter().map(|change| change.step).max()
     }
 }
 
-/// A kind of change, with its usual verdict.
+/// A kind of change and its default verdict.
 #[derive(Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub struct Rule {
-    /// `request-max-length-decreased`. Users store it, so it never changes.
+    /// The rule's stable name, such as `request-max-length-decreased`.
     pub id: &'static str,
-    /// One sentence.
+    /// A short description, as printed by `counterpart diff --rules`.
     pub description: &'static str,
     pub breaks: Breaks,
     pub step: Step,
 }
 
 impl Rule {
-    /// A rule that needs a major step if it breaks callers, and else a minor one.
+    /// Creates a rule that requires a major version bump if it breaks callers, and a minor bump
+    /// otherwise.
     pub const fn new(id: &'static str, description: &'static str, breaks: Breaks) -> Self {
         Self { id, description, breaks, step: Step::needed_for(breaks) }
     }
 
-    /// Sets another step.
+    /// Overrides the required version bump.
     #[must_use]
     pub const fn step(self, step: Step) -> Self {
         Self { step, ..self }
     }
 }
 
-/// Defines a static [`Rule`] for each line `NAME = "id", breaks, "description"[, Step];`, and the
-/// list `RULES` of all.
+/// Defines a static [`Rule`] for each `NAME = "id", breaks, "description"[, Step];` line, and a
+/// `RULES` list that contains them all.
 #[macro_export]
 macro_rules! rules {
     ($($name:ident = $id:literal, $breaks:expr, $description:literal $(, $step:ident)?;)*) => {
@@ -75,38 +78,37 @@ macro_rules! rules {
     };
 }
 
-/// One difference between two versions, with its verdict.
+/// A single change between two versions, and its verdict.
 #[derive(Debug, Clone, PartialEq, Eq)]
 #[non_exhaustive]
 pub struct Change {
     pub rule: &'static Rule,
-    /// The changed part, without line numbers or file names: `POST /pets, query parameter limit`,
-    /// `schema Pet.name`.
+    /// What changed, such as `POST /pets, query parameter limit` or `schema Pet.name`. It's hashed
+    /// into the ID, so it contains no file names or line numbers.
     pub place: String,
-    /// The old and new value, or the value that was added or removed. It distinguishes this change
-    /// from later ones by the same rule at the same place.
+    /// The old and new values, or the value that was added or removed. This distinguishes the
+    /// change from later changes with the same rule and place.
     pub values: Option<String>,
-    /// The operations, methods or kinds that the change reaches.
+    /// The affected operations, methods or kinds.
     pub operations: Vec<String>,
-    /// The parts of the API that the change reaches. It is empty for a change of the contract as a
-    /// whole.
+    /// The affected parts of the API. Empty if the change applies to the whole contract.
     pub scopes: Vec<Scope>,
-    /// The place and the change in words, without the operations. Backticks enclose text of the
-    /// contract.
+    /// A human-readable description of what changed and where, without the operations. Text quoted
+    /// from the contract is in backticks. The wording may change between releases.
     pub sentence: String,
     pub position: Option<Position>,
     pub breaks: Breaks,
     pub step: Step,
-    /// Set if a request of OpenAPI became narrower.
+    /// Where to look for an example, if the change rejects previously valid requests.
     pub narrowing: Option<Narrowing>,
-    /// The changes that this one stands for, if a schema such as `schemas.yaml#/Pet` has several
-    /// uses. To accept all of them is to accept this one.
+    /// The changes that were merged into this one, if a schema such as `schemas.yaml#/Pet` is used
+    /// in several places. Accepting all of them also accepts this change.
     pub uses: Vec<Change>,
     former_rules: &'static [&'static Rule],
 }
 
 impl Change {
-    /// A change with the verdict of its rule.
+    /// Creates a change with its rule's default verdict.
     pub fn new(rule: &'static Rule, place: impl Into<String>, sentence: impl Into<String>) -> Self {
         Self {
             rule,
@@ -124,48 +126,48 @@ impl Change {
         }
     }
 
-    /// Sets the old and the new value.
+    /// Sets the old and new values.
     #[must_use]
     pub fn values(self, old: impl fmt::Display, new: impl fmt::Display) -> Self {
         Self { values: Some(format!("{old}\0{new}")), ..self }
     }
 
-    /// Sets the operations that the change reaches.
+    /// Sets the affected operations.
     #[must_use]
     pub fn operations(self, operations: impl IntoIterator<Item = impl Into<String>>) -> Self {
         Self { operations: operations.into_iter().map(Into::into).collect(), ..self }
     }
 
-    /// Sets the position.
+    /// Sets the source location.
     #[must_use]
     pub fn at(self, side: Side, span: Span) -> Self {
         Self { position: Some(Position { side, span }), ..self }
     }
 
-    /// Replaces the verdict of the rule, and the step with it.
+    /// Overrides the rule's verdict, and updates the required version bump to match.
     #[must_use]
     pub fn breaking(self, breaks: Breaks) -> Self {
         Self { breaks, step: Step::needed_for(breaks), ..self }
     }
 
-    /// Sets the other rules under which a release may have reported the same change, for
-    /// [`has_id`](Self::has_id).
+    /// Sets the rules that earlier releases may have reported this change under, so that
+    /// [`has_id`](Self::has_id) recognizes the old IDs.
     #[must_use]
     pub fn formerly(self, former_rules: &'static [&'static Rule]) -> Self {
         Self { former_rules, ..self }
     }
 
-    /// Returns true for the [`id`](Self::id) of the change, and for one that an earlier release
-    /// gave it.
+    /// Returns `true` if `id` is this change's [current ID](Self::id), or its ID in an earlier
+    /// release.
     pub fn has_id(&self, id: &str) -> bool {
         let mut rules = self.former_rules.iter().chain([&self.rule]);
         rules.any(|rule| id.starts_with(rule.id) && self.id_with(rule) == id)
     }
 
-    /// The rule and a hash of the place and the values:
-    /// `request-max-length-decreased:3f1c09a2b7de`.
+    /// Returns the ID used in accept files, such as `request-max-length-decreased:3f1c09a2b7de`.
     ///
-    /// It stays the same when other parts of the contract change or move.
+    /// It combines the rule's name with a hash of the place and values, so it stays the same when
+    /// other parts of the contract change or move.
     pub fn id(&self) -> String {
         self.id_with(self.rule)
     }
@@ -184,64 +186,63 @@ impl Change {
     }
 }
 
-/// A part of an API, with the properties by which a policy can exempt it. They are those of the old
-/// version, if it has the part.
+/// A part of an API that exemptions can match. The fields come from the old version, if the part
+/// exists there.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
 pub struct Scope {
-    /// The path of an operation (`/pets/{id}`), of a method (`/shop.v1.Shop/Buy`), or of a property
-    /// of a custom resource (`spec.size`).
+    /// The path of an operation (`/pets/{id}`), gRPC method (`/shop.v1.Shop/Buy`) or custom
+    /// resource property (`spec.size`).
     pub path: Option<String>,
-    /// The package of protos (`shop.v1`), or the group and version of a custom resource
-    /// (`example.com/v1`).
+    /// The proto package (`shop.v1`), or a custom resource's group and version (`example.com/v1`).
     pub package: Option<String>,
-    /// `x-sunset` of an operation, as it is written.
+    /// The operation's unparsed `x-sunset` value.
     pub sunset: Option<String>,
 }
 
 /// A part of a contract that was not compared.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct NotCompared {
-    /// The part and the reason.
+    /// What was skipped, and why.
     pub sentence: String,
     pub position: Option<Position>,
 }
 
-/// A position in one of the two versions. Removed parts have one in the old version.
+/// A source location in either version. Removed items point into the old version.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct Position {
     pub side: Side,
-    /// Both versions are in one `Sources`.
+    /// A span in the `Sources` that both versions share.
     pub span: Span,
 }
 
-/// One of the two versions.
+/// Identifies the old or the new version.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Side {
     Old,
     New,
 }
 
-/// The parties that a change breaks, as a set.
+/// The set of things that a change breaks.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq, Hash)]
 pub struct Breaks(u8);
 
 impl Breaks {
     /// The empty set.
     pub const NOTHING: Self = Self(0);
-    /// A caller that was written for the old version can fail against a server of the new one.
+    /// Callers written for the old version may fail against a server that implements the new one.
     pub const CALLERS: Self = Self(1);
-    /// A server that was written for the old version does not fulfil the new one.
+    /// Servers written for the old version don't conform to the new one.
     pub const IMPLEMENTATIONS: Self = Self(1 << 1);
-    /// Rust code that uses the generated crate has to be edited.
+    /// Rust code that uses the generated crate needs updating.
     pub const RUST_NAMES: Self = Self(1 << 2);
-    /// The binary format of protos.
+    /// The Protobuf binary wire format.
     pub const BINARY: Self = Self(1 << 3);
-    /// The JSON format of protos.
+    /// The Protobuf JSON format.
     pub const JSON: Self = Self(1 << 4);
-    /// Source code that uses code generated from protos.
+    /// Source code that depends on generated Protobuf code.
     pub const SOURCE: Self = Self(1 << 5);
 
-    /// Each party with its name in reports, the most serious first.
+    /// Every flag and its name in reports, from most to least severe.
     pub const NAMED: [(Self, &'static str); 6] = [
         (Self::CALLERS, "callers"),
         (Self::BINARY, "binary"),
@@ -251,30 +252,30 @@ impl Breaks {
         (Self::RUST_NAMES, "rust-names"),
     ];
 
-    /// The union of two sets.
+    /// Returns the union of two sets.
     #[must_use]
     pub const fn and(self, other: Self) -> Self {
         Self(self.0 | other.0)
     }
 
-    /// The difference of two sets.
+    /// Returns this set without the flags in `other`.
     #[must_use]
     pub const fn without(self, other: Self) -> Self {
         Self(self.0 & !other.0)
     }
 
-    /// Returns true if the sets have a party in common.
+    /// Returns `true` if the sets have a flag in common.
     pub const fn intersects(self, other: Self) -> bool {
         self.0 & other.0 != 0
     }
 
-    /// Returns true if deployed callers can fail, which includes a change of the binary or the JSON
-    /// format.
+    /// Returns `true` if deployed callers may fail, including through binary or JSON format
+    /// changes.
     pub const fn hurts_callers(self) -> bool {
         self.intersects(Self::CALLERS.and(Self::BINARY).and(Self::JSON))
     }
 
-    /// The names of the parties, the most serious first.
+    /// Returns the names of the flags in this set, from most to least severe.
     pub fn names(self) -> impl Iterator<Item = &'static str> {
         Self::NAMED
             .into_iter()
@@ -283,8 +284,9 @@ impl Breaks {
     }
 }
 
-/// A step from one semantic version to the next.
+/// A semantic version bump.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+#[doc(alias = "bump")]
 pub enum Step {
     Patch,
     Minor,
@@ -307,42 +309,43 @@ impl fmt::Display for Step {
     }
 }
 
-/// The place where a request became narrower, for the search for a value that is no longer valid.
+/// Describes where a request schema became stricter, so that `diff` can search for an example
+/// that's no longer valid.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Narrowing {
-    /// Operations that the change reaches, as indices into `Contract::operations` of the old and
-    /// the new version.
+    /// The affected operations, as indices into the old and new `Contract::operations`.
     pub operations: Vec<[usize; 2]>,
     pub start: Start,
-    /// From `start` to the schema that changed. It ends with the property if that was added,
-    /// removed or became required. Unions, `null` and references need no segment.
+    /// The path from `start` to the changed schema. If a property was added, removed or made
+    /// required, it's the last segment. Unions, `null` and references don't add segments.
     pub path: Vec<Segment>,
-    /// The keyword that changed: `maxLength`, `enum`, `type`, `required`, `additionalProperties`,
-    /// `oneOf`.
+    /// The keyword that changed, such as `maxLength`, `enum`, `required` or `oneOf`. Empty if the
+    /// change isn't tied to a keyword.
     pub keyword: &'static str,
-    /// The JSON text of the value that `enum` lost, or of the tag of a removed variant.
+    /// The removed `enum` value or variant, as JSON. A variant is identified by its tag, or failing
+    /// that by its schema name or type.
     pub value: Option<String>,
 }
 
-/// The beginning of the path of a [`Narrowing`].
+/// Where the path of a [`Narrowing`] starts.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub enum Start {
     /// The request body with this media type.
     Body(String),
-    /// A parameter, by its name in the old version, or in the new one if it was added.
+    /// A parameter, identified by its old name unless it was just added.
     Parameter(Place, String),
-    /// A definition of the old version, anywhere in the request.
+    /// A type defined in the old version, wherever it appears in the request.
     Definition(TypeId),
 }
 
-/// A step from a value to one inside it.
+/// One segment of a path into a nested value.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub enum Segment {
     Property(String),
-    /// A property that the schema does not name.
+    /// Any additional property.
     Others,
-    /// Any item of an array.
+    /// Any array item.
     Items,
-    /// A position of a tuple.
+    /// The tuple item at this index.
     Item(usize),
 }

@@ -28,7 +28,8 @@ pub(super) fn stale_entries(report: &Report, file: &Accepted, version: &str) -> 
         level: Level::Should,
         outcome: Outcome::Warn,
         message: format!(
-            "these entries match no difference of this run; remove them if it is gone:\n{}",
+            "these accepted mismatches didn't occur in this run; remove them if they've been \
+             fixed:\n{}",
             lines.join("\n")
         ),
         curl: None,

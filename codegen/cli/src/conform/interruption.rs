@@ -40,10 +40,12 @@ pub(super) fn listen() -> io::Result<Arc<AtomicBool>> {
     std::thread::Builder::new().spawn(move || {
         while runtime.block_on(signals.recv()).is_some() {
             if shared.swap(true, Ordering::Relaxed) {
-                anstream::eprintln!("\nended without a report; test data may be left");
+                anstream::eprintln!(
+                    "\naborted without a report; test data may have been left behind"
+                );
                 std::process::exit(ABORTED);
             }
-            anstream::eprintln!("\ncleaning up; press Ctrl-C again to end at once");
+            anstream::eprintln!("\ncleaning up; press Ctrl-C again to exit immediately");
         }
     })?;
     Ok(flag)

@@ -27,7 +27,9 @@ pub(super) fn run(
     // No other command loads a URL that the user has not typed.
     let written = owner.options.document.0.first().map(PathBuf::from);
     if arguments.document.is_none() && written.is_none() {
-        return Err("the file of `--pages` has no `document`; name one after the URL".to_owned());
+        return Err(
+            "the `--pages` file doesn't set `document`; pass a document after the URL".to_owned()
+        );
     }
     let document = arguments.document.clone().or(written.filter(|path| remote::is_url(path)));
     let (mut loaded, source) = read(arguments, document.as_ref(), Some(&owner), &headers)?;
@@ -41,7 +43,7 @@ pub(super) fn run(
     remote::install_tls_provider();
     let client = Client::new(&arguments.url, headers, Duration::from_secs(arguments.timeout))?;
     let title = format!("{} {}", document.contract.title, document.contract.version.text);
-    anstream::eprintln!("reading the lists of {} at {}", escape(&title), client.base());
+    anstream::eprintln!("checking pagination for {} at {}", escape(&title), client.base());
 
     let mut report = Report::new(arguments.format.into());
     check.check_server(&client, &document, &mut report).map_err(|error| error.to_string())?;

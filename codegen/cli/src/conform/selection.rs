@@ -26,8 +26,8 @@ pub(super) fn select_operations(
         let withheld = selection.withhold_removed_writes(tested.0, other.0);
         if !withheld.is_empty() {
             anstream::eprintln!(
-                "note: not calling `{}`, which those overlays remove; to call every operation, \
-                 pass `--overlay` a file without actions",
+                "note: not calling `{}` (removed by the overlays); to call every operation, pass \
+                 `--overlay` with a file that has no actions",
                 escape(&withheld.join("`, `"))
             );
         }
@@ -50,13 +50,13 @@ fn other_view(arguments: &Conform, source: &Source) -> Result<Option<(Document, 
     match source.load_with(omitted) {
         Ok(loaded) => Ok(Some(Document::from_loaded(loaded))),
         Err(error) if may_withhold => {
-            Err(format!("`--all` can't tell which operations those overlays remove: {error}"))
+            Err(format!("`--all` can't tell which operations the overlays remove: {error}"))
         }
         Err(_) => {
             let stage = if omitted.is_empty() { "after" } else { "before" };
             anstream::eprintln!(
-                "warning: the document is only valid {stage} its overlays, so `--only` and \
-                 `--skip` only match the names and tags that it has then"
+                "warning: the document is only valid {stage} its overlays are applied, so \
+                 `--only` and `--skip` only match names and tags from that version"
             );
             Ok(None)
         }
@@ -73,7 +73,8 @@ fn skip_patterns(
         values.iter().cloned().partition(|name| name.parse::<Topic>().is_ok());
     for topic in topics.iter().filter(|topic| is_known(&format!("tag:{topic}"))) {
         anstream::eprintln!(
-            "warning: `--skip {topic}` turns checks off; `--skip tag:{topic}` leaves out operations"
+            "warning: `--skip {topic}` disables a check; to skip operations with that tag, use \
+             `--skip tag:{topic}`"
         );
     }
     for pattern in &patterns {
@@ -81,7 +82,7 @@ fn skip_patterns(
             && !is_known(pattern)
         {
             return Err(format!(
-                "no operation matches `{}`; did you mean the check `{topic}`?",
+                "no operation matches `{}`; did you mean the `{topic}` check?",
                 escape(pattern)
             ));
         }

@@ -42,8 +42,8 @@ impl Accepted {
     /// Reads the file for a command that would ignore exemptions, and so refuses them, whether or
     /// not they are valid.
     pub(crate) fn read_ids(path: &Path) -> Result<Self, String> {
-        let refusal = "`exempt` only works with `diff`; list the ids that `--format accepted` \
-                       prints, or use `--skip`";
+        let refusal = "`exempt` only works with `diff`; list the IDs printed by `--format \
+                       accepted`, or use `--skip`";
         Self::read_with(path, |_| Err(refusal.to_owned()))
     }
 
@@ -53,7 +53,7 @@ impl Accepted {
     ) -> Result<Self, String> {
         let file = path.display().to_string();
         let bytes =
-            std::fs::read(path).map_err(|error| format!("`{file}` cannot be read: {error}"))?;
+            std::fs::read(path).map_err(|error| format!("failed to read `{file}`: {error}"))?;
         let text = decode(&bytes).replace("\r\n", "\n").replace(['\u{feff}', '\u{200b}'], "");
         let lines = (1..).zip(text.split(['\n', '\r']).map(str::trim));
         let mut entries = Vec::new();
@@ -66,9 +66,9 @@ impl Accepted {
             }
             entries.push(Entry::parse(line, text).ok_or_else(|| {
                 located(format!(
-                    "expected the id of a change, such as \
-                     `request-max-length-decreased:3f1c09a2b7de`, an exemption such as `exempt \
-                     rule=operation-removed`, or a comment that begins with `#`, found `{text}`"
+                    "expected a change ID such as `request-max-length-decreased:3f1c09a2b7de`, an \
+                     exemption such as `exempt rule=operation-removed`, or a `#` comment, found \
+                     `{text}`"
                 ))
             })?);
         }
@@ -118,7 +118,7 @@ pub(super) fn entries(findings: &Findings<'_>) -> String {
         .map(|finding| entry(&finding.with_operations(), &format!("{}{version}", finding.id)));
     let exempt = findings.changes.iter().filter_map(|finding| {
         Some(format!(
-            "# exempt by {}: {}\n",
+            "# exempted by {}: {}\n",
             escape(&finding.exemptions()?),
             escape(&finding.with_operations())
         ))

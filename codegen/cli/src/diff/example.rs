@@ -22,12 +22,12 @@ impl Example<'_> {
         }
         let part = match &self.found.part {
             Part::Parameter(place, name) => {
-                format!("the {} parameter `{name}`", place_name(*place))
+                format!("{} parameter `{name}`", place_name(*place))
             }
             Part::Body(_) if self.found.value.is_none() => "a body".to_owned(),
             Part::Body(media_type) if media_type == "application/json" => "the body".to_owned(),
             Part::Body(media_type) => format!("the `{media_type}` body"),
-            Part::Multipart(name) => format!("the part `{name}`"),
+            Part::Multipart(name) => format!("multipart field `{name}`"),
         };
         let with = if self.found.value.is_some() { "with" } else { "without" };
         format!(

@@ -73,12 +73,12 @@ impl Exemption {
             _ => {
                 return Err(format!(
                     "expected `rule=ID`, `path=PATTERN`, `package=PATTERN`, `sunset`, or a reason \
-                     that begins with `#`, found `{condition}`"
+                     starting with `#`, found `{condition}`"
                 ));
             }
         };
         if slot.replace(pattern).is_some() {
-            return Err(format!("`{name}=` is repeated; write a line for each"));
+            return Err(format!("duplicate `{name}=`; use a separate line for each value"));
         }
         Ok(self)
     }
@@ -165,8 +165,8 @@ fn known_rule(written: &str) -> Result<String, String> {
         return Ok(pattern);
     }
     let help = nearest_name(&pattern, ids).map_or_else(
-        || "`counterpart diff --rules` lists all".to_owned(),
+        || "run `counterpart diff --rules` to list the rules".to_owned(),
         |id| format!("did you mean `{id}`?"),
     );
-    Err(format!("there is no rule `{written}`; {help}"))
+    Err(format!("unknown rule `{written}`; {help}"))
 }

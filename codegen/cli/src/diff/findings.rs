@@ -121,7 +121,7 @@ impl<'a> Findings<'a> {
         }
         if search.is_exhausted() {
             anstream::eprintln!(
-                "note: the search for examples reached its limit, so some changes have none; this \
+                "note: some changes have no example because the search limit was reached; this \
                  doesn't affect the verdicts"
             );
         }
@@ -320,7 +320,7 @@ impl fmt::Display for UnusedEntry {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         write!(
             f,
-            "`{}:{}` accepts `{}`, which matches no change; remove the line",
+            "`{}:{}` accepts `{}`, which doesn't match any change; remove the line",
             self.file, self.line, self.id
         )
     }

@@ -32,7 +32,9 @@ pub(super) fn report(findings: &Findings<'_>) -> String {
     while let Some((section, item)) = items.next() {
         if text.len() + item.len() > MAX_BYTES {
             let rest = counted(1 + items.count(), "more entry does", "more entries do");
-            text += &format!("\n{rest} not fit into a comment; `counterpart diff` lists all.\n");
+            text += &format!(
+                "\n{rest} not fit in this comment; run `counterpart diff` for the full list.\n"
+            );
             break;
         }
         if std::mem::replace(&mut last_section, section) != section {
@@ -69,7 +71,7 @@ fn change(finding: &Finding<'_>) -> String {
             .example
             .as_ref()
             .map(|example| format!("but now: {}", sentence(&example.violation()))),
-        finding.exemptions().map(|lines| format!("exempt by: {}", code(&lines))),
+        finding.exemptions().map(|lines| format!("exempted by: {}", code(&lines))),
         finding
             .accepted
             .as_ref()

@@ -188,8 +188,7 @@ pub(crate) fn run(arguments: &Diff) -> Result<ExitStatus, String> {
         if accepted.exemptions.iter().any(|exemption| exemption.needs_sunset) {
             for sunset in findings.unreadable_sunsets().into_iter().map(render::escape) {
                 anstream::eprintln!(
-                    "warning: `x-sunset: {sunset}` exempts nothing, since it is no date such as \
-                     2030-01-31"
+                    "warning: ignoring `x-sunset: {sunset}`: expected a date such as 2030-01-31"
                 );
             }
         }
@@ -230,8 +229,8 @@ fn warn_about_unmatched_conditions(accepted: &Accepted, report: &Report) {
     for exemption in &accepted.exemptions {
         for condition in exemption.unmatched_conditions(report) {
             anstream::eprintln!(
-                "warning: {}:{}: `{}` matches nothing in either version; write one whole name, \
-                 with `*` for any text",
+                "warning: {}:{}: `{}` matches nothing in either version; use a single full name, \
+                 or `*` as a wildcard",
                 accepted.file,
                 exemption.line,
                 render::escape(&condition)

@@ -46,7 +46,7 @@ pub(super) fn details(finding: &Finding<'_>) -> impl Iterator<Item = (&'static s
         ("in:", finding.operations()),
         ("was valid:", finding.example.as_ref().map(request)),
         ("but now:", finding.example.as_ref().map(Example::violation)),
-        ("exempt by:", finding.exemptions()),
+        ("exempted by:", finding.exemptions()),
         ("reason:", finding.accepted.clone().filter(|reason| !reason.is_empty())),
         ("id:", Some(finding.id.clone())),
     ];

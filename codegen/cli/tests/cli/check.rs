@@ -81,8 +81,8 @@ fn only_examples_that_violate_their_schema_are_annotated() {
     let lines: Vec<&str> = lines.map(|line| line.split_once("pets.yaml,").unwrap().1).collect();
     let annotation = |position: &str, violation: &str| {
         format!(
-            "{position},title=warning[CP2920]::an example violates its schema%0A{violation}%0Ahelp: \
-             correct the example or the schema"
+            "{position},title=warning[CP2920]::example doesn't match its \
+             schema%0A{violation}%0Ahelp: fix the example or the schema"
         )
     };
     let expected = [

@@ -64,11 +64,11 @@ fn planted_faults_are_found_in_a_fastapi_server() {
     let Some(python) = component("COUNTERPART_FASTAPI") else { return };
     assert_eq!(findings(&python, "--correct"), (Some(0), Vec::new()));
     let expected = [
-        "POST /pets: invalid requests are accepted:\n- `/age` must be at least 0, not -1\n\
-         - the body has the unknown property `unknownProperty`",
-        "GET /pets: invalid requests are accepted:\n- the parameter `limit` must be at most 50, not 51",
-        "GET /pets/{id}: in the response with status 200, the body has the unknown property \
-         `owner`",
+        "POST /pets: invalid requests were accepted:\n- `/age` must be at least 0, not -1\n- the \
+         body has unknown property `unknownProperty`",
+        "GET /pets: invalid requests were accepted:\n- parameter `limit` must be at most 50, not \
+         51",
+        "GET /pets/{id}: in the 200 response, the body has unknown property `owner`",
         "DELETE /pets/{id}: status 202 is not declared; the document declares 204 and 422",
     ];
     assert_eq!(findings(&python, "--broken"), (Some(1), expected.map(str::to_owned).to_vec()));
@@ -80,7 +80,7 @@ fn a_missing_server_has_exit_code_2() {
     let output = conform(&url, Path::new("templates/service/openapi.yaml"));
     assert_eq!(output.status.code(), Some(2));
     assert!(
-        String::from_utf8_lossy(&output.stderr).contains(&format!("cannot connect to {url}")),
+        String::from_utf8_lossy(&output.stderr).contains(&format!("failed to connect to {url}")),
         "{output:?}"
     );
 }
@@ -90,8 +90,8 @@ fn a_misplaced_or_incomplete_url_is_explained() {
     let (url, _connection) = closed_port();
     let document = "templates/service/openapi.yaml";
     for (first, second, expected) in [
-        (document, url.as_str(), "the URL of the server comes first"),
-        (url.trim_start_matches("http://"), document, "must begin with http://"),
+        (document, url.as_str(), "the server URL must come first"),
+        (url.trim_start_matches("http://"), document, "must start with http://"),
     ] {
         let output = conform(first, Path::new(second));
         assert_eq!(output.status.code(), Some(2));
@@ -122,10 +122,10 @@ fn an_unknown_operation_cannot_be_overwritten() {
 fn a_wrong_argument_is_explained_without_its_secret() {
     let (url, _connection) = closed_port();
     let cases = [
-        ("", "--header=Bearer hunter2", "`--header` needs a name"),
-        ("", "--value=hunter2", "`--value` needs a name"),
+        ("", "--header=Bearer hunter2", "invalid `--header`"),
+        ("", "--value=hunter2", "invalid `--value`"),
         ("", "--value=pasword=hunter2", "no parameter or property is named `pasword`"),
-        ("?key=hunter2", "--all", "have no query"),
+        ("?key=hunter2", "--all", "can't have a query"),
     ];
     for (query, argument, expected) in cases {
         let url = format!("{url}{query}");

@@ -142,7 +142,7 @@ fn it_names_the_reason_why_it_cannot_start() {
     let valid = file("mock-refused.yaml", DOCUMENT);
     for (document, listen, expected) in [
         (&valid, taken.as_str(), "is already in use; choose another port with `--listen`"),
-        (&valid, "somewhere", "expected an IP address and a port"),
+        (&valid, "somewhere", "expected a port, or an IP address"),
         (&file("mock-broken.yaml", "openapi: 3.1.0\npaths: ["), "0", "mock-broken.yaml:2"),
         (&file("mock.proto", "syntax = \"proto3\";"), "0", "CP5004"),
         (&PathBuf::from("missing.yaml"), "0", "`missing.yaml` does not exist"),

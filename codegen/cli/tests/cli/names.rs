@@ -94,7 +94,7 @@ fn a_comparison_has_the_names_of_the_crate() {
 
     let output = crate::command::counterpart(&root, &["diff", "old.yaml", "openapi.yaml"]);
     let printed = crate::command::text(&output);
-    assert!(printed.contains("operation id changed from `SendSignal`"), "{printed}");
+    assert!(printed.contains("operation ID changed from `SendSignal`"), "{printed}");
 }
 
 #[test]

@@ -253,7 +253,7 @@ fn a_revision_has_the_files_that_only_its_overlays_refer_to() {
 fn conform_does_not_add_to_an_overlay_that_it_took_from_the_crate() {
     let root = project("");
     let line = format!("conform {} --write-overlay fix.yaml", Site::start(&[]).url);
-    assert!(run(&root, &line, 2).contains("is an overlay of the crate"));
+    assert!(run(&root, &line, 2).contains("is one of the crate's overlays"));
 }
 
 #[test]

@@ -62,8 +62,8 @@ impl Changes {
             self.0.iter().partition(|(_, change)| matches!(change, Change::Unknown(_)));
 
         let lists = [
-            ("existing data has changed, through this run or another user of the server:", changed),
-            ("existing data could not be checked, so a change would go unnoticed:", unknown),
+            ("existing data was modified, either by this run or by another client:", changed),
+            ("some existing data couldn't be checked for changes:", unknown),
         ];
         let lists = lists.into_iter().filter(|(_, entries)| !entries.is_empty());
         lists.map(|(heading, entries)| warning(heading, &entries)).collect()
@@ -88,7 +88,8 @@ fn warning(heading: &str, entries: &[&(String, Change)]) -> String {
         lines.push(format!("- {resource} {}", predicate(change)));
     }
     if entries.len() > LISTED {
-        lines.push(format!("and {} more, which `--format json` lists", entries.len() - LISTED));
+        lines
+            .push(format!("and {} more (use `--format json` to list all)", entries.len() - LISTED));
     }
     lines.join("\n")
 }
@@ -100,12 +101,16 @@ fn predicate(change: &Change) -> String {
         parts.map(|pointer| format!("`{}`", pointer.replace('\n', r"\u{a}"))).collect();
 
     let text = match change {
-        Change::Gone => "is gone",
+        Change::Gone => "no longer exists",
         Change::Changed(_) if parts.is_empty() => "has changed",
         Change::Changed(_) => return format!("has changed at {}", parts.join(", ")),
-        Change::Unknown(Obstacle::Unlisted) => "has left its list: it is gone, or on another page",
-        Change::Unknown(Obstacle::Unreadable) => "could not be read again",
-        Change::Unknown(Obstacle::Unrecorded) => "was seen after the run had reached its limit",
+        Change::Unknown(Obstacle::Unlisted) => {
+            "is no longer listed (deleted, or moved to another page)"
+        }
+        Change::Unknown(Obstacle::Unreadable) => "couldn't be fetched again",
+        Change::Unknown(Obstacle::Unrecorded) => {
+            "wasn't recorded because the tracking limit was reached"
+        }
     };
     text.to_owned()
 }

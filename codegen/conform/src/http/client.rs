@@ -146,30 +146,35 @@ impl Client {
     ) -> Result<Self, String> {
         // The messages omit the URL, which may contain a key or a password.
         if !url.contains(":/") {
-            return Err("the URL must begin with http:// or https://, as in http://localhost:8080"
+            return Err("the URL must start with http:// or https://, as in http://localhost:8080"
                 .to_owned());
         }
         let base = Url::parse(url).map_err(|error| {
-            format!("the address of the server is not a URL such as http://localhost:8080: {error}")
+            format!("invalid server URL (expected one like http://localhost:8080): {error}")
         })?;
         if !matches!(base.scheme(), "http" | "https")
             || base.query().is_some()
             || base.fragment().is_some()
         {
-            return Err("the URL must begin with http:// or https://, and have no query".to_owned());
+            return Err(
+                "the URL must start with http:// or https://, and can't have a query or fragment"
+                    .to_owned(),
+            );
         }
         if !base.username().is_empty() || base.password().is_some() {
-            return Err("the URL must not contain a password; pass credentials as a header field"
-                .to_owned());
+            return Err(
+                "the URL must not contain a password; pass credentials in a header instead"
+                    .to_owned(),
+            );
         }
         for (name, value) in &headers {
             if HeaderName::try_from(name).is_err() || HeaderValue::try_from(value).is_err() {
-                return Err(format!("`{name}` is not a valid header field"));
+                return Err(format!("invalid name or value for header `{name}`"));
             }
         }
         let timeout = timeout.min(MAX_TIMEOUT);
         let http = build(&base, timeout)
-            .map_err(|error| format!("the HTTP client cannot be created: {}", innermost(&error)))?;
+            .map_err(|error| format!("failed to create the HTTP client: {}", innermost(&error)))?;
         // A server may repeat the token of `Bearer 123` without its scheme.
         let private = headers.iter().filter(|(name, _)| !is_public(name));
         let values =
@@ -279,7 +284,7 @@ impl Client {
     /// Sends a request without some of the client's header fields.
     fn send_without(&self, request: &Request, without: &[String]) -> Result<Response, Failure> {
         let method = Method::from_bytes(request.method.as_bytes()).map_err(|error| {
-            Failure::new(Breakdown::Unsendable, format!("the request cannot be sent: {error}"))
+            Failure::new(Breakdown::Unsendable, format!("failed to send the request: {error}"))
         })?;
         let mut builder = self.http.request(method, format!("{}{}", self.base, request.path));
         let (cookies, others): (Vec<_>, Vec<_>) = self
@@ -304,7 +309,7 @@ impl Client {
         let status = response.status().as_u16();
         let body = self.read_body(response);
         let body = body.map_err(|error| {
-            let message = format!("the response with status {status} is incomplete: {error}");
+            let message = format!("the {status} response is incomplete: {error}");
             Failure::new(Breakdown::Incomplete { status }, message)
         })?;
         within_limit(Response { status, headers, body })
@@ -346,13 +351,14 @@ impl Client {
 
     fn describe(&self, error: &reqwest::Error) -> Failure {
         if error.is_connect() {
-            let message = format!("cannot connect to {}: {}", self.base, innermost(error));
+            let message = format!("failed to connect to {}: {}", self.base, innermost(error));
             Failure::new(Breakdown::Unreachable { base: self.base.clone() }, message)
         } else if error.is_timeout() {
-            let message = format!("there was no response within {} s", self.timeout.as_secs_f32());
+            let message =
+                format!("timed out after {} s waiting for a response", self.timeout.as_secs_f32());
             Failure::new(Breakdown::Timeout(self.timeout), message)
         } else {
-            let message = format!("the connection ended without a response: {}", innermost(error));
+            let message = format!("the connection closed without a response: {}", innermost(error));
             Failure::new(Breakdown::Closed, message)
         }
     }
@@ -451,7 +457,7 @@ fn within_limit(response: Response) -> Result<Response, Failure> {
         return Ok(response);
     }
     let status = response.status;
-    let message = format!("the response with status {status} is larger than 32 MiB");
+    let message = format!("the {status} response is larger than 32 MiB");
     Err(Failure::new(Breakdown::TooLarge { status }, message))
 }
 

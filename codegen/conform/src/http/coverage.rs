@@ -118,7 +118,7 @@ impl Coverage {
         let made: usize = self.operations.iter().map(|reach| reach.trials.made).sum();
         let missing: usize = self.operations.iter().map(|reach| reach.trials.missing()).sum();
         if missing > 0 {
-            text += &format!("        {missing} of {} trials did not take place\n", made + missing);
+            text += &format!("        {missing} of {} test cases didn't run\n", made + missing);
         }
 
         // The checks already name the operations that were not called.
@@ -133,8 +133,10 @@ impl Coverage {
             );
         }
         if gaps.len() > LISTED {
-            text +=
-                &format!("        and {} more, which `--format json` lists\n", gaps.len() - LISTED);
+            text += &format!(
+                "        and {} more (use `--format json` to list all)\n",
+                gaps.len() - LISTED
+            );
         }
         text
     }

@@ -177,8 +177,8 @@ impl Input<'_> {
         match (self.carrier, pointer) {
             (Carrier::Body(_), "") => "the body".to_owned(),
             (Carrier::Body(_), _) => format!("`{pointer}`"),
-            (Carrier::Parameter(_), _) => format!("the parameter `{name}{pointer}`"),
-            (Carrier::Part(_), _) => format!("the part `{name}{pointer}`"),
+            (Carrier::Parameter(_), _) => format!("parameter `{name}{pointer}`"),
+            (Carrier::Part(_), _) => format!("multipart field `{name}{pointer}`"),
         }
     }
 }

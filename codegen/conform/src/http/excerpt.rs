@@ -40,7 +40,7 @@ impl Excerpt {
             (Some((pointer, value)), _) => {
                 format!("response {} at `{pointer}`: {value}", self.status)
             }
-            (None, "") => format!("response {} without a body", self.status),
+            (None, "") => format!("response {} with no body", self.status),
             (None, body) => format!("response {}: {body}", self.status),
         }
     }
@@ -78,7 +78,7 @@ fn without_secrets(response: &Response, mask: &Mask<'_>) -> String {
     }
 
     if response.body.iter().take(LENGTH).any(|byte| *byte == 0) {
-        return format!("({} bytes that are not text)", response.body.len());
+        return format!("({} bytes of binary data)", response.body.len());
     }
     mask.text(&String::from_utf8_lossy(&response.body))
 }

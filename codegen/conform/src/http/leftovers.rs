@@ -44,17 +44,17 @@ impl Leftovers {
             }
             if paths.len() > LISTED {
                 let count = paths.len() - LISTED;
-                text += &format!("        and {count} more, which `--format json` lists\n");
+                text += &format!("        and {count} more (use `--format json` to list all)\n");
             }
         }
         for (reason, descriptions) in &self.descriptions {
             text += &format!("        {}:\n", escape(reason));
             let count = counted(descriptions.len());
-            text += &format!("        - {count}, which `--format json` describes\n");
+            text += &format!("        - {count} (use `--format json` for details)\n");
         }
 
         if !self.growth.is_empty() {
-            text += "\nlists have grown, through this run or another user of the server\n";
+            text += "\nitems were added to these lists, either by this run or by another client\n";
         }
         for (list, count) in &self.growth {
             let noun = if *count == 1 { "item" } else { "items" };

@@ -216,7 +216,7 @@ fn statuses(declared: &[Declared<'_>]) -> String {
         }
     }
     match names.split_last() {
-        None => "no response".to_owned(),
+        None => "no responses".to_owned(),
         Some((last, [])) => last.clone(),
         Some((last, others)) => format!("{} and {last}", others.join(", ")),
     }
@@ -229,10 +229,7 @@ fn check_headers(declared: &Declared<'_>, response: &Response) -> Result<(), Kin
             && response.header(&field.name.wire.to_lowercase()).is_none()
     });
     if let Some(field) = missing {
-        let message = format!(
-            "the response with status {status} lacks the header field `{}`",
-            field.name.wire
-        );
+        let message = format!("the {status} response is missing the `{}` header", field.name.wire);
         return Err(KindedMismatch::new(
             symptom::Kind::Header,
             Key::MissingHeader { status, name: field.name.wire.clone() },
@@ -257,9 +254,7 @@ fn check_header_value(
         return Ok(());
     }
     // The value is not shown, because it may be a session cookie.
-    let message = format!(
-        "in the response with status {status}, the header field `{name}` does not match its schema"
-    );
+    let message = format!("in the {status} response, the `{name}` header doesn't match its schema");
     Err(KindedMismatch::new(
         symptom::Kind::Header,
         Key::InvalidHeader { status, name: name.clone() },
@@ -283,10 +278,8 @@ fn check_text(
     if is_valid_text(validator, ty, &text) || is_valid_text(validator, ty, text.trim_end()) {
         return Ok(());
     }
-    let message = format!(
-        "in the response with status {}, the text does not match its schema",
-        response.status
-    );
+    let message =
+        format!("in the {} response, the text body doesn't match its schema", response.status);
     Err(KindedMismatch::new(
         symptom::Kind::Body,
         Key::InvalidText(response.status),
@@ -313,9 +306,8 @@ fn check_body(
     let faults = match &declared.body {
         Body::None if response.body.is_empty() => return Vec::new(),
         Body::None => {
-            let message = format!(
-                "the response with status {status} has a body, and the document declares none"
-            );
+            let message =
+                format!("the {status} response has a body, but the document doesn't declare one");
             let cause = format!("no body {status}");
             let mismatch = Mismatch { cause, message, is_forbidden: false };
             let key = Box::new(Key::UndeclaredBody(status));
@@ -342,7 +334,7 @@ fn check_body(
             symptom::Kind::Body,
             Key::InvalidBody(status, fault),
             format!("body {status} {place}"),
-            format!("in the response with status {status}, {violation}"),
+            format!("in the {status} response, {violation}"),
         );
         KindedMismatch { part: part.map(Box::new), ..mismatch }
     };
@@ -354,10 +346,9 @@ fn other_media_type(status: u16, found: &str, known: &str) -> KindedMismatch {
     let found = if found.is_empty() {
         "no Content-Type".to_owned()
     } else {
-        format!("the media type `{found}`")
+        format!("media type `{found}`")
     };
-    let message =
-        format!("the response with status {status} has {found}; the document declares `{known}`");
+    let message = format!("the {status} response has {found}; the document declares `{known}`");
     KindedMismatch::new(symptom::Kind::MediaType, key, format!("media type {status}"), message)
 }
 

@@ -200,7 +200,7 @@ impl<'r> Entry<'r> {
             lines.extend(others.iter().take(LISTED_OPERATIONS).map(|id| self.line_for(id)));
             if others.len() > LISTED_OPERATIONS {
                 let count = others.len() - LISTED_OPERATIONS;
-                lines.push(format!("and {count} more, which `--format json` lists"));
+                lines.push(format!("and {count} more (use `--format json` to list all)"));
             }
         }
         (check, lines)

@@ -79,7 +79,7 @@ impl Selection {
         };
         let has_call = tested.0.contract.operations.iter().map(handler).any(is_selected);
         if (!skip.is_empty() && !has_call) || (!only.is_empty() && wanted.is_empty()) {
-            return Err("the patterns leave no operation to call".to_owned());
+            return Err("the patterns exclude every operation".to_owned());
         }
 
         let excluded = views.tested.iter().filter(|entry| !is_selected(&entry.handler));
@@ -169,7 +169,7 @@ impl Views {
         let names = views.into_iter().flatten().flat_map(|entry| &entry.names);
         let advice = match nearest_name(pattern, names.map(String::as_str)) {
             Some(meant) => format!("did you mean `{}`?", escape(meant)),
-            None => "write an `operationId`, a tag, or a path such as `/pets/*` or `GET /pets`"
+            None => "expected an `operationId`, a tag, or a path such as `/pets/*` or `GET /pets`"
                 .to_owned(),
         };
         Err(format!("no operation matches `{}`; {advice}", escape(pattern)))

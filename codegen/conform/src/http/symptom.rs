@@ -61,15 +61,15 @@ pub(super) enum Heading {
 impl Heading {
     pub(super) fn text(self) -> &'static str {
         match self {
-            Self::ServerError => "requests cause a server error:",
-            Self::InvalidAccepted => "invalid requests are accepted:",
-            Self::InvalidConverted => "invalid values are converted instead of refused:",
-            Self::ValidRefused => "valid requests are refused:",
-            Self::RefusedByHiddenRule => "requests are refused by a rule that the document lacks:",
+            Self::ServerError => "requests caused a server error:",
+            Self::InvalidAccepted => "invalid requests were accepted:",
+            Self::InvalidConverted => "invalid values were coerced instead of rejected:",
+            Self::ValidRefused => "valid requests were rejected:",
+            Self::RefusedByHiddenRule => "the server enforces an undocumented constraint:",
             Self::AcceptedWithoutCredentials => {
-                "requests without the declared credentials are accepted:"
+                "requests succeeded without the required credentials:"
             }
-            Self::CredentialsRefused => "requests with declared credentials get status 401:",
+            Self::CredentialsRefused => "requests with the declared credentials returned 401:",
         }
     }
 }

@@ -19,12 +19,12 @@ pub(super) enum Hindrance {
 impl Hindrance {
     fn text(self) -> &'static str {
         match self {
-            Self::Time => "`--time` was up",
+            Self::Time => "the `--time` limit was reached",
             Self::Interruption => "the run was interrupted",
-            Self::Requests => "they exceed `--requests`",
-            Self::Busy => "the server was busy or limited the rate of requests",
+            Self::Requests => "the `--requests` limit was reached",
+            Self::Busy => "the server was busy or rate limiting requests",
             Self::NoResponse => "the server stopped responding",
-            Self::BaselineFails => "the valid request had stopped succeeding",
+            Self::BaselineFails => "a request that had succeeded earlier started failing",
         }
     }
 
@@ -67,17 +67,17 @@ impl TrialCount {
         self.missing.values().sum()
     }
 
-    /// `12 of 19 trials did not take place`
+    /// `12 of 19 test cases didn't run`
     pub(super) fn shortfall(&self) -> String {
         let missing = self.missing();
         if self.is_lower_bound {
-            format!("{missing} or more trials did not take place")
+            format!("{missing} or more test cases didn't run")
         } else {
-            format!("{missing} of {} trials did not take place", self.made + missing)
+            format!("{missing} of {} test cases didn't run", self.made + missing)
         }
     }
 
-    /// ``because `--time` was up``
+    /// ``because the `--time` limit was reached``
     pub(super) fn reasons(&self) -> String {
         let reasons: Vec<&str> = self.missing.keys().map(|hindrance| hindrance.text()).collect();
         format!("because {}", reasons.join(", or "))

@@ -529,6 +529,6 @@ fn a_text_that_is_named_like_its_collection_is_no_reference() {
 #[test]
 fn a_property_that_has_ids_in_the_list_stays_a_reference() {
     let (report, _) = check_comments([("1", "2"), ("2", "17")], &json!({ "type": "string" }));
-    let advice = "name a resource with `--value comment=ID`, or allow it with `--overwrite`";
+    let advice = "choose a resource with `--value comment=ID`, or allow this with `--overwrite`";
     assert!(report.json().contains(advice), "{}", report.json());
 }

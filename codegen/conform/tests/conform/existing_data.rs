@@ -88,8 +88,8 @@ fn a_user_who_leaves_a_full_page_is_named() {
     assert_eq!(changes(&report), only_user(1, "unknown"));
 
     let remarks = report.remarks();
-    assert!(remarks.contains("could not be checked"), "{remarks}");
-    assert!(remarks.contains("`id` is 1 has left its list"), "{remarks}");
+    assert!(remarks.contains("couldn't be checked"), "{remarks}");
+    assert!(remarks.contains("`id` is 1 is no longer listed"), "{remarks}");
 }
 
 #[test]

@@ -67,7 +67,7 @@ fn a_list_with_an_unknown_id_may_be_refused() {
         let report = check_tags(&schema, Value::is_i64, |tags| tags.iter().all(|tag| tag == 1));
         let text = complaints(&report);
         assert_eq!(report.count(Outcome::Fail), 0, "{text}");
-        assert!(text.contains("rule that the document lacks:\n- `/tags` is [1,"), "{text}");
+        assert!(text.contains("an undocumented constraint:\n- `/tags` is [1,"), "{text}");
     }
 }
 
@@ -90,7 +90,7 @@ fn a_list_that_is_refused_for_its_length_is_a_failure() {
     let schema = json!({ "type": "array", "items": { "type": "integer" }, "maxItems": 3 });
     let text = complaints(&check_tags(&schema, Value::is_i64, |tags| tags.len() < 3));
     assert!(
-        text.contains("fail POST /check: valid requests are refused:\n- `/tags` is ["),
+        text.contains("fail POST /check: valid requests were rejected:\n- `/tags` is ["),
         "{text}"
     );
 }
@@ -125,10 +125,10 @@ fn a_value_that_another_resource_has_may_be_refused() {
     assert_eq!(text, "");
 
     let text = check_title("book with this title already exists.", |title| title.len() == 1);
-    assert!(text.starts_with("warn POST /check: requests are refused by a rule"), "{text}");
+    assert!(text.starts_with("warn POST /check: the server enforces an undocumented"), "{text}");
 
     let text = check_title("is too short", |title| title.len() == 1);
-    assert!(text.starts_with("fail POST /check: valid requests are refused"), "{text}");
+    assert!(text.starts_with("fail POST /check: valid requests were rejected"), "{text}");
 }
 
 fn compressed(mut encoder: impl Read) -> Vec<u8> {

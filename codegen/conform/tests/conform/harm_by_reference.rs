@@ -429,7 +429,11 @@ fn a_note_that_cannot_be_created_is_only_used_if_a_folder_needs_one() {
 
         // That has cost a note, which the report says.
         assert!(!server.notes.contains_key(&1));
-        assert!(complaints(&report).contains("\n- /notes/1 is gone"), "{}", complaints(&report));
+        assert!(
+            complaints(&report).contains("\n- /notes/1 no longer exists"),
+            "{}",
+            complaints(&report)
+        );
     }
 }
 

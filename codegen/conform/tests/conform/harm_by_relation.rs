@@ -251,7 +251,7 @@ fn check(kinds: &[Kind], seed: u64) {
         }
     }
     // A resource of the run that a deletion has taken with it must not spoil later trials.
-    assert!(!complaints(&report).contains("did not take place"), "{context}");
+    assert!(!complaints(&report).contains("didn't run"), "{context}");
 }
 
 #[test]

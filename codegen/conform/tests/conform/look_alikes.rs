@@ -153,7 +153,7 @@ fn a_put_without_a_body_only_claims_a_new_resource_with_status_201() {
         let document = document(&["PUT /following/{user}", "GET /following/{user}"], &json!({}));
         let found =
             complaints(&run(&url, &document, &[], Plan::new(Options { requests: 10, ..all() })));
-        let is_it = |line: &&str| line.contains("a resource that was just created cannot be read");
+        let is_it = |line: &&str| line.contains("failed to fetch a newly created resource");
         assert!(found.lines().find(is_it).is_some_and(|line| line.starts_with(outcome)), "{found}");
     }
 }

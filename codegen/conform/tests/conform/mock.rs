@@ -27,8 +27,12 @@ const SAMPLE_BYTES: u64 = 300_000;
 const STATEFUL_SAMPLE_BYTES: u64 = 12_000;
 
 /// Parts of the messages about life cycles.
-const LIFE_CYCLE: [&str; 3] =
-    ["was just created", "`Location` cannot be read", "a deleted resource"];
+const LIFE_CYCLE: [&str; 4] = [
+    "fetch a newly created",
+    "newly created resource wasn't",
+    "the `Location` URL",
+    "a deleted resource",
+];
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 enum Mode {

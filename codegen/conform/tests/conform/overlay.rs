@@ -129,7 +129,13 @@ impl Project {
             .record(&overlay)
             .check_server(&client, &document, &mut report)
             .unwrap();
-        let signs = ["response with status", "is not declared", "doesn't match anything"];
+        let signs = [
+            " response, ",
+            " response has ",
+            " response is ",
+            "is not declared",
+            "doesn't match anything",
+        ];
         let complaints = complaints(&report);
         let differences =
             complaints.lines().filter(|line| signs.iter().any(|sign| line.contains(sign)));
@@ -335,10 +341,10 @@ fn no_file_is_replaced() {
     let first = project.read(OUTPUT);
     project.write("later.yaml", "overlay: 1.0.0\nactions: []\n");
     let error = |overlays: &[&str], output: &str| project.try_run(overlays, output).err().unwrap();
-    assert!(error(&[], OUTPUT).contains("has content that would be lost"));
-    assert!(error(&[], DOCUMENT).contains("has content that would be lost"));
-    assert!(error(&[OUTPUT, "later.yaml"], OUTPUT).contains("has to be the last overlay"));
-    assert!(error(&[], "new.json").contains("is written as YAML"));
+    assert!(error(&[], OUTPUT).contains("refusing to overwrite"));
+    assert!(error(&[], DOCUMENT).contains("refusing to overwrite"));
+    assert!(error(&[OUTPUT, "later.yaml"], OUTPUT).contains("must be the last overlay"));
+    assert!(error(&[], "new.json").contains("are written as YAML"));
     assert_eq!([project.read(OUTPUT), project.read(DOCUMENT)], [first, swagger()]);
 }
 
@@ -375,9 +381,12 @@ fn a_difference_without_an_action_is_listed() {
     let name = json!({ "type": "string", "maxLength": 3 });
     let schema = json!({ "type": "object", "properties": { "age": name, "name": name } });
     let cases = [
-        (json!("text"), "responds with the type string, but `openapi.yaml#/paths/"),
-        (json!({ "age": null, "name": 7 }), "responds with the type integer"),
-        (json!({ "name": "Alexander" }), "responds with 200 and a body that its schema refuses"),
+        (json!("text"), "responds with a value of type string, but `openapi.yaml#/paths/"),
+        (json!({ "age": null, "name": 7 }), "responds with a value of type integer"),
+        (
+            json!({ "name": "Alexander" }),
+            "responds with 200 and a body that doesn't match its schema",
+        ),
     ];
     for (body, expected) in cases {
         let project =

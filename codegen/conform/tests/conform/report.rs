@@ -50,9 +50,9 @@ fn a_variant_that_is_always_refused_is_one_warning() {
         if request.json()["schedule"]["every"].is_boolean() { 204 } else { 422 }
     };
     let text = complaints(&check(&schedules(), Plan::new(all()), status));
-    assert!(text.contains("rule that the document lacks:\n- `/schedule` is {\"cron\":"), "{text}");
+    assert!(text.contains("an undocumented constraint:\n- `/schedule` is {\"cron\":"), "{text}");
     assert!(
-        !text.contains("`/schedule/") && !text.contains("valid requests are refused"),
+        !text.contains("`/schedule/") && !text.contains("valid requests were rejected"),
         "{text}"
     );
 }
@@ -68,7 +68,7 @@ fn a_value_in_a_variant_is_blamed_if_the_variant_succeeds_without_it() {
     };
     let text = complaints(&check(&schedules(), Plan::new(all()), status));
     assert!(
-        text.contains("valid requests are refused:\n- `/schedule/strict` is true (status 422)"),
+        text.contains("valid requests were rejected:\n- `/schedule/strict` is true (status 422)"),
         "{text}"
     );
 }
@@ -78,7 +78,7 @@ fn no_value_is_blamed_for_an_operation_that_always_crashes() {
     let paths = json!({ "/a": get(&json!([in_query("page", &json!({ "type": "integer" }))])) });
     let report = check(&paths, Plan::new(all()), |_| 500);
     let crash = report.checks().iter().find(|check| check.curl.is_some()).unwrap();
-    assert_eq!(crash.message, "requests cause a server error:\n- a valid request (status 500)");
+    assert_eq!(crash.message, "requests caused a server error:\n- a valid request (status 500)");
 }
 
 #[test]
@@ -186,7 +186,8 @@ fn only_the_differences_that_are_not_accepted_fail() {
     let (new, known): (Vec<_>, Vec<_>) =
         differences.iter().partition(|one| one.message.contains("at least 0"));
     let report = versioned(known.iter().fold(Plan::new(all()), |plan, one| plan.accept(&one.id)));
-    let expected = "fail GET /z: invalid requests are accepted:\n- the parameter `page` must be at least 0, not -1";
+    let expected = "fail GET /z: invalid requests were accepted:\n- parameter `page` must be at \
+                    least 0, not -1";
     assert_eq!(
         (complaints(&report).as_str(), ids(&report)),
         (expected, BTreeSet::from([new[0].id.clone()]))
@@ -231,8 +232,8 @@ fn a_failure_and_a_warning_for_one_value_each_show_their_own_request() {
         let mut checks = report.checks().iter();
         checks.find(|check| check.message.starts_with(heading)).and_then(|one| one.curl.clone())
     };
-    let converted = line("invalid values are converted").unwrap_or_default();
-    let accepted = line("invalid requests are accepted").unwrap_or_default();
+    let converted = line("invalid values were coerced").unwrap_or_default();
+    let accepted = line("invalid requests were accepted").unwrap_or_default();
     assert!(converted.contains(r#"{"count":""#), "{converted}");
     assert!(accepted.contains(".5}"), "{accepted}");
 }

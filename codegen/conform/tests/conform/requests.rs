@@ -133,7 +133,7 @@ fn parameters_get_faults_in_each_place() {
         );
         let Recording { requests, complaints, .. } = record(&paths, all(), accept);
         assert!(
-            complaints.contains(&format!("the parameter `{place}` must be at most 5, not 6")),
+            complaints.contains(&format!("parameter `{place}` must be at most 5, not 6")),
             "{complaints}"
         );
         assert_eq!(complaints.contains("is missing"), place != "path", "{complaints}");
@@ -199,7 +199,7 @@ fn an_id_with_a_slash_does_not_keep_an_operation_from_being_called() {
             .iter()
             .any(|request| request.method == "GET" && request.target.starts_with("/refs/"))
     );
-    assert!(!complaints.contains("no valid request"), "{complaints}");
+    assert!(!complaints.contains("failed to generate a valid request"), "{complaints}");
 }
 
 #[test]
@@ -273,8 +273,8 @@ fn the_path_in_servers_is_used_if_the_server_has_it() {
 
 #[test]
 fn a_run_with_a_wrong_base_path_fails() {
-    let expected = "fail run: no request succeeded (1 × 404); check the base path: the paths of \
-                    the document were added to URL";
+    let expected = "fail run: no request succeeded (1 × 404); check the base path: the document's \
+                    paths were appended to URL";
     let complaints = record(PING, all(), |_| Reply::empty(404)).complaints;
     assert!(complaints.ends_with(expected), "{complaints}");
 }
@@ -413,7 +413,7 @@ fn a_number_for_a_date_is_only_a_conversion() {
         all(),
         accept,
     );
-    let expected = "converted instead of refused:\n- `/at` must be a string, not a number";
+    let expected = "coerced instead of rejected:\n- `/at` must be a string, not a number";
     assert!(recording.complaints.contains(expected), "{}", recording.complaints);
 }
 

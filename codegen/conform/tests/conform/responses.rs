@@ -63,7 +63,7 @@ fn secrets_are_hidden() {
 fn a_long_body_is_cut_after_its_secrets_are_hidden() {
     let start = "ä".repeat(295);
     assert_eq!(shown(400, &format!("{start}{TOKEN}xyz")), format!("{start}***xy…"));
-    assert_eq!(shown(200, "PNG\0\0"), "(5 bytes that are not text)");
+    assert_eq!(shown(200, "PNG\0\0"), "(5 bytes of binary data)");
 }
 
 #[test]

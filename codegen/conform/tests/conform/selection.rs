@@ -61,10 +61,7 @@ fn a_pattern_must_match_and_leave_something() {
         "no operation matches `sendMails`; did you mean `sendMail`?"
     );
     assert!(select(&["/pets/mail*l"], &[]).unwrap_err().starts_with("no operation matches"));
-    assert_eq!(
-        select(&["addPet"], &["pets"]).unwrap_err(),
-        "the patterns leave no operation to call"
-    );
+    assert_eq!(select(&["addPet"], &["pets"]).unwrap_err(), "the patterns exclude every operation");
 }
 
 #[test]

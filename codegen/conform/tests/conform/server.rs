@@ -127,7 +127,7 @@ fn operations_that_change_data_are_only_called_on_request() {
     }
     assert_eq!(
         findings(reading, Calls::Reading),
-        "skip POST /pets: not called, because it may change data\n"
+        "skip POST /pets: not called: it may modify data\n"
     );
 }
 
@@ -212,7 +212,7 @@ fn an_array_with_a_huge_minimum_is_not_generated() {
         json!({ "requestBody": body, "responses": { "204": { "description": "Done." } } });
     assert_eq!(
         only_check("post", &operation),
-        "no valid request can be generated for this operation"
+        "failed to generate a valid request for this operation"
     );
 }
 
@@ -251,7 +251,7 @@ fn a_skipped_operation_names_its_media_type() {
         json!({ "requestBody": body, "responses": { "204": { "description": "Done." } } });
     assert_eq!(
         only_check("post", &operation),
-        "requests with a body of `application/xml` cannot be generated"
+        "generating `application/xml` request bodies isn't supported"
     );
 }
 

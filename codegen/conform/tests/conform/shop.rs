@@ -13,8 +13,8 @@ use crate::support::{Received, Reply, all, complaints, listen, run};
 
 const DOCUMENT: &str = include_str!("shop.yaml");
 const TOKEN: &[(&str, &str)] = &[("Authorization", "Bearer hunter2")];
-const SETTINGS_SKIPPED: &str = "skip PUT /settings: it would change data that this run has not \
-                                created; name a resource with `--value`, or allow it with \
+const SETTINGS_SKIPPED: &str = "skip PUT /settings: it would modify data that this run didn't \
+                                create; choose a resource with `--value`, or allow this with \
                                 `--overwrite 'PUT /settings'`";
 
 #[derive(Default)]

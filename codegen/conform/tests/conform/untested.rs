@@ -55,8 +55,8 @@ fn trials(report: &Report, operation: &str) -> Value {
     reach(report, operation)["trials"].clone()
 }
 
-const CRASH: &str = "fail GET /r02: requests cause a server error:\n\
-                     - the parameter `limit` must be at most 50, not 51 (status 500)";
+const CRASH: &str = "fail GET /r02: requests caused a server error:\n- parameter `limit` must be \
+                     at most 50, not 51 (status 500)";
 
 #[test]
 fn a_request_is_repeated_after_the_pause_that_the_server_asks_for() {
@@ -99,8 +99,8 @@ fn an_operation_whose_pause_outlasts_the_run_gets_no_further_request() {
     // Without accepted values, there are no combinations either.
     assert!((10..=planned.as_u64().unwrap()).contains(&missing), "{missing} of {planned}");
     let warning = format!(
-        "warn GET /r01: {missing} of {missing} trials did not take place, because the server was \
-         busy or limited the rate of requests"
+        "warn GET /r01: {missing} of {missing} test cases didn't run because the server was busy \
+         or rate limiting requests"
     );
     assert_eq!(complaints(&report), format!("{warning}\n{CRASH}"));
 }
@@ -194,7 +194,7 @@ fn an_operation_that_only_succeeds_in_the_clean_up_does_not_pass() {
     let paths = json!({ "/notes": { "post": creation }, "/notes/{id}": item("id", "integer") });
     let report = run(&url, &document(&paths), &[], Plan::new(all()).interrupt_on(interruption));
     assert_eq!(reach(&report, "DELETE /notes/{id}")["succeeded"], true);
-    let expected = "warn DELETE /notes/{id}: 1 or more trials did not take place";
+    let expected = "warn DELETE /notes/{id}: 1 or more test cases didn't run";
     assert!(complaints(&report).contains(expected), "{}", complaints(&report));
 }
 
@@ -217,11 +217,11 @@ fn a_slow_server_has_no_pass_and_each_operation_gets_time() {
     if is_soak_run() {
         let text = complaints(&report);
         assert_eq!(
-            text.matches("did not take place, because `--time` was up").count(),
+            text.matches("didn't run because the `--time` limit was reached").count(),
             12,
             "{text}"
         );
-        assert!(text.contains("fail GET /r11: requests cause a server error"), "{text}");
+        assert!(text.contains("fail GET /r11: requests caused a server error"), "{text}");
     }
 }
 
@@ -257,7 +257,7 @@ fn an_operation_that_cannot_be_read_is_named_and_counted() {
     assert_eq!(skipped, ["TRACE /ping", "GET /tasks", "POST /tasks", "/notes", "QUERY /search"]);
     assert_eq!(report.count(Outcome::Warn), 0, "{}", complaints(&report));
 
-    let expected = "skip GET /tasks: not called, because it cannot be read: reference target \
+    let expected = "skip GET /tasks: not called: failed to load the operation: reference target \
                     `#/components/parameters/total` does not exist";
     assert!(complaints(&report).contains(expected), "{}", complaints(&report));
     let totals = &json_of(&report)["coverage"]["totals"];
@@ -286,6 +286,6 @@ fn only_a_broken_reference_in_an_operation_to_call_fails_the_run() {
 fn a_late_run_that_has_only_read_does_not_warn_of_test_data() {
     let report =
         visit(Plan::new(Options { time: Duration::ZERO, ..Options::default() }), |_, _| None);
-    let expected = "warn run: the time limit was reached, so some requests were not sent";
+    let expected = "warn run: the time limit was reached, so some requests weren't sent";
     assert!(complaints(&report).ends_with(expected), "{}", complaints(&report));
 }

@@ -91,7 +91,7 @@ fn required_read_only_properties_are_only_required_in_responses() {
     let check = |side, ty: &Type| Validator::new(&document.contract.types, side).check(ty, &value);
     assert_eq!(check(Side::Request, &json(&request.as_ref().unwrap().media)), Ok(()));
     let missing = check(Side::Response, &json(&response.media)).unwrap_err();
-    assert_eq!(missing.to_string(), "the body lacks the required property `id`");
+    assert_eq!(missing.to_string(), "the body is missing required property `id`");
 }
 
 #[test]

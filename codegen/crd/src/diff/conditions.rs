@@ -113,7 +113,7 @@ fn condition(site: &Site<'_>, keyword: &'static str, old: &Schema, new: &Schema)
     let verb = match () {
         () if before.is_empty() => "was added",
         () if after.is_empty() => "was removed",
-        () if is_wider => "accepts more",
+        () if is_wider => "now accepts more values",
         () => "changed",
     };
     let rest = format!(": `{keyword}` {verb}");

@@ -96,7 +96,9 @@ impl Subject {
     ) -> Vec<Change> {
         let texts = own.iter().filter(|text| !other.contains(text));
         texts
-            .map(|text| self.change(rule, &format!(": {text} was {verb}")).values(text, ""))
+            .map(|text| {
+                self.change(rule, &format!(": {} was {verb}", label(text))).values(text, "")
+            })
             .collect()
     }
 }
@@ -168,23 +170,25 @@ fn names_and_storage(subject: &Subject, old: &Kind<'_>, new: &Kind<'_>) -> Vec<C
     if let Some((from, to)) = old.stored().zip(new.stored()) {
         changes.extend(subject.changed(
             &rules::STORAGE_CHANGED,
-            "version of storage",
+            "storage version",
             [&from.name, &to.name],
         ));
     }
     for name in old.listed.iter().filter(|name| !new.listed.contains(name)) {
         let change = |consequence: &str| {
-            let rest = format!(": `{name}` is no longer in `spec.versions`, {consequence}");
+            let rest = format!(": `{name}` was removed from `spec.versions`, {consequence}");
             subject.change(&rules::VERSION_UNLISTED, &rest).values(name, "")
         };
         match old.version(name) {
             Some((_, version)) if version.is_stored => {
                 changes.push(
-                    change("but objects are stored in it")
+                    change("but it was the storage version")
                         .breaking(Breaks::CALLERS.and(Breaks::IMPLEMENTATIONS)),
                 );
             }
-            _ => changes.push(change("so it must not be in `status.storedVersions` of a cluster")),
+            _ => {
+                changes.push(change("so make sure no cluster lists it in `status.storedVersions`"))
+            }
         }
     }
     changes
@@ -244,4 +248,10 @@ fn features(subject: &Subject, old: &KindVersion, new: &KindVersion) -> Vec<Chan
         changes.push(subject.change(&rules::DEPRECATION_CHANGED, rest).values(value, ""));
     }
     changes
+}
+
+/// The display label for a name or feature, whose key is hashed into IDs.
+fn label(key: &str) -> String {
+    key.strip_prefix("kind of lists")
+        .map_or_else(|| key.to_owned(), |name| format!("list kind{name}"))
 }

@@ -49,7 +49,8 @@ static ANYTHING: LazyLock<Schema> = LazyLock::new(|| Schema {
 pub(super) fn compare(site: &Site<'_>, old: &Schema, new: &Schema, report: &mut Report) {
     let site = &site.at(Side::Old, old).at(Side::New, new).with_rules(new);
     if old.is_cut_off || new.is_cut_off {
-        let sentence = format!("{}: schemas below {MAX_DEPTH} levels", site.subject());
+        let sentence =
+            format!("{}: schemas nested more than {MAX_DEPTH} levels deep", site.subject());
         let position = new.place.map(|span| Position { side: Side::New, span });
         return report.not_compared.push(NotCompared { sentence, position });
     }
@@ -132,11 +133,12 @@ fn properties(site: &Site<'_>, old: &Schema, new: &Schema, report: &mut Report) 
                 let Some(kept) = unnamed(new) else {
                     report
                         .changes
-                        .push(removed(" was removed, so its values are refused or dropped"));
+                        .push(removed(" was removed, so its values will be rejected or pruned"));
                     continue;
                 };
                 report.changes.push(
-                    removed(" was removed, but its values are kept").breaking(Breaks::RUST_NAMES),
+                    removed(" was removed, but its values are preserved")
+                        .breaking(Breaks::RUST_NAMES),
                 );
                 compare(&site, before, kept, report);
                 report.changes.extend(values::default_change(&site, [before, &ANYTHING], None));
@@ -181,10 +183,10 @@ fn requirement(site: &Site<'_>, name: &str, old: &Schema, new: &Schema) -> Optio
     let change = match (old.requires(name), new.requires(name)) {
         (false, true) if has_default && is_added => return None,
         (false, true) if has_default => site
-            .change(&rules::REQUIRED_ADDED, " is now required, and has a default")
+            .change(&rules::REQUIRED_ADDED, " is now required, but has a default")
             .breaking(Breaks::RUST_NAMES),
         (false, true) => {
-            let rest = if is_added { " was added, and is required" } else { " is now required" };
+            let rest = if is_added { " was added (required)" } else { " is now required" };
             let change =
                 site.with_example(site.change(&rules::REQUIRED_ADDED, rest), "required", None);
             // Callers create objects without a `status`.
@@ -203,12 +205,14 @@ fn requirement(site: &Site<'_>, name: &str, old: &Schema, new: &Schema) -> Optio
 fn unnamed_properties(site: &Site<'_>, old: &Schema, new: &Schema, report: &mut Report) {
     match (unnamed(old), unnamed(new)) {
         (Some(_), None) => {
-            report
-                .changes
-                .push(site.change(&rules::UNKNOWN_PRUNED, " no longer keeps unknown properties"));
+            report.changes.push(
+                site.change(&rules::UNKNOWN_PRUNED, " no longer preserves unknown properties"),
+            );
         }
         (None, Some(_)) => {
-            report.changes.push(site.change(&rules::UNKNOWN_KEPT, " now keeps unknown properties"));
+            report
+                .changes
+                .push(site.change(&rules::UNKNOWN_KEPT, " now preserves unknown properties"));
         }
         (Some(before), Some(after)) if old.others.is_some() || new.others.is_some() => {
             compare(&site.inner(Segment::Others), before, after, report);
@@ -216,14 +220,16 @@ fn unnamed_properties(site: &Site<'_>, old: &Schema, new: &Schema, report: &mut 
         _ => {}
     }
     let change = match [old, new].map(|schema| schema.is(Flag::EmbeddedResource)) {
-        [false, true] => site
-            .change(&rules::NARROWED, " is now an embedded resource, with `apiVersion` and `kind`"),
+        [false, true] => site.change(
+            &rules::NARROWED,
+            " is now an embedded resource, which requires `apiVersion` and `kind`",
+        ),
         [true, false] if unnamed(new).is_some() => {
             site.tolerated(&rules::WIDENED, " is no longer an embedded resource")
         }
         [true, false] => site.change(
             &rules::UNKNOWN_PRUNED,
-            " is no longer an embedded resource, and loses its metadata",
+            " is no longer an embedded resource, so its metadata will be pruned",
         ),
         _ => return,
     };

@@ -89,7 +89,7 @@ fn nullable(site: &Site<'_>, old: &Schema, new: &Schema) -> Option<Change> {
     let change = match [old, new].map(|schema| schema.is(Flag::Nullable)) {
         [true, false] => site.change(
             &rules::TYPE_NARROWED,
-            " is no longer nullable, so `null` is refused or dropped",
+            " is no longer nullable, so `null` will be rejected or pruned",
         ),
         [false, true] => site.change(&rules::TYPE_WIDENED, " is now nullable"),
         _ => return None,
@@ -178,7 +178,7 @@ fn merging(site: &Site<'_>, old: &Schema, new: &Schema) -> Option<Change> {
     let rule =
         if to == Merging::Granular { &rules::MERGING_REFINED } else { &rules::MERGING_CHANGED };
     (from != to && old.ty == new.ty)
-        .then(|| site.change(rule, &format!(" was {from}, and is now {to}")).values(from, to))
+        .then(|| site.change(rule, &format!(" changed from {from} to {to}")).values(from, to))
 }
 
 /// The parent decides whether a new default can make objects invalid.
@@ -194,7 +194,9 @@ pub(super) fn default_change(
             site.tolerated(&rules::DEFAULT_ADDED, &format!(": default `{to}` was added"))
         }
         (None, Some(to), Some(condition)) => {
-            let rest = format!(": default `{to}` was added, which {condition} of its object sees");
+            let rest = format!(
+                ": default `{to}` was added, which affects {condition} on the parent object"
+            );
             site.change(&rules::DEFAULT_ADDED, &rest)
                 .breaking(Breaks::CALLERS.and(Breaks::IMPLEMENTATIONS))
         }

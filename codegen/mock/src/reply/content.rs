@@ -193,7 +193,10 @@ fn placeholder(media_type: &str) -> &'static str {
 }
 
 fn json(value: &Literal) -> Result<Json, String> {
-    value.to_json().parse().map_err(|error| format!("its example cannot be sent as JSON: {error}"))
+    value
+        .to_json()
+        .parse()
+        .map_err(|error| format!("failed to serialize its example as JSON: {error}"))
 }
 
 impl Payload {

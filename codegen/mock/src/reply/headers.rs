@@ -83,7 +83,7 @@ fn note_unsupported<'d>(composer: &mut Composer<'_, 'd>, offer: &Offer<'d>) {
             || offer.headers.iter().any(|field| field.name.wire == name);
         if is_required && !is_known {
             composer.notes.push(format!(
-                "the header `{name}` is missing, because its declaration is not supported"
+                "omitted the `{name}` header because its definition isn't supported"
             ));
         }
     }

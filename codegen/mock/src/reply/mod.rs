@@ -185,7 +185,7 @@ fn media_note(offer: &Offer<'_>, implied: &Implied<'_>, call: &Call) -> Option<S
     }
     let is_refused = call.preferred(&[text(media_type)]).is_none();
     is_refused.then(|| {
-        format!("no media type that `Accept` allows can be sent, so the response is `{media_type}`")
+        format!("no available media type matches `Accept`; responding with `{media_type}`")
     })
 }
 

@@ -121,25 +121,25 @@ pub(super) fn choose<'d>(
         offers.retain(|offer| offer.code() == Some(code));
         offers
             .first()
-            .ok_or_else(|| unmet(format!("the operation declares no problem `{code}`")))?;
+            .ok_or_else(|| unmet(format!("the operation doesn't declare problem `{code}`")))?;
     }
     let subject = if preferences.problem.is_some() { "the problem" } else { "the operation" };
     if let Some(status) = preferences.status {
         let best = offers.iter().filter_map(|offer| offer.fit(status)).max();
-        best.ok_or_else(|| unmet(format!("{subject} has no response with the status {status}")))?;
+        best.ok_or_else(|| unmet(format!("{subject} has no {status} response")))?;
         offers.retain(|offer| offer.fit(status) == best);
     }
     if let Some(name) = &preferences.example {
         offers.retain(|offer| offer.has_example(name));
         let subject = if preferences.status.is_some() { "the response" } else { subject };
-        offers.first().ok_or_else(|| unmet(format!("{subject} has no example `{name}`")))?;
+        offers.first().ok_or_else(|| unmet(format!("{subject} has no example named `{name}`")))?;
     }
     let names = offers.iter().copied().flat_map(Offer::paired_names);
     let paired = implied.pairing.best(names).filter(|_| !preferences.is_dynamic);
     let name = preferences.example.as_deref().or(paired);
     offers.sort_by_key(|offer| !name.is_some_and(|name| offer.has_example(name)));
     let first =
-        *offers.first().ok_or_else(|| unmet("the operation declares no response".to_owned()))?;
+        *offers.first().ok_or_else(|| unmet("the operation declares no responses".to_owned()))?;
     // `Accept` selects another status only if the first one has no acceptable media type, and never
     // an error.
     let same_status =

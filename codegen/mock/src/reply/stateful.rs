@@ -91,7 +91,7 @@ impl<'d> Responder<'_, 'd> {
                 .declared_error(&[409, 422, 400], "exist", &detail)
                 .unwrap_or_else(|| own(409, "Conflict", detail)),
             Refusal::Full(limit) => {
-                let advice = "delete resources, or all of them with `DELETE /_mock/state`";
+                let advice = "delete some resources, or reset the state with `DELETE /_mock/state`";
                 own(507, "Insufficient Storage", format!("the mock has reached {limit}; {advice}"))
             }
         }

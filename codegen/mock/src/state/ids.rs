@@ -72,7 +72,7 @@ impl Request<'_, '_> {
                 }
             }
         }
-        Err(Refusal::Full(format!("the last id that `{}` allows", kind.path.parameter)))
+        Err(Refusal::Full(format!("the last ID allowed by `{}`", kind.path.parameter)))
     }
 
     /// Sets the properties that the address of a resource determines: its id, and those of its

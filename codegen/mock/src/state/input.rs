@@ -51,7 +51,7 @@ impl<'d> Request<'_, 'd> {
             && sent.value.is_array()
         {
             return apply_json_patch(resource, &sent.value).map_err(|reason| {
-                Refusal::Conflict(format!("the patch cannot be applied: {reason}"))
+                Refusal::Conflict(format!("failed to apply the patch: {reason}"))
             });
         }
 
@@ -138,7 +138,7 @@ fn apply_json_patch(mut resource: Value, patch: &Value) -> Result<Value, String>
         if !is_harmless || index + 1 == count {
             let text = resource.to_string();
             if text.len() > MAX_PATCHED_BYTES || serde_json::from_str::<Value>(&text).is_err() {
-                return Err("the resource would become too large or too deep".to_owned());
+                return Err("the resource would become too large or too deeply nested".to_owned());
             }
         }
     }

@@ -266,7 +266,7 @@ impl<'d> Request<'_, 'd> {
                 items.iter().position(is_later).unwrap_or(items.len())
             }
             (None, Err(_)) => {
-                self.visit.note("the page is empty, because the cursor is unknown".to_owned());
+                self.visit.note("unknown cursor; returning an empty page".to_owned());
                 items.len()
             }
         }

@@ -220,7 +220,9 @@ impl<'d> Request<'_, 'd> {
     fn clear(&mut self, kind: &Kind) {
         // A parameter that the mock does not understand may exclude any resource.
         if !self.has_only_filters(kind) {
-            self.visit.note("nothing was deleted, because a parameter is no filter".to_owned());
+            self.visit.note(
+                "nothing was deleted because a parameter isn't a recognized filter".to_owned(),
+            );
             return;
         }
 
@@ -274,7 +276,7 @@ impl<'d> Request<'_, 'd> {
         let detail = match (self.store.get(address), &kind.creator) {
             (Some(record), _) if record.is_deleted() => format!("`{path}` was deleted"),
             (None, Some(creator)) => {
-                format!("`{path}` does not exist; `{creator}` creates such resources")
+                format!("`{path}` does not exist; create a resource with `{creator}` first")
             }
             _ => return Ok(()),
         };
@@ -283,7 +285,7 @@ impl<'d> Request<'_, 'd> {
 
     fn check_vacancy(&self, address: &Address) -> Result<(), Refusal> {
         if self.store.get(address).is_some() {
-            return Err(Refusal::Conflict(format!("`{}` exists already", address.path())));
+            return Err(Refusal::Conflict(format!("`{}` already exists", address.path())));
         }
         Ok(())
     }

@@ -157,7 +157,7 @@ impl<'r, 'd> Composer<'r, 'd> {
     /// error is the reason why there is none.
     pub(crate) fn repaired(&mut self, ty: &Type, stored: &Literal) -> Result<Literal, String> {
         let Err(violation) = self.check(ty, stored) else { return Ok(stored.clone()) };
-        self.note(format!("a stored value is replaced to satisfy the schema: {violation}"));
+        self.note(format!("replaced a stored value that doesn't match the schema: {violation}"));
 
         self.keeps_hints = true;
         let repaired = self.compose(ty, Place::new("", None).with_hint(Some(stored)), &[]);
@@ -199,13 +199,14 @@ impl<'r, 'd> Composer<'r, 'd> {
         let value = self.value(ty, Part { hint: invalid.as_ref().or(place.hint), ..place });
         let value = value.ok_or_else(|| match &self.impossible {
             Some(name) => {
-                format!("no value was found for the property `{name}`; give it a valid example")
+                format!("failed to generate a value for property `{name}`; add a valid example")
             }
-            None => "no value was found that the schema of the response allows".to_owned(),
+            None => "failed to generate a value that matches the response schema".to_owned(),
         })?;
         if let Err(violation) = self.check(ty, &value) {
-            self.notes
-                .push(format!("no value was found that satisfies the whole schema: {violation}"));
+            self.notes.push(format!(
+                "failed to generate a value that fully matches the schema: {violation}"
+            ));
         }
         Ok(value)
     }
@@ -257,7 +258,7 @@ impl<'r, 'd> Composer<'r, 'd> {
     fn note_replaced(&mut self, example: &Example<'d>, Violation { pointer, message }: &Violation) {
         let subject = if pointer.is_empty() { "it".to_owned() } else { format!("`{pointer}`") };
         self.note(format!(
-            "the example at `#{}` is replaced, because {subject} {message}",
+            "replaced the example at `#{}` because {subject} {message}",
             example.value.pointer()
         ));
     }

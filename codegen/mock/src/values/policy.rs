@@ -126,7 +126,7 @@ impl<'d> Policy<'d> for Composer<'_, 'd> {
         if let Some(schema) = examples::keyword(self.resolver, place.source.schema, "oneOf") {
             let pointer = schema.pointer();
             self.note(format!(
-                "only the discriminator `{tag}` distinguishes the alternatives at `#{pointer}`"
+                "the variants at `#{pointer}` can only be told apart by the `{tag}` discriminator"
             ));
         }
     }

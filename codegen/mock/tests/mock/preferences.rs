@@ -85,13 +85,13 @@ async fn a_preference_that_cannot_be_met_lists_the_choices() {
         "code=500"
     ]);
     for (preference, detail) in [
-        ("code=404", "the operation has no response with the status 404"),
-        ("code=101", "the preference `code` must be a status from 200 to 599"),
-        ("dynamic=yes", "the preference `dynamic` must be true or false"),
-        ("example=dog", "the operation has no example `dog`"),
-        ("code=409, example=cat", "the response has no example `cat`"),
-        ("problem=gone", "the operation declares no problem `gone`"),
-        ("problem=sold, code=200", "the problem has no response with the status 200"),
+        ("code=404", "the operation has no 404 response"),
+        ("code=101", "the `code` preference must be a status from 200 to 599"),
+        ("dynamic=yes", "the `dynamic` preference must be true or false"),
+        ("example=dog", "the operation has no example named `dog`"),
+        ("code=409, example=cat", "the response has no example named `cat`"),
+        ("problem=gone", "the operation doesn't declare problem `gone`"),
+        ("problem=sold, code=200", "the problem has no 200 response"),
     ] {
         let reply = send(&mock, &format!("GET /\nPrefer: {preference}")).await;
         assert_eq!(
@@ -146,8 +146,8 @@ async fn the_choices_for_ranges_select_them() {
 async fn misspelt_preferences_have_a_note() {
     let mock = responding("204: { description: '' }");
     for (request, note) in [
-        ("GET /\nPrefer: status=404", "the preference `status` is ignored; did you mean `code`?"),
-        ("GET /?__exmaple=a", "the preference `exmaple` is ignored; did you mean `example`?"),
+        ("GET /\nPrefer: status=404", "ignoring unknown preference `status`; did you mean `code`?"),
+        ("GET /?__exmaple=a", "ignoring unknown preference `exmaple`; did you mean `example`?"),
         ("GET /\nPrefer: return=minimal, wait=5,", ""),
     ] {
         let reply = send(&mock, request).await;

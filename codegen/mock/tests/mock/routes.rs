@@ -71,8 +71,8 @@ async fn operations_that_cannot_be_mocked_name_the_reason() {
 components: {{ responses: {{ Odd: {{ description: '', content: {{ odd: {{}} }} }} }} }}"
     ));
     let expected = "Pets 1.0.0: 1 of 4 operations are mocked
-warning: GET /fine#twin cannot be mocked: no request distinguishes it from `getFine`, which responds
-warning: GET /socket cannot be mocked: it only succeeds with a status below 200, as WebSockets do
+warning: GET /fine#twin cannot be mocked: its requests are indistinguishable from `getFine`, which handles them instead
+warning: GET /socket cannot be mocked: it only succeeds with a 1xx status, such as a WebSocket upgrade
 warning: GET /odd cannot be mocked: `odd` is not a valid media type (openapi.yaml:8)";
     assert_eq!(mock.to_string(), expected);
     let reply = send(&mock, "GET /odd").await;
@@ -100,7 +100,7 @@ warning: `gett` is not a property of a path item (openapi.yaml:4)";
     assert_eq!(typo, expected);
     let many = mock("paths: { /a: { a: 1, b: 1, c: 1, d: 1, e: 1, f: 1, g: 1 } }").to_string();
     assert!(
-        many.lines().count() == 7 && many.ends_with("`counterpart check` lists them"),
+        many.lines().count() == 7 && many.ends_with("run `counterpart check` for the full list"),
         "{many}"
     );
 }
@@ -130,6 +130,6 @@ async fn missing_credentials_are_named() {
         "paths: {{ /: {{ get: {{ security: [{{ a: [] }}, {{ b: [] }}], {DONE} }} }} }}
 components: {{ securitySchemes: {{ a: {{ type: http, scheme: bearer }}, b: {{ type: apiKey, in: cookie, name: sid }} }} }}"
     ));
-    let hint = "send `Authorization: Bearer TOKEN`, or the cookie `sid`; any value is accepted";
+    let hint = "send `Authorization: Bearer TOKEN`, or the `sid` cookie; any value is accepted";
     assert_eq!(send(&mock, "GET /").await.notes().last(), Some(&hint));
 }

@@ -128,8 +128,13 @@ async fn changed_files_are_reloaded_unless_they_are_broken() {
     let client = client();
     let responds =
         async |text: &str| client.get(&url).send().await.unwrap().text().await.unwrap() == text;
-    let failures =
-        || log.lock().unwrap().iter().filter(|line| line.ends_with("is still served")).count();
+    let failures = || {
+        log.lock()
+            .unwrap()
+            .iter()
+            .filter(|line| line.ends_with("still serving the previous version"))
+            .count()
+    };
 
     fs::write(folder.join("a.yaml"), response("in-place")).unwrap();
     eventually("a referenced file is reloaded", async || responds("in-place").await).await;

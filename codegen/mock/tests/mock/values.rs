@@ -58,7 +58,7 @@ async fn an_invalid_example_keeps_its_valid_parts_and_has_a_note() {
     let place = "#/paths/~1/get/responses/200/content/application~1json/example";
     assert_eq!(
         reply.header("mock-note"),
-        format!("the example at `{place}` is replaced, because `/age` must be at least 90, not -1")
+        format!("replaced the example at `{place}` because `/age` must be at least 90, not -1")
     );
 }
 
@@ -149,12 +149,12 @@ async fn schemas_without_a_valid_value_are_reported() {
     let overlapping = of_schema(&format!("{{ oneOf: [{}, {}] }}", twin("a"), twin("b"))).await;
     assert_eq!(overlapping.status, 200);
     assert!(
-        overlapping.header("mock-note").contains("must match one alternative"),
+        overlapping.header("mock-note").contains("must match exactly one `oneOf` variant"),
         "{overlapping:?}"
     );
     let impossible = of_schema("{ type: string, pattern: '^a$', minLength: 2 }").await;
     assert_eq!(impossible.status, 501);
-    assert!(impossible.json()["detail"].as_str().unwrap().contains("no value was found"));
+    assert!(impossible.json()["detail"].as_str().unwrap().contains("failed to generate a value"));
 }
 
 #[tokio::test]
@@ -185,11 +185,7 @@ async fn a_property_without_a_valid_value_is_named() {
         "{ type: object, required: [pin], properties: { pin: { type: string, pattern: '^a$', minLength: 2 } } }",
     )
     .await;
-    assert!(
-        reply.status == 501 && reply.text().contains("for the property `pin`"),
-        "{}",
-        reply.text()
-    );
+    assert!(reply.status == 501 && reply.text().contains("for property `pin`"), "{}", reply.text());
 }
 
 #[tokio::test]

@@ -53,7 +53,7 @@ pub(super) fn service_differences(
     }
     if before.full_name() == after.full_name() {
         let modules = [module(old.contract, before), module(new.contract, after)];
-        differences.extend(subject.changed(&rules::RUST_PATH_CHANGED, "module in Rust", modules));
+        differences.extend(subject.changed(&rules::RUST_PATH_CHANGED, "Rust module", modules));
     }
     differences
 }
@@ -103,7 +103,7 @@ pub(super) fn method_differences(
         }
         [None, Some(_)] => {
             differences
-                .push(subject.is(&rules::ERROR_REMOVED, "can now fail only with declared errors"));
+                .push(subject.is(&rules::ERROR_REMOVED, "can now only fail with declared errors"));
         }
         [None, None] => {}
     }
@@ -121,17 +121,17 @@ fn validation(
         [Validation::Server, Validation::Handler]
             if old.contract.has_rules(before.input().full_name()) =>
         {
-            Some(subject.is(
-                &rules::VALIDATION_WIDENED,
-                "now leaves the validation of requests to its handler",
-            ))
+            Some(
+                subject
+                    .is(&rules::VALIDATION_WIDENED, "now leaves request validation to its handler"),
+            )
         }
         [Validation::Handler, Validation::Server]
             if new.contract.has_rules(after.input().full_name()) =>
         {
             Some(subject.is(
                 &rules::VALIDATION_NARROWED,
-                "no longer leaves the validation of requests to its handler",
+                "no longer leaves request validation to its handler",
             ))
         }
         _ => None,
@@ -167,9 +167,8 @@ pub(super) fn added_event(
 ) -> Option<Difference> {
     let mut methods = comparison.old.contract.services.iter().flat_map(|service| &service.methods);
     let sends_it = |method: &Method| matches!(&method.output, Output::Events(events) if events.message.wire == message.full_name());
-    (field.oneof.is_some() && methods.any(sends_it)).then(|| {
-        subject_of(field).is(&rules::EVENT_ADDED, "is a new kind of event").only_backward()
-    })
+    (field.oneof.is_some() && methods.any(sends_it))
+        .then(|| subject_of(field).is(&rules::EVENT_ADDED, "is a new event type").only_backward())
 }
 
 fn lowered<'m>(

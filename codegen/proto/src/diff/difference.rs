@@ -162,7 +162,8 @@ impl Subject {
             .map(ToString::to_string)
             .map(|text| if text.is_empty() { "none".into() } else { format!("`{text}`") });
         (old != new).then(|| {
-            self.has(rule, format!("{property} changed from {from} to {to}")).values(old, new)
+            self.has(rule, format!("{} changed from {from} to {to}", label(property)))
+                .values(old, new)
         })
     }
 
@@ -174,6 +175,21 @@ impl Subject {
         [old, new]: [bool; 2],
     ) -> Option<Difference> {
         let time = if new { "now" } else { "no longer" };
-        (old != new).then(|| self.is(rule, format!("is {time} {state}")).values(state, new))
+        (old != new)
+            .then(|| self.is(rule, format!("is {time} {}", label(state))).values(state, new))
+    }
+}
+
+/// The display label for a key that's hashed into IDs, and so can't be reworded.
+pub(super) fn label(key: &str) -> &str {
+    match key {
+        "enum of error codes" => "error code enum",
+        "in a `Box`" => "boxed",
+        "a stream of events" => "an event stream",
+        "the exemption from the rules of its message" => "an exemption from nested validation",
+        "the exemption from the required fields of its message" => {
+            "an exemption from nested required fields"
+        }
+        _ => key,
     }
 }

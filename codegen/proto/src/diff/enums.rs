@@ -168,18 +168,16 @@ impl<'a> Values<'a> {
                 self.numbered(
                     value,
                     &rules::VALUE_REMOVED,
-                    "was removed, and its number is not reserved",
+                    "was removed without reserving its number",
                 )
                 .on_data(Effect::both_ways(Breaks::BINARY.and(json)))
             }
             (true, false) => self.numbered(
                 value,
                 &rules::VALUE_NAME_FREED,
-                "was removed, and its name is not reserved",
+                "was removed without reserving its name",
             ),
-            (true, true) => {
-                self.numbered(value, &rules::VALUE_RETIRED, "was removed, and is reserved")
-            }
+            (true, true) => self.numbered(value, &rules::VALUE_RETIRED, "was removed and reserved"),
         }
     }
 }

@@ -100,8 +100,7 @@ fn numbered(field: &Field, rule: &'static Rule, predicate: &str) -> Difference {
 
 fn added(field: &Field) -> Difference {
     if field.label == Label::Required {
-        numbered(field, &rules::REQUIRED_ADDED, "was added with the label `required`")
-            .only_forward()
+        numbered(field, &rules::REQUIRED_ADDED, "was added as a `required` field").only_forward()
     } else {
         numbered(field, &rules::FIELD_ADDED, "was added")
     }
@@ -113,14 +112,18 @@ fn removed(field: &Field, reserved: &Reserved) -> Difference {
     let json = if has_name { Breaks::NOTHING } else { Breaks::JSON };
     match (has_number, has_name) {
         (false, _) => {
-            numbered(field, &rules::FIELD_REMOVED, "was removed, and its number is not reserved")
+            numbered(field, &rules::FIELD_REMOVED, "was removed without reserving its number")
                 .on_data(Effect::both_ways(Breaks::BINARY.and(json)))
         }
         _ if field.label == Label::Required => {
             let effect =
                 Effect { forward: json, ..Effect::both_ways(Breaks::BINARY.and(Breaks::JSON)) };
-            numbered(field, &rules::REQUIRED_REMOVED, "with the label `required` was removed")
-                .on_data(effect)
+            numbered(
+                field,
+                &rules::REQUIRED_REMOVED,
+                "was removed, but the old version marks it `required`",
+            )
+            .on_data(effect)
         }
         (true, false) => numbered(
             field,
@@ -183,13 +186,11 @@ fn label(subject: &Subject, [old, new]: [&Field; 2]) -> Option<Difference> {
     }
     match (old.label, new.label) {
         (_, Label::Required) => {
-            Some(subject.is(&rules::REQUIRED_ADDED, "now has the label `required`").only_forward())
+            Some(subject.is(&rules::REQUIRED_ADDED, "is now `required`").only_forward())
         }
-        (Label::Required, _) => Some(
-            subject
-                .is(&rules::REQUIRED_REMOVED, "no longer has the label `required`")
-                .only_backward(),
-        ),
+        (Label::Required, _) => {
+            Some(subject.is(&rules::REQUIRED_REMOVED, "is no longer `required`").only_backward())
+        }
         // Messages and the fields of a `oneof` always have presence, so their change implies this
         // one.
         _ if old.oneof != new.oneof
@@ -254,9 +255,9 @@ fn default_text(field: &Field) -> Option<String> {
 /// Data only depends on the fields that exclude each other, not on the name of their `oneof`.
 fn oneof([old, new]: [&Field; 2], kept: &[[&Field; 2]]) -> Option<Difference> {
     let predicate = match (&old.oneof, &new.oneof) {
-        (Some(from), Some(to)) if from != to => format!("moved from the oneof `{from}` to `{to}`"),
-        (Some(from), None) => format!("left the oneof `{from}`"),
-        (None, Some(to)) => format!("moved into the oneof `{to}`"),
+        (Some(from), Some(to)) if from != to => format!("moved from oneof `{from}` to `{to}`"),
+        (Some(from), None) => format!("moved out of oneof `{from}`"),
+        (None, Some(to)) => format!("moved into oneof `{to}`"),
         _ => return None,
     };
     let excludes = |one: &Field, other: &Field| one.oneof.is_some() && one.oneof == other.oneof;

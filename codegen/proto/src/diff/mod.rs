@@ -128,7 +128,7 @@ impl<'m> Comparison<'m> {
             let before = self.old.rust_path(old)?;
             let after = self.new.rust_path(new)?;
             let sentence =
-                format!("{noun} `{from}`: path in Rust changed from `{before}` to `{after}`");
+                format!("{noun} `{from}`: Rust path changed from `{before}` to `{after}`");
             (before != after).then_some((&rules::RUST_PATH_CHANGED, sentence, [before, after]))?
         } else if self.matching.follows_its_scope(old, new) {
             return None;
@@ -202,8 +202,7 @@ impl<'m> Comparison<'m> {
 
     fn not_compared(&self) -> Vec<NotCompared> {
         let gap = |position: Position| NotCompared {
-            sentence: "rules of protoc-gen-validate and predefined rules of protovalidate"
-                .to_owned(),
+            sentence: "protoc-gen-validate rules and predefined protovalidate rules".to_owned(),
             position: Some(position),
         };
         self.new
@@ -215,7 +214,8 @@ impl<'m> Comparison<'m> {
     }
 }
 
-const PAYLOAD: &str = "; no method or field uses it, so it may be sent in an `Any`, under its name";
+const PAYLOAD: &str =
+    "; no method or field uses it, so it may be an `Any` payload, which is identified by name";
 
 /// Changes with unique ids. One that several methods share, such as that of an error, is listed
 /// once.

@@ -67,13 +67,13 @@ pub(super) fn differences(owner: &Subject, [old, new]: &[Reserved; 2]) -> Vec<Di
         if old.has_number(*number) {
             let reused = subject.is(
                 &rules::RESERVED_NUMBER_REUSED,
-                format!("has the number {number}, which was reserved"),
+                format!("uses the previously reserved number {number}"),
             );
             differences.push(reused.values(number, ""));
         }
         if old.has_name(name) {
             differences
-                .push(subject.is(&rules::RESERVED_NAME_REUSED, "has a name that was reserved"));
+                .push(subject.is(&rules::RESERVED_NAME_REUSED, "uses a previously reserved name"));
         }
     }
     differences.extend(of_numbers(
@@ -89,7 +89,7 @@ pub(super) fn differences(owner: &Subject, [old, new]: &[Reserved; 2]) -> Vec<Di
         "now reserved",
     ));
     let of_name = |rule, name: &String, state| {
-        owner.has(rule, format!("the name `{name}` is {state}")).values(name, "")
+        owner.has(rule, format!("name `{name}` is {state}")).values(name, "")
     };
     differences.extend(
         old.names_free_in(new)
@@ -109,13 +109,17 @@ pub(super) fn extension_ranges(
         messages.map(|message| message.extension_ranges().map(widened).collect::<Vec<_>>());
     let closed = without(old.clone(), new.clone());
     let opened = without(new, old);
-    let mut differences =
-        of_numbers(owner, &rules::EXTENSION_RANGE_REMOVED, closed, "no longer open to extensions");
+    let mut differences = of_numbers(
+        owner,
+        &rules::EXTENSION_RANGE_REMOVED,
+        closed,
+        "no longer available for extensions",
+    );
     differences.extend(of_numbers(
         owner,
         &rules::EXTENSION_RANGE_ADDED,
         opened,
-        "now open to extensions",
+        "now available for extensions",
     ));
     differences
 }
@@ -130,9 +134,9 @@ fn of_numbers(
         let first = range.start;
         let last = range.end - 1;
         let numbers = if first == last {
-            format!("the number {first} is")
+            format!("number {first} is")
         } else {
-            format!("the numbers {first} to {last} are")
+            format!("numbers {first} to {last} are")
         };
         owner.has(rule, format!("{numbers} {state}")).values(first, last)
     };

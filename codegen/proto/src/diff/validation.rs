@@ -11,7 +11,7 @@ use counterpart_model::rpc::{
 };
 use prost_reflect::MessageDescriptor;
 
-use super::difference::{Difference, Subject};
+use super::difference::{Difference, Subject, label};
 use super::field::{Field, Label, Pairs};
 use super::fields::subject_of;
 use super::version::Version;
@@ -63,14 +63,14 @@ pub(super) fn differences(
             old.as_ref().is_some_and(|old| old.is_required(before) && old.refuses_zero(before));
         if lost_presence && !had_value && new.refuses_absence(after) {
             let predicate =
-                "no longer has presence, so its rules refuse both an unset field and zero";
+                "no longer tracks presence, so its rules reject both unset and zero values";
             differences
                 .push(subject_of(after).is(&rules::VALIDATION_NARROWED, predicate).only_forward());
         }
     }
     for added in &pairs.added {
         if new.refuses_absence(added) {
-            let predicate = "was added with rules that refuse a message without it";
+            let predicate = "was added, and its rules reject messages that omit it";
             differences
                 .push(subject_of(added).is(&rules::VALIDATION_NARROWED, predicate).only_forward());
         }
@@ -86,14 +86,16 @@ fn compare(subject: &Subject, old: &Demands, new: &Demands) -> Vec<Difference> {
         let (is_narrower, clause) = match (before, after) {
             (Some(before), Some(after)) if before.text != after.text => (
                 after.strength.refuses_more_than(&before.strength),
-                format!("{} became {}", before.text, after.text),
+                format!("{} changed to {}", label(&before.text), label(&after.text)),
             ),
-            (Some(gone), None) => {
-                (matches!(gone.strength, Strength::Exemption), format!("{} was removed", gone.text))
-            }
-            (None, Some(come)) => {
-                (!matches!(come.strength, Strength::Exemption), format!("{} was added", come.text))
-            }
+            (Some(gone), None) => (
+                matches!(gone.strength, Strength::Exemption),
+                format!("{} was removed", label(&gone.text)),
+            ),
+            (None, Some(come)) => (
+                !matches!(come.strength, Strength::Exemption),
+                format!("{} was added", label(&come.text)),
+            ),
             _ => return None,
         };
         let rule =

@@ -135,8 +135,11 @@ impl<'g> Comparison<'g> {
         self.notes += 1;
         Note {
             number: self.notes,
-            sentence: Sentence::new(&location.place, text),
-            listed_sentence: location.listed_place.as_ref().map(|place| Sentence::new(place, text)),
+            sentence: Sentence::new(&location.place, &edit, text),
+            listed_sentence: location
+                .listed_place
+                .as_ref()
+                .map(|place| Sentence::new(place, &edit, text)),
             edit,
             nodes,
             location: location.clone(),

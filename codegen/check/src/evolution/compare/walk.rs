@@ -52,12 +52,14 @@ impl<'c, 'g> Walk<'c, 'g> {
         }
         let [old, new] = nodes.map(|node| self.node(node));
         if old.has(Topic::Fingerprint) || new.has(Topic::Fingerprint) {
-            let text = Wording::State("is not supported, and has changed".to_owned());
+            let text =
+                Wording::State("is not supported, so its changes can't be analyzed".to_owned());
             return self.record(nodes, location, Edit::Unknown, &text);
         }
         if location.depth > DEEPEST || !self.comparison.step() {
-            let text =
-                Wording::State("is too deep or too large to compare, and has changed".to_owned());
+            let text = Wording::State(
+                "is too large or deeply nested, so its changes can't be analyzed".to_owned(),
+            );
             return self.record(nodes, location, Edit::Unknown, &text);
         }
         let flow = location.flow.with_proof(Values::new(self.comparison).of_conditions(nodes));
@@ -233,7 +235,8 @@ impl<'c, 'g> Walk<'c, 'g> {
         if is_condition {
             if !self.comparison.on_wire.same(nodes[0], nodes[1]) {
                 let text = Wording::Clause("changed".to_owned());
-                self.record(nodes, &location, Edit::Condition, &text);
+                let keyword = if let Part::Condition(keyword) = part { keyword } else { "" };
+                self.record(nodes, &location, Edit::Condition(keyword), &text);
             }
         } else if let Some(text) = self.replaced(old, new) {
             location.flow = location

@@ -115,7 +115,9 @@ impl<'c> Case<'c> {
             (Edit::Fact(fact), _) => self.value_fact(fact),
             (Edit::Part { part, node, verb }, _) => self.value_part(part, *node, *verb),
             (Edit::Replaced, _) => Some(self.replacement()),
-            (Edit::Condition, _) => Some(self.pair(&rules::CONSTRAINT_CHANGED)),
+            (Edit::Condition(keyword), _) => {
+                Some(Ruling { keyword, ..self.pair(&rules::CONSTRAINT_CHANGED) })
+            }
             (Edit::VariantsMoved, _) => Some(Ruling::new(&rules::RUST_TYPE_CHANGED)),
         };
         // The comparison makes no note of a Rust type that changes together with a fact.

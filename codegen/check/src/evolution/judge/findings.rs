@@ -187,11 +187,11 @@ impl Findings {
     /// Returns the index of the finding for a note.
     fn insert(&mut self, graph: &Graph, note: &Note, message: Message, ruling: Ruling) -> usize {
         let rule = ruling.rule;
-        let place = note.location.place.to_string().replace('`', "");
+        let place = note.location.place.key().replace('`', "");
         // The same rule has the opposite verdict for a webhook, so that is a separate change.
         let is_of_webhook = message.is_of_webhook
             && ["request-", "response-"].iter().any(|start| rule.id.starts_with(start));
-        let with_subject = |sentence: &Sentence| {
+        let subject_of = |sentence: &Sentence| {
             let subject = match message.way.filter(|_| sentence.is_in_schema) {
                 Some(Way::Request) if rule.id.starts_with("request-") => "request ",
                 Some(Way::Response) if rule.id.starts_with("response-") => "response ",
@@ -199,10 +199,11 @@ impl Findings {
                 _ => "",
             };
             let webhook = if is_of_webhook { "webhook " } else { "" };
-            format!("{webhook}{subject}{}", sentence.text)
+            format!("{webhook}{subject}")
         };
 
-        let mut change = Change::new(rule, place.clone(), with_subject(&note.sentence));
+        let mut change =
+            Change::new(rule, place.clone(), subject_of(&note.sentence) + &note.sentence.text);
         (change.breaks, change.values, change.position) =
             (ruling.breaks, id::of_note(graph, note), position(note, note.location.origins));
         if is_of_webhook {
@@ -210,8 +211,9 @@ impl Findings {
         }
         let listed = note.location.listed_place.as_ref().zip(note.listed_sentence.as_ref());
         let listed = listed.map(|(place, sentence)| ListedChange {
-            place: place.to_string().replace('`', ""),
-            sentence: with_subject(sentence),
+            place: place.key().replace('`', ""),
+            key: subject_of(sentence) + &sentence.key,
+            sentence: subject_of(sentence) + &sentence.text,
             position: position(note, note.location.listed_origins).or(change.position),
         });
 
@@ -242,7 +244,7 @@ impl Findings {
                 change.values = Some(format!("{values}\0{count}"));
             }
             if change.rule.id == rules::NOT_JUDGED.id {
-                let sentence = format!("{}: the details of its change", change.place);
+                let sentence = format!("{}: changed in a way that can't be analyzed", change.place);
                 report.not_compared.push(NotCompared { sentence, position: change.position });
             }
             changes.push((change, listed));

@@ -1,8 +1,8 @@
 //! The values from which the id of a change is computed, next to its rule and its place.
 //!
 //! Users store ids, so **no text in this file may change**. The texts look like sentences, since
-//! the first ids were digests of those, but nobody sees them, and the sentences of the report can
-//! be reworded freely. The names of places and of [topics](Topic) are a part of both.
+//! the first ids were digests of those, but nobody sees them. They include the keys of places and
+//! [topics](Topic), which reports display through `labels`.
 
 use super::super::graph::{Component, Graph, Node, NodeId, Part};
 use super::super::note::{Edit, Note};
@@ -54,10 +54,12 @@ pub(super) fn of_note(graph: &Graph, note: &Note) -> Option<String> {
         }
         Edit::Replaced => (": ", replacement(note.nodes.map(|node| graph.node(node)))),
         Edit::Codes { problems, verb, .. } => (" ", codes(graph, problems, *verb)),
-        Edit::Part { .. } | Edit::Condition | Edit::VariantsMoved | Edit::Unknown => return None,
+        Edit::Part { .. } | Edit::Condition(_) | Edit::VariantsMoved | Edit::Unknown => {
+            return None;
+        }
     };
 
-    let place = note.location.place.to_string();
+    let place = note.location.place.key();
     Some(if place.is_empty() { text } else { format!("{place}{joint}{text}") })
 }
 

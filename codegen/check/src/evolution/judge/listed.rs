@@ -11,6 +11,8 @@ use crate::verdict::{Change, Position, Step};
 /// The place and the sentence of a change, from the name of its schema.
 pub(super) struct ListedChange {
     pub(super) place: String,
+    /// The sentence without labels, so that rewording never changes which uses are merged.
+    pub(super) key: String,
     pub(super) sentence: String,
     /// In the schema, and not at one of its uses.
     pub(super) position: Option<Position>,
@@ -24,7 +26,7 @@ pub(super) fn merge(changes: Vec<(Change, Option<ListedChange>)>) -> Vec<Change>
         let key = listed.as_ref().map(|listed| {
             // Two files can have a schema with one name.
             let file = listed.position.map(|position| position.span.source);
-            (change.rule.id, listed.sentence.clone(), file)
+            (change.rule.id, listed.key.clone(), file)
         });
         let at = key.map_or(groups.len(), |key| *known.entry(key).or_insert(groups.len()));
         match groups.get_mut(at) {

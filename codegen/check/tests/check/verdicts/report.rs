@@ -90,3 +90,27 @@ fn a_narrower_request_has_the_path_to_its_schema() {
     assert!(matches!(of_component.start, Start::Definition(_)));
     assert_eq!(of_component.path, [Segment::Property("x".to_owned())]);
 }
+
+/// The third of three identical changes is identified by its position in the report. Sorting by
+/// label would move the body limit after it.
+#[test]
+fn labels_do_not_affect_ids_that_depend_on_order() {
+    let [old, new] = [(2048, 9), (1024, 3)].map(|(bytes, length)| {
+        let variants = ["a", "b", "c"].map(|name| {
+            format!(
+                "{{ type: object, required: [{name}], \
+                 properties: {{ {name}: {{}}, x: {{ type: string, maxLength: {length} }} }} }}"
+            )
+        });
+        with_operation(&format!(
+            "parameters: [{{ name: q, in: query, json({{ anyOf: [{}] }}) }}], \
+             requestBody: {{ json({{}}) }}, responses: {{ DONE }}, \
+             x-counterpart: {{ body-limit: {bytes} }}",
+            variants.join(", ")
+        ))
+    });
+
+    let report = compare(&old, &new);
+    assert!(report.changes[0].sentence.starts_with("request body size limit"));
+    assert_eq!(ids(&report)[3], "request-max-length-decreased:e6ba9dbbec31");
+}

@@ -102,19 +102,19 @@ impl Run {
 #[test]
 fn an_interrupted_run_cleans_up_and_reports() {
     let mut run = Run::start("conform-interrupted");
-    run.signal("INT", "to end at once\n");
+    run.signal("INT", "to exit immediately\n");
     while run.respond() {}
 
     let report = run.report.recv().unwrap();
-    assert!(report.contains("did not take place, because the run was interrupted"), "{report}");
+    assert!(report.contains("didn't run because the run was interrupted"), "{report}");
     assert_eq!((run.process.wait().unwrap().code(), run.users.len()), (Some(1), 0), "{report}");
 }
 
 #[test]
 fn a_second_interruption_ends_the_run_at_once() {
     let mut run = Run::start("conform-aborted");
-    run.signal("INT", "to end at once\n");
-    run.signal("INT", "test data may be left\n");
+    run.signal("INT", "to exit immediately\n");
+    run.signal("INT", "test data may have been left behind\n");
     assert_eq!(run.process.wait().unwrap().code(), Some(130));
 }
 

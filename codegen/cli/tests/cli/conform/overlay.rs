@@ -48,10 +48,10 @@ fn a_run_with_the_overlay_of_a_failed_one_passes() {
         (
             "--write-overlay observed.yaml",
             2,
-            "also pass it as the last `--overlay`, or else remove it",
+            "delete it, or append to it by also passing it as the last `--overlay`",
         ),
         ("--overlay observed.yaml", 0, ""),
-        ("--write-overlay openapi.yaml", 2, "has content that would be lost"),
+        ("--write-overlay openapi.yaml", 2, "refusing to overwrite"),
     ] {
         let mut command = Command::new(env!("CARGO_BIN_EXE_counterpart"));
         command.current_dir(&folder).args([

@@ -49,7 +49,7 @@ fn the_options_of_a_crate_name_the_document_and_the_rules() {
 
     let rule = "[[pages]]\nstyle = 'page-number'\nparameter = 'page'";
     for (rules, path, code, expected) in [
-        (format!("{rule}\nfirst = 0"), "api", 0, "9 items with the page sizes 3 and 100"),
+        (format!("{rule}\nfirst = 0"), "api", 0, "9 items with page sizes 3 and 100"),
         (format!("{rule}\nfirst = 1"), "api/counterpart.toml", 1, "set `first = 0` in the rule"),
         (format!("{rule}\ntag = 'cats'"), "api", 2, "`[[pages]]` rule 1: no operation has"),
         (String::new(), "api", 2, "no `[[pages]]` rules found"),

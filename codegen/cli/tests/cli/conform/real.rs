@@ -149,7 +149,7 @@ fn most_operations_of_chroma_succeed_and_its_data_stays() {
     assert!(run.reached * 100 >= run.selected * 60, "{run:?}");
     assert_eq!(data(), before, "{run:?}");
     // Chroma cannot delete tenants.
-    assert!(run.leftovers.iter().all(|reason| reason.contains("no `DELETE`")), "{run:?}");
+    assert!(run.leftovers.iter().all(|reason| reason.contains("no usable `DELETE`")), "{run:?}");
 }
 
 /// Returns its URL. This server computes no embeddings, so it calls no embedding function that a

@@ -101,7 +101,7 @@ fn the_format_accepted_says_why_a_run_has_failed() {
 fn a_mistake_in_the_arguments_gets_advice() {
     let scene = Scene::new("conform-advice");
     let printed = text(&scene.conform(&["--skip=lifecycle"]));
-    assert!(printed.contains("did you mean the check `life-cycle`?"), "{printed}");
+    assert!(printed.contains("did you mean the `life-cycle` check?"), "{printed}");
 
     let document = format!("{}/openapi.json", scene.url);
     let server = format!("{}/v1", scene.url);
@@ -110,7 +110,7 @@ fn a_mistake_in_the_arguments_gets_advice() {
     {
         let printed =
             text(&counterpart(&scene.folder, &["conform", first.as_str(), second.as_str()]));
-        assert_eq!(printed.contains("the URL of the server comes first"), is_swapped, "{printed}");
+        assert_eq!(printed.contains("the server URL must come first"), is_swapped, "{printed}");
     }
 
     let labels = "  /a/{project}/labels:
@@ -149,7 +149,7 @@ fn missing_trials_are_counted_and_fail_the_command_on_request() {
         let printed = text(&output);
         assert_eq!(output.status.code(), Some(code), "{printed}");
         assert!(
-            printed.contains("did not take place, because they exceed `--requests`"),
+            printed.contains("didn't run because the `--requests` limit was reached"),
             "{printed}"
         );
         assert!(printed.contains("\n        also GET /b: "), "{printed}");

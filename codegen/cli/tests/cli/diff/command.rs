@@ -33,7 +33,7 @@ fn a_narrower_request_fails_with_a_position_an_example_and_the_step() {
         &id,
         "",
         "1 change: 1 breaks callers",
-        "version step needed: major; 1.0.0 to 1.0.1 is too small, use 2.0.0",
+        "major version bump required, but 1.0.0 to 1.0.1 isn't enough; use 2.0.0",
     ];
     assert_eq!(lines[2..], expected);
     let version = json!({ "old": "1.0.0", "new": "1.0.1", "step": "major", "enough": false, "suggested": "2.0.0" });
@@ -45,14 +45,11 @@ fn a_wider_request_only_fails_on_demand() {
     let folder = pair("1.1.0", 30);
     let printed = run(&folder, "diff old.yaml new.yaml", 0);
     assert!(
-        printed.ends_with("version step needed: minor; 1.0.0 to 1.1.0 is enough\n"),
+        printed.ends_with("minor version bump required, and 1.0.0 to 1.1.0 is enough\n"),
         "{printed}"
     );
     run(&folder, "diff old.yaml new.yaml --fail-on source,implementations", 1);
-    assert_eq!(
-        run(&folder, "diff old.yaml old.yaml", 0),
-        "no changes\nversion step needed: none\n"
-    );
+    assert_eq!(run(&folder, "diff old.yaml old.yaml", 0), "no changes\nno version bump required\n");
 }
 
 #[test]
@@ -73,7 +70,7 @@ fn versions_that_cannot_be_compared_exit_with_two() {
         ("ok.yaml broken.yaml", "`missing.yaml` does not exist"),
         ("a.proto ok.yaml", "protos cannot be compared with OpenAPI documents"),
         ("ok.yaml ok.yaml -I .", "`-I` has no effect"),
-        ("ok.yaml ok.yaml --accept missing.txt", "`missing.txt` cannot be read"),
+        ("ok.yaml ok.yaml --accept missing.txt", "failed to read `missing.txt`"),
         ("ok.yaml", "specify a document"),
         ("localhost:8080/openapi.json ok.yaml", "`http://localhost:8080/openapi.json`"),
     ];
@@ -138,14 +135,15 @@ fn an_entry_accepts_only_its_own_change() {
         write(&folder, &[("old.yaml", &old), ("new.yaml", &new)]);
         let printed = run(&folder, DIFF, 1);
         assert!(
-            printed.contains("`accepted.txt:2` accepts `") && printed.contains("matches no change"),
+            printed.contains("`accepted.txt:2` accepts `")
+                && printed.contains("doesn't match any change"),
             "{printed}"
         );
     }
 
     let id = first_id(&folder);
     write(&folder, &[("accepted.txt", &format!("\n{}\n", id.split(':').next().unwrap()))]);
-    assert!(run(&folder, DIFF, 2).contains("accepted.txt:2: expected the id of a change"));
+    assert!(run(&folder, DIFF, 2).contains("accepted.txt:2: expected a change ID"));
 }
 
 #[test]
@@ -196,7 +194,7 @@ fn markdown_fits_into_a_comment_and_begins_with_what_breaks() {
     assert_eq!(printed.lines().find(|line| line.starts_with("### ")), Some("### Breaking"));
     assert!(
         printed.contains("more entries do not fit")
-            && printed.contains("\nversion step needed: major")
+            && printed.contains("\nmajor version bump required")
     );
     assert!(
         printed.contains("`` request body, property `x` @team <img src=x>")

@@ -133,7 +133,7 @@ fn each_of_several_changes_gets_its_own_reason() {
         found.iter().map(|example| example["violation"].as_str().unwrap()).collect();
     reasons.sort_unstable();
     let expected = [
-        "lacks the required property `a`",
+        "is missing required property `a`",
         "must have at most 2 characters, not 3",
         "must match the pattern `^[a-z]*$`",
     ];
@@ -147,7 +147,7 @@ fn a_new_variant_can_make_a_value_ambiguous() {
         &format!("requestBody: {{ content: {{ application/json: {{ schema: {schema} }} }} }}"),
         "",
     );
-    assert_eq!(found[0]["violation"], "must match one alternative of `oneOf`, and matches 2");
+    assert_eq!(found[0]["violation"], "must match exactly one `oneOf` variant, but matches 2");
 }
 
 #[test]
@@ -225,5 +225,8 @@ fn a_change_whose_smallest_example_is_huge_is_reported_without_one() {
     let folder = folder_with(&[("old.yaml", &version(9)), ("new.yaml", &version(3))]);
 
     let output = super::run(&folder, "diff old.yaml new.yaml", 1);
-    assert!(output.contains("from 9 to 3") && output.contains("reached its limit"), "{output}");
+    assert!(
+        output.contains("from 9 to 3") && output.contains("search limit was reached"),
+        "{output}"
+    );
 }

@@ -95,7 +95,7 @@ fn an_operation_is_exempt_from_the_sunset_of_the_old_version() {
 
     let folder = removal("x-sunset: 01/02/2001");
     write(&folder, &[("policy.txt", "exempt sunset")]);
-    assert!(run(&folder, DIFF, 1).contains("`x-sunset: 01/02/2001` exempts nothing"));
+    assert!(run(&folder, DIFF, 1).contains("ignoring `x-sunset: 01/02/2001`"));
 }
 
 #[test]
@@ -155,12 +155,12 @@ fn each_format_shows_an_exempt_change() {
     write(&folder, &[("policy.txt", "\nexempt path=/beta/* # not promised\n")]);
     for (format, expected) in [
         ("text", "(exempt): operation `PUT /beta/a` was removed"),
-        ("text", "  exempt by: policy.txt:2\n  reason: not promised\n"),
-        ("text", "1 change: 1 breaks callers (1 exempt)\nversion step needed: major"),
+        ("text", "  exempted by: policy.txt:2\n  reason: not promised\n"),
+        ("text", "1 change: 1 breaks callers (1 exempt)\nmajor version bump required"),
         ("markdown", "### Exempt\n\n- **breaks callers"),
-        ("markdown", "  - exempt by: `policy.txt:2`\n"),
+        ("markdown", "  - exempted by: `policy.txt:2`\n"),
         ("json", r#""exempt_by":["policy.txt:2"]"#),
-        ("accepted", "# exempt by policy.txt:2: putBetaA: operation `PUT /beta/a` was removed\n"),
+        ("accepted", "# exempted by policy.txt:2: putBetaA: operation `PUT /beta/a` was removed\n"),
     ] {
         let printed = run(&folder, &format!("{DIFF} --format {format}"), 0);
         assert!(printed.contains(expected), "{printed}");
@@ -196,12 +196,12 @@ fn a_mistyped_exemption_is_an_error() {
     for (policy, expected) in [
         (
             "exempt rule=operation-remved",
-            "there is no rule `operation-remved`; did you mean `operation-removed`?",
+            "unknown rule `operation-remved`; did you mean `operation-removed`?",
         ),
-        ("exempt rule=nothing-*", "there is no rule `nothing-*`"),
+        ("exempt rule=nothing-*", "unknown rule `nothing-*`"),
         ("exempt rule=operation-removed pth=/pets", "found `pth=/pets`"),
         ("exempt rule=operation-removed path= # why", "found `path=`"),
-        ("exempt path=/a path=/b", "`path=` is repeated"),
+        ("exempt path=/a path=/b", "duplicate `path=`"),
         ("exempt", "`exempt` needs a condition"),
         ("exempt # all", "`exempt` needs a condition"),
         ("exemt sunset", "an exemption such as"),

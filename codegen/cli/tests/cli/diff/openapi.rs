@@ -38,7 +38,7 @@ fn new_names_hide_no_change() {
     assert_eq!(
         after(&edits),
         "request-max-length-decreased [callers] Set: path parameter `key`: maximum length changed from 9 to 3
-operation-renamed [rust-names] Set: operation id changed from `Put` to `Set`
+operation-renamed [rust-names] Set: operation ID changed from `Put` to `Set`
 request-parameter-renamed [rust-names] Set: path parameter `key`: name changed from `id` to `key`
 "
     );

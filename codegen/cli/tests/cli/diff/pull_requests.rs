@@ -57,7 +57,7 @@ fn a_change_of_a_schema_in_a_list_is_one_entry_and_its_released_ids_still_match(
         write(&folder, &[("accepted.txt", &accepted)]);
         let output =
             run(&folder, "diff old/openapi.yaml new/openapi.yaml --accept accepted.txt", code);
-        assert!(!output.contains("matches no change"), "{output}");
+        assert!(!output.contains("doesn't match any change"), "{output}");
     }
 }
 
@@ -96,8 +96,8 @@ fn annotations_name_the_file_from_the_top_of_the_repository() {
          4%0Aid: request-max-length-decreased:0e76a3600f95",
         "::error file=api/a%2Cb.yaml,title=breaks callers%2C Rust names::operation `GET /gone` was \
          removed%0Ain: getGone%0Aid: operation-removed:9e091201c2ef%0Awas at: main:api/a,b.yaml:16:5",
-        "::notice title=counterpart diff::2 changes: 2 break callers%0Aversion step needed: major; \
-         1.0.0 to 1.0.1 is too small, use 2.0.0",
+        "::notice title=counterpart diff::2 changes: 2 break callers%0Amajor version bump \
+         required, but 1.0.0 to 1.0.1 isn't enough; use 2.0.0",
     ];
     assert_eq!(output.lines().collect::<Vec<_>>(), expected);
 }

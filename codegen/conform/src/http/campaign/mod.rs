@@ -133,9 +133,9 @@ impl Plan {
         let has_finished = !session.sender.is_out_of_time();
 
         session.sender.begin_clean_up();
-        report.progress(&session.sender.progress("removing the test data"));
+        report.progress(&session.sender.progress("cleaning up test data"));
         let mut leftovers = CleanUp::run(session);
-        report.progress(&session.sender.progress("reading the existing data again"));
+        report.progress(&session.sender.progress("rechecking existing data"));
         let changes = DamageCheck::run(session);
         if session.known.has_written {
             let Session { existing, known, sender, .. } = session;
@@ -156,9 +156,12 @@ impl Plan {
             report.add(check("run", Outcome::Fail, message.to_owned()));
         }
         if is_late {
-            let end = if session.known.has_written { ", and test data may be left" } else { "" };
-            let message =
-                format!("the time limit was reached, so some requests were not sent{end}");
+            let end = if session.known.has_written {
+                " and test data may have been left behind"
+            } else {
+                ""
+            };
+            let message = format!("the time limit was reached, so some requests weren't sent{end}");
             report.add(check("run", Outcome::Warn, message));
         }
         for warning in &self.hints.warnings {
@@ -167,7 +170,7 @@ impl Plan {
         let is_named =
             |reason: &String| self.hints.unread.iter().any(|one| escape(one.reason()) == *reason);
         for reason in document.skipped.iter().filter(|reason| !is_named(reason)) {
-            let message = format!("a part is not checked: {reason}");
+            let message = format!("part of the document wasn't checked: {reason}");
             report.add(check("document", Outcome::Skip, message));
         }
         Ok(())
@@ -200,7 +203,7 @@ fn check_operations<'c>(
     // Resources that the user has named are needed until here.
     BaselineSearch::run(session, &removals, report);
     trials.append(vary(session, &removals, life_cycles, report));
-    report.progress(&session.sender.progress("checking the life cycle of resources"));
+    report.progress(&session.sender.progress("checking resource life cycles"));
     LifeCycle::run(session);
 
     trials.take_turns(session, 0, report);

@@ -174,16 +174,16 @@ impl Plan {
         let reason = if !self.selection.contains(operation) {
             "not selected"
         } else if !operation.is_served() {
-            "not called, because no request distinguishes it from another operation"
+            "not called: its requests are indistinguishable from another operation's"
         } else if operation.policy.pass_through.is_some() {
-            "not called, because a pass-through operation may return any response"
+            "not called: pass-through operations can return any response"
         } else if operation.path_with_patterns() != operation.path.text {
-            "not called, because a parameter in its path has several segments"
+            "not called: multi-segment path parameters aren't supported"
         } else if self.options.calls == Calls::Reading && !is_reading(operation) {
-            "not called, because it may change data"
+            "not called: it may modify data"
         } else if Layout::all(operation, &self.hints).is_empty() {
             let media_type = &operation.body.as_ref()?.media.first()?.media_type;
-            return Some(format!("requests with a body of `{media_type}` cannot be generated"));
+            return Some(format!("generating `{media_type}` request bodies isn't supported"));
         } else {
             return None;
         };

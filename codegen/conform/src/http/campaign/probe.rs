@@ -11,7 +11,7 @@ use crate::http::wire;
 const LARGE: usize = 1_000;
 
 pub(crate) const USUAL: &str = "a valid request";
-pub(crate) const READ_BY_ID: &str = "a resource is read by its id";
+pub(crate) const READ_BY_ID: &str = "a resource is fetched by ID";
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(crate) enum Purpose {

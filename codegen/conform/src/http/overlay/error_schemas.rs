@@ -109,7 +109,7 @@ impl ErrorSchemas {
         if !new.is_empty() {
             let keys = section(self.dialect).rsplit('/').filter(|key| !key.is_empty());
             let update = keys.fold(Literal::Object(new), |inner, key| object([(key, inner)]));
-            actions.update(source.root(), "The bodies of errors have these shapes", update);
+            actions.update(source.root(), "Add schemas for the observed error bodies", update);
         }
     }
 }

@@ -30,7 +30,7 @@ impl OutputFile {
             .rposition(|overlay| real.is_some() && overlay.canonicalize().ok() == real);
         if position.is_some_and(|position| position + 1 < overlays.len()) {
             return Err(format!(
-                "`{}` has to be the last overlay, because its new actions build on all",
+                "`{}` must be the last overlay, because new actions build on all the others",
                 path.display()
             ));
         }
@@ -38,7 +38,7 @@ impl OutputFile {
             && path.extension().is_some_and(|extension| extension.eq_ignore_ascii_case("json"))
         {
             return Err(format!(
-                "a new overlay is written as YAML, so `{}` needs another extension",
+                "new overlays are written as YAML; use a `.yaml` extension for `{}`",
                 path.display()
             ));
         }
@@ -58,7 +58,7 @@ impl OutputFile {
         // A symbolic link keeps leading to the overlay.
         let real = self.path.canonicalize().unwrap_or_else(|_| self.path.clone());
         counterpart_build::write::replace(&real, &self.text_with(actions)?)
-            .map_err(|error| format!("`{}` cannot be written: {error}", self.path.display()))
+            .map_err(|error| format!("failed to write `{}`: {error}", self.path.display()))
     }
 
     fn text_with(&self, actions: &[Literal]) -> Result<String, String> {
@@ -66,19 +66,19 @@ impl OutputFile {
         let present = match Disk.read(&self.path, MAX_BYTES) {
             Ok(bytes) => String::from_utf8_lossy(&bytes).into_owned(),
             Err(error) if error.kind() == ErrorKind::NotFound && !self.is_input => String::new(),
-            Err(error) => return Err(format!("`{name}` cannot be read: {error}")),
+            Err(error) => return Err(format!("failed to read `{name}`: {error}")),
         };
         if self.is_input {
             return extended(&name, &present, actions).ok_or_else(|| {
-                format!("no action can be added to the list in `{name}`; write to another file")
+                format!("failed to append to the actions in `{name}`; write to a different file")
             });
         }
         // Even the result of an earlier run can have actions for responses that this one does not
         // reach.
         if !present.is_empty() {
             return Err(format!(
-                "`{name}` has content that would be lost; to add to it, also pass it as the last \
-                 `--overlay`, or else remove it"
+                "refusing to overwrite `{name}`; delete it, or append to it by also passing it as \
+                 the last `--overlay`"
             ));
         }
         let list = if actions.is_empty() {

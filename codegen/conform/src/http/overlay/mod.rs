@@ -110,7 +110,7 @@ impl Overlay {
         let texts = hints
             .texts
             .as_ref()
-            .ok_or("an overlay can only correct an OpenAPI document, and not protos")?;
+            .ok_or("overlays can only correct OpenAPI documents, not protos")?;
         let file = OutputFile::open(path, overlays)?;
         let original = Arc::new(Original::load(texts, overlays)?);
         Ok(Self { file, original, observations: Arc::default() })
@@ -126,7 +126,7 @@ impl Overlay {
         observations.deviations.describe(&source, &mut actions);
         observations.unions.describe(&source, &observations.deviations, &mut schemas, &mut actions);
         for difference in &observations.others {
-            actions.omit(difference, "no action is written for such a difference");
+            actions.omit(difference, "this kind of mismatch can't be fixed automatically");
         }
 
         // The new schemas come before the actions that refer to them.
@@ -187,14 +187,14 @@ fn other_difference(observation: &Observation<'_>, key: &Key, deviations: usize)
             if is_usual && deviations > 0 {
                 return None;
             }
-            "a body that its schema refuses".to_owned()
+            "a body that doesn't match its schema".to_owned()
         }
-        Key::InvalidText(_) => "a text that its schema refuses".to_owned(),
-        Key::MissingHeader { name, .. } => format!("no header field `{name}`"),
+        Key::InvalidText(_) => "text that doesn't match its schema".to_owned(),
+        Key::MissingHeader { name, .. } => format!("no `{name}` header"),
         Key::InvalidHeader { name, .. } => {
-            format!("a header field `{name}` that its schema refuses")
+            format!("a `{name}` header that doesn't match its schema")
         }
-        Key::MediaType { .. } if status < 400 => "another media type".to_owned(),
+        Key::MediaType { .. } if status < 400 => "an undeclared media type".to_owned(),
         Key::MediaType { .. } if observation.response.body.is_empty() => "no body".to_owned(),
         _ => return None,
     };

@@ -236,8 +236,10 @@ impl<'w> Planner<'_, 'w> {
         let mut reached = Vec::new();
         for site in sites.iter().filter(|site| !site.media_types().is_empty()) {
             if swagger_schema(target).is_some() {
-                self.actions
-                    .omit(&site.difference(), "Swagger 2.0 has one schema for all media types");
+                self.actions.omit(
+                    &site.difference(),
+                    "Swagger 2.0 doesn't support a separate schema per media type",
+                );
             } else if self.actions.can_reach(self.source, target, &site.difference()) {
                 reached.push(*site);
             }
@@ -291,7 +293,7 @@ impl<'w> Planner<'_, 'w> {
 
     fn note_optional_body(&mut self, site: Site<'_, 'w>) {
         if site.case.is_bare && !site.case.bodies.is_empty() {
-            self.actions.omit(&site.difference(), "at other times without a body");
+            self.actions.omit(&site.difference(), "sometimes sends no body");
         }
     }
 
@@ -311,7 +313,7 @@ impl<'w> Planner<'_, 'w> {
             && bodies.iter().all(is_produced);
         let first = sites.first().map(Site::difference).unwrap_or_default();
         let description = if sites.len() > 1 {
-            format!("{first}, as do others that use this response")
+            format!("{first}, as do other operations that share this response")
         } else {
             first
         };

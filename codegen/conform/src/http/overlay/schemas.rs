@@ -71,10 +71,12 @@ impl Deviations {
             let Some(schema) = source.node(*identity) else { continue };
             let is_data = *kind == Kind::Values && texts.len() > MAX_VALUES;
             let difference = match kind {
-                Kind::Values => format!("{operation} responds with values that the enum lacks"),
+                Kind::Values => format!("{operation} responds with values that aren't in the enum"),
                 Kind::Missing => format!("{operation} responds without {}", listed(texts)),
                 Kind::Null => format!("{operation} responds with null"),
-                Kind::Type => format!("{operation} responds with the type {}", listed(texts)),
+                Kind::Type => {
+                    format!("{operation} responds with a value of type {}", listed(texts))
+                }
             };
             if !actions.can_reach(source, schema, &difference) {
                 continue;
@@ -83,7 +85,10 @@ impl Deviations {
                 Kind::Values if is_data => {
                     actions.omit(
                         &difference,
-                        &format!("`{}` would get more than {MAX_VALUES}", source.place(schema)),
+                        &format!(
+                            "`{}` would need more than {MAX_VALUES} new values",
+                            source.place(schema)
+                        ),
                     );
                 }
                 Kind::Values => {
@@ -98,7 +103,7 @@ impl Deviations {
                 Kind::Missing => actions.remove(&required_target(schema, texts), &difference),
                 Kind::Null => allow_null(source, schema, &difference, actions),
                 Kind::Type => {
-                    let reason = format!("`{}` has another one", source.place(schema));
+                    let reason = format!("`{}` declares a different type", source.place(schema));
                     actions.omit(&difference, &reason);
                 }
             }

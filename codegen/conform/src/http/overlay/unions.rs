@@ -81,10 +81,10 @@ impl Unions {
                 || around.any(|node| of_success.contains(&node.identity()));
             let place = source.place(schema);
             if is_shared {
-                actions.omit(&difference, &format!("`{place}` also describes other responses"));
+                actions.omit(&difference, &format!("`{place}` is shared with other responses"));
             } else if deviations.has_any_within(source, schema) {
                 // The copy of the schema in the union would lack those changes.
-                let reason = format!("other actions change `{place}`; a further run adds it");
+                let reason = format!("other actions modify `{place}`; run again to add it");
                 actions.omit(&difference, &reason);
             } else {
                 planned.push((schema, union));
@@ -105,7 +105,10 @@ impl Unions {
 impl Union {
     fn difference(&self) -> String {
         let types = listed(self.variants.keys());
-        format!("{} responds with {} and the type {types}", self.operation, self.occurrence.status)
+        format!(
+            "{} responds with {} and a body of type {types}",
+            self.operation, self.occurrence.status
+        )
     }
 
     fn replace(&self, schema: Node<'_>, schemas: &mut ErrorSchemas, actions: &mut Actions) {

@@ -55,8 +55,8 @@ fn judge(walker: &mut Walker<'_, '_>) -> Result<Verdict, SendError> {
 
     let (fault, _) = earlier.pop().expect("each round has had a fault");
     let message = format!(
-        "{fault}\nthe result differs each time, so the list changes or has no fixed order; if only \
-         properties of its items change, set `id` in the rule"
+        "{fault}\nresults differ between attempts, so the list is changing or its order is \
+         unstable; if only item properties are changing, set `id` in the rule"
     );
     Ok(Verdict { outcome: Outcome::Warn, message, curl: fault.curl })
 }
@@ -98,7 +98,7 @@ fn advice(walker: &mut Walker<'_, '_>, fault: &Fault, round: &Round) -> Result<S
         let is_read = other.walks().all(|walk| walk.end == End::Complete || goes_on(walk));
         let is_as_far = other.is_complete() || other.longest() > round.longest();
         if has_all && is_read && is_as_far && other.has_two_pages() && other.fault().is_none() {
-            return Ok(format!("{} in the rule, which corrects this", variant.advice));
+            return Ok(format!("{} in the rule to fix this", variant.advice));
         }
     }
 
@@ -107,15 +107,15 @@ fn advice(walker: &mut Walker<'_, '_>, fault: &Fault, round: &Round) -> Result<S
     // Searches have the large size. With the small one, a rule may lose nothing.
     let finds_more = |(search, _): &&(Walk, String)| Fault::missing(&round.large, search).is_some();
     Ok(match (&fault.kind, round.searches.iter().find(finds_more)) {
-        (_, Some((_, change))) => format!("{change} in the rule, which finds more items"),
+        (_, Some((_, change))) => format!("{change} in the rule to fetch more items"),
         (Kind::Error(PageErrorKind::ForeignUrl, _), _) => {
-            "use the URL that the server names as the base URL, or a `style` without URLs"
+            "use the same base URL as the server's links, or a `style` that doesn't follow URLs"
                 .to_owned()
         }
         (Kind::Error(PageErrorKind::NotAPage, _), _) => "check `items` in the rule".to_owned(),
         (Kind::Refused(_) | Kind::Error(PageErrorKind::Repeated, _), _) if is_counted => format!(
-            "check {} in the rule; if this page is after the last one, end the list with `more`, \
-             `done`, `total` or `page-count`",
+            "check {} in the rule; if this page is past the end, use `more`, `done`, `total` or \
+             `page-count` to detect the last page",
             position_keys(paging)
         ),
         _ => format!("check {} in the rule", position_keys(paging)),
@@ -136,13 +136,13 @@ fn summary(round: &Round, paging: &Paging) -> (Outcome, String) {
         let reason = match &walk.end {
             End::Unavailable(reason) => reason.clone(),
             End::Refused(status @ 300..400) => format!(
-                "the server redirects with the status {status}, so check the scheme and the base \
-                 path of the URL"
+                "the request was redirected (status {status}); check the URL's scheme and base \
+                 path"
             ),
             End::Refused(status) => {
-                format!("the response has the status {status}; `--value` sets parameters")
+                format!("the server returned status {status}; use `--value` to set parameters")
             }
-            End::Cut => "raise `--time` and `--requests`, or use `--only`".to_owned(),
+            End::Cut => "increase `--time` and `--requests`, or use `--only`".to_owned(),
             _ => continue,
         };
         let extent = match count {
@@ -154,12 +154,12 @@ fn summary(round: &Round, paging: &Paging) -> (Outcome, String) {
 
     if !round.has_two_pages() {
         let noun = if count == 1 { "item" } else { "items" };
-        let reason = format!("the server has no second page, and sends {count} {noun}");
+        let reason = format!("the server returned only one page, with {count} {noun}");
         return (Outcome::Skip, reason);
     }
     let sizes = match round.large.size.zip(round.small.as_ref().and_then(|walk| walk.size)) {
-        Some((large, small)) => format!("the page sizes {small} and {large}"),
-        None => "the server's page size, since no parameter is known to set it".to_owned(),
+        Some((large, small)) => format!("page sizes {small} and {large}"),
+        None => "the server's default page size (no page size parameter is known)".to_owned(),
     };
     let passed = format!("{count} items with {sizes}");
     match assumed_first(paging) {

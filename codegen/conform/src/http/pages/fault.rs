@@ -124,7 +124,7 @@ impl Fault {
 impl fmt::Display for Fault {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         if let Some(size) = self.size {
-            write!(f, "with the page size {size}, ")?;
+            write!(f, "with page size {size}, ")?;
         }
         let items = |f: &mut fmt::Formatter<'_>, state: &str, item: &str| {
             let shown: String = item.chars().take(MOST_SHOWN).collect();
@@ -136,15 +136,16 @@ impl fmt::Display for Fault {
         };
         match &self.kind {
             Kind::Missing(item) => items(f, "missing", item),
-            Kind::Repeated(item) => items(f, "repeated", item),
-            Kind::Refused(status) => write!(f, "the request for a page gets the status {status}"),
+            Kind::Repeated(item) => items(f, "duplicated", item),
+            Kind::Refused(status) => write!(f, "a page request returned status {status}"),
             Kind::Error(_, reason) => f.write_str(reason),
             Kind::EmptyPages => write!(
                 f,
-                "the server sends {MOST_EMPTY_PAGES} empty pages in a row, and announces more"
+                "the server returned {MOST_EMPTY_PAGES} empty pages in a row, but still reports \
+                 more"
             ),
             Kind::OtherArray(pointer) => {
-                write!(f, "the items of a page are at `{pointer}`, which the rule does not read")
+                write!(f, "the page's items are at `{pointer}`, but the rule looks elsewhere")
             }
         }
     }

@@ -129,7 +129,7 @@ fn first_request<'c>(
     operation: &'c Operation,
 ) -> Result<Draft<'c>, String> {
     let named = &settings.options.values;
-    let unknown = "no valid request can be generated; pass its required values with `--value`";
+    let unknown = "failed to generate a valid request; pass the required values with `--value`";
     let layout = Layout::all(operation, &settings.hints).into_iter().next().ok_or(unknown)?;
 
     // An invented id would only find nothing.
@@ -141,7 +141,7 @@ fn first_request<'c>(
     let flags = layout.inputs.iter().filter(lacks_value);
     let flags: Vec<String> = flags.map(|input| format!("--value {}=VALUE", input.name)).collect();
     if !flags.is_empty() {
-        return Err(format!("not called, because its path needs `{}`", flags.join(" ")));
+        return Err(format!("not called: set its path parameters with `{}`", flags.join(" ")));
     }
 
     let mut builder = Builder {

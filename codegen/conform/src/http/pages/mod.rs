@@ -115,9 +115,9 @@ impl PageCheck {
         }
 
         let reason = if lists.is_empty() && skipped.is_empty() {
-            "no selected operation has one"
+            "none apply to the selected operations"
         } else {
-            "no list with two pages was read"
+            "no second page was fetched for any list"
         };
         skipped.into_iter().for_each(|check| report.add(check));
         if !has_compared {
@@ -126,7 +126,7 @@ impl PageCheck {
                 rule: String::new(),
                 level: Level::Must,
                 outcome: Outcome::Fail,
-                message: format!("no rule was checked, since {reason}"),
+                message: format!("no pagination rules were checked: {reason}"),
                 curl: None,
             });
         }
@@ -142,7 +142,7 @@ impl PageCheck {
         paging: &'c Paging,
     ) -> Result<List<'c>, String> {
         if operation.method != Method::Get && self.options.calls == Calls::Reading {
-            return Err("not called, because it may change data; `--all` calls it".to_owned());
+            return Err("not called: it may modify data (pass `--all` to include it)".to_owned());
         }
         List::new(self, client, contract, (operation, paging))
     }
@@ -177,7 +177,7 @@ fn candidates(given: &Client, contract: &Contract) -> Vec<Client> {
 fn check(operation: &Operation, paging: &Paging, verdict: Verdict) -> Check {
     Check {
         id: title(operation),
-        rule: format!("Rule {} for pages must deliver each item once.", paging.rule),
+        rule: format!("Pagination rule {} must return each item exactly once.", paging.rule),
         level: Level::Must,
         outcome: verdict.outcome,
         message: verdict.message,

@@ -174,7 +174,7 @@ impl<'w, 'c> Walker<'w, 'c> {
             curl: None,
         };
         let Some((first, start)) = self.list.start(client, size) else {
-            walk.end = End::Unavailable("a value of the request cannot be written".to_owned());
+            walk.end = End::Unavailable("failed to serialize a request value".to_owned());
             return Ok(walk);
         };
         let accept = self.list.operation.page_body().and_then(|body| body.accept);
@@ -249,7 +249,7 @@ fn receive(steps: &mut ListWalk, response: Response) -> Result<Option<Vec<Json>>
         200..300 => {}
         _ if steps.ends_despite(status) => return Ok(None),
         401 | 403 | 408 | 429 | 500.. => {
-            return Err(End::Unavailable(format!("the response has the status {status}")));
+            return Err(End::Unavailable(format!("the server returned status {status}")));
         }
         code => return Err(End::Refused(code)),
     }

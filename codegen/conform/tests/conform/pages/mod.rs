@@ -184,8 +184,8 @@ fn items_that_are_repeated_with_every_size_are_found() {
     };
     let mut rule = server.right_rule();
     rule.insert("first", "0".to_owned());
-    let expected = "with the page size 100, 9 items are repeated, such as 100\n\
-                    set `first = 1` in the rule, which corrects this";
+    let expected = "with page size 100, 9 items are duplicated, such as 100\nset `first = 1` in \
+                    the rule to fix this";
     assert_eq!(Bench::new("whole").check(&server, &rule, options()).message, expected);
 }
 
@@ -219,7 +219,10 @@ fn a_list_that_keeps_changing_is_no_failure() {
     });
     let rule = "style = 'cursor'\nparameter = 'position'\nnext = '/next'\nitems = '/items'";
     let check = checks("changing", &url, (DOCUMENT, rule), options()).remove(0);
-    assert!(check.outcome == Outcome::Warn && check.message.contains("differs each"), "{check:?}");
+    assert!(
+        check.outcome == Outcome::Warn && check.message.contains("differ between attempts"),
+        "{check:?}"
+    );
 }
 
 /// Serves nine items in pages of at most four, and nothing after the last page.
@@ -244,10 +247,10 @@ fn a_server_without_an_empty_page_shows_the_key_that_ends_its_list() {
     let with_limit = format!("{numbers}\nlimit = 'size'");
     let with_count = format!("{numbers}\npage-count = '/count'");
     for (count, keys, advice) in [
-        ("count", &*with_count, "set `total = \"/count\"` in place of `page-count`"),
-        ("count", numbers, "set `total = \"/count\"` in the rule, which corrects this"),
-        ("pages", numbers, "set `page-count = \"/pages\"` in the rule, which corrects this"),
-        ("count", &with_limit, "remove `limit` in the rule, which finds more items"),
+        ("count", &*with_count, "set `total = \"/count\"` instead of `page-count`"),
+        ("count", numbers, "set `total = \"/count\"` in the rule to fix this"),
+        ("pages", numbers, "set `page-count = \"/pages\"` in the rule to fix this"),
+        ("count", &with_limit, "remove `limit` in the rule to fetch more items"),
         ("count", "style = 'cursor'\nnext = '/url'", "set `style = \"next-url\"` in the rule"),
     ] {
         let rule = format!("parameter = 'position'\nitems = '/items'\n{keys}");
@@ -291,7 +294,7 @@ fn the_position_and_the_size_can_be_properties_of_a_deep_object() {
     });
     let rule = "style = 'page-number'\nparameter = 'page[number]'\nfirst = 0\nitems = '/items'";
     let check = checks("deep-object", &url, (&document, rule), options()).remove(0);
-    assert_eq!(check.message, "9 items with the page sizes 3 and 100");
+    assert_eq!(check.message, "9 items with page sizes 3 and 100");
 }
 
 #[test]
@@ -310,7 +313,7 @@ fn no_request_goes_to_another_server() {
     for (url, style, expected) in [
         (&naming, "next-url", "but the base URL is on"),
         (&naming, "cursor", "check `next` and `parameter`"),
-        (&redirecting, "next-url", "the server redirects"),
+        (&redirecting, "next-url", "was redirected"),
     ] {
         let keys = "parameter = 'position'\nnext = '/url'\nitems = '/items'";
         let rule = format!("style = '{style}'\n{keys}");
@@ -369,8 +372,8 @@ fn a_post_needs_permission_and_a_path_its_values() {
     assert!(requests.lock().unwrap().is_empty());
 
     let check = run(Calls::All, &values).remove(0);
-    let expected = "with the page size 4, 1 item is missing: 0\n\
-                    set `first = 0` in the rule, which corrects this";
+    let expected =
+        "with page size 4, 1 item is missing: 0\nset `first = 0` in the rule to fix this";
     assert_eq!(check.message, expected);
     assert!(check.curl.unwrap().contains("?key=***"));
     let requests = requests.lock().unwrap();

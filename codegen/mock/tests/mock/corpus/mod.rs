@@ -130,7 +130,7 @@ async fn visit_document(path: &Path, tally: &mut Tally) {
 /// A note other than those about replaced examples.
 fn excuse(reply: &Reply) -> Option<String> {
     let mut notes = reply.headers.get_all("mock-note").iter().map(|note| note.to_str().unwrap());
-    notes.find(|note| !note.contains("is replaced")).map(str::to_owned)
+    notes.find(|note| !note.contains("replaced ")).map(str::to_owned)
 }
 
 struct Caller {

@@ -63,7 +63,7 @@ async fn a_chosen_id_is_kept_and_cannot_be_taken_twice() {
     assert_eq!(column(&get(&mock, "/pets").await, "id"), json!([2, 1, 3]));
 
     let twice = write(&mock, "POST /pets", json!({ "id": 2, "name": "Tom" })).await;
-    assert_eq!((twice.status, twice.notes()), (409, vec!["`/pets/2` exists already"]));
+    assert_eq!((twice.status, twice.notes()), (409, vec!["`/pets/2` already exists"]));
     assert_eq!(get(&mock, "/pets/2").await["name"], "Rex");
 }
 

@@ -39,7 +39,7 @@ async fn a_resource_is_created_read_listed_changed_and_deleted() {
         assert_eq!((reply.status, reply.json()), (404, json!({ "message": "No such to-do." })));
         assert_eq!(
             reply.notes(),
-            ["`/todos/1` does not exist; `POST /todos` creates such resources"]
+            ["`/todos/1` does not exist; create a resource with `POST /todos` first"]
         );
     }
 

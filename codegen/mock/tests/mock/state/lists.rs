@@ -242,6 +242,6 @@ async fn singular_and_plural_filter_and_other_parameters_get_a_note() {
     assert_eq!(send(&mock, "GET /items/1?q=x").await.notes(), ["`q` had no effect"]);
     assert_eq!(
         send(&mock, "DELETE /items?q=x").await.notes(),
-        ["`q` had no effect", "nothing was deleted, because a parameter is no filter"]
+        ["`q` had no effect", "nothing was deleted because a parameter isn't a recognized filter"]
     );
 }

@@ -97,7 +97,13 @@ fn conform(
     let plan = Plan::new(options).select(selection).hints(hints).record(&overlay);
     let mut report = Report::new(Format::Json);
     plan.check_server(&client(gitea, "/api/v1"), &document, &mut report).unwrap();
-    let signs = ["response with status", "is not declared", "doesn't match anything"];
+    let signs = [
+        " response, ",
+        " response has ",
+        " response is ",
+        "is not declared",
+        "doesn't match anything",
+    ];
     let lines = report.checks().iter().flat_map(|check| check.message.lines());
     let differences = lines
         .filter(|line| signs.iter().any(|sign| line.contains(sign)))

@@ -143,8 +143,8 @@ impl Creations {
 
 impl Pathless {
     fn description(&self) -> String {
-        let parent = self.parent.as_ref().map(|parent| format!(" below {}", parent.path()));
-        let mark = self.mark.as_ref().map(|mark| format!(" in which {mark}"));
+        let parent = self.parent.as_ref().map(|parent| format!(" under {}", parent.path()));
+        let mark = self.mark.as_ref().map(|mark| format!(" where {mark}"));
         format!("a resource{}{}", parent.unwrap_or_default(), mark.unwrap_or_default())
     }
 }

@@ -55,9 +55,13 @@ impl<'c> Session<'c> {
             return;
         }
         let description = if probe.description == USUAL {
-            "a new resource is read".to_owned()
+            "a newly created resource is fetched".to_owned()
         } else {
-            format!("a resource is read after {} in which {}", title(operation), probe.description)
+            format!(
+                "a resource is fetched after a {} request where {}",
+                title(operation),
+                probe.description
+            )
         };
         let read = self.call(reader, &address, &description);
 
@@ -73,13 +77,13 @@ impl<'c> Session<'c> {
             && exchange.response.status != 201;
         let outcome = if is_switch { Outcome::Warn } else { Outcome::Fail };
 
-        let fault = "a resource that was just created cannot be read";
+        let fault = "failed to fetch a newly created resource";
         if read.is_some_and(|read| read.is_absent()) {
             let cause = (Cause::NewIsUnreadable, Key::NewIsUnreadable);
             self.confirm_absence(at, &address, cause, (outcome, fault));
         }
 
-        let fault = "the resource in `Location` cannot be read";
+        let fault = "failed to fetch the resource at the `Location` URL";
         if let Some(located) = self.known.resources.located(&exchange.response)
             && located != address
             && self.read(&located).is_some_and(|read| read.is_absent())
@@ -103,7 +107,7 @@ impl<'c> Session<'c> {
 
         std::thread::sleep(SETTLING);
         if let Some(read) = self.read(address).filter(Exchange::is_absent) {
-            let message = format!("{fault}: the status is {}", read.response.status);
+            let message = format!("{fault} (status {})", read.response.status);
             self.report(at, (cause, key), (outcome, &message), &read);
         }
     }
@@ -111,7 +115,7 @@ impl<'c> Session<'c> {
     /// Deletes a resource of this run. Returns the status, if the request was sent and got a
     /// response.
     pub(crate) fn discard(&mut self, address: &Address) -> Option<u16> {
-        self.visit(Method::Delete, address, "a resource of this run is deleted")
+        self.visit(Method::Delete, address, "a test resource is deleted")
     }
 
     /// Reads or deletes a resource of the run, whatever the limit of requests is. Returns the

@@ -45,7 +45,7 @@ impl<'s, 'c> CleanUp<'s, 'c> {
                 self.session.visit(
                     Method::Get,
                     address,
-                    "a resource of this run is read at the end",
+                    "a test resource is fetched during cleanup",
                 );
             }
 
@@ -58,12 +58,12 @@ impl<'s, 'c> CleanUp<'s, 'c> {
 
     fn reason_for_staying(&self, address: &Address, status: Option<u16>) -> String {
         let Some(at) = self.session.known.find(Method::Delete, &address.template) else {
-            return "the document has no `DELETE` that can be called".to_owned();
+            return "the document has no usable `DELETE` operation".to_owned();
         };
         let removal = title(self.session.known.operation(at));
         match status {
-            Some(status) => format!("{removal} responded with {status}"),
-            None => format!("{removal} could not be sent safely or in time, or got no response"),
+            Some(status) => format!("{removal} returned {status}"),
+            None => format!("{removal} got no response, or was skipped for safety or lack of time"),
         }
     }
 
@@ -80,7 +80,7 @@ impl<'s, 'c> CleanUp<'s, 'c> {
                 || (resources.has_reached(&address.template) && session.is_absent(address));
             if !is_gone {
                 let reason =
-                    format!("{creator} has not shown whether it responds with a new resource");
+                    format!("couldn't tell whether {creator} returns new or existing resources");
                 self.leftovers.add(reason, session.sender.client.redact(&address.path()));
             }
         }
@@ -89,7 +89,7 @@ impl<'s, 'c> CleanUp<'s, 'c> {
         let reader = known.find(Method::Get, &known.operations[at].template);
         let growth = || existing.lists.exact_growth(sender, reader?);
         for description in creations.into_pathless(&known.resources, growth) {
-            let reason = format!("the responses of {creator} lead to no path");
+            let reason = format!("couldn't work out their URLs from the {creator} responses");
             self.leftovers.add_pathless(reason, sender.client.redact(&description));
         }
     }

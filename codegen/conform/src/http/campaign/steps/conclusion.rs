@@ -44,7 +44,7 @@ impl<'s, 'c> Conclusion<'s, 'c> {
             .without_success()
             .or_else(|| refused_credentials(session))
             .or_else(|| conclusion.untested_operations(&selected));
-        results.open.extend(failure.map(|check| Symptom::note(check, "the run has failed")));
+        results.open.extend(failure.map(|check| Symptom::note(check, "the run failed")));
 
         let read = selected.iter().map(|at| records[*at].reach.clone());
         let unread = conclusion.unread().map(|one| Reach::titled(one.title.clone()));
@@ -74,7 +74,7 @@ impl<'s, 'c> Conclusion<'s, 'c> {
         results.incomplete.extend(self.known.plan.hints.unread.iter().map(|one| one.title.clone()));
         for operation in self.unread() {
             let reason =
-                format!("not called, because it cannot be read: {}", escape(operation.reason()));
+                format!("not called: failed to load the operation: {}", escape(operation.reason()));
             let check = check(&operation.title, Outcome::Skip, reason.clone());
             results.open.push(Symptom::note(check, &reason));
         }
@@ -153,7 +153,8 @@ impl<'s, 'c> Conclusion<'s, 'c> {
             1 => "1 operation was".to_owned(),
             count => format!("{count} operations were"),
         };
-        let message = format!("{subject} not tested completely; the warnings and skips say why");
+        let message =
+            format!("{subject} not fully tested; see the warnings and skipped checks for details");
         Some(check("run", Outcome::Fail, message))
     }
 
@@ -168,38 +169,38 @@ impl<'s, 'c> Conclusion<'s, 'c> {
             *responses.entry(*status).or_default() += count;
         }
 
-        let hint = match responses
-            .iter()
-            .max_by_key(|(_, count)| **count)
-            .map(|(status, _)| *status)
-        {
-            Some(401 | 403) => {
-                "the server refuses the caller, so pass valid credentials with `--header`"
-                    .to_owned()
-            }
-            Some(404 | 405) => {
-                format!(
-                    "check the base path: the paths of the document were added to {}",
-                    self.sender.client.base()
-                )
-            }
-            Some(300..=399) => {
-                "the server redirects, so check the scheme and the base path of the URL".to_owned()
-            }
-            Some(429) => "the server limits the rate, so raise its limit or `--time`".to_owned(),
-            Some(500..) => "the server fails, so read its log".to_owned(),
-            Some(_) => {
-                "the server refuses the generated values, so pass better ones with `--value`"
-                    .to_owned()
-            }
-            None if self.records.indices().any(|at| self.sender.counted(at) > 0) => {
-                "the server did not respond".to_owned()
-            }
-            None if self.known.plan.options.calls == Calls::Reading => {
-                "no operation was called; `--all` also calls those that may change data".to_owned()
-            }
-            None => "no operation was called".to_owned(),
-        };
+        let hint =
+            match responses.iter().max_by_key(|(_, count)| **count).map(|(status, _)| *status) {
+                Some(401 | 403) => {
+                    "access was denied, so pass valid credentials with `--header`".to_owned()
+                }
+                Some(404 | 405) => {
+                    format!(
+                        "check the base path: the document's paths were appended to {}",
+                        self.sender.client.base()
+                    )
+                }
+                Some(300..=399) => {
+                    "requests were redirected, so check the URL's scheme and base path".to_owned()
+                }
+                Some(429) => {
+                    "requests were rate limited, so raise the server's limit or increase `--time`"
+                        .to_owned()
+                }
+                Some(500..) => "check the server's logs for errors".to_owned(),
+                Some(_) => {
+                    "the server rejected the generated values, so provide your own with `--value`"
+                        .to_owned()
+                }
+                None if self.records.indices().any(|at| self.sender.counted(at) > 0) => {
+                    "the server did not respond".to_owned()
+                }
+                None if self.known.plan.options.calls == Calls::Reading => {
+                    "no operations were called; pass `--all` to include those that may modify data"
+                        .to_owned()
+                }
+                None => "no operations were called".to_owned(),
+            };
         let counts = if responses.is_empty() {
             String::new()
         } else {
@@ -228,8 +229,7 @@ impl<'s, 'c> Conclusion<'s, 'c> {
         let flag = record.missing_reference.as_deref().map(value_flag);
         let failure = |advice: &str| match &flag {
             Some(flag) => {
-                let hint =
-                    format!("it only refers to existing data that you name, as with `{flag}`");
+                let hint = format!("to let it reference existing data, pass `{flag}`");
                 warning("no request succeeded", &format!("{advice}; {hint}"))
             }
             None => warning("no request succeeded", advice),
@@ -240,45 +240,47 @@ impl<'s, 'c> Conclusion<'s, 'c> {
         } else if record.reach.has_succeeded {
             let withheld = match record.reach.trials.withheld {
                 0 => String::new(),
-                count => format!("; {count} withheld to protect existing data"),
+                count => format!("; {count} skipped to protect existing data"),
             };
             note(Outcome::Pass, format!("responses: {responses}{withheld}"), "")
         } else if let Some(flag) = flag.as_ref().filter(|_| record.withheld.is_some()) {
             skip(&format!(
-                "it would refer to data that this run has not created, and may change or delete \
-                 it; name a resource with `{flag}`, or allow it with `--overwrite`"
+                "it would reference existing data, and might modify or delete it; choose a \
+                 resource with `{flag}`, or allow this with `--overwrite`"
             ))
         } else if record.withheld.is_some() {
-            let reason = "it would change data that this run has not created; name a resource \
-                          with `--value`, or allow it";
+            let reason = "it would modify data that this run didn't create; choose a resource \
+                          with `--value`, or allow this";
             let message = format!("{reason} with `--overwrite {}`", quoted(&id));
             note(Outcome::Skip, message, &format!("{reason} with `--overwrite`"))
         } else if facts.baseline.is_none() && facts.attempts > 0 {
-            skip("no valid request can be generated for this operation")
+            skip("failed to generate a valid request for this operation")
         } else if self.sender.counted(at) == 0 {
             skip("the run ended before this operation was called")
         } else if record.reach.responses.is_empty() {
-            let message = "no request succeeded, because none got a response";
+            let message = "no request succeeded: the server never responded";
             note(Outcome::Warn, message.to_owned(), message)
         } else if record.reach.responses.keys().all(|status| *status == 429) {
-            failure("the server limits the rate, so raise its limit or `--time`")
+            failure("requests were rate limited, so raise the server's limit or increase `--time`")
         } else if record.refuses_caller() {
-            let advice = "pass credentials with `--header`, or with `--value` if they are in the \
-                          query or the body";
-            warning("every request was refused", advice)
+            let advice = "pass credentials with `--header`, or with `--value` if they belong in \
+                          the query or body";
+            warning("every request was denied", advice)
         } else if record.reach.responses.contains_key(&404)
             && !facts.operation.parameters.is_empty()
         {
-            failure("if it needs an existing resource, pass a value for its parameter")
+            failure("if it needs an existing resource, set its parameter with `--value`")
         } else {
-            failure("it may be turned off, or need other values, which `--value` can pass")
+            failure(
+                "the operation may be disabled, or need specific values (set them with `--value`)",
+            )
         }
     }
 
     /// The warning for an operation that has succeeded, and lacks some of its trials.
     fn shortfall(&self, at: OperationIndex) -> Symptom {
         let trials = &self.records[at].reach.trials;
-        let message = format!("{}, {}", trials.shortfall(), trials.reasons());
+        let message = format!("{} {}", trials.shortfall(), trials.reasons());
         let check = check(&title(self.known.operation(at)), Outcome::Warn, message);
         Symptom {
             kind: Kind::Untested,

@@ -19,7 +19,7 @@ use crate::http::report::Outcome;
 use crate::http::resources::State;
 use crate::http::wire::typed;
 
-const USED: &str = "the resource was used by other operations before";
+const USED: &str = "the resource was previously used by other operations";
 const DELETED: &str = "the resource was deleted";
 
 /// The check of one kind of resource, with the operations that create, read and delete it.
@@ -175,10 +175,10 @@ impl LifeCycle<'_, '_> {
             };
             let (outcome, survivor, remark) = match &before {
                 _ if !has_reported_absence => {
-                    (Outcome::Warn, Survivor::LikeAnyId, ", as it does for any id")
+                    (Outcome::Warn, Survivor::LikeAnyId, ", as it does for any ID")
                 }
                 Some(before) if Some(at) == self.reader && *before != exchange.response.body => {
-                    (Outcome::Warn, Survivor::WithOtherBody, ", with another body")
+                    (Outcome::Warn, Survivor::WithOtherBody, ", but returns a different body")
                 }
                 _ => (Outcome::Fail, Survivor::Unchanged, ""),
             };

@@ -147,7 +147,7 @@ impl<'s, 'c> OutsideCheck<'s, 'c> {
         }
 
         let judgement = self.judge_outside(Outside::NoPath, &response);
-        let rule = "A path that the document does not declare is not found.";
+        let rule = "Requests to undeclared paths are rejected as not found.";
         Ok(Some(self.symptom(("undeclared path", rule), judgement, &request, &response)))
     }
 
@@ -184,7 +184,7 @@ impl<'s, 'c> OutsideCheck<'s, 'c> {
                 let Some(response) = self.send_outside(&request) else { continue };
                 let judgement = self.judge_outside(Outside::NoMethod, &response);
                 if judgement.is_some() {
-                    let rule = "A method that the document does not declare is refused.";
+                    let rule = "Requests with undeclared methods are rejected.";
                     let id = format!("{method} {text}");
                     symptoms.push(self.symptom((&id, rule), judgement, &request, &response));
                     break;
@@ -261,26 +261,29 @@ impl<'s, 'c> OutsideCheck<'s, 'c> {
             (status, Some(declared)) if status != declared.status => judgement(
                 Outcome::Fail,
                 Key::OutsideOtherStatus(status),
-                format!("the status is {status}; the document declares {}", declared.status),
+                format!(
+                    "the server returned status {status}, but the document declares {}",
+                    declared.status
+                ),
             ),
             (500, None) => Some(Judgement {
                 outcome: Outcome::Fail,
                 kind: Kind::ServerError,
                 key: Key::OutsideServerError,
-                message: "the request causes a server error (status 500)".to_owned(),
+                message: "the request caused a server error (status 500)".to_owned(),
             }),
             (status @ (0..=399 | 502..), None) => judgement(
                 Outcome::Warn,
                 Key::OutsideAccepted(status),
                 format!(
-                    "the status is {status}, although the document does not declare this request"
+                    "the server returned status {status} for a request that the document doesn't \
+                     declare"
                 ),
             ),
             (405, _) if response.header("allow").is_none() => judgement(
                 Outcome::Warn,
                 Key::OutsideWithoutAllow,
-                "the response with status 405 lacks the header field `Allow`, which HTTP requires"
-                    .to_owned(),
+                "the 405 response is missing the `Allow` header, which HTTP requires".to_owned(),
             ),
             _ => None,
         }
@@ -308,7 +311,7 @@ impl<'s, 'c> OutsideCheck<'s, 'c> {
             }
             None => Symptom::note(
                 check(Outcome::Pass, String::new()),
-                "an undeclared request is refused",
+                "undeclared requests are rejected",
             ),
         }
     }

@@ -14,7 +14,7 @@ use crate::http::operation_index::OperationIndex;
 use crate::http::report::{Check, Outcome};
 use crate::http::symptom::Heading;
 
-const ANONYMOUS: &str = "there are no credentials";
+const ANONYMOUS: &str = "no credentials are sent";
 
 const WRONG: &str = "wrong-credentials";
 /// `counterpart:wrong`
@@ -139,7 +139,7 @@ impl<'s, 'c> SecurityCheck<'s, 'c> {
             }
 
             let names: Vec<&str> = schemes.iter().map(|scheme| scheme.name.wire.as_str()).collect();
-            let description = format!("there is only `{}`", names.join("` with `"));
+            let description = format!("only `{}` is sent", names.join("` + `"));
             let exchange = self.send_with(&description, self.keeping_only(schemes));
             if let Some(exchange) = exchange.filter(|exchange| exchange.response.status == 401) {
                 let heading = Heading::CredentialsRefused;
@@ -179,8 +179,8 @@ impl<'s, 'c> SecurityCheck<'s, 'c> {
         let is_stated = security.ignores_credentials || !security.alternatives.is_empty();
         let exchange = self.send_with(ANONYMOUS, self.keeping_only(&[]));
         if let Some(exchange) = exchange.filter(|exchange| exchange.response.status == 401) {
-            let message = "a request without credentials gets status 401, although the document \
-                           requires none";
+            let message = "an unauthenticated request returned 401, but the document doesn't \
+                           require credentials";
             self.session.report(
                 self.at,
                 (Cause::NeedsCredentials, Key::NeedsCredentials),
@@ -279,8 +279,8 @@ pub(crate) fn refused_credentials(session: &Session<'_>) -> Option<Check> {
     // Some frameworks respond with 403 to the requests without credentials.
     let is_refused =
         statuses.contains(&&401) && statuses.iter().all(|status| matches!(status, 401 | 403));
-    let message = "every operation that needs credentials has refused the given ones; check \
-                       that they are valid";
+    let message = "the credentials were rejected by every operation that requires them; check \
+                   that they're valid";
     (is_refused && session.plan.checks(Topic::Security))
         .then(|| check("run", Outcome::Fail, message.to_owned()))
 }

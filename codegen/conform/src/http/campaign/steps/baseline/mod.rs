@@ -183,7 +183,7 @@ impl<'s, 'c> BaselineSearch<'s, 'c> {
         let parents: Vec<Address> = parents.cloned().collect();
         for address in parents {
             if let Some(draft) = self.session.valid_draft_for(at, &address) {
-                self.session.send(at, &Probe::valid(draft, "an existing resource is read"));
+                self.session.send(at, &Probe::valid(draft, "an existing resource is fetched"));
             }
         }
     }
@@ -259,7 +259,7 @@ impl<'s, 'c> BaselineSearch<'s, 'c> {
             && self.session.read(&address).is_some_and(|read| read.is_success)
         {
             let message = format!(
-                "a resource that was just created is not found: the status is {}",
+                "a newly created resource wasn't found (status {})",
                 exchange.response.status
             );
             let cause = (Cause::NewIsNotFound, Key::NewIsNotFound);

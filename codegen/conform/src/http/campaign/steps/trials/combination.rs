@@ -53,8 +53,7 @@ impl<'c> Combination<'c> {
         let mut descriptions: Vec<&str> =
             self.steps.iter().map(|step| step.trial.probe.description.as_str()).collect();
         // The server has accepted this change in the baseline, so the other parts matter too.
-        descriptions
-            .extend((self.steps.len() == 1).then_some("the request has further optional parts"));
+        descriptions.extend((self.steps.len() == 1).then_some("other optional fields are set"));
         Probe::valid(self.draft.clone(), &descriptions.join(", and "))
     }
 }
@@ -73,7 +72,7 @@ impl<'c> Tester<'_, 'c> {
         let choices: Vec<Step<'c>> =
             steps.iter().filter(|step| self.is_choice(step)).cloned().collect();
 
-        let description = "the request has all optional parts".to_owned();
+        let description = "all optional fields are set".to_owned();
         let mut combinations = vec![Combination::described(full.clone(), description)];
         combinations.extend(self.without_each(full, &steps));
         combinations.extend(self.pairs(full, &choices));
@@ -149,7 +148,7 @@ impl<'c> Tester<'_, 'c> {
         let without = |Step { spot, .. }: &Step<'c>| {
             let subject = full.layout.inputs.get(spot.input)?.subject(&spot.pointer);
             let draft = full.without(spot).filter(|draft| self.is_valid_draft(draft))?;
-            let description = format!("the request has all optional parts but {subject}");
+            let description = format!("all optional fields except {subject} are set");
             Some(Combination::described(draft, description))
         };
         steps.iter().filter(|step| step.trial.is_addition).filter_map(without).collect()
@@ -230,7 +229,7 @@ impl<'c> Tester<'_, 'c> {
     pub(super) fn send_transition(&mut self, Transition { from, to }: &Transition<'c>) {
         let first = from.trial.probe.clone();
         let mut second = to.trial.probe.clone();
-        second.description += &format!(", after a request in which {}", first.description);
+        second.description += &format!(", after a request where {}", first.description);
 
         self.session.count_trial(self.at, |session| {
             session.send_renewed(self.at, first, Some(&from.spot));

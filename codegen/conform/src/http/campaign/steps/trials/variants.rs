@@ -235,7 +235,7 @@ impl<'c> Tester<'_, 'c> {
                 probes.extend(
                     self.session
                         .valid_draft_for(self.at, &address)
-                        .map(|draft| Probe::valid(draft, "an existing resource is read")),
+                        .map(|draft| Probe::valid(draft, "an existing resource is fetched")),
                 );
             }
         }
@@ -321,10 +321,8 @@ fn malformed_bodies<'c>(base: &Draft<'c>) -> Vec<Trial<'c>> {
     };
 
     let malformed = |description: &str, edits| Trial::malformed(base, description, edits);
-    let mut undeclared = malformed(
-        "the body has a media type that is not declared",
-        labelled("application/x-undeclared"),
-    );
+    let mut undeclared =
+        malformed("the body has an undeclared media type", labelled("application/x-undeclared"));
     let takes_any = operation
         .body
         .iter()
@@ -338,7 +336,7 @@ fn malformed_bodies<'c>(base: &Draft<'c>) -> Vec<Trial<'c>> {
     let mut trials = vec![
         undeclared,
         malformed(
-            "the body has no media type",
+            "the request has no `Content-Type`",
             vec![Edit::RemoveHeader("Content-Type".to_owned())],
         ),
         malformed(
@@ -346,10 +344,10 @@ fn malformed_bodies<'c>(base: &Draft<'c>) -> Vec<Trial<'c>> {
             labelled("multipart/form-data"),
         ),
         malformed("the body is empty", vec![Edit::Body(Vec::new())]),
-        malformed("the body is not UTF-8", vec![Edit::Body(b"{\"a\":\"\xff\"}".to_vec())]),
+        malformed("the body is not valid UTF-8", vec![Edit::Body(b"{\"a\":\"\xff\"}".to_vec())]),
     ];
     if matches!(media.content, Content::Json(_)) && (body.is_object() || body.is_array()) {
-        let description = "the body ends in the middle of the JSON";
+        let description = "the JSON body is truncated";
         let probe = edited(base, Purpose::Invalid, description, vec![Edit::CutLastByte]);
         trials.push(Trial::new(probe, REFUSED, Case::truncated_json()));
     }
@@ -364,7 +362,7 @@ fn described(value: &Value, client: &Client) -> String {
         _ if text.chars().count() <= 40 => text,
         Value::String(text) if text.is_ascii() => format!("a string of {} characters", text.len()),
         Value::String(text) => {
-            format!("a string of {} characters in {} bytes", text.chars().count(), text.len())
+            format!("a string of {} characters ({} bytes)", text.chars().count(), text.len())
         }
         Value::Array(items) => format!("an array of length {}", items.len()),
         _ => format!("{}…", text.chars().take(60).collect::<String>()),

@@ -51,6 +51,11 @@ impl Validator<'_> {
         Ok(seen)
     }
 
+    /// Checks a single assertion, ignoring the rest of its schema.
+    pub(crate) fn check_assertion(&self, assertion: &Assertion, value: &Value) -> Checked {
+        self.assertions(std::slice::from_ref(assertion), value).map(drop)
+    }
+
     fn accepts(&self, assertions: &[Assertion], value: &Value) -> bool {
         self.assertions(assertions, value).is_ok()
     }

@@ -101,7 +101,7 @@ impl<'c> Search<'c> {
             for pair in parts::pairs(operation, successor, narrowing) {
                 let found = if pair.became_required
                     && pair.is_subject()
-                    && matches!(narrowing.keyword, "required" | "")
+                    && (narrowing.keyword == "required" || pair.old.is_none())
                 {
                     Some((None, Violation::new("is required")))
                 } else {
@@ -156,7 +156,7 @@ impl<'c> Search<'c> {
         proposed.extend(aim.value.clone());
         let mut failures = 0;
         for candidate in &proposed {
-            if !aim.allows(candidate, &route.targets)
+            if !aim.allows(candidate, &route.targets, &self.values)
                 || !pair.can_carry(candidate)
                 || !self.values.is_valid(&route.ty, candidate)
             {
@@ -172,11 +172,12 @@ impl<'c> Search<'c> {
             };
             let reasons =
                 |whole: &Value| rejection::reasons(&self.new_validator, new, whole, &keys);
-            let Some(fault) =
-                reasons(&whole).into_iter().find(|found| aim.fits(&found.rule, candidate))
-            else {
-                continue;
-            };
+            let condition = aim.condition_fault(&self.new_validator, &successors, candidate);
+            let fault = reasons(&whole).into_iter().find(|found| {
+                aim.fits(found, candidate, &keys)
+                    || condition.as_ref().is_some_and(|condition| condition.rule == found.rule)
+            });
+            let Some(fault) = fault else { continue };
             // As text, `5` is both a number and a string, so the new version must reject every
             // reading of it.
             let is_rejected = |reading| {

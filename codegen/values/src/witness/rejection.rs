@@ -4,10 +4,11 @@
 //! same request. So the part that the change concerns is validated by itself too, and its violation
 //! has to be about the changed keyword.
 
-use counterpart_model::Type;
+use counterpart_model::{Assertion, Type};
 use serde_json::Value;
 
 use super::alternative::{Alternative, Key, alternatives};
+use super::values::Values;
 use crate::fault::{Fault, Rule, Unit};
 use crate::{Validator, Violation};
 
@@ -16,27 +17,45 @@ pub(super) struct Aim<'a> {
     pub(super) keyword: &'a str,
     /// The property that became required.
     pub(super) missing: Option<&'a str>,
-    /// The value or the tag that is no longer allowed.
+    /// The removed `enum` value, or the removed variant's tag, schema name or type.
     pub(super) value: Option<Value>,
 }
 
 impl Aim<'_> {
-    pub(super) fn allows(&self, candidate: &Value, targets: &[Alternative]) -> bool {
-        let has_tag = |tag| {
-            candidate.as_object().is_some_and(|members| members.values().any(|found| found == tag))
+    /// Returns whether a candidate is one of the values that the change is about.
+    pub(super) fn allows(
+        &self,
+        candidate: &Value,
+        targets: &[Alternative],
+        old: &Values<'_>,
+    ) -> bool {
+        let Some(value) = &self.value else {
+            // Rejecting `null` is reported as a separate change.
+            return !candidate.is_null() || !matches!(self.keyword, "type" | "enum" | "const");
         };
-        // Without a discriminator, the name of a variant is in none of its values.
-        let is_only_a_name =
-            self.keyword != "enum" && !targets.iter().any(Alternative::has_discriminator);
-        is_only_a_name
-            || self.value.as_ref().is_none_or(|value| candidate == value || has_tag(value))
+        if self.keyword == "enum" || targets.iter().any(Alternative::has_discriminator) {
+            let mut members = candidate.as_object().into_iter().flatten();
+            return candidate == value || members.any(|(_, tag)| tag == value);
+        }
+        belongs_to_variant(candidate, value.as_str().unwrap_or_default(), targets, old)
     }
 
-    pub(super) fn fits(&self, rule: &Rule, candidate: &Value) -> bool {
+    /// Returns whether the changed keyword causes this fault in the candidate at the end of `keys`.
+    /// Conditions such as `not` can cause any fault, so [`Self::condition_fault`] handles those.
+    pub(super) fn fits(&self, fault: &Fault, candidate: &Value, keys: &[Key]) -> bool {
+        let rule = &*fault.rule;
         match self.keyword {
+            // These changes add, remove or replace a whole schema, so they explain all its faults.
+            "properties" | "prefixItems" if !keys.is_empty() => true,
+            "oneOf" if self.value.is_some() => true,
+            "default" => false,
+            // A fault in a nested value comes from a change to that value's schema.
+            _ if self.keyword != "type" && fault.depth() > keys.len() => false,
             // Any change of a variant can make it overlap with another one, and limits that exclude
             // each other leave no value at all.
             _ if matches!(rule, Rule::Ambiguous(_) | Rule::Never) => true,
+            "additionalProperties" => matches!(rule, Rule::Unknown(_)),
+            "propertyNames" => fault.property_name.is_some(),
             "maxLength" => matches!(rule, Rule::TooMany(Unit::Character, _)),
             "minLength" => matches!(rule, Rule::TooFew(Unit::Character, _)),
             "maxItems" => matches!(rule, Rule::TooMany(Unit::Item, _)),
@@ -48,8 +67,14 @@ impl Aim<'_> {
             "multipleOf" => matches!(rule, Rule::MultipleOf(_)),
             "pattern" => matches!(rule, Rule::Pattern(_)),
             "uniqueItems" => matches!(rule, Rule::Unique | Rule::UniqueBy(_)),
-            // The format of an integer is its range.
-            "format" => matches!(rule, Rule::Format(_) | Rule::Minimum(_) | Rule::Maximum(_)),
+            "format" => match rule {
+                // A numeric format implies a range at least as large as `int32`.
+                Rule::Minimum(excess) | Rule::Maximum(excess) => excess
+                    .limit
+                    .parse::<f64>()
+                    .is_ok_and(|limit| limit.abs() >= f64::from(i32::MAX)),
+                _ => matches!(rule, Rule::Format(_)),
+            },
             "required" => match rule {
                 Rule::Required(names) => {
                     self.missing.is_none_or(|missing| names.iter().any(|name| name == missing))
@@ -65,8 +90,59 @@ impl Aim<'_> {
                     | Rule::Enum(_)
                     | Rule::Tag(_)
             ),
-            _ => true,
+            _ => false,
         }
+    }
+
+    /// Checks the candidate against only the changed condition in the new schemas.
+    pub(super) fn condition_fault(
+        &self,
+        new: &Validator<'_>,
+        successors: &[Alternative],
+        candidate: &Value,
+    ) -> Option<Fault> {
+        (successors.iter().flat_map(|successor| successor.assertions(new.types())))
+            .filter(|assertion| condition_keyword(assertion) == Some(self.keyword))
+            .find_map(|assertion| new.check_assertion(assertion, candidate).err())
+    }
+}
+
+fn condition_keyword(assertion: &Assertion) -> Option<&'static str> {
+    Some(match assertion {
+        Assertion::Not(_) => "not",
+        Assertion::If { .. } => "if",
+        Assertion::Named(_) => "allOf",
+        Assertion::AnyOf(_) => "anyOf",
+        Assertion::OneOf(_) => "oneOf",
+        Assertion::Items { .. } => "items",
+        Assertion::Contains { .. } => "contains",
+        Assertion::Members { .. } => "properties",
+        Assertion::Dependent(..) => "dependentSchemas",
+        Assertion::DependentRequired(..) => "dependentRequired",
+        Assertion::UnevaluatedItems(_) => "unevaluatedItems",
+        Assertion::UnevaluatedMembers(_) => "unevaluatedProperties",
+        _ => return None,
+    })
+}
+
+/// Returns whether a candidate can belong to the untagged variant with this type or schema name.
+fn belongs_to_variant(
+    candidate: &Value,
+    name: &str,
+    targets: &[Alternative],
+    old: &Values<'_>,
+) -> bool {
+    let named = targets.iter().filter(|target| {
+        target.definitions.iter().any(|id| old.types().get(*id).name.wire == name)
+    });
+    let mut named = named.peekable();
+    match name {
+        "boolean" => candidate.is_boolean(),
+        "integer" | "number" => candidate.is_number(),
+        "string" => candidate.is_string(),
+        "array" => candidate.is_array(),
+        "object" => candidate.is_object(),
+        _ => named.peek().is_none() || named.any(|target| old.is_valid(&target.ty, candidate)),
     }
 }
 

@@ -3,7 +3,7 @@
 use std::collections::{HashMap, HashSet};
 
 use counterpart_diagnostic::Span;
-use counterpart_model::Remainder;
+use counterpart_model::{Literal, Remainder};
 
 use super::super::graph::{Fact, Graph, Node, Part};
 use super::super::meaning::Operation;
@@ -175,7 +175,7 @@ impl Findings {
             .indices
             .filter(|_| flow.way == Some(Way::Request) && ruling.breaks.hurts_callers())
         {
-            change.narrowing = change.narrowing.take().or_else(|| narrowing(note, ruling));
+            change.narrowing = change.narrowing.take().or_else(|| narrowing(graph, note, ruling));
             let operations = change.narrowing.as_mut().map(|narrowing| &mut narrowing.operations);
             operations
                 .filter(|all| all.last() != Some(&indices))
@@ -292,17 +292,27 @@ fn position(note: &Note, [old, new]: [Option<Span>; 2]) -> Option<Position> {
     if matches!(note.edit, Edit::Part { verb: Verb::Removed, .. }) { old } else { new.or(old) }
 }
 
-fn narrowing(note: &Note, ruling: Ruling) -> Option<Narrowing> {
+fn narrowing(graph: &Graph, note: &Note, ruling: Ruling) -> Option<Narrowing> {
     let value = match &note.edit {
         Edit::Fact(fact) if fact.topic == Topic::ENUM && fact.verb != Verb::Added => {
             fact.old.first().cloned()
         }
-        Edit::Part { part: Part::Variant(tag), .. } => {
-            Some(counterpart_model::Literal::String(tag.clone()).to_json())
+        Edit::Part { part, node, verb: Verb::Removed } if part.is_variant() => {
+            variant_name(graph, part, graph.node(*node)).map(|name| Literal::String(name).to_json())
         }
         _ => None,
     };
     let start = note.location.start.clone()?;
     let path = note.location.path.clone();
     Some(Narrowing { operations: Vec::new(), start, path, keyword: ruling.keyword, value })
+}
+
+/// A variant's tag, or failing that its schema's name or type.
+fn variant_name(graph: &Graph, part: &Part, variant: &Node) -> Option<String> {
+    if let Part::Variant(tag) = part {
+        return Some(tag.clone());
+    }
+    let schema = graph.node(variant.first(&Part::Schema)?);
+    let name = schema.name.as_ref().map(|component| component.name().to_owned());
+    Some(name.unwrap_or_else(|| schema.texts(Topic::TYPE).concat()))
 }

@@ -40,7 +40,10 @@ impl Case<'_> {
             (Topic::UniqueBy, _) => return restricting("uniqueItems", restriction(verb)),
             (Topic::RequiredProperty, _) => return restricting("required", restriction(verb)),
             (Topic::ClosedItems, _) => return restricting("maxItems", restriction(verb)),
-            (Topic::Unenforced | Topic::Never | Topic::Dependency(_), _) => restriction(verb),
+            (Topic::Dependency(_), _) => {
+                return restricting("dependentRequired", restriction(verb));
+            }
+            (Topic::Unenforced | Topic::Never, _) => restriction(verb),
             (Topic::Trimmed, _) => &rules::CONSTRAINT_CHANGED,
             (Topic::Quoted | Topic::AllowEmpty | Topic::AllowReserved, Verb::Added) => {
                 &rules::CONSTRAINT_REMOVED

@@ -35,14 +35,23 @@ impl Case<'_> {
             Part::Condition(_) | Part::Schema | Part::Section(_) => {
                 let pair =
                     if is_added { &rules::CONSTRAINT_ADDED } else { &rules::CONSTRAINT_REMOVED };
-                let keyword = if let Part::Condition(keyword) = part { keyword } else { "" };
+                let keyword = match part {
+                    Part::Condition(keyword) => keyword,
+                    Part::Schema => "allOf",
+                    _ => "propertyNames",
+                };
                 // A section is the position of a cursor or the type of a map's keys.
                 let ruling =
                     self.pair(pair).also(Breaks::RUST_NAMES, matches!(part, Part::Section(_)));
                 Ruling { keyword, ..ruling.also(BOTH, depends_on_others) }
             }
             // Each of these takes values away from another keyword.
-            _ => self.pair(&rules::CONSTRAINT_CHANGED).also(Breaks::RUST_NAMES, true),
+            _ => {
+                let keyword =
+                    if matches!(part, Part::Matching(_)) { "properties" } else { "prefixItems" };
+                Ruling { keyword, ..self.pair(&rules::CONSTRAINT_CHANGED) }
+                    .also(Breaks::RUST_NAMES, true)
+            }
         })
     }
 
@@ -126,6 +135,8 @@ impl Case<'_> {
         let is_wider = is_closed == (verb == Verb::Added);
         let ruling =
             self.pair(if is_wider { &rules::OTHERS_WIDENED } else { &rules::OTHERS_NARROWED });
+        // As with a named property, any violation of the new schema illustrates the change.
+        let ruling = Ruling { keyword: "properties", ..ruling };
         ruling.also(Breaks::RUST_NAMES, true).also(BOTH, without.has_unevaluated())
     }
 

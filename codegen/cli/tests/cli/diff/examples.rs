@@ -140,6 +140,39 @@ fn each_of_several_changes_gets_its_own_reason() {
     assert_eq!(reasons, expected);
 }
 
+/// Each schema has two changes, so a repeated value means that one borrowed the other's example.
+#[test]
+fn a_change_never_borrows_the_example_of_another_change() {
+    let cases = [
+        (
+            "type: object, properties: { a: {} }<|, additionalProperties: false, required: [a]>",
+            r#"{"a":1,"other":1} {}"#,
+        ),
+        ("type: string, maxLength: <9|1><|, format: phone>", r#""aa""#),
+        ("type: integer, maximum: <9|5><|, not: { const: -20 }>", "-20 6"),
+        ("type: integer, format: <int64|int32>, minimum: <0|1>", "0 2147483648"),
+        (
+            "oneOf: [{ type: integer, maximum: <9|5> }, { type: string }<, { type: boolean }|>]",
+            "6 true",
+        ),
+        (
+            "type: object, properties: { a: { type: integer, default: <1|2>, maximum: <9|5> } }",
+            r#"{"a":6}"#,
+        ),
+        (
+            "anyOf: [{ type: integer }, { type: string }<, { type: boolean }, \
+             { $ref: '#/components/schemas/Cat' }|>]",
+            r#"true {"kind":"a"}"#,
+        ),
+    ];
+    let found = cases.map(|(schema, _)| (schema, bodies(&format!("{{ {schema} }}"), "")));
+    assert_eq!(found, cases.map(|(schema, expected)| (schema, expected.to_owned())));
+
+    let parameter = "parameters: [{ name: a, in: query, required: <false|true>, \
+                     explode: <false|true>, schema: { type: array, items: { type: string } } }]";
+    assert_eq!(examples(parameter, "").len(), 1);
+}
+
 #[test]
 fn a_new_variant_can_make_a_value_ambiguous() {
     let schema = "{ oneOf: [{ type: string }, { type: integer }<|, { type: number }>] }";

@@ -60,7 +60,7 @@ fn it_serves_and_logs_until_it_is_interrupted() {
     assert_eq!(program.wait().unwrap().code(), Some(0));
     let expected = format!(
         "Pets 1.0.0: 1 of 2 operations are mocked
-warning: GET /silent cannot be mocked: it declares no response
+warning: GET /silent cannot be mocked: it declares no responses
 documentation at http://{address}/docs
 200 GET /pets  listPets
 "

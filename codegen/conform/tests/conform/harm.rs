@@ -413,7 +413,7 @@ fn a_resource_without_a_path_is_listed_by_its_name() {
     let listed = leftovers(&report);
     assert!(!names.is_empty());
     assert!(
-        names.iter().all(|name| listed.contains(&format!("a resource in which `name` is {name}"))),
+        names.iter().all(|name| listed.contains(&format!("a resource where `name` is {name}"))),
         "{listed:?}"
     );
 }

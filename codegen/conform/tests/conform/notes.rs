@@ -56,7 +56,7 @@ fn each_note_is_listed_by_its_id() {
         assert!(!ids.is_empty());
         assert_eq!(
             listed,
-            ids.iter().map(|id| format!("a resource in which `id` is {id}")).collect::<Vec<_>>()
+            ids.iter().map(|id| format!("a resource where `id` is {id}")).collect::<Vec<_>>()
         );
     }
 }

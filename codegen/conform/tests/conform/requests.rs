@@ -79,7 +79,7 @@ fn each_keyword_gets_its_limits_and_a_fault() {
         (
             "{ type: array, items: { type: string }, uniqueItems: true, minItems: 1 }",
             json!([]),
-            "equal items|at least 1 item",
+            "duplicate items|at least 1 item",
         ),
         (
             "{ oneOf: [{ type: boolean }, { type: integer, maximum: 3 }] }",
@@ -160,8 +160,8 @@ fn each_media_type_is_sent_with_faults() {
         && body.contains("name=\"size\"\r\n\r\nm\r\n")));
     for fault in [
         "`/count` must be at most 5",
-        "the part `file` is missing",
-        "the part `size` must be one of",
+        "multipart field `file` is missing",
+        "multipart field `size` must be one of",
     ] {
         assert!(complaints.contains(fault), "{complaints}");
     }
@@ -489,10 +489,7 @@ fn the_separator_of_another_segment_excuses_no_value() {
         Reply::empty(if has_book && has_page && request.method == "GET" { 204 } else { 404 })
     });
     let complaints = recording.complaints;
-    assert!(
-        complaints.contains("the parameter `book` must be an integer, not 1.5"),
-        "{complaints}"
-    );
+    assert!(complaints.contains("parameter `book` must be an integer, not 1.5"), "{complaints}");
 }
 
 #[test]

@@ -269,9 +269,9 @@ fn only_a_broken_reference_in_an_operation_to_call_fails_the_run() {
     let reading = || Options { time: all().time, ..Options::default() };
     let others = ["listTasks", "debug", "/notes"];
     for (options, skip, failure) in [
-        (all(), vec![], Some("4 operations were not tested")),
-        (reading(), vec![], Some("3 operations were not tested")),
-        (all(), others.to_vec(), Some("1 operation was not tested")),
+        (all(), vec![], Some("4 operations were not fully tested")),
+        (reading(), vec![], Some("3 operations were not fully tested")),
+        (all(), others.to_vec(), Some("1 operation was not fully tested")),
         (reading(), others.to_vec(), None),
         (all(), vec!["/tasks", "TRACE /*", "/notes"], None),
     ] {

@@ -3,7 +3,9 @@
 use std::any::Any;
 use std::fmt;
 use std::ops::Deref;
+use std::panic::Location;
 use std::sync::{Arc, Mutex, MutexGuard, OnceLock, PoisonError};
+use std::task::{Context, Poll, Waker};
 use std::time::Duration;
 
 use counterpart_formats::forwarding::IncomingCall;
@@ -54,10 +56,22 @@ pub(super) struct Naming {
 struct Reply {
     headers: MetadataMap,
     trailers: MetadataMap,
-    delays_headers: bool,
+    header_timing: HeaderTiming,
+    has_warned: bool,
     /// Set if a message of a request stream was refused. It ends the call, whatever the handler
     /// returns.
     rejection: Option<Status>,
+}
+
+/// When a response stream's headers are sent.
+#[derive(Default)]
+enum HeaderTiming {
+    #[default]
+    FirstYield,
+    /// With the first message. The waker lets `send_headers` end the delay sooner.
+    Delayed(Waker),
+    /// They've been sent, or are about to be.
+    Committed,
 }
 
 impl Call {
@@ -106,7 +120,7 @@ impl Call {
     /// Modifies the response headers (the initial metadata).
     ///
     /// A response stream starts the first time its handler yields, unless [`Self::delay_headers`]
-    /// was called. Headers set after that are sent with the trailers.
+    /// was called. Headers set after that are sent with the trailers, and a warning is logged.
     ///
     /// Keys must be lowercase, or `insert` panics.
     ///
@@ -115,8 +129,13 @@ impl Call {
     /// `Grpc-Metadata-`. So is `Content-Encoding`, unless the response is an `HttpBody`. Any
     /// `Content-Type`, `Content-Length` or `Grpc-*` header set by the handler is dropped. gRPC-Web
     /// drops those three as well, along with `Content-Encoding` and connection-level headers.
+    #[track_caller]
     pub fn edit_headers<T>(&self, edit: impl FnOnce(&mut MetadataMap) -> T) -> T {
-        edit(&mut self.reply().headers)
+        let mut reply = self.reply();
+        if matches!(reply.header_timing, HeaderTiming::Committed) {
+            self.warn_of_late_headers(&mut reply);
+        }
+        edit(&mut reply.headers)
     }
 
     /// Modifies the trailers, which are sent with the status after the response.
@@ -127,13 +146,33 @@ impl Call {
         edit(&mut self.reply().trailers)
     }
 
-    /// Holds back a response stream's headers until its first message. Call this before the first
-    /// `.await`.
+    /// Holds back a response stream's headers until its first message or [`Self::send_headers`].
+    /// Call this before the first `.await`.
     ///
     /// The client's method doesn't return until the headers arrive, so the client must send any
     /// messages that the handler needs without waiting for it to return.
+    #[track_caller]
     pub fn delay_headers(&self) {
-        self.reply().delays_headers = true;
+        let mut reply = self.reply();
+        match reply.header_timing {
+            HeaderTiming::FirstYield => {
+                reply.header_timing = HeaderTiming::Delayed(Waker::noop().clone());
+            }
+            HeaderTiming::Delayed(_) => {}
+            HeaderTiming::Committed => self.warn_of_late_headers(&mut reply),
+        }
+    }
+
+    /// Starts a response stream without waiting for its first message.
+    ///
+    /// Use it after [`Self::delay_headers`], once you've checked the request and set the headers.
+    /// An earlier error is returned by the client's method, and a later error ends the stream.
+    /// Methods without a response stream always send their headers with the response.
+    pub fn send_headers(&self) {
+        let timing = std::mem::replace(&mut self.reply().header_timing, HeaderTiming::Committed);
+        if let HeaderTiming::Delayed(response) = timing {
+            response.wake();
+        }
     }
 
     pub(super) fn respond_by(&self) -> Option<Instant> {
@@ -149,8 +188,17 @@ impl Call {
         let _ = self.0.caller.set(caller);
     }
 
-    pub(super) fn delays_headers(&self) -> bool {
-        self.reply().delays_headers
+    /// Returns `Pending` while the handler is delaying its headers.
+    pub(super) fn poll_headers(&self, context: &Context<'_>) -> Poll<()> {
+        if let HeaderTiming::Delayed(waker) = &mut self.reply().header_timing {
+            waker.clone_from(context.waker());
+            return Poll::Pending;
+        }
+        Poll::Ready(())
+    }
+
+    pub(super) fn has_committed_headers(&self) -> bool {
+        matches!(self.reply().header_timing, HeaderTiming::Committed)
     }
 
     pub(super) fn reject(&self, status: Status) {
@@ -162,7 +210,9 @@ impl Call {
     }
 
     pub(super) fn take_headers(&self) -> MetadataMap {
-        std::mem::take(&mut self.reply().headers)
+        let mut reply = self.reply();
+        reply.header_timing = HeaderTiming::Committed;
+        std::mem::take(&mut reply.headers)
     }
 
     /// Returns the declared error that a client would decode this status as.
@@ -193,6 +243,22 @@ impl Call {
         append_metadata(status.metadata_mut(), &headers);
         append_metadata(status.metadata_mut(), &trailers);
         Some(status)
+    }
+
+    /// Logs at most one warning per call, with the handler's source location.
+    #[track_caller]
+    fn warn_of_late_headers(&self, reply: &mut Reply) {
+        let place = Location::caller();
+        if !std::mem::replace(&mut reply.has_warned, true) {
+            tracing::warn!(
+                service = self.service(),
+                method = self.method(),
+                %place,
+                help = "call `delay_headers()` before the first `.await`, and set headers before \
+                        `send_headers()` or the first message",
+                "too late to change the response headers; new headers may arrive as trailers"
+            );
+        }
     }
 
     fn reply(&self) -> MutexGuard<'_, Reply> {

@@ -15,6 +15,15 @@ use crate::validation::Violations;
 
 type Cause = Box<dyn Error + Send + Sync>;
 
+// The reasons for sending `INTERNAL` instead of a handler's `Status`.
+const HAS_SOURCE: &str = "sent `INTERNAL` because a `Status` with a source may come from an \
+    upstream call; remove the source, or call `forward_backend_statuses()` on the service";
+const HAS_METADATA: &str = "sent `INTERNAL` because a `Status` with metadata may come from an \
+    upstream call; set your own metadata with `call.edit_trailers()`, or call \
+    `forward_backend_statuses()` on the service";
+const UNDECLARED: &str = "sent `INTERNAL` because the `Status` matches none of the method's \
+    errors; add it to the method's `errors` in the declarations file";
+
 /// The error returned by a handler. `E` is the method's error type.
 ///
 /// `?` and `.into()` accept both the method's own errors and any other error, such as a database
@@ -73,12 +82,7 @@ impl<E: MethodError> Failure<E> {
             Self::Internal(failure) if failure.cause.is::<Interrupted>() => {
                 Status::cancelled(failure.to_string())
             }
-            Self::Internal(failure) => {
-                let sent = failure
-                    .status_to_send(call)
-                    .and_then(|status| sendable::<E>(status, call.service()));
-                sent.unwrap_or_else(|| failure.log(call))
-            }
+            Self::Internal(failure) => failure.to_status::<E>(call),
         };
         // The headers and trailers of a backend are meant for this service, and can contain its
         // session.
@@ -109,18 +113,23 @@ impl Internal {
         &*self.cause
     }
 
-    fn status_to_send(&self, call: &Call) -> Option<&Status> {
-        let status = self.cause.downcast_ref::<Status>()?;
-        let is_masked =
-            call.backend_statuses() == BackendStatuses::Masked && may_be_received(status);
-        (!is_masked).then_some(status)
+    /// Returns the cause if it's a status that may be sent, and otherwise logs it.
+    fn to_status<E: MethodError>(&self, call: &Call) -> Status {
+        let Some(status) = self.cause.downcast_ref::<Status>() else {
+            return self.log(call, None);
+        };
+        if call.backend_statuses() == BackendStatuses::Masked && may_be_received(status) {
+            let reason = if status.source().is_some() { HAS_SOURCE } else { HAS_METADATA };
+            return self.log(call, Some(reason));
+        }
+        sendable::<E>(status, call.service()).unwrap_or_else(|| self.log(call, Some(UNDECLARED)))
     }
 
-    fn log(&self, call: &Call) -> Status {
+    fn log(&self, call: &Call, masked: Option<&str>) -> Status {
         let service = call.service();
         let method = call.method();
         let cause = self.cause() as &dyn Error;
-        tracing::error!(service, method, cause, place = %self.place, "the handler failed");
+        tracing::error!(service, method, cause, place = %self.place, masked, "the handler failed");
         internal_error()
     }
 }

@@ -70,20 +70,29 @@ impl<R: Unpin> Streamed<R> {
         })
         .await
         {
-            Poll::Ready(Err(status)) if messages.is_empty() => return Err(refusal(&call, status)),
             Poll::Ready(result) => Handler::Returned(result.err()),
             Poll::Pending => Handler::Running(tokio::spawn(handling.in_current_span())),
         };
         let mut body = Self { first: None, messages, handler, call };
-        if body.call.delays_headers() {
-            body.first = std::future::poll_fn(|context| body.poll_message(context)).await;
-            if let (None, Handler::Returned(error)) = (&body.first, &mut body.handler)
-                && let Some(status) = error.take()
-            {
-                return Err(refusal(&body.call, status));
-            }
+        std::future::poll_fn(|context| body.poll_start(context)).await;
+
+        let has_started =
+            body.first.is_some() || !body.messages.is_empty() || body.call.has_committed_headers();
+        if !has_started
+            && let Handler::Returned(error) = &mut body.handler
+            && let Some(status) = error.take()
+        {
+            return Err(refusal(&body.call, status));
         }
         Ok(Response::from_parts(body.call.take_headers(), body, Extensions::new()))
+    }
+
+    /// Waits until the response can start, which is immediately unless the headers are delayed.
+    fn poll_start(&mut self, context: &mut Context<'_>) -> Poll<()> {
+        if self.call.poll_headers(context).is_pending() {
+            self.first = ready!(self.poll_message(context));
+        }
+        Poll::Ready(())
     }
 
     /// The next message, or `None` if the handler has returned and all its messages are sent.

@@ -30,7 +30,8 @@
 //! # #[tokio::main]
 //! # async fn main() -> Result<(), Box<dyn std::error::Error>> {
 //! let service = schema_service::service(SchemaFile);
-//! grpc::server().add_service(service).serve("127.0.0.1:50051".parse()?).await?;
+//! let listener = tokio::net::TcpListener::bind("127.0.0.1:50051").await?;
+//! grpc::server().add_service(service).serve_with_incoming(grpc::incoming(listener)).await?;
 //! # Ok(())
 //! # }
 //! ```
@@ -130,9 +131,12 @@ mod interruption;
 #[cfg(feature = "serde")]
 #[doc(hidden)]
 pub mod json;
+#[cfg(feature = "server")]
+pub mod listener;
 #[cfg(feature = "metrics")]
 pub mod metrics;
 pub mod propagation;
+mod proxies;
 mod redacted;
 #[cfg(feature = "rest")]
 pub mod rest;

@@ -32,6 +32,8 @@ pub struct StandardMethod {
     pub errors: Option<Vec<usize>>,
     /// The deadline of a call, unless the caller sets another one.
     pub timeout: Option<Duration>,
+    /// Whether its `idempotency_level` says that it's safe to run twice.
+    pub is_idempotent: bool,
     pub validation: Validation,
     pub input: Input,
     /// Never [`Output::Events`].

@@ -92,6 +92,7 @@ fn lower_method(lowering: &Lowering<'_>, method: &MethodDescriptor) -> StandardM
         timeout: seconds
             .filter(|seconds| *seconds > 0)
             .map(|seconds| Duration::from_secs(seconds.into())),
+        is_idempotent: is_idempotent(method),
         validation: if declarations.is_validated_by_handler(method) {
             Validation::Handler
         } else {
@@ -108,6 +109,13 @@ fn lower_method(lowering: &Lowering<'_>, method: &MethodDescriptor) -> StandardM
         docs: places.docs(method.path()),
         origin: places.origin(method.path(), method.full_name()),
     }
+}
+
+/// Returns true for the `NO_SIDE_EFFECTS` and `IDEMPOTENT` levels.
+fn is_idempotent(method: &MethodDescriptor) -> bool {
+    let options = method.options();
+    let level = options.get_field_by_name("idempotency_level");
+    matches!(level.and_then(|level| level.as_enum_number()), Some(1 | 2))
 }
 
 pub(super) fn lower_errors(lowering: &Lowering<'_>) -> Vec<DeclaredError> {

@@ -16,6 +16,7 @@ use tonic::{Code, Status};
 
 use super::table::Table;
 use crate::call_labels::{CallLabels, status_code};
+use crate::proxies::code_for_http_status;
 
 /// A call in progress. It's counted when dropped, so cancelled calls are counted too.
 #[derive(Debug)]
@@ -139,7 +140,7 @@ where
     if let Some(code) = status_code(response.headers()) {
         finish(&mut call, code);
     } else if response.status() != StatusCode::OK {
-        finish(&mut call, Code::Unknown);
+        finish(&mut call, code_for_http_status(response.status()));
     }
     response.map(|body| ResponseBody { inner: Body::new(body), call })
 }

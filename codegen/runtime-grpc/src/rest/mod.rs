@@ -2,9 +2,12 @@
 //!
 //! ```no_run
 //! # use counterpart_grpc::{RestBindings, standard as grpc};
-//! # async fn serve(bindings: RestBindings, routes: tonic::service::Routes) -> Result<(), tonic::transport::Error> {
-//! // `bindings` is `REST_BINDINGS` of the generated crate.
-//! grpc::rest::server(bindings).add_routes(routes).serve(([127, 0, 0, 1], 8080).into()).await
+//! # use tonic::{service::Routes, transport::Error};
+//! # async fn serve(bindings: RestBindings, routes: Routes) -> Result<(), Error> {
+//! # let listener = tokio::net::TcpListener::bind("127.0.0.1:8080").await.unwrap();
+//! // `bindings` is the generated crate's `REST_BINDINGS`.
+//! let router = grpc::rest::server(bindings).add_routes(routes);
+//! router.serve_with_incoming(grpc::incoming(listener)).await
 //! # }
 //! ```
 //!
@@ -221,7 +224,7 @@ where
             // Later layers receive gRPC, which needs this version.
             *request.version_mut() = http::Version::HTTP_2;
             let responding = GrpcWebLayer::new().layer(inner).call(request);
-            return Box::pin(async { responding.await.map(response::without_framing) });
+            return Box::pin(async { responding.await.map(response::for_grpc_web) });
         }
         if is_grpc(request.headers()) {
             return inner.call(request);

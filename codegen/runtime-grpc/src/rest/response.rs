@@ -27,6 +27,7 @@ use super::routes::{Part, Route};
 use super::settings::Settings;
 use crate::bindings::Defaults;
 use crate::json::{EncodedJson, Unset};
+use crate::proxies::disable_buffering;
 
 /// How long the head of a stream waits for an error that would decide its HTTP status.
 const EARLY_ERROR_WAIT: Duration = Duration::from_millis(500);
@@ -99,6 +100,9 @@ impl Reply {
         };
         let mut response = result.unwrap_or_else(|status| self.failure(&status));
         self.add_headers(&mut response, &headers);
+        if self.route.method.is_server_streaming() && response.status().is_success() {
+            disable_buffering(response.headers_mut());
+        }
         *response.extensions_mut() = parts.extensions;
         response
     }
@@ -229,12 +233,15 @@ impl Stream for Chunks {
     }
 }
 
-/// Removes the metadata from a response of gRPC-Web that HTTP would take for a description of the
-/// body or the connection. A handler sets it for REST, and does not know who calls.
-pub(super) fn without_framing(mut response: Response<Body>) -> Response<Body> {
+/// Adjusts a gRPC-Web response's headers for HTTP clients and proxies.
+///
+/// Metadata that HTTP would read as describing the body or connection is removed, since a handler
+/// that sets it for REST doesn't know which protocol the caller uses.
+pub(super) fn for_grpc_web(mut response: Response<Body>) -> Response<Body> {
     for name in CONNECTION_FIELDS.into_iter().chain(["content-encoding", "content-length"]) {
         response.headers_mut().remove(name);
     }
+    disable_buffering(response.headers_mut());
     response
 }
 

@@ -1,11 +1,12 @@
 //! The codec of tonic, with buffers that suit the kind of call, and a limit for decoded messages.
 
 use std::marker::PhantomData;
+use std::sync::Arc;
 
 use bytes::Buf as _;
 use prost::Message;
 use tonic::Status;
-use tonic::codec::{BufferSettings, Codec, DecodeBuf, Decoder};
+use tonic::codec::{BufferSettings, Codec, DecodeBuf, Decoder, EncodeBuf, Encoder};
 use tonic::codegen::http::uri::PathAndQuery;
 use tonic_prost::{ProstDecoder, ProstEncoder};
 
@@ -35,6 +36,11 @@ pub(super) struct SizedCodec<S, R> {
     messages: PhantomData<fn(S) -> R>,
 }
 
+/// Encodes a message through an `Arc`, so that the client can keep it for a retry.
+pub(super) struct SharedCodec<S, R>(pub(super) SizedCodec<S, R>);
+
+pub(super) struct SharedEncoder<S>(PhantomData<fn(S)>);
+
 /// The limit for the messages that one side of a call receives.
 #[derive(Clone)]
 struct MethodLimit {
@@ -60,6 +66,10 @@ impl Shape {
     pub(super) const CLIENT_STREAM: Self = Self { requests: Count::Many, responses: Count::One };
     pub(super) const SERVER_STREAM: Self = Self { requests: Count::One, responses: Count::Many };
     pub(super) const DUPLEX: Self = Self { requests: Count::Many, responses: Count::Many };
+
+    pub(super) fn has_response_stream(self) -> bool {
+        matches!(self.responses, Count::Many)
+    }
 
     pub(super) fn client_codec<S, R>(
         self,
@@ -110,6 +120,34 @@ impl<S: Message + 'static, R: Message + Default + 'static> Codec for SizedCodec<
     fn decoder(&mut self) -> LimitedDecoder<R> {
         let decoder = ProstDecoder::new(self.received.buffer());
         LimitedDecoder { decoder, limit: self.limit.clone() }
+    }
+}
+
+impl<S: Message + 'static, R: Message + Default + 'static> Codec for SharedCodec<S, R> {
+    type Encode = Arc<S>;
+    type Decode = R;
+    type Encoder = SharedEncoder<S>;
+    type Decoder = LimitedDecoder<R>;
+
+    fn encoder(&mut self) -> SharedEncoder<S> {
+        SharedEncoder(PhantomData)
+    }
+
+    fn decoder(&mut self) -> LimitedDecoder<R> {
+        self.0.decoder()
+    }
+}
+
+impl<S: Message> Encoder for SharedEncoder<S> {
+    type Item = Arc<S>;
+    type Error = Status;
+
+    fn encode(&mut self, message: Arc<S>, buffer: &mut EncodeBuf<'_>) -> Result<(), Status> {
+        S::encode(&message, buffer).map_err(|error| Status::internal(error.to_string()))
+    }
+
+    fn buffer_settings(&self) -> BufferSettings {
+        Count::One.buffer()
     }
 }
 

@@ -9,11 +9,8 @@ use crate::{CONNECTION_WINDOW, STREAM_WINDOW};
 /// With tonic's defaults, the connection is dropped if a handler falls behind on many small
 /// messages.
 ///
-/// To serve on an existing tokio `TcpListener`, pass
-/// `TcpIncoming::from(listener).with_nodelay(Some(true))` to `serve_with_incoming`. `TcpIncoming`
-/// is in `tonic::transport::server`. `serve_with_incoming` ignores the builder's TCP settings, and
-/// without `with_nodelay` a small call can take 40 ms longer. There's no idle timeout setting for
-/// connections.
+/// To serve on TCP, pass [`incoming(listener)`](super::incoming) to `serve_with_incoming`. There's
+/// no idle timeout setting for connections.
 ///
 /// For a Unix socket, pass a stream of connections to `serve_with_incoming`. To listen on several
 /// addresses, run one server per address and clone the services. Clones share their handlers.
@@ -37,7 +34,7 @@ mod channel {
     ///
     /// Fails if the server isn't running yet. To connect on the first call instead, use
     /// `grpc::endpoint(url)?.connect_lazy()`. There's no wait-for-ready option: each call makes one
-    /// connection attempt with no backoff, so wait before you retry.
+    /// connection attempt, unless it has a [retry policy](crate::standard::upstream::Retries).
     pub async fn connect(url: impl Into<String>) -> Result<Channel, ConnectError> {
         endpoint(url)?
             .connect()

@@ -18,7 +18,7 @@
 //! | Feature | Adds |
 //! |---|---|
 //! | `client` | `connect` and `endpoint` |
-//! | `server` | `server` |
+//! | `server` | `server` and `incoming` |
 //! | `tls` | TLS in tonic's builders, and `https://` with the system's certificates in `connect` |
 //! | `gzip` | `CompressionEncoding::Gzip` |
 //! | `metrics` | `RequestMetrics`, which counts and times calls for Prometheus |
@@ -48,18 +48,20 @@ pub use self::error::{MethodError, Problem, StatusError, details};
 pub use self::server::{
     Call, Failure, Internal, Interrupted, Receiver, Sender, Server, SharedHandlers,
 };
+#[cfg(feature = "server")]
+pub use crate::listener::incoming;
 #[cfg(feature = "metrics")]
 pub use crate::metrics::RequestMetrics;
 #[cfg(feature = "rest")]
 pub use crate::rest;
 
-/// Types for calling other services: pagers, erased errors and forwarding.
+/// Types for calling other services: retries, pagers, erased errors and forwarding.
 // They have their own module because programs glob-import `grpc::*` next to their messages.
 pub mod upstream {
     #[doc(inline)]
     pub use counterpart_formats::forwarding::IncomingCall;
 
-    pub use super::client::{AnyProblem, ListItems, ListPages};
+    pub use super::client::{AnyProblem, ListItems, ListPages, MethodName, Retries};
 }
 
 /// Only for generated code. What a release has generated keeps compiling with all of 0.1.

@@ -12,8 +12,15 @@ mod decoded_size;
 mod desk;
 mod errors;
 mod generated;
+#[cfg(unix)]
+mod listener;
+mod logs;
 #[cfg(feature = "full")]
 mod metrics;
+mod migration;
+mod resending;
+mod restarts;
+mod retries;
 mod shop;
 mod streams;
 mod strict;

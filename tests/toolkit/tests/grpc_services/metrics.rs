@@ -73,3 +73,25 @@ async fn a_stream_is_counted_once_its_caller_leaves() {
     let expected = r#"{method="shop.v1.Shop/List",status="CANCELLED",error="none"} 1"#;
     eventually("the stream is counted", async || counts(&metrics) == expected).await;
 }
+
+#[tokio::test]
+async fn an_http_rejection_is_counted_with_the_code_that_clients_report() {
+    for (status, code) in [
+        (400, "INTERNAL"),
+        (401, "UNAUTHENTICATED"),
+        (403, "PERMISSION_DENIED"),
+        (404, "UNIMPLEMENTED"),
+        (429, "UNAVAILABLE"),
+        (500, "UNKNOWN"),
+        (503, "UNAVAILABLE"),
+    ] {
+        let status = http::StatusCode::from_u16(status).unwrap();
+        let router = axum::Router::new().fallback(move || std::future::ready(status));
+        let (client, metrics) = start(Routes::from(router)).await;
+        client.buy(order("tea")).await.unwrap_err();
+        assert_eq!(
+            counts(&metrics),
+            format!(r#"{{method="none",status="{code}",error="none"}} 1"#)
+        );
+    }
+}

@@ -15,7 +15,6 @@ use crate::generated::services::shop::{
 use crate::generated::services::types::shop::v1::{Decline, Item, Order};
 use tokio::sync::Notify;
 use tonic::service::Routes;
-use tonic::transport::server::TcpIncoming;
 
 pub(crate) const RETRY: RetryInfo =
     RetryInfo { retry_delay: Some(Duration { seconds: 3, nanos: 0 }) };
@@ -73,8 +72,10 @@ pub(crate) fn serve(routes: Routes) -> SocketAddr {
 }
 
 pub(crate) fn serve_with(mut builder: tonic::transport::Server, routes: Routes) -> SocketAddr {
-    let incoming = TcpIncoming::bind(([127, 0, 0, 1], 0).into()).unwrap().with_nodelay(Some(true));
-    let address = incoming.local_addr().unwrap();
+    let listener = std::net::TcpListener::bind("127.0.0.1:0").unwrap();
+    let address = listener.local_addr().unwrap();
+    listener.set_nonblocking(true).unwrap();
+    let incoming = grpc::incoming(listener.try_into().unwrap());
     tokio::spawn(builder.add_routes(routes).serve_with_incoming(incoming));
     address
 }

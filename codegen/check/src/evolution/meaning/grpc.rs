@@ -109,6 +109,8 @@ impl<'c> Builder<'c, '_> {
             // Handlers and gRPC clients do not depend on them. `diff` reads them from the
             // descriptors.
             bindings: _,
+            // Published fingerprints don't include it, so `diff` reads this from there too.
+            is_idempotent: _,
             errors,
             timeout,
             validation,

@@ -3,6 +3,7 @@
 use counterpart_model::rpc::{Input as Sent, Output, StandardMethod, StandardService};
 
 use super::paging::print_pagers;
+use super::retries::{print_method_names, print_with_retries};
 use super::{Input, call_kind, has_upstream_calls, method_docs, rust_type, shared_uses, sheet};
 use crate::forwarding::print_forwarding_methods;
 use crate::interface::Interface;
@@ -40,7 +41,9 @@ pub(super) fn client_sheet(
         sheet.blank();
         sheet.open("impl<T: grpc::Transport> Client<T> {");
         print_forwarding_methods("grpc::upstream", |name| has_method(service, name), &mut sheet);
+        print_with_retries(service, &mut sheet);
         sheet.close("}");
+        print_method_names(service, &mut sheet);
     }
     sheet
 }
@@ -52,10 +55,15 @@ pub(super) fn free_name(service: &StandardService, name: &str) -> String {
 
 /// Returns the expression that describes a method to the runtime.
 pub(super) fn runtime_method(service: &StandardService, method: &StandardMethod) -> String {
-    let path = string(&format!("/{}/{}", service.name.wire, method.name.wire));
+    let path = path_literal(service, method);
     let timeout =
         method.timeout.map(|timeout| format!(" within {}", timeout.as_secs())).unwrap_or_default();
     format!("counterpart_grpc::method!({path}{timeout})")
+}
+
+/// Returns `"/package.Service/Method"` as a Rust literal.
+pub(super) fn path_literal(service: &StandardService, method: &StandardMethod) -> String {
+    string(&format!("/{}/{}", service.name.wire, method.name.wire))
 }
 
 fn has_method(service: &StandardService, name: &str) -> bool {

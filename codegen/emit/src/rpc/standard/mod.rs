@@ -8,6 +8,7 @@ mod client;
 mod documented_error;
 mod paging;
 mod problem;
+mod retries;
 mod server;
 
 use counterpart_model::interface::Difference;
@@ -88,7 +89,7 @@ fn print_error(input: Input<'_>, method: &StandardMethod, sheet: &mut Sheet) {
     sheet.close("}");
 }
 
-/// Returns true if the crate gets pagers, forwarding methods and a contract-wide error enum.
+/// Returns true if the crate gets retries, pagers, forwarding and a contract-wide error enum.
 fn has_upstream_calls(input: Input<'_>, interface: Interface) -> bool {
     interface.has(Difference::UpstreamCalls)
         && input.contract.runtime.has(Capability::UpstreamCalls)

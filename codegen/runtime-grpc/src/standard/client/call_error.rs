@@ -98,6 +98,12 @@ impl<E: MethodError> CallError<E> {
         }
     }
 
+    /// Returns true if connecting failed or the connection broke.
+    pub(super) fn is_connection_failure(&self) -> bool {
+        let codes = [Code::Unavailable, Code::Unknown, Code::Cancelled, Code::Internal];
+        matches!(self, Self::Transport(status) if codes.contains(&status.code()))
+    }
+
     pub(super) fn from_status(mut status: Status) -> Self {
         // The channel of tonic has a timer of its own, which it reports as `CANCELLED`.
         if std::iter::successors(status.source(), |error| (*error).source())

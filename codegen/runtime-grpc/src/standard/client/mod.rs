@@ -1,13 +1,16 @@
 //! The part of a client that is the same for every service.
 
 mod any_problem;
+mod attempts;
 mod call_error;
 mod messages;
 mod observed;
 mod paging;
+mod retries;
 
 use std::fmt;
 use std::pin::{Pin, pin};
+use std::sync::Arc;
 use std::time::Duration;
 
 use bytes::Bytes;
@@ -24,12 +27,15 @@ use tonic::metadata::{AsciiMetadataKey, AsciiMetadataValue};
 use tonic::{Code, GrpcMethod, Request, Response, Status, TimeoutExpired};
 
 pub use self::any_problem::AnyProblem;
+use self::attempts::Attempts;
 pub use self::call_error::CallError;
 pub use self::messages::Messages;
 use self::observed::{Observed, Oversize};
 pub use self::paging::{ListItems, ListPages, PageFields};
+use self::retries::SharedPolicy;
+pub use self::retries::{MethodName, Retries};
 use super::MethodError;
-use super::codec::Shape;
+use super::codec::{Shape, SharedCodec};
 use super::decoded_size::{DEFAULT_LIMIT, DecodedLimit, MessageSizes};
 use crate::interruption::CancelOnDrop;
 use crate::span::RpcSpan;
@@ -89,6 +95,7 @@ pub struct Client<T> {
     /// The time by which every call must end, whatever its own timeout is.
     forwarded_deadline: Option<Instant>,
     metadata: Vec<(AsciiMetadataKey, AsciiMetadataValue)>,
+    retries: Option<Arc<SharedPolicy>>,
     /// Names the server in spans. It is empty for a channel, which does not reveal its address.
     origin: Uri,
 }
@@ -104,6 +111,7 @@ impl<T: Transport> Client<T> {
             decoded_limit: None,
             forwarded_deadline: None,
             metadata: Vec::new(),
+            retries: None,
             origin,
         }
     }
@@ -113,6 +121,12 @@ impl<T: Transport> Client<T> {
     pub fn with_decoded_limit(self, sizes: &'static MessageSizes, bytes: Option<usize>) -> Self {
         let limit = DecodedLimit { sizes, bytes: bytes.unwrap_or(DEFAULT_LIMIT) };
         Self { decoded_limit: Some(limit), ..self }
+    }
+
+    /// Returns a client with this retry policy and a new retry budget.
+    #[must_use]
+    pub fn with_retries(&self, retries: Retries) -> Self {
+        Self { retries: Some(Arc::new(SharedPolicy::new(retries))), ..self.clone() }
     }
 
     /// Returns a client whose calls all end shortly before `call`'s deadline.
@@ -167,8 +181,11 @@ impl<T: Transport> Client<T> {
         E: MethodError,
     {
         let mut limits = self.prepare(method, &mut request);
-        let codec = Shape::UNARY.client_codec(method.path, self.decoded_limit);
-        let call = pin!(async { self.ready().await?.unary(request, method.path(), codec).await });
+        let attempts = Attempts::new(method, self.retries.as_deref(), limits.deadline);
+        let call = pin!(attempts.run(request.map(Arc::new), |request| async move {
+            let codec = Shape::UNARY.client_codec(method.path, self.decoded_limit);
+            self.ready().await?.unary(request, method.path(), SharedCodec(codec)).await
+        }));
         let response = limits.apply::<_, E>(call).await?;
         limits.span.end(Code::Ok);
         Ok(response)
@@ -189,7 +206,7 @@ impl<T: Transport> Client<T> {
         let _requests = CancelOnDrop::new(&mut request);
         let codec = Shape::CLIENT_STREAM.client_codec(method.path, self.decoded_limit);
         let call = pin!(async {
-            self.ready().await?.client_streaming(request, method.path(), codec).await
+            self.ready().await?.client_streaming(method.label(request), method.path(), codec).await
         });
         let response = limits.apply::<_, E>(call).await?;
         limits.span.end(Code::Ok);
@@ -208,10 +225,11 @@ impl<T: Transport> Client<T> {
         E: MethodError,
     {
         let mut limits = self.prepare(method, &mut request);
-        let codec = Shape::SERVER_STREAM.client_codec(method.path, self.decoded_limit);
-        let call = pin!(async {
-            self.ready().await?.server_streaming(request, method.path(), codec).await
-        });
+        let attempts = Attempts::new(method, self.retries.as_deref(), limits.deadline);
+        let call = pin!(attempts.run(request.map(Arc::new), |request| async move {
+            let codec = Shape::SERVER_STREAM.client_codec(method.path, self.decoded_limit);
+            self.ready().await?.server_streaming(request, method.path(), SharedCodec(codec)).await
+        }));
         let response = limits.apply::<_, E>(call).await?;
         Ok(response.map(|messages| Messages::new(messages, limits, None)))
     }
@@ -230,8 +248,9 @@ impl<T: Transport> Client<T> {
         let mut limits = self.prepare(method, &mut request);
         let requests = CancelOnDrop::new(&mut request);
         let codec = Shape::DUPLEX.client_codec(method.path, self.decoded_limit);
-        let call =
-            pin!(async { self.ready().await?.streaming(request, method.path(), codec).await });
+        let call = pin!(async {
+            self.ready().await?.streaming(method.label(request), method.path(), codec).await
+        });
         let response = limits.apply::<_, E>(call).await?;
         Ok(response.map(|messages| Messages::new(messages, limits, Some(requests))))
     }
@@ -244,11 +263,8 @@ impl<T: Transport> Client<T> {
                 request.metadata_mut().insert(key.clone(), value.clone());
             }
         }
-        let full_name = method.path.trim_start_matches('/');
+        let full_name = method.full_name();
         let span = RpcSpan::client(&full_name, Some(&self.origin), request.metadata_mut().as_mut());
-        // Layers for tracing and metrics read this.
-        let (service, name) = full_name.split_once('/').unwrap_or_default();
-        request.extensions_mut().insert(GrpcMethod::new(service, name));
         let timeout = self.apply_timeout(method, request);
         let oversize = self.has_request_limit.then(Oversize::default);
         if let Some(oversize) = &oversize {
@@ -289,6 +305,19 @@ impl<T> fmt::Debug for Client<T> {
 }
 
 impl Method {
+    /// Returns `package.Service/Method`.
+    fn full_name(self) -> &'static str {
+        self.path.trim_start_matches('/')
+    }
+
+    /// Adds the extension that tracing and metrics layers read. Adding it last means that most
+    /// calls have no extensions to clone for each attempt.
+    fn label<Q>(self, mut request: Request<Q>) -> Request<Q> {
+        let (service, name) = self.full_name().split_once('/').unwrap_or_default();
+        request.extensions_mut().insert(GrpcMethod::new(service, name));
+        request
+    }
+
     fn path(self) -> PathAndQuery {
         PathAndQuery::from_static(self.path)
     }

@@ -21,6 +21,8 @@ use tonic::codegen::http::{self, HeaderMap, HeaderValue, StatusCode};
 use tonic::metadata::MetadataMap;
 use tonic::{Code, Status};
 
+use crate::proxies::code_for_http_status;
+
 /// Added next to each status of a response. tonic copies it to the metadata of the `Status`.
 const FROM_SERVER: &str = "counterpart-from-server";
 
@@ -104,7 +106,7 @@ where
     }
 }
 
-/// The status for a response that is not gRPC, by gRPC's `doc/http-grpc-status-mapping.md`.
+/// Returns the status for a response that isn't gRPC.
 fn foreign_status(status: StatusCode, headers: &HeaderMap) -> Option<Status> {
     const GRPC: &[u8] = b"application/grpc";
     let is_grpc = headers.get(CONTENT_TYPE).map_or(status == StatusCode::OK, |media_type| {
@@ -117,14 +119,7 @@ fn foreign_status(status: StatusCode, headers: &HeaderMap) -> Option<Status> {
         return None;
     }
 
-    let code = match status.as_u16() {
-        400 => Code::Internal,
-        401 => Code::Unauthenticated,
-        403 => Code::PermissionDenied,
-        404 => Code::Unimplemented,
-        429 | 502..=504 => Code::Unavailable,
-        _ => Code::Unknown,
-    };
+    let code = code_for_http_status(status);
     Some(Status::new(code, format!("the response is not gRPC, and has the HTTP status {status}")))
 }
 

@@ -23,6 +23,7 @@ use super::traced::traced;
 use super::{Call, Failure, Receiver, Sender, Settings};
 use crate::coverage::mark_standard;
 use crate::interruption::noticing_cancellation;
+use crate::proxies::disable_buffering;
 use crate::span::RpcSpan;
 use crate::standard::MethodError;
 use crate::standard::codec::Shape;
@@ -198,10 +199,16 @@ impl Exchange {
             }
             serve(call, messages).await
         };
+        // tonic's `GrpcWebLayer` rewrites the content type, but leaves the HTTP version.
+        let is_web_stream =
+            shape.has_response_stream() && request.version() < http::Version::HTTP_2;
         let responding = async move {
             let mut response = grpc.streaming(Once(Some(admit)), request).await;
             // As metadata of a handler, it would make the caller refuse or cut off the messages.
             response.headers_mut().remove(http::header::CONTENT_LENGTH);
+            if is_web_stream {
+                disable_buffering(response.headers_mut());
+            }
             Ok(response)
         };
         traced(span, span_labels, Box::pin(responding))

@@ -1,0 +1,163 @@
+//! Sends a single request message until the call succeeds or can't be retried.
+//!
+//! There are two kinds of retry, as in gRPC's retry design (gRFC A6). A *transparent* retry resends
+//! a request that no handler can have seen, so it's safe for every method and needs no policy. All
+//! other retries follow the client's [`Retries`](super::Retries).
+
+use std::sync::Arc;
+use std::time::Duration;
+
+use tokio::time::Instant;
+use tonic::{Extensions, Request, Status};
+
+use super::observed::Oversize;
+use super::retries::SharedPolicy;
+use super::{CallError, Method};
+use crate::standard::StatusError;
+
+/// The retry state of one call.
+pub(super) struct Attempts<'a> {
+    method: Method,
+    policy: Option<&'a SharedPolicy>,
+    deadline: Option<Instant>,
+    /// The number of attempts so far, excluding transparent retries.
+    count: u32,
+    /// Retries after connection failures, which are only charged if the call gives up.
+    uncharged: u32,
+    /// The causes of earlier transparent retries. Each cause is allowed once, because the retry of
+    /// a refused request can be what makes hyper notice that the connection is closing.
+    resent: Vec<Unprocessed>,
+}
+
+/// The reason why a request certainly didn't reach a handler.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+#[cfg_attr(not(feature = "client"), allow(dead_code, reason = "only hyper reports these"))]
+enum Unprocessed {
+    /// The connection closed before the request was written.
+    Unsent,
+    /// The server's HTTP/2 layer turned the stream away (RFC 9113, section 8.7).
+    Refused,
+}
+
+impl<'a> Attempts<'a> {
+    pub(super) fn new(
+        method: Method,
+        policy: Option<&'a SharedPolicy>,
+        deadline: Option<Instant>,
+    ) -> Self {
+        Self { method, policy, deadline, count: 1, uncharged: 0, resent: Vec::new() }
+    }
+
+    /// Calls `send` for each attempt. The attempts share the message, so it's never copied.
+    pub(super) async fn run<Q, R, F: Future<Output = Result<R, Status>>>(
+        mut self,
+        mut request: Request<Arc<Q>>,
+        send: impl Fn(Request<Arc<Q>>) -> F,
+    ) -> Result<R, Status> {
+        loop {
+            let status = match send(self.method.label(duplicate(&request))).await {
+                Ok(response) => {
+                    if let Some(policy) = self.policy {
+                        policy.refund(self.count);
+                    }
+                    return Ok(response);
+                }
+                Err(status) => status,
+            };
+            let Some(delay) = self.next_delay(&status, request.extensions()) else {
+                if let Some(policy) = self.policy {
+                    policy.charge(self.uncharged);
+                }
+                return Err(status);
+            };
+
+            // A client without a policy or a deadline must work without tokio's timer.
+            if !delay.is_zero() {
+                tokio::time::sleep(delay).await;
+            }
+            if let Some(time_left) = self.time_left() {
+                request.set_timeout(time_left);
+            }
+        }
+    }
+
+    /// Records a retry and returns the delay before it, or returns `None` if the failure is final.
+    fn next_delay(&mut self, status: &Status, extensions: &Extensions) -> Option<Duration> {
+        // tonic reports an oversized request as a broken connection.
+        if extensions.get().and_then(Oversize::error).is_some() {
+            return None;
+        }
+
+        let method = self.method.full_name();
+        if let Some(cause) = Unprocessed::detect(status)
+            && !self.resent.contains(&cause)
+        {
+            self.resent.push(cause);
+            tracing::debug!(target: "counterpart_grpc::client", method, ?cause, "resending a call");
+            return Some(Duration::ZERO);
+        }
+
+        let policy = self.policy?;
+        let error = CallError::<StatusError>::from_status(status.clone());
+        if !policy.allows(self.method.path, &error, self.count) {
+            return None;
+        }
+        let delay = policy.delay(status, self.count)?;
+        if self.time_left().is_some_and(|time_left| time_left <= delay) {
+            return None;
+        }
+
+        if error.is_connection_failure() {
+            self.uncharged += 1;
+        } else {
+            policy.charge(1);
+        }
+        self.count += 1;
+        tracing::warn!(
+            target: "counterpart_grpc::client",
+            method,
+            attempt = self.count,
+            code = ?error.code(),
+            ?delay,
+            "retrying a failed call"
+        );
+        Some(delay)
+    }
+
+    fn time_left(&self) -> Option<Duration> {
+        Some(self.deadline?.saturating_duration_since(Instant::now()))
+    }
+}
+
+impl Unprocessed {
+    #[cfg(feature = "client")]
+    fn detect(status: &Status) -> Option<Self> {
+        use std::error::Error;
+
+        // Metadata comes from response headers, so the server has seen the request.
+        if !status.metadata().is_empty() {
+            return None;
+        }
+        let error = std::iter::successors(status.source(), |error| (*error).source())
+            .find_map(<dyn Error>::downcast_ref::<hyper::Error>)?;
+        // hyper only cancels requests that are still in its queue.
+        if error.is_canceled() {
+            return Some(Self::Unsent);
+        }
+
+        // h2 only reports the server's GOAWAY on the streams that it excludes.
+        let error = error.source()?.downcast_ref::<h2::Error>()?;
+        let is_refused = error.is_go_away() || error.reason() == Some(h2::Reason::REFUSED_STREAM);
+        (error.is_remote() && is_refused).then_some(Self::Refused)
+    }
+
+    #[cfg(not(feature = "client"))]
+    fn detect(_: &Status) -> Option<Self> {
+        None
+    }
+}
+
+fn duplicate<Q>(request: &Request<Arc<Q>>) -> Request<Arc<Q>> {
+    let message = Arc::clone(request.get_ref());
+    Request::from_parts(request.metadata().clone(), request.extensions().clone(), message)
+}

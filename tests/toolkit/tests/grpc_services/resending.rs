@@ -1,0 +1,139 @@
+//! Calls on connections that close or break. The server is scripted with raw HTTP/2 frames.
+
+use std::sync::Arc;
+use std::sync::atomic::{AtomicUsize, Ordering};
+use std::time::Duration;
+
+use tokio::io::{AsyncReadExt, AsyncWriteExt};
+use tokio::net::{TcpListener, TcpStream};
+use tonic::service::Routes;
+
+use crate::generated::catalog::grpc::{self, upstream::Retries};
+use crate::generated::catalog::journal::Client;
+use crate::generated::services::shop;
+use crate::retries::entry;
+use crate::shop::{Shop, connect, item, serve_with};
+
+const HEADERS: u8 = 1;
+const RST_STREAM: u8 = 3;
+const SETTINGS: u8 = 4;
+const GOAWAY: u8 = 7;
+
+/// How the server responds to every request.
+#[derive(Debug, Clone, Copy)]
+enum Reaction {
+    Reset(h2::Reason),
+    /// Sends a GOAWAY that excludes the request.
+    GoAwayBefore,
+    /// Sends a GOAWAY that includes the request, and disconnects.
+    GoAwayAfter(h2::Reason),
+    Disconnect,
+}
+
+fn frame(kind: u8, stream: u32, words: &[u32]) -> Vec<u8> {
+    let mut bytes = vec![0, 0, u8::try_from(4 * words.len()).unwrap(), kind, 0];
+    bytes.extend([stream].iter().chain(words).flat_map(|word| word.to_be_bytes()));
+    bytes
+}
+
+async fn react(
+    mut socket: TcpStream,
+    reaction: Reaction,
+    requests: Arc<AtomicUsize>,
+) -> std::io::Result<()> {
+    let mut preface = [0; 24];
+    socket.read_exact(&mut preface).await?;
+    socket.write_all(&frame(SETTINGS, 0, &[])).await?;
+    loop {
+        let [_, high, low, kind] = socket.read_u32().await?.to_be_bytes();
+        let _flags = socket.read_u8().await?;
+        let stream = socket.read_u32().await?;
+        socket.read_exact(&mut vec![0; u16::from_be_bytes([high, low]).into()]).await?;
+        if kind != HEADERS {
+            continue;
+        }
+
+        requests.fetch_add(1, Ordering::SeqCst);
+        let reply = match reaction {
+            Reaction::Reset(reason) => frame(RST_STREAM, stream, &[reason.into()]),
+            Reaction::GoAwayBefore => frame(GOAWAY, 0, &[0, 0]),
+            Reaction::GoAwayAfter(reason) => frame(GOAWAY, 0, &[stream, reason.into()]),
+            Reaction::Disconnect => return Ok(()),
+        };
+        socket.write_all(&reply).await?;
+        if matches!(reaction, Reaction::GoAwayAfter(_)) {
+            socket.shutdown().await?;
+        }
+    }
+}
+
+/// Returns a client, and the number of requests that its server has received.
+async fn start(reaction: Reaction) -> (Client, Arc<AtomicUsize>) {
+    let listener = TcpListener::bind("127.0.0.1:0").await.unwrap();
+    let url = format!("http://{}", listener.local_addr().unwrap());
+    let requests = Arc::<AtomicUsize>::default();
+    let counter = Arc::clone(&requests);
+    tokio::spawn(async move {
+        while let Ok((socket, _)) = listener.accept().await {
+            tokio::spawn(react(socket, reaction, Arc::clone(&counter)));
+        }
+    });
+    (Client::new(grpc::connect(url).await.unwrap()), requests)
+}
+
+#[tokio::test]
+async fn without_a_policy_only_unprocessed_requests_are_resent() {
+    for (reaction, expected) in [
+        (Reaction::Reset(h2::Reason::REFUSED_STREAM), 2),
+        (Reaction::GoAwayBefore, 2),
+        (Reaction::Reset(h2::Reason::CANCEL), 1),
+        (Reaction::GoAwayAfter(h2::Reason::NO_ERROR), 1),
+        (Reaction::GoAwayAfter(h2::Reason::INTERNAL_ERROR), 1),
+        (Reaction::Disconnect, 1),
+    ] {
+        let (client, requests) = start(reaction).await;
+        client.append(entry("a")).await.unwrap_err();
+        assert_eq!(requests.load(Ordering::SeqCst), expected, "{reaction:?}");
+    }
+}
+
+#[tokio::test]
+async fn broken_connections_use_up_the_budget_when_a_call_gives_up() {
+    let (client, requests) = start(Reaction::Disconnect).await;
+    let delay = Duration::from_millis(1);
+    let client = client.with_retries(Retries::default().backoff(delay, delay).budget(2));
+    client.append(entry("a")).await.unwrap_err();
+    assert_eq!(requests.swap(0, Ordering::SeqCst), 1);
+
+    for expected in [5, 1] {
+        client.put(entry("a")).await.unwrap_err();
+        assert_eq!(requests.swap(0, Ordering::SeqCst), expected);
+    }
+}
+
+#[tokio::test]
+async fn retiring_a_connection_with_an_open_stream_loses_no_call() {
+    let age = Duration::from_hours(1);
+    let routes = Routes::new(shop::service(Shop::default()));
+    let client = connect(serve_with(grpc::server().max_connection_age(age), routes)).await;
+
+    for is_unary in [true, false] {
+        let (requests, receiver) = tokio::sync::mpsc::channel(1);
+        let stream = tokio_stream::wrappers::ReceiverStream::new(receiver);
+        let mut echoes = client.trade(stream).await.unwrap().into_inner();
+        tokio::time::pause();
+        tokio::time::advance(2 * age).await;
+        tokio::time::resume();
+        // These round trips ensure that the GOAWAY has arrived.
+        for _ in 0..3 {
+            requests.send(item("a", 0)).await.unwrap();
+            echoes.message().await.unwrap().unwrap();
+        }
+
+        if is_unary {
+            assert_eq!(client.get(item("a", 0)).await.unwrap().into_inner().name, "a");
+        } else {
+            client.list(item("a", 0)).await.unwrap();
+        }
+    }
+}

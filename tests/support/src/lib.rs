@@ -14,6 +14,7 @@
 //! - [`issuer`]: an authorization server for client credentials.
 //! - [`markdown`]: the code in Markdown files.
 //! - [`namespace`]: a small disk that only one test sees.
+//! - [`nginx`]: a reverse proxy for a test.
 //! - [`ports`]: reserves a port for a program.
 //! - `postgres`: a PostgreSQL server for a test, with a standby or a PgBouncer.
 //! - [`spicedb`]: a SpiceDB server for a test.
@@ -47,6 +48,7 @@ pub mod identity;
 pub mod issuer;
 pub mod markdown;
 pub mod namespace;
+pub mod nginx;
 mod packaged;
 pub mod ports;
 #[cfg(unix)]

@@ -49,7 +49,7 @@ pub struct Options {
     /// is 15 seconds.
     ///
     /// Event streams are also sent with `Cache-Control: no-cache` and `X-Accel-Buffering: no`, so
-    /// that nginx doesn't buffer them.
+    /// that nginx doesn't buffer them. JSON Lines responses only get the latter header.
     #[doc(alias = "keep_alive")]
     pub heartbeat: Option<Duration>,
     /// The time limit from when a request arrives until its handler returns, including

@@ -71,6 +71,9 @@ pub struct Draft {
     /// True if the payload consists of whole events, between which comments can be inserted.
     #[cfg_attr(not(feature = "server"), allow(dead_code, reason = "only servers send heartbeats"))]
     pub(crate) has_events: bool,
+    /// True if the payload is JSON Lines or a JSON text sequence.
+    #[cfg_attr(not(feature = "server"), allow(dead_code, reason = "only servers advise proxies"))]
+    pub(crate) has_lines: bool,
     /// True if `%` in a cookie is not escaped, for servers that do not decode cookies.
     pub(crate) keeps_percent_signs: bool,
     /// The code, if the message is a coded problem.
@@ -310,6 +313,7 @@ impl Draft {
     pub fn lines<T: Encode + 'static>(&mut self, media_type: &'static str, lines: &Lines<T>) {
         let media_type = Media::new(media_type, Format::Lines).written();
         let body = lines.to_body(media_type.starts_with("application/json-seq"), self.direction);
+        self.has_lines = true;
         self.set(media_type, Payload::Stream(body));
     }
 

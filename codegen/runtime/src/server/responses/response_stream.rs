@@ -31,7 +31,9 @@ pub(crate) fn prepare_stream(
     let Payload::Stream(body) = &mut draft.payload else { return };
     if draft.has_events {
         draft.headers.entry(CACHE_CONTROL).or_insert(HeaderValue::from_static("no-cache"));
-        // nginx would hold events back until its buffer is full.
+    }
+    if draft.has_events || draft.has_lines {
+        // nginx would hold items back until its buffer is full.
         draft.headers.entry("x-accel-buffering").or_insert(HeaderValue::from_static("no"));
     }
     *body = Body::of(Box::pin(ResponseStream {

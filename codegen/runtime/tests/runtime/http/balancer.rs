@@ -4,13 +4,10 @@ use super::serving::{Running, hold_clock};
 use axum::Router;
 use axum::routing::post;
 use counterpart_test_support::components::component;
-use counterpart_test_support::ports::reserve_address;
-use counterpart_test_support::programs::Program;
+use counterpart_test_support::nginx::Nginx;
 use counterpart_test_support::random::sample_or_all;
-use counterpart_test_support::wait::eventually_blocking;
 use std::net::SocketAddr;
 use std::path::Path;
-use std::process::Command;
 use std::time::Duration;
 use tempfile::TempDir;
 use tokio::io::{AsyncReadExt, AsyncWriteExt};
@@ -21,16 +18,14 @@ const CALLERS: usize = 8;
 const DELAY: Duration = Duration::from_secs(5);
 
 /// Sends each request to one server, over connections that it keeps alive, and repeats none.
-struct Nginx {
-    _process: Program,
+struct Balancer {
+    nginx: Nginx,
     folder: TempDir,
-    address: SocketAddr,
 }
 
-impl Nginx {
+impl Balancer {
     fn start(program: &Path, servers: &[Running]) -> Self {
         let folder = tempfile::tempdir().unwrap();
-        let address = reserve_address();
         let mut upstreams = String::new();
         let mut choice = String::new();
         for (index, Running { address, .. }) in servers.iter().enumerate() {
@@ -41,31 +36,15 @@ impl Nginx {
                 "if (-f $document_root/{index}) {{ set $chosen server{index}; }}\n"
             ));
         }
-        let settings = format!(
-            "daemon off; master_process off; pid nginx.pid; error_log stderr; events {{}}
-            http {{
-                access_log off; client_body_temp_path temp; proxy_temp_path temp;
-                fastcgi_temp_path temp; uwsgi_temp_path temp; scgi_temp_path temp;
-                {upstreams}
-                server {{
-                    listen {address}; root .; set $chosen server0;
-                    {choice}
-                    location / {{
-                        proxy_pass http://$chosen; proxy_next_upstream off;
-                        proxy_http_version 1.1; proxy_set_header Connection '';
-                    }}
-                }}
+        let server = format!(
+            "root .; set $chosen server0;
+            {choice}
+            location / {{
+                proxy_pass http://$chosen; proxy_next_upstream off;
+                proxy_http_version 1.1; proxy_set_header Connection '';
             }}"
         );
-        std::fs::write(folder.path().join("nginx.conf"), settings).unwrap();
-        let process = Program::start(
-            Command::new(program)
-                .args(["-e", "stderr", "-c", "nginx.conf", "-p"])
-                .arg(folder.path()),
-        );
-        // It writes this file when it has its port.
-        eventually_blocking("nginx listens", || folder.path().join("nginx.pid").exists());
-        Self { _process: process, folder, address }
+        Self { nginx: Nginx::start(program, folder.path(), &upstreams, &server), folder }
     }
 
     fn route_to(&self, server: usize) {
@@ -98,11 +77,11 @@ async fn a_restart_loses_no_request() {
             .route("/", post(move |body: String| async move { format!("{body} from {index}") }));
         servers.push(Running::new(app, |limits| limits.shutdown_delay = DELAY).await);
     }
-    let nginx = Nginx::start(&program, &servers);
+    let balancer = Balancer::start(&program, &servers);
     let (report, mut responses) = mpsc::channel(1);
     for _ in 0..CALLERS {
         let report = report.clone();
-        let address = nginx.address;
+        let address = balancer.nginx.address;
         tokio::spawn(async move { while report.send(call(address).await).await.is_ok() {} });
     }
     let mut await_responses_of = async |server: usize| {
@@ -119,7 +98,7 @@ async fn a_restart_loses_no_request() {
         await_responses_of(index).await;
         let stopping = tokio::spawn(old.stop());
         await_responses_of(index).await;
-        nginx.route_to(index + 1);
+        balancer.route_to(index + 1);
         await_responses_of(index + 1).await;
         assert!(!stopping.is_finished());
         tokio::time::advance(2 * DELAY).await;

@@ -1,12 +1,14 @@
 //! Responses that arrive while they are produced.
 
 use super::client::Client;
-use super::harness::{everywhere, run};
+use super::harness::{everywhere, run, serve};
 use super::operations::{StreamRequest, StreamResponse};
 use super::shop::{Shop, next};
 use super::types::Tick;
-use counterpart::client::{ClientOptions, Transport, TransportFuture};
+use counterpart::client::{ClientOptions, ReqwestTransport, Transport, TransportFuture};
 use counterpart::{Body, BodyError};
+use counterpart_test_support::components::component;
+use counterpart_test_support::nginx::Nginx;
 use std::time::Duration;
 
 async fn open(client: &Client, how: &str) -> StreamResponse {
@@ -87,6 +89,19 @@ fn lines() {
         end(&shop);
         assert!(next(&mut lines).await.is_none());
     }));
+}
+
+#[tokio::test]
+async fn nginx_does_not_buffer_lines() {
+    let Some(program) = component("COUNTERPART_NGINX") else { return };
+    let shop = Shop::default();
+    let directory = tempfile::tempdir().unwrap();
+    let nginx = Nginx::in_front_of(&program, directory.path(), serve(shop.service()).await);
+    let client = Client::new(ReqwestTransport::new(format!("http://{}/", nginx.address)));
+
+    let StreamResponse::Lines(mut lines) = open(&client, "lines").await else { panic!("lines") };
+    tick(&shop, 5);
+    assert_eq!(next(&mut lines).await.unwrap().unwrap().n, 5);
 }
 
 /// Responds with these events, and notes the `Last-Event-ID` in one more.

@@ -7,6 +7,7 @@ mod guide;
 mod masks;
 mod memory;
 mod metrics;
+mod nginx;
 mod port;
 mod requests;
 mod strict;

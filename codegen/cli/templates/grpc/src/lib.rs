@@ -8,7 +8,6 @@ use std::time::Duration;
 
 use my_service_api::grpc;
 use my_service_api::grpc::tonic::service::Routes;
-use my_service_api::grpc::tonic::transport::server::TcpIncoming;
 use tokio::net::TcpListener;
 use tonic_health::ServingStatus;
 use tonic_health::server::HealthReporter;
@@ -16,7 +15,7 @@ use tonic_reflection::server::Builder;
 
 use crate::service_list::Services;
 
-/// The services that every server has, in addition to the contract's.
+/// The health and reflection services, which run alongside the contract's services.
 const BUILT_IN: [&str; 3] = [
     "grpc.health.v1.Health",
     "grpc.reflection.v1.ServerReflection",
@@ -53,7 +52,7 @@ impl Server {
         Ok(Self { routes, names, health, shutdown_delay: Duration::ZERO })
     }
 
-    /// Returns true if the server has the service with this full name.
+    /// Returns true if a service is registered under this fully qualified name.
     pub fn has_service(&self, name: &str) -> bool {
         self.names.contains(&name) || BUILT_IN.contains(&name)
     }
@@ -81,7 +80,7 @@ impl Server {
         grace: Duration,
     ) -> Result<(), Box<dyn Error>> {
         let stopping = tokio::sync::Notify::new();
-        let connections = TcpIncoming::from(listener).with_nodelay(Some(true));
+        let connections = grpc::incoming(listener);
         // Without keepalive pings, a stream would hang forever if the client's network failed.
         let router = grpc::server()
             .http2_keepalive_interval(Some(Duration::from_secs(60)))
@@ -99,7 +98,7 @@ impl Server {
         };
         tokio::select! {
             result = router.serve_with_incoming_shutdown(connections, stopping.notified()) => result?,
-            () = deadline => tracing::warn!("stopping although calls are still running"),
+            () = deadline => tracing::warn!("shutdown timed out while calls are still running"),
         }
         Ok(())
     }
@@ -119,7 +118,7 @@ async fn end_watches(mut health: HealthReporter, names: &[&str]) {
     }
 }
 
-/// Lets tools such as `grpcurl` call the services without the protos.
+/// Lets tools such as `grpcurl` call the services without a copy of the `.proto` files.
 fn reflection(names: &[&str]) -> Builder<'static> {
     let builder = Builder::configure()
         // These descriptors let tools decode error details.

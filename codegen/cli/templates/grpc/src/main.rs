@@ -18,7 +18,7 @@ async fn main() -> Result<(), Box<dyn Error>> {
 
     let server = Server::new(App::default()).await?.with_shutdown_delay(delay);
     let stop = stop_signal()?;
-    let listener = TcpListener::bind(&address).await.map_err(|error| format!("cannot listen on {address}: {error}"))?;
+    let listener = TcpListener::bind(&address).await.map_err(|error| format!("failed to listen on {address}: {error}"))?;
     println!("listening on http://{}", listener.local_addr()?);
     server.serve(listener, stop, grace).await
 }
@@ -26,7 +26,7 @@ async fn main() -> Result<(), Box<dyn Error>> {
 /// Sets up logging to stdout, filtered by `RUST_LOG`.
 fn start_log() -> Result<(), String> {
     let levels = std::env::var("RUST_LOG").unwrap_or_else(|_| "info".to_owned());
-    let levels: Targets = levels.parse().map_err(|error| format!("RUST_LOG: {error}"))?;
+    let levels: Targets = levels.parse().map_err(|error| format!("invalid RUST_LOG: {error}"))?;
     // Without a default level, a typo such as `warning` would silence even errors.
     let general = levels.default_level().unwrap_or(LevelFilter::WARN);
     let levels = levels.with_default(general);
@@ -40,7 +40,7 @@ fn start_log() -> Result<(), String> {
 /// Reads a number of seconds from an environment variable.
 fn seconds(variable: &str, default: u64) -> Result<Duration, String> {
     let number = std::env::var(variable).map_or(Ok(default), |text| text.parse());
-    let number = number.map_err(|error| format!("{variable} must be whole seconds: {error}"))?;
+    let number = number.map_err(|error| format!("{variable} must be a whole number of seconds: {error}"))?;
     Ok(Duration::from_secs(number))
 }
 

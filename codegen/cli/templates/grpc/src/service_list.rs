@@ -1,4 +1,4 @@
-//! Registers services, and keeps their names for health checks and reflection.
+//! Registers services and records their names for health checks and reflection.
 
 use std::convert::Infallible;
 

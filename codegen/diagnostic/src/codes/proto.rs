@@ -203,7 +203,7 @@ crate::code::codes! {
     /// is still generated.
     ///
     /// ```proto
-    /// rpc GetOrder(GetOrderRequest) returns (Order) { option idempotency_level = NO_SIDE_EFFECTS; }
+    /// message Order { required string id = 1; }
     /// ```
     ///
     /// The diagnostic's note explains the consequences. You don't need to change the proto.

@@ -9,12 +9,6 @@ use super::Lowering;
 use super::selection::Entries;
 use crate::http;
 
-/// Options of methods, with the consequence of ignoring them.
-const METHOD_OPTIONS: [(&str, &str); 2] = [
-    ("google.api.routing", "clients do not set `x-goog-request-params`; add it as metadata"),
-    ("idempotency_level", "clients never retry calls automatically"),
-];
-
 pub(super) fn report(
     lowering: &Lowering<'_>,
     entries: &Entries,
@@ -23,7 +17,21 @@ pub(super) fn report(
 ) {
     let services = entries.strict.iter().chain(&entries.standard);
     let methods: Vec<MethodDescriptor> = services.flat_map(ServiceDescriptor::methods).collect();
-    for (option, consequence) in METHOD_OPTIONS {
+    let strict: Vec<_> = entries.strict.iter().flat_map(ServiceDescriptor::methods).collect();
+    for (option, methods, consequence) in [
+        (
+            "google.api.routing",
+            &methods,
+            "clients do not set `x-goog-request-params`; add it as metadata",
+        ),
+        ("idempotency_level", &strict, "strict services declare `effect` and `retry` instead"),
+        (
+            http::OPTION,
+            &strict,
+            "strict services are not served over REST; use a gateway in front of the server for \
+             that",
+        ),
+    ] {
         let uses = methods.iter().filter(|method| has_option(method, option));
         let spans = uses
             .map(|method| lowering.places(&method.parent_file()).span_of(method.path(), option));
@@ -34,14 +42,6 @@ pub(super) fn report(
             diagnostics,
         );
     }
-
-    let strict = entries.strict.iter().flat_map(ServiceDescriptor::methods);
-    let uses = strict.filter(|method| has_option(method, http::OPTION));
-    let spans = uses
-        .map(|method| lowering.places(&method.parent_file()).span_of(method.path(), http::OPTION));
-    let consequence =
-        "strict services are not served over REST; use a gateway in front of the server for that";
-    report_uses("the `google.api.http` option has no effect", consequence, spans, diagnostics);
 
     let fields = messages.iter().flat_map(|message| &message.fields);
     let required = fields

@@ -63,6 +63,8 @@ capabilities! {
     DescriptorParts = Release(0, 1, 8),
     /// The `standard::upstream` module, and deadline and token forwarding in both runtimes.
     UpstreamCalls = Release(0, 1, 8),
+    /// The `standard::incoming` function.
+    GrpcListener = Release(0, 1, 8),
 }
 
 /// A release's major, minor and patch version. All the runtime libraries are released together.

@@ -3,6 +3,7 @@
 use counterpart_build::{Generation, Interface};
 use counterpart_model::interface::Difference;
 use counterpart_model::rpc::{Contract, Input, Output, StandardMethod, StandardService};
+use counterpart_model::runtime::Capability;
 
 use super::{Code, DOCKERFILE, DOCKERIGNORE, Service, allocator};
 use crate::handlers;
@@ -31,11 +32,16 @@ const METHOD: &str = "shop.v1.Shop/GetOrder";
 const SUGGESTED_SERVICE: &str = "{constructor}(app.clone())";
 const ROUTE: &str = ".add_service(my_service_api::shop::service(app.clone()))";
 const BUILDER: &str = "grpc::server()";
+const INCOMING: &str = "grpc::incoming(listener)";
 const FEATURES: &str = r#"["metrics"]"#;
 const VARIABLES: &str = "| Variable | Description | Default |";
 const PORT: &str = "ENV ADDRESS=0.0.0.0:8080\nEXPOSE 8080";
 const CLIENT: &str = "my_service_api::shop::Client";
 const CALL: &str = "get_order(my_service_api::types::GetOrderRequest::default())";
+
+/// The replacement for [`INCOMING`] if the project pins an older runtime.
+const TONIC_INCOMING: &str =
+    "grpc::tonic::transport::server::TcpIncoming::from(listener).with_nodelay(Some(true))";
 
 /// The lines of the Dockerfile in place of [`PORT`].
 const IMAGE_SETTINGS: &str = "\
@@ -92,6 +98,9 @@ pub(super) fn code(
             (CLIENT, format!("{api}::{}::Client", service.name.rust)),
             (CALL, call.clone()),
         ]);
+    }
+    if !contract.runtime.has(Capability::GrpcListener) {
+        parts.push((INCOMING, TONIC_INCOMING.to_owned()));
     }
     let has_rest = serves_rest(contract, project.interface);
     if has_rest {

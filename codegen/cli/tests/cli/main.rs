@@ -15,6 +15,7 @@ mod handlers;
 mod hostile;
 mod init;
 mod losses;
+mod merges;
 mod mock;
 mod names;
 mod older_runtimes;

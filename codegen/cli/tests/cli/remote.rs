@@ -25,7 +25,7 @@ pub(crate) struct Site {
 impl Site {
     /// Each page has a request target, a status with any header fields below it, and a body.
     pub(crate) fn start(pages: &[[&str; 3]]) -> Self {
-        Self::start_encoding(pages, |body| body.into())
+        Self::start_encoding(pages, |body| body.as_bytes().to_vec())
     }
 
     /// Like `start`, but passes each body through `encode`.

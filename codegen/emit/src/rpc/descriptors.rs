@@ -1,8 +1,10 @@
 //! The module `descriptors`: the compiled protos, for server reflection, and the routes of REST.
 
 use counterpart_model::interface::Difference;
-use prost::Message;
-use prost_types::FileDescriptorSet;
+use counterpart_model::runtime::Capability;
+use prost::encoding::{WireType, decode_key};
+use prost::{Message, decode_length_delimiter};
+use prost_types::{FileDescriptorProto, FileDescriptorSet};
 
 use super::Input;
 use super::folder::{file, sheet};
@@ -12,7 +14,9 @@ use crate::print::Sheet;
 use crate::print::docs::Paragraphs;
 use crate::print::literal::string;
 
-/// Bytes in a line of the literal. Each takes up to four columns.
+/// The field numbers of `FileDescriptorSet.file` and `FileDescriptorProto.service`.
+const SPLIT_FIELDS: [u32; 2] = [1, 6];
+/// Bytes per line in the literal for older runtimes. Each takes up to four columns.
 const BYTES_PER_LINE: usize = 64;
 /// The path of the sizes, from a file of a service.
 const MESSAGE_SIZES: &str = "super::super::descriptors::MESSAGE_SIZES";
@@ -27,7 +31,7 @@ pub(super) fn descriptors_file(
         "The protos and their imports, encoded as a `google.protobuf.FileDescriptorSet` for server \
          reflection.",
     ));
-    print_descriptor_set("pub const", set, &mut sheet);
+    print_descriptor_set(input, "pub const", set, &mut sheet);
     if serves_rest(input) {
         print_bindings(input, interface, &mut sheet);
     }
@@ -54,15 +58,69 @@ fn print_message_sizes(sheet: &mut Sheet) {
 }
 
 /// Prints `FILE_DESCRIPTOR_SET` after these keywords.
-pub(super) fn print_descriptor_set(keywords: &str, mut set: FileDescriptorSet, sheet: &mut Sheet) {
+pub(super) fn print_descriptor_set(
+    input: Input<'_>,
+    keywords: &str,
+    mut set: FileDescriptorSet,
+    sheet: &mut Sheet,
+) {
     // Comments and positions are most of the bytes, and would change the file with every edit.
     set.file.iter_mut().for_each(|file| file.source_code_info = None);
-    sheet.line(format!("{keywords} FILE_DESCRIPTOR_SET: &[u8] = b\"\\"));
-    for bytes in set.encode_to_vec().chunks(BYTES_PER_LINE) {
-        // Rust would skip spaces at the start of a line.
-        sheet.line(format!("{}\\", bytes.escape_ascii().to_string().replace(' ', "\\x20")));
+    // Give files such as `timestamp.proto` a fixed position, whichever proto imports them first.
+    // Otherwise, merging two branches that add the same import would include it twice.
+    let is_standalone = |file: &mut FileDescriptorProto| {
+        file.dependency.is_empty() && file.name().starts_with("google/")
+    };
+    let mut files: Vec<_> = set.file.extract_if(.., is_standalone).collect();
+    files.sort_by(|one, other| one.name.cmp(&other.name));
+    files.append(&mut set.file);
+
+    let head = format!("{keywords} FILE_DESCRIPTOR_SET: &[u8] =");
+    if input.contract.runtime.has(Capability::DescriptorParts) {
+        sheet.open_unbroken(format!("{head} counterpart_grpc::descriptor_set! {{"));
+        print_parts(&FileDescriptorSet { file: files }.encode_to_vec(), &SPLIT_FIELDS, sheet);
+        sheet.close("};");
+        return;
+    }
+
+    sheet.line(format!("{head} b\"\\"));
+    for file in files {
+        let encoded = FileDescriptorSet { file: vec![file] }.encode_to_vec();
+        for bytes in encoded.chunks(BYTES_PER_LINE) {
+            // Rust would skip spaces at the start of a line.
+            sheet.line(format!("{}\\", bytes.escape_ascii().to_string().replace(' ', "\\x20")));
+        }
     }
     sheet.line("\";");
+}
+
+/// Prints each field of an encoded message on its own line, descending into the `split` path.
+///
+/// Lines are never wrapped, so git can't merge changes that affect the same length prefix. The
+/// blank lines let it merge changes to neighboring fields.
+fn print_parts(mut encoded: &[u8], split: &[u32], sheet: &mut Sheet) {
+    let mut rest = encoded;
+    while let Ok((number, wire_type)) = decode_key(&mut rest) {
+        // The descriptors only contain varints and length-delimited fields.
+        let varint = decode_length_delimiter(&mut rest).expect("prost encoded the field");
+        let length = if wire_type == WireType::LengthDelimited { varint } else { 0 };
+        let (field, after) = encoded.split_at(encoded.len() - rest.len() + length);
+
+        if let [first, inner @ ..] = split
+            && *first == number
+        {
+            sheet.open_unbroken(format!("Message({number}, &["));
+            print_parts(&rest[..length], inner, sheet);
+            sheet.close("]),");
+        } else {
+            sheet.line(format!("Field(b\"{}\"),", field.escape_ascii()));
+        }
+        if !after.is_empty() {
+            sheet.blank();
+        }
+        encoded = after;
+        rest = after;
+    }
 }
 
 pub(super) fn serves_rest(input: Input<'_>) -> bool {

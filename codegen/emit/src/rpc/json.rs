@@ -26,7 +26,7 @@ pub(super) fn json_file(input: Input<'_>, set: &FileDescriptorSet) -> File {
     if is_compact(contract) {
         // These contracts have no module `descriptors`.
         sheet.line(SKIP_FORMATTING);
-        print_descriptor_set("const", set.clone(), &mut sheet);
+        print_descriptor_set(input, "const", set.clone(), &mut sheet);
         sheet.blank();
     }
     sheet.line(SKIP_FORMATTING);

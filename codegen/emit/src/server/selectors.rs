@@ -3,7 +3,7 @@
 //! A constant is named after the operation's method or the tag's router field. If the contract
 //! respells an ID or a tag, the constant either gets the new value or ceases to exist.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 use counterpart_model::interface::Difference;
 use counterpart_model::{Contract, Operation, Service};
@@ -52,22 +52,27 @@ fn print_modules(kind: &str, operations: &[Operation], services: &[Service], she
     print_constants(&format!("{kind}_tags"), tags.collect(), sheet);
 }
 
-/// Prints a module of constants. `values` is keyed by snake case identifiers.
-fn print_constants(module: &str, values: BTreeMap<&str, &str>, sheet: &mut Sheet) {
+/// Prints a module of constants, given each one's snake case identifier and value.
+///
+/// They keep the contract's order, so they merge cleanly in git whenever the contract does.
+fn print_constants(module: &str, values: Vec<(&str, &str)>, sheet: &mut Sheet) {
+    let sorted: BTreeSet<_> = values.into_iter().zip(0_usize..).collect();
+    let mut names = BTreeSet::<String>::new();
     let mut constants = BTreeMap::new();
-    for (identifier, value) in values {
+    for ((identifier, value), position) in sorted {
         // Different identifiers can have the same uppercase form, as `maße` and `masse` do.
         let wanted = identifier.trim_start_matches("r#").to_uppercase();
-        let name = first_free(&wanted, |name| constants.contains_key(name));
-        constants.insert(name, value);
+        let name = first_free(&wanted, |name| names.contains(name));
+        names.insert(name.clone());
+        constants.insert(position, (name, value));
     }
 
     // Some lowercase letters, such as `º`, have no uppercase form.
-    if constants.keys().any(|name: &String| name.chars().any(char::is_lowercase)) {
+    if names.iter().any(|name| name.chars().any(char::is_lowercase)) {
         sheet.line("#[allow(non_upper_case_globals, reason = \"names come from the contract\")]");
     }
     sheet.open(format!("pub mod {module} {{"));
-    for (name, value) in constants {
+    for (name, value) in constants.into_values() {
         sheet.docs(&Paragraphs::sentence(code(value)));
         sheet.line(format!("pub const {name}: &str = {};", string(value)));
     }

@@ -21,7 +21,7 @@ pub(super) fn print_protos(input: Input<'_>, set: &FileDescriptorSet, sheet: &mu
     sheet.blank();
     if is_compact(input.contract) {
         // These contracts have no module `descriptors`.
-        print_descriptor_set("const", set.clone(), sheet);
+        print_descriptor_set(input, "const", set.clone(), sheet);
     } else {
         sheet.line("use super::descriptors::FILE_DESCRIPTOR_SET;");
     }

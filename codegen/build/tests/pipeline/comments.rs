@@ -78,7 +78,7 @@ fn an_error_has_its_status_and_its_code() {
 
 #[test]
 fn a_trait_explains_how_to_write_its_handlers() {
-    assert!(comment("pub trait Pottery").contains("write an `async fn`"));
+    assert!(comment("pub trait Pottery").contains("as an `async fn`"));
 }
 
 #[test]

@@ -101,7 +101,7 @@ fn the_comment_of_because_names_what_it_fills() {
     }
 
     let text = problem("filled", PROBLEM, ("request_id", "{ type: string }"));
-    assert!(text.contains("request_id: String)") && !text.contains("It fills"), "{text}");
+    assert!(text.contains("request_id: String)") && !text.contains("Also sets"), "{text}");
 }
 
 #[test]
@@ -114,7 +114,7 @@ fn the_type_of_a_problem_document_is_blank_if_its_schema_allows_that() {
         ("application/json", "{ type: string }", "conflict"),
     ] {
         let text = problem("blank", media_type, ("type", schema));
-        assert!(text.contains(&format!("`type` with `\"{value}\"`")), "{schema}: {text}");
+        assert!(text.contains(&format!("`type` to `\"{value}\"`")), "{schema}: {text}");
     }
 
     let nested = "{ required: [type], properties: { type: { type: string } } }";

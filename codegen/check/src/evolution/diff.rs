@@ -209,6 +209,14 @@ impl Changes {
 }
 
 impl Change {
+    /// The change's text without display labels, for use in IDs.
+    #[must_use]
+    pub fn key(&self) -> String {
+        let mut unlabeled = self.clone();
+        unlabeled.sentence.text.clone_from(&self.sentence.key);
+        unlabeled.to_string()
+    }
+
     pub(super) fn concerns_clients(&self) -> bool {
         self.concerns_clients
     }

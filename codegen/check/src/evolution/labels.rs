@@ -41,6 +41,8 @@ pub(super) fn phrase_label(key: &str) -> &str {
         "condition for unfinished work" => "in-progress condition",
         "time between two polls" => "polling interval",
         "longest wait" => "maximum wait",
+        "required group" => "required oneof",
+        "validation of the message" => "nested message validation",
 
         // Reasons for rejecting a request.
         "an `Accept` header that no media type matches" => "an unsupported `Accept` header",

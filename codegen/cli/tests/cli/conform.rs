@@ -113,7 +113,7 @@ fn an_unknown_operation_cannot_be_overwritten() {
     let output = command.output().unwrap();
     assert_eq!(output.status.code(), Some(2));
     assert!(
-        String::from_utf8_lossy(&output.stderr).contains("no operation `PUT /nothing`"),
+        String::from_utf8_lossy(&output.stderr).contains("operation `PUT /nothing` not found"),
         "{output:?}"
     );
 }

@@ -130,10 +130,10 @@ pub(super) fn compare(old: &Model, new: &Model, report: &mut Report) {
     );
     if report.changes.is_empty() {
         // `publish` refuses these under the same version, so the report must not be empty.
-        let notation = |text: String| {
-            Change::new(&rules::NOTATION_CHANGED, &text, &text).at(Side::New, new.place())
-        };
-        report.changes.extend(new.changes_since(old).iter().map(ToString::to_string).map(notation));
+        report.changes.extend(new.changes_since(old).iter().map(|change| {
+            Change::new(&rules::NOTATION_CHANGED, change.key(), change.to_string())
+                .at(Side::New, new.place())
+        }));
     }
 }
 

@@ -239,3 +239,12 @@ fn schemas_that_are_too_deep_are_listed_as_not_compared() {
     let report = compare(&deep("string"), &deep("integer"));
     assert_eq!((report.changes.len(), report.not_compared.len()), (0, 1));
 }
+
+#[test]
+fn the_place_of_a_notation_change_has_no_display_labels() {
+    let [old, new] = ["{ minLength: 1 }", "{ minLength: 1 }, { minLength: 1 }"]
+        .map(|schemas| with_properties(&format!("p: {{ type: string, anyOf: [{schemas}] }}")));
+    let change = compare(&old, &new).changes.remove(0);
+    assert!(change.place.ends_with("condition `anyOf`: changed"), "{change:?}");
+    assert!(change.sentence.ends_with("condition `anyOf` changed"), "{change:?}");
+}

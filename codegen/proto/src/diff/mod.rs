@@ -194,7 +194,7 @@ impl<'m> Comparison<'m> {
         let file = self.new.roots.first().and_then(|root| self.new.pool.get_file_by_name(root));
         let describe = |change: &evolution::Change| {
             let difference =
-                Difference::new(&rules::NOTATION_CHANGED, change.to_string(), change.to_string());
+                Difference::new(&rules::NOTATION_CHANGED, change.key(), change.to_string());
             Some(difference.at(self.new.position(file.as_ref()?, &[])))
         };
         changes.iter().filter_map(describe).collect()

@@ -20,7 +20,7 @@ pub(super) fn add_to_message(contract: &Contract, message: &Message, node: &mut 
         let exception =
             if *requirement == Requirement::Always { "" } else { " except in partial updates" };
         node.value(
-            "required oneof",
+            "required group",
             message.oneofs.get(*index).map(|oneof| format!("`{}`{exception}", oneof.name.wire)),
         );
     }
@@ -74,7 +74,7 @@ fn add_value(
     if let Some(nested) = nested {
         // Comes and goes with the rules of the nested message.
         let extent = if *nested == Nested::Whole { "whole" } else { "partial" };
-        node.fact("nested message validation", Fact::Dependent(extent.to_owned()));
+        node.fact("validation of the message", Fact::Dependent(extent.to_owned()));
     }
     for Rule { group, name, arguments } in rules {
         let rule = |name: &str| format!("`{}.{name}`", group.word());

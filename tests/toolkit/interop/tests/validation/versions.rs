@@ -62,7 +62,7 @@ fn each_kind_of_rule_is_compared() {
     Get: request field `A.a` is now required
     Get: request field `A.a`: presence in partial updates changed from optional to required
     Get: request field `A.a`: CEL rule changed from `a` to `b`
-    Get: request message `A`: required group `o` was added
+    Get: request message `A`: required oneof was added: `o`
     Get: request message `A`: rule "exactly one of `a`" was added
     Get: request field `A.a`: rule `ignore = IGNORE_ALWAYS` was added
     Get: request field `A.b` is now required

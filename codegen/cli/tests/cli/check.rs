@@ -86,7 +86,7 @@ fn only_examples_that_violate_their_schema_are_annotated() {
         )
     };
     let expected = [
-        annotation("line=20,col=14", "it lacks the required property `name`"),
+        annotation("line=20,col=14", "it is missing required property `name`"),
         annotation("line=26,col=60", "it must be an integer, not a string"),
         annotation("line=29,col=24", "`/name` must have at most 3 characters, not 5"),
     ];
@@ -119,7 +119,7 @@ fn each_mistake_of_an_example_is_marked_at_its_value() {
         format!("{position}: {}", line.split("%0A").nth(1).unwrap())
     });
     let expected = [
-        "line=21,col=7: it lacks the required property `id`",
+        "line=21,col=7: it is missing required property `id`",
         "line=22,col=15: `/name` must be a string, not null",
         "line=23,col=28: `/toys/1/id` must be an integer, not a string",
         "line=23,col=37: `/toys/1/name` must be a string, not a number",

@@ -109,7 +109,7 @@ fn writes_that_an_omitted_overlay_removes_are_withheld() {
     for document in ["openapi.yaml", "main:openapi.yaml"] {
         let (calls, output) = conform(&root, document, 0);
         assert_eq!(calls, "get /pets, post /pets, get /stats");
-        assert!(output.contains("not calling `POST /reindex`, which"), "{output}");
+        assert!(output.contains("not calling `POST /reindex` (removed"), "{output}");
     }
     assert!(conform(&root, "openapi.yaml --overlay empty.yaml", 0).0.contains("post /reindex"));
 

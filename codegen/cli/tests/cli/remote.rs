@@ -154,7 +154,7 @@ fn credentials_are_only_sent_to_the_origin_of_the_server() {
         let url = format!("{}/api.yaml", site.url);
         let output =
             counterpart(folder(), &["conform", &api.url, &url, "--header", "X-Key: hidden"]);
-        assert!(text(&output).contains("with Pets 1.0.0"), "{}", text(&output));
+        assert!(text(&output).contains("against Pets 1.0.0"), "{}", text(&output));
     }
     let first = api.requests.lock().unwrap()[0].clone();
     assert!(first.starts_with("get /api.yaml") && first.contains("x-key: hidden"), "{first}");
@@ -288,7 +288,7 @@ fn conform_takes_the_contract_of_the_project() {
 
     let printed = text(&counterpart(&root, &["conform", &site.url]));
 
-    assert!(printed.contains("with Pets 1.0.0") && site.has_seen("get /pets"), "{printed}");
+    assert!(printed.contains("against Pets 1.0.0") && site.has_seen("get /pets"), "{printed}");
 }
 
 #[test]

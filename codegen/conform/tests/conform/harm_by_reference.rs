@@ -469,7 +469,7 @@ fn the_type_of_a_reference_is_tested_with_a_new_note_or_its_id_is_not_stale() {
     assert_eq!(server.harm, [""; 0]);
     let is_conversion = |one: &Difference| {
         one.operation == "POST /folders"
-            && one.message.ends_with("refused: `/assigneeId` must be an integer, not a string")
+            && one.message.ends_with("rejected: `/assigneeId` must be an integer, not a string")
     };
     let conversion = report.differences().into_iter().find(is_conversion);
     let id = conversion.unwrap_or_else(|| panic!("{}", complaints(&report))).id;

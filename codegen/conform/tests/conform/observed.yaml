@@ -2,7 +2,7 @@ overlay: 1.0.0
 info: { title: Observed responses, version: 1.0.0 }
 actions:
   - target: $
-    description: "The bodies of errors have these shapes."
+    description: "Add schemas for the observed error bodies."
     update:
       definitions:
         ObservedNotFound:
@@ -10,7 +10,7 @@ actions:
           properties: { errors: { type: array, items: { type: string } }, message: { type: string } }
         ObservedConflict: { type: object, properties: { message: { type: string } } }
   - target: "$.responses.Missing"
-    description: "GET /cats responds with 404 and application/json, as do others that use this response."
+    description: "GET /cats responds with 404 and application/json, as do other operations that share this response."
     update: { schema: { $ref: "#/definitions/ObservedNotFound" } }
   - target: "$.paths['/mice'].get.responses['404']['$ref']"
     description: "The next action replaces this shared response."
@@ -34,7 +34,7 @@ actions:
     description: "GET /pets responds without name."
     remove: true
   - target: "$.definitions.Pet.properties.kind"
-    description: "GET /pets responds with values that the enum lacks."
+    description: "GET /pets responds with values that aren't in the enum."
     update: { enum: ["a: \"b\"\u000a#", "yes"] }
   - target: "$.definitions.Pet.properties.kind"
     description: "GET /pets responds with null."

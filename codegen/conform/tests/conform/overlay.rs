@@ -302,7 +302,7 @@ fn differences_in_other_files_are_listed_unless_a_copy_corrects_them() {
     assert!(omissions.len() == 5 && omissions.contains(&expected.to_owned()), "{omissions:?}");
     let rest = project.run(&[OUTPUT], "rest.yaml");
     assert!(
-        rest.differences.iter().all(|line| line.contains("status 200")),
+        rest.differences.iter().all(|line| line.contains("the 200 response")),
         "{:?}",
         rest.differences
     );

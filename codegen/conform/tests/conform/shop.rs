@@ -245,7 +245,7 @@ fn a_run_without_valid_credentials_fails() {
 #[test]
 fn public_operations_do_not_hide_expired_credentials() {
     let has_failed = |headers| {
-        complaints(&visit("", headers, Plan::new(all())).0).contains("fail run: every operation")
+        complaints(&visit("", headers, Plan::new(all())).0).contains("fail run: the credentials")
     };
     assert!(has_failed(&[("Authorization", "Bearer expired")]));
     assert!(!has_failed(&[]));

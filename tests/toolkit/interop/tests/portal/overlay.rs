@@ -56,7 +56,7 @@ fn a_strict_client_has_the_message_of_a_422_as_a_field() {
 
     let (differences, _) = conform(&gitea, &document, &[], &overlay);
     assert!(
-        differences.iter().any(|line| line.contains("status 422 has a body")),
+        differences.iter().any(|line| line.contains("422 response has a body")),
         "{differences:?}"
     );
 

@@ -50,6 +50,8 @@ capabilities! {
     CommalessKind = Release(0, 1, 6),
     /// `Kind::Enclosing`.
     EnclosingKind = Release(0, 1, 6),
+    /// The `adapter!` macro and `Exchange::respond_by`.
+    Adapters = Release(0, 1, 8),
     /// The `documented_errors!` macro.
     DocumentedErrors = Release(0, 1, 8),
 

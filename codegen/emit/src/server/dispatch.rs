@@ -1,9 +1,12 @@
 //! Calls of handlers: a `match` over the names of operations.
 
+use counterpart_model::interface::Difference;
+use counterpart_model::runtime::Capability;
 use counterpart_model::{
     Content, Object, Operation, Page, Presence, Response, Rows, Shape, Status, Type, TypeId,
 };
 
+use super::service::handler_types;
 use super::writes_audit;
 use crate::legacy;
 use crate::operations::plain_success;
@@ -17,6 +20,8 @@ pub(super) struct Targets<'a> {
     pub handlers: &'a str,
     /// The implementation of `Audit`: `audit`.
     pub audit: &'a str,
+    /// The path of the generated modules: `crate`.
+    pub root: &'a str,
 }
 
 /// Returns true if the audit records of an operation have a context, which the implementation of
@@ -45,13 +50,7 @@ pub(super) fn print_match<'o>(
         if policy.pass_through.is_some() {
             sheet.code(format!("{name} => exchange.pass_through({call}),"));
         } else if policy.rows.is_none() && policy.page.is_none() && !writes_audit(operation) {
-            let respond = match plain_success(operation, scope.interface) {
-                Some(response) if response.media.is_empty() => {
-                    format!("respond_with({call}, |()| {})", variant(operation, response))
-                }
-                Some(response) => format!("respond_with({call}, {})", variant(operation, response)),
-                None => format!("respond({call})"),
-            };
+            let respond = respond_call(operation, &call, targets.root, scope);
             sheet.code(format!("{name} => exchange.{respond},"));
         } else {
             sheet.open(format!("{name} => exchange.respond_then("));
@@ -62,6 +61,27 @@ pub(super) fn print_match<'o>(
     }
     sheet.line("_ => exchange.unknown(),");
     sheet.close("}");
+}
+
+/// Returns the `Exchange` method call for an operation whose response needs no completion.
+fn respond_call(operation: &Operation, handler: &str, root: &str, scope: &mut Scope<'_>) -> String {
+    let wrap = match plain_success(operation, scope.interface) {
+        Some(response) if response.media.is_empty() => {
+            format!(", |()| {}", variant(operation, response))
+        }
+        Some(response) => format!(", {}", variant(operation, response)),
+        None => String::new(),
+    };
+
+    if scope.interface.has(Difference::HandlerResults) && scope.runtime.has(Capability::Adapters) {
+        scope.import_macro("adapter");
+        let (request, result) = handler_types(operation, root, scope);
+        format!("respond_by(adapter!({request}, {result}{wrap}), {handler})")
+    } else if wrap.is_empty() {
+        format!("respond({handler})")
+    } else {
+        format!("respond_with({handler}{wrap})")
+    }
 }
 
 /// `SignResponse::Created`

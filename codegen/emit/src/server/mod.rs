@@ -124,6 +124,7 @@ pub(crate) fn module_files(
 ) -> Vec<File> {
     let docs = Paragraphs::sentence(&module.lead).and_line(modules.header);
     let mut scope = server_scope(contract).with_interface(modules.interface);
+    scope.runtime = modules.runtime;
     let mut sheet = Sheet::default();
     let mut files = Vec::new();
     files.extend(mapping::problem_file(modules, &docs, &mut sheet));
@@ -207,9 +208,10 @@ fn service_sheet(
     docs: &Paragraphs,
 ) -> Sheet {
     let mut scope = server_scope(contract).with_interface(modules.interface);
+    scope.runtime = modules.runtime;
     let mut sheet = Sheet::default();
     service::print_trait(modules, index, &modules.root(2), &mut scope, &mut sheet);
-    router::print_dispatcher(contract, index, &mut scope, &mut sheet);
+    router::print_dispatcher(contract, index, &modules.root(2), &mut scope, &mut sheet);
     scope.file_sheet(docs, sheet)
 }
 

@@ -304,7 +304,7 @@ fn print_call(
             .services
             .first()
             .map_or_else(String::new, |service| format!("self.{}", service.field));
-        let targets = Targets { handlers: &handlers, audit: &audit };
+        let targets = Targets { handlers: &handlers, audit: &audit, root: &modules.root(1) };
         dispatch::print_match(contract.operations.iter(), &targets, scope, sheet);
     }
     sheet.close("}");
@@ -324,6 +324,7 @@ fn dispatcher_name(service: &Service, contract: &Contract) -> String {
 pub(super) fn print_dispatcher(
     contract: &Contract,
     index: usize,
+    root: &str,
     scope: &mut Scope<'_>,
     sheet: &mut Sheet,
 ) {
@@ -361,7 +362,7 @@ pub(super) fn print_dispatcher(
     let ty = free_name("S", contract);
     sheet.open(format!("impl<{ty}: {name}> {dispatcher} for {ty} {{"));
     sheet.open(format!("{} {{", signature(audit)));
-    let targets = Targets { handlers: "self", audit: "audit" };
+    let targets = Targets { handlers: "self", audit: "audit", root };
     dispatch::print_match(service::operations(contract, index), &targets, scope, sheet);
     sheet.close("}");
     sheet.close("}");

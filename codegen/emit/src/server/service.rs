@@ -83,12 +83,7 @@ fn print_handler(operation: &Operation, root: &str, scope: &mut Scope<'_>, sheet
         call = format!("{call}<{granted}<gate::{}::{}>>", gate.object.rust, gate.permission.rust);
     }
     let method = &names.method;
-    let (request, result) = if scope.interface.has(Difference::HandlerResults) {
-        let path = |name: &str| operation_type(name, operation, root, scope.contract);
-        (path(&names.request), path(&result_name(operation)))
-    } else {
-        (names.request.clone(), legacy::handler_result(operation, scope))
-    };
+    let (request, result) = handler_types(operation, root, scope);
     let outcome = format!("impl Future<Output = {result}> + Send");
     let original = operation
         .policy
@@ -101,6 +96,22 @@ fn print_handler(operation: &Operation, root: &str, scope: &mut Scope<'_>, sheet
         &operation_docs(operation),
         format!("fn {method}(&self, call: {call}, request: {request}{original}) -> {outcome}"),
     );
+}
+
+/// Returns the types of a handler's request and result.
+pub(super) fn handler_types(
+    operation: &Operation,
+    root: &str,
+    scope: &mut Scope<'_>,
+) -> (String, String) {
+    let request = &operation.names.request;
+    if !scope.interface.has(Difference::HandlerResults) {
+        return (request.clone(), legacy::handler_result(operation, scope));
+    }
+    (
+        operation_type(request, operation, root, scope.contract),
+        operation_type(&result_name(operation), operation, root, scope.contract),
+    )
 }
 
 /// A type of the module `operations`, with its path if the trait of the operation hides it.

@@ -74,6 +74,7 @@ pub use {
     access::security::{
         ApiKeyPlace, AuthenticationFuture, PresentedCredentials, Scheme, SchemeKind,
     },
+    handling::adapter::{Adapter, encode_result},
     handling::call::Witness,
     handling::exchange::Exchange,
     handling::handler::Handler,

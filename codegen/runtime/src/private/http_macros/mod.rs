@@ -84,6 +84,24 @@ macro_rules! __inline_without_server {
     ($($function:tt)*) => { $($function)* };
 }
 
+/// Returns an operation's static `Adapter`, given its request type and its handler's result type.
+/// If the handler returns only a body, a third argument turns that into the response.
+#[cfg(feature = "server")]
+#[doc(hidden)]
+#[macro_export]
+macro_rules! adapter {
+    ($request:ty, $result:ty $(,)?) => {
+        $crate::adapter!($request, $result, ::std::convert::identity)
+    };
+    ($request:ty, $result:ty, $wrap:expr $(,)?) => {{
+        static ADAPTER: $crate::server::Adapter<$request, $result> =
+            $crate::server::Adapter::new(|context, result| {
+                $crate::server::encode_result(context, result, $wrap)
+            });
+        &ADAPTER
+    }};
+}
+
 /// Lets handlers use `?` for types that are the body of a problem.
 #[cfg(feature = "server")]
 #[doc(hidden)]

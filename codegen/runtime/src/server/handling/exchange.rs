@@ -1,6 +1,7 @@
 //! The connection between the pipeline and a handler: decoding the request, calling, and encoding
 //! the response.
 
+use super::adapter::{Adapter, Encoded, encode_failure, encode_result, encode_success};
 use super::call::{Call, Witness};
 use super::failure::Failure;
 use super::handler::Handler;
@@ -15,13 +16,12 @@ use crate::server::phase_groups::Phase;
 use crate::server::refusals::rejection::Rejection;
 use crate::server::refusals::response_text;
 use crate::server::responses::completion::{Completion, CompletionError};
-use crate::server::responses::response::{HandlerFuture, HandlerResponse, write_response};
-use crate::server::responses::response_check::check_response;
+use crate::server::responses::response::{HandlerFuture, HandlerResponse};
 use crate::server::surface::{Fault, decode};
 use pin_project_lite::pin_project;
 use std::pin::Pin;
 use std::sync::Arc;
-use std::task::Poll;
+use std::task::{Poll, ready};
 
 /// A placeholder implementation for a generated router with several services, useful in tests. Its
 /// operations respond as if disabled by [`Service::without`](crate::server::Service::without), with
@@ -57,6 +57,22 @@ impl<'a> Exchange<'a> {
     }
 
     /// Decodes the request, calls the handler, and encodes its response.
+    // This is compiled in the application's crate for every operation, so keep it small.
+    pub fn respond_by<Q, W: Witness, F: Future + Send + 'a>(
+        mut self,
+        adapter: &Adapter<Q, F::Output>,
+        handler: impl FnOnce(Call<W>, Q) -> F,
+    ) -> HandlerFuture<'a> {
+        let mut request = None;
+        let rejection = (adapter.decode)(&mut self, &mut request);
+        let (Some(call), None) = (self.call(), &rejection) else { return reject(rejection) };
+        // In the tuple above, the request would be copied three more times (180 instructions).
+        let Some(request) = request else { return reject(None) };
+        let outcome = handler(call, request);
+        Box::pin(Responding { outcome, context: self.context, encode: adapter.encode })
+    }
+
+    /// Like [`respond_by`](Self::respond_by), for code that has no adapter.
     pub fn respond<Q, W, R, E, F>(self, handler: impl FnOnce(Call<W>, Q) -> F) -> HandlerFuture<'a>
     where
         Q: Read,
@@ -70,8 +86,6 @@ impl<'a> Exchange<'a> {
 
     /// Like [`respond`](Self::respond), for a handler that returns a body, which `wrap` puts into
     /// the response.
-    // This is compiled for every operation, so everything that needs no type parameter is in other
-    // functions.
     pub fn respond_with<Q, W, B, R, E, F, G>(
         mut self,
         handler: impl FnOnce(Call<W>, Q) -> F,
@@ -88,22 +102,10 @@ impl<'a> Exchange<'a> {
         let mut request = None;
         let rejection = self.read(&mut |reader| request = Q::read(reader));
         let (Some(call), None) = (self.call(), &rejection) else { return reject(rejection) };
-        // As a part of the tuple, the request would be copied three more times, in 180
-        // instructions.
         let Some(request) = request else { return reject(None) };
-        let encode = |context: &Context, wrap: &G, outcome: Result<B, Failure<E>>| match outcome {
-            Ok(body) => checked::<R>(context, write_response(context, &wrap(body), true)),
-            Err(failure) => checked::<E>(
-                context,
-                write_response(context, &failure.into_problem(context)?, false),
-            ),
-        };
-        Box::pin(Responding {
-            outcome: handler(call, request),
-            context: self.context,
-            wrap,
-            encode,
-        })
+        let encode =
+            move |context: &Context, result: F::Output| encode_result(context, result, &wrap);
+        Box::pin(Responding { outcome: handler(call, request), context: self.context, encode })
     }
 
     /// Like [`respond`](Self::respond), but `complete` makes the response of what the handler
@@ -133,15 +135,10 @@ impl<'a> Exchange<'a> {
         Box::pin(async move {
             let response = match outcome.await {
                 Ok(response) => response,
-                Err(failure) => {
-                    return checked::<E>(
-                        context,
-                        write_response(context, &failure.into_problem(context)?, false),
-                    );
-                }
+                Err(failure) => return encode_failure(context, failure),
             };
             let response = complete(response, completion).await?;
-            checked::<R>(context, write_response(context, &response, true))
+            encode_success(context, &response, R::SPECS, decode::<R>)
         })
     }
 
@@ -169,10 +166,7 @@ impl<'a> Exchange<'a> {
         Box::pin(async move {
             match outcome.await {
                 Ok(response) => Ok(HandlerResponse::passed(response.into())),
-                Err(failure) => checked::<E>(
-                    context,
-                    write_response(context, &failure.into_problem(context)?, false),
-                ),
+                Err(failure) => encode_failure(context, failure),
             }
         })
     }
@@ -191,7 +185,7 @@ impl<'a> Exchange<'a> {
 
     /// Decodes the request, and frees its bytes, which the handler does not need. They stay in the
     /// budget, in place of the strings that were copied from them.
-    fn read(&mut self, read: &mut dyn FnMut(&mut Reader<'_>)) -> Option<Rejection> {
+    pub(super) fn read(&mut self, read: &mut dyn FnMut(&mut Reader<'_>)) -> Option<Rejection> {
         let meter = Meter::new(&**self.context);
         let rejection = check_content(self.context, self.message, self.phases, &meter, read);
         if rejection.is_none() {
@@ -216,21 +210,22 @@ pin_project! {
     /// The future of a handler, followed by the encoding of its result. An `async` block would have
     /// room for the future twice, and with it for the request; allocating and filling that took 300
     /// more instructions.
-    struct Responding<'a, F: Future, G> {
+    struct Responding<'a, F, G> {
         #[pin]
         outcome: F,
         context: &'a Context,
-        wrap: G,
-        encode: fn(&Context, &G, F::Output) -> Result<HandlerResponse, Rejection>,
+        encode: G,
     }
 }
 
-impl<F: Future, G> Future for Responding<'_, F, G> {
-    type Output = Result<HandlerResponse, Rejection>;
+impl<F: Future, G: Fn(&Context, F::Output) -> Encoded> Future for Responding<'_, F, G> {
+    type Output = Encoded;
 
     fn poll(self: Pin<&mut Self>, task: &mut std::task::Context<'_>) -> Poll<Self::Output> {
         let this = self.project();
-        this.outcome.poll(task).map(|outcome| (this.encode)(this.context, this.wrap, outcome))
+        // `Poll::map` would add two functions for each operation.
+        let result = ready!(this.outcome.poll(task));
+        Poll::Ready((this.encode)(this.context, result))
     }
 }
 
@@ -238,12 +233,4 @@ impl<F: Future, G> Future for Responding<'_, F, G> {
 /// fault.
 fn reject<'a>(rejection: Option<Rejection>) -> HandlerFuture<'a> {
     Box::pin(std::future::ready(Err(rejection.unwrap_or_else(Rejection::internal))))
-}
-
-fn checked<T: Response + Read>(
-    context: &Context,
-    response: HandlerResponse,
-) -> Result<HandlerResponse, Rejection> {
-    check_response(context, &response, T::SPECS, decode::<T>)?;
-    Ok(response)
 }

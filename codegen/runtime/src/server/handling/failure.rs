@@ -2,7 +2,7 @@
 
 use super::error_mapping::{DeclaredErrors, Mapped};
 use super::widening::Widen;
-use crate::message::{InternalCause, Read, Reader, Response};
+use crate::message::InternalCause;
 use crate::server::context::Context;
 use crate::server::refusals::rejection::{Rejection, RejectionKind, RequestViolation};
 use crate::server::surface::Fault;
@@ -111,32 +111,12 @@ impl<E> Failure<E> {
         }
     }
 
-    /// The problem of the contract that a handler's failure is or is mapped to, or the rejection
-    /// that leads to another response.
-    pub(crate) fn into_problem(self, context: &Context) -> Result<E, Rejection>
-    where
-        E: Response + Read,
-    {
-        let Self::Internal(failure) = self else { return self.into_unmapped_problem(context) };
-        let mut problem = None;
-        let read = &mut |reader: &mut Reader<'_>| {
-            problem = E::read(reader);
-            problem.is_some()
-        };
-        failure.map(context, &mut DeclaredErrors { specs: E::SPECS, read })?;
-        problem.ok_or_else(Rejection::internal)
-    }
-
-    /// Like [`into_problem`](Self::into_problem), for an authenticator. The mappings are written
-    /// for handlers: a missing row of a session must not become the 404 of the operation.
+    /// Returns an authenticator's problem, or the rejection to send instead. Error mappings only
+    /// apply to handlers: a missing session row must not become the operation's 404.
     pub(crate) fn into_unmapped_problem(self, context: &Context) -> Result<E, Rejection> {
         match self {
             Self::Problem(problem) => Ok(problem),
-            Self::Invalid(error) => {
-                let violations = RequestViolation::all(&error.into_invalid(), None);
-                Err(Rejection::invalid(RejectionKind::Fault(Fault::Constraint), violations)
-                    .after_call())
-            }
+            Self::Invalid(error) => Err(reject_invalid(error)),
             Self::Internal(failure) => {
                 failure.blame_request_body(context)?;
                 Err(failure.reject(None))
@@ -166,7 +146,11 @@ impl Internal {
     }
 
     /// Succeeds if a function of the application makes one of the `declared` errors of the cause.
-    fn map(self, context: &Context, declared: &mut DeclaredErrors<'_>) -> Result<(), Rejection> {
+    pub(super) fn map(
+        self,
+        context: &Context,
+        declared: &mut DeclaredErrors<'_>,
+    ) -> Result<(), Rejection> {
         self.blame_request_body(context)?;
         match context.plan.error_mappings.apply(self.cause(), context, declared) {
             Mapped::Problem(500..) => self.log(),
@@ -217,6 +201,12 @@ impl fmt::Display for Internal {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         self.cause.fmt(f)
     }
+}
+
+/// Returns the rejection for constraint violations that the application found.
+pub(super) fn reject_invalid(error: ConstraintError) -> Rejection {
+    let violations = RequestViolation::all(&error.into_invalid(), None);
+    Rejection::invalid(RejectionKind::Fault(Fault::Constraint), violations).after_call()
 }
 
 /// Logs the message of a panic.

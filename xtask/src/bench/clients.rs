@@ -5,7 +5,7 @@ use std::path::{Path, PathBuf};
 use std::process::Command;
 
 use super::step::{CPU_SECONDS, cargo_step};
-use super::{Arguments, megabytes};
+use super::{Arguments, megabytes, read, write};
 use crate::components::require;
 use crate::workspace::{self, Outcome, cargo, root, target};
 
@@ -287,19 +287,11 @@ async fn main() {{
     }
 
     fn write(&self, name: &str, text: &str) -> Outcome {
-        let path = self.folder.join(name);
-        let created = path.parent().map_or(Ok(()), std::fs::create_dir_all);
-        created
-            .and_then(|()| std::fs::write(&path, text))
-            .map_err(|error| format!("{}: {error}", path.display()))
+        write(&self.folder.join(name), text)
     }
 }
 
 /// All programs share it, so that reqwest is compiled once for each set of features.
 fn build_folder() -> PathBuf {
     target().join("bench/clients/build")
-}
-
-fn read(path: &Path) -> Outcome<String> {
-    std::fs::read_to_string(path).map_err(|error| format!("{}: {error}", path.display()))
 }

@@ -11,6 +11,7 @@ mod install;
 mod interfaces;
 mod plugin;
 mod run_time;
+mod scaffold;
 mod service;
 mod step;
 
@@ -74,6 +75,9 @@ enum Part {
     /// Compiling the clients of Stripe and GitHub, compared with progenitor and openapi-to-rust.
     /// Runs only if it is named.
     Clients,
+    /// A new service's first build and its rebuild after a handler edit, compared with 0.1.7 and,
+    /// if Java and Maven are installed, openapi-generator's rust-axum. Runs only if it is named.
+    Scaffold,
     /// `cargo xtask demo`, `cargo test` and `cargo xtask test` in fresh clones of the last commit.
     /// Runs only if it is named.
     FirstRun,
@@ -114,6 +118,9 @@ pub(crate) fn run(arguments: &Arguments) -> Outcome {
     if arguments.part == Some(Part::Clients) {
         clients::run(arguments)?;
     }
+    if arguments.part == Some(Part::Scaffold) {
+        scaffold::run(arguments)?;
+    }
     if arguments.part == Some(Part::FirstRun) {
         first_run::run(arguments)?;
     }
@@ -137,4 +144,16 @@ fn megabytes(file: &Path) -> Outcome<f64> {
         std::fs::metadata(file).map_err(|error| format!("{}: {error}", file.display()))?;
     let kilobytes = u32::try_from(metadata.len() / 1000).unwrap_or(u32::MAX);
     Ok(f64::from(kilobytes) / 1000.0)
+}
+
+fn read(path: &Path) -> Outcome<String> {
+    std::fs::read_to_string(path).map_err(|error| format!("{}: {error}", path.display()))
+}
+
+/// Writes a file, creating its directory if necessary.
+fn write(path: &Path, text: &str) -> Outcome {
+    let created = path.parent().map_or(Ok(()), std::fs::create_dir_all);
+    created
+        .and_then(|()| std::fs::write(path, text))
+        .map_err(|error| format!("{}: {error}", path.display()))
 }

@@ -41,7 +41,7 @@ fn split<T: Decode>(parent: &[&str], object: &Value) -> Decoded<Map<String, Valu
             continue;
         }
 
-        let (placeholder, expected) = expected_type::<T>(&path, value);
+        let Some((placeholder, expected)) = expected_type::<T>(&path, value) else { continue };
         if placeholder.is_object() && value.is_object() {
             let nested = split::<T>(&path, value);
             parts.valid.insert(name.clone(), nested.valid.into());
@@ -59,7 +59,13 @@ fn split<T: Decode>(parent: &[&str], object: &Value) -> Decoded<Map<String, Valu
 }
 
 /// Returns a placeholder that `T` accepts instead of a malformed value, and describes its type.
-fn expected_type<T: Decode>(path: &[&str], malformed: &Value) -> (Value, &'static str) {
+/// Returns `None` for a property that isn't in the contract.
+fn expected_type<T: Decode>(path: &[&str], malformed: &Value) -> Option<(Value, &'static str)> {
+    // No known property is a boolean, while unknown ones accept any value.
+    if decode_at::<T>(path, &json!(true)).is_some() {
+        return None;
+    }
+
     let items = malformed.as_array().into_iter().flatten();
     let candidates = [
         (json!(""), "a string"),
@@ -67,10 +73,7 @@ fn expected_type<T: Decode>(path: &[&str], malformed: &Value) -> (Value, &'stati
         (json!({}), "an object"),
         (json!(Effect::AsDescribed), "`keep-data`, `may-delete-data` or `creates-missing`"),
     ];
-    candidates
-        .into_iter()
-        .find(|(placeholder, _)| decode_at::<T>(path, placeholder).is_some())
-        .expect("every property in the contract has one of these types")
+    candidates.into_iter().find(|(placeholder, _)| decode_at::<T>(path, placeholder).is_some())
 }
 
 /// Strictly decodes a `T` that only contains `value`, at `path`.

@@ -1,3 +1,5 @@
+//! Tests for lenient decoding and the text forms.
+
 use std::time::Duration;
 
 use serde_json::json;
@@ -49,6 +51,15 @@ fn only_malformed_properties_cause_warnings() {
         decoded.warnings,
         ["the provisioner sent a malformed `x-details.losses`: expected a list of strings"]
     );
+}
+
+#[test]
+fn deep_nesting_and_large_numbers_cause_no_warnings() {
+    let nested = |depth| (0..depth).fold(json!([1e300, u64::MAX]), |inner, _| json!([inner]));
+    let details = json!({"unchangedOutputs": {"a": nested(123)}});
+    let decoded = decode::<PlanOutputs>(&json!({"x-details": details, "x-later": nested(200)}));
+    assert_eq!(json!(decoded.valid), json!({"x-details": details}));
+    assert_eq!(decoded.warnings, [""; 0]);
 }
 
 #[test]

@@ -177,10 +177,7 @@ fn print_problem_bodies(
             shared.into_iter().map(|id| format!("{}::{}", modules.root(1), scope.named(id)));
         sheet.blank();
         sheet.line("#[cfg(not(feature = \"server\"))]");
-        sheet.code(format!(
-            "counterpart::problem_bodies!({});",
-            paths.collect::<Vec<_>>().join(", ")
-        ));
+        sheet.list("counterpart::problem_bodies! {", paths, "}");
     }
     if bodies.is_empty() {
         return;
@@ -189,7 +186,7 @@ fn print_problem_bodies(
     let names: Vec<String> = bodies.into_iter().map(|id| scope.named(id)).collect();
     scope.import_macro("problem_bodies");
     sheet.blank();
-    sheet.code(format!("problem_bodies!({});", names.join(", ")));
+    sheet.list("problem_bodies! {", names, "}");
 }
 
 /// Returns false for a shared type. Rust allows no implementation for a type of another crate, and

@@ -253,8 +253,14 @@ fn failures_wrong_data_and_overlays_stay_whole_and_failures_come_last() {
 
     for command in ["generate", "check"] {
         let printed = run(&root, command, 1);
-        let parts =
-            ["[CP0041]", "[CP1105]", "[CP1001]", "fell back to `Json`", "1 of 1", "error: 1"];
+        let parts = [
+            "[CP0041]",
+            "[CP1105]",
+            "[CP1001]",
+            "fell back to `Json`",
+            "1 of 1",
+            "error: failed to resolve 1",
+        ];
         assert!(parts.map(|part| printed.find(part).unwrap()).is_sorted(), "{printed}");
     }
 }

@@ -158,7 +158,7 @@ fn code_that_cannot_be_omitted_is_refused_with_a_way_out() {
     lock(&root, "counterpart", "0.1.4", REGISTRY);
     run(&root, &move_back, 0);
     lock(&root, "counterpart", "0.1.4", &format!("git+{URL}?rev=aaaa#aaaa"));
-    assert!(run(&root, "generate", 0).contains("but version 0.1.4"));
+    assert!(run(&root, "generate", 0).contains("generator: version 0.1.4"));
 }
 
 /// Creates a package with a generated `api` crate, and an unused 0.1.6 runtime in `old`.

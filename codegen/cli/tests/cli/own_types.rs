@@ -94,7 +94,7 @@ fn wrong_choices_are_refused() {
             "formats.decimal = { type = 'f64', via = 'json' }",
             "unknown variant `json`, expected `serde`",
         ),
-        ("formats.decimal.derive = 'Eq'", "`decimal` in `[formats]` needs a `type`"),
+        ("formats.decimal.derive = 'Eq'", "`decimal` in `[formats]` requires `type`"),
         ("schemas.Order.via = 'serde'", "`Order` in `[schemas]` sets `via` without `type`"),
         ("formats.decimal = 'a::B<'", "`a::B<` is not a valid path to a Rust type"),
         ("formats.decimal = 'Decimal'", "`Decimal` must start with its crate's name"),

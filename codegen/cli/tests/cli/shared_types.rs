@@ -117,7 +117,7 @@ fn what_cannot_be_shared_is_refused() {
             "`extern-schemas` has no effect on progenitor-style clients",
         ),
         (PRICE, SHARING.replace("'::common'", "'common'"), "is not an absolute crate path"),
-        (PRICE, SHARING.replace("'::common'", "'::common::types'"), "write `::common`"),
+        (PRICE, SHARING.replace("'::common'", "'::common::types'"), "use `::common`"),
         (
             PRICE,
             SHARING.replace("'::common'", "'::other'"),

@@ -117,7 +117,7 @@ fn a_version_is_only_named_silently_by_a_command_from_the_registry() {
     assert!(read(&root, "api/Cargo.toml").contains("/My Code (1)/codegen/runtime\""));
 
     write_if_changed(&manifest, &runtime.replace(VERSION, "0.1.0"));
-    assert!(command.run(&root, "generate --workspace").contains("but version 0.1.0 in "));
+    assert!(command.run(&root, "generate --workspace").contains("generator: version 0.1.0 in "));
 }
 
 #[test]

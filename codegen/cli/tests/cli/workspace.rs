@@ -134,7 +134,7 @@ fn a_broken_crate_hides_no_other() {
 fn wrong_usage_is_explained() {
     let root = folder("workspace-empty");
     write_if_changed(&root.join("Cargo.toml"), "[workspace]\n");
-    assert!(run(&root, "generate --workspace", 2).contains("has no `counterpart.toml`"));
+    assert!(run(&root, "generate --workspace", 2).contains("could not find `counterpart.toml`"));
     assert!(run(&root, "generate", 2).contains("`--workspace` to generate every crate"));
     for arguments in ["openapi.yaml", "--output api", "--only client", "--tolerant"] {
         assert!(

@@ -136,6 +136,9 @@ fn headline(change: &PlannedChange) -> String {
         (Reason::Unwanted, Presence::Vanished) => {
             ", and delete all its data; the provisioner does not find it"
         }
+        (Reason::Unwanted, _) if !change.details.forgotten.is_empty() => {
+            ", and delete its data except for the forgotten parts"
+        }
         (Reason::Unwanted, _) => ", and delete all its data",
         (Reason::Missing, _) | (_, Presence::Vanished) => {
             ", which does not exist any more; it will be empty"

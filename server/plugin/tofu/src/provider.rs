@@ -94,14 +94,15 @@ impl Provider for TofuProvider {
         request: types::PlanRequest,
     ) -> Result<types::PlanResponse, PlanError> {
         let state = Box::pin(planning::state(&call, &request, &self.supplied)).await?;
-        let warning = if Requests::from_call(&call).unapplied_edits {
-            state.settings.unapplied_edits(&state.module)
+        let warnings = if Requests::from_call(&call).unapplied_edits {
+            let edits = state.settings.unapplied_edits(&state.module);
+            edits.into_iter().chain(state.retained_warnings()).collect()
         } else {
-            planning::ignored(&request)
+            planning::ignored(&request).into_iter().collect()
         };
         Ok(types::PlanResponse {
             plan: Some(PROFILE.plan(request, &state)?),
-            warnings: warning.into_iter().collect(),
+            warnings,
             ..types::PlanResponse::default()
         })
     }
@@ -191,15 +192,13 @@ impl Provider for TofuProvider {
             stack.workspace.skip_refresh();
         }
         let variables = stack.variables(&self.supplied).map_err(unchanged::<DestroyError>)?;
-        let delete = reports::count(stack.collect_state().map_err(unchanged::<DestroyError>)?);
+        let existing = stack.collect_state().map_err(unchanged::<DestroyError>)?;
+        let warnings = stack.state.retained_warnings();
+        let delete = reports::count(existing.saturating_sub(warnings.len()));
         let steps = Steps::start(events, PROFILE.started(request.context.as_ref()), delete).await?;
         Box::pin(Change::Destroy(&variables).run(&call, &mut stack, steps)).await?;
         let counts = types::ChangeCounts { delete, ..types::ChangeCounts::default() };
-        Ok(types::StackResult {
-            counts: Some(counts),
-            state: Some(stack.state.store()?),
-            warnings: Vec::new(),
-        })
+        Ok(types::StackResult { counts: Some(counts), state: Some(stack.state.store()?), warnings })
     }
 
     async fn refresh(

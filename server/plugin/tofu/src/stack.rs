@@ -6,7 +6,8 @@
 //! until the host has caught up.
 
 use counterpart_plugin_sdk::problem::Integrity;
-use counterpart_plugin_sdk::types::{Envelope, StoredPlan};
+use counterpart_plugin_sdk::settings::warning;
+use counterpart_plugin_sdk::types::{Envelope, Problem, StoredPlan};
 use counterpart_plugin_sdk::{Call, Outcome, State};
 use counterpart_tofu::{
     Error, Import, Layout, Outputs, Plan, SecretSettings, Snapshot, State as TofuState, Tofu,
@@ -42,6 +43,18 @@ pub(crate) struct StackState {
 impl State for StackState {}
 
 impl StackState {
+    /// Returns one warning for each resource that `destroy` leaves in place.
+    pub(crate) fn retained_warnings(&self) -> Vec<Problem> {
+        let Ok(Some(state)) = self.tofu_state() else { return Vec::new() };
+        let messages = state.retained().iter().map(|address| {
+            format!(
+                "`{address}` has `destroy = false`, so `destroy` keeps it and its data, but stops \
+                 managing it"
+            )
+        });
+        messages.map(|message| warning("/module", "retained", &message)).collect()
+    }
+
     /// Also makes the secrets of the stack known to the log.
     pub(crate) fn open(
         envelope: Option<&Envelope>,

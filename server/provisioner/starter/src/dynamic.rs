@@ -55,6 +55,18 @@ pub trait DynamicResource: Send + Sync + 'static {
         std::future::ready(Ok(Vec::new()))
     }
 
+    /// Like [`sensitive_settings`](Self::sensitive_settings), which is the default, for types that
+    /// need the known settings to find out. It's called after a successful plan. Return `None` to
+    /// treat every setting as sensitive.
+    fn sensitive_settings_with(
+        &self,
+        target: &Target,
+        known: Map<String, Value>,
+    ) -> impl Future<Output = Result<Option<Vec<String>>, Failure>> + Send {
+        let _ = (target, known);
+        async { self.sensitive_settings().await.map(Some) }
+    }
+
     /// Tells users what [`remove`](Self::remove) would delete; `None` if there is nothing. Must not
     /// change the resource.
     fn plan_removal(
@@ -132,22 +144,31 @@ impl<D: DynamicResource> Dynamic<D> {
                 known.retain(|name, _| !change.unresolved_fields.contains(name));
                 self.0.plan_unresolved(target, known).await?;
             }
-            return self
-                .name_sensitive(planned_with_placeholders(change, target, Effect::Unknown))
-                .await;
+            let planned = planned_with_placeholders(change, target, Effect::Unknown);
+            return self.name_sensitive(change, target, planned).await;
         }
         let Some(settings) = &change.spec else {
             return Ok(planned_removal(target, self.0.plan_removal(target).await?));
         };
         let Planned { text, effect } =
             self.0.plan(target, change.action, read_settings(settings)?).await?;
-        self.name_sensitive(Success::planned(target, &text, effect)).await
+        self.name_sensitive(change, target, Success::planned(target, &text, effect)).await
     }
 
     /// Like the effect, the output `x-sensitive` only reaches a control plane that has asked for
     /// effects.
-    async fn name_sensitive(&self, mut planned: Success) -> Result<Success, Failure> {
-        let names = self.0.sensitive_settings().await?;
+    async fn name_sensitive(
+        &self,
+        change: &Change,
+        target: &Target,
+        mut planned: Success,
+    ) -> Result<Success, Failure> {
+        let mut known: Map<String, Value> =
+            change.spec.as_ref().map(read_settings).transpose()?.unwrap_or_default();
+        let all = known.keys().cloned().collect();
+        known.retain(|name, _| !change.unresolved_fields.contains(name));
+
+        let names = self.0.sensitive_settings_with(target, known).await?.unwrap_or(all);
         planned.extensions.x_sensitive = (!names.is_empty()).then_some(names);
         Ok(planned)
     }

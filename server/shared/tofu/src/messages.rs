@@ -17,6 +17,10 @@ const ABOUT_VALUES: &[&str] = &[
     "Required variable not set",
 ];
 
+/// The error that OpenTofu 1.12 reports after it has forgotten resources with `destroy = false`.
+/// The flag that suppresses it doesn't exist in 1.11.
+const LEFT_BEHIND: &str = "Destroy was successful but left behind forgotten instances";
+
 /// The progress of an operation. Texts contain no sensitive values.
 #[derive(Debug, Clone)]
 pub enum Event {
@@ -97,12 +101,15 @@ pub(crate) fn attempted_creations(lines: &[u8]) -> BTreeSet<String> {
     created.collect()
 }
 
+/// Returns true if a run's only error is that it kept the resources that it was told to keep.
+pub(crate) fn is_successful_destroy(lines: &[u8]) -> bool {
+    errors(lines).map(|error| error["summary"] == LEFT_BEHIND).eq([true])
+        && log_end(lines) == LogEnd::Orderly
+}
+
 /// The error for the diagnostics of a failed run; `None` if it has printed none.
 pub(crate) fn failure(lines: &[u8], secrets: &Secrets) -> Option<Error> {
-    let errors: Vec<Value> = parse(lines)
-        .map(|message| message["diagnostic"].clone())
-        .filter(|diagnostic| diagnostic["severity"] == "error")
-        .collect();
+    let errors: Vec<Value> = errors(lines).collect();
     if errors.is_empty() {
         return None;
     }
@@ -137,6 +144,12 @@ pub(crate) fn one_line(text: &str, secrets: &Secrets) -> String {
 
 fn parse(lines: &[u8]) -> impl Iterator<Item = Value> {
     lines.split(|byte| *byte == b'\n').filter_map(|line| serde_json::from_slice(line).ok())
+}
+
+fn errors(lines: &[u8]) -> impl Iterator<Item = Value> {
+    parse(lines)
+        .map(|message| message["diagnostic"].clone())
+        .filter(|diagnostic| diagnostic["severity"] == "error")
 }
 
 fn reports_result(message: &Value) -> bool {
@@ -188,4 +201,21 @@ fn describe(diagnostic: &Value, secrets: &Secrets) -> String {
         one_line(text(&diagnostic["detail"]), secrets),
     ];
     parts.into_iter().filter(|part| !part.is_empty()).collect::<Vec<_>>().join(": ")
+}
+
+#[cfg(test)]
+mod tests {
+    use serde_json::json;
+
+    use super::*;
+
+    #[test]
+    fn forgotten_resources_hide_no_other_failure() {
+        let [left, other] = [LEFT_BEHIND, "Error releasing the state lock"]
+            .map(|summary| json!({ "diagnostic": { "severity": "error", "summary": summary } }));
+        assert!(is_successful_destroy(format!("{left}\n").as_bytes()));
+        for log in [String::new(), format!("{left}\n{other}\n"), format!("{left}\n{{\"diag")] {
+            assert!(!is_successful_destroy(log.as_bytes()), "{log}");
+        }
+    }
 }

@@ -29,6 +29,7 @@ pub struct State {
     serial: u64,
     lineage: String,
     resources: Vec<String>,
+    retained: BTreeSet<String>,
     objects: BTreeSet<Object>,
     outputs: Outputs,
     pub(crate) sensitive_attributes: Vec<Value>,
@@ -71,6 +72,7 @@ impl State {
             lineage: file["lineage"].as_str().ok_or_else(damaged)?.to_owned(),
             outputs: known_outputs(&file["outputs"]),
             resources: Vec::new(),
+            retained: BTreeSet::new(),
             objects: BTreeSet::new(),
             sensitive_attributes: Vec::new(),
             bytes,
@@ -81,6 +83,9 @@ impl State {
                     let id = instance["attributes"]["id"].to_string();
                     let address = instance_address(resource, instance);
                     let resource_type = text(&resource["type"]).to_owned();
+                    if instance["skip_destroy"] == true {
+                        state.retained.insert(address.clone());
+                    }
                     state.objects.insert(Object { address, resource_type, id });
                 }
                 let paths = items(&instance["sensitive_attributes"]).iter();
@@ -141,6 +146,11 @@ impl State {
     /// The sorted addresses of the managed resources.
     pub fn resources(&self) -> &[String] {
         &self.resources
+    }
+
+    /// The addresses of the resources that were applied with `lifecycle { destroy = false }`.
+    pub fn retained(&self) -> &BTreeSet<String> {
+        &self.retained
     }
 
     /// The outputs of the root module.

@@ -3,11 +3,15 @@
 //! OpenTofu only warns about an unknown variable, and drops an unknown attribute silently, so a
 //! typo would select a default.
 
+use std::collections::BTreeSet;
+
 use counterpart_formats::json_pointer;
 use serde_json::{Map, Value, json};
 
 use crate::error::{Error, Problem};
 use crate::state::{items, properties, text};
+
+const REQUIRED: &str = "the module requires a value";
 
 /// The values of variables, by name.
 pub type Variables = Map<String, Value>;
@@ -74,11 +78,22 @@ pub(crate) fn check(declared: &[Variable], values: &Variables) -> Result<(), Err
         let message = match values.get(&variable.name) {
             // An empty value in YAML is null, which OpenTofu would pass on to the resources.
             Some(value) if !value.is_null() => mismatch(&variable.schema, value),
-            _ => variable.required.then(|| "the module requires a value".to_owned()),
+            _ => variable.required.then(|| REQUIRED.to_owned()),
         };
         problems
             .extend(message.map(|message| Problem { variable: variable.name.clone(), message }));
     }
+    if problems.is_empty() { Ok(()) } else { Err(Error::Settings(problems)) }
+}
+
+/// Fails if OpenTofu's error says that it needed additional variables to load the module.
+pub(crate) fn check_supplied(error: &str) -> Result<(), Error> {
+    let prompts = error.split("Failed to request input from user for variable var.").skip(1);
+    let names: BTreeSet<&str> = prompts.filter_map(|rest| rest.split(' ').next()).collect();
+    let problems: Vec<Problem> = names
+        .into_iter()
+        .map(|name| Problem { variable: name.to_owned(), message: REQUIRED.to_owned() })
+        .collect();
     if problems.is_empty() { Ok(()) } else { Err(Error::Settings(problems)) }
 }
 

@@ -24,6 +24,9 @@ use crate::variables::{self, Variable, Variables};
 
 /// The description of the present copy.
 const DECLARATIONS: &str = "module.json";
+/// Exists if OpenTofu can't load the current copy without variable values.
+const NEEDS_VALUES: &str = "module-needs-values";
+const SHOW_MODULE: &[&str] = &["show", "-json", "-no-color", "-module=."];
 pub(crate) const VARIABLES: &str = "variables.tfvars.json";
 const APPLIED_VARIABLES: &str = "applied.tfvars.json";
 const PLAN: &str = "saved.tfplan";
@@ -71,16 +74,49 @@ impl Workspace {
     /// The variables of the module, sorted by name. It needs no providers.
     pub async fn variables(&mut self) -> Result<Vec<Variable>, Error> {
         if self.folder.read(DECLARATIONS)?.is_none_or(|shown| is_cut_off(&shown)) {
-            let shown = self.run_tofu(&["show", "-json", "-no-color", "-module=."], OUTPUT).await?;
+            let shown = self.run_tofu(SHOW_MODULE, OUTPUT).await?;
             self.folder.write(DECLARATIONS, &shown)?;
         }
         self.declared()
     }
 
+    /// Like [`variables`](Self::variables), but also supports modules that need values while they
+    /// load, such as in a provider's `for_each`. Returns [`Error::Settings`] if one is missing.
+    pub async fn variables_with(&mut self, known: &Variables) -> Result<Vec<Variable>, Error> {
+        // The cache is bypassed for such modules, so the result doesn't depend on earlier calls.
+        let mut failure_without_values = None;
+        if !self.folder.path(NEEDS_VALUES).exists() {
+            match self.variables().await {
+                Err(Error::Failed(text)) => failure_without_values = Some(text),
+                result => return result,
+            }
+        }
+
+        self.write_variables(VARIABLES, known)?;
+        let values = self.path_flag("-var-file", VARIABLES);
+        let text = match self.run_tofu(&[SHOW_MODULE, &[&values]].concat(), OUTPUT).await {
+            Err(Error::Failed(text)) => text,
+            result => {
+                let shown = result?;
+                self.folder.write(NEEDS_VALUES, b"")?;
+                self.folder.write(DECLARATIONS, &shown)?;
+                return self.declared();
+            }
+        };
+        variables::check_supplied(&text)?;
+        if failure_without_values.as_ref() == Some(&text) {
+            return Err(Error::Failed(text));
+        }
+
+        // The error may quote a value, and without the declarations, any value may be sensitive.
+        self.secrets.add(&known.clone().into());
+        Err(Error::Failed(self.read_stderr()))
+    }
+
     /// Finds unknown names, missing variables and wrong types. Only [`plan`](Self::plan) runs
     /// `validation` blocks.
     pub async fn check(&mut self, variables: &Variables) -> Result<(), Error> {
-        let declared = self.variables().await?;
+        let declared = self.variables_with(variables).await?;
         self.add_secrets(&declared, variables);
         variables::check(&declared, variables)
     }
@@ -127,8 +163,7 @@ impl Workspace {
             return Ok(String::new());
         }
 
-        let file = self.folder.path(PLAN);
-        let shown = self.run_tofu(&["show", "-no-color", &file.to_string_lossy()], OUTPUT).await?;
+        let shown = self.show_plan(&[]).await?;
         let mut secrets = self.secrets.clone();
         for text in unmarked {
             secrets.add(&text.into());
@@ -159,7 +194,7 @@ impl Workspace {
         self.outputs()
     }
 
-    /// Deletes all resources.
+    /// Deletes all resources, except that [retained](State::retained) ones only leave the state.
     pub async fn destroy(&mut self, variables: &Variables) -> Result<(), Error> {
         self.check_recorded().await?;
         if self.state()?.is_none_or(|state| state.resources().is_empty()) {
@@ -256,7 +291,12 @@ impl Workspace {
         let original = module.clone();
         let layout = tofu.layout;
         let update = move |folder: &Folder| {
-            copy::update(&original, &folder.root, layout, &[INITIALIZED, DECLARATIONS])
+            copy::update(
+                &original,
+                &folder.root,
+                layout,
+                &[INITIALIZED, DECLARATIONS, NEEDS_VALUES],
+            )
         };
         let (folder, ()) = in_background(folder, update).await?;
 
@@ -366,9 +406,7 @@ impl Workspace {
         arguments.extend(mode);
         arguments.extend(files.iter().map(String::as_str));
         let log = self.run_initialized(&arguments).await?;
-        let file = self.folder.path(PLAN);
-        let shown =
-            self.run_tofu(&["show", "-json", "-no-color", &file.to_string_lossy()], OUTPUT).await?;
+        let shown = self.show_plan(&["-json"]).await?;
         let mut plan = Plan::parse(&shown, Arc::new(variables.clone()), &mut self.secrets)?;
         plan.warnings = messages::warnings(&log, &self.secrets);
         if let Some(state) = self.state()? {
@@ -377,6 +415,13 @@ impl Workspace {
         }
         self.saved_plan = Arc::downgrade(&plan.variables);
         Ok(plan)
+    }
+
+    /// Prints the saved plan. OpenTofu loads the module first, which may need the variables.
+    async fn show_plan(&mut self, format: &[&str]) -> Result<Vec<u8>, Error> {
+        let values = self.path_flag("-var-file", VARIABLES);
+        let file = self.folder.path(PLAN).display().to_string();
+        self.run_tofu(&[&["show"], format, &["-no-color", &values, &file]].concat(), OUTPUT).await
     }
 
     /// Runs a command that changes nothing, again after `init` if it asks for that.
@@ -444,7 +489,7 @@ impl Workspace {
         let is_complete = status.success() && (log == APPLY_LOG || output.ends_with(b"\n"));
         let space = if is_complete { Ok(()) } else { self.folder.check_space() };
         space.and(self.settle().await)?;
-        if status.success() {
+        if status.success() || messages::is_successful_destroy(&output) {
             return Ok(output);
         }
 
@@ -462,12 +507,17 @@ impl Workspace {
             ));
         }
 
-        let errors = self.folder.read(LOCK).ok().flatten().unwrap_or_default();
-        let text = messages::one_line(&String::from_utf8_lossy(&errors), &self.secrets);
+        let text = self.read_stderr();
         if text.contains("flag provided but not defined") {
             return Error::Failed(format!("version 1.11 or later is required: {text}"));
         }
         Error::Failed(if text.is_empty() { status.to_string() } else { text })
+    }
+
+    /// Returns the latest run's stderr on one line, without secrets.
+    fn read_stderr(&self) -> String {
+        let errors = self.folder.read(LOCK).ok().flatten().unwrap_or_default();
+        messages::one_line(&String::from_utf8_lossy(&errors), &self.secrets)
     }
 }
 

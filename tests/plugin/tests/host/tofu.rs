@@ -2,6 +2,7 @@
 
 mod faults;
 mod inputs;
+mod language;
 mod migration;
 mod missing;
 mod model;

@@ -2,6 +2,7 @@
 
 mod database;
 mod faults;
+mod language;
 mod model;
 mod reviews;
 mod saved_plans;

@@ -12,7 +12,7 @@ use serde_json::Map;
 
 use super::instance::Instance;
 use super::record::Record;
-use super::{Module, review};
+use super::{Module, declarations, review};
 
 /// The damage of such an edit. Keep the words: the control plane skips this very text for the plans
 /// of earlier releases, which have not reported it.
@@ -123,9 +123,12 @@ impl Module {
         workspace: &mut Workspace,
         instance: &Instance,
     ) -> Result<Variables, Error> {
-        let declared = workspace.variables().await?;
         let mut variables = workspace.applied_variables()?.unwrap_or_default();
         variables.extend(self.declaration.fixed(&instance.name));
+        // A resource that was never applied has no values, but must still be removable.
+        let Some(declared) = declarations(workspace, &variables).await? else {
+            return Ok(variables);
+        };
         variables.retain(|name, _| declared.iter().any(|variable| variable.name == *name));
         Ok(variables)
     }

@@ -27,7 +27,7 @@ use counterpart_provisioner_starter::api::types::Action;
 use counterpart_provisioner_starter::{
     Details, DynamicResource, Failure, Inspected, Kind, Planned, Target,
 };
-use counterpart_tofu::{Error, Event, Outputs, Pins, Tofu, Variables, Workspace};
+use counterpart_tofu::{Error, Event, Outputs, Pins, Tofu, Variable, Variables, Workspace};
 use serde_json::{Map, Value};
 
 use self::applied::{Purpose, Replanned};
@@ -38,6 +38,10 @@ pub(crate) use self::maintenance::Export;
 use self::record::Record;
 use self::review::Review;
 use crate::secrets::Secrets;
+
+const NOT_LOADABLE: &str = "the module can't be loaded with the settings known so far, so all \
+                            settings are treated as sensitive, and a saved plan will stop at this \
+                            resource";
 
 #[derive(Debug)]
 pub(crate) struct Module {
@@ -90,11 +94,16 @@ impl DynamicResource for Module {
         let instance = self.instances.find(target).await?;
         let known = self.declaration.complete(&instance.name, known)?;
         let (mut workspace, _) = self.open_for_plan(&instance, target).await?;
+        let is_loadable = declarations(&mut workspace, &known).await?.is_some();
         let fingerprint = self.module_fingerprint(&mut workspace, &instance, &known).await?;
         target.report_fingerprint(&fingerprint);
 
         let mut details = Details::default();
-        self.warn_of_inputs(&mut details, &mut workspace, &instance, &known).await?;
+        if is_loadable {
+            self.warn_of_inputs(&mut details, &mut workspace, &instance, &known).await?;
+        } else {
+            details.warnings.push(NOT_LOADABLE.to_owned());
+        }
         target.report_details(details);
         Ok(())
     }
@@ -103,10 +112,20 @@ impl DynamicResource for Module {
         self.instances.check_folder().await?;
         let mut workspace =
             self.tofu.open(&self.declaration.folder, &self.instances.scratch()).await?;
-        let declared = workspace.variables().await?.into_iter();
-        let sensitive = declared
-            .filter(|variable| variable.sensitive && !self.declaration.fixes(&variable.name));
-        Ok(sensitive.map(|variable| variable.name).collect())
+        Ok(self.sensitive_names(workspace.variables().await?))
+    }
+
+    async fn sensitive_settings_with(
+        &self,
+        target: &Target,
+        known: Variables,
+    ) -> Result<Option<Vec<String>>, Failure> {
+        let instance = self.instances.find(target).await?;
+        let known = self.declaration.complete(&instance.name, known)?;
+        let mut workspace =
+            self.tofu.open(&self.declaration.folder, &self.instances.scratch()).await?;
+        let declared = declarations(&mut workspace, &known).await?;
+        Ok(declared.map(|declared| self.sensitive_names(declared)))
     }
 
     async fn plan_removal(&self, target: &Target) -> Result<Option<String>, Failure> {
@@ -118,8 +137,15 @@ impl DynamicResource for Module {
             self.plan_applied(&instance, target, Purpose::Removal).await?;
         target.report_fingerprint(&self.plan_fingerprint(&workspace, &plan)?);
         let fixed = self.declaration.fixed(&instance.name);
-        target.report_details(details::of_plan(&mut workspace, &plan, &fixed).await?);
-        Ok(Some(format!("{}; all their data is deleted", plan.summary())))
+        let mut details = details::of_plan(&mut workspace, &plan, &fixed).await?;
+        details.forgotten = plan.forgotten().into_iter().map(str::to_owned).collect();
+        let outcome = if details.forgotten.is_empty() {
+            "all their data is deleted"
+        } else {
+            "only the forgotten resources keep their data"
+        };
+        target.report_details(details);
+        Ok(Some(format!("{}; {outcome}", plan.summary())))
     }
 
     async fn apply(
@@ -217,6 +243,11 @@ impl Module {
         } else {
             Err(format!("--module `{name}`: {}", Error::Settings(problems)))
         }
+    }
+
+    fn sensitive_names(&self, mut declared: Vec<Variable>) -> Vec<String> {
+        declared.retain(|variable| variable.sensitive && !self.declaration.fixes(&variable.name));
+        declared.into_iter().map(|variable| variable.name).collect()
     }
 
     /// A resource whose first apply was refused has a folder without a state. Its downloads can be
@@ -351,6 +382,17 @@ impl Module {
             |c: char| if is_plain(c) { c.to_string() } else { format!(".{:x}.", u32::from(c)) };
         let output: String = output.chars().map(spell).collect();
         format!("{}.{}.{output}.output", self.declaration.name, target.safe_name())
+    }
+}
+
+/// Returns the module's variables, or `None` if loading it needs a value that isn't in `known`.
+async fn declarations(
+    workspace: &mut Workspace,
+    known: &Variables,
+) -> Result<Option<Vec<Variable>>, Error> {
+    match workspace.variables_with(known).await {
+        Err(Error::Settings(_)) => Ok(None),
+        result => result.map(Some),
     }
 }
 

@@ -49,7 +49,8 @@ pub(super) fn relay(response: CallToolResponse, provider: &str) -> CallToolRespo
 
 pub(super) fn unsupported(provider: &str) -> CallToolResponse {
     let text = format!(
-        "the `{provider}` provider made an unsupported request; the hub only relays form elicitation"
+        "the `{provider}` provider made an unsupported request; the hub only relays form \
+         elicitation"
     );
     CallToolResult::error(vec![ContentBlock::text(text)]).into()
 }

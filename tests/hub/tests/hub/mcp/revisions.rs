@@ -30,7 +30,8 @@ async fn start_hub(backend_url: &str) -> World {
 async fn respond_in_current_revision(body: String) -> Response {
     let message: Value = serde_json::from_str(&body).unwrap();
     let params = &message["params"];
-    let schema = json!({ "type": "object", "properties": { "region": { "type": "string", "x-mcp-header": "Region" } } });
+    let region = json!({ "type": "string", "x-mcp-header": "Region" });
+    let schema = json!({ "type": "object", "properties": { "region": region } });
     let result = match message["method"].as_str().unwrap() {
         "server/discover" => json!({
             "resultType": "complete", "ttlMs": 0, "cacheScope": "private",

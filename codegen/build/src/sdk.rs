@@ -73,7 +73,7 @@ pub(crate) fn check_options(build: &Build, language: Language) -> Result<(), Usa
 /// Makes the manifest that of an SDK. The user's keys of `[package]` replace these afterwards.
 pub(crate) fn set_defaults(build: &Build, contract: &Contract, manifest: &mut ManifestText) {
     let title = contract.title.split_whitespace().collect::<Vec<_>>().join(" ");
-    manifest.set("package", "description", format!("Rust client of {title}"));
+    manifest.set("package", "description", format!("Rust client for {title}"));
     let inherits = matches!(
         &build.layout,
         Layout::Crate(package) if matches!(package.membership, Membership::Inheriting | Membership::Published)

@@ -53,7 +53,7 @@ fn an_sdk_is_a_tolerant_client_that_can_be_published() {
     );
 
     let expected = format!(
-        "name = 'pets'\ndescription = 'Rust client of Pets'\nversion = '1.0.0'\nedition = '2024'\npublish = true\n\
+        "name = 'pets'\ndescription = 'Rust client for Pets'\nversion = '1.0.0'\nedition = '2024'\npublish = true\n\
          rust-version = '{}'\ninclude = ['/CHANGELOG.md', '/LICENSE*', '/README.md', '/examples', '/src']",
         env!("CARGO_PKG_RUST_VERSION")
     );

@@ -27,8 +27,8 @@ pub(crate) const TOO_COMPLEX: &str = "is too complex to be validated";
 
 /// Follows the violations of a response.
 #[cfg(any(feature = "client", feature = "server"))]
-pub(crate) const TOLERABLE: &str =
-    "a tolerant client accepts this (`counterpart generate --tolerant`)";
+pub(crate) const TOLERABLE: &str = "a tolerant client accepts this; set `tolerant = true` in `counterpart.toml`, or call \
+     `Build::tolerant`";
 
 pub(crate) const STRING: &str = "must be a string";
 pub(crate) const BOOLEAN: &str = "must be true or false";
@@ -95,8 +95,8 @@ pub(crate) fn items(min: usize, max: usize) -> impl Display {
 
 /// `contains` with `minContains` and `maxContains`.
 pub(crate) fn matching_items(min: usize, max: usize) -> impl Display {
-    let amount = amount(min, max, ["item", "items"]);
-    from_fn(move |f| write!(f, "must hold {amount} that match the schema of `contains`"))
+    let amount = amount(min, max, ["matching item", "matching items"]);
+    from_fn(move |f| write!(f, "must contain {amount}"))
 }
 
 pub(crate) fn properties(min: usize, max: usize) -> impl Display {
@@ -122,9 +122,7 @@ pub(crate) fn several_alternatives(first: usize, second: usize) -> impl Display 
 }
 
 /// `oneOf` or `anyOf`, if no alternative matches.
-pub(crate) fn no_alternative(count: usize) -> impl Display {
-    from_fn(move |f| write!(f, "matches none of {count} alternatives"))
-}
+pub(crate) const NO_ALTERNATIVE: &str = "matches none of the allowed forms";
 
 /// Adds the type of a value to the text of a violation, if that is about its type.
 #[cfg(any(feature = "client", feature = "server"))]
@@ -235,7 +233,7 @@ pub(crate) mod xml {
     }
 
     pub(crate) fn only_items(name: &str) -> String {
-        format!("only elements `{name}` are allowed here")
+        format!("only `{name}` elements are allowed here")
     }
 
     pub(crate) fn repeated(name: &str) -> String {

@@ -380,8 +380,8 @@ fn untagged_unions() {
     );
     assert_eq!(
         violations::<Name>("true"),
-        "matches none of 3 alternatives: 1: must be a number; 2: must be a string; 3: must be an \
-         object!"
+        "matches none of the allowed forms (1: must be a number, 2: must be a string, 3: must be \
+         an object)!"
     );
     // what an attempt noted is forgotten, and what stood before it is not
     let text = r#"{"left":99,"right":{"left":1,"right":"a"}}"#;

@@ -347,7 +347,7 @@ impl<E> fmt::Display for Error<E> {
             Details::Failure(failure, report) => report.write(reason(failure), f),
             Details::Page(error) => fmt::Display::fmt(error, f),
             Details::Unfinished(start) => {
-                write!(f, "{start} has started work that takes longer than the contract allows")
+                write!(f, "timed out waiting for {start}; the operation may still be running")
             }
         }
     }

@@ -66,7 +66,8 @@ impl Surroundings<'_> {
         let named = origin(&url).ok_or_else(|| INVALID.to_owned())?;
         let path = without_dots(url.path())?;
         let Some(own) = self.base.and_then(origin) else {
-            let unknown = "has another path, and the transport has no base URL to compare it with";
+            let unknown =
+                "has a different path, and the transport has no base URL to compare it with";
             return self.below_base(&path).ok_or_else(|| unknown.to_owned());
         };
         if named != own {
@@ -217,7 +218,7 @@ mod tests {
         assert_eq!(target(None, "/lists/7"), "/lists/7");
         assert_eq!(target(None, "./more"), "/a/more");
         assert_eq!(target(None, "../../admin"), OUTSIDE);
-        assert!(target(None, "https://api.example/lists/7").starts_with("has another path"));
+        assert!(target(None, "https://api.example/lists/7").starts_with("has a different path"));
     }
 
     #[test]

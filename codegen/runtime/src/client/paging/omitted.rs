@@ -123,7 +123,7 @@ pub(super) fn check_empty_page(
     if success_code.is_some_and(|success| success != code) {
         let shown = if code.is_empty() { code } else { format!(": {}", one_line(&code, 60)) };
         return Err(format!(
-            "has no items, and another result code than the page before it{shown}"
+            "has no items, and a different result code from the page before it{shown}"
         ));
     }
 

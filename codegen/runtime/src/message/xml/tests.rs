@@ -151,7 +151,7 @@ fn malformed_documents() {
         "<Pet xmlns:a='urn:sample' xmlns:b='urn:sample' a:l='1' b:l='2'/>",
         "`l` appears more than once",
     );
-    refuses("<Pet><Tags><name/></Tags></Pet>", "only elements `tag` are allowed");
+    refuses("<Pet><Tags><name/></Tags></Pet>", "only `tag` elements are allowed");
     refuses("<p:Pet/>", "undeclared namespace prefix");
 }
 

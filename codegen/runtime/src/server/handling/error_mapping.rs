@@ -228,7 +228,7 @@ impl DeclaredErrors<'_> {
             return Err(faults.sentences(spec.fields));
         }
         if !is_read {
-            return Err(vec!["the body is missing, or has another media type".to_owned()]);
+            return Err(vec!["the body is missing, or has the wrong media type".to_owned()]);
         }
         Ok(if dropped == 0 { Fit::Whole } else { Fit::Partial })
     }

@@ -8,7 +8,7 @@ pub(crate) const TARGET_TOO_LONG: &str = "the request target is too long";
 pub(crate) const UNAUTHENTICATED: &str = "the request has no valid credentials";
 pub(crate) const WRONG_SIGNATURE: &str = "the request has no valid signature";
 pub(crate) const UNKNOWN_WEBHOOK: &str =
-    "the request is none of the webhooks that this URL receives";
+    "the request matches none of the webhooks that this URL receives";
 pub(crate) const NO_OBJECT_ID: &str = "the path contains no valid id";
 pub(crate) const AUTHORIZATION_UNAVAILABLE: &str = "the authorization backend cannot be reached";
 #[cfg(feature = "cursors")]

@@ -15,7 +15,7 @@ use std::convert::identity;
 use std::fmt::Debug;
 use std::marker::PhantomData;
 
-const ADVICE: &str = "`counterpart generate --tolerant`";
+const ADVICE: &str = "set `tolerant = true` in `counterpart.toml`";
 
 #[derive(Clone, Copy)]
 struct Reply {

@@ -66,7 +66,7 @@ impl<'t> Value<'t> {
 
         let some_shape_fits = reasons.iter().any(|(_, list)| list.shape == 0);
         let kind = if some_shape_fits { ViolationKind::Constraint } else { ViolationKind::Shape };
-        let text = error_text::no_alternative(count);
+        let text = error_text::NO_ALTERNATIVE;
         let summary = self.summary(reasons);
         self.note(kind, None, &format_args!("{text}{summary}"));
     }
@@ -80,9 +80,10 @@ impl<'t> Value<'t> {
             let Some(note) = list.notes.into_iter().min_by_key(|note| note.node) else { continue };
             let pointer = self.tape.pointer_within(self.node, note.node, note.member.as_deref());
             let violation = Violation { pointer, message: note.message, kind: note.kind };
-            let separator = if summary.is_empty() { ": " } else { "; " };
+            let separator = if summary.is_empty() { " (" } else { ", " };
             summary = format!("{summary}{separator}{}: {violation}", index + 1);
         }
-        summary.chars().take(MAX_CHARACTERS).collect()
+        let end = (!summary.is_empty()).then_some(')');
+        summary.chars().take(MAX_CHARACTERS).chain(end).collect()
     }
 }

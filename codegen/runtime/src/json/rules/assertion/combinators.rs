@@ -95,7 +95,7 @@ fn any(value: Value<'_>, schemas: &[Rules], mut seen: Tracking<'_>) -> bool {
             return true;
         }
     }
-    holds || violates(value, &error_text::no_alternative(schemas.len()))
+    holds || violates(value, &error_text::NO_ALTERNATIVE)
 }
 
 fn exactly_one(value: Value<'_>, schemas: &[Rules], seen: Tracking<'_>) -> bool {
@@ -112,7 +112,7 @@ fn exactly_one(value: Value<'_>, schemas: &[Rules], seen: Tracking<'_>) -> bool 
         }
     }
     let Some((_, looked_at)) = found else {
-        return violates(value, &error_text::no_alternative(schemas.len()));
+        return violates(value, &error_text::NO_ALTERNATIVE);
     };
     keep(seen, looked_at);
     true

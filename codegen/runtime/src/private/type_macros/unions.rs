@@ -186,14 +186,25 @@ macro_rules! untagged_union {
         }
         impl $crate::Encode for $name {
             fn encode(&self, w: &mut $crate::Writer) {
-                match self {
+                $crate::__write_union!(w [$($selector)?] [$(matches!(self, Self::$variant(_))),*] match self {
                     $(Self::$variant(inner) => $crate::Encode::encode($(&<$view as $crate::own::View<_>>::view)?(inner), w),)*
                     $(Self::$several(all) => w.merged(all),)?
                     $(Self::$other(json) => w.unrecognized(json, None),)?
-                }
+                })
             }
         }
         $crate::__plain!($name);
+    };
+}
+
+#[doc(hidden)]
+#[macro_export]
+macro_rules! __write_union {
+    ($w:ident [] $is_variant:tt $write:expr) => {
+        $write
+    };
+    ($w:ident [$selector:expr] $is_variant:tt $write:expr) => {
+        $w.selected($selector, &$is_variant, &|$w| $write)
     };
 }
 

@@ -56,9 +56,9 @@ pub type ReadVariant<'t, T> = fn(Value<'t>) -> Option<T>;
 /// A property of the variants of a union whose value selects one of them.
 #[derive(Debug, Clone, Copy)]
 pub struct Selector {
-    property: &'static str,
+    pub(crate) property: &'static str,
     /// For each variant: the content of strings, and the JSON text of other values.
-    values: &'static [&'static [&'static str]],
+    pub(crate) values: &'static [&'static [&'static str]],
     is_closed: bool,
 }
 
@@ -74,6 +74,12 @@ impl Selector {
     /// With another value, the variants are tried.
     pub const fn open(property: &'static str, values: &'static [&'static [&'static str]]) -> Self {
         Self { property, values, is_closed: false }
+    }
+
+    /// Returns the index of the variant that a discriminator value selects.
+    #[inline]
+    pub(crate) fn variant_for(self, found: Value<'_>) -> Option<usize> {
+        self.values.iter().position(|values| values.iter().any(|text| found.is_tag_value(text)))
     }
 }
 
@@ -120,8 +126,7 @@ impl<'t> Value<'t> {
         let Some(found) = found.filter(|found| !found.is_null()) else {
             return Selection::Undecided;
         };
-        let is_found = |text: &&str| found.is_tag_value(text);
-        match selector.values.iter().take(variants).position(|values| values.iter().any(is_found)) {
+        match selector.variant_for(found).filter(|index| *index < variants) {
             Some(index) => Selection::Variant(index),
             None if selector.is_closed => Selection::Unknown,
             None => Selection::Undecided,

@@ -160,11 +160,18 @@ impl Credential {
                 Err(fault) => draft.faults.push(fault),
             },
             Kind::RenewableHeader(header, _) => return Some(header.clone()),
-            Kind::Query(name, value) => add(&mut draft.query, "&", name, value),
-            Kind::Cookie(name, value) => add(&mut draft.cookies, "; ", name, value),
+            Kind::Query(name, value) => add_key(&mut draft.query, "&", name, value),
+            Kind::Cookie(name, value) => add_key(&mut draft.cookies, "; ", name, value),
             Kind::Transport => {}
         }
         None
+    }
+}
+
+/// Appends an API key, unless a parameter has already supplied the same name and value.
+fn add_key(list: &mut String, separator: &str, name: &str, value: &str) {
+    if !list.split(separator).any(|pair| pair.split_once('=') == Some((name, value))) {
+        add(list, separator, name, value);
     }
 }
 

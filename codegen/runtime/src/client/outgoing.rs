@@ -334,6 +334,14 @@ mod tests {
     use super::*;
 
     #[test]
+    fn a_key_that_is_also_a_parameter_is_sent_once() {
+        let mut draft = Draft::request(&[]);
+        draft.query.push_str("key=1&page=2");
+        assert!(Credential::query("key", "1").apply(&mut draft).is_none());
+        assert_eq!(draft.query, "key=1&page=2");
+    }
+
+    #[test]
     fn the_first_credential_for_a_place_wins() {
         let credentials = [
             Credential::bearer("first"),

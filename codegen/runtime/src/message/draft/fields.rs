@@ -1,5 +1,6 @@
 //! Writing the parameters and header fields of a message.
 
+use super::overlap::add_once;
 use super::{Draft, add};
 use crate::json::encoding::written_into;
 use crate::json::{Encode, Kind, Tape, Value, error_text};
@@ -9,6 +10,7 @@ use crate::message::unrepresentable::objection;
 use crate::message::write_style::{pairs, scalar, text};
 use crate::message::{Parameter, Place, Style};
 use http::{HeaderName, HeaderValue};
+use std::borrow::Cow;
 
 /// Most queries have fewer bytes, and so are never reallocated.
 const USUAL_QUERY: usize = 128;
@@ -60,7 +62,7 @@ impl Draft {
                 let Some(text) = plain() else { return self.styled_field(parameter, json) };
                 self.path(parameter, Some(text.to_owned()));
             }
-            (Place::Query, Style::Form) => {
+            (Place::Query, Style::Form) if !self.may_overlap => {
                 let Some(text) = plain() else { return self.styled_field(parameter, json) };
                 if self.query.is_empty() {
                     self.query = String::with_capacity(USUAL_QUERY);
@@ -110,19 +112,31 @@ impl Draft {
             Place::Header => {
                 self.header(parameter, text(parameter, value).as_deref().map(str::as_bytes));
             }
-            Place::Cookie => {
-                for (name, text) in pairs(parameter, value) {
-                    let is_decoded = self.keeps_percent_signs && !parameter.is_verbatim;
-                    let given = is_decoded.then(|| decode(&text, Plus::Itself)).flatten();
-                    let allowed = given.filter(|given| given.bytes().all(is_cookie_octet));
-                    add(&mut self.cookies, "; ", &name, allowed.as_deref().unwrap_or(&text));
+            _ => self.add_pairs(parameter, value),
+        }
+    }
+
+    /// Writes a query parameter or a cookie.
+    fn add_pairs(&mut self, parameter: &Parameter, value: Value<'_>) {
+        let mut pairs = pairs(parameter, value);
+        let is_cookie = parameter.place == Place::Cookie;
+        if is_cookie && self.keeps_percent_signs && !parameter.is_verbatim {
+            for (_, text) in &mut pairs {
+                let given = decode(text, Plus::Itself).map(Cow::into_owned);
+                if let Some(given) = given.filter(|given| given.bytes().all(is_cookie_octet)) {
+                    *text = given;
                 }
             }
-            _ => {
-                for (name, text) in pairs(parameter, value) {
-                    add(&mut self.query, "&", &name, &text);
-                }
-            }
+        }
+
+        self.may_overlap |= value.kind() == Kind::Object;
+        let (list, separator) =
+            if is_cookie { (&mut self.cookies, "; ") } else { (&mut self.query, "&") };
+        if self.may_overlap && !list.is_empty() {
+            return add_once(list, separator, &pairs);
+        }
+        for (name, text) in &pairs {
+            add(list, separator, name, text);
         }
     }
 
@@ -199,6 +213,36 @@ fn unquoted(json: &[u8]) -> Option<&[u8]> {
 mod tests {
     use super::*;
     use crate::message::Kind as ParameterKind;
+
+    #[test]
+    fn overlapping_parameters_send_equal_values_once() {
+        const TEXT: &ParameterKind = &ParameterKind::Text;
+        const WORD: &Parameter = &Parameter::query("w");
+        const WORDS: &Parameter = &Parameter::query("w").array(TEXT);
+        const FILTER: &Parameter =
+            &Parameter::query("f").object(&[("w", ParameterKind::Array(TEXT))], Some(TEXT));
+        const DEEP: &Parameter = &Parameter::query("f").object(&[], Some(TEXT)).deep();
+        const BRACKETS: &Parameter = &Parameter::query("f[w]");
+        const COOKIE: &Parameter = &Parameter::cookie("w");
+        const COOKIES: &Parameter = &Parameter::cookie("f").object(&[], Some(TEXT));
+
+        for (inputs, sent) in [
+            ([(FILTER, r#"{"w":"a"}"#), (WORD, r#""a""#)], "w=a"),
+            ([(WORD, r#""a b""#), (FILTER, r#"{"w":"a b","x":1}"#)], "w=a%20b&x=1"),
+            ([(FILTER, r#"{"w":"a"}"#), (WORD, r#""b""#)], "w=a&w=b"),
+            ([(WORDS, "[1,1]"), (FILTER, r#"{"w":[1,1]}"#)], "w=1&w=1"),
+            ([(FILTER, r#"{"x":1}"#), (WORDS, "[1,1]")], "x=1&w=1&w=1"),
+            ([(BRACKETS, "1"), (DEEP, r#"{"w":1}"#)], "f%5Bw%5D=1"),
+            ([(COOKIES, r#"{"w":1}"#), (COOKIE, "1")], "w=1"),
+        ] {
+            let mut draft = Draft::default();
+            for (parameter, json) in inputs {
+                draft.field(parameter, json.as_bytes());
+            }
+            assert_eq!(draft.faults, [""; 0]);
+            assert_eq!(draft.query + &draft.cookies, sent);
+        }
+    }
 
     #[test]
     fn scalars_are_written_as_by_the_general_code() {

@@ -1,6 +1,7 @@
 //! Writing a message field by field, then its content.
 
 mod fields;
+mod overlap;
 
 use super::media::{essence, parameter};
 use super::show::{HeaderNames, Length};
@@ -76,6 +77,9 @@ pub struct Draft {
     pub(crate) has_lines: bool,
     /// True if `%` in a cookie is not escaped, for servers that do not decode cookies.
     pub(crate) keeps_percent_signs: bool,
+    /// True once an object has been written. Only its properties can overlap with other parameters,
+    /// so most requests skip that check.
+    may_overlap: bool,
     /// The code, if the message is a coded problem.
     pub(crate) code: Option<&'static str>,
     /// The path of the request that this message responds to.

@@ -1,6 +1,7 @@
 //! Matching an HTTP response with the responses of the contract.
 
 use super::closest::{Match, ResponseTypes, Unlisted};
+use super::compressed::{self, Decompressor};
 use super::decoded_limit::{DecodedLimit, Exceeded, within};
 use super::decoding::{Decoding, Refusal, Visit, sentences};
 use super::error::{DecodeFailure, TransportError, UndocumentedResponse};
@@ -134,6 +135,18 @@ impl ExpectedResponses {
         within(self.limit, |meter| Received::whole_metered(body.clone(), rule, label, meter))
     }
 
+    /// Returns true if the caller gets the body as bytes. `matched` is the response, if its headers
+    /// are enough to identify it.
+    fn returns_bytes(self, matched: Option<Match>, head: &Head) -> bool {
+        let is_bytes = |media: &Media| matches!(media.format, Format::Bytes);
+        if let Some((candidate, media)) = matched {
+            return candidate.spec.media().get(media).is_some_and(is_bytes);
+        }
+        // JSON may contain an error code.
+        !head.media_type().is_some_and(is_json)
+            && self.covering(head.status.as_u16()).flat_map(|one| one.spec.media()).any(is_bytes)
+    }
+
     /// Whether any problem allows a retry.
     pub(crate) fn may_be_retried(self) -> bool {
         self.problems.iter().any(|problem| problem.retry.is_some())
@@ -183,8 +196,8 @@ pub(crate) fn arrived(
     head_only: bool,
 ) -> Arrived {
     let (parts, body) = response.into_parts();
-    let head = Head::new(parts.status, parts.headers);
-    let body = if head_only { Body::empty() } else { body };
+    let mut head = Head::new(parts.status, parts.headers);
+    let mut body = if head_only { Body::empty() } else { body };
     let first = expected.covering(head.status.as_u16()).min_by_key(Candidate::rank);
     let uncoded = first.filter(|first| first.spec.code.is_none());
     let settled = uncoded
@@ -194,7 +207,15 @@ pub(crate) fn arrived(
     };
     let closest =
         || expected.closest_by_media_type(&head).or_else(|| expected.mislabelled_stream(&head));
-    let Some((candidate, media)) = settled.or_else(closest).filter(is_streamed) else {
+    let matched = settled.or_else(closest);
+    if let Some(decompressor) = parts.extensions.get::<Decompressor>()
+        && !head_only
+        && !expected.returns_bytes(matched, &head)
+    {
+        body = decompressor.apply(&mut head, body, expected);
+    }
+
+    let Some((candidate, media)) = matched.filter(is_streamed) else {
         return Arrived::Awaited(Awaited { head, expected, settled }, body);
     };
     let received = Received::streamed(body, head.media_type());
@@ -314,11 +335,12 @@ pub(crate) fn message(
 
 fn undecoded(
     head: Head,
-    sentences: Vec<String>,
+    mut sentences: Vec<String>,
     error: Option<crate::json::DecodeError>,
     body: Bytes,
 ) -> Box<DecodeFailure> {
     let Head { status, headers, .. } = head;
+    sentences.extend(compressed::hint(&headers, &body));
     Box::new(DecodeFailure { status, headers, sentences, error, body })
 }
 

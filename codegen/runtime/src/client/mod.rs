@@ -45,6 +45,7 @@
 mod call;
 mod call_options;
 mod closest;
+mod compressed;
 mod credential;
 mod decoded_limit;
 mod decoding;

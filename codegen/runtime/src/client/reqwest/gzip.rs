@@ -8,6 +8,7 @@ use bytes::{Buf, Bytes};
 use flate2::write::MultiGzDecoder;
 use futures_core::Stream;
 use http::header::{CONTENT_ENCODING, CONTENT_LENGTH};
+use http::{HeaderMap, HeaderValue};
 use std::io::Write;
 use std::pin::Pin;
 use std::task::{Context, Poll, ready};
@@ -17,19 +18,21 @@ use std::task::{Context, Poll, ready};
 const STEP: usize = 1024;
 const INVALID: BodyError = BodyError::Malformed("the body is not valid gzip");
 
-pub(super) fn decompressed(mut response: http::Response<Body>) -> http::Response<Body> {
-    let coding = response
-        .headers()
-        .get(CONTENT_ENCODING)
-        .and_then(|coding| coding.to_str().ok())
-        .unwrap_or_default();
-    if !coding.eq_ignore_ascii_case("gzip") && !coding.eq_ignore_ascii_case("x-gzip") {
-        return response;
+pub(super) fn decompressed(response: http::Response<Body>) -> http::Response<Body> {
+    let (mut parts, body) = response.into_parts();
+    let body = decompress(&mut parts.headers, body);
+    http::Response::from_parts(parts, body)
+}
+
+/// Decompresses a gzip body as it's read, and removes the headers that no longer describe it.
+pub(super) fn decompress(headers: &mut HeaderMap, body: Body) -> Body {
+    let coding = headers.get(CONTENT_ENCODING).map(HeaderValue::as_bytes).unwrap_or_default();
+    if !coding.eq_ignore_ascii_case(b"gzip") && !coding.eq_ignore_ascii_case(b"x-gzip") {
+        return body;
     }
-    response.headers_mut().remove(CONTENT_ENCODING);
-    response.headers_mut().remove(CONTENT_LENGTH);
-    response
-        .map(|body| Body::of(Box::pin(Decompressing { body, input: Bytes::new(), decoder: None })))
+    headers.remove(CONTENT_ENCODING);
+    headers.remove(CONTENT_LENGTH);
+    Body::of(Box::pin(Decompressing { body, input: Bytes::new(), decoder: None }))
 }
 
 struct Decompressing {

@@ -65,10 +65,13 @@ use std::sync::Arc;
 /// # Compression
 ///
 /// The transport requests gzip and decompresses responses automatically. If you set
-/// `Accept-Encoding` or `Range`, you get the bytes as they were sent, unless you've enabled
-/// reqwest's own feature for that encoding. For example, to use brotli, enable reqwest's `brotli`
-/// feature and call `client.with_header("accept-encoding", "br")`. Requests aren't compressed, but
-/// you can wrap this transport in one that does so.
+/// `Accept-Encoding` or `Range`, a [`Body`] contains the bytes as they were sent, but the client
+/// still decompresses the gzip responses that it decodes, such as JSON. Size limits apply to the
+/// decompressed data.
+///
+/// For other encodings, enable the matching reqwest feature, which decompresses every response. For
+/// example, enable `brotli` and call `client.with_header("accept-encoding", "br")`. Requests aren't
+/// compressed, but you can wrap this transport in one that does so.
 ///
 /// # TLS
 ///

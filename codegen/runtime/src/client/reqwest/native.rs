@@ -1,12 +1,13 @@
 //! reqwest outside a browser, where it opens the connections itself.
 
 use super::{gzip, with_body};
+use crate::client::compressed::Decompressor;
 use crate::client::{TransportError, TransportFuture};
 use crate::message::body::{Body, LARGE};
 use crate::message::draft::has_any;
 use ::reqwest::{ClientBuilder, Url};
 use http::HeaderValue;
-use http::header::{ACCEPT_ENCODING, RANGE};
+use http::header::{ACCEPT_ENCODING, CONTENT_ENCODING, RANGE};
 use http::request::Parts;
 use std::error::Error;
 use std::time::Duration;
@@ -85,8 +86,16 @@ where
     let sending = execute(parts, body);
     Box::pin(async move {
         let response = sending.await.map_err(failure)?;
-        let response = with_body(response, |response| Body::from_stream(response.bytes_stream()));
-        Ok(if asks_for_gzip { gzip::decompressed(response) } else { response })
+        let mut response =
+            with_body(response, |response| Body::from_stream(response.bytes_stream()));
+        if !response.headers().contains_key(CONTENT_ENCODING) {
+            return Ok(response);
+        }
+        if asks_for_gzip {
+            return Ok(gzip::decompressed(response));
+        }
+        response.extensions_mut().insert(Decompressor(gzip::decompress));
+        Ok(response)
     })
 }
 

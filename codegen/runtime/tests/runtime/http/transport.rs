@@ -123,6 +123,57 @@ async fn the_base_url_gzip_and_charsets_are_honoured() {
     }
 }
 
+counterpart::responses! {
+    pub enum Download {
+        200 Json(String) = json("application/json") => string,
+        201 Bytes(counterpart::Body) = bytes("*/*"),
+        202 Lines(counterpart::Lines<String>) = lines("application/json") => string,
+    }
+}
+
+/// Asks for `encoding` explicitly, and receives `body` labeled with it.
+async fn download(
+    status: u16,
+    encoding: &'static str,
+    body: &[u8],
+) -> Result<Download, CallError<PingError>> {
+    let head = format!(
+        "HTTP/1.1 {status} OK\r\ncontent-type: application/json\r\n\
+         content-encoding: {encoding}\r\n\r\n"
+    );
+    let (address, _server) = once([head.as_bytes(), body].concat()).await;
+    let mut options = ClientOptions::default();
+    options.headers.insert("accept-encoding", encoding.parse().unwrap());
+    options.body_limit = 1000;
+    client(&format!("http://{address}")).with_options(options).call(&PingRequest {}).await
+}
+
+fn gzip(text: &str) -> Vec<u8> {
+    let mut encoder = flate2::write::GzEncoder::new(Vec::new(), flate2::Compression::fast());
+    encoder.write_all(text.as_bytes()).unwrap();
+    encoder.finish().unwrap()
+}
+
+#[tokio::test]
+async fn with_an_explicit_accept_encoding_only_bytes_stay_compressed() {
+    let packed = gzip("\"a\"\n");
+    let json = download(200, "gzip", &packed).await.unwrap();
+    assert!(matches!(json, Download::Json(text) if text == "a"));
+    let Ok(Download::Bytes(body)) = download(201, "gzip", &packed).await else {
+        panic!("no bytes")
+    };
+    assert_eq!(body.bytes(1000).await.unwrap(), packed);
+    let Ok(Download::Lines(mut lines)) = download(202, "gzip", &packed).await else {
+        panic!("no lines")
+    };
+    assert_eq!(super::shop::next(&mut lines).await.unwrap().unwrap(), "a");
+
+    let large = download(200, "gzip", &gzip(&" ".repeat(2000))).await.unwrap_err();
+    assert!(format!("{large:?}").contains("TooLarge(1000)"), "{large:?}");
+    let brotli = download(200, "br", b"\x8b\x01").await.unwrap_err();
+    assert!(brotli.to_string().contains("can't decompress `br`"), "{brotli}");
+}
+
 #[tokio::test]
 async fn only_a_client_that_the_program_has_built_follows_redirects() {
     type Connect<'a> = &'a dyn Fn(&str) -> Client;

@@ -32,6 +32,7 @@ fn openapi() {
     construct("habits", "habits").sides(Sides::Client).tolerant().compile();
     construct("kennel", "kennel").compile();
     construct("keys", "keys").sides(Sides::Server).compile();
+    construct("notes", "notes").compile();
     construct("oauth", "invoices").compile();
     paging("paging").accept("CP1123").compile();
     construct("plain", "plain").accept("CP2905").compile();

@@ -75,8 +75,9 @@ pub use fault::{Fault, FaultAnswer, FaultSource, PreparedAnswer, PreparedId, Vio
 pub use literal::Literal;
 pub use name::{Docs, Name, Origin};
 pub use operation::{
-    Content, ErrorCase, ErrorKind, Field, HeaderField, Media, Method, Operation, OperationNames,
-    Part, PathPart, PathSegment, PathTemplate, RequestBody, Response, Served, Status,
+    Content, ErrorCase, ErrorKind, Field, HeaderField, JsonForm, Media, Method, Operation,
+    OperationNames, Part, PathPart, PathSegment, PathTemplate, RequestBody, Response, Served,
+    Status,
 };
 pub use own::{Choices, Import, OwnType, Via};
 pub use paging::{ListEnd, PageBody, PageInput, Paging, PagingStyle, PropertyPath};

@@ -158,6 +158,19 @@ pub struct RequestBody {
     pub required: bool,
     /// Never empty.
     pub media: Vec<Media>,
+    pub json_form: Option<JsonForm>,
+}
+
+/// A URL-encoded form that has no type of its own, because servers decode it as the body's JSON.
+#[derive(Debug, Clone, PartialEq)]
+pub struct JsonForm {
+    /// The JSON's index in [`RequestBody::media`].
+    pub variant: u8,
+    pub media_type: String,
+    /// These never refer to named types, so visitors can skip them.
+    pub fields: Vec<Field>,
+    /// The kind of undeclared properties, if the object keeps them.
+    pub others: Option<crate::Kind>,
 }
 
 /// A media type and its content.

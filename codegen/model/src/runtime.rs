@@ -52,6 +52,8 @@ capabilities! {
     EnclosingKind = Release(0, 1, 6),
     /// The `adapter!` macro and `Exchange::respond_by`.
     Adapters = Release(0, 1, 8),
+    /// `json_or_form` in `request!`, and `or_form` in `bodies!`.
+    JsonForms = Release(0, 1, 8),
     /// The `documented_errors!` macro.
     DocumentedErrors = Release(0, 1, 8),
 

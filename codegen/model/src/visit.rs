@@ -92,8 +92,15 @@ struct Walk<'c, 'v> {
 impl<'c> Walk<'c, '_> {
     fn operation(&mut self, operation: &'c Operation) {
         operation.parameters.iter().for_each(|parameter| self.parameter(parameter));
-        if let Some(RequestBody { media, field: _, choice: _, docs: _, origin: _, required: _ }) =
-            &operation.body
+        if let Some(RequestBody {
+            media,
+            json_form: _,
+            field: _,
+            choice: _,
+            docs: _,
+            origin: _,
+            required: _,
+        }) = &operation.body
         {
             self.media(media);
         }

@@ -91,6 +91,7 @@ fn operation(index: usize, object: Type, origin: &Origin) -> Operation {
             ends_with_done: false,
             refuses_other_parts: false,
         }],
+        json_form: None,
     };
     Operation {
         names,

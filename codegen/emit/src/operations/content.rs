@@ -1,6 +1,7 @@
 //! Contents of bodies: the Rust type of a media type, and its declaration.
 
-use counterpart_model::{Content, Field, Kind, Media, Shape, Type};
+use counterpart_model::runtime::Capability;
+use counterpart_model::{Content, Field, Kind, Media, RequestBody, Shape, Type};
 
 use super::parameter;
 use crate::decoding::decode_value;
@@ -143,6 +144,22 @@ pub(super) fn text_kind(ty: &Type, scope: &Scope<'_>) -> &'static str {
         Kind::Bare => ".bare()",
         _ => "",
     }
+}
+
+/// Returns the call that makes a server decode forms as a request's JSON, if it should: a clause
+/// for an enum, or else the whole content.
+pub(super) fn json_form(body: &RequestBody, scope: &mut Scope<'_>) -> Option<String> {
+    let is_supported = scope.sides.server() && scope.runtime.has(Capability::JsonForms);
+    let form = body.json_form.as_ref().filter(|_| is_supported)?;
+    let json = body.media.get(usize::from(form.variant))?;
+    let Content::Json(ty) = &json.content else { return None };
+
+    let fields = fields(ty, &form.fields, form.others.as_ref(), scope);
+    let media_type = string(&form.media_type);
+    Some(match body.choice {
+        Some(_) => format!("or_form({}, {media_type}, {fields});", form.variant),
+        None => format!("json_or_form({}, {media_type}, {fields})", string(&json.media_type)),
+    })
 }
 
 fn fields(form: &Type, fields: &[Field], others: Option<&Kind>, scope: &mut Scope<'_>) -> String {

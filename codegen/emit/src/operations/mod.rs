@@ -5,6 +5,7 @@ mod bodies;
 mod content;
 mod conversions;
 mod documented_error;
+mod json_body;
 mod parameter;
 mod policy;
 pub(crate) mod problem;
@@ -59,6 +60,7 @@ pub(crate) fn operation_files(contract: &Contract, modules: &Modules<'_>) -> Vec
                 }
                 declaration.print(&mut sheet);
             }
+            json_body::print_conversion(operation, &mut scope, &mut sheet);
             results::print_result(operation, modules, &mut scope, &mut sheet);
         }
         import_modules(part.operations, root, &mut scope);
@@ -106,6 +108,9 @@ fn declarations<'c>(
     if let Some(body) = &operation.body {
         let stem = format!("{stem}Body");
         all.extend(bodies::declare_body_types(&body.media, body.choice.as_ref(), &stem, scope));
+        if let Some(choice) = all.last_mut().filter(|_| body.choice.is_some()) {
+            choice.clauses.extend(content::json_form(body, scope));
+        }
     }
     all.push(responses::declare_responses(operation, scope));
     for response in &operation.responses {

@@ -101,9 +101,14 @@ fn security(operation: &Operation, schemes: &[Scheme]) -> String {
 
 fn body(operation: &Operation, body: &RequestBody, scope: &mut Scope<'_>) -> Entry {
     let stem = format!("{}Body", operation.names.stem);
-    let Some(written) = content::body(&body.media, body.choice.as_ref(), &stem, scope) else {
+    let Some(mut written) = content::body(&body.media, body.choice.as_ref(), &stem, scope) else {
         return Entry::default();
     };
+    if body.choice.is_none()
+        && let Some(content) = content::json_form(body, scope)
+    {
+        written.content = content;
+    }
     let mut ty = written.field_type();
     if operation.policy.defer_constraints {
         ty.ty = format!("{}<{}>", scope.import("counterpart::Unchecked"), ty.ty);

@@ -273,6 +273,7 @@ pub(crate) fn body(media: Vec<Media>, choice: Option<&str>) -> RequestBody {
         origin: origin(),
         required: true,
         media,
+        json_form: None,
     }
 }
 

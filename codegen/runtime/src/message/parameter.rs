@@ -101,6 +101,9 @@ pub struct Parameter {
     pub(crate) secret: bool,
     pub(crate) required: bool,
     pub(crate) media: &'static [Media],
+    /// For a body whose form has no type of its own: the index of the JSON that it's decoded as.
+    #[cfg_attr(not(feature = "server"), expect(dead_code, reason = "only a server asks for it"))]
+    pub(crate) form_variant: Option<u8>,
     /// Set for the rest of the path and for the response of a pass-through operation.
     pub(crate) is_passed: bool,
     /// Set for the rest of the path, if its operation has all methods.
@@ -133,6 +136,7 @@ impl Parameter {
             secret,
             required,
             media,
+            form_variant: None,
             is_passed,
             any_method,
         }
@@ -193,6 +197,12 @@ impl Parameter {
     /// The body, with one of these media types.
     pub const fn body(media: &'static [Media]) -> Self {
         Self { media, ..Self::new(Place::Body, "", Style::Simple, false) }
+    }
+
+    /// Decodes the body's form into the type of the JSON at this index.
+    #[must_use]
+    pub const fn form_variant(self, form_variant: Option<u8>) -> Self {
+        Self { form_variant, ..self }
     }
 
     /// The status code of a response.

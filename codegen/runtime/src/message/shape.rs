@@ -240,8 +240,11 @@ pub trait WriteParts {
 pub trait Choice {
     /// The media types, in the order of the variants.
     const MEDIA: &'static [Media];
+    /// The JSON variant that forms are decoded into, if `MEDIA` ends with an additional form.
+    const FORM_VARIANT: Option<u8> = None;
 }
 
 impl<T: Choice> Choice for Option<T> {
     const MEDIA: &'static [Media] = T::MEDIA;
+    const FORM_VARIANT: Option<u8> = T::FORM_VARIANT;
 }

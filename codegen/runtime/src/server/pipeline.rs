@@ -435,11 +435,25 @@ impl<'a> Pipeline<'a> {
             }
             _ => self.receive_bytes().await?,
         }
+        if matches!(media.format, Format::Form(_)) {
+            self.treat_form_as_json();
+        }
         if let RequestBody::Bytes(bytes) = &mut self.body {
             let received = receive::convert(self.context, std::mem::take(bytes), media, sent)?;
             self.set_content(received);
         }
         Ok(())
+    }
+
+    /// Selects the JSON variant for a form that has no variant of its own. As with JSON, an empty
+    /// optional body is absent: many clients label it as a form by default.
+    fn treat_form_as_json(&mut self) {
+        let Some(body) = self.context.operation().request.body() else { return };
+        let Some(variant) = body.form_variant else { return };
+        self.message.media = variant.into();
+        if !body.required && matches!(&self.body, RequestBody::Bytes(bytes) if bytes.is_empty()) {
+            self.set_content(Received::Absent);
+        }
     }
 
     fn set_content(&mut self, content: Received) {

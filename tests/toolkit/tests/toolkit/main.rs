@@ -35,6 +35,7 @@ mod https;
 #[cfg(feature = "full")]
 mod init;
 mod interfaces;
+mod json_forms;
 #[cfg(feature = "full")]
 mod languages;
 mod long_chains;

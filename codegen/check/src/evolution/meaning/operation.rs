@@ -68,7 +68,8 @@ impl<'c> Builder<'c, '_> {
     }
 
     fn body(&mut self, operation: &mut Node, body: &'c RequestBody) {
-        let RequestBody { required, media, origin, field: _, choice: _, docs: _ } = body;
+        let RequestBody { required, media, origin, json_form: _, field: _, choice: _, docs: _ } =
+            body;
         let mut node = Node { role: Role::Body, ..Node::default() };
         node.state(Topic::Required, *required);
         self.media(&mut node, media);

@@ -18,6 +18,15 @@ pub(super) fn content<'a>(
 ) -> Result<Content, Reported> {
     let Some(schema) = medium.node.get("schema") else { return Err(fieldless(lowering, medium)) };
     let ty = lowering.schemas.lower(schema, medium.hint, medium.direction);
+    content_of_type(lowering, medium, ty)
+}
+
+/// Like [`content`], for a schema that has already been lowered to `ty`.
+pub(super) fn content_of_type<'a>(
+    lowering: &mut Lowering<'a>,
+    medium: &Medium<'_, 'a>,
+    ty: Type,
+) -> Result<Content, Reported> {
     let Some(members) = members(lowering, &ty) else { return Err(fieldless(lowering, medium)) };
     let whole = kind(&lowering.schemas, &ty);
     let encoding = encodings(

@@ -4,6 +4,7 @@ mod events;
 mod files;
 mod form;
 pub(super) mod header;
+pub(super) mod json_form;
 pub(super) mod media;
 mod multipart;
 mod parts;
@@ -60,6 +61,7 @@ pub(super) fn lower<'a>(
         origin: origin(node),
         required: lowering.flag(node, "required", false),
         media,
+        json_form: None,
     }))
 }
 

@@ -86,9 +86,12 @@ fn draft<'a>(lowering: &mut Lowering<'a>, site: &Site<'a>) -> Result<Draft<'a>, 
     }
 
     let parameters = parameters?;
-    let body = body?;
+    let mut body = body?;
     let mut answers = answers?;
     let security = security?;
+    if let Some(body) = &mut body {
+        body.json_form = body::json_form::lower(lowering, site, body, &security);
+    }
     if !is_webhook {
         problem::compact::cases(lowering, site, notation.as_ref(), &mut answers.errors);
     }

@@ -162,6 +162,7 @@ pub(crate) fn body(media: Vec<Media>) -> RequestBody {
         origin: origin(400),
         required: true,
         media,
+        json_form: None,
     }
 }
 

@@ -1,13 +1,15 @@
 //! The macro for content with several media types.
 
 /// Declares an enum with a variant for each media type.
+///
+/// With `or_form(index, media type, fields);`, a server also decodes forms into that JSON variant.
 #[doc(hidden)]
 #[macro_export]
 macro_rules! bodies {
     ($(#[$meta:meta])* pub enum $name:ident {
         $($(#[$doc:meta])* $variant:ident $(($type:ty $(as $view:ty)?))? = $place:ident $(($($at:tt)*))? $(.$how:ident($($arg:tt)*))*
             $(=> $read:ident $(($($given:tt)*))?)?,)*
-    }) => {
+    } $(or_form($json:literal, $form:literal, $fields:expr $(,)?);)?) => {
         $(#[$meta])*
         pub enum $name { $($(#[$doc])* $variant $(($type))?,)* }
         impl ::std::fmt::Debug for $name {
@@ -21,8 +23,11 @@ macro_rules! bodies {
             }
         }
         impl $crate::message::Choice for $name {
-            const MEDIA: &'static [$crate::message::Media] =
-                &[$($crate::__media!($($type)?; $place $(($($at)*))? $(.$how($($arg)*))*)),*];
+            const MEDIA: &'static [$crate::message::Media] = &[
+                $($crate::__media!($($type)?; $place $(($($at)*))? $(.$how($($arg)*))*),)*
+                $($crate::__media!(; form($form, $fields)))?
+            ];
+            $(const FORM_VARIANT: Option<u8> = Some($json);)?
         }
         impl $crate::message::Read for $name {
             fn read(r: &mut $crate::message::Reader<'_>) -> Option<Self> {

@@ -11,6 +11,11 @@ macro_rules! __rule {
     ($presence:ident $type:ty; json($media:literal)) => {
         $crate::message::Parameter::body(&[$crate::message::Media::new($media, $crate::message::Format::Json)]).$presence()
     };
+    ($presence:ident $type:ty; json_or_form($media:literal, $form:literal, $fields:expr $(,)?)) => {
+        $crate::message::Parameter::body(&[$crate::__media!(; json($media)), $crate::__media!(; form($form, $fields))])
+            .form_variant(Some(0))
+            .$presence()
+    };
     ($presence:ident $type:ty; form($media:literal, $fields:expr $(,)?)) => { $crate::__rule!(@ $presence $media $crate::message::Format::Form($fields)) };
     ($presence:ident $type:ty; xml($media:literal, $document:expr $(,)?)) => { $crate::__rule!(@ $presence $media $crate::message::Format::Xml($document)) };
     ($presence:ident $type:ty; text($media:literal) $(.$how:ident())*) => { $crate::__rule!(@ $presence $media $crate::message::Format::text()$(.$how())*) };
@@ -23,7 +28,11 @@ macro_rules! __rule {
     ($presence:ident $type:ty; multipart($media:literal)) => {
         $crate::__rule!(@ $presence $media $crate::message::Format::Multipart(<$type as $crate::message::Multipart>::PARTS))
     };
-    ($presence:ident $type:ty; choice) => { $crate::message::Parameter::body(<$type as $crate::message::Choice>::MEDIA).$presence() };
+    ($presence:ident $type:ty; choice) => {
+        $crate::message::Parameter::body(<$type as $crate::message::Choice>::MEDIA)
+            .form_variant(<$type as $crate::message::Choice>::FORM_VARIANT)
+            .$presence()
+    };
     ($presence:ident $type:ty; status) => { $crate::message::Parameter::status() };
     ($presence:ident $type:ty; $place:ident($wire:literal) $(.$how:ident($($arg:expr),* $(,)?))*) => {
         $crate::message::Parameter::$place($wire)$(.$how($($arg),*))*.$presence()
@@ -60,6 +69,7 @@ macro_rules! __read {
     ($r:ident $presence:ident; json $at:tt; $read:ident $(($($arg:tt)*))?) => {
         match $r.content() { Some(value) => value.$read($($($arg)*)?), None => None }
     };
+    ($r:ident $presence:ident; json_or_form $($rest:tt)*) => { $crate::__read!($r $presence; json $($rest)*) };
     ($r:ident $presence:ident; form $at:tt; $read:ident $(($($arg:tt)*))?) => { $crate::__read!(@ $r content $read $(($($arg)*))?) };
     ($r:ident $presence:ident; xml $at:tt; $read:ident $(($($arg:tt)*))?) => { $crate::__read!(@ $r content $read $(($($arg)*))?) };
     ($r:ident $presence:ident; text $at:tt $(.$how:ident())*; $read:ident $(($($arg:tt)*))?) => { $crate::__read!(@ $r content $read $(($($arg)*))?) };
@@ -111,6 +121,7 @@ macro_rules! __taken {
 #[macro_export]
 macro_rules! __write {
     ($w:ident required; json($media:literal); $value:expr) => { $w.json($media, $value) };
+    ($w:ident required; json_or_form($media:literal, $($form:tt)*); $value:expr) => { $w.json($media, $value) };
     ($w:ident required; form($media:literal, $fields:expr $(,)?); $value:expr) => { $w.form($media, const { $fields }, $value) };
     ($w:ident required; xml($media:literal, $document:expr $(,)?); $value:expr) => { $w.xml($media, const { $document }, $value) };
     ($w:ident required; text($media:literal) $(.$how:ident())*; $value:expr) => { $w.text($media, $value) };

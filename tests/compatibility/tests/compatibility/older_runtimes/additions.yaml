@@ -28,6 +28,16 @@ paths:
                 properties:
                   code: { type: string, enum: [locked, moved] }
                   owner: { type: string }
+    post:
+      operationId: searchItems
+      tags: [items]
+      requestBody:
+        content:
+          application/json: &filter { schema: { $ref: '#/components/schemas/Filter' } }
+          application/x-www-form-urlencoded: *filter
+          multipart/form-data: *filter
+      responses:
+        '204': { description: Nothing matches. }
 components:
   schemas:
     Filter:

@@ -2,9 +2,12 @@
 
 use std::collections::BTreeSet;
 
-use counterpart_model::{Contract, Operation, Parameter, Presence, Type};
+use counterpart_model::{
+    Alternative, ApiKeyPlace, Contract, Operation, Parameter, Presence, SchemeKind, Type,
+};
 
-use crate::client::method_name;
+use crate::client::{credential_setter_name, method_name};
+use crate::interface::Interface;
 use crate::operations::{argument_order, request_fields};
 use crate::print::literal::joined;
 use crate::scope::Scope;
@@ -30,6 +33,60 @@ pub fn example_request(contract: &Contract, operation: &Operation) -> Option<Str
     // Constructors stay the same when an operation gets optional parameters.
     let constructor = if arguments.is_empty() { "default" } else { "new" };
     Some(format!("{}::{constructor}({})", operation.names.request, joined(arguments)))
+}
+
+/// Returns the client setters that an [`example_call`] needs to reach its handler in-process, such
+/// as `.with_token("placeholder")`. Returns `None` if anything but the authenticator could stop it.
+pub fn example_credentials(contract: &Contract, operation: &Operation) -> Option<String> {
+    let mut required = operation.parameters.iter().filter(|one| one.presence == Presence::Required);
+    if operation.policy.gate.is_some()
+        || contract.own_url(operation).is_some()
+        || !required.all(|parameter| accepts_example(parameter, contract))
+    {
+        return None;
+    }
+
+    let alternatives = &operation.security.alternatives;
+    if alternatives.is_empty() {
+        return Some(String::new());
+    }
+    alternatives.iter().filter_map(|one| placeholders(one, contract)).min_by_key(String::len)
+}
+
+fn accepts_example(parameter: &Parameter, contract: &Contract) -> bool {
+    const LENGTH: u64 = "example".len() as u64;
+    match contract.types.behind(&parameter.ty) {
+        Type::Text(text) => {
+            let lengths = text.min_length.unwrap_or(0)..=text.max_length.unwrap_or(LENGTH);
+            lengths.contains(&LENGTH)
+                && text.format.is_none()
+                && text.patterns.is_empty()
+                && parameter.segments.is_none()
+        }
+        Type::Integer(integer) => integer.multiple_of.is_none(),
+        _ => true,
+    }
+}
+
+fn placeholders(alternative: &Alternative, contract: &Contract) -> Option<String> {
+    let mut setters = Vec::new();
+    let mut authorization = Vec::new();
+    for (id, _) in &alternative.schemes {
+        let scheme = contract.schemes.get(id.0 as usize)?;
+        match &scheme.kind {
+            SchemeKind::MutualTls => return None,
+            SchemeKind::ApiKey(place, name)
+                if *place != ApiKeyPlace::Header || !name.eq_ignore_ascii_case("authorization") => {
+            }
+            kind => authorization.push(kind),
+        }
+        let user = if scheme.kind == SchemeKind::Basic { "\"user\", " } else { "" };
+        let setter = credential_setter_name(scheme, contract, Interface::V4);
+        setters.push(format!(".{setter}({user}\"placeholder\")"));
+    }
+    // A request only has one `Authorization` header.
+    authorization.dedup();
+    (authorization.len() <= 1).then(|| setters.concat())
 }
 
 /// A value for each required input. `text` is the one for strings.

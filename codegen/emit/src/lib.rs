@@ -93,6 +93,7 @@ pub use sdk::HANDWRITTEN_MODULE;
 #[doc(hidden)]
 pub use {
     emit::{emit_resource_types, emit_with_outline},
+    example::example_credentials,
     legacy::{emit, emit_types},
     print::identifier::identifier,
     server::{RouterOutline, router_outline},

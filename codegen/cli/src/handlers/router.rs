@@ -4,8 +4,8 @@ use counterpart_build::Interface;
 use counterpart_emit::router_outline;
 use counterpart_model::Contract;
 
-/// An expression for the router of the generated crate, in which `self` handles everything.
-pub(crate) fn router(contract: &Contract, interface: Interface, api: &str) -> String {
+/// An expression for the router of the generated crate, in which `app` handles everything.
+pub(crate) fn router(contract: &Contract, interface: Interface, api: &str, app: &str) -> String {
     let router = router_outline(contract, interface);
     let path = format!("{api}::server::{}", router.name);
     let keys = format!("{api}::counterpart::server::CursorKeys");
@@ -20,9 +20,9 @@ pub(crate) fn router(contract: &Contract, interface: Interface, api: &str) -> St
     // With this constructor, the service needs no change for a further trait.
     if router.has_shared {
         let cursor_keys = router.cursor_keys.map(|_| format!(", {cursor_keys}"));
-        return format!("{path}::shared(self{})", cursor_keys.unwrap_or_default());
+        return format!("{path}::shared({app}{})", cursor_keys.unwrap_or_default());
     }
-    let fields = router.implementations.iter().map(|field| format!("{field}: self"));
+    let fields = router.implementations.iter().map(|field| format!("{field}: {app}"));
     let fields = fields.chain(router.cursor_keys.map(|field| format!("{field}: {cursor_keys}")));
     format!("{path} {{ {} }}", fields.collect::<Vec<_>>().join(", "))
 }

@@ -1,6 +1,8 @@
 //! The code of a new service for an OpenAPI document.
 
 use counterpart_build::Generation;
+use counterpart_emit::router_outline;
+use counterpart_model::Contract;
 
 use super::base_path::base_path;
 use super::{Code, DOCKERFILE, DOCKERIGNORE, Service, allocator, call};
@@ -58,13 +60,11 @@ const LEGACY_SERVER: [(&str, &str); 3] = [
     ("tests/health.rs", include_str!("../../templates/service/legacy/health.rs")),
 ];
 
-/// The files with a call.
-const CALLERS: [(&str, &str); 2] = [
-    ("examples/client.rs", include_str!("../../templates/service/examples/client.rs")),
-    ("tests/calls.rs", include_str!("../../templates/service/tests/calls.rs")),
-];
+const EXAMPLE: &str = include_str!("../../templates/service/examples/client.rs");
+const TEST: &str = include_str!("../../templates/service/tests/calls.rs");
+const AUTHENTICATED_TEST: &str = include_str!("../../templates/service/tests/authenticated.rs");
 
-/// The same for interfaces whose clients take a request.
+/// The example and the test for interfaces whose clients take a request.
 const LEGACY_CALLERS: [(&str, &str); 2] = [
     ("examples/client.rs", include_str!("../../templates/service/legacy/client.rs")),
     ("tests/calls.rs", include_str!("../../templates/service/legacy/calls.rs")),
@@ -76,7 +76,7 @@ pub(super) fn code(project: &Service, generation: &Generation) -> Result<Code, S
     let has_server = product.files.iter().any(|file| file.path == "src/server.rs");
     let contract = product.contract.as_ref().filter(|_| has_server);
     let contract = contract.ok_or("the document has no operations to serve")?;
-    let mut parts = vec![(ROUTER, handlers::router(contract, project.interface, &api))];
+    let mut parts = vec![(ROUTER, handlers::router(contract, project.interface, &api, "self"))];
 
     let path = base_path(contract).unwrap_or_default();
     if !path.is_empty() {
@@ -97,10 +97,21 @@ pub(super) fn code(project: &Service, generation: &Generation) -> Result<Code, S
     }
 
     let contract = product.contract.as_ref().filter(|_| project.has_simple_client(generation));
-    if let Some(call) =
-        contract.and_then(|contract| call::example_call(contract, project.interface))
+    if let Some(contract) = contract
+        && let Some(mut call) = call::example_call(contract, project.interface)
     {
-        templates.extend(if is_present { CALLERS } else { LEGACY_CALLERS });
+        if is_present {
+            templates.push(("examples/client.rs", EXAMPLE));
+            if let Some((testable, credentials)) = call::testable_call(contract, project.interface)
+            {
+                call = testable;
+                let test = if credentials.is_empty() { TEST } else { AUTHENTICATED_TEST };
+                templates.push(("tests/calls.rs", test));
+                parts.extend(credential_parts(project, contract, &credentials));
+            }
+        } else {
+            templates.extend(LEGACY_CALLERS);
+        }
         parts.push((CALL, call));
         next += "  cargo run --example client    calls it\n";
     } else {
@@ -136,4 +147,22 @@ fn server_parts(base_path: &str) -> Vec<(&'static str, String)> {
         parts.push((SERVICE, format!("{SERVICE}{mounted}")));
     }
     parts
+}
+
+/// The replacements that make [`EXAMPLE`] and [`AUTHENTICATED_TEST`] send these `credentials`.
+fn credential_parts(
+    project: &Service,
+    contract: &Contract,
+    credentials: &str,
+) -> [(&'static str, String); 5] {
+    let api = project.library();
+    let names = router_outline(contract, project.interface);
+    let router = handlers::router(contract, project.interface, &api, "App::default()");
+    [
+        ("Client::new(url)", format!("Client::new(url){credentials}")),
+        (".with_token(\"placeholder\")", credentials.to_owned()),
+        ("server::Router::shared(App::default())", router.replacen(&format!("{api}::"), "", 1)),
+        ("server::Authenticator", format!("server::{}", names.authenticator)),
+        ("server::Credentials", format!("server::{}", names.credentials)),
+    ]
 }

@@ -24,6 +24,10 @@ pub struct RouterOutline {
     pub cursor_keys: Option<String>,
     /// Set if it has the constructor `shared`, for a value that implements all traits.
     pub has_shared: bool,
+    /// The name of the `Authenticator` trait.
+    pub authenticator: String,
+    /// The name of the `Credentials` struct.
+    pub credentials: String,
 }
 
 /// Describes the router that is generated for a contract.
@@ -38,6 +42,8 @@ pub fn router_outline(contract: &Contract, interface: Interface) -> RouterOutlin
         implementations: implementations.into_iter().map(|field| field.name).collect(),
         cursor_keys: keys.into_iter().next().map(|field| field.name),
         has_shared,
+        authenticator: own_name("Authenticator", contract),
+        credentials: own_name("Credentials", contract),
     }
 }
 
@@ -103,6 +109,9 @@ pub(super) fn print_router(
     sheet.line(format!("{service}::new(&SURFACE, self){scopes}{limit}{leniency}"));
     sheet.close("}");
     mapping::print_map_error(contract, scope, sheet);
+    if needs.authenticator && modules.interface.has(Difference::HandlerResults) {
+        print_with_authenticator(&router, &fields, contract, sheet);
+    }
     sheet.close("}");
     if has_shared(&fields, modules.interface) {
         print_shared(&router, &fields, scope.contract, sheet);
@@ -211,6 +220,32 @@ fn print_impl(of: &str, router: &str, fields: &[Field], sheet: &mut Sheet) {
         bounds.iter().for_each(|bound| sheet.line(format!("    {bound},")));
         sheet.open("{");
     }
+}
+
+/// Prints the method that swaps the authenticator. Unlike a struct literal, a call to it still
+/// compiles after the contract gains a tag.
+fn print_with_authenticator(
+    router: &str,
+    fields: &[Field],
+    contract: &Contract,
+    sheet: &mut Sheet,
+) {
+    let replaced = field_name("authenticator", contract);
+    let ty = free_name("T", contract);
+    let generic = fields.iter().filter(|field| field.bound.is_some());
+    let types = joined(
+        generic.map(|field| if field.name == replaced { ty.clone() } else { field.ty.clone() }),
+    );
+    let kept = fields.iter().filter(|field| field.name != replaced);
+    let kept = joined(kept.map(|field| format!("{0}: self.{0}", field.name)));
+
+    sheet.blank();
+    sheet.docs(&Paragraphs::sentence("Replaces the authenticator, for example in a test."));
+    sheet.open(format!(
+        "pub fn with_authenticator<{ty}>(self, {replaced}: {ty}) -> {router}<{types}> {{"
+    ));
+    sheet.code(format!("{router} {{ {replaced}, {kept} }}"));
+    sheet.close("}");
 }
 
 /// Prints the constructor for a type that implements all traits.

@@ -51,6 +51,22 @@ async fn it_is_gone() {
 }
 ";
 
+/// The first two operations would reject the scaffolded test's call, and the third needs several
+/// credentials and a scope.
+const GUARDED: &str = "openapi: 3.1.0
+info: { title: Vault, version: 1.0.0 }
+components:
+  securitySchemes:
+    certificate: { type: mutualTLS }
+    login: { type: http, scheme: basic }
+    header: { type: apiKey, in: cookie, name: key }
+security: [{ certificate: [] }, { login: [read], header: [] }]
+paths:
+  /a: { get: { security: [{ certificate: [] }], responses: &done { '204': { description: Done. }, default: { description: Failed. } } } }
+  /b: { get: { parameters: [{ name: q, in: query, required: true, schema: { type: string, maxLength: 2 } }], responses: *done } }
+  /c: { delete: { tags: [Authenticator], responses: *done } }
+";
+
 /// A document with an operation that needs a token for each of these tags.
 fn document(tags: &[&str]) -> String {
     tags.iter().enumerate().fold(HEAD.to_owned(), |text, (number, tag)| {
@@ -78,6 +94,9 @@ fn projects_compile_before_and_after_a_change() {
     create(&growing, "init openapi.yaml");
     let nested = HEAD.replace("paths:", "servers: [{ url: /v1 }]\npaths:");
     create(&member("nested", "openapi.yaml", &nested), "init openapi.yaml");
+    let vault = member("vault", "openapi.yaml", GUARDED);
+    create(&vault, "init openapi.yaml");
+    assert!(fs::read_to_string(vault.join("tests/calls.rs")).unwrap().contains("delete_c()"));
     create(&member("caller", "openapi.yaml", HEAD), "init openapi.yaml --only client");
     create(&member("depot", "stock.proto", PROTO), "init stock.proto");
     create(
@@ -104,6 +123,8 @@ fn projects_compile_before_and_after_a_change() {
         &document(&[&tags[..], &["type", "problem"]].concat()),
     );
     write_if_changed(&growing.join("openapi.yaml"), &document(&["orders"]));
+    let tagged = "  /d: { get: { tags: [later], responses: *done } }\n";
+    write_if_changed(&vault.join("openapi.yaml"), &format!("{GUARDED}{tagged}"));
     let watch = "  rpc Watch(Item) returns (stream Item);\n}\nservice Audit { rpc Log(stream Item) returns (Item); }\n";
     write_if_changed(
         &stock.join("stock.proto"),

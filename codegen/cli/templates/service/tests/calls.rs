@@ -6,7 +6,9 @@ use my_service_api::prelude::Client;
 #[tokio::test]
 async fn calls_reach_the_handlers() {
     let client = Client::new(App::default().into_service());
-    let outcome = client.list_entries().await;
-    // Once you've implemented the handler, check its response here.
-    assert!(outcome.is_err(), "{outcome:?}");
+
+    // The handler starts out as a `todo!()`. Once you've implemented it, check its response here.
+    if let Err(error) = client.list_entries().await {
+        assert!(error.to_string().contains("not yet implemented"), "{error}");
+    }
 }

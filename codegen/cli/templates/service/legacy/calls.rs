@@ -1,4 +1,4 @@
-//! Calls of the service with the generated client, without a network.
+//! Tests the service in-process through the generated client.
 
 use my_service::App;
 use my_service_api::client::Client;
@@ -8,6 +8,6 @@ use my_service_api::operations::*;
 async fn calls_reach_the_handlers() {
     let client = Client::new(App::default().into_service());
     let outcome = client.list_entries().await;
-    // Implement the handler, and check its response here.
+    // Once you've implemented the handler, check its response here.
     assert!(outcome.is_err(), "{outcome:?}");
 }

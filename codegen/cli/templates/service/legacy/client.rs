@@ -1,4 +1,4 @@
-//! Calls the service: `cargo run --example client`, or with another URL as an argument.
+//! Calls the service. Run it with `cargo run --example client`, optionally passing a base URL.
 //!
 //! To call an `https://` URL, enable the `reqwest` feature of `my-service-api` in `Cargo.toml`,
 //! which adds a TLS library.

@@ -1,4 +1,4 @@
-//! The route for probes.
+//! Tests the health endpoint.
 
 use axum::body::Body;
 use axum::http::{Request, StatusCode};

@@ -1,24 +1,24 @@
-//! The service `my-service`.
+//! The `my-service` service.
 
 mod handlers;
 
 use axum::routing::get;
 use my_service_api::counterpart::server::Service;
 
-/// Everything that handlers share, such as a pool of database connections.
+/// Shared handler state, such as a database connection pool.
 ///
-/// It implements the traits of `my_service_api::server`, in the module `handlers`.
+/// The `handlers` module implements the `my_service_api::server` traits for this type.
 #[derive(Debug, Clone, Default)]
 pub struct App {}
 
 impl App {
-    /// The operations of the contract. Tests call them without a network.
+    /// Builds the service for the contract's operations. Tests can call it in-process.
     pub fn into_service(self) -> Service {
         let api = my_service_api::server::Router { my_service_api: self };
         api.into_service()
     }
 
-    /// The operations below the path of the first URL in the contract's `servers`, and `/healthz` for probes.
+    /// Mounts the service at the path of the contract's first server URL, and adds `/healthz`.
     pub fn into_router(self) -> axum::Router {
         axum::Router::from(self.into_service()).route("/healthz", get(|| async { "ok" }))
     }

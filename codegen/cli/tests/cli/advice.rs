@@ -98,3 +98,39 @@ paths:
         assert_eq!(printed.contains("parameter = \"start\""), is_suggested, "{printed}");
     }
 }
+
+#[test]
+fn malformed_security_skips_operations_instead_of_making_them_public() {
+    for security in ["[[]]", "[token]", "[{ token: [] }, null]", "{ token: [] }", "token"] {
+        let document = format!(
+            "openapi: 3.1.0
+{INFO}
+security: {security}
+components: {{ securitySchemes: {{ token: {{ type: http, scheme: bearer }} }} }}
+paths: {{ /jars: {{ get: {{ responses: {{ '204': {{ description: Done. }} }} }} }} }}"
+        );
+        let root = folder("advice-security");
+        write_if_changed(&root.join("openapi.yaml"), &document);
+        let printed = run(&root, "generate openapi.yaml -o api", 0);
+        for expected in ["requirement are skipped", "write `security: [{ token: [] }]`", "0 of 1"] {
+            assert!(printed.contains(expected), "{printed}");
+        }
+
+        let printed = run(&root, "generate openapi.yaml -o client --only client", 0);
+        assert_eq!(printed.contains("0 of 1"), security.starts_with('['), "{printed}");
+    }
+}
+
+#[test]
+fn empty_security_only_skips_an_operation_if_it_overrides_a_requirement() {
+    for (inherited, summary) in [("null", "1 of 1"), ("[{ token: [] }]", "0 of 1")] {
+        let document = format!(
+            "openapi: 3.1.0
+security: {inherited}
+components: {{ securitySchemes: {{ token: {{ type: http, scheme: bearer }} }} }}
+paths: {{ /jars: {{ get: {{ security: {{}}, responses: {{ '204': {{ description: Done. }} }} }} }} }}"
+        );
+        let printed = check("advice-empty-security", &document);
+        assert!(printed.contains(summary), "{printed}");
+    }
+}

@@ -341,7 +341,7 @@ fn an_empty_array_for_an_object_has_a_location_and_a_fix() {
     let expected = "missing operations: `POST /a`
   CP1501: expected an object in `security`, found an array
   at openapi.yaml:3:35
-  help: write `{}` for an empty object";
+  help: write `security: [{ SCHEME: [] }]` to require credentials";
     assert!(printed.contains(expected), "{printed}");
 }
 

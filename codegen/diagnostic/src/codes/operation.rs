@@ -12,6 +12,10 @@ crate::code::codes! {
     /// ```yaml
     /// parameters: [{ name: limit, in: query }]
     /// ```
+    ///
+    /// If the value is a `security` list or one of its entries, the operations that it applies to
+    /// are skipped instead, so that a server never treats them as public. `security: null` and
+    /// `security: {}` are only ignored if there's no top-level requirement.
     WRONG_TYPE = "CP1501" "wrong type in the document";
     /// An object is missing a property that OpenAPI requires, so the object is ignored.
     ///

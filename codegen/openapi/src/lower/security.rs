@@ -1,6 +1,6 @@
 //! Reads security schemes, and the requirements of operations.
 
-use super::context::{Lowering, Reported, docs, origin};
+use super::context::{Lowering, Reported, docs, expectation, origin};
 use super::names::fields;
 use super::operation::Site;
 use super::overlay;
@@ -105,27 +105,45 @@ fn kind<'a>(lowering: &mut Lowering<'a>, node: Node<'a>) -> Result<SchemeKind, R
                 "header" => ApiKeyPlace::Header,
                 "cookie" => ApiKeyPlace::Cookie,
                 other => {
-                    return Err(unsupported(
-                        lowering,
-                        node,
-                        &format!("an API key cannot be `in: {other}`"),
+                    let help = "set `in` to `header`, `query` or `cookie`";
+                    return Err(lowering.report(
+                        unsupported(node, &format!("an API key cannot be `in: {other}`"))
+                            .help(help),
                     ));
                 }
             };
             Ok(SchemeKind::ApiKey(place, name))
         }
-        other => Err(unsupported(
-            lowering,
-            node,
-            &format!("unknown type `{other}` of a security scheme"),
-        )),
+        other => {
+            let diagnostic =
+                unsupported(node, &format!("unknown type `{other}` of a security scheme"));
+            Err(lowering.report(with_type_help(diagnostic, lowering, node)))
+        }
     }
 }
 
-fn unsupported(lowering: &mut Lowering<'_>, node: Node<'_>, message: &str) -> Reported {
-    lowering.report(
-        Diagnostic::skipped(codes::operation::SECURITY_SCHEME, message)
-            .at(node.place(), "operations that require it are skipped"),
+fn unsupported(scheme: Node<'_>, message: &str) -> Diagnostic {
+    Diagnostic::skipped(codes::operation::SECURITY_SCHEME, message)
+        .at(scheme.place(), "operations that require it are skipped")
+}
+
+/// Lists the valid scheme types, with an action that picks the most likely one.
+fn with_type_help(diagnostic: Diagnostic, lowering: &Lowering<'_>, scheme: Node<'_>) -> Diagnostic {
+    if lowering.is_swagger() {
+        return diagnostic.help("set `type` to `basic`, `apiKey` or `oauth2`");
+    }
+    let text = |key| scheme.get(key).and_then(Node::as_str);
+    let update = match (text("type"), text("in"), text("name")) {
+        _ if text("scheme").is_some() => "{ type: http }",
+        (Some("basic"), ..) => "{ type: http, scheme: basic }",
+        (_, Some("header" | "query" | "cookie"), Some(_)) => "{ type: apiKey }",
+        (Some("cookie"), _, Some(_)) => "{ type: apiKey, in: cookie }",
+        _ => "{ type: http, scheme: bearer }",
+    };
+    diagnostic.help_with_actions(
+        "set `type` to `http`, `apiKey`, `oauth2`, `openIdConnect` or `mutualTLS`, whichever the \
+         API uses",
+        &overlay::update(lowering.resolver.workspace(), scheme, update),
     )
 }
 
@@ -144,15 +162,30 @@ pub(super) fn requirements<'a>(
     };
     let mut alternatives = Vec::new();
     let mut failed = false;
+    // An empty value such as `null` can't have meant a requirement, unless it overrides one.
+    let is_harmless =
+        [holder, lowering.root].iter().all(|one| one.get("security").is_none_or(is_blank));
+    // A client can still make the call: without any requirement, it sends all its credentials.
+    if let Some(list) = holder.get("security").filter(|list| !list.is_array())
+        && !lowering.options.is_client_only
+        && !is_harmless
+    {
+        return Err(report_malformed(lowering, list, "an array"));
+    }
     for node in lowering.list(holder, "security") {
         match alternative(lowering, operation, node) {
             Ok(alternative) => alternatives.push(alternative),
             Err(Reported) => failed = true,
         }
     }
-    let ignores_credentials = alternatives.is_empty() && holder.get("security").is_some();
+    let ignores_credentials = alternatives.is_empty()
+        && holder.get("security").is_some_and(|list| list.is_array() || is_harmless);
     // Skipping only one alternative would change who can call the operation.
     if failed { Err(Reported) } else { Ok(Security { alternatives, ignores_credentials }) }
+}
+
+fn is_blank(node: Node<'_>) -> bool {
+    node.is_null() || (node.is_object() || node.is_array()) && node.is_empty()
 }
 
 fn alternative<'a>(
@@ -161,7 +194,10 @@ fn alternative<'a>(
     node: Node<'a>,
 ) -> Result<Alternative, Reported> {
     let mut schemes = Vec::new();
-    let node = lowering.object(node).ok_or(Reported)?;
+    let node = lowering.follow(node).ok_or(Reported)?.node;
+    if !node.is_object() {
+        return Err(report_malformed(lowering, node, "an object"));
+    }
     for member in node.members() {
         let at = lowering.schemes.all.iter().position(|scheme| scheme.name.wire == member.name);
         let Some(id) = at.and_then(|at| u32::try_from(at).ok()).map(SchemeId) else {
@@ -181,6 +217,23 @@ fn alternative<'a>(
     } else {
         Err(Reported)
     }
+}
+
+/// Reports a `security` list or entry of the wrong type.
+///
+/// There's no overlay action, because a wrong guess could make the operations public.
+fn report_malformed(lowering: &mut Lowering<'_>, node: Node<'_>, expected: &str) -> Reported {
+    let message = format!("{}, found {}", expectation(node, expected), node.described());
+    let scheme = lowering.schemes.all.first().map_or("SCHEME", |scheme| &scheme.name.wire);
+    let help = format!(
+        "write `security: [{{ {scheme}: [] }}]` to require credentials, or `security: [{{}}]` to \
+         allow anonymous callers"
+    );
+    lowering.report(
+        Diagnostic::warning(codes::operation::WRONG_TYPE, message)
+            .at(node.span(), "operations with this requirement are skipped")
+            .help(help),
+    )
 }
 
 /// Reports an entry of a security requirement whose key isn't a defined scheme.

@@ -45,6 +45,7 @@ pub struct Generation {
     /// An option that turned out to be wrong while code was generated.
     pub(crate) refusal: Option<UsageError>,
     pub(crate) pages: PageReport,
+    pub(crate) server_gaps: Option<counterpart_openapi::ServerGaps>,
     pub(crate) grpc: Option<counterpart_model::rpc::Contract>,
     pub(crate) publishing_notes: Vec<String>,
     pub(crate) notes: Vec<String>,
@@ -83,6 +84,7 @@ impl Generation {
             unknown_selections: Vec::new(),
             refusal: None,
             pages: PageReport::default(),
+            server_gaps: None,
             grpc: None,
             publishing_notes: Vec::new(),
             notes: Vec::new(),
@@ -115,6 +117,12 @@ impl Generation {
     #[doc(hidden)]
     pub fn root_attributes(&self) -> RootAttributes {
         self.root_attributes
+    }
+
+    /// Returns the undeclared errors and dropped media types of a crate with an HTTP server.
+    #[doc(hidden)]
+    pub fn server_gaps(&self) -> Option<&counterpart_openapi::ServerGaps> {
+        self.server_gaps.as_ref()
     }
 
     /// Returns true if a self-refining schema got a recursive type instead of being unrolled.

@@ -4,7 +4,8 @@ use std::collections::BTreeMap;
 
 use counterpart_diagnostic::{Code, Diagnostic, Diagnostics, Span, codes};
 use counterpart_model::{
-    Contract, ErrorKind, Fault, Operation, Parameter, Place, Presence, Raised, Shape, Type, raised,
+    Contract, ErrorKind, Fault, Operation, Parameter, Place, Presence, Raised, Shape, Status, Type,
+    raised,
 };
 
 /// The warnings about a contract for which a client and a server are generated.
@@ -155,6 +156,26 @@ pub fn undocumented_refusals(contract: &Contract) -> Diagnostics {
         });
     }
     diagnostics
+}
+
+/// Returns the common error statuses that an operation needs but doesn't declare, each with a
+/// description for its response.
+#[must_use]
+pub fn missing_statuses(contract: &Contract, operation: &Operation) -> Vec<(u16, &'static str)> {
+    let unanswered = unanswered_faults(contract, operation);
+    let checks =
+        CHECKS.iter().filter(|check| check.faults.iter().any(|fault| unanswered.contains(fault)));
+    let has_id = operation.parameters.iter().any(|parameter| parameter.place == Place::Path)
+        && operation.policy.pass_through.is_none();
+    let needed: Vec<u16> = checks.map(|check| check.status).chain(has_id.then_some(404)).collect();
+
+    let mut missing = vec![(400, "Invalid request."), (401, "Unauthorized."), (404, "Not found.")];
+    missing.retain(|(status, _)| {
+        let covering = [Status::Exact(*status), Status::Range(4), Status::Default];
+        needed.contains(status)
+            && !operation.errors.iter().any(|case| covering.contains(&case.status))
+    });
+    missing
 }
 
 impl Check {

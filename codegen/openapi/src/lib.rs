@@ -51,4 +51,5 @@ pub use {
     lower::paging::{
         CURSOR_PARAMETERS, LAST_ITEM_PARAMETERS, OFFSET_PARAMETERS, PAGE_PARAMETERS, is_remark,
     },
+    lower::server_gaps::ServerGaps,
 };

@@ -13,7 +13,7 @@ use counterpart_emit::outline::Outline;
 use counterpart_emit::{File, Layout, Options, Sides};
 use counterpart_model::interface::Difference;
 use counterpart_model::{Contract, Method, Remainder};
-use counterpart_openapi::{Lowered, PageReport, lower_with_options};
+use counterpart_openapi::{Lowered, PageReport, ServerGaps, lower_with_options};
 
 use super::unrolled;
 use crate::build::Build;
@@ -41,6 +41,7 @@ pub(super) struct OpenApi {
     selected_webhooks: usize,
     unknown_selections: Vec<String>,
     pages: PageReport,
+    server_gaps: Option<ServerGaps>,
     refusal: Option<UsageError>,
     notes: Vec<String>,
 }
@@ -187,6 +188,7 @@ impl Stages for OpenApi {
         }
         generation.product.contract = Some(self.model.contract);
         generation.pages = self.pages;
+        generation.server_gaps = self.server_gaps;
         generation.refusal = self.refusal;
         generation.notes = self.notes;
     }
@@ -299,6 +301,11 @@ fn lower(
     let is_judged = build.is_judged || subject == Subject::Compared;
     let remainder =
         if is_judged { counterpart_openapi::remainder(&lowered) } else { Remainder::default() };
+    let server_gaps = (expands && !options.is_client_only).then(|| {
+        ServerGaps::new(&lowered, build.target_runtime(), |operation| {
+            lint::missing_statuses(&lowered.contract, operation)
+        })
+    });
     let unselected = lowered.unselected.len();
     let unknown_selections = lowered.unknown_selections;
     let selected_webhooks = lowered.selected_webhooks;
@@ -318,6 +325,7 @@ fn lower(
         selected_webhooks,
         unknown_selections,
         pages: lowered.pages,
+        server_gaps,
         refusal: None,
         notes: Vec::new(),
     })

@@ -9,6 +9,7 @@ mod imports;
 mod manifest;
 mod needs;
 mod place;
+mod server_gaps;
 
 use std::path::{Path, PathBuf};
 
@@ -99,6 +100,7 @@ pub(crate) fn run(arguments: &Init) -> Result<ExitStatus, String> {
     if let Some(note) = generation.unused_codes().filter(|_| target.has_own_client()) {
         anstream::eprintln!("note: {}", escape(&note));
     }
+    server_gaps::print(&target, &generation)?;
     note_size(&target, &generation);
     note_pages(&target, &generation);
     anstream::eprintln!("{outcome}");

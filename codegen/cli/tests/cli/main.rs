@@ -31,6 +31,7 @@ mod reserved_names;
 mod same_contract;
 mod sdk;
 mod selections;
+mod server_gaps;
 mod shared_types;
 mod swagger;
 mod terminal;

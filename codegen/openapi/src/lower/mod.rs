@@ -22,6 +22,7 @@ pub(crate) mod schema;
 mod schema_file;
 mod security;
 mod selection;
+pub(crate) mod server_gaps;
 mod service;
 mod skipped;
 mod status;

@@ -1,0 +1,85 @@
+//! Notes about what a new HTTP server can't accept or send, which its author would otherwise only
+//! discover while writing handlers. The document is valid, so they aren't warnings.
+
+use std::collections::BTreeMap;
+use std::path::{Path, PathBuf};
+
+use anstream::eprintln;
+use counterpart_build::config::{self, Paths};
+use counterpart_build::{Generation, Product};
+use counterpart_diagnostic::Span;
+use counterpart_diagnostic::render::escape;
+
+use crate::target::Target;
+
+const OVERLAY: &str = "errors.overlay.yaml";
+
+pub(super) fn print(target: &Target, generation: &Generation) -> Result<(), String> {
+    let Some(gaps) = generation.server_gaps() else { return Ok(()) };
+    print_media_types("accept", "request", &gaps.request_types);
+    print_media_types("send", "response", &gaps.response_types);
+    if gaps.statuses.is_empty() {
+        return Ok(());
+    }
+
+    let counts = gaps
+        .statuses
+        .iter()
+        .map(|(status, count)| format!("{status} ({})", counted(*count, "operation")));
+    eprintln!(
+        "note: handlers can only return errors that the document declares, and these are missing: {}",
+        Vec::from_iter(counts).join(", ")
+    );
+    if !gaps.actions.is_empty() {
+        print_overlay(target, &gaps.actions)?;
+    }
+    if !gaps.edits.is_empty() {
+        print_edits(generation.product(), &gaps.edits);
+    }
+    Ok(())
+}
+
+fn print_media_types(verb: &str, noun: &str, dropped: &BTreeMap<String, usize>) {
+    for (name, count) in dropped {
+        eprintln!(
+            "note: the server doesn't {verb} `{}` for {} where the document lists it",
+            escape(name),
+            counted(*count, noun)
+        );
+    }
+}
+
+fn print_overlay(target: &Target, actions: &[String]) -> Result<(), String> {
+    let mut overlays = target.config.overlay.0.clone();
+    overlays.extend(Paths::relative_to(&target.folder, &[PathBuf::from(OVERLAY)])?.0);
+    eprintln!(
+        "  help: save the following as `{OVERLAY}`, set `overlay = {}` in `{}`, and run \
+         `counterpart generate`\n    overlay: 1.1.0\n    actions:",
+        toml::Value::from(overlays),
+        target.folder.join(config::FILE).display()
+    );
+    for action in actions {
+        eprintln!("      - {}", escape(action));
+    }
+    Ok(())
+}
+
+/// Prints paths relative to the main document, so that they also apply to a copy of the contract.
+fn print_edits(product: &Product, edits: &BTreeMap<Span, Vec<String>>) {
+    eprintln!(
+        "  help: an overlay can't reach the following operations, so add these lines to their \
+         `responses`, and run `counterpart generate`"
+    );
+    let directory = product.documents.first().and_then(|main| main.parent());
+    for (span, entries) in edits {
+        let source = product.sources.get(span.source);
+        let path = Path::new(source.name());
+        let path = directory.and_then(|main| path.strip_prefix(main).ok()).unwrap_or(path);
+        eprintln!("    {}:{}", escape(&path.to_string_lossy()), source.position(span.start).line);
+        eprintln!("      {}", entries.join("\n      "));
+    }
+}
+
+fn counted(count: usize, noun: &str) -> String {
+    format!("{count} {noun}{}", if count == 1 { "" } else { "s" })
+}

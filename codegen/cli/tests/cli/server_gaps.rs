@@ -1,0 +1,93 @@
+//! The notes that `init` prints about undeclared errors and dropped media types.
+
+#![expect(clippy::unwrap_used, reason = "a test fails by a panic")]
+
+use std::fs;
+
+use counterpart_test_support::drift::write_if_changed;
+use tempfile::TempDir;
+
+use crate::workspace::run;
+
+const HEAD: &str = "openapi: 3.1.0
+info: { title: Notes, version: 1.0.0 }
+x-done: &done { '204': { description: Done. } }
+x-id: &id [{ name: id, in: path, required: true, schema: { type: integer } }]
+x-note: &note { schema: { type: object, properties: { title: { type: string } } } }
+components:
+  securitySchemes:
+    token: { type: http, scheme: bearer }
+    login: { type: http, scheme: basic }
+    key: { type: apiKey, in: header, name: X-Key }
+    session: { type: apiKey, in: cookie, name: sid }
+    cookies: { type: apiKey, in: header, name: Cookie }
+paths:
+";
+
+fn project(paths: &str) -> TempDir {
+    let root = TempDir::with_prefix("notes").unwrap();
+    write_if_changed(&root.path().join("openapi.yaml"), &format!("{HEAD}{paths}"));
+    root
+}
+
+#[test]
+fn the_printed_fix_declares_exactly_the_missing_errors() {
+    let project = project(
+        "  /a/{id}: { parameters: *id, get: { responses: *done }, put: { security: [{ token: [] }], responses: *done } }
+  /b/{id}/parts: { parameters: *id, get: { responses: *done } }
+  /c/{id}: { parameters: *id, get: { responses: { '204': { description: Done. }, 4XX: { description: No. } } } }
+  /health: { get: { responses: *done } }
+  /other: { $ref: paths/other.yaml }",
+    );
+    let root = project.path();
+    let other =
+        "get:\n  security: [{ token: [] }]\n  responses:\n    '204': { description: Done. }\n";
+    write_if_changed(&root.join("paths/other.yaml"), other);
+
+    let printed = run(root, "init openapi.yaml", 0);
+    let setting = r#"overlay = ["../errors.overlay.yaml"]"#;
+    let line = "'401': { description: Unauthorized. }";
+    let counts = "400 (3 operations), 401 (2 operations), 404 (3 operations)";
+    for expected in [counts, setting, &format!("other.yaml:1\n      {line}\n")] {
+        assert!(printed.contains(expected), "{printed}");
+    }
+
+    let overlay = printed.lines().skip_while(|line| line.trim() != "overlay: 1.1.0");
+    let overlay: Vec<&str> = overlay.take_while(|line| line.starts_with("    ")).collect();
+    write_if_changed(&root.join("errors.overlay.yaml"), &overlay.join("\n"));
+    write_if_changed(&root.join("paths/other.yaml"), &format!("{other}    {line}\n"));
+    let settings = root.join("api/counterpart.toml");
+    write_if_changed(&settings, &format!("{setting}\n{}", fs::read_to_string(&settings).unwrap()));
+
+    run(root, "generate", 0);
+    run(root, "check --fail-on-warnings", 0);
+    let code = fs::read_to_string(root.join("api/src/operations.rs")).unwrap();
+    assert_eq!(code.matches("404 NotFound").count(), 3, "{code}");
+}
+
+#[test]
+fn a_form_is_only_accepted_if_rejecting_it_cannot_prevent_csrf() {
+    for (security, other_type, is_accepted) in [
+        ("[]", "multipart/form-data", true),
+        ("[{ token: [] }, { key: [], session: [] }]", "text/xml", true),
+        ("[]", "multipart/mixed", false),
+        ("[{ token: [] }, {}]", "text/xml", false),
+        ("[{ token: [] }, { session: [] }]", "text/xml", false),
+        ("[{ login: [] }]", "text/xml", false),
+        ("[{ cookies: [] }]", "text/xml", false),
+    ] {
+        let project = project(&format!(
+            "  /notes:
+    post:
+      security: {security}
+      requestBody: {{ content: {{ application/json: *note, application/x-www-form-urlencoded: *note, {other_type}: *note }} }}
+      responses: {{ default: {{ description: Any., content: {{ application/json: *note, text/yaml: *note }} }} }}"
+        ));
+        let printed = run(project.path(), "init openapi.yaml", 0);
+        let code = fs::read_to_string(project.path().join("api/src/operations.rs")).unwrap();
+        assert_eq!(code.contains("urlencoded"), is_accepted, "{security}");
+        assert_eq!(printed.contains("accept `application/x-www-form"), !is_accepted, "{printed}");
+        assert_eq!(printed.contains("accept `text/xml`"), other_type == "text/xml", "{printed}");
+        assert!(printed.contains("doesn't send `text/yaml`"), "{printed}");
+    }
+}

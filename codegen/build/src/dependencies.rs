@@ -37,7 +37,8 @@ pub(crate) fn add(build: &Build, files: &mut [File]) -> Result<(), UsageError> {
         if !has_crate(name) {
             return Err(UsageError(format!(
                 "`{package}` comes from the `{name}` crate, which is not a dependency of the \
-                 generated crate; add `--dependency {}=SOURCE`, where SOURCE is a version, git \
+                 generated crate; add `{0}` to `[dependencies]` in its `counterpart.toml`, or \
+                 create it with `--dependency {0}=SOURCE`, where SOURCE is a version, git \
                  repository or directory",
                 name.replace('_', "-")
             )));

@@ -56,10 +56,11 @@ pub(crate) fn check_options(build: &Build, language: Language) -> Result<(), Usa
     } else if build.layout == Layout::Modules {
         "generates a whole crate, not modules; remove it, or use the crate layout".to_owned()
     } else if build.is_for_progenitor() {
-        "generates Counterpart's native client, not a progenitor-style client; remove `--client`"
+        "generates Counterpart's native client, not a progenitor-style client; remove `--client` \
+         or the `client` key"
             .to_owned()
     } else if build.sides != Sides::Client {
-        "always generates a client without a server; remove `--only`".to_owned()
+        "always generates a client without a server; remove `--only` or the `only` key".to_owned()
     } else if !build.interface.has(Difference::OpenUnions) {
         // Without them, a new variant in the API would break each published version of the SDK.
         "requires interface `v3` or later; set `interface = \"v4\"`, or remove `--interface`"

@@ -165,7 +165,7 @@ fn note_size(target: &Target, generation: &Generation) {
     if is_whole && contract.operations.len() >= MANY_OPERATIONS {
         anstream::eprintln!(
             "note: this many operations will be slow to compile; select the ones you need with \
-             `--tag` or `--operation`, or with the same keys in `{}`",
+             the `tag` or `operation` key in `{}`",
             target.folder.join(config::FILE).display()
         );
     }

@@ -82,7 +82,7 @@ fn inputs_and_their_options_are_saved() {
     let project = Project::new("protos-saved");
     project.write("money/Cargo.toml", "");
     let line = format!("generate {BOTH} -o api --extern-package money=::my_money::types");
-    project.run(&line, 2, "add `--dependency my-money=SOURCE`");
+    project.run(&line, 2, "add `my-money` to `[dependencies]`");
     project.run(
         &format!("{line} --dependency my-money=money"),
         0,

@@ -12,7 +12,7 @@ use counterpart_diagnostic::render::{self, Style};
 use counterpart_diagnostic::{Diagnostic, Diagnostics, Severity};
 use counterpart_document::load::{Files, Node, Workspace};
 use counterpart_document::resolve::Resolver;
-use counterpart_model::Origin;
+use counterpart_model::{Content, JsonForm, Media, Origin, RequestBody};
 
 use crate::check::DefinitionRules;
 use crate::gaps::{self, Gap};
@@ -46,10 +46,15 @@ impl Document {
         Self::new(LoadedDocument::open(input.clone(), files)?)
     }
 
-    pub(crate) fn new(loaded: LoadedDocument) -> Result<Self, String> {
+    pub(crate) fn new(mut loaded: LoadedDocument) -> Result<Self, String> {
         if let Some(errors) = loaded.errors() {
             return Err(errors);
         }
+        for body in loaded.contract.operations.iter_mut().filter_map(|one| one.body.as_mut()) {
+            let form = json_form(body);
+            body.media.extend(form);
+        }
+
         let diagnostics = &loaded.diagnostics;
         let sources = &loaded.sources;
         let gaps = gaps::find(&loaded);
@@ -76,6 +81,15 @@ impl Document {
     pub(crate) fn node(&self, origin: &Origin) -> Option<Node<'_>> {
         node_at(self.loaded.workspace(), origin)
     }
+}
+
+/// Returns the form that a generated server decodes as the body's JSON, as an ordinary media type.
+fn json_form(body: &RequestBody) -> Option<Media> {
+    let JsonForm { variant, media_type, fields, others } = body.json_form.clone()?;
+    let json = body.media.get(usize::from(variant))?;
+    let Content::Json(ty) = &json.content else { return None };
+    let content = Content::Form { ty: ty.clone(), fields, others };
+    Some(Media { media_type, content, ..json.clone() })
 }
 
 impl Deref for Document {

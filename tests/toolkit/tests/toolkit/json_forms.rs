@@ -77,3 +77,14 @@ async fn an_empty_optional_body_is_absent_even_if_labeled_as_a_form() {
     assert_eq!(post("/edit", FORM, "").await, (200, "null".to_owned()));
     assert_eq!(post("/add", FORM, "").await.0, 400);
 }
+
+#[cfg(feature = "full")]
+#[tokio::test]
+async fn the_mock_accepts_the_same_forms() {
+    let path = counterpart_test_support::root().join("tests/toolkit/constructs/notes.yaml");
+    let input = counterpart_mock::DocumentInput::new(path);
+    let mock = counterpart_mock::Mock::open(input.interface(counterpart_build::Interface::V4));
+    let request = Request::post("/add").header("content-type", FORM);
+    let request = request.body(axum::body::Body::from("title=a")).unwrap();
+    assert_eq!(mock.unwrap().respond(request).await.status(), 200);
+}

@@ -10,7 +10,10 @@ macro_rules! descriptor_set {
     ($($parts:tt)*) => {{
         use $crate::__private::DescriptorPart::{self, *};
         const PARTS: &[DescriptorPart] = &[$($parts)*];
-        &DescriptorPart::encode::<{ DescriptorPart::encoded_len(PARTS) }>(PARTS)
+        #[allow(long_running_const_eval, reason = "the work grows with the size of the protos")]
+        const ENCODED: &[u8] =
+            &DescriptorPart::encode::<{ DescriptorPart::encoded_len(PARTS) }>(PARTS);
+        ENCODED
     }};
 }
 

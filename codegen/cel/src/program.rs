@@ -194,7 +194,9 @@ fn syntax_error(errors: &ParseErrors) -> CompileError {
     let reason = reason.trim_start_matches("Syntax error: ");
     CompileError::Invalid(match first.pos {
         (1, column) => format!("{reason}, at character {column}"),
-        (line @ 2.., column) => format!("{reason}, at character {column} of line {line}"),
+        (line @ 2.., column) => {
+            format!("{reason}, at character {column} of the rule's line {line}")
+        }
         _ => reason.to_owned(),
     })
 }

@@ -32,7 +32,7 @@ impl Target {
         if arguments.output.is_none() && found.is_none() {
             return Err(format!(
                 "could not find `{}` in this directory; create a crate with `counterpart init \
-                 CONTRACT`, select an existing one with `--output my-api`, or pass `--workspace` \
+                 CONTRACT`, specify its directory with `--output my-api`, or pass `--workspace` \
                  to generate every crate in the workspace",
                 config::FILE
             ));

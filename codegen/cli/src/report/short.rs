@@ -91,7 +91,7 @@ pub(crate) fn print(generation: &Generation, settings: &Path) {
     if causes.any(|cause| cause.actions().next().is_some()) {
         losses += &format!(
             "note: to apply these actions, save them in a file that starts with `overlay: 1.1.0` \
-             and `actions:`, then set `overlay` in `{}` to its relative path\n",
+             and `actions:`, then set `overlay` in `{}` to a path relative to that config file\n",
             settings.display()
         );
     }

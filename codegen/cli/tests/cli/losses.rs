@@ -67,7 +67,10 @@ types without a valid value: `Kiln.a`, `Kiln.b`, `Kiln.c`, and 1 more
     for command in [INIT, "generate"] {
         let printed = run(&root, command, 0);
         assert!(printed.contains(expected) && printed.contains(end), "{printed}");
-        assert!(printed.contains("counterpart.toml` to its relative path"), "{printed}");
+        assert!(
+            printed.contains("counterpart.toml` to a path relative to that config file"),
+            "{printed}"
+        );
         assert!(!printed.contains("-->"), "{printed}");
     }
     for command in ["check", "generate --format json", "generate --format github"] {

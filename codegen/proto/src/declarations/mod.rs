@@ -125,7 +125,7 @@ impl Declarations {
             Some(first) if first.text != text => diagnostics.push(
                 Diagnostic::error(
                     codes::proto::DECLARATIONS,
-                    "the contract's version is declared twice",
+                    "the contract declares two different versions",
                 )
                 .at(span, "declared here")
                 .at(first.span, "also declared here")
@@ -143,7 +143,7 @@ impl Declarations {
                 Some(first) if first.identity != definition.identity => diagnostics.push(
                     Diagnostic::error(
                         codes::proto::DECLARATIONS,
-                        format!("error `{name}` is defined twice"),
+                        format!("error `{name}` has two conflicting definitions"),
                     )
                     .at(definition.span, "declared here")
                     .at(first.span, "also declared here")

@@ -92,7 +92,7 @@ fn version(lowering: &mut Lowering<'_>, node: Node<'_>) {
         None => Diagnostic::error(codes::policy::NOTATION, "missing `x-counterpart` version")
             .at(node.place(), "missing `notation`"),
     };
-    lowering.diagnostics.push(diagnostic.help("add `notation: 1`"));
+    lowering.diagnostics.push(diagnostic.help("set `notation: 1`"));
 }
 
 fn violations<'a>(lowering: &mut Lowering<'a>, node: Node<'a>) -> Option<Violations<'a>> {

@@ -25,7 +25,7 @@ impl<'a> SchemaReader<'a> {
             union.variants,
             Diagnostic::warning(codes::OVERLAP, message)
                 .at(one.node.place(), "this schema")
-                .at(other.node.place(), "also declared here")
+                .at(other.node.place(), "overlaps with this schema")
                 .note(
                     "requests with these values are rejected; responses use the schema that \
                      describes the value most completely",

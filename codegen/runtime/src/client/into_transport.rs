@@ -9,7 +9,7 @@ use std::sync::Arc;
 /// it uses `PlainHttpTransport`, which requires the `plain-http` feature. An invalid URL causes an
 /// error when you send a request.
 #[diagnostic::on_unimplemented(
-    message = "`{Self}` isn't a URL or a transport",
+    message = "a client can't send requests to `{Self}`",
     label = "expected a URL as `&str` or `String`, or a transport",
     note = "to use a URL, enable the generated crate's `reqwest` or `plain-http` feature"
 )]

@@ -187,7 +187,7 @@ fn names_and_storage(subject: &Subject, old: &Kind<'_>, new: &Kind<'_>) -> Vec<C
                 );
             }
             _ => {
-                changes.push(change("so make sure no cluster lists it in `status.storedVersions`"))
+                changes.push(change("so make sure no cluster lists it in `status.storedVersions`"));
             }
         }
     }

@@ -65,7 +65,7 @@ counterpart_check::rules! {
     DEFAULT_CHANGED = "default-changed", FORMATS, "A field's default value changed.";
     PACKING_CHANGED = "packing-changed", NOTHING, "A repeated field switched between packed and unpacked encoding. Parsers accept both.", Patch;
     ONEOF_CHANGED = "oneof-changed", ALL, "A `oneof` change affects which fields are mutually exclusive.";
-    ONEOF_RENAMED = "oneof-renamed", SOURCE, "A field moved into or out of a `oneof`, without affecting which fields are mutually exclusive.";
+    ONEOF_RENAMED = "oneof-renamed", SOURCE, "A `oneof` was renamed, or a field moved into or out of one, without affecting which fields are mutually exclusive.";
     BOXING_CHANGED = "boxing-changed", SOURCE, "A field was boxed or unboxed because its message became, or stopped being, recursive.";
     HANDLING_CHANGED = "handling-changed", NOTHING, "A field's secret or opaque setting changed.";
     EXTENSION_REMOVED = "extension-removed", ALL, "An extension was removed. Removing a custom option only breaks source code.";

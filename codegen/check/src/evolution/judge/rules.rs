@@ -153,7 +153,7 @@ pairs! {
     PATTERN_CHANGED "pattern-changed" "pattern" OTHER, "A pattern changed, and isn't known to be strictly narrower or wider.";
     FORMAT_NARROWED "format-narrowed" "format" typed(NARROWER), "A format was added, or now allows fewer values.";
     FORMAT_WIDENED "format-widened" "format" typed(WIDER), "A format was removed, or now allows more values.";
-    FORMAT_CHANGED "format-changed" "format" typed(OTHER), "A format was replaced with a different one.";
+    FORMAT_CHANGED "format-changed" "format" typed(OTHER), "A format changed, and isn't known to be strictly narrower or wider.";
     CONSTRAINT_ADDED "constraint-added" "" NARROWER, "A constraint such as `multipleOf`, `uniqueItems`, `not` or an unenforced keyword was added.";
     CONSTRAINT_REMOVED "constraint-removed" "" WIDER, "A constraint such as `multipleOf`, `uniqueItems`, `not` or an unenforced keyword was removed.";
     CONSTRAINT_CHANGED "constraint-changed" "" OTHER, "A constraint such as `multipleOf`, `uniqueItems`, `not` or an unenforced keyword changed.";

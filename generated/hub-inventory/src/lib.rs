@@ -6,7 +6,7 @@
 
 #![cfg_attr(rustfmt, rustfmt_skip)]
 
-#![allow(clippy::approx_constant, clippy::complexity, clippy::perf, clippy::style, reason = "the contract decides")]
+#![allow(clippy::approx_constant, clippy::complexity, clippy::perf, clippy::style, reason = "depends on the contract")]
 
 #[cfg(feature = "client")]
 pub mod client;
@@ -22,10 +22,10 @@ mod taxonomy;
 pub mod types;
 
 pub use self::taxonomy::TAXONOMY;
-/// The runtime, whose types handlers and callers need too.
+/// The runtime crate, re-exported for use in handlers and client code.
 pub use counterpart;
 
 counterpart::generated_for!("0.1", "run `cargo xtask regenerate` again");
 
-/// URLs of the servers that the contract lists.
+/// The server URLs listed in the contract.
 pub const SERVERS: &[&str] = &["/"];

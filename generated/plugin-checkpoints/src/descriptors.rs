@@ -4,24 +4,43 @@
 
 #![cfg_attr(rustfmt, rustfmt_skip)]
 
-/// An encoded `google.protobuf.FileDescriptorSet` of the protos and their imports, as server
-/// reflection needs it.
-pub const FILE_DESCRIPTOR_SET: &[u8] = b"\
-\n\xf3\x05\n)provider/checkpoints/v1/checkpoints.proto\x12\x17provider.checkpo\
-ints.v1\"\x0e\n\x0cWatchRequest\"T\n\rWatchResponse\x12C\n\ncheckpoint\x18\x01\x20\x01(\x0b2#.p\
-rovider.checkpoints.v1.CheckpointR\ncheckpoint\"\x89\x01\n\nCheckpoint\x12\x0e\n\x02\
-id\x18\x01\x20\x01(\x04R\x02id\x12!\n\x0coperation_id\x18\x02\x20\x01(\tR\x0boperationId\x12\x18\n\x07content\x18\x03\x20\x01(\x0c\
-R\x07content\x12\x16\n\x06format\x18\x04\x20\x01(\rR\x06format\x12\x16\n\x06sha256\x18\x05\x20\x01(\x0cR\x06sha256\"O\n\x12Ack\
-nowledgeRequest\x12\x0e\n\x02id\x18\x01\x20\x01(\x04R\x02id\x12\x1d\n\x07failure\x18\x02\x20\x01(\tH\x00R\x07failure\x88\x01\x01B\n\
-\n\x08_failure\"\x15\n\x13AcknowledgeResponse\"\x0e\n\x0cDrainRequest\"\x0f\n\rDrainRespon\
-se2\xa9\x02\n\x0bCheckpoints\x12X\n\x05Watch\x12%.provider.checkpoints.v1.WatchReque\
-st\x1a&.provider.checkpoints.v1.WatchResponse0\x01\x12h\n\x0bAcknowledge\x12+.pr\
-ovider.checkpoints.v1.AcknowledgeRequest\x1a,.provider.checkpoints.\
-v1.AcknowledgeResponse\x12V\n\x05Drain\x12%.provider.checkpoints.v1.DrainR\
-equest\x1a&.provider.checkpoints.v1.DrainResponseb\x06proto3\
-";
+/// The protos and their imports, encoded as a `google.protobuf.FileDescriptorSet` for server
+/// reflection.
+pub const FILE_DESCRIPTOR_SET: &[u8] = counterpart_grpc::descriptor_set! {
+    Message(1, &[
+        Field(b"\n)provider/checkpoints/v1/checkpoints.proto"),
 
-/// The routes of the services, by their options `google.api.http`.
+        Field(b"\x12\x17provider.checkpoints.v1"),
+
+        Field(b"\"\x0e\n\x0cWatchRequest"),
+
+        Field(b"\"T\n\rWatchResponse\x12C\n\ncheckpoint\x18\x01 \x01(\x0b2#.provider.checkpoints.v1.CheckpointR\ncheckpoint"),
+
+        Field(b"\"\x89\x01\n\nCheckpoint\x12\x0e\n\x02id\x18\x01 \x01(\x04R\x02id\x12!\n\x0coperation_id\x18\x02 \x01(\tR\x0boperationId\x12\x18\n\x07content\x18\x03 \x01(\x0cR\x07content\x12\x16\n\x06format\x18\x04 \x01(\rR\x06format\x12\x16\n\x06sha256\x18\x05 \x01(\x0cR\x06sha256"),
+
+        Field(b"\"O\n\x12AcknowledgeRequest\x12\x0e\n\x02id\x18\x01 \x01(\x04R\x02id\x12\x1d\n\x07failure\x18\x02 \x01(\tH\x00R\x07failure\x88\x01\x01B\n\n\x08_failure"),
+
+        Field(b"\"\x15\n\x13AcknowledgeResponse"),
+
+        Field(b"\"\x0e\n\x0cDrainRequest"),
+
+        Field(b"\"\x0f\n\rDrainResponse"),
+
+        Message(6, &[
+            Field(b"\n\x0bCheckpoints"),
+
+            Field(b"\x12X\n\x05Watch\x12%.provider.checkpoints.v1.WatchRequest\x1a&.provider.checkpoints.v1.WatchResponse0\x01"),
+
+            Field(b"\x12h\n\x0bAcknowledge\x12+.provider.checkpoints.v1.AcknowledgeRequest\x1a,.provider.checkpoints.v1.AcknowledgeResponse"),
+
+            Field(b"\x12V\n\x05Drain\x12%.provider.checkpoints.v1.DrainRequest\x1a&.provider.checkpoints.v1.DrainResponse"),
+        ]),
+
+        Field(b"b\x06proto3"),
+    ]),
+};
+
+/// The services' REST routes, based on their `google.api.http` options.
 pub const REST_BINDINGS: counterpart_grpc::RestBindings = counterpart_grpc::rest_bindings! {
     FILE_DESCRIPTOR_SET;
     "POST" "/provider.checkpoints.v1.Checkpoints/Watch" => "/provider.checkpoints.v1.Checkpoints/Watch" body "*",

@@ -14,7 +14,7 @@ pub struct V1_0_0;
 
 impl sealed::Version for V1_0_0 {}
 
-/// Versions that a client may be written for: no later change of the contract can break it.
+/// The contract versions that client code can target, because no later change can break it.
 #[diagnostic::on_unimplemented(
     message = "contract `plugin` is now 1.0.0, but this client is written for `{Self}`",
     label = "write `V1_0_0`"
@@ -23,8 +23,8 @@ pub trait Current: sealed::Version {}
 
 impl Current for V1_0_0 {}
 
-/// Versions that handlers of `Provider` may be written for: none of its operations has changed
-/// since.
+/// The contract versions that `Provider` handlers can target, because none of their operations have
+/// changed since.
 #[diagnostic::on_unimplemented(
     message = "contract `plugin` is now 1.0.0, but this implementation is written for `{Self}`",
     label = "write `V1_0_0`"

@@ -11,12 +11,12 @@
 
 #![cfg_attr(rustfmt, rustfmt_skip)]
 
-#![allow(clippy::approx_constant, clippy::complexity, clippy::perf, clippy::style, reason = "the contract decides")]
+#![allow(clippy::approx_constant, clippy::complexity, clippy::perf, clippy::style, reason = "depends on the contract")]
 
 pub mod fingerprints;
 pub mod types;
 
-/// The runtime, whose types handlers and callers need too.
+/// The runtime crate, re-exported for use in handlers and client code.
 pub use counterpart;
 
 counterpart::generated_for!("0.1", "run `cargo xtask regenerate` again");

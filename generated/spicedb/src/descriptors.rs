@@ -4,61 +4,103 @@
 
 #![cfg_attr(rustfmt, rustfmt_skip)]
 
-/// An encoded `google.protobuf.FileDescriptorSet` of the protos and their imports, as server
-/// reflection needs it.
-pub const FILE_DESCRIPTOR_SET: &[u8] = b"\
-\n\xe4\x01\n\x19google/protobuf/any.proto\x12\x0fgoogle.protobuf\"6\n\x03Any\x12\x19\n\x08type_u\
-rl\x18\x01\x20\x01(\tR\x07typeUrl\x12\x14\n\x05value\x18\x02\x20\x01(\x0cR\x05valueBv\n\x13com.google.protobufB\x08\
-AnyProtoP\x01Z,google.golang.org/protobuf/types/known/anypb\xa2\x02\x03GPB\xaa\x02\
-\x1eGoogle.Protobuf.WellKnownTypesb\x06proto3\n\xac\x16\n\rspicedb.proto\x12\x0eauthz\
-ed.api.v1\x1a\x19google/protobuf/any.proto\"9\n\x06Object\x12\x1f\n\x0bobject_type\x18\x01\x20\
-\x01(\tR\nobjectType\x12\x0e\n\x02id\x18\x02\x20\x01(\tR\x02id\"U\n\x07Subject\x12.\n\x06object\x18\x01\x20\x01(\x0b2\x16.aut\
-hzed.api.v1.ObjectR\x06object\x12\x1a\n\x08relation\x18\x02\x20\x01(\tR\x08relation\"\x8d\x01\n\x0cRelat\
-ionship\x12.\n\x06object\x18\x01\x20\x01(\x0b2\x16.authzed.api.v1.ObjectR\x06object\x12\x1a\n\x08relat\
-ion\x18\x02\x20\x01(\tR\x08relation\x121\n\x07subject\x18\x03\x20\x01(\x0b2\x17.authzed.api.v1.SubjectR\x07s\
-ubject\"\x20\n\x08Revision\x12\x14\n\x05token\x18\x01\x20\x01(\tR\x05token\"e\n\tFreshness\x125\n\x08at_leas\
-t\x18\x02\x20\x01(\x0b2\x18.authzed.api.v1.RevisionH\x00R\x07atLeast\x12\x18\n\x06newest\x18\x04\x20\x01(\x08H\x00R\x06\
-newestB\x07\n\x05bound\"\x9b\x01\n\x06Filter\x12\x1f\n\x0bobject_type\x18\x01\x20\x01(\tR\nobjectType\x12\x1b\n\to\
-bject_id\x18\x02\x20\x01(\tR\x08objectId\x12\x1a\n\x08relation\x18\x03\x20\x01(\tR\x08relation\x127\n\x07subject\x18\
-\x04\x20\x01(\x0b2\x1d.authzed.api.v1.SubjectFilterR\x07subject\"@\n\rSubjectFilter\x12\x1f\
-\n\x0bobject_type\x18\x01\x20\x01(\tR\nobjectType\x12\x0e\n\x02id\x18\x02\x20\x01(\tR\x02id\"v\n\x0cCheckRequest\x12\
-7\n\tfreshness\x18\x01\x20\x01(\x0b2\x19.authzed.api.v1.FreshnessR\tfreshness\x12-\n\x06chec\
-ks\x18\x02\x20\x03(\x0b2\x15.authzed.api.v1.CheckR\x06checks\"\x8a\x01\n\x05Check\x12.\n\x06object\x18\x01\x20\x01(\
-\x0b2\x16.authzed.api.v1.ObjectR\x06object\x12\x1e\n\npermission\x18\x02\x20\x01(\tR\npermissio\
-n\x121\n\x07subject\x18\x03\x20\x01(\x0b2\x17.authzed.api.v1.SubjectR\x07subject\"F\n\rCheckRes\
-ponse\x125\n\x07results\x18\x02\x20\x03(\x0b2\x1b.authzed.api.v1.CheckResultR\x07results\"\x8a\x01\n\
-\x0bCheckResult\x126\n\x08decision\x18\x02\x20\x01(\x0b2\x18.authzed.api.v1.DecisionH\x00R\x08deci\
-sion\x128\n\x07failure\x18\x03\x20\x01(\x0b2\x1c.authzed.api.v1.CheckFailureH\x00R\x07failureB\t\
-\n\x07outcome\"=\n\x08Decision\x121\n\x07verdict\x18\x01\x20\x01(\x0e2\x17.authzed.api.v1.VerdictR\
-\x07verdict\"l\n\x0cCheckFailure\x12\x12\n\x04code\x18\x01\x20\x01(\x05R\x04code\x12\x18\n\x07message\x18\x02\x20\x01(\tR\x07m\
-essage\x12.\n\x07details\x18\x03\x20\x03(\x0b2\x14.google.protobuf.AnyR\x07details\"{\n\x0cWriteR\
-equest\x120\n\x07updates\x18\x01\x20\x03(\x0b2\x16.authzed.api.v1.UpdateR\x07updates\x129\n\ncond\
-itions\x18\x02\x20\x03(\x0b2\x19.authzed.api.v1.ConditionR\nconditions\"z\n\x06Update\x12.\n\
-\x06action\x18\x01\x20\x01(\x0e2\x16.authzed.api.v1.ActionR\x06action\x12@\n\x0crelationship\x18\x02\x20\
-\x01(\x0b2\x1c.authzed.api.v1.RelationshipR\x0crelationship\"z\n\tCondition\x12=\n\x0b\
-expectation\x18\x01\x20\x01(\x0e2\x1b.authzed.api.v1.ExpectationR\x0bexpectation\x12.\n\x06f\
-ilter\x18\x02\x20\x01(\x0b2\x16.authzed.api.v1.FilterR\x06filter\"E\n\rWriteResponse\x124\n\x08\
-revision\x18\x01\x20\x01(\x0b2\x18.authzed.api.v1.RevisionR\x08revision\"\x8c\x01\n\x0bReadReque\
-st\x127\n\tfreshness\x18\x01\x20\x01(\x0b2\x19.authzed.api.v1.FreshnessR\tfreshness\x12.\n\x06f\
-ilter\x18\x02\x20\x01(\x0b2\x16.authzed.api.v1.FilterR\x06filter\x12\x14\n\x05limit\x18\x03\x20\x01(\rR\x05limi\
-t\"P\n\x0cReadResponse\x12@\n\x0crelationship\x18\x02\x20\x01(\x0b2\x1c.authzed.api.v1.Relatio\
-nshipR\x0crelationship\"\x13\n\x11ReadSchemaRequest\"(\n\x12ReadSchemaResponse\x12\x12\
-\n\x04text\x18\x01\x20\x01(\tR\x04text\"(\n\x12WriteSchemaRequest\x12\x12\n\x04text\x18\x01\x20\x01(\tR\x04text\"\x15\n\x13\
-WriteSchemaResponse*J\n\x07Verdict\x12\x17\n\x13VERDICT_UNSPECIFIED\x10\x00\x12\x14\n\x10VERDI\
-CT_NOT_HELD\x10\x01\x12\x10\n\x0cVERDICT_HELD\x10\x02*E\n\x06Action\x12\x16\n\x12ACTION_UNSPECIFIED\x10\
-\x00\x12\x10\n\x0cACTION_TOUCH\x10\x02\x12\x11\n\rACTION_DELETE\x10\x03*V\n\x0bExpectation\x12\x1b\n\x17EXPECTA\
-TION_UNSPECIFIED\x10\x00\x12\x14\n\x10EXPECTATION_NONE\x10\x01\x12\x14\n\x10EXPECTATION_SOME\x10\x022\x8e\
-\x02\n\x12PermissionsService\x12S\n\x14CheckBulkPermissions\x12\x1c.authzed.api.v1.C\
-heckRequest\x1a\x1d.authzed.api.v1.CheckResponse\x12Q\n\x12WriteRelationships\
-\x12\x1c.authzed.api.v1.WriteRequest\x1a\x1d.authzed.api.v1.WriteResponse\x12P\n\
-\x11ReadRelationships\x12\x1b.authzed.api.v1.ReadRequest\x1a\x1c.authzed.api.v1\
-.ReadResponse0\x012\xbc\x01\n\rSchemaService\x12S\n\nReadSchema\x12!.authzed.api.v1\
-.ReadSchemaRequest\x1a\".authzed.api.v1.ReadSchemaResponse\x12V\n\x0bWriteS\
-chema\x12\".authzed.api.v1.WriteSchemaRequest\x1a#.authzed.api.v1.Write\
-SchemaResponseb\x06proto3\
-";
+/// The protos and their imports, encoded as a `google.protobuf.FileDescriptorSet` for server
+/// reflection.
+pub const FILE_DESCRIPTOR_SET: &[u8] = counterpart_grpc::descriptor_set! {
+    Message(1, &[
+        Field(b"\n\x19google/protobuf/any.proto"),
 
-/// The routes of the services, by their options `google.api.http`.
+        Field(b"\x12\x0fgoogle.protobuf"),
+
+        Field(b"\"6\n\x03Any\x12\x19\n\x08type_url\x18\x01 \x01(\tR\x07typeUrl\x12\x14\n\x05value\x18\x02 \x01(\x0cR\x05value"),
+
+        Field(b"Bv\n\x13com.google.protobufB\x08AnyProtoP\x01Z,google.golang.org/protobuf/types/known/anypb\xa2\x02\x03GPB\xaa\x02\x1eGoogle.Protobuf.WellKnownTypes"),
+
+        Field(b"b\x06proto3"),
+    ]),
+
+    Message(1, &[
+        Field(b"\n\rspicedb.proto"),
+
+        Field(b"\x12\x0eauthzed.api.v1"),
+
+        Field(b"\x1a\x19google/protobuf/any.proto"),
+
+        Field(b"\"9\n\x06Object\x12\x1f\n\x0bobject_type\x18\x01 \x01(\tR\nobjectType\x12\x0e\n\x02id\x18\x02 \x01(\tR\x02id"),
+
+        Field(b"\"U\n\x07Subject\x12.\n\x06object\x18\x01 \x01(\x0b2\x16.authzed.api.v1.ObjectR\x06object\x12\x1a\n\x08relation\x18\x02 \x01(\tR\x08relation"),
+
+        Field(b"\"\x8d\x01\n\x0cRelationship\x12.\n\x06object\x18\x01 \x01(\x0b2\x16.authzed.api.v1.ObjectR\x06object\x12\x1a\n\x08relation\x18\x02 \x01(\tR\x08relation\x121\n\x07subject\x18\x03 \x01(\x0b2\x17.authzed.api.v1.SubjectR\x07subject"),
+
+        Field(b"\" \n\x08Revision\x12\x14\n\x05token\x18\x01 \x01(\tR\x05token"),
+
+        Field(b"\"e\n\tFreshness\x125\n\x08at_least\x18\x02 \x01(\x0b2\x18.authzed.api.v1.RevisionH\x00R\x07atLeast\x12\x18\n\x06newest\x18\x04 \x01(\x08H\x00R\x06newestB\x07\n\x05bound"),
+
+        Field(b"\"\x9b\x01\n\x06Filter\x12\x1f\n\x0bobject_type\x18\x01 \x01(\tR\nobjectType\x12\x1b\n\tobject_id\x18\x02 \x01(\tR\x08objectId\x12\x1a\n\x08relation\x18\x03 \x01(\tR\x08relation\x127\n\x07subject\x18\x04 \x01(\x0b2\x1d.authzed.api.v1.SubjectFilterR\x07subject"),
+
+        Field(b"\"@\n\rSubjectFilter\x12\x1f\n\x0bobject_type\x18\x01 \x01(\tR\nobjectType\x12\x0e\n\x02id\x18\x02 \x01(\tR\x02id"),
+
+        Field(b"\"v\n\x0cCheckRequest\x127\n\tfreshness\x18\x01 \x01(\x0b2\x19.authzed.api.v1.FreshnessR\tfreshness\x12-\n\x06checks\x18\x02 \x03(\x0b2\x15.authzed.api.v1.CheckR\x06checks"),
+
+        Field(b"\"\x8a\x01\n\x05Check\x12.\n\x06object\x18\x01 \x01(\x0b2\x16.authzed.api.v1.ObjectR\x06object\x12\x1e\n\npermission\x18\x02 \x01(\tR\npermission\x121\n\x07subject\x18\x03 \x01(\x0b2\x17.authzed.api.v1.SubjectR\x07subject"),
+
+        Field(b"\"F\n\rCheckResponse\x125\n\x07results\x18\x02 \x03(\x0b2\x1b.authzed.api.v1.CheckResultR\x07results"),
+
+        Field(b"\"\x8a\x01\n\x0bCheckResult\x126\n\x08decision\x18\x02 \x01(\x0b2\x18.authzed.api.v1.DecisionH\x00R\x08decision\x128\n\x07failure\x18\x03 \x01(\x0b2\x1c.authzed.api.v1.CheckFailureH\x00R\x07failureB\t\n\x07outcome"),
+
+        Field(b"\"=\n\x08Decision\x121\n\x07verdict\x18\x01 \x01(\x0e2\x17.authzed.api.v1.VerdictR\x07verdict"),
+
+        Field(b"\"l\n\x0cCheckFailure\x12\x12\n\x04code\x18\x01 \x01(\x05R\x04code\x12\x18\n\x07message\x18\x02 \x01(\tR\x07message\x12.\n\x07details\x18\x03 \x03(\x0b2\x14.google.protobuf.AnyR\x07details"),
+
+        Field(b"\"{\n\x0cWriteRequest\x120\n\x07updates\x18\x01 \x03(\x0b2\x16.authzed.api.v1.UpdateR\x07updates\x129\n\nconditions\x18\x02 \x03(\x0b2\x19.authzed.api.v1.ConditionR\nconditions"),
+
+        Field(b"\"z\n\x06Update\x12.\n\x06action\x18\x01 \x01(\x0e2\x16.authzed.api.v1.ActionR\x06action\x12@\n\x0crelationship\x18\x02 \x01(\x0b2\x1c.authzed.api.v1.RelationshipR\x0crelationship"),
+
+        Field(b"\"z\n\tCondition\x12=\n\x0bexpectation\x18\x01 \x01(\x0e2\x1b.authzed.api.v1.ExpectationR\x0bexpectation\x12.\n\x06filter\x18\x02 \x01(\x0b2\x16.authzed.api.v1.FilterR\x06filter"),
+
+        Field(b"\"E\n\rWriteResponse\x124\n\x08revision\x18\x01 \x01(\x0b2\x18.authzed.api.v1.RevisionR\x08revision"),
+
+        Field(b"\"\x8c\x01\n\x0bReadRequest\x127\n\tfreshness\x18\x01 \x01(\x0b2\x19.authzed.api.v1.FreshnessR\tfreshness\x12.\n\x06filter\x18\x02 \x01(\x0b2\x16.authzed.api.v1.FilterR\x06filter\x12\x14\n\x05limit\x18\x03 \x01(\rR\x05limit"),
+
+        Field(b"\"P\n\x0cReadResponse\x12@\n\x0crelationship\x18\x02 \x01(\x0b2\x1c.authzed.api.v1.RelationshipR\x0crelationship"),
+
+        Field(b"\"\x13\n\x11ReadSchemaRequest"),
+
+        Field(b"\"(\n\x12ReadSchemaResponse\x12\x12\n\x04text\x18\x01 \x01(\tR\x04text"),
+
+        Field(b"\"(\n\x12WriteSchemaRequest\x12\x12\n\x04text\x18\x01 \x01(\tR\x04text"),
+
+        Field(b"\"\x15\n\x13WriteSchemaResponse"),
+
+        Field(b"*J\n\x07Verdict\x12\x17\n\x13VERDICT_UNSPECIFIED\x10\x00\x12\x14\n\x10VERDICT_NOT_HELD\x10\x01\x12\x10\n\x0cVERDICT_HELD\x10\x02"),
+
+        Field(b"*E\n\x06Action\x12\x16\n\x12ACTION_UNSPECIFIED\x10\x00\x12\x10\n\x0cACTION_TOUCH\x10\x02\x12\x11\n\rACTION_DELETE\x10\x03"),
+
+        Field(b"*V\n\x0bExpectation\x12\x1b\n\x17EXPECTATION_UNSPECIFIED\x10\x00\x12\x14\n\x10EXPECTATION_NONE\x10\x01\x12\x14\n\x10EXPECTATION_SOME\x10\x02"),
+
+        Message(6, &[
+            Field(b"\n\x12PermissionsService"),
+
+            Field(b"\x12S\n\x14CheckBulkPermissions\x12\x1c.authzed.api.v1.CheckRequest\x1a\x1d.authzed.api.v1.CheckResponse"),
+
+            Field(b"\x12Q\n\x12WriteRelationships\x12\x1c.authzed.api.v1.WriteRequest\x1a\x1d.authzed.api.v1.WriteResponse"),
+
+            Field(b"\x12P\n\x11ReadRelationships\x12\x1b.authzed.api.v1.ReadRequest\x1a\x1c.authzed.api.v1.ReadResponse0\x01"),
+        ]),
+
+        Message(6, &[
+            Field(b"\n\rSchemaService"),
+
+            Field(b"\x12S\n\nReadSchema\x12!.authzed.api.v1.ReadSchemaRequest\x1a\".authzed.api.v1.ReadSchemaResponse"),
+
+            Field(b"\x12V\n\x0bWriteSchema\x12\".authzed.api.v1.WriteSchemaRequest\x1a#.authzed.api.v1.WriteSchemaResponse"),
+        ]),
+
+        Field(b"b\x06proto3"),
+    ]),
+};
+
+/// The services' REST routes, based on their `google.api.http` options.
 pub const REST_BINDINGS: counterpart_grpc::RestBindings = counterpart_grpc::rest_bindings! {
     FILE_DESCRIPTOR_SET;
     "POST" "/authzed.api.v1.PermissionsService/CheckBulkPermissions" => "/authzed.api.v1.PermissionsService/CheckBulkPermissions" body "*",

@@ -9,9 +9,9 @@
 /// Use `from_error` to get it from a failed call.
 #[derive(Debug, Clone, PartialEq)]
 pub enum DocumentedError {
-    /// `401 Unauthorized`, without a code.
+    /// A `401 Unauthorized` response without an error code.
     Unauthorized,
-    /// `422 Unprocessable Content`, without a code.
+    /// A `422 Unprocessable Content` response without an error code.
     UnprocessableContent,
 }
 

@@ -6,44 +6,44 @@
 
 /// Each operation's ID, to compare with `operation.id` in `Service::with_layers`.
 pub mod operation_ids {
-    /// `AddFavorite`
-    pub const ADD_FAVORITE: &str = "AddFavorite";
-    /// `CreateArticle`
-    pub const CREATE_ARTICLE: &str = "CreateArticle";
-    /// `CreateComment`
-    pub const CREATE_COMMENT: &str = "CreateComment";
-    /// `DeleteArticle`
-    pub const DELETE_ARTICLE: &str = "DeleteArticle";
-    /// `DeleteComment`
-    pub const DELETE_COMMENT: &str = "DeleteComment";
-    /// `Follow`
-    pub const FOLLOW: &str = "Follow";
-    /// `GetArticle`
-    pub const GET_ARTICLE: &str = "GetArticle";
-    /// `GetCurrentUser`
-    pub const GET_CURRENT_USER: &str = "GetCurrentUser";
-    /// `GetFeed`
-    pub const GET_FEED: &str = "GetFeed";
-    /// `GetProfile`
-    pub const GET_PROFILE: &str = "GetProfile";
-    /// `ListArticles`
-    pub const LIST_ARTICLES: &str = "ListArticles";
-    /// `ListComments`
-    pub const LIST_COMMENTS: &str = "ListComments";
-    /// `ListTags`
-    pub const LIST_TAGS: &str = "ListTags";
-    /// `Login`
-    pub const LOGIN: &str = "Login";
     /// `Register`
     pub const REGISTER: &str = "Register";
-    /// `RemoveFavorite`
-    pub const REMOVE_FAVORITE: &str = "RemoveFavorite";
-    /// `Unfollow`
-    pub const UNFOLLOW: &str = "Unfollow";
-    /// `UpdateArticle`
-    pub const UPDATE_ARTICLE: &str = "UpdateArticle";
+    /// `Login`
+    pub const LOGIN: &str = "Login";
+    /// `GetCurrentUser`
+    pub const GET_CURRENT_USER: &str = "GetCurrentUser";
     /// `UpdateCurrentUser`
     pub const UPDATE_CURRENT_USER: &str = "UpdateCurrentUser";
+    /// `GetProfile`
+    pub const GET_PROFILE: &str = "GetProfile";
+    /// `Follow`
+    pub const FOLLOW: &str = "Follow";
+    /// `Unfollow`
+    pub const UNFOLLOW: &str = "Unfollow";
+    /// `ListArticles`
+    pub const LIST_ARTICLES: &str = "ListArticles";
+    /// `CreateArticle`
+    pub const CREATE_ARTICLE: &str = "CreateArticle";
+    /// `GetFeed`
+    pub const GET_FEED: &str = "GetFeed";
+    /// `GetArticle`
+    pub const GET_ARTICLE: &str = "GetArticle";
+    /// `UpdateArticle`
+    pub const UPDATE_ARTICLE: &str = "UpdateArticle";
+    /// `DeleteArticle`
+    pub const DELETE_ARTICLE: &str = "DeleteArticle";
+    /// `ListComments`
+    pub const LIST_COMMENTS: &str = "ListComments";
+    /// `CreateComment`
+    pub const CREATE_COMMENT: &str = "CreateComment";
+    /// `DeleteComment`
+    pub const DELETE_COMMENT: &str = "DeleteComment";
+    /// `AddFavorite`
+    pub const ADD_FAVORITE: &str = "AddFavorite";
+    /// `RemoveFavorite`
+    pub const REMOVE_FAVORITE: &str = "RemoveFavorite";
+    /// `ListTags`
+    pub const LIST_TAGS: &str = "ListTags";
 }
 
 /// Each operation's first tag, to compare with `operation.service` or pass to `Service::without`.

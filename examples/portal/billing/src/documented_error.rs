@@ -9,15 +9,15 @@
 /// Use `from_error` to get it from a failed call.
 #[derive(Debug, Clone, PartialEq)]
 pub enum DocumentedError {
-    /// `400 Bad Request`, without a code.
+    /// A `400 Bad Request` response without an error code.
     BadRequest,
-    /// `403 Forbidden`, without a code.
+    /// A `403 Forbidden` response without an error code.
     Forbidden,
-    /// `504 Gateway Timeout`, without a code.
+    /// A `504 Gateway Timeout` response without an error code.
     GatewayTimeout,
-    /// `429 Too Many Requests`, without a code.
+    /// A `429 Too Many Requests` response without an error code.
     TooManyRequests,
-    /// `401 Unauthorized`, without a code.
+    /// A `401 Unauthorized` response without an error code.
     Unauthorized,
 }
 

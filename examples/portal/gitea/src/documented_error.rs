@@ -9,9 +9,9 @@
 /// Use `from_error` to get it from a failed call.
 #[derive(Debug, Clone, PartialEq)]
 pub enum DocumentedError {
-    /// `409 Conflict`, without a code.
+    /// A `409 Conflict` response without an error code.
     Conflict,
-    /// `422 Unprocessable Content`, without a code.
+    /// A `422 Unprocessable Content` response without an error code.
     UnprocessableContent,
 }
 

@@ -127,7 +127,7 @@ impl<'c> Builder<'c, '_> {
         node.value("deadline", timeout.map(|timeout| format!("{} s", timeout.as_secs_f64())));
         node.value(
             "errors",
-            Some(if errors.is_some() { "declared errors only" } else { "any status" }),
+            Some(if errors.is_some() { "the declared ones" } else { "any status" }),
         );
         node.state("validated by the handler", *validation == Validation::Handler);
         self.messages(&mut node, input, output);
@@ -140,16 +140,16 @@ impl<'c> Builder<'c, '_> {
 
     fn messages(&mut self, node: &mut Node, input: &'c Input, output: &'c Output) {
         let request = match input {
-            Input::One(_) => "a single message",
+            Input::One(_) => "one message",
             Input::Stream(_) => "a stream",
         };
         node.value("request", Some(request));
         node.part(Part::Request("request".to_owned()), self.holding(&input.message().wire));
         // Events are described by their message.
         let response = match output {
-            Output::One(_) => "a single message",
+            Output::One(_) => "one message",
             Output::Stream(_) => "a stream",
-            Output::Events(_) => "an event stream",
+            Output::Events(_) => "a stream of events",
         };
         node.value("response", Some(response));
         node.part(Part::Response("response".to_owned()), self.holding(&output.message().wire));
@@ -298,7 +298,7 @@ fn occurrence(cardinality: &Cardinality) -> String {
         Cardinality::Optional => "optional".to_owned(),
         Cardinality::Required => "required".to_owned(),
         Cardinality::Repeated => "repeated".to_owned(),
-        Cardinality::Map(key) => format!("map keyed by {}", key.word()),
+        Cardinality::Map(key) => format!("map by {}", key.word()),
     }
 }
 

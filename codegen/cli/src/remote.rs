@@ -99,7 +99,7 @@ impl Download {
         }
         for (path, body) in self.bodies.iter().filter(|(path, _)| **path != self.root) {
             write_with_folders(&below(folder, path), body)
-                .map_err(|error| format!("`{}` cannot be saved: {error}", path.display()))?;
+                .map_err(|error| format!("failed to save `{}`: {error}", path.display()))?;
         }
 
         let mut file = below(folder, &self.root);
@@ -109,7 +109,7 @@ impl Download {
         }
         let body = self.bodies.get(&self.root).expect("the document is downloaded first");
         write_with_folders(&file, body)
-            .map_err(|error| format!("the document cannot be saved: {error}"))?;
+            .map_err(|error| format!("failed to save the document: {error}"))?;
         Ok(file)
     }
 
@@ -159,10 +159,10 @@ pub(crate) fn url_of(argument: &Path) -> Result<Option<Url>, String> {
     let url = text
         .map(Url::parse)
         .transpose()
-        .map_err(|error| format!("the URL of the document is invalid: {error}"))?;
+        .map_err(|error| format!("invalid document URL: {error}"))?;
     if url.as_ref().is_some_and(|url| !url.username().is_empty() || url.password().is_some()) {
         return Err(
-            "the URL of the document must not contain a password; download it, and name its file"
+            "the document URL must not contain a password; download the file and pass its path"
                 .to_owned(),
         );
     }
@@ -190,7 +190,7 @@ impl Origin {
 
     fn document(&self, url: &Url) -> Result<Page, String> {
         self.get(url.clone())
-            .map_err(|reason| format!("`{}` cannot be loaded: {reason}", shown(url)))
+            .map_err(|reason| format!("failed to download `{}`: {reason}", shown(url)))
     }
 
     /// A file that a document refers to. After a redirect, its own references start at the new URL
@@ -220,7 +220,7 @@ impl Origin {
             if target.origin() != url.origin() {
                 let target = shown(&target);
                 return Err(format!(
-                    "it redirects to another origin, `{target}`; if that is the document, name it"
+                    "it redirects to another origin, `{target}`; pass that URL if it's the document"
                 ));
             }
             url = target;
@@ -231,7 +231,7 @@ impl Origin {
     /// The client limits the size, but its timeout starts again with each byte of a body. So it
     /// runs on another thread.
     fn send(&self, url: &Url) -> Result<Response, String> {
-        let late = || format!("the download takes more than {} s", TIME.as_secs());
+        let late = || format!("timed out after {} s", TIME.as_secs());
         let left = self.deadline.checked_duration_since(Instant::now()).ok_or_else(late)?;
         let mut request = Request::new("GET", &url[Position::BeforePath..Position::AfterQuery]);
         request.headers.push(("Accept".to_owned(), ACCEPT.to_owned()));
@@ -247,10 +247,10 @@ fn body_of(response: Response) -> Result<Vec<u8>, String> {
     let text = response.body.strip_prefix("\u{feff}".as_bytes()).unwrap_or(&response.body);
     let is_markup = text.trim_ascii_start().starts_with(b"<");
     match response.status {
-        200 if is_markup => Err(
-            "it is a web page, such as a login or a viewer; name the JSON or YAML document itself"
-                .to_owned(),
-        ),
+        200 if is_markup => {
+            Err("it is a web page, such as a login form or viewer; pass the raw JSON or YAML URL"
+                .to_owned())
+        }
         200 => match response.header("content-encoding") {
             Some(coding) if str::from_utf8(text).is_err() => Err(format!(
                 "failed to decode the response (`Content-Encoding: {}`); expected UTF-8 text, \
@@ -260,10 +260,10 @@ fn body_of(response: Response) -> Result<Vec<u8>, String> {
             _ => Ok(response.body),
         },
         status @ (401 | 403) => Err(format!(
-            "the server asks for a login (status {status}); download the document, and name its \
-             file"
+            "the server requires a login (status {status}); download the document and pass its \
+             path"
         )),
-        status => Err(format!("the server responds with status {status}")),
+        status => Err(format!("the server responded with status {status}")),
     }
 }
 

@@ -19,7 +19,7 @@ impl Code {
     /// use counterpart_diagnostic::codes;
     ///
     /// let page = codes::load::VERSION.explain();
-    /// assert!(page.starts_with("# CP0001: unsupported version of OpenAPI\n\n"));
+    /// assert!(page.starts_with("# CP0001: unsupported OpenAPI version\n\n"));
     /// ```
     #[must_use]
     pub fn explain(&self) -> String {

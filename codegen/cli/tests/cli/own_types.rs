@@ -111,10 +111,7 @@ fn wrong_choices_are_refused() {
         ("schemas.Order = { type = 'u8', derive = 'Eq' }", "`Order` is an alias of another type"),
         ("schemas.User = 'u8'", "different types in requests and responses"),
         ("schemas.Cat = 'u8'", "it is a variant of `Pet`"),
-        (
-            "formats.date-time = 'String'",
-            "the items of a stream of `watch` cannot have a type of yours",
-        ),
+        ("formats.date-time = 'String'", "the stream items in `watch` cannot use a custom type"),
         (
             "client = 'progenitor'\nschemas.Order = 'u8'",
             "`schemas` has no effect on progenitor-style clients",

@@ -178,11 +178,8 @@ fn a_failed_download_names_its_reason_and_no_secret() {
         (at("/away"), elsewhere.as_str()),
         (at("/circle"), "redirects more than 5 times"),
         (at("/page"), "it is a web page, such as a login"),
-        (
-            at("/locked?key=hidden"),
-            "/locked` cannot be loaded: the server asks for a login (status 401)",
-        ),
-        (at("/missing"), "responds with status 404"),
+        (at("/locked?key=hidden"), "/locked`: the server requires a login (status 401)"),
+        (at("/missing"), "responded with status 404"),
         (at("/large"), "larger than 32 MiB"),
         (at("/empty"), "the document is invalid"),
         (at("/").replace("://", "://ann:hidden@"), "must not contain a password"),
@@ -228,7 +225,7 @@ fn check_and_diff_read_a_url_with_its_references() {
     let printed = run(&local, &format!("check {url}/local"), 1);
     assert!(printed.contains("does not exist"), "{printed}");
     let printed = run(&local, &format!("check {url}/guarded"), 2);
-    assert!(printed.contains("secret.yaml` cannot be loaded: the server asks"), "{printed}");
+    assert!(printed.contains("secret.yaml`: the server requires"), "{printed}");
 }
 
 #[test]

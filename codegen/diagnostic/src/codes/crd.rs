@@ -43,5 +43,5 @@ crate::code::codes! {
     /// The struct only has a `name` field, so reading an object and then replacing it deletes all
     /// its other properties. Set `interface = "v4"` in `counterpart.toml`. The new types preserve
     /// everything, but have different names.
-    INTERFACE_LOSES = "CP6003" "the interface cannot hold all objects of a kind";
+    INTERFACE_LOSES = "CP6003" "interface cannot represent all objects of a kind";
 }

@@ -46,7 +46,7 @@ crate::code::codes! {
     ///
     /// Bump the version, or revert the change. `counterpart check` shows who is affected by each
     /// breaking change.
-    STEP_TOO_SMALL = "CP3006" "version step is too small for the changes";
+    STEP_TOO_SMALL = "CP3006" "version bump is too small for the changes";
     /// The version is lower than the highest published one.
     ///
     /// The contract is always compared with the highest published version. Bump the version, unless

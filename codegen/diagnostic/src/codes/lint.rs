@@ -49,7 +49,7 @@ crate::code::codes! {
     /// script. Callers with no reported scopes then get a 403. To stay on your current interface,
     /// call `require_scopes()` on the service, or check `SecurityRequirement::scopes` in the
     /// authenticator. The generator can't detect either fix, so the warning remains.
-    UNCHECKED_SCOPES = "CP2903" "callers without scopes pass";
+    UNCHECKED_SCOPES = "CP2903" "callers with unreported scopes aren't checked";
     /// A schema with `writeOnly` or required `readOnly` properties gets separate request and
     /// response types if it's used in both. With interfaces before `v3`, a request-only schema that
     /// refers to it incorrectly uses the response type. Requests then drop the `writeOnly`
@@ -63,7 +63,7 @@ crate::code::codes! {
     /// Set `interface = "v4"` in `counterpart.toml`, or call `interface(Interface::V4)` in a build
     /// script. `Signup` then contains `UserRequest`. To stay on your current interface, use a
     /// separate schema for requests.
-    RESPONSE_TYPE_IN_REQUEST = "CP2904" "a request contains a type for responses";
+    RESPONSE_TYPE_IN_REQUEST = "CP2904" "request contains a response type";
     /// The `v3` interface uses a single `Option` for an optional, nullable property that only
     /// appears in responses. `None` omits the property, so the server has no way to send `null`.
     ///
@@ -119,7 +119,7 @@ crate::code::codes! {
     ///
     /// For a third-party document, check the names after every update, and add this code to
     /// `accept` in `counterpart.toml`.
-    NUMBERED_PROBLEM = "CP2908" "the name of a problem has a number";
+    NUMBERED_PROBLEM = "CP2908" "problem names are numbered";
     /// An example for a schema, parameter or JSON body doesn't match its schema. Anyone who copies
     /// it gets an error, and `counterpart mock` uses a different value. Generated code isn't
     /// affected, so only `counterpart check` reports this.

@@ -13,7 +13,7 @@ crate::code::codes! {
     /// ```yaml
     /// swagger: "2.0"
     /// ```
-    VERSION = "CP0001" "unsupported version of OpenAPI";
+    VERSION = "CP0001" "unsupported OpenAPI version";
     /// The document does not specify its OpenAPI version, so it cannot be interpreted.
     ///
     /// ```yaml
@@ -201,7 +201,7 @@ crate::code::codes! {
     /// ```yaml
     /// "{id}": { type: string }
     /// ```
-    YAML_NAME = "CP0034" "name of an object entry is not a string";
+    YAML_NAME = "CP0034" "object key is not a string";
     /// A file must contain a single YAML document, and only the first is read. Empty documents,
     /// such as the one after a trailing `---`, don't count.
     ///
@@ -273,7 +273,7 @@ crate::code::codes! {
     /// ```yaml
     /// { target: $.info, update: { description: All about pets. } }
     /// ```
-    OVERLAY_TARGET = "CP0041" "target of an overlay selects nothing";
+    OVERLAY_TARGET = "CP0041" "overlay target matches nothing";
     /// A JSONPath filter compares a query that can select several values, which RFC 9535 doesn't
     /// allow. Only the first value is compared, so this action misses an operation that has the
     /// tags `[jobs, admin]`:
@@ -307,7 +307,7 @@ crate::code::codes! {
     /// ```yaml
     /// { name: ids, in: query, type: array, items: { type: string }, collectionFormat: multi }
     /// ```
-    COLLECTION_FORMAT = "CP0050" "format of an array cannot be converted";
+    COLLECTION_FORMAT = "CP0050" "array format cannot be converted";
     /// The following are dropped when converting Swagger 2.0 to OpenAPI 3.0:
     ///
     /// - `in: body` and `in: formData` parameters, if the operation already has an `in: body`
@@ -339,5 +339,5 @@ crate::code::codes! {
     /// host: api.example.com
     /// schemes: [https]
     /// ```
-    NO_SCHEME = "CP0052" "scheme of the server is unknown";
+    NO_SCHEME = "CP0052" "unknown server URL scheme";
 }

@@ -543,7 +543,7 @@ crate::code::codes! {
     ///   propertyName: kind
     ///   mapping: { cat: '#/components/schemas/Cat' }
     /// ```
-    MAPPING = "CP1163" "invalid `mapping` of a discriminator";
+    MAPPING = "CP1163" "invalid discriminator `mapping`";
     /// A value must match exactly one schema in a `oneOf`, but some values match two of these.
     /// Servers reject those values in requests. Clients accept them in responses, and pick the
     /// schema that covers the most data.
@@ -564,7 +564,7 @@ crate::code::codes! {
     ///
     /// You can also distinguish the schemas with a `discriminator`. If a value is allowed to match
     /// several schemas, use `anyOf`.
-    OVERLAP = "CP1164" "schemas of `oneOf` accept the same values";
+    OVERLAP = "CP1164" "`oneOf` schemas accept the same values";
     /// The schema allows a value that its Rust type can't represent, so generated code rejects the
     /// value. Interfaces before `v3` keep this type, because fixing it would break existing code.
     ///
@@ -581,7 +581,7 @@ crate::code::codes! {
     ///
     /// This also happens if two `oneOf` schemas list the same `enum` value, and another keyword
     /// rules it out in one of them. Remove the value from that schema.
-    LOST_VALUE = "CP1165" "the Rust type lacks a valid value";
+    LOST_VALUE = "CP1165" "Rust type cannot represent a valid value";
 
     /// A type's fields come from `properties` and `required`, including through `$ref`, `allOf` and
     /// union variants. Keywords such as `then`, `else`, `dependentSchemas` and `contains` are only

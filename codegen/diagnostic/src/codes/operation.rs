@@ -51,7 +51,7 @@ crate::code::codes! {
     /// types other than JSON Lines and event streams.
     ///
     /// The parts that use them are skipped. Everything else is generated.
-    NEWER_CONSTRUCT = "CP1504" "feature of OpenAPI 3.2";
+    NEWER_CONSTRUCT = "CP1504" "OpenAPI 3.2 feature";
     /// The document has no operations in `paths`, so types are generated without a server or
     /// client.
     ///
@@ -71,7 +71,7 @@ crate::code::codes! {
     ///
     /// Remove `jsonSchemaDialect`, and check the schemas for keywords that have changed since that
     /// version.
-    DIALECT = "CP1506" "unsupported dialect of JSON Schema";
+    DIALECT = "CP1506" "unsupported JSON Schema dialect";
     /// The property is valid but has no effect here.
     ///
     /// ```yaml
@@ -185,7 +185,7 @@ crate::code::codes! {
     /// recognize. Set `interface = "v4"` in `counterpart.toml`.
     ///
     /// A query parameter is always encoded, so pass its value without percent-encoding.
-    PATH_SEGMENTS = "CP1516" "parameter is percent-encoded although it should not be";
+    PATH_SEGMENTS = "CP1516" "parameter is percent-encoded but should not be";
     /// Express, NestJS and Postman mark a path parameter with a colon, but OpenAPI requires braces.
     /// The segment is treated as literal text: clients send `/users/:id`, and servers answer
     /// `/users/7` with 404.
@@ -265,7 +265,7 @@ crate::code::codes! {
     ///
     /// Set `interface = "v4"` in `counterpart.toml` to let clients use the overrides. A webhook's
     /// servers are always ignored.
-    OWN_SERVERS = "CP1525" "`servers` of a path or operation are not supported";
+    OWN_SERVERS = "CP1525" "path-level and operation-level `servers` are ignored";
 
     /// An operation declares two parameters with the same name and location. The second one is
     /// ignored.
@@ -360,7 +360,7 @@ crate::code::codes! {
     /// ```yaml
     /// parameters: [{ name: filter, in: query, content: { application/json: {} } }]
     /// ```
-    PARAMETER_CONTENT = "CP1534" "unsupported `content` of a parameter";
+    PARAMETER_CONTENT = "CP1534" "unsupported parameter `content`";
 
     /// The schema can't be represented as XML, so the XML media type is skipped. If it's the only
     /// media type, the whole operation is skipped.
@@ -484,7 +484,7 @@ crate::code::codes! {
     /// Set `interface = "v4"` in `counterpart.toml`. To stay on your current interface, move the
     /// `data` schema into `contentSchema`, or use the `application/jsonl` media type for the
     /// grpc-gateway stream.
-    STREAM_TYPE = "CP1548" "stream lacks its type";
+    STREAM_TYPE = "CP1548" "stream has the wrong type";
     /// A part or body is only read as bytes if its schema describes a file and nothing else. If the
     /// file is one of several alternatives, it's read as a string, and rejected unless it's valid
     /// UTF-8.
@@ -550,7 +550,7 @@ crate::code::codes! {
     STATUS_BODY = "CP1553" "response cannot have a body";
     /// Each of a problem's properties is validated separately. Keywords that span properties, such
     /// as `if`, aren't enforced, and neither are patterns for property names.
-    PROBLEM_SCHEMA = "CP1554" "keywords of a problem are not enforced";
+    PROBLEM_SCHEMA = "CP1554" "problem schema keywords are not enforced";
     /// A schema lists several problem codes, and is shared by responses with different statuses. It
     /// doesn't say which code goes with which status, so the generated errors don't get a variant
     /// for each code.
@@ -627,7 +627,7 @@ crate::code::codes! {
     /// for page numbers. You also get a warning if the rule's `first` contradicts this or is below
     /// the `minimum`, unless the rule lists the operation in `operation`. To detect the number on a
     /// running server, use `counterpart conform URL --pages counterpart.toml`.
-    FIRST_POSITION = "CP1570" "uncertain first page or offset";
+    FIRST_POSITION = "CP1570" "unknown first page or offset";
     /// A `[[pages]]` rule doesn't set `items`, so the pager reads the response's only top-level
     /// array. However, the items could also be in a nested array or a map. If the server puts them
     /// there, the pager silently returns an empty list.
@@ -649,7 +649,7 @@ crate::code::codes! {
     /// `counterpart conform URL --pages counterpart.toml`.
     ///
     /// Pagers can't read maps. If the items are in a map, list the operation in `except`.
-    UNCERTAIN_ITEMS = "CP1571" "uncertain array of items";
+    UNCERTAIN_ITEMS = "CP1571" "ambiguous items array";
 
     /// `contentEncoding: binary` allows arbitrary bytes, but a part is only treated as a file if it
     /// has `format: binary`. This part becomes a `String` and is sent as text, so it can't hold

@@ -107,7 +107,7 @@ crate::code::codes! {
     /// ```
     ///
     /// Rename the property, or give the code its own `schema`.
-    MEMBER_CLASH = "CP2014" "duplicate property of a problem";
+    MEMBER_CLASH = "CP2014" "duplicate problem property";
     /// An error response's schema requires a `status` value that doesn't match its HTTP status. The
     /// operation is skipped.
     ///
@@ -123,7 +123,7 @@ crate::code::codes! {
     /// ```yaml
     /// schema: { properties: { status: { const: 403 }, code: { const: DENIED } } }
     /// ```
-    STATUS_PIN = "CP2015" "`status` differs from the status of the response";
+    STATUS_PIN = "CP2015" "`status` doesn't match the response status";
     /// An operation lists a problem code twice, or lists a code that's already in `everywhere` or
     /// `responses`.
     ///
@@ -329,7 +329,7 @@ crate::code::codes! {
     ///
     /// A schema that contains a cursor can only be used in responses, and only by operations with
     /// the same `position`.
-    CURSOR = "CP2035" "invalid property for a cursor";
+    CURSOR = "CP2035" "invalid cursor property";
     /// `operation.poll` names an operation that does not exist or was skipped.
     ///
     /// ```yaml

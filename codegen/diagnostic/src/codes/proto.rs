@@ -62,7 +62,7 @@ crate::code::codes! {
     ///   protocol_major: 1
     /// };
     /// ```
-    SERVICE_OPTION = "CP5010" "service without the option `counterpart.v1.service`";
+    SERVICE_OPTION = "CP5010" "service is missing the `counterpart.v1.service` option";
     /// `errors_from` must be the fully qualified name of the error code enum, including its
     /// package.
     ///
@@ -110,7 +110,7 @@ crate::code::codes! {
     ///   timeout_seconds: 3600
     /// };
     /// ```
-    METHOD_OPTION = "CP5020" "method without the option `counterpart.v1.method`";
+    METHOD_OPTION = "CP5020" "method is missing the `counterpart.v1.method` option";
     /// A method lists an error code that isn't in the `errors_from` enum.
     ///
     /// Omit the enum's prefix: write `NOT_FOUND`, not `ERROR_CODE_NOT_FOUND`.
@@ -219,7 +219,7 @@ crate::code::codes! {
     ///
     /// If you have the encoded message, you can also read its extensions with prost-reflect, since
     /// `FILE_DESCRIPTOR_SET` describes them. Decode a `DynamicMessage` and call `get_extension`.
-    IGNORED = "CP5035" "option without effect";
+    IGNORED = "CP5035" "option has no effect";
 
     /// Only editions 2023 and 2024 are supported. A newer edition can change a file's meaning, so
     /// Counterpart doesn't fall back to an older one.
@@ -337,7 +337,7 @@ crate::code::codes! {
     /// ```proto
     /// repeated string tags = 1 [(buf.validate.field).repeated.items.string.min_len = 1];
     /// ```
-    RULE_TYPE = "CP5060" "rule for another type";
+    RULE_TYPE = "CP5060" "rule doesn't match the field's type";
     /// A `pattern` must use RE2 syntax, which doesn't support lookarounds or backreferences.
     ///
     /// ```proto
@@ -441,7 +441,7 @@ crate::code::codes! {
     /// - for `bytes`: `contains`, `startsWith`, `endsWith`
     /// - for lists of scalars: `unique`
     /// - for messages: `getField`
-    RULE_EXPRESSION = "CP5065" "rule in CEL cannot be compiled";
+    RULE_EXPRESSION = "CP5065" "CEL rule cannot be compiled";
 
     /// A `google.api.http` rule is invalid, so its REST route isn't served. The method's other
     /// routes and gRPC aren't affected.
@@ -453,7 +453,7 @@ crate::code::codes! {
     /// The path must start with `/`. Path variables must refer to non-repeated request fields that
     /// can be written as a string. `body` and `response_body` must refer to top-level fields, and a
     /// `GET` can't have a `body`.
-    HTTP_RULE = "CP5070" "invalid rule of `google.api.http`";
+    HTTP_RULE = "CP5070" "invalid `google.api.http` rule";
     /// Two `google.api.http` rules match the same requests. Only the first is served over REST.
     ///
     /// ```proto
@@ -462,7 +462,7 @@ crate::code::codes! {
     /// ```
     ///
     /// Change one of the paths, or add a custom verb, as in `/orders/{code}:find`.
-    HTTP_CONFLICT = "CP5071" "rules of `google.api.http` match the same requests";
+    HTTP_CONFLICT = "CP5071" "`google.api.http` rules match the same requests";
 
     /// Your workspace implements a service's trait, but never calls its constructor, so calls fail
     /// with `UNIMPLEMENTED`. Register the service, with its own authenticator unless it's public:

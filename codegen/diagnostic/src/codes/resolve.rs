@@ -16,7 +16,7 @@ crate::code::codes! {
     /// Inside a name, escape `/` as `~1` and `~` as `~0`. For example, the `/pets/{id}` path is
     /// `#/paths/~1pets~1{id}`. A pointer can't pass through another reference, so refer to that
     /// reference's target directly.
-    DANGLING = "CP1001" "target of a reference does not exist";
+    DANGLING = "CP1001" "reference target does not exist";
     /// A reference must be a string. The part after `#` must be a JSON pointer or, in OpenAPI 3.1,
     /// an `$anchor` name.
     ///

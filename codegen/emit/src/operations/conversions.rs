@@ -41,9 +41,9 @@ pub fn missing_conversions(contract: &Contract, interface: Interface) -> Option<
     })?;
 
     let remedy = if interface.has(Difference::HandlerResults) {
-        "pass on the failure of another handler with `.map_err(Failure::widen)?`"
+        "propagate another handler's failure with `.map_err(Failure::widen)?`"
     } else {
-        "convert with `match`, or with `Failure::widen` of the interface `v4`"
+        "convert them with `match`, or with the `v4` interface's `Failure::widen`"
     };
     Some(format!(
         "more than {MOST_CONVERTED} operations have errors, so `?` does not convert some error \

@@ -38,10 +38,9 @@ pub fn refused_choices(contract: &Contract, settings: &Settings) -> Vec<String> 
     for name in settings.schema_types.keys() {
         let ids = named(types, name);
         let reason = ids.iter().find_map(|id| irreplaceable(types, *id));
-        messages
-            .extend(reason.map(|reason| {
-                format!("the schema `{name}` cannot have a type of yours: {reason}")
-            }));
+        messages.extend(
+            reason.map(|reason| format!("the `{name}` schema cannot use a custom type: {reason}")),
+        );
     }
     for name in settings.schema_derives.keys() {
         let ids = deriving(&chosen.types, name);
@@ -55,7 +54,7 @@ pub fn refused_choices(contract: &Contract, settings: &Settings) -> Vec<String> 
         messages.extend(unsupported_use(&chosen, operation).map(|place| {
             let name = &operation.names.wire;
             format!(
-                "{place} of `{name}` cannot have a type of yours; change the format or schema \
+                "{place} in `{name}` cannot use a custom type; change the format or schema \
                  there with an overlay"
             )
         }));
@@ -88,7 +87,7 @@ fn irreplaceable(types: &Types, id: TypeId) -> Option<String> {
         |shape: &Shape| matches!(shape, Shape::Tagged(union) if union.variants.iter().any(is_it));
     let (_, parent) = types.iter().find(|(_, definition)| is_parent(&definition.shape))?;
     Some(format!(
-        "it is a variant of `{}`, which has a discriminator; choose a type for that",
+        "it is a variant of `{}`, which has a discriminator; use a custom type for the whole union",
         parent.name.rust
     ))
 }
@@ -133,15 +132,12 @@ fn unsupported_use(contract: &Contract, operation: &Operation) -> Option<&'stati
         .flat_map(|body| &body.media)
         .filter_map(|media| value_of(&media.content));
     let places = [
-        ("the items of a stream", streams_own),
-        (
-            "the id in the path, which `x-counterpart` names,",
-            ids.any(|parameter| is_own(&parameter.ty)),
-        ),
+        ("the stream items", streams_own),
+        ("the path ID that `x-counterpart` refers to", ids.any(|parameter| is_own(&parameter.ty))),
         ("the event", policy.event.as_ref().is_some_and(|event| is_own(&event.ty))),
         ("the body with deferred constraints", policy.defer_constraints && bodies.any(is_own)),
-        ("the page, its cursor or the ids of its rows", has_own_page(types, operation)),
-        ("the id or the state of the long-running work", has_own_work(contract, operation)),
+        ("the page, its cursor or its row IDs", has_own_page(types, operation)),
+        ("the long-running work's ID or state", has_own_work(contract, operation)),
     ];
     places.into_iter().find_map(|(place, is_used)| is_used.then_some(place))
 }

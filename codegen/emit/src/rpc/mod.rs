@@ -77,7 +77,7 @@ pub fn emit_with_outline(
     let Ok(set) = FileDescriptorSet::decode(input.descriptors) else {
         diagnostics.push(Diagnostic::error(
             codes::proto::MESSAGES,
-            "the compiled documents cannot be decoded",
+            "failed to decode the compiled proto files",
         ));
         return (Vec::new(), outline);
     };

@@ -54,13 +54,13 @@ pub(super) fn transport_file(input: Input<'_>, diagnostics: &mut Diagnostics) ->
 
 fn unknown_server_code(service: &Service) -> Diagnostic {
     let message = format!(
-        "with this version of tonic-build, the server of `{}` would not notice that a stream of \
-         requests is cancelled",
+        "with this version of tonic-build, the `{}` server would not notice when a request \
+         stream is cancelled",
         service.name.wire
     );
     Diagnostic::error(codes::proto::MESSAGES, message).help(
         "select an earlier version with `cargo update tonic-build --precise VERSION`, or install \
-         the command with `--locked`, and report this as a bug of Counterpart",
+         the CLI with `--locked`, and report this as a Counterpart bug",
     )
 }
 

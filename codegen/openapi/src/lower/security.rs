@@ -107,7 +107,7 @@ fn kind<'a>(lowering: &mut Lowering<'a>, node: Node<'a>) -> Result<SchemeKind, R
                 other => {
                     let help = "set `in` to `header`, `query` or `cookie`";
                     return Err(lowering.report(
-                        unsupported(node, &format!("an API key cannot be `in: {other}`"))
+                        unsupported(node, &format!("invalid API key location `{other}`"))
                             .help(help),
                     ));
                 }
@@ -115,8 +115,7 @@ fn kind<'a>(lowering: &mut Lowering<'a>, node: Node<'a>) -> Result<SchemeKind, R
             Ok(SchemeKind::ApiKey(place, name))
         }
         other => {
-            let diagnostic =
-                unsupported(node, &format!("unknown type `{other}` of a security scheme"));
+            let diagnostic = unsupported(node, &format!("unknown security scheme type `{other}`"));
             Err(lowering.report(with_type_help(diagnostic, lowering, node)))
         }
     }

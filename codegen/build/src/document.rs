@@ -205,7 +205,7 @@ pub(crate) fn lowering_options(build: &Build) -> Options {
     options.format_types = build.own.format_types();
     options.naming = build.naming.clone();
     options.advice.clone_from(&build.advice);
-    options.is_client_only = build.sides == Sides::Client || build.is_for_progenitor();
+    options.has_no_server = build.sides == Sides::Client || build.is_for_progenitor();
     options.is_tolerant_client = build.is_tolerant && build.sides == Sides::Client;
     options.reconciles_properties = build.reconciles_properties;
     // The clients of progenitor have its shapes and names, whichever interface is set.
@@ -220,6 +220,7 @@ fn lower_for_tools<'w>(
 ) -> (Option<Lowered<'w>>, Diagnostics) {
     let build = Build::new("api").interface(interface);
     let mut options = lowering_options(&build);
+    options.has_no_server = true;
     // Webhooks are neither served nor called, so their faults must not be reported.
     options.differences.remove(&Difference::Webhooks);
     options.differences.extend(Options::WITHOUT_CODE);

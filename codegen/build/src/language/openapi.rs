@@ -268,6 +268,7 @@ fn lower(
         options.differences.insert(Difference::Webhooks);
         options.differences.extend(counterpart_openapi::Options::WITHOUT_CODE);
         options.finite_cycles = true;
+        options.has_no_server = true;
     }
     // Servers have no pagers, so nothing is suggested for them.
     if subject == Subject::Present && build.sides != Sides::Server {
@@ -301,7 +302,7 @@ fn lower(
     let is_judged = build.is_judged || subject == Subject::Compared;
     let remainder =
         if is_judged { counterpart_openapi::remainder(&lowered) } else { Remainder::default() };
-    let server_gaps = (expands && !options.is_client_only).then(|| {
+    let server_gaps = (expands && !options.has_no_server).then(|| {
         ServerGaps::new(&lowered, build.target_runtime(), |operation| {
             lint::missing_statuses(&lowered.contract, operation)
         })

@@ -134,3 +134,22 @@ paths: {{ /jars: {{ get: {{ security: {{}}, responses: {{ '204': {{ description:
         assert!(printed.contains(summary), "{printed}");
     }
 }
+
+#[test]
+fn diff_still_compares_operations_whose_security_is_not_an_array() {
+    let root = folder("advice-security-diff");
+    for (name, parameters) in
+        [("old.yaml", "[]"), ("new.yaml", "[{ name: lid, in: query, schema: { type: string } }]")]
+    {
+        let document = format!(
+            "openapi: 3.1.0
+{INFO}
+security: {{ token: [] }}
+paths:
+  /jars: {{ get: {{ parameters: {parameters}, responses: {{ '204': {{ description: Done. }} }} }} }}"
+        );
+        write_if_changed(&root.join(name), &document);
+    }
+    let printed = run(&root, "diff old.yaml new.yaml --format json", 0);
+    assert!(printed.contains("`lid`"), "{printed}");
+}

@@ -87,7 +87,7 @@ pub struct Options {
     /// The warnings to report that are off by default.
     pub advice: Vec<&'static Code>,
     /// True if no server is generated from the model.
-    pub is_client_only: bool,
+    pub has_no_server: bool,
     /// True if the model is only for a tolerant client, which keeps all that it can.
     pub is_tolerant_client: bool,
     /// True if a property whose schemas contradict each other is kept, as for a tolerant client.

@@ -164,9 +164,10 @@ pub(super) fn requirements<'a>(
     // An empty value such as `null` can't have meant a requirement, unless it overrides one.
     let is_harmless =
         [holder, lowering.root].iter().all(|one| one.get("security").is_none_or(is_blank));
-    // A client can still make the call: without any requirement, it sends all its credentials.
+    // Only a server could let the wrong caller in. A client sends all its credentials instead, and
+    // tools such as `diff` can still check the rest of the operation.
     if let Some(list) = holder.get("security").filter(|list| !list.is_array())
-        && !lowering.options.is_client_only
+        && !lowering.options.has_no_server
         && !is_harmless
     {
         return Err(report_malformed(lowering, list, "an array"));

@@ -177,16 +177,16 @@ object! {
 }
 
 counterpart::serde_bridge! {
-    CatalogEntrySpecDependency,
-    CatalogEntrySpecUiChildrenItem,
-    CatalogEntrySpecUi,
-    CatalogEntrySpecBackend,
-    CatalogEntrySpecApiExportPermissionClaim,
-    CatalogEntrySpecApiExport,
     CatalogEntrySpec,
-    CatalogEntryStatusEndpoints,
-    CatalogEntryStatusConditionStatus,
-    CatalogEntryStatusConditionReason,
-    CatalogEntryStatusCondition,
+    CatalogEntrySpecApiExport,
+    CatalogEntrySpecApiExportPermissionClaim,
+    CatalogEntrySpecBackend,
+    CatalogEntrySpecDependency,
+    CatalogEntrySpecUi,
+    CatalogEntrySpecUiChildrenItem,
     CatalogEntryStatus,
+    CatalogEntryStatusCondition,
+    CatalogEntryStatusConditionReason,
+    CatalogEntryStatusConditionStatus,
+    CatalogEntryStatusEndpoints,
 }

@@ -94,9 +94,9 @@ object! {
 
 counterpart::serde_bridge! {
     ProviderSpec,
-    ProviderStatusSecretRef,
-    ProviderStatusConditionStatus,
-    ProviderStatusConditionReason,
-    ProviderStatusCondition,
     ProviderStatus,
+    ProviderStatusCondition,
+    ProviderStatusConditionReason,
+    ProviderStatusConditionStatus,
+    ProviderStatusSecretRef,
 }

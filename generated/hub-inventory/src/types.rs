@@ -46,20 +46,20 @@ object! {
 }
 
 counterpart::eq_by_json! {
-    Problem,
-    ObjectCounts,
     KindCount,
+    ObjectCounts,
+    Problem,
 }
 
 counterpart::hash_by_json! {
-    Problem,
-    ObjectCounts,
     KindCount,
+    ObjectCounts,
+    Problem,
 }
 
 #[cfg(feature = "serde")]
 counterpart::serde_bridge! {
-    Problem,
-    ObjectCounts,
     KindCount,
+    ObjectCounts,
+    Problem,
 }

@@ -67,26 +67,26 @@ object! {
 }
 
 counterpart::eq_by_json! {
+    Cluster,
+    KindList,
+    Login,
     Problem,
     User,
-    KindList,
-    Cluster,
-    Login,
 }
 
 counterpart::hash_by_json! {
+    Cluster,
+    KindList,
+    Login,
     Problem,
     User,
-    KindList,
-    Cluster,
-    Login,
 }
 
 #[cfg(feature = "serde")]
 counterpart::serde_bridge! {
+    Cluster,
+    KindList,
+    Login,
     Problem,
     User,
-    KindList,
-    Cluster,
-    Login,
 }

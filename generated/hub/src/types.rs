@@ -191,22 +191,22 @@ string_enum! {
 
 #[cfg(feature = "serde")]
 counterpart::serde_bridge! {
-    ProviderName,
-    WorkspaceName,
-    Problem,
-    ProviderList,
-    Provider,
-    ProviderPage,
-    PermissionClaim,
+    AcceptedClaim,
+    EnableRequest,
+    EnabledProvider,
+    EnabledProviderList,
+    EnablementState,
     Heartbeat,
     HeartbeatReceipt,
-    EnableRequest,
-    AcceptedClaim,
-    EnabledProviderList,
-    EnabledProvider,
-    EnablementState,
-    PageToken,
     McpServer,
+    PageToken,
+    PermissionClaim,
+    Problem,
+    Provider,
+    ProviderList,
+    ProviderName,
+    ProviderPage,
+    WorkspaceName,
 }
 
 static PROVIDER_NAME_PATTERN: Pattern =

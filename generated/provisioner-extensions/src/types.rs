@@ -137,22 +137,22 @@ object! {
 }
 
 counterpart::eq_by_json! {
-    PlanOutputs,
     Details,
     InspectedSettings,
+    PlanOutputs,
 }
 
 counterpart::hash_by_json! {
-    PlanOutputs,
     Details,
     InspectedSettings,
+    PlanOutputs,
 }
 
 #[cfg(feature = "serde")]
 counterpart::serde_bridge! {
-    Preference,
-    PlanOutputs,
-    Effect,
     Details,
+    Effect,
     InspectedSettings,
+    PlanOutputs,
+    Preference,
 }

@@ -17,12 +17,14 @@ use crate::scope::Scope;
 const SERDE: [&str; 2] = ["Serialize", "Deserialize"];
 
 /// The types of a file whose traits come from a macro behind all declarations.
+///
+/// They're sorted by name, so that two branches don't both add a type at the end of a list.
 #[derive(Debug, Default)]
 pub(super) struct Implementations<'a> {
     /// The types by the name of the macro.
-    lists: BTreeMap<&'static str, Vec<&'a str>>,
+    lists: BTreeMap<&'static str, BTreeSet<&'a str>>,
     /// Types that only have the traits of serde with the feature.
-    without_serde: Vec<&'a str>,
+    without_serde: BTreeSet<&'a str>,
 }
 
 impl<'a> Implementations<'a> {
@@ -48,19 +50,19 @@ impl<'a> Implementations<'a> {
             let list = implementing_macro(declaration.keyword, leaf, wanted)
                 .map(|name| self.lists.entry(name));
             match list.map(std::collections::btree_map::Entry::or_default) {
-                Some(list) if list.last() != Some(&name) => list.push(name),
+                Some(list) => _ = list.insert(name),
                 None if !derives.contains(&wanted) => derives.push(wanted),
-                _ => {}
+                None => {}
             }
         }
         if !derives.is_empty() {
             declaration.attributes.push(format!("#[derive({})]", derives.join(", ")));
         }
         if let Some(conversions) = conversions(definition, declaration.keyword, scope) {
-            self.lists.entry(conversions).or_default().push(name);
+            self.lists.entry(conversions).or_default().insert(name);
         }
         if !derives_serde(definition) {
-            self.without_serde.push(name);
+            self.without_serde.insert(name);
         }
     }
 

@@ -30,19 +30,19 @@ object! {
 
 counterpart::eq_by_json! {
     Order,
-    Repository,
     Refusal,
+    Repository,
 }
 
 counterpart::hash_by_json! {
     Order,
-    Repository,
     Refusal,
+    Repository,
 }
 
 #[cfg(feature = "serde")]
 counterpart::serde_bridge! {
     Order,
-    Repository,
     Refusal,
+    Repository,
 }

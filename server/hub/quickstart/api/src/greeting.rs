@@ -37,7 +37,7 @@ object! {
 }
 
 counterpart::serde_bridge! {
-    GreetingSpecTone,
     GreetingSpec,
+    GreetingSpecTone,
     GreetingStatus,
 }

@@ -28,7 +28,7 @@ pub(super) fn print(target: &Target, generation: &Generation) -> Result<(), Stri
         .map(|(status, count)| format!("{status} ({})", counted(*count, "operation")));
     eprintln!(
         "note: handlers can only return errors that the document declares, and these are missing: {}",
-        Vec::from_iter(counts).join(", ")
+        counts.collect::<Vec<_>>().join(", ")
     );
     if !gaps.actions.is_empty() {
         print_overlay(target, &gaps.actions)?;

@@ -38,8 +38,8 @@ pub(in super::super) fn lower<'a>(
     let schema = schema_of(listed.value)?;
     let candidates = (0..=u8::MAX).zip(&body.media).filter_map(|(index, media)| {
         let Content::Json(ty) = &media.content else { return None };
-        let is_same = schema_of(content.get(&media.media_type)?)? == schema;
-        is_same.then_some((media.media_type.contains("patch"), index, ty))
+        let shares_schema = schema_of(content.get(&media.media_type)?)? == schema;
+        shares_schema.then_some((media.media_type.contains("patch"), index, ty))
     });
     let (_, variant, ty) = candidates.min_by_key(|(is_patch, ..)| *is_patch)?;
 

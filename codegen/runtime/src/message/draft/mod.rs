@@ -58,6 +58,7 @@ pub(crate) enum Direction {
 
 /// A message that is being written. Generated code adds one field after the other.
 #[derive(Default)]
+#[expect(clippy::struct_excessive_bools, reason = "they describe different parts of the message")]
 pub struct Draft {
     direction: Direction,
     pub(crate) status: u16,

@@ -151,140 +151,137 @@ mod tests {
     use super::*;
     use Step::{Major, Minor, Patch};
 
+    /// The old and new versions, the required bump, and the line that reports it.
+    const CASES: &[(&str, &str, Option<Step>, &str)] = &[
+        (
+            "1.0.0",
+            "2.0.0",
+            Some(Major),
+            "major version bump required, and 1.0.0 to 2.0.0 is enough",
+        ),
+        (
+            "1.4.2",
+            "1.5.0",
+            Some(Major),
+            "major version bump required, but 1.4.2 to 1.5.0 isn't enough; use 2.0.0",
+        ),
+        (
+            "1.4.2",
+            "1.4.3",
+            Some(Minor),
+            "minor version bump required, but 1.4.2 to 1.4.3 isn't enough; use 1.5.0",
+        ),
+        (
+            "1.9.0",
+            "1.10.0",
+            Some(Minor),
+            "minor version bump required, and 1.9.0 to 1.10.0 is enough",
+        ),
+        (
+            "1.4.2",
+            "1.4.2",
+            Some(Patch),
+            "patch version bump required, but the version is still 1.4.2; use 1.4.3",
+        ),
+        (
+            "1.0.0",
+            "0.9.0",
+            Some(Major),
+            "major version bump required, but 0.9.0 is lower than 1.0.0; use 2.0.0",
+        ),
+        ("1.0.0", "0.9.0", None, "no version bump required, but 0.9.0 is lower than 1.0.0"),
+        ("1.0.0", "1.0.0", None, "no version bump required"),
+        (
+            "0.3.1",
+            "0.4.0",
+            Some(Major),
+            "major version bump required, and 0.3.1 to 0.4.0 is enough",
+        ),
+        (
+            "0.3.1",
+            "0.3.2",
+            Some(Major),
+            "major version bump required, but 0.3.1 to 0.3.2 isn't enough; use 0.4.0",
+        ),
+        (
+            "0.3.1",
+            "0.3.2",
+            Some(Minor),
+            "minor version bump required, and 0.3.1 to 0.3.2 is enough",
+        ),
+        (
+            "0.0.1",
+            "0.0.2",
+            Some(Major),
+            "major version bump required, and 0.0.1 to 0.0.2 is enough",
+        ),
+        (
+            "v1",
+            "v1.1",
+            Some(Major),
+            "major version bump required, but v1 to v1.1 isn't enough; use v2.0.0",
+        ),
+        (
+            "1.0",
+            "1.0.0",
+            Some(Minor),
+            "minor version bump required, but 1.0 to 1.0.0 isn't enough; use 1.1.0",
+        ),
+        (
+            "1.0.0",
+            "2.0.0-rc.1",
+            Some(Major),
+            "major version bump required, and 1.0.0 to 2.0.0-rc.1 is enough",
+        ),
+        (
+            "2.0.0-rc.2",
+            "2.0.0-rc.10",
+            Some(Major),
+            "major version bump required, and 2.0.0-rc.2 to 2.0.0-rc.10 is enough",
+        ),
+        (
+            "2.0.0-rc.1",
+            "2.0.0",
+            Some(Major),
+            "major version bump required, and 2.0.0-rc.1 to 2.0.0 is enough",
+        ),
+        (
+            "2.0.0",
+            "2.0.0-rc.1",
+            None,
+            "no version bump required, but 2.0.0-rc.1 is lower than 2.0.0",
+        ),
+        (
+            "1.0.0+b",
+            "1.0.0+a",
+            Some(Patch),
+            "patch version bump required, but 1.0.0+b to 1.0.0+a isn't enough; use 1.0.1",
+        ),
+        (
+            "2024-10-31",
+            "2024-11-15",
+            Some(Major),
+            "major version bump required, but 2024-10-31 to 2024-11-15 doesn't follow semver",
+        ),
+        (
+            "2024-10-31",
+            "2024-01-31",
+            Some(Minor),
+            "minor version bump required, but 2024-01-31 is lower than 2024-10-31",
+        ),
+        ("wip", "wip", Some(Minor), "minor version bump required, but the version is still wip"),
+        (
+            "wip",
+            "1.0.0",
+            Some(Minor),
+            "minor version bump required, but wip to 1.0.0 doesn't follow semver",
+        ),
+        ("", "é", None, "no version bump required"),
+    ];
+
     #[test]
     fn the_numbers_are_compared_with_the_step_that_is_needed() {
-        let cases = [
-            (
-                "1.0.0",
-                "2.0.0",
-                Some(Major),
-                "major version bump required, and 1.0.0 to 2.0.0 is enough",
-            ),
-            (
-                "1.4.2",
-                "1.5.0",
-                Some(Major),
-                "major version bump required, but 1.4.2 to 1.5.0 isn't enough; use 2.0.0",
-            ),
-            (
-                "1.4.2",
-                "1.4.3",
-                Some(Minor),
-                "minor version bump required, but 1.4.2 to 1.4.3 isn't enough; use 1.5.0",
-            ),
-            (
-                "1.9.0",
-                "1.10.0",
-                Some(Minor),
-                "minor version bump required, and 1.9.0 to 1.10.0 is enough",
-            ),
-            (
-                "1.4.2",
-                "1.4.2",
-                Some(Patch),
-                "patch version bump required, but the version is still 1.4.2; use 1.4.3",
-            ),
-            (
-                "1.0.0",
-                "0.9.0",
-                Some(Major),
-                "major version bump required, but 0.9.0 is lower than 1.0.0; use 2.0.0",
-            ),
-            ("1.0.0", "0.9.0", None, "no version bump required, but 0.9.0 is lower than 1.0.0"),
-            ("1.0.0", "1.0.0", None, "no version bump required"),
-            (
-                "0.3.1",
-                "0.4.0",
-                Some(Major),
-                "major version bump required, and 0.3.1 to 0.4.0 is enough",
-            ),
-            (
-                "0.3.1",
-                "0.3.2",
-                Some(Major),
-                "major version bump required, but 0.3.1 to 0.3.2 isn't enough; use 0.4.0",
-            ),
-            (
-                "0.3.1",
-                "0.3.2",
-                Some(Minor),
-                "minor version bump required, and 0.3.1 to 0.3.2 is enough",
-            ),
-            (
-                "0.0.1",
-                "0.0.2",
-                Some(Major),
-                "major version bump required, and 0.0.1 to 0.0.2 is enough",
-            ),
-            (
-                "v1",
-                "v1.1",
-                Some(Major),
-                "major version bump required, but v1 to v1.1 isn't enough; use v2.0.0",
-            ),
-            (
-                "1.0",
-                "1.0.0",
-                Some(Minor),
-                "minor version bump required, but 1.0 to 1.0.0 isn't enough; use 1.1.0",
-            ),
-            (
-                "1.0.0",
-                "2.0.0-rc.1",
-                Some(Major),
-                "major version bump required, and 1.0.0 to 2.0.0-rc.1 is enough",
-            ),
-            (
-                "2.0.0-rc.2",
-                "2.0.0-rc.10",
-                Some(Major),
-                "major version bump required, and 2.0.0-rc.2 to 2.0.0-rc.10 is enough",
-            ),
-            (
-                "2.0.0-rc.1",
-                "2.0.0",
-                Some(Major),
-                "major version bump required, and 2.0.0-rc.1 to 2.0.0 is enough",
-            ),
-            (
-                "2.0.0",
-                "2.0.0-rc.1",
-                None,
-                "no version bump required, but 2.0.0-rc.1 is lower than 2.0.0",
-            ),
-            (
-                "1.0.0+b",
-                "1.0.0+a",
-                Some(Patch),
-                "patch version bump required, but 1.0.0+b to 1.0.0+a isn't enough; use 1.0.1",
-            ),
-            (
-                "2024-10-31",
-                "2024-11-15",
-                Some(Major),
-                "major version bump required, but 2024-10-31 to 2024-11-15 doesn't follow semver",
-            ),
-            (
-                "2024-10-31",
-                "2024-01-31",
-                Some(Minor),
-                "minor version bump required, but 2024-01-31 is lower than 2024-10-31",
-            ),
-            (
-                "wip",
-                "wip",
-                Some(Minor),
-                "minor version bump required, but the version is still wip",
-            ),
-            (
-                "wip",
-                "1.0.0",
-                Some(Minor),
-                "minor version bump required, but wip to 1.0.0 doesn't follow semver",
-            ),
-            ("", "é", None, "no version bump required"),
-        ];
-        for (old, new, needed, expected) in cases {
+        for &(old, new, needed, expected) in CASES {
             let line = VersionStep::new(Some(old), Some(new), needed).to_string();
             assert_eq!(line, expected);
         }

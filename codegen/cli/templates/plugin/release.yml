@@ -1,4 +1,4 @@
-# Publishes a release for each tag such as `v0.1.0`: an archive for each platform, and their signed checksums.
+# Publishes per-platform archives and signed checksums when you push a tag such as `v0.1.0`.
 name: Release
 on:
   push:
@@ -30,7 +30,7 @@ jobs:
     runs-on: ubuntu-latest
     permissions:
       contents: write
-      # Cosign signs with the identity of this workflow, so there is no key to keep.
+      # Lets Cosign sign with this workflow's identity, so you don't have to manage a key.
       id-token: write
     steps:
       - uses: actions/download-artifact@v8

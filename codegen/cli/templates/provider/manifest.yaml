@@ -1,10 +1,10 @@
-# The entry in the catalogue, which `init` creates. Its name must be that of the Provider.
+# The catalog entry that `init` creates. Its name must match the name in `provider.yaml`.
 apiVersion: providers.kedge.faros.sh/v1alpha1
 kind: CatalogEntry
 metadata:
   name: quickstart
   annotations:
-    # The paths of the backend that callers reach without a token: none.
+    # Backend paths that don't require a token. This example has none.
     providers.kedge.faros.sh/public-paths: ""
 spec:
   displayName: Quickstart
@@ -12,7 +12,7 @@ spec:
   vendor: Example
   version: 0.1.0
   category: Demo
-  # The chart replaces the host and the port of both addresses with those of its Service.
+  # The Helm chart rewrites the host and port in both URLs to point to its Service.
   ui:
     url: http://quickstart.kedge.svc.cluster.local:8081
   backend:
@@ -20,6 +20,6 @@ spec:
   apiExport:
     name: quickstart.providers.kedge.faros.sh
     permissionClaims:
-      # The controller reads the signature of greetings from a ConfigMap.
+      # The controller needs this to read the greeting signature from a ConfigMap.
       - resource: configmaps
         verbs: [get, list, watch]

@@ -1,4 +1,4 @@
-# An administrator of the platform applies this in the workspace `root:kedge:system:providers`.
+# A platform administrator applies this file in the `root:kedge:system:providers` workspace.
 apiVersion: admin.kedge.faros.sh/v1alpha1
 kind: Provider
 metadata:

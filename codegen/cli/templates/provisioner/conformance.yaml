@@ -1,9 +1,9 @@
-# Describes the resource type to the conformance kit. Change it together with `src/resource.rs`.
+# Test data for the conformance kit. Keep it in sync with `src/resource.rs`.
 kind: managed-resource
 type: my-project
-good: { text: hello } # settings with which a resource can be created
-second: { text: bye } # settings to which it can be changed
-failing: { text: '' } # settings with which the work fails
+good: { text: hello } # valid settings for creating a resource
+second: { text: bye } # valid settings for updating it
+failing: { text: '' } # settings that make provisioning fail
 outputs:
   type: object
   required: [path]

@@ -1,4 +1,4 @@
-//! The example cloud: a folder with one page of text for each stack.
+//! A stand-in for a real cloud API. It stores each stack as a text file (a "page") in a directory.
 
 use std::path::PathBuf;
 use std::{fs, io};
@@ -12,7 +12,8 @@ impl Cloud {
         Self { folder: folder.into() }
     }
 
-    /// The name comes from the host, and must not lead to another folder.
+    /// Returns the path to a stack's file, validating the host-supplied name to prevent path
+    /// traversal.
     pub(crate) fn path(&self, stack: &str) -> io::Result<PathBuf> {
         if stack.is_empty() || stack.starts_with('.') || stack.contains('/') {
             return Err(io::Error::other("invalid name of a stack"));
@@ -32,7 +33,7 @@ impl Cloud {
         fs::write(self.path(stack)?, text)
     }
 
-    /// Returns whether the page existed.
+    /// Deletes a stack's file, returning `true` if it existed.
     pub(crate) fn delete(&self, stack: &str) -> io::Result<bool> {
         match fs::remove_file(self.path(stack)?) {
             Err(error) if error.kind() == io::ErrorKind::NotFound => Ok(false),

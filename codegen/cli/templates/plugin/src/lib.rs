@@ -1,4 +1,4 @@
-//! The operations of the provider contract.
+//! Implements the `Provider` trait, with one method per operation that a host can call.
 
 mod cloud;
 
@@ -28,14 +28,16 @@ const PROFILE: Profile = Profile {
     unsupported: &[&method::LOGS, &method::EXEC, &method::BACKUP, &method::RESTORE, &method::REFRESH_CREDENTIALS],
 };
 
-/// The block `target.my-project` of the user's configuration. Give passwords the type `counterpart_plugin_sdk::Secret`.
+/// The `target.my-project` section of the user's configuration.
+///
+/// Use `counterpart_plugin_sdk::Secret` for passwords.
 #[derive(Deserialize)]
 #[serde(deny_unknown_fields)]
 struct Settings {
     text: String,
 }
 
-/// The state of a stack. The host stores it, and sends it with each request.
+/// A stack's state, which the host stores and sends back with each request.
 #[derive(Serialize, Deserialize)]
 struct Page {
     stack: String,
@@ -141,7 +143,7 @@ impl Provider for Cloud {
         Ok(StatusResponse { overall: health.into(), observed_at: now(), ..Default::default() })
     }
 
-    /// Works without a state: the marker is the name of the stack.
+    /// Deletes a stack without its saved state. Here, `request.marker` is the stack name.
     async fn teardown(
         &self,
         _: Call,
@@ -187,7 +189,7 @@ impl Provider for Cloud {
     }
 }
 
-/// Determines what `apply` has to do.
+/// Compares the desired page with the deployed one to work out what `apply` will change.
 fn compare(cloud: &Cloud, page: &Page) -> Result<(Action, ChangeCounts), Upstream> {
     Ok(match cloud.read(&page.stack).map_err(upstream(Outcome::NothingChanged))? {
         None => (Action::Create, ChangeCounts { create: 1, ..Default::default() }),
@@ -196,7 +198,7 @@ fn compare(cloud: &Cloud, page: &Page) -> Result<(Action, ChangeCounts), Upstrea
     })
 }
 
-/// Converts an error of the cloud. The outcome tells the user whether the stack may have changed.
+/// Maps a cloud error to `Upstream`. `outcome` tells the user whether the stack may have changed.
 fn upstream(outcome: Outcome) -> impl Fn(std::io::Error) -> Upstream {
     move |error| Upstream::new(outcome, error.to_string())
 }

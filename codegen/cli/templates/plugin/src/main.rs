@@ -1,4 +1,4 @@
-//! The program that hosts start.
+//! The plugin's entry point. A host such as `counterpart-plugins` runs it as a subprocess.
 
 use std::process::ExitCode;
 

@@ -1,4 +1,4 @@
-//! Takes a stack through all operations that the provider supports.
+//! Tests a stack's full lifecycle by running every operation the provider supports.
 
 use std::process::Command;
 

@@ -1,36 +1,37 @@
-# Required: the image that you have built from the Containerfile, with its tag or digest.
+# Required. The image you built from the Containerfile, including its tag or digest.
 image: ""
 imagePullPolicy: IfNotPresent
 imagePullSecrets: []
 
-# The name of the chart's objects, which defaults to the release name. Subcharts of one parent need different names.
+# Overrides the name of the chart's objects, which defaults to the release name. Sibling subcharts
+# need distinct names.
 fullnameOverride: ""
 
-# Each replica runs the controllers, so keep one unless they can work concurrently.
+# Every replica runs the controllers, so leave this at 1 unless they're safe to run concurrently.
 replicas: 1
 
-# The Secret with the kubeconfig, which the hub delivers. The pod waits for it.
-# For one that you have created by hand, set its name and its key.
+# The kubeconfig Secret, normally created by the hub. The pod won't start until it exists.
+# If you create the Secret yourself, set its name and key here.
 kubeconfig:
-  # Empty for the name of the provider followed by `-kubeconfig`. Otherwise, `spec.secretName` of the Provider.
+  # Defaults to `<provider name>-kubeconfig`. If the Provider sets `spec.secretName`, use that.
   secretName: ""
   key: kubeconfig
 
 hub:
-  # Receives the heartbeats. If it is empty, none are sent.
+  # Where to send heartbeats. Leave empty to disable them.
   url: http://counterpart-hub.counterpart.svc:8080
-  # PEM of a private authority that verifies the hub: --set-file hub.authority=ca.pem
+  # A private CA certificate (PEM) for verifying the hub: --set-file hub.authority=ca.pem
   authority: ""
-  # Accepts any certificate of the hub. Only for development.
+  # Skips verification of the hub's TLS certificate. For development only.
   insecure: false
-  # A Secret with a token for heartbeats, in place of that in the kubeconfig.
+  # A Secret containing a token to use for heartbeats instead of the kubeconfig's token.
   token:
     secretName: ""
     key: token
 
-# The address at which the hub reaches this provider, if it is not that of the Service.
+# The URL the hub uses to reach this provider. Defaults to the Service's URL.
 url: ""
-# Groups that may bind the API directly, without the checks of the hub.
+# Groups allowed to bind the API directly, bypassing the hub's checks.
 bindGroups: []
 
 service:
@@ -41,7 +42,8 @@ clusterDomain: cluster.local
 resources:
   requests: { cpu: 50m, memory: 64Mi }
 
-# For a platform that assigns ids itself, such as OpenShift, set `runAsUser` and `runAsGroup` to null.
+# On platforms that assign their own IDs, such as OpenShift, set `runAsUser` and `runAsGroup` to
+# null.
 podSecurityContext:
   runAsNonRoot: true
   runAsUser: 65534
@@ -52,8 +54,9 @@ podAnnotations: {}
 nodeSelector: {}
 tolerations: []
 affinity: {}
-# Further items for both containers and the pod, as Kubernetes defines them.
-# A variable in `extraEnv` replaces the chart's variable of the same name. Keep the container's port at 8081.
+# Extra environment variables and mounts for both containers, and extra volumes for the pod, in the
+# usual Kubernetes format. `extraEnv` overrides chart variables with the same name.
+# Keep the container port at 8081.
 extraEnv: []
 extraVolumeMounts: []
 extraVolumes: []

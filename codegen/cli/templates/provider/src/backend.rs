@@ -1,4 +1,4 @@
-//! The page, and the operations that it calls.
+//! HTTP routes for the web UI and its JSON API.
 
 use api::Greeting;
 use api::greeting::GreetingSpec;
@@ -21,7 +21,7 @@ pub(crate) fn routes() -> Router {
         .route("/greetings", get(list).post(create))
 }
 
-/// The messages that the controller has written in the workspace of the caller.
+/// Lists the messages of all reconciled greetings in the caller's workspace.
 pub(crate) async fn list_messages(caller: &Caller) -> Result<Vec<String>, Error> {
     let greetings =
         Api::<Greeting>::all(caller.workspace().await?).list(&ListParams::default()).await?;

@@ -1,4 +1,4 @@
-//! Writes the message of each greeting.
+//! A controller that keeps each greeting's `status.message` up to date.
 
 use api::Greeting;
 use api::greeting::{GreetingSpec, GreetingSpecTone as Tone, GreetingStatus};
@@ -10,7 +10,7 @@ use counterpart_provider::kube::{self, Api, Client, ResourceExt};
 use serde_json::json;
 use std::time::Duration;
 
-/// `workspace` belongs to the tenant who has created the greeting.
+/// Reconciles one greeting. The `workspace` client is scoped to the tenant that created it.
 pub(crate) async fn reconcile(greeting: Greeting, workspace: Client) -> Result<Action, Error> {
     let signature = read_signature(workspace.clone()).await?;
     let status = GreetingStatus { message: Some(compose(&greeting.spec, signature.as_deref())) };
@@ -20,11 +20,13 @@ pub(crate) async fn reconcile(greeting: Greeting, workspace: Client) -> Result<A
             .patch_status(&greeting.name_any(), &PatchParams::default(), &patch)
             .await?;
     }
-    // The signature can change without a change of the greeting.
+    // Requeue periodically, since editing the signature doesn't trigger a reconcile.
     Ok(Action::requeue(Duration::from_mins(5)))
 }
 
-/// Tenants can reject a permission claim, so greetings also work without access to ConfigMaps.
+/// Reads the optional signature from the `greetings` config map.
+///
+/// Tenants can reject our permission claim, so a 403 is treated as "no signature".
 async fn read_signature(workspace: Client) -> Result<Option<String>, Error> {
     match Api::<ConfigMap>::default_namespaced(workspace).get("greetings").await {
         Ok(settings) => Ok(settings.data.and_then(|mut data| data.remove("signature"))),

@@ -1,8 +1,8 @@
-//! A provider of greetings.
+//! An example provider that manages greetings.
 //!
-//! Tenants create `Greeting` objects with `kubectl`, on the page in `ui`, or through an AI
-//! assistant. The controller writes a message into each. The crate `api` has the types, which are
-//! generated from the folder `crds`.
+//! Tenants create `Greeting` objects with `kubectl`, the web UI in `ui/`, or an AI assistant. The
+//! controller then writes a message to each object's status. The Rust types live in the `api`
+//! crate, which is generated from `crds/`.
 
 mod backend;
 mod controller;
@@ -12,12 +12,12 @@ use api::Greeting;
 use axum::Router;
 use counterpart_provider::{Manifest, Provider, mcp};
 
-/// The catalogue entry and the kinds that `init` creates.
+/// Returns the catalog entry and resource definitions for the `init` command to register.
 pub fn manifest() -> Manifest {
     Manifest::new(include_str!("../manifest.yaml"), &[Greeting::DEFINITION])
 }
 
-/// Starts the controller, and returns the routes for `serve`.
+/// Spawns the controller and returns the router for the `serve` command.
 pub fn start(provider: &Provider) -> Router {
     tokio::spawn(provider.clone().control(controller::reconcile));
     backend::routes().route("/mcp", mcp(tools::Tools))

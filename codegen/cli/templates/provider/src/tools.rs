@@ -1,4 +1,4 @@
-//! Tools for AI assistants. The hub offers them in all workspaces that have enabled the provider.
+//! MCP tools for AI assistants. The hub exposes them in every workspace that enables this provider.
 
 use crate::backend::{create_greeting, list_messages};
 use counterpart_provider::Caller;

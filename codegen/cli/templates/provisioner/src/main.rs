@@ -1,4 +1,4 @@
-//! A provisioner for resources of the type `managed-resource/my-project`.
+//! A provisioner for `managed-resource/my-project` resources.
 
 mod resource;
 

@@ -1,4 +1,6 @@
-//! The resource type. This example keeps a text file for each resource: replace it with calls of your own system.
+//! An example resource type that stores each resource as a text file.
+//!
+//! Replace the file operations with calls to your own system.
 
 use std::io::ErrorKind;
 use std::path::{Path, PathBuf};
@@ -11,14 +13,14 @@ pub struct Files {
     folder: PathBuf,
 }
 
-/// The settings that users choose.
+/// A resource's user-configurable settings.
 #[derive(Debug, PartialEq, Serialize, Deserialize)]
 #[serde(rename_all = "kebab-case")]
 pub struct Settings {
     text: String,
 }
 
-/// What other resources can refer to.
+/// Values that other resources can reference.
 #[derive(Debug, PartialEq, Serialize)]
 pub struct Outputs {
     path: PathBuf,
@@ -38,7 +40,8 @@ impl Files {
 impl Resource for Files {
     const KIND: Kind = Kind::ManagedResource;
     const TYPE: &'static str = "my-project";
-    // The control plane relies on this. If `apply` can replace a resource, implement `effect_of_apply` instead.
+    // Promises the control plane that updates preserve data. If `apply` might replace a resource,
+    // implement `effect_of_apply` instead.
     const UPDATE_EFFECT: Effect = Effect::KeepsData;
     type Settings = Settings;
     type Outputs = Outputs;

@@ -1,4 +1,4 @@
-//! Starts the provisioner, and checks it against all rules of the provisioner API.
+//! Starts the provisioner and checks that it follows every rule of the provisioner API.
 
 use std::io::{BufRead, BufReader};
 use std::process::{Command, Stdio};
@@ -10,7 +10,7 @@ fn the_provisioner_conforms() {
     let folder = tempfile::tempdir().unwrap();
     let mut command = Command::new(env!("CARGO_BIN_EXE_my-project"));
     command.args(["--listen", "127.0.0.1:0"]).current_dir(&folder);
-    // Remove `stderr` to see the log of the provisioner.
+    // Remove the `.stderr(...)` call to see the provisioner's logs.
     let mut provisioner = command.stdout(Stdio::piped()).stderr(Stdio::null()).spawn().unwrap();
     let mut line = String::new();
     BufReader::new(provisioner.stdout.as_mut().unwrap()).read_line(&mut line).unwrap();

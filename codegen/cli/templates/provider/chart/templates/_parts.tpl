@@ -18,7 +18,7 @@ labels:
   app.kubernetes.io/managed-by: {{ .Release.Service }}
 {{- end }}
 
-{{/* manifest.yaml with the address of the Service. The paths of its addresses stay. */}}
+{{/* Renders manifest.yaml with its URLs pointing to the Service, preserving their paths. */}}
 {{- define "quickstart.provider.entry" -}}
 {{- $entry := .Files.Get "manifest.yaml" | fromYaml }}
 {{- if not (and (dig "metadata" "name" "" $entry) $entry.spec) }}
@@ -36,7 +36,7 @@ labels:
 {{ (include "quickstart.provider.entry" . | fromYaml).metadata.name }}
 {{- end }}
 
-{{/* What both containers have in common. */}}
+{{/* Settings shared by both containers. */}}
 {{- define "quickstart.provider.container" -}}
 image: {{ required "set image to the image that you have built from the Containerfile" .Values.image | quote }}
 imagePullPolicy: {{ .Values.imagePullPolicy }}
@@ -46,7 +46,7 @@ securityContext:
   capabilities: { drop: [ALL] }
 resources: {{ toJson .Values.resources }}
 volumeMounts:
-  # With a `subPath`, a new token would not arrive.
+  # Don't use `subPath` here, or the pod won't see rotated tokens.
   - { name: kubeconfig, mountPath: /var/run/secrets/kedge, readOnly: true }
   - { name: files, mountPath: /etc/kedge/chart, readOnly: true }
   {{- with .Values.extraVolumeMounts }}
@@ -62,7 +62,8 @@ volumeMounts:
 
 {{- define "quickstart.provider.initVariables" -}}
 - { name: KEDGE_SCHEMAS_DIR, value: /etc/kedge/schemas }
-# Lets this release start after a rollback from one that added a kind. Older images would reject a flag.
+# Allows rolling back from a release that added a kind. This is an environment variable because
+# older images would reject an unknown flag.
 - { name: KEDGE_KEEP_REMOVED_KINDS, value: "true" }
 {{- with .Values.bindGroups }}
 - { name: KEDGE_BIND_GROUPS, value: {{ join "," . | quote }} }

@@ -6,7 +6,7 @@ kind: Deployment
 metadata:
   {{- include "quickstart.provider.metadata" . | nindent 2 }}
   annotations:
-    # Tells the next upgrade that this chart hides no duplicate variables. See `_env.tpl`.
+    # Tells the next upgrade that there are no hidden duplicate variables. See `_env.tpl`.
     counterpart/extra-env: replaces
 spec:
   replicas: {{ .Values.replicas }}
@@ -18,16 +18,16 @@ spec:
       labels:
         {{- include "quickstart.provider.selector" . | nindent 8 }}
       annotations:
-        # A changed entry needs a new pod, which runs `init` again.
+        # Replaces the pod when the catalog entry changes, so that `init` runs again.
         checksum/files: {{ include (print .Template.BasePath "/configmap.yaml") . | sha256sum | quote }}
         {{- with .Values.podAnnotations }}
         {{- toYaml . | nindent 8 }}
         {{- end }}
     spec:
       automountServiceAccountToken: false
-      # Kubernetes would add variables such as KEDGE_HUB_PORT, which look like settings.
+      # Service links inject variables like KEDGE_HUB_PORT, which could be mistaken for settings.
       enableServiceLinks: false
-      # The pause below, and 30 seconds for running requests.
+      # Covers the preStop delay plus 30 seconds to drain in-flight requests.
       terminationGracePeriodSeconds: 45
       securityContext: {{ toJson .Values.podSecurityContext }}
       imagePullSecrets: {{ toJson .Values.imagePullSecrets }}
@@ -48,7 +48,8 @@ spec:
             httpGet: { path: /healthz, port: http }
             timeoutSeconds: 5
             failureThreshold: 6
-          # `/readyz` fails while kcp is down, but the page works without it.
+          # Avoid `/readyz` here. It fails while kcp is down, even though the UI can still be
+          # served.
           readinessProbe:
             httpGet: { path: /healthz, port: http }
             periodSeconds: 2
@@ -58,7 +59,7 @@ spec:
             preStop:
               exec: { command: ["sleep", "5"] }
       volumes:
-        # It is not optional, so the pod starts only after the hub has provisioned the provider.
+        # This Secret is required, so the pod waits until the hub has provisioned the provider.
         - name: kubeconfig
           secret:
             secretName: {{ .Values.kubeconfig.secretName | default (print (include "quickstart.provider.name" .) "-kubeconfig") | quote }}

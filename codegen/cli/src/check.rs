@@ -80,8 +80,8 @@ fn as_for_init(generation: &mut Generation, build: Build) -> Option<String> {
     let earlier = generation.product();
     // The reports after an error are missing, so they cannot be compared.
     if present.product().has_errors() && !earlier.has_errors() {
-        let note = "these are the reports of an earlier interface, since the contract has errors \
-                    with that of `init`; `counterpart init CONTRACT --dry-run` shows them";
+        let note = "showing diagnostics for an older interface because `init` would reject this \
+                    contract; run `counterpart init CONTRACT --dry-run` to see the errors";
         return Some(note.to_owned());
     }
 
@@ -102,7 +102,7 @@ fn as_for_init(generation: &mut Generation, build: Build) -> Option<String> {
     *generation = present;
 
     let counts = [
-        (omitted, "with the earlier interfaces that `generate` and build scripts default to"),
+        (omitted, "with `generate` or a build script (both default to older interfaces)"),
         (withheld, "in a crate created by `init`"),
     ];
     let clauses = counts.into_iter().filter(|(count, _)| *count > 0).map(|(count, condition)| {

@@ -27,8 +27,8 @@ fn what_only_earlier_interfaces_lack_is_counted_in_a_note() {
 
     assert_eq!(
         run(&root, "check openapi.yaml --fail-on-warnings", 0),
-        "note: this contract triggers 1 more diagnostic with the earlier interfaces that `generate` \
-         and build scripts default to\n\
+        "note: this contract triggers 1 more diagnostic with `generate` or a build script \
+         (both default to older interfaces)\n\
          1 of 1 operations are supported\n"
     );
 

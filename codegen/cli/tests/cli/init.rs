@@ -369,7 +369,7 @@ fn other_commands_read_the_document_as_its_crate_does() {
     let cookie = "listPets\n      parameters: [{ name: id, in: cookie, style: cookie, schema: { type: string } }]";
     let document = DOCUMENT.replace("3.1.0", "3.2.0").replace("listPets", cookie);
     write_if_changed(&root.join("openapi.yaml"), &document);
-    assert!(run(&root, "check openapi.yaml", 0).contains("with the earlier interfaces"));
+    assert!(run(&root, "check openapi.yaml", 0).contains("default to older interfaces"));
     run(&root, "init openapi.yaml", 0);
     assert!(run(&root, "check openapi.yaml", 0).contains("1 of 1 operations"));
 }

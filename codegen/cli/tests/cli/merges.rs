@@ -82,6 +82,7 @@ fn openapi(directory: &Path, edits: &[Edit]) -> Build {
         let addition = match change {
             Some(Change::AddType) => format!(
                 "        part: {{ $ref: '{reference}Part' }}
+        label: {{ type: object, properties: {{ text: {{ type: string }} }} }}
     {name}Part: {{ type: object, properties: {{ size: {{ type: integer }} }} }}"
             ),
             Some(Change::AddField) => "        size: { type: integer }".into(),

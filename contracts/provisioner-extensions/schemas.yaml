@@ -18,6 +18,8 @@ components:
         On `/inspect`, `x-inspection-limit` lets a slow provisioner respond immediately
         with the seconds it needs, as the reason for an `unknown` state:
         `x-inspection-limit=300`.
+        The control plane then retries without the header, and waits up to that long
+        instead of 30 seconds.
       type: string
       enum: [x-effect, x-inspection-limit]
 
@@ -44,6 +46,8 @@ components:
             letters, digits, `.` and `=`.
             Requests to `/apply` return it in a header of the same name, with one item
             per change and `-` for none: `9f3a,-,c41d`.
+            A fingerprint can have named parts: `template=9f3a.values=c41d`.
+            If the plan has several changes, the header omits the `values` part.
           type: string
         x-details:
           description: More information for the plan's reviewer.

@@ -12,6 +12,8 @@ string_enum! {
     /// On `/inspect`, `x-inspection-limit` lets a slow provisioner respond immediately
     /// with the seconds it needs, as the reason for an `unknown` state:
     /// `x-inspection-limit=300`.
+    /// The control plane then retries without the header, and waits up to that long
+    /// instead of 30 seconds.
     #[derive(PartialOrd, Ord)]
     pub enum Preference {
         /// `x-effect`
@@ -36,6 +38,8 @@ object! {
         /// letters, digits, `.` and `=`.
         /// Requests to `/apply` return it in a header of the same name, with one item
         /// per change and `-` for none: `9f3a,-,c41d`.
+        /// A fingerprint can have named parts: `template=9f3a.values=c41d`.
+        /// If the plan has several changes, the header omits the `values` part.
         pub x_fingerprint: Option<String> = optional "x-fingerprint" string_if,
         /// More information for the plan's reviewer.
         pub x_details: Option<Details> = optional "x-details" value_if,
@@ -50,6 +54,8 @@ object! {
         /// letters, digits, `.` and `=`.
         /// Requests to `/apply` return it in a header of the same name, with one item
         /// per change and `-` for none: `9f3a,-,c41d`.
+        /// A fingerprint can have named parts: `template=9f3a.values=c41d`.
+        /// If the plan has several changes, the header omits the `values` part.
         with_x_fingerprint(x_fingerprint: String),
         /// The settings whose values must be hidden.
         /// A failed plan has no outputs, so its description starts with the list

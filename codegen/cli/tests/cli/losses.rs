@@ -447,7 +447,7 @@ fn init_suggests_a_selection_for_a_very_large_document() {
         let paths = (0..count).map(|at| format!("/a{at}: {{ get: {{ tags: [a], {DONE} }} }}"));
         let document = format!("paths: {{ {} }}", paths.collect::<Vec<_>>().join(", "));
         let printed = run(&project("losses-large", &document), &format!("{INIT}{flags}"), 0);
-        assert_eq!(printed.contains("`--tag`"), is_suggested, "{printed}");
+        assert_eq!(printed.contains("the `tag` or `operation` key"), is_suggested, "{printed}");
     }
 }
 

@@ -259,7 +259,7 @@ fn conform_does_not_add_to_an_overlay_that_it_took_from_the_crate() {
 #[test]
 fn a_workspace_that_cannot_be_searched_gets_a_warning() {
     let root = project("");
-    write(&root, &[("Cargo.toml", "<<<<<<< HEAD")]);
+    write(&root, &[("Cargo.toml", "[workspace")]);
     assert_eq!(number_after(&run(&root, "check openapi.yaml", 0), "at most "), 50);
     assert!(run(&root, "check copy.yaml", 0).contains("failed to search for the document's crate"));
 }

@@ -343,7 +343,7 @@ fn records_without_a_path_are_listed_by_their_key() {
     let report = json_of(&run(&url, &document(&paths), &[], Plan::new(all())));
     let leftovers = report["leftovers"].as_array().unwrap().iter();
     let names: BTreeSet<&str> = leftovers.map(|one| one["resource"].as_str().unwrap()).collect();
-    let expected = ["a resource where `weekday` is 5", "a resource in which `weekday` is 6"];
+    let expected = ["a resource where `weekday` is 5", "a resource where `weekday` is 6"];
     assert_eq!(names, BTreeSet::from(expected));
     assert_eq!(report["leftovers"].as_array().unwrap().len(), 2);
 }

@@ -58,6 +58,19 @@ pub fn dev_manifest_table() -> String {
     table("dev-dependencies", Runtimes::Checkout)
 }
 
+/// Removes the `[profile.dev.package]` table from a new service's manifest.
+///
+/// A package override also resets the `strip` setting that CI uses, so Cargo would compile every
+/// third-party crate again.
+#[must_use]
+pub fn without_profile_overrides(manifest: &str) -> String {
+    let Some((before, rest)) = manifest.split_once("[profile.dev.package]\n") else {
+        return manifest.to_owned();
+    };
+    let (_, after) = rest.split_once("\n\n").unwrap();
+    format!("{before}{after}")
+}
+
 fn table(section: &str, runtimes: Runtimes) -> String {
     static WRITTEN: Mutex<BTreeMap<Runtimes, PathBuf>> = Mutex::new(BTreeMap::new());
 

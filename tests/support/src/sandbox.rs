@@ -117,7 +117,8 @@ impl Sandbox {
     pub fn reuse_dependencies(&self, project: &str) {
         if self.installation == Installation::Built {
             self.edit(&format!("{project}/Cargo.toml"), |text| {
-                text.to_owned() + &dependencies::manifest_table_with(Runtimes::Packaged)
+                dependencies::without_profile_overrides(text)
+                    + &dependencies::manifest_table_with(Runtimes::Packaged)
             });
             std::fs::copy(root().join("Cargo.lock"), self.folder.join(project).join("Cargo.lock"))
                 .unwrap();

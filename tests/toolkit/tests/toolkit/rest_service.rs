@@ -10,7 +10,9 @@ use std::process::{Command, Stdio};
 
 use counterpart_test_support::cargo::shared_target;
 use counterpart_test_support::components::soak_component;
-use counterpart_test_support::dependencies::{manifest_table, reusing_cargo};
+use counterpart_test_support::dependencies::{
+    manifest_table, reusing_cargo, without_profile_overrides,
+};
 use counterpart_test_support::drift::write_if_changed;
 use counterpart_test_support::programs::{Program, program};
 use counterpart_test_support::root;
@@ -104,7 +106,7 @@ fn create_service(project: &Path) {
     let fill_in =
         |text: String, body: &&str| text.replacen("Err(grpc::Failure::Unimplemented)", body, 1);
     edit("src/handlers/notes.rs", &|text| HANDLERS.iter().fold(text, fill_in));
-    edit("Cargo.toml", &|text| text + &manifest_table());
+    edit("Cargo.toml", &|text| without_profile_overrides(&text) + &manifest_table());
     write_if_changed(&project.join("src/handlers/page.html"), PAGE);
     fs::copy(root().join("Cargo.lock"), project.join("Cargo.lock")).unwrap();
 

@@ -56,7 +56,7 @@ fn an_operation_that_moves_from_the_server_to_clients_concerns_both() {
     let (clients, handlers, notes) = found;
     assert_eq!((clients, handlers), (false, false));
     let told = notes.iter().filter(|note| {
-        note.contains("shareFile: handler changed from its own to the one of `putFile`")
+        note.contains("shareFile: handler changed from its own to the handler for `putFile`")
     });
     assert_eq!(told.count(), 2, "{notes:?}");
 }

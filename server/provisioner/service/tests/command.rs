@@ -52,7 +52,7 @@ fn wrong_usage_has_exit_code_2_and_shows_no_password() {
         ),
         (r#"serve --module {"type":"directory","folder":"."}"#, "already has a type"),
         ("check http://admin:hunter2@127.0.0.1:1", "must not contain a password"),
-        ("check http://127.0.0.1:1", "cannot connect"),
+        ("check http://127.0.0.1:1", "failed to connect"),
         ("check http://127.0.0.1:1 --fixture missing.yaml", "`missing.yaml`"),
     ] {
         let (code, text) = run(arguments);

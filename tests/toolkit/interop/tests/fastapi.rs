@@ -94,7 +94,7 @@ impl Service {
         let strict = self.client.clone().with_tolerance(Tolerance::Strict);
         let error = strict.list_firings().await.unwrap_err();
         for part in
-            ["/0/start must", "/0/alarm must", "/0/length must", "/0/link must", "--tolerant"]
+            ["/0/start must", "/0/alarm must", "/0/length must", "/0/link must", "tolerant = true"]
         {
             assert!(error.to_string().contains(part), "{error}");
         }

@@ -202,5 +202,5 @@ fn compiles_everything(sandbox: &Sandbox) {
 
     // A new file is noticed, although it could not be watched itself.
     sandbox.write("protos/pats.counterpart.toml", "");
-    assert!(build().contains("`protos/pats.counterpart.toml` is not read"));
+    assert!(build().contains("`protos/pats.counterpart.toml` is ignored"));
 }

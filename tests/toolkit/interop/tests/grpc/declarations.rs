@@ -151,7 +151,7 @@ fn declarations_under_another_name_are_reported() {
             let product = generate(&Build::new(input));
             let shown = diagnostics(&product);
             assert!(
-                product.diagnostics.len() == 1 && shown.contains(&format!("{name}` is not read")),
+                product.diagnostics.len() == 1 && shown.contains(&format!("{name}` is ignored")),
                 "{shown}"
             );
         }

@@ -67,7 +67,7 @@ pub fn without_profile_overrides(manifest: &str) -> String {
     let Some((before, rest)) = manifest.split_once("[profile.dev.package]\n") else {
         return manifest.to_owned();
     };
-    let (_, after) = rest.split_once("\n\n").unwrap();
+    let (_, after) = rest.split_once("\n\n").unwrap_or_default();
     format!("{before}{after}")
 }
 

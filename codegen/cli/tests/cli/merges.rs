@@ -24,6 +24,8 @@ enum Change {
     AddOperation,
     RemoveOperation,
     AddType,
+    /// Only for OpenAPI, so it isn't in [`CHANGES`].
+    AddInlineType,
     AddField,
     /// Needs an import that the original contract doesn't have.
     AddTimestamp,
@@ -82,9 +84,11 @@ fn openapi(directory: &Path, edits: &[Edit]) -> Build {
         let addition = match change {
             Some(Change::AddType) => format!(
                 "        part: {{ $ref: '{reference}Part' }}
-        label: {{ type: object, properties: {{ text: {{ type: string }} }} }}
     {name}Part: {{ type: object, properties: {{ size: {{ type: integer }} }} }}"
             ),
+            Some(Change::AddInlineType) => {
+                "        lid: { properties: { on: { type: boolean } } }".into()
+            }
             Some(Change::AddField) => "        size: { type: integer }".into(),
             Some(Change::AddTimestamp) => "        at: { type: string, format: date-time }".into(),
             Some(Change::AddPattern) => {
@@ -247,6 +251,20 @@ fn unrelated_sdk_changes_merge() {
 #[test]
 fn unrelated_proto_changes_merge() {
     check_merges("merge-protos", protos);
+}
+
+#[test]
+fn inline_types_in_distant_schemas_merge() {
+    let directory = empty("merge-inline");
+    let [first, last] = ["Bell", "Rope"].map(|name| (name, Change::AddInlineType));
+    let ours = generate(openapi(&directory, &[first]));
+    let base = generate(openapi(&directory, &[]));
+    let theirs = generate(openapi(&directory, &[last]));
+    let expected = generate(openapi(&directory, &[first, last]));
+
+    let path = "src/types.rs";
+    let merged = merge_file(&directory, [&ours, &base, &theirs].map(|side| text(side, path)));
+    assert_eq!(merged.as_ref(), Some(&expected[path]));
 }
 
 fn conflict(line: &str) -> String {

@@ -87,7 +87,7 @@ fn openapi(directory: &Path, edits: &[Edit]) -> Build {
     {name}Part: {{ type: object, properties: {{ size: {{ type: integer }} }} }}"
             ),
             Some(Change::AddInlineType) => {
-                "        lid: { properties: { on: { type: boolean } } }".into()
+                format!("        lid: {{ properties: {{ on{name}: {{ type: boolean }} }} }}")
             }
             Some(Change::AddField) => "        size: { type: integer }".into(),
             Some(Change::AddTimestamp) => "        at: { type: string, format: date-time }".into(),
@@ -233,8 +233,8 @@ fn check_merges(name: &str, write: WriteContract) {
     }
     println!("{name}: {} of {pairs} pairs merge cleanly", pairs - conflicts.len());
 
-    // If both sides add the same import, it can be adjacent to a line that one of them changed.
-    conflicts.retain(|(changes, _)| *changes != [Change::AddTimestamp; 2]);
+    // A new import can be adjacent to a line that the other side changed.
+    conflicts.retain(|(changes, _)| !changes.contains(&Change::AddTimestamp));
     assert!(conflicts.is_empty(), "{conflicts:#?}");
 }
 

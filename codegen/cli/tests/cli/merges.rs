@@ -253,14 +253,15 @@ fn unrelated_proto_changes_merge() {
     check_merges("merge-protos", protos);
 }
 
+/// Inline types follow all named schemas, so only another inline type can keep two new ones apart.
 #[test]
-fn inline_types_in_distant_schemas_merge() {
+fn inline_types_on_either_side_of_an_existing_one_merge() {
     let directory = empty("merge-inline");
-    let [first, last] = ["Bell", "Rope"].map(|name| (name, Change::AddInlineType));
-    let ours = generate(openapi(&directory, &[first]));
-    let base = generate(openapi(&directory, &[]));
-    let theirs = generate(openapi(&directory, &[last]));
-    let expected = generate(openapi(&directory, &[first, last]));
+    let [first, middle, last] = ["Bell", "Harp", "Oven"].map(|name| (name, Change::AddInlineType));
+    let ours = generate(openapi(&directory, &[first, middle]));
+    let base = generate(openapi(&directory, &[middle]));
+    let theirs = generate(openapi(&directory, &[middle, last]));
+    let expected = generate(openapi(&directory, &[first, middle, last]));
 
     let path = "src/types.rs";
     let merged = merge_file(&directory, [&ours, &base, &theirs].map(|side| text(side, path)));

@@ -228,13 +228,15 @@ fn check_merges(name: &str, write: WriteContract) {
             }
         }
         if !conflicting.is_empty() {
-            conflicts.push((changes, format!("{edits:?}: {conflicting:?}")));
+            // A proto's imports are adjacent to its first message, which the other side may change.
+            let is_expected =
+                changes.contains(&Change::AddTimestamp) && conflicting == ["src/descriptors.rs"];
+            conflicts.push((is_expected, format!("{edits:?}: {conflicting:?}")));
         }
     }
     println!("{name}: {} of {pairs} pairs merge cleanly", pairs - conflicts.len());
 
-    // A new import can be adjacent to a line that the other side changed.
-    conflicts.retain(|(changes, _)| !changes.contains(&Change::AddTimestamp));
+    conflicts.retain(|(is_expected, _)| !is_expected);
     assert!(conflicts.is_empty(), "{conflicts:#?}");
 }
 

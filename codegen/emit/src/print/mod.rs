@@ -10,9 +10,11 @@ pub(crate) mod identifier;
 mod layout;
 pub(crate) mod literal;
 mod sheet;
+mod template;
 pub(crate) mod uses;
 
 pub(crate) use sheet::Sheet;
+pub(crate) use template::{NO_WRAP, TemplatePrinter, template};
 
 /// Columns of a line. Only what has no brackets to break at is longer.
 const WIDTH: usize = 100;

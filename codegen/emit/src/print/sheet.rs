@@ -62,6 +62,11 @@ impl Sheet {
     pub(crate) fn open_trait(&mut self, docs: Paragraphs, name: &str) {
         self.trait_docs(docs);
         self.open(format!("pub trait {name}: Send + Sync + 'static {{"));
+        self.record_trait(name);
+    }
+
+    /// Adds a trait to the outline. Call this before printing its required methods.
+    pub(crate) fn record_trait(&mut self, name: &str) {
         self.outline.traits.push(TraitOutline { name: name.to_owned(), ..TraitOutline::default() });
     }
 

@@ -8,7 +8,7 @@ use std::rc::Rc;
 
 use counterpart_build::UnreadOperation;
 use counterpart_model::{
-    Alternative, ApiKeyPlace, Contract, Method, Operation, Scheme, SchemeKind,
+    Alternative, ApiKeyPlace, Contract, Method, Operation, Scheme, SchemeKind, Type,
 };
 use counterpart_values::resources::{
     Address, ItemPath, declares_created, is_reading, match_path, template,
@@ -198,6 +198,33 @@ impl<'c> Knowledge<'c> {
 
     pub(super) fn is_own(&self, address: &Address) -> bool {
         self.resources.state(address) == Some(State::Own)
+    }
+
+    /// The resources of a kind that the run created, including those that it has since deleted.
+    pub(super) fn created_by_run<'k>(
+        &'k self,
+        kind: &'k ItemPath,
+    ) -> impl Iterator<Item = &'k Address> {
+        self.resources.at(kind, State::Own).chain(self.resources.at(kind, State::Gone))
+    }
+
+    /// Whether the user passed an item's ID with `--value`. `ids` holds the path parameters.
+    pub(super) fn is_named_item(&self, path: &ItemPath, ids: &[String]) -> bool {
+        ids.get(path.depth - 1).is_some_and(|id| self.plan.value(&path.parameter) == Some(id))
+    }
+
+    pub(super) fn is_own_or_named_item(&self, path: &ItemPath, ids: &[String]) -> bool {
+        self.is_own(&Address::new(path, ids)) || self.is_named_item(path, ids)
+    }
+
+    /// Whether the run can call a `GET` with this path template.
+    pub(super) fn has_reader(&self, template: &str) -> bool {
+        self.find(Method::Get, template).is_some()
+    }
+
+    /// Whether a request value matches its schema.
+    pub(super) fn is_valid(&self, ty: &Type, value: &Value) -> bool {
+        self.validator.check(ty, value).is_ok()
     }
 
     /// Returns true if a resource is below one that the run has created, and so belongs to it.

@@ -11,7 +11,7 @@ use serde_json::Value;
 use super::RequestBuilder;
 use crate::http::campaign::knowledge::Knowledge;
 use crate::http::campaign::safety::fields::{Field, Kind};
-use crate::http::campaign::safety::keys::Clash;
+use crate::http::campaign::safety::rules::key::Clash;
 use crate::http::draft::{Draft, Spot};
 use crate::http::operation_index::OperationIndex;
 use crate::http::provenance::{is_unguessable, is_varied};

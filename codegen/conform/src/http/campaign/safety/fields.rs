@@ -1,8 +1,7 @@
-//! The values of a writing request by which a server may select an existing resource.
+//! Finds the fields of a write that a server may use to select an existing resource.
 //!
-//! `POST /jobs {"name": "nightly"}` replaces the job of that name on many servers, and no document
-//! says so. A run guesses such names from the names of properties, and learns further ones from the
-//! server.
+//! Documents don't say which fields those are, so the run guesses from property names and learns
+//! more from responses. `names` checks the fields' values.
 
 use std::collections::HashMap;
 use std::sync::LazyLock;
@@ -10,23 +9,21 @@ use std::sync::LazyLock;
 use counterpart_model::{Method, Operation, Shape, Type};
 use counterpart_values::json::scalar;
 use counterpart_values::names::{is_id, is_name, stem};
-use counterpart_values::resources::{Address, ItemPath, item_paths, template};
+use counterpart_values::resources::{ItemPath, item_paths, template};
 use serde_json::Value;
 
-use crate::http::campaign::builder::free_part;
 use crate::http::campaign::knowledge::Knowledge;
-use crate::http::draft::{Carrier, Draft, Encoding, Spot, step};
+use crate::http::draft::{Carrier, Draft, Encoding, Spot};
 use crate::http::operation_index::OperationIndex;
-use crate::http::provenance::{default_text, is_varied};
+use crate::http::provenance::default_text;
 use crate::http::resources::Resources;
 
-/// The stems of the objects that hold the properties of the resource itself, rather than those of a
-/// part.
+/// The name stems of objects that wrap the resource's own properties rather than a nested part.
 pub(crate) static WRAPPERS: LazyLock<[String; 7]> = LazyLock::new(|| {
     ["metadata", "data", "attributes", "properties", "resource", "item", "record"].map(stem)
 });
 
-/// A value without structure outside the path.
+/// A scalar value outside the path.
 #[derive(Debug, Clone)]
 pub(crate) struct Field {
     pub(crate) spot: Spot,
@@ -36,14 +33,14 @@ pub(crate) struct Field {
     pub(crate) name: String,
     /// For a missing name, its default.
     pub(crate) value: Value,
-    /// `None` for the value of an enumeration, and if the schema does not describe the field.
+    /// `None` for an enum value, or if the schema doesn't describe the field.
     pub(crate) ty: Option<Type>,
     pub(crate) kind: Kind,
 }
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(crate) enum Kind {
-    /// The id in the path of the resource, at the top of the request. The guard can look it up.
+    /// A top-level field that holds the ID used in the resource's path. The guard can look it up.
     Id,
     /// Identifies the resource, or is likely to.
     Name,
@@ -84,10 +81,14 @@ impl Field {
     pub(crate) fn text(&self) -> String {
         scalar(&self.value).unwrap_or_default()
     }
+
+    fn is_text_or_id(&self) -> bool {
+        self.value.is_string() || (self.value.is_number() && is_id(&self.name))
+    }
 }
 
 impl<'c> Knowledge<'c> {
-    /// All values without structure outside the path of a request, without their kinds.
+    /// All of a request's scalars outside the path. Their kinds aren't set.
     pub(crate) fn scalars(&self, draft: &Draft<'c>) -> Vec<Field> {
         let types: HashMap<Spot, &Type> =
             self.leaves(draft).into_iter().map(|(spot, leaf)| (spot, leaf.ty)).collect();
@@ -110,7 +111,7 @@ impl<'c> Knowledge<'c> {
         fields
     }
 
-    /// The strings, ids and names of a request. It need not be valid.
+    /// The strings, IDs and names in a request, which may be invalid.
     pub(crate) fn fields(&self, at: OperationIndex, draft: &Draft<'c>) -> Vec<Field> {
         let mut fields = self.scalars(draft);
         let present = fields.len();
@@ -132,22 +133,18 @@ impl<'c> Knowledge<'c> {
             };
         }
 
-        let is_value = |field: &Field| {
-            field.value.is_string() || (field.value.is_number() && is_id(&field.name))
-        };
-        let fields = fields.into_iter().enumerate();
-        let kept = fields.filter(|(index, field)| {
-            field.kind != Kind::Other || (*index < present && is_value(field))
+        let kept = fields.into_iter().enumerate().filter(|(index, field)| {
+            field.kind != Kind::Other || (*index < present && field.is_text_or_id())
         });
         kept.map(|(_, field)| field).collect()
     }
 
-    /// The stems of the properties that hold the id of a resource, which may have no path.
+    /// The stems of the properties that hold the ID of a resource, which may have no path.
     pub(crate) fn key_names(&self, path: Option<&ItemPath>) -> Vec<String> {
         path.map_or_else(|| vec!["id".to_owned()], |path| self.resources.kinds.key_names(path))
     }
 
-    /// The kind of a field by its name and its place.
+    /// Guesses a field's kind from its name and position.
     pub(super) fn guess_kind(&self, at: OperationIndex, field: &Field) -> Kind {
         let target = &self.operations[at].target;
         let name = stem(&field.name);
@@ -161,30 +158,30 @@ impl<'c> Knowledge<'c> {
             return Kind::Id;
         }
 
-        // A resource that gets the `newName` of another one may take its place.
+        // Renaming a resource with `newName` may replace another one.
         let name = name.strip_prefix("new").unwrap_or(&name);
         let mut unqualified =
             target.nouns.iter().filter_map(|noun| name.strip_prefix(noun.as_str())).chain([name]);
-        // `username` refers to a user if there is a path for users, unless the operation writes
-        // one.
-        let is_reference = || {
-            let mut referred = self.resources.kinds.referred_by(&field.name).peekable();
-            referred.peek().is_some() && referred.all(|other| Some(other) != target.path.as_ref())
-        };
-        let is_own_name = unqualified.any(is_name) && !is_reference();
-        if is_own_name { Kind::Name } else { Kind::Other }
+        if !unqualified.any(is_name) {
+            return Kind::Other;
+        }
+
+        // If users have a path, `username` is a reference, unless the operation writes a user.
+        let mut referred = self.resources.kinds.referred_by(&field.name).peekable();
+        let is_reference =
+            referred.peek().is_some() && referred.all(|other| Some(other) != target.path.as_ref());
+        if is_reference { Kind::Other } else { Kind::Name }
     }
 
-    /// The missing parameters and properties of the body for which the server takes a string from
-    /// the document.
+    /// The omitted parameters and body properties that default to a string.
     fn defaults(&self, draft: &Draft<'c>) -> Vec<Field> {
         let mut declared = Vec::new();
         for (index, input) in draft.layout.inputs.iter().enumerate() {
-            let spot = |pointer| Spot { input: index, pointer };
+            let root = Spot { input: index, pointer: String::new() };
 
             match (input.carrier, self.contract.types.behind(&input.ty)) {
                 (Carrier::Parameter(parameter), ty) => {
-                    declared.push((spot(String::new()), input.name, ty, &parameter.presence));
+                    declared.push((root, input.name, ty, &parameter.presence));
                 }
                 (Carrier::Body(_), Type::Named(id) | Type::Boxed(id)) => {
                     let Shape::Object(object) = &self.contract.types.get(*id).shape else {
@@ -193,7 +190,7 @@ impl<'c> Knowledge<'c> {
                     for member in &object.members {
                         let name = member.name.wire.as_str();
                         let ty = self.contract.types.behind(&member.ty);
-                        declared.push((spot(step(name)), name, ty, &member.presence));
+                        declared.push((root.below(name), name, ty, &member.presence));
                     }
                 }
                 _ => {}
@@ -215,81 +212,6 @@ impl<'c> Knowledge<'c> {
             })
             .collect()
     }
-
-    /// Whether the user has given the value, or it is the id of a known resource to which the
-    /// request refers.
-    pub(crate) fn is_intended(&self, draft: &Draft<'c>, field: &Field) -> bool {
-        let text = field.text();
-        let is_known = |path| {
-            self.resources.state(&Address::below(path, &draft.ids(), text.clone())).is_some()
-        };
-        self.plan.value(&field.name) == Some(&text)
-            || match field.kind {
-                Kind::Id => self.provenance.is_own_id(&text),
-                Kind::Name => is_id(&field.name) && self.provenance.is_own_id(&text),
-                Kind::Other => {
-                    self.provenance.is_own_id(&text)
-                        || self.resources.kinds.referred_by(&field.name).any(is_known)
-                }
-            }
-    }
-
-    /// Returns true if sending this name could overwrite an existing resource.
-    pub(crate) fn is_risky_name(
-        &self,
-        at: OperationIndex,
-        draft: &Draft<'c>,
-        field: &Field,
-    ) -> bool {
-        field.kind == Kind::Name
-            && !self.is_intended(draft, field)
-            && self.role(at, field) != Some(Role::DoesNotSelect)
-            && !self.is_unique(draft, field)
-    }
-
-    /// Returns true for an id that an existing resource may have, unless the server is known to
-    /// refuse a duplicate.
-    pub(crate) fn is_risky_id(&self, at: OperationIndex, draft: &Draft<'c>, field: &Field) -> bool {
-        field.kind == Kind::Id
-            && self.role(at, field) != Some(Role::DoesNotSelect)
-            && !self.is_unique(draft, field)
-    }
-
-    pub(crate) fn is_unique(&self, draft: &Draft<'c>, field: &Field) -> bool {
-        let text = field.text();
-        let is_valid = || {
-            let input =
-                draft.layout.inputs.get(field.spot.input).zip(draft.value(field.spot.input));
-            input.is_some_and(|(input, value)| self.validator.check(&input.ty, value).is_ok())
-        };
-
-        match &field.ty {
-            _ if self.provenance.is_replacement(&text) => true,
-            Some(ty @ Type::Text(_)) => {
-                is_varied(&free_part(ty, &text)) && self.provenance.is_unique_name(&text)
-            }
-            Some(_) => self.provenance.is_unique_id(&text),
-            // The type of a field is also unknown within a union that has a fault.
-            None => !is_valid() && self.provenance.is_unique_name(&text),
-        }
-    }
-
-    /// An update is taken to treat a field like the operation that creates its resource.
-    fn role(&self, at: OperationIndex, field: &Field) -> Option<Role> {
-        let operation = self.operations[at].operation;
-        let path = item_paths(operation).pop().filter(|_| operation.method != Method::Post);
-        let creator = path.and_then(|path| self.creators.get(&path.template).copied());
-        let role = self.operations[creator.unwrap_or(at)].roles.get(&field.place).copied();
-        role.filter(|role| *role == Role::Selects || !self.operations[at].needs_unique_names)
-    }
-
-    /// Whether the request lacks a field that selects the resource, so that the server may choose
-    /// one by itself.
-    pub(crate) fn lacks_selector(&self, at: OperationIndex, fields: &[Field]) -> bool {
-        let mut selectors =
-            self.operations[at].roles.iter().filter(|(_, role)| **role == Role::Selects);
-        selectors.any(|(place, _)| fields.iter().all(|field| field.place != *place))
-    }
 }
 
 fn is_body(draft: &Draft<'_>, spot: &Spot) -> bool {
@@ -300,28 +222,25 @@ fn is_body(draft: &Draft<'_>, spot: &Spot) -> bool {
         .is_some_and(|input| matches!(input.carrier, Carrier::Body(_)))
 }
 
-/// The values without structure in a part of a response.
+/// The scalars in part of a response.
 pub(crate) fn fields_in(value: &Value) -> Vec<Field> {
     let mut fields = Vec::new();
     collect_fields(Spot { input: 0, pointer: String::new() }, "", value, &mut fields);
     fields
 }
 
-/// Adds the values without structure that are at or below a place. Their types and kinds are not
-/// known yet.
+/// Collects the scalars at or below a spot, without their types and kinds.
 fn collect_fields(spot: Spot, place: &str, value: &Value, fields: &mut Vec<Field>) {
-    let below =
-        |name: &str| Spot { input: spot.input, pointer: spot.pointer.clone() + &step(name) };
     match value {
         Value::Object(members) => {
             for (name, value) in members {
                 let place = if place.is_empty() { name.clone() } else { format!("{place}/{name}") };
-                collect_fields(below(name), &place, value, fields);
+                collect_fields(spot.below(name), &place, value, fields);
             }
         }
         Value::Array(items) => {
             for (index, item) in items.iter().enumerate() {
-                collect_fields(below(&index.to_string()), place, item, fields);
+                collect_fields(spot.below(&index.to_string()), place, item, fields);
             }
         }
         Value::Null => {}

@@ -1,11 +1,11 @@
 //! The values that tell existing items apart, whatever their properties are called.
 //!
-//! If a list shows students with the `rollNo` 1, 2 and 3, then `POST /students {"rollNo": 1}` may
-//! save over the first of them. So a property counts as a *key* until two items are seen with the
-//! same value, and no request that writes has the value of an existing item there.
+//! If a list shows students with `rollNo` 1, 2 and 3, then `POST /students {"rollNo": 1}` may
+//! overwrite the first one. So a property counts as a *key* until two items are seen with the same
+//! value, and writes must avoid the values that existing items have for it.
 //!
-//! That a repeated request is refused, or adds a second item, clears no property. The refusal may
-//! be for another one, and a server may assign a number in place of one that it does not know.
+//! Sending a request twice doesn't rule out a key. A rejection may be due to another property, and
+//! a server that adds a second item may have replaced an unknown number with its own.
 
 use std::collections::{BTreeMap, HashMap, HashSet};
 use std::hash::Hash;
@@ -13,11 +13,13 @@ use std::hash::Hash;
 use counterpart_model::Operation;
 use counterpart_values::json::scalar;
 use counterpart_values::names::{is_secret, stem};
-use counterpart_values::resources::{Address, serial_number};
+use counterpart_values::resources::{Address, ItemPath, serial_number};
 use serde_json::Value;
 
 use super::fields::{Field, Kind, fields_in};
-use super::references::{Referent, readings};
+use super::readings::readings;
+use super::references::Referent;
+use super::rules::key::{self, Clash};
 use crate::http::campaign::knowledge::Knowledge;
 use crate::http::draft::Draft;
 use crate::http::operation_index::OperationIndex;
@@ -26,9 +28,9 @@ use crate::http::resources::{Resources, State};
 
 #[derive(Default)]
 pub(crate) struct Keys {
-    /// By the stem of a name, and then by the operation that lists the items and the place in them.
+    /// The listed properties, by name stem, then by list operation and position within an item.
     listed: HashMap<String, HashMap<(OperationIndex, String), Property>>,
-    /// The latest resource of the run with a name and a value, by the template of its path.
+    /// The newest own resource for each path template, property name and value.
     holders: HashMap<(String, String, String), Address>,
     /// The templates and names for which two resources of the run have had the same value.
     shared: HashSet<(String, String)>,
@@ -41,30 +43,28 @@ struct Property {
     values: HashSet<String>,
     /// The highest of the values that are serial numbers, or 0.
     highest: u32,
+    /// Two items have the same value, so the property isn't a key.
     is_shared: bool,
     /// Set if items that the run has not seen may have other numbers.
     is_incomplete: bool,
 }
 
-/// The items that an operation has shown.
+impl Property {
+    /// Whether this may be a key of the resource that a request writes, whose kind may be unknown.
+    fn may_be_key_of(&self, kind: Option<&ItemPath>) -> bool {
+        let nouns = self.noun.as_ref().zip(kind);
+        !self.is_shared && nouns.is_none_or(|(noun, kind)| *noun == kind.noun)
+    }
+}
+
+/// The items in a list response.
 pub(crate) struct Listing<'l> {
     pub(crate) at: OperationIndex,
     pub(crate) noun: Option<String>,
     pub(crate) items: &'l [&'l Value],
-    /// Those that the run cannot have created.
+    /// The items that the run can't have created.
     pub(crate) existing: &'l [&'l Value],
     pub(crate) may_have_pages: bool,
-}
-
-/// The relation of a value in a request to the existing items.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
-pub(crate) enum Clash {
-    /// An item on another page may have this number. The guard looks it up if it is the key.
-    Possible,
-    /// The same, for a number that may be the key and cannot be looked up, or that is not above
-    /// the numbers of the known items.
-    Unverifiable,
-    Certain,
 }
 
 impl Keys {
@@ -77,11 +77,8 @@ impl Keys {
         for (place, column) in &all {
             let is_number = column.values().all(|text| text.parse::<f64>().is_ok());
             // In a key of two parts, such as a row and a seat, a new number makes the pair new.
-            let is_distinct_with = |other: &&Column| {
-                is_distinct(column.iter().map(|(index, text)| (text, other.get(index))))
-            };
             let is_key = is_distinct(column.values())
-                || (is_number && repeated.iter().any(is_distinct_with));
+                || (is_number && repeated.iter().any(|other| are_pairs_distinct(column, other)));
 
             let name = stem(place.rsplit('/').next().unwrap_or_default());
             let by_list = self.listed.entry(name).or_default();
@@ -108,16 +105,9 @@ impl Keys {
         keys.map(|key| key.highest).max()
     }
 
-    /// Clears the properties in which a new resource equals another one next to it.
+    /// Rules out as keys the properties for which a new resource has the same value as a sibling.
     pub(crate) fn note_created(&mut self, resources: &Resources, new: &Address, object: &Value) {
-        let parents = |address: &Address| address.ids.split_last().map(|(_, rest)| rest.to_vec());
-        let is_sibling = |other: Address| {
-            other != *new
-                && parents(&other) == parents(new)
-                && resources.state(&other) == Some(State::Own)
-        };
-
-        // The objects within a resource may be others, with keys of the same names.
+        // Nested objects may be other resources whose keys have the same names.
         for field in fields_in(object)
             .iter()
             .filter(|field| field.spot.parent().is_some_and(|outer| outer.pointer.is_empty()))
@@ -128,7 +118,8 @@ impl Keys {
 
             // A `PUT` that saves under the key in its body responds with that other resource.
             let is_in_path = [&other, new].iter().any(|one| one.ids.last() == Some(&field.text()));
-            if !is_in_path && is_sibling(other) {
+            let is_sibling = other != *new && parent_ids(&other) == parent_ids(new);
+            if !is_in_path && is_sibling && resources.state(&other) == Some(State::Own) {
                 self.shared.insert((new.template.clone(), name));
             }
         }
@@ -136,10 +127,12 @@ impl Keys {
 }
 
 impl<'c> Knowledge<'c> {
-    /// The fields of a request with which it may save over an existing item. It need not be valid.
+    /// The fields that could make a request overwrite an existing item. The request may be invalid.
     pub(crate) fn clashes(&self, at: OperationIndex, draft: &Draft<'c>) -> Vec<(Field, Clash)> {
-        let clash = |field: Field| self.clash(at, &field).map(|clash| (field, clash));
-        let mut clashes: Vec<_> = self.scalars(draft).into_iter().filter_map(clash).collect();
+        let mut clashes = Vec::new();
+        for field in self.scalars(draft) {
+            clashes.extend(self.clash(at, &field).map(|clash| (field, clash)));
+        }
         if clashes.is_empty() {
             return clashes;
         }
@@ -147,8 +140,8 @@ impl<'c> Knowledge<'c> {
         let facts = &self.operations[at];
         let references = self.references(at, draft);
         clashes.retain(|(field, clash)| {
-            // References have their own rule. One of an unknown kind may also be the key itself,
-            // even if the operation fails without it.
+            // References have a separate check. But if its kind is unknown, a reference may also be
+            // the key itself, even if the operation fails without it.
             let is_reference = references.iter().any(|one| {
                 one.spot == field.spot
                     && (one.referent != Referent::Any || *clash != Clash::Certain)
@@ -163,15 +156,15 @@ impl<'c> Knowledge<'c> {
         clashes
     }
 
-    /// Returns true if the guard has to refuse a request. A valid number that is only a possible
-    /// clash is left in it after a unique one has failed.
+    /// Whether a clash keeps a request from being sent. A valid number that's only a possible clash
+    /// passes, as the fallback for when the server rejects a unique one.
     pub(crate) fn has_existing_key(&self, at: OperationIndex, draft: &Draft<'c>) -> bool {
         self.clashes(at, draft).iter().any(|(field, clash)| {
-            let is_invalid = |ty| self.validator.check(ty, &field.value).is_err();
-            *clash > Clash::Possible || field.ty.as_ref().is_some_and(is_invalid)
+            *clash > Clash::Possible || !self.field_allows(field, &field.value)
         })
     }
 
+    /// The worst clash between a field and the listed properties with the same name.
     pub(crate) fn clash(&self, at: OperationIndex, field: &Field) -> Option<Clash> {
         let name = stem(&field.name);
         let properties = self.keys.listed.get(&name)?.values();
@@ -182,42 +175,47 @@ impl<'c> Knowledge<'c> {
         let kind = facts.target.path.as_ref().filter(|_| self.writes_target(facts.operation));
         let is_shared = kind
             .is_some_and(|kind| self.keys.shared.contains(&(kind.template.clone(), name.clone())));
-        let is_made_up = self.provenance.is_replacement(&text)
-            || self.is_made_up(&text)
-            || (is_unguessable(&text) && self.provenance.was_written(&text));
-        if is_shared || is_made_up || self.plan.value(&field.name) == Some(&text) {
+        if is_shared || self.is_made_up_key(&text) || self.plan.value(&field.name) == Some(&text) {
             return None;
         }
 
         let readings = readings(&field.value);
-        let is_related = |property: &&Property| {
-            let nouns = property.noun.as_ref().zip(kind);
-            !property.is_shared && nouns.is_none_or(|(noun, kind)| *noun == kind.noun)
-        };
-        // Only a request to the items' own collection or path leads to a lookup.
-        let is_unverifiable = |property: &Property| {
-            let Some(noun) = &property.noun else { return true };
-            let mut paths = self.resources.kinds.paths.iter().filter(|path| path.noun == *noun);
-            kind.is_none() && paths.any(|path| self.key_names(Some(path)).contains(&name))
-        };
-        let clash = |property: &Property| {
-            if readings.iter().any(|reading| property.values.contains(&folded(reading))) {
-                return Some(Clash::Certain);
-            }
-            let number = readings.iter().find_map(|reading| serial_number(reading));
-            let number = number.filter(|_| property.is_incomplete)?;
-
-            // Keys tend to rise, so the other pages have those below the highest. If the schema
-            // allows no number above that, the property is more likely an amount.
-            let next = Value::from(property.highest + 1);
-            let is_passed = number <= property.highest
-                && field.ty.iter().all(|ty| self.validator.check(ty, &next).is_ok());
-            let is_risky = is_passed || is_unverifiable(property);
-            Some(if is_risky { Clash::Unverifiable } else { Clash::Possible })
-        };
-        properties.filter(is_related).filter_map(clash).max()
+        let number = readings.iter().find_map(|reading| serial_number(reading));
+        let mut worst = None;
+        for property in properties.filter(|property| property.may_be_key_of(kind)) {
+            let clash = key::clash(key::Evidence {
+                is_listed: readings.iter().any(|one| property.values.contains(&folded(one))),
+                may_be_on_other_page: number.is_some() && property.is_incomplete,
+                is_within_range: number.is_some_and(|number| number <= property.highest),
+                allows_higher: self.field_allows(field, &Value::from(property.highest + 1)),
+                // Only a request to the items' own collection or path leads to a lookup.
+                is_unchecked_id: match &property.noun {
+                    Some(noun) => kind.is_none() && self.is_id_property(noun, &name),
+                    None => true,
+                },
+            });
+            worst = worst.max(clash);
+        }
+        worst
     }
 
+    fn is_made_up_key(&self, text: &str) -> bool {
+        self.provenance.is_replacement(text)
+            || self.is_made_up(text)
+            || (is_unguessable(text) && self.provenance.was_written(text))
+    }
+
+    /// Whether a property holds the ID used in the path of the resources called `noun`.
+    fn is_id_property(&self, noun: &str, name: &String) -> bool {
+        let mut paths = self.resources.kinds.paths.iter();
+        paths.any(|path| path.noun == noun && self.key_names(Some(path)).contains(name))
+    }
+
+    fn field_allows(&self, field: &Field, value: &Value) -> bool {
+        field.ty.iter().all(|ty| self.is_valid(ty, value))
+    }
+
+    /// Whether an operation writes the kind of resource in its path, rather than acting on it.
     fn writes_target(&self, operation: &Operation) -> bool {
         self.resources.kinds.collected_by(operation).is_some()
             || operation.path.text.trim_end_matches('/').ends_with('}')
@@ -256,7 +254,15 @@ fn columns(items: &[&Value]) -> HashMap<String, Column> {
     columns
 }
 
+fn are_pairs_distinct(first: &Column, second: &Column) -> bool {
+    is_distinct(first.iter().map(|(index, text)| (text, second.get(index))))
+}
+
 fn is_distinct<T: Hash + Eq>(mut values: impl Iterator<Item = T>) -> bool {
     let mut seen = HashSet::new();
     values.all(|value| seen.insert(value))
+}
+
+fn parent_ids(address: &Address) -> Option<&[String]> {
+    Some(address.ids.split_last()?.1)
 }

@@ -1,15 +1,59 @@
-//! Keeps requests away from existing data. These files send nothing, and only answer questions:
+//! Keeps requests away from existing data. Nothing here sends a request.
 //!
-//! - `guard` decides whether a request may be sent. The replacements in `session` only help a
-//!   request to pass.
-//! - `fields` finds the values that name the resource which a request writes.
-//! - `keys` has the values that tell the existing items apart, whatever their names are.
-//! - `references` finds those that refer to other resources, and `referents` says whose these are.
-//! - `path_keys` knows whether an operation takes the id or the name in its path.
+//! The files in [`rules`] decide, and the others gather the evidence. A resource is *own* if this
+//! run created it, even if it has since deleted it; [`learning`](super::learning) decides that.
+//! A value is *named* if the user passed it with `--value`, and *absent* if a `GET` found nothing
+//! there (`session::lookup`).
+//!
+//! # When a write or a `DELETE` is sent
+//!
+//! Never without `--all`, and never to an unselected operation (`Plan::reason_to_skip`,
+//! `Knowledge::reaches_unselected`). Only two callers of `Sender::send` can write.
+//!
+//! **`steps::outside`** sends undeclared methods, with no query or body, to paths whose last
+//! parameter leads to an own, undeleted resource (`guard::allows_undeclared_writes`).
+//!
+//! **`Session::send_unchanged`** sends the rest, including cleanup, invalid requests and security
+//! probes. Each must pass **all** of these checks in `guard::check_request`, as must a `GET` with
+//! a name like `/logout`. `--overwrite` exempts an operation from all but the first.
+//!
+//! 1. No number in the path could be read as another resource's key ([`rules::path::judge`]).
+//! 2. In a bulk `POST`, each record's ID is own, named or random (`targets::is_bulk_for_others`).
+//! 3. In a `POST`, `PUT` or `PATCH` (`names::may_select_others`):
+//!    - No field that's known to select the resource is missing (`names::lacks_selector`).
+//!    - Each name is unique, named, an own ID, or known not to select (`names::is_risky_name`).
+//!    - No value is an existing item's key ([`rules::key::clash`]), unless it's named, made up, an
+//!      own ID or a reference (`keys::clashes`).
+//! 4. The request is **one** of these ([`rules::scope::classify`]). Except in a creation, each ID
+//!    in the query or body that could select a resource must also be own, named or random.
+//!    - A request to or below an item, like `DELETE /notes/4`. The path's last ID is named, own,
+//!      or an unknown name below an own parent. Any other ID must be absent, or random if it can't
+//!      be looked up. Even so, it's refused if it's known to exist, an example, below someone
+//!      else's resource, or a serial number that may be hidden ([`rules::item::judge`]).
+//!    - A creation, like `POST /folders/9/notes`. Its parent, if any, passes as an item, or the run
+//!      can't create one (`targets::needs_existing_parent`). An ID that it chooses is own, absent,
+//!      or random if it can't be looked up (`targets::has_free_key`).
+//!    - A `POST` without path parameters whose name suggests no change, like `POST /search`.
+//!    - A request to a collection that an own or named ID restricts, like `DELETE /notes?id=4`.
+//!    - A `PUT` to an absent singleton, like `PUT /settings`.
+//! 5. Each reference, like `{"noteId": 1}`, is **one** of these (`referents::is_forbidden`):
+//!    - Named.
+//!    - Own, below an own resource, random, absent or not an ID ([`rules::reference`]).
+//!    - Needed: the operation failed without it, and the run can't create that kind of resource
+//!      (`referents::may_be_needed`).
+//! 6. The path doesn't attach an existing resource of a kind that the run could create, unless
+//!    it's named (`referents::attaches_existing_by_path`).
+//! 7. No earlier run left a resource under a made-up name (`names::addresses_of_made_up_names`).
+//!
+//! The replacements in `session` only help a request pass these checks, and can't bypass them.
 
 pub(super) mod fields;
 pub(super) mod guard;
 pub(super) mod keys;
+mod names;
 pub(super) mod path_keys;
+mod readings;
 pub(super) mod references;
-pub(super) mod referents;
+mod referents;
+pub(super) mod rules;
+mod targets;

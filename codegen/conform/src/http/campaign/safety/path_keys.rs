@@ -1,28 +1,27 @@
-//! Writes a path with the values that its operation takes, and notices when that is not known.
+//! Tracks whether an operation's path takes an ID or a name, and detects when that's unknown.
 //!
-//! `GET /teams/{team}` may take the id of a team, and `DELETE /teams/{team}` its name. The run
-//! still knows the team by one address, and only the written request differs. As long as nothing
-//! has shown what the `DELETE` takes, `/teams/3` may mean an existing team with the name `3`.
+//! `GET /teams/{team}` may take a team's ID while `DELETE /teams/{team}` takes its name. The run
+//! still tracks the team under one address, and only the serialized request differs. Until it's
+//! known what the `DELETE` takes, `/teams/3` may mean an existing team called `3`.
 
-use counterpart_model::Method;
 use counterpart_values::names::is_id;
 use counterpart_values::resources::{
-    Address, Identifier, ItemPath, find, is_reading, item_paths, serial_number,
+    Address, ItemPath, find, is_reading, item_paths, serial_number,
 };
 
+use super::rules::path::{Evidence, Interpretation, Reader, judge};
 use crate::http::campaign::knowledge::Knowledge;
 use crate::http::client::Request;
 use crate::http::draft::Draft;
 use crate::http::operation_index::OperationIndex;
 use crate::http::provenance::is_unguessable;
-use crate::http::resources::State;
 use crate::http::wire;
 
 /// The property whose value an operation takes for one kind of resource in its path.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub(crate) struct PathKey {
     pub(crate) path: ItemPath,
-    /// See [`Identifier::place`].
+    /// See [`counterpart_values::resources::Identifier::place`].
     pub(crate) place: String,
 }
 
@@ -37,7 +36,7 @@ enum Level {
 }
 
 impl<'c> Knowledge<'c> {
-    /// Writes a request with the values in its path that the operation takes.
+    /// Serializes a request, using the key that the operation's path takes.
     pub(crate) fn write_request(&self, at: OperationIndex, draft: &Draft<'c>) -> Option<Request> {
         let key = self.operations[at].path_key.as_ref();
         let Some(address) = key.and_then(|key| self.address_by(key, draft)) else {
@@ -49,7 +48,7 @@ impl<'c> Knowledge<'c> {
         wire::request(&changed)
     }
 
-    /// Returns true if a request is meant for a resource of the run, and may reach another one.
+    /// Whether a write that's meant for an own resource could reach another one.
     pub(crate) fn has_ambiguous_path(&self, at: OperationIndex, draft: &Draft<'c>) -> bool {
         if is_reading(draft.layout.operation) {
             return false;
@@ -68,8 +67,8 @@ impl<'c> Knowledge<'c> {
 
     /// The other keys that an operation may take for the resource in a request.
     ///
-    /// Their values may be the name or the number of another resource, so a request that writes
-    /// only gets those for which that is impossible.
+    /// A key's value may also identify another resource, so writes only get keys with unique
+    /// values.
     pub(crate) fn other_path_keys(&self, draft: &Draft<'c>) -> Vec<PathKey> {
         let operation = draft.layout.operation;
         let ids = draft.ids();
@@ -79,12 +78,12 @@ impl<'c> Knowledge<'c> {
             return Vec::new();
         }
 
-        let is_safe = |Identifier { text, .. }: &&Identifier| {
+        let aliases = self.resources.aliases(&address).iter().filter(|alias| {
+            let text = &alias.text;
             let is_read_name = is_reading(operation) && text.parse::<i64>().is_err();
-            ids.last() != Some(text)
-                && (is_read_name || self.is_made_up(text) || is_unguessable(text))
-        };
-        let aliases = self.resources.aliases(&address).iter().filter(is_safe);
+            let is_unique = self.is_made_up(text) || is_unguessable(text);
+            ids.last() != Some(text) && (is_read_name || is_unique)
+        });
         aliases.map(|alias| PathKey { path: path.clone(), place: alias.place.clone() }).collect()
     }
 
@@ -93,19 +92,19 @@ impl<'c> Knowledge<'c> {
         let address = Address::new(path, &draft.ids());
         let text = &find(self.resources.aliases(&address), place)?.text;
 
-        // A server that takes names and ids would read the name `7` as an id.
+        // A server that takes names and IDs would read the name `7` as an ID.
         let is_clear = text.parse::<i64>().is_err() || is_unguessable(text);
         is_clear.then(|| Address::below(path, &address.ids, text.clone()))
     }
 
-    /// Returns true if nothing has shown that `DELETE /teams/{team}` takes the id 3, rather than
+    /// Whether nothing has shown that `DELETE /teams/{team}` takes the ID 3, rather than
     /// the name of a team `3`.
     pub(crate) fn may_misread_id(&self, at: OperationIndex, draft: &Draft<'c>) -> bool {
         let last = item_paths(draft.layout.operation).pop();
         last.is_some_and(|path| self.is_ambiguous(draft, &path, Level::Target { at }))
     }
 
-    /// Returns true if `DELETE /teams/3/members/ann` may change a member of the team with the name
+    /// Whether `DELETE /teams/3/members/ann` may change a member of the team with the name
     /// `3`.
     fn may_misread_parent(&self, draft: &Draft<'c>) -> bool {
         let paths = item_paths(draft.layout.operation);
@@ -113,10 +112,10 @@ impl<'c> Knowledge<'c> {
         parents.any(|parent| self.is_ambiguous(draft, parent, Level::Parent))
     }
 
-    /// Whether the operations on a kind of resource are known to take its id.
+    /// Whether the operations on a kind of resource are known to take its ID.
     fn takes_ids_for(&self, kind: &ItemPath) -> bool {
-        // The `GET` has confirmed the id, which holds until an operation takes another key.
-        if self.find(Method::Get, &kind.template).is_some() {
+        // The `GET` has confirmed the ID, which holds until an operation takes another key.
+        if self.has_reader(&kind.template) {
             let mut keys = self.operations.iter().filter_map(|facts| facts.path_key.as_ref());
             return keys.all(|key| key.path.template != kind.template);
         }
@@ -126,49 +125,58 @@ impl<'c> Knowledge<'c> {
         })
     }
 
-    /// Returns true if a request writes at a small id, while the operation may take the name of the
-    /// resource instead, or its number if no `GET` has confirmed the id.
+    /// Whether a write's path has a serial number that the server could read as a different key.
     fn is_ambiguous(&self, draft: &Draft<'c>, path: &ItemPath, level: Level) -> bool {
         if is_reading(draft.layout.operation) || is_id(&path.parameter) {
             return false;
         }
 
-        let address = Address::new(path, &draft.ids());
-        let is_readable = self.find(Method::Get, &path.template).is_some();
-        let is_unnamed_number = |id: &String| {
-            serial_number(id).is_some() && self.plan.value(&path.parameter) != Some(id.as_str())
-        };
-        if !address.ids.last().is_some_and(is_unnamed_number)
-            || self.resources.aliases(&address).is_empty()
-            || (is_readable && self.resources.is_addressed_by_name(path))
-        {
+        let ids = draft.ids();
+        let address = Address::new(path, &ids);
+        let is_serial = address.ids.last().is_some_and(|id| serial_number(id).is_some());
+        let has_aliases = !self.resources.aliases(&address).is_empty();
+        if !is_serial || !has_aliases || self.is_named_item(path, &ids) {
             return false;
         }
 
+        let reader = if !self.has_reader(&path.template) {
+            Reader::Missing
+        } else if self.resources.is_addressed_by_name(path) {
+            Reader::ByName
+        } else {
+            Reader::ById
+        };
         let takes_ids = match level {
             Level::Target { at } => self.operations[at].takes_ids,
             Level::Parent => self.takes_ids_for(path),
         };
-        let is_name = |text: &String| {
-            let ids = Address::below(path, &address.ids, text.clone()).ids;
-            let fits = || text.parse::<i64>().is_err() && draft.allows_ids(&self.validator, &ids);
-            !takes_ids && self.provenance.was_written(text) && (!is_readable || fits())
-        };
-        let has_other_key = |one: &Address| {
-            let aliases = self.resources.aliases(one);
-            let is_in_path = |alias: &Identifier| one.ids.last() == Some(&alias.text);
-            let has_id_in_path = find(aliases, "id").is_some_and(is_in_path);
+        // This resource's name may be missing or unusable, so others of its kind count too.
+        let has_name = self.created_by_run(path).any(|own| self.has_path_name(draft, path, own));
+        let has_second_number = self.created_by_run(path).any(|own| self.has_second_number(own));
+        judge(&Evidence { reader, takes_ids, has_name, has_second_number })
+            != Interpretation::AsIntended
+    }
 
-            aliases.iter().filter(|alias| !is_in_path(alias)).any(|alias| {
-                let is_number =
-                    ["number", "index", "iid"].iter().any(|word| alias.place.ends_with(*word));
-                (is_number && has_id_in_path && !is_readable) || is_name(&alias.text)
-            })
-        };
+    /// Whether the run gave a resource a name that the request's path could take instead of its ID.
+    /// Without a `GET` to confirm the ID, any name counts.
+    fn has_path_name(&self, draft: &Draft<'c>, path: &ItemPath, own: &Address) -> bool {
+        let texts = self.resources.aliases(own).iter().map(|alias| &alias.text);
+        let mut names =
+            texts.filter(|text| own.ids.last() != Some(text) && self.provenance.was_written(text));
+        names.any(|name| {
+            let ids = Address::below(path, &draft.ids(), name.clone()).ids;
+            let fits = name.parse::<i64>().is_err() && draft.allows_ids(&self.validator, &ids);
+            fits || !self.has_reader(&path.template)
+        })
+    }
 
-        // The name of this resource may be missing, or fit in no path, so the others of its kind
-        // count too.
-        let own = self.resources.at(path, State::Own);
-        own.chain(self.resources.at(path, State::Gone)).any(has_other_key)
+    /// Whether a resource is addressed by its `id`, but also has a different number.
+    fn has_second_number(&self, own: &Address) -> bool {
+        let aliases = self.resources.aliases(own);
+        let Some(id) = find(aliases, "id").filter(|id| own.ids.last() == Some(&id.text)) else {
+            return false;
+        };
+        let mut others = aliases.iter().filter(|alias| alias.text != id.text);
+        others.any(|alias| ["number", "index", "iid"].iter().any(|end| alias.place.ends_with(end)))
     }
 }

@@ -1,10 +1,10 @@
-//! Finds the values of a writing request that refer to resources.
+//! Finds the values in a write that refer to other resources.
 //!
-//! After `POST /folders {"notes": [1]}`, note 1 has left its folder, and is deleted with the new
-//! one. No document says so, which makes every reference to an existing resource a risk.
+//! `POST /folders {"notes": [1]}` may move note 1 to the new folder, and deleting the folder then
+//! deletes the note. Documents don't say so, which makes any reference to existing data a risk.
 //!
-//! The search looks at the finished request, so it does not matter whether a value is an example,
-//! a limit or a fault. The module `referents` decides whose resource a reference means.
+//! The search runs on the finished request, so it covers examples, boundary values and invalid
+//! values alike. `referents` determines who owns the referenced resource.
 
 use counterpart_model::{Format, Method, Place, Presence, Shape, Text, Type};
 use counterpart_values::json::{constant, scalar};
@@ -27,9 +27,9 @@ const SUFFIXES: [&str; 22] = [
 ];
 /// Properties that refer to the kind of the property around them: `{"notes": {"add": [1]}}`.
 const CONTAINERS: [&str; 6] = ["data", "items", "add", "remove", "set", "connect"];
-/// Words that make a number of resources out of the name of a kind: `maxNotes`.
+/// Prefixes that turn a kind's name into a quantity: `maxNotes`.
 const QUANTITIES: [&str; 6] = ["max", "min", "num", "number", "total", "count"];
-/// Words for a reference that do not tell its kind.
+/// Words that indicate a reference but not its kind.
 const RELATIVES: [&str; 4] = ["parent", "parents", "child", "children"];
 
 /// A value that may identify a resource.
@@ -43,15 +43,14 @@ pub(crate) struct Reference {
     pub(crate) ty: Option<Type>,
     pub(crate) referent: Referent,
     pub(crate) is_in_list: bool,
-    /// The missing parameter or property whose default has the value, and that default.
+    /// If the value comes from a default, the omitted parameter or property and its whole default.
     pub(crate) default: Option<(Spot, Value)>,
 }
 
 /// What a reference may identify.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub(crate) enum Referent {
-    /// A resource of one of these kinds. There is none for a collection without a path for its
-    /// items.
+    /// A resource of one of these kinds. The list is empty if the collection's items have no path.
     Kinds(Vec<ItemPath>),
     /// The resource that a URL or a path names.
     Url(ItemPath, Address),
@@ -85,6 +84,20 @@ struct Position<'d> {
     default: Option<(Spot, Value)>,
 }
 
+impl<'d> Position<'d> {
+    fn property(&self, name: &str, ty: Option<&'d Type>, referent: Option<Referent>) -> Self {
+        Self {
+            spot: self.spot.below(name),
+            name: name.to_owned(),
+            ty,
+            referent,
+            // `[{"id": 1}]` is a list of IDs, but `[{"productId": 1}]` isn't.
+            is_in_list: self.is_in_list && SUFFIXES.contains(&name),
+            default: self.default.clone(),
+        }
+    }
+}
+
 struct Search<'k, 'c> {
     known: &'k Knowledge<'c>,
     /// False for `PATCH`, which leaves a missing property as it is.
@@ -93,8 +106,7 @@ struct Search<'k, 'c> {
 }
 
 impl<'c> Knowledge<'c> {
-    /// The references in the query, the header fields and the body of a request, from first to
-    /// last. The request need not be valid.
+    /// The references in a request's query, headers and body, in order. The request may be invalid.
     pub(crate) fn references(&self, at: OperationIndex, draft: &Draft<'c>) -> Vec<Reference> {
         let operation = draft.layout.operation;
         let applies_defaults = operation.method != Method::Patch;
@@ -137,8 +149,7 @@ impl<'c> Knowledge<'c> {
         self.without_own_keys(at, draft, search.found)
     }
 
-    /// Removes the id and the name of the resource that the request writes, which have their own
-    /// rules.
+    /// Removes the written resource's own ID and name, which have separate checks.
     fn without_own_keys(
         &self,
         at: OperationIndex,
@@ -158,11 +169,10 @@ impl<'c> Knowledge<'c> {
             let Some(key) = key.filter(|_| !reference.is_in_list) else { return true };
 
             // `POST /folders/4/notes {"id": 1}` may add the existing `/notes/1` to the folder.
-            let is_outer_namesake = |kind: &&ItemPath| {
-                target.is_some_and(|own| own.noun == kind.noun && own.depth > kind.depth)
-            };
-            let kinds: Vec<ItemPath> = if is_post && key.kind == Kind::Id {
-                self.resources.kinds.paths.iter().filter(is_outer_namesake).cloned().collect()
+            let kinds = if is_post && key.kind == Kind::Id {
+                self.kinds_where(|kind| {
+                    target.is_some_and(|own| own.noun == kind.noun && own.depth > kind.depth)
+                })
             } else if reference.kinds().iter().all(|kind| Some(kind) != target) {
                 reference.kinds().to_vec()
             } else {
@@ -174,36 +184,30 @@ impl<'c> Knowledge<'c> {
         references
     }
 
-    /// What the values of a parameter or property refer to, by its name. `outer` is the same for
-    /// the property around it.
+    /// Guesses from its name what a parameter or property refers to. `outer` is the enclosing
+    /// property's referent.
     fn referent(&self, name: &str, outer: Option<&Referent>) -> Option<Referent> {
         let words = words(name);
-        let is_among = |word: &String, list: &[&str]| list.contains(&word.as_str());
         if words.first().is_some_and(|first| is_among(first, &QUANTITIES)) {
             return None;
         }
 
         // `{"note": {"id": 1}}`
-        let is_part = is_name(name)
-            || matches!(&words[..], [only] if is_among(only, &SUFFIXES) || is_among(only, &CONTAINERS));
-        if is_part && let Some(outer @ Referent::Kinds(_)) = outer {
+        let is_generic = match &words[..] {
+            [only] => is_among(only, &SUFFIXES) || is_among(only, &CONTAINERS),
+            _ => false,
+        };
+        if (is_generic || is_name(name))
+            && let Some(outer @ Referent::Kinds(_)) = outer
+        {
             return Some(outer.clone());
         }
 
-        // `pinnedNoteIds` may refer to pinned notes or to notes, and `notesToAdd` to notes.
-        let ends_noun = |end: &usize| {
-            words.get(*end).is_none_or(|next| is_among(next, &SUFFIXES) || next == "to")
-        };
-        let mut nouns = Vec::new();
-        for end in (1..=words.len()).filter(ends_noun) {
-            nouns.extend((0..end).map(|start| stem(&words[start..end].join("-"))));
-        }
+        let nouns = possible_nouns(&words);
         let whole = stem(name);
-        let is_meant = |kind: &&ItemPath| {
+        let kinds = self.kinds_where(|kind| {
             !whole.is_empty() && (nouns.contains(&kind.noun) || kind.is_referred_by(&whole))
-        };
-        let kinds: Vec<ItemPath> =
-            self.resources.kinds.paths.iter().filter(is_meant).cloned().collect();
+        });
         if !kinds.is_empty() || nouns.iter().any(|noun| self.resources.kinds.is_collection(noun)) {
             return Some(Referent::Kinds(kinds));
         }
@@ -212,7 +216,7 @@ impl<'c> Knowledge<'c> {
         (is_id(name) || name == "pk" || is_relative).then_some(Referent::Any)
     }
 
-    /// The resource in a URL or a path. Its host, its base path and further segments are ignored.
+    /// The resource that a URL or path identifies, ignoring the host, base path and extra segments.
     fn referent_in_url(&self, text: &str) -> Option<Referent> {
         let path = text.trim().split(['?', '#']).next().filter(|path| path.contains('/'))?;
         let segments: Vec<&str> = path.split('/').filter(|segment| !segment.is_empty()).collect();
@@ -234,18 +238,16 @@ impl<'c> Knowledge<'c> {
         Some(Referent::Url(kind.clone(), Address::new(kind, &ids)))
     }
 
-    /// What a value refers to whose name does not tell.
+    /// Guesses what a value refers to when its name gives no hint.
     fn referent_by_value(&self, position: &Position<'_>, value: &Value) -> Option<Referent> {
         let text = &scalar(value)?;
 
-        // A word that is also the id of a resource is usually just a word.
+        // A word that is also the ID of a resource is usually just a word.
         if self.provenance.is_borrowed(text) && (position.is_in_list || is_unguessable(text)) {
-            let has_it = |kind: &&ItemPath| {
+            let kinds = self.kinds_where(|kind| {
                 let mut found = self.resources.at(kind, State::Found);
                 found.any(|address| address.ids.last().is_some_and(|id| id == text))
-            };
-            let kinds: Vec<ItemPath> =
-                self.resources.kinds.paths.iter().filter(has_it).cloned().collect();
+            });
             if !kinds.is_empty() && text.parse::<u32>().is_err() {
                 return Some(Referent::Kinds(kinds));
             }
@@ -254,11 +256,11 @@ impl<'c> Knowledge<'c> {
             }
         }
 
-        // Most lists of integers without a maximum are lists of ids.
+        // Most lists of integers without a maximum are lists of IDs.
         let has_type_of_id = match position.ty {
             Some(Type::Integer(limits)) => position.is_in_list && limits.maximum >= i32::MAX.into(),
             Some(Type::Text(Text { format: Some(Format::Uuid), .. })) => true,
-            // A server that expects URLs or names may take the fault `7` for an id.
+            // A server that expects URLs or names may treat the invalid value `7` as an ID.
             Some(Type::Text(Text { format, .. })) => {
                 !value.is_string() && (position.is_in_list || *format == Some(Format::Uri))
             }
@@ -266,13 +268,17 @@ impl<'c> Knowledge<'c> {
         };
         has_type_of_id.then_some(Referent::Any)
     }
+
+    fn kinds_where(&self, predicate: impl Fn(&&ItemPath) -> bool) -> Vec<ItemPath> {
+        self.resources.kinds.paths.iter().filter(predicate).cloned().collect()
+    }
 }
 
 impl<'d> Search<'d, '_> {
     fn visit(&mut self, mut position: Position<'d>, value: &Value) {
         position.ty = position.ty.map(|ty| actual_type(&self.known.validator, ty, value));
 
-        // A server may take anything that is no object for an empty one.
+        // A server may treat any non-object as an empty object.
         let is_absent = value.is_null() && !position.name.is_empty();
         if !value.is_object() && !is_absent {
             self.visit_object(&position, &Map::new());
@@ -312,26 +318,20 @@ impl<'d> Search<'d, '_> {
         let tagged = tag.filter(|_| !position.name.is_empty());
         let tagged = tagged.and_then(|tag| known.referent(tag, None));
         let outer = tagged.as_ref().or(position.referent.as_ref());
-        let below = |name: &str, ty: Option<&'d Type>| Position {
-            spot: position.spot.below(name),
-            name: name.to_owned(),
-            ty,
-            referent: known.referent(name, outer),
-            // `[{"id": 1}]` is a list of ids, but `[{"productId": 1}]` one of other things.
-            is_in_list: position.is_in_list && SUFFIXES.contains(&name),
-            default: position.default.clone(),
-        };
 
         for (name, value) in properties {
             if let Some(member) = declared.iter().find(|member| member.name.wire == *name) {
-                self.visit(below(name, Some(&member.ty)), value);
+                self.visit(
+                    position.property(name, Some(&member.ty), known.referent(name, outer)),
+                    value,
+                );
                 continue;
             }
 
             let ty = if let Some(Type::Map(map)) = position.ty { Some(&map.values) } else { None };
-            let entry = below(name, ty);
+            let entry = position.property(name, ty, known.referent(name, outer));
             if declared.is_empty() && position.referent.is_some() && entry.referent.is_none() {
-                // In a map, the names or the values are the ids: `{"notes": {"1": true}}`.
+                // In a map, the names or the values are the IDs: `{"notes": {"1": true}}`.
                 let key = Position { ty: None, default: None, ..position.clone() };
                 self.visit_scalar(key, &name.as_str().into());
                 let referent = position.referent.clone();
@@ -344,12 +344,15 @@ impl<'d> Search<'d, '_> {
         for member in declared {
             let name = &member.name.wire;
             let has_default = matches!(member.presence, Presence::Defaulted(_));
-            // It may also take a `null` that the schema forbids for a missing property.
-            let is_missing = properties.get(name).is_none_or(|value| {
-                value.is_null() && known.validator.check(&member.ty, value).is_err()
-            });
+            // A server may treat an invalid `null` as a missing property.
+            let is_missing = properties
+                .get(name)
+                .is_none_or(|value| value.is_null() && !known.is_valid(&member.ty, value));
             if self.applies_defaults && has_default && is_missing {
-                self.visit_default(below(name, Some(&member.ty)), &member.presence);
+                self.visit_default(
+                    position.property(name, Some(&member.ty), known.referent(name, outer)),
+                    &member.presence,
+                );
             }
         }
     }
@@ -364,9 +367,8 @@ impl<'d> Search<'d, '_> {
     }
 
     fn visit_scalar(&mut self, position: Position<'_>, value: &Value) {
-        // `"includeNotes": true` is no id, but a server may take `true` in place of one for 1.
-        let is_valid = |ty: &Type| self.known.validator.check(ty, value).is_ok();
-        if value.is_boolean() && position.ty.is_none_or(is_valid) {
+        // `"includeNotes": true` isn't an ID, but where an ID is expected, `true` may become 1.
+        if value.is_boolean() && position.ty.is_none_or(|ty| self.known.is_valid(ty, value)) {
             return;
         }
 
@@ -395,44 +397,18 @@ impl<'d> Search<'d, '_> {
     }
 }
 
-/// The ids that a lenient server may read in a value, first the value as it is.
-///
-/// `true`, `1.5`, `" 1"`, `"1!"`, `"7,1"` and 2⁵³ + 1, cut to 32 bits, all become 1 somewhere.
-pub(crate) fn readings(value: &Value) -> Vec<String> {
-    let Some(text) = scalar(value) else { return Vec::new() };
-    let mut readings = vec![text.clone()];
-    if let Value::Bool(value) = value {
-        readings.push(u8::from(*value).to_string());
-    }
-
-    for item in text.split(',').map(str::trim) {
-        readings.push(item.to_owned());
-
-        let unsigned = item.strip_prefix(['-', '+']).unwrap_or(item);
-        let rest = unsigned.trim_start_matches(|c: char| c.is_ascii_digit());
-        let start = item.strip_suffix(rest).unwrap_or(item);
-        // The digits with which a UUID or a hash begins are no number.
-        let is_whole_id = rest.contains(char::is_alphabetic) && is_unguessable(item);
-        let Some(number) = start.parse::<i128>().ok().filter(|_| !is_whole_id) else { continue };
-
-        readings.push(number.to_string());
-        if rest.starts_with('.') {
-            // The server may round up.
-            readings.push(
-                number.saturating_add(if item.starts_with('-') { -1 } else { 1 }).to_string(),
-            );
-        }
-        // Cut to 32 bits, the limit 9007199254740993 is 1, but a random number stays large.
-        if !is_unguessable(start) && u32::try_from(number.unsigned_abs()).is_err() {
-            readings.push(number.rem_euclid(1 << 32).to_string());
+/// The stems of the nouns that a name may refer to. `pinnedNoteIds` may mean pinned notes or notes,
+/// and `notesToAdd` means notes.
+fn possible_nouns(words: &[String]) -> Vec<String> {
+    let mut nouns = Vec::new();
+    for end in 1..=words.len() {
+        if words.get(end).is_none_or(|next| is_among(next, &SUFFIXES) || next == "to") {
+            nouns.extend((0..end).map(|start| stem(&words[start..end].join("-"))));
         }
     }
+    nouns
+}
 
-    let mut distinct = Vec::new();
-    for reading in readings {
-        if !reading.is_empty() && !distinct.contains(&reading) {
-            distinct.push(reading);
-        }
-    }
-    distinct
+fn is_among(word: &str, list: &[&str]) -> bool {
+    list.contains(&word)
 }

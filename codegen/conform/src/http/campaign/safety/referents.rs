@@ -1,27 +1,29 @@
-//! Decides whether a reference may mean a resource that the run has not created.
+//! Gathers evidence about who owns a referenced resource, for the rules in `rules::reference`.
 //!
-//! Such a reference is only sent if the user has named the resource, or if the document and the
-//! server offer no way to create one of that kind and the operation fails without it, as for an
-//! order that needs a product of a fixed catalogue.
+//! A reference to an existing resource is only sent if the user named it, or if the operation fails
+//! without it and the run can't create that kind of resource. For example, an order may need a
+//! product from a fixed catalog.
 //!
 //! Two kinds of references never get an existing resource, even if the operation fails without one:
 //!
-//! - A list of ids whose name does not tell the kind, such as `member_ids` for users. Deleting the
+//! - A list of IDs whose name does not tell the kind, such as `member_ids` for users. Deleting the
 //!   owner of such a list often deletes its items.
 //! - A reference to a kind whose creation `--skip` or `--only` excludes.
 //!
-//! Such an operation does not succeed, and its result names the flag to pass:
-//! `--value member_ids=ID`.
+//! The operation then never succeeds, and the report suggests a flag: `--value member_ids=ID`.
 
 use std::ops::ControlFlow::Continue;
 
-use counterpart_model::{Method, Type};
+use counterpart_model::Type;
 use counterpart_values::resources::{
     Address, ItemPath, find, fits_in_path, item_paths, serial_number,
 };
 
 use super::guard::Step;
-use super::references::{Reference, Referent, readings};
+use super::readings::readings;
+use super::references::{Reference, Referent};
+use super::rules::Verdict;
+use super::rules::reference::{AnyKind, Form, Owner, Paths, judge, judge_any_kind};
 use crate::http::campaign::knowledge::{Knowledge, Lookup};
 use crate::http::draft::Draft;
 use crate::http::operation_index::OperationIndex;
@@ -30,16 +32,7 @@ use crate::http::resources::State;
 use crate::http::wire::is_valid_text;
 
 impl<'c> Knowledge<'c> {
-    pub(crate) fn refers_to_others(&self, at: OperationIndex, draft: &Draft<'c>) -> Step<bool> {
-        for reference in self.references(at, draft) {
-            if self.is_forbidden(at, draft, &reference)? {
-                return Continue(true);
-            }
-        }
-        Continue(self.attaches_existing_by_path(draft))
-    }
-
-    /// Returns true if a request must not have this reference.
+    /// Whether a reference keeps a request from being sent.
     pub(crate) fn is_forbidden(
         &self,
         at: OperationIndex,
@@ -51,7 +44,7 @@ impl<'c> Knowledge<'c> {
             return Continue(false);
         }
 
-        let ids = match &reference.referent {
+        let mut ids = match &reference.referent {
             Referent::Url(_, address) => readings(&address.ids.last().cloned().into()),
             _ => readings(&reference.value),
         };
@@ -60,22 +53,23 @@ impl<'c> Knowledge<'c> {
             _ => Address { template: self.operations[at].template.clone(), ids: draft.ids() },
         };
 
-        // A server finds a resource by its exact id before it tries to convert that.
-        let is_own = |id: &String| self.has_created(reference, reference.kinds(), id);
-        let count = if ids.first().is_some_and(is_own) { 1 } else { ids.len() };
-        for id in ids.iter().take(count).filter(|id| !self.is_named(reference, id)) {
-            let may_exist = match &reference.referent {
-                Referent::Any => self.may_exist_in_any_kind(reference, id)?,
-                _ => self.may_exist_in_its_kinds(reference, &parents, id)?,
+        // A server tries the exact ID before coercing it.
+        if ids.first().is_some_and(|id| self.has_created(reference, reference.kinds(), id)) {
+            ids.truncate(1);
+        }
+        for id in ids.iter().filter(|id| !self.is_named(reference, id)) {
+            let is_safe = match &reference.referent {
+                Referent::Any => self.is_safe_in_any_kind(reference, id)?,
+                _ => self.is_safe_in_its_kinds(reference, &parents, id)?,
             };
-            if may_exist {
+            if !is_safe {
                 return Continue(true);
             }
         }
         Continue(false)
     }
 
-    /// Returns true if no run could replace a reference by one to its own resource.
+    /// Whether the run may fall back to an existing resource, because it can't supply its own.
     pub(crate) fn may_be_needed(&self, reference: &Reference) -> bool {
         match reference.kinds() {
             // `{"contents": [1]}` does not tell the kind, and deleting a folder often deletes its
@@ -85,13 +79,12 @@ impl<'c> Knowledge<'c> {
         }
     }
 
-    /// Whether `PUT /folders/4/notes/shopping` has the id of the existing `/notes/shopping`.
-    fn attaches_existing_by_path(&self, draft: &Draft<'c>) -> bool {
+    /// Whether `PUT /folders/4/notes/shopping` has the ID of the existing `/notes/shopping`.
+    pub(super) fn attaches_existing_by_path(&self, draft: &Draft<'c>) -> bool {
         let ids = draft.ids();
         let paths = item_paths(draft.layout.operation);
         let (Some(path), Some(id)) = (paths.last(), ids.last()) else { return false };
-        let is_own = self.is_own(&Address::new(path, &ids));
-        if is_own || self.plan.value(&path.parameter) == Some(id) {
+        if self.is_own_or_named_item(path, &ids) {
             return false;
         }
 
@@ -102,7 +95,7 @@ impl<'c> Knowledge<'c> {
         kinds.any(|kind| self.is_creatable(kind) && self.is_found(kind, id))
     }
 
-    /// Whether the user has given an id, for the reference or for the path of its kind.
+    /// Whether the user named an ID, either for the reference or for its kind's path parameter.
     fn is_named(&self, reference: &Reference, id: &str) -> bool {
         let parameters = reference.kinds().iter().map(|kind| &kind.parameter);
         let mut values =
@@ -110,107 +103,108 @@ impl<'c> Knowledge<'c> {
         values.any(|value| value == id || value.split(',').any(|item| item.trim() == id))
     }
 
-    /// `parents` is the start of the path in which the reference is used.
-    fn may_exist_in_its_kinds(
+    /// Checks a reference whose kind is known. `parents` is the path that it's relative to.
+    fn is_safe_in_its_kinds(
         &self,
         reference: &Reference,
         parents: &Address,
         id: &str,
     ) -> Step<bool> {
         let kinds = reference.kinds();
-        let is_serial = serial_number(id).is_some();
+        let fitting: Vec<_> = kinds.iter().filter(|kind| self.fits_path(kind, id)).collect();
+        let readable = fitting.iter().filter(|kind| self.has_reader(&kind.template));
+        let addresses = readable.filter_map(|kind| address_below(kind, parents, id));
+        let lookups: Vec<_> = addresses.map(Lookup::Reference).collect();
+        let paths = if kinds.is_empty() {
+            Paths::Missing
+        } else if fitting.is_empty() {
+            Paths::RejectId
+        } else if lookups.is_empty() {
+            Paths::Unreadable
+        } else {
+            Paths::Readable
+        };
 
-        // The branch `main` of a new repository is not that of an existing one. A server may look a
-        // number up without regard to the parent, though.
-        let mut nearby = kinds.iter().filter_map(|kind| address_below(kind, parents, id));
-        let is_below_own = nearby.any(|address| {
-            self.has_own_ancestor(&address)
-                && (!is_serial || self.resources.state(&address).is_some())
-        });
-        if is_below_own {
-            return Continue(false);
-        }
-
-        if kinds.iter().any(|kind| self.is_found(kind, id)) {
-            return Continue(true);
-        }
-        if self.has_created(reference, kinds, id) || self.is_random(id) {
-            return Continue(false);
-        }
-        // A resource with a small number may exist although it cannot be read.
-        if is_serial {
-            return Continue(true);
-        }
-
-        let is_number = id.parse::<i128>().is_ok();
-        if !is_number && matches!(reference.ty, Some(Type::Integer(_) | Type::Number(_))) {
-            return Continue(false);
-        }
-
-        // A text that no path takes may be a name, but `"note": "a"` may also be a remark.
-        let is_likely_id = reference.is_in_list || self.provenance.is_borrowed(id);
-        if kinds.is_empty() {
-            return Continue(is_number || is_likely_id);
-        }
-
-        let fitting: Vec<&ItemPath> =
-            kinds.iter().filter(|kind| self.fits_path(kind, id)).collect();
-        if fitting.is_empty() {
-            return Continue(!is_number && is_likely_id);
-        }
-
-        let readable = fitting.into_iter().filter(|kind| self.is_readable(kind));
-        let addresses: Vec<Address> =
-            readable.filter_map(|kind| address_below(kind, parents, id)).collect();
-        for address in &addresses {
-            if !self.is_absent(Lookup::Reference(address.clone()))? {
-                return Continue(true);
-            }
-        }
-        // Without a lookup, nothing shows that the id is free.
-        Continue(addresses.is_empty())
+        let verdict = judge(self.owner(reference, parents, id), self.form(reference, id), paths);
+        self.is_safe(&verdict, lookups)
     }
 
-    /// The value need not be a reference at all, so a small number passes if no kind has it.
-    fn may_exist_in_any_kind(&self, reference: &Reference, id: &str) -> Step<bool> {
+    fn owner(&self, reference: &Reference, parents: &Address, id: &str) -> Owner {
+        let kinds = reference.kinds();
+        let mut nearby = kinds.iter().filter_map(|kind| address_below(kind, parents, id));
+        let is_below_own = nearby.any(|address| {
+            // A server may find a number under any parent, so it must be known under this one.
+            let is_local = serial_number(id).is_none() || self.resources.state(&address).is_some();
+            is_local && self.has_own_ancestor(&address)
+        });
+
+        if is_below_own {
+            Owner::OwnParent
+        } else if kinds.iter().any(|kind| self.is_found(kind, id)) {
+            Owner::SomeoneElse
+        } else if self.has_created(reference, kinds, id) {
+            Owner::Run
+        } else {
+            Owner::Unknown
+        }
+    }
+
+    fn form(&self, reference: &Reference, id: &str) -> Form {
+        if self.is_random(id) {
+            Form::Random
+        } else if serial_number(id).is_some() {
+            Form::Serial
+        } else if is_integer(id) {
+            Form::OtherInteger
+        } else if matches!(reference.ty, Some(Type::Integer(_) | Type::Number(_))) {
+            Form::Mistyped
+        } else if reference.is_in_list || self.provenance.is_borrowed(id) {
+            Form::LikelyName
+        } else {
+            Form::OtherText
+        }
+    }
+
+    /// Checks a reference whose kind is unknown. It may not be a reference at all, so even a small
+    /// number passes if no top-level resource has it.
+    fn is_safe_in_any_kind(&self, reference: &Reference, id: &str) -> Step<bool> {
         let kinds = &self.resources.kinds.paths;
         let is_own = self.has_created(reference, kinds, id);
-        let is_number = id.parse::<i128>().is_ok();
-
-        let has_id = |address: &Address| self.resources.id_for("id", address) == Some(id);
-        let mut found = self.resources.in_state(State::Found);
-        if found.any(|address| has_id(address) && !self.has_own_ancestor(address)) {
-            return Continue(true);
-        }
-        // Responses also show the ids of resources that have no path.
+        let is_found = self.resources.in_state(State::Found).any(|address| {
+            self.resources.id_for("id", address) == Some(id) && !self.has_own_ancestor(address)
+        });
         let was_seen = if is_unguessable(id) {
             self.provenance.is_borrowed(id)
         } else {
-            is_number && self.provenance.was_shown(id)
+            is_integer(id) && self.provenance.was_shown(id)
         };
-        if was_seen && !is_own {
-            return Continue(true);
-        }
-        if !is_number || is_unguessable(id) {
-            return Continue(false);
+        let is_guessable_number = is_integer(id) && !is_unguessable(id);
+
+        match judge_any_kind(AnyKind { is_found, is_own, was_seen, is_guessable_number }) {
+            Verdict::Safe(_) => return Continue(true),
+            Verdict::Unsafe(_) => return Continue(false),
+            Verdict::SafeIfAbsent => {}
         }
 
         for kind in kinds.iter().filter(|kind| kind.depth == 1 && self.may_have_number(kind, id)) {
             let address = Address::new(kind, &[id.to_owned()]);
-            let may_exist = match self.resources.state(&address) {
-                Some(state) => state == State::Found,
-                None if self.is_readable(kind) => !self.is_absent(Lookup::Reference(address))?,
-                None => !is_own && self.is_creatable(kind),
+            let is_free = match self.resources.state(&address) {
+                Some(state) => state != State::Found,
+                None if self.has_reader(&kind.template) => {
+                    self.is_absent(Lookup::Reference(address))?
+                }
+                // Without a `GET`, accept the number if the run has no safer one to offer.
+                None => is_own || !self.is_creatable(kind),
             };
-            if may_exist {
-                return Continue(true);
+            if !is_free {
+                return Continue(false);
             }
         }
-        Continue(false)
+        Continue(true)
     }
 
-    /// Whether an existing resource of a kind is known to have an id or a name. Many servers ignore
-    /// the case.
+    /// Whether an existing resource is known to have an ID or name, ignoring case as many servers
+    /// do.
     fn is_found(&self, kind: &ItemPath, id: &str) -> bool {
         self.resources.at(kind, State::Found).any(|address| {
             let aliases = self.resources.aliases(address).iter().map(|alias| &alias.text);
@@ -219,19 +213,15 @@ impl<'c> Knowledge<'c> {
         })
     }
 
-    /// Whether the run has created a resource of one of these kinds with an id. Its name does not
-    /// count, since a note with the name `7` is not note 7.
+    /// Whether the run created a resource of one of these kinds with this ID. Names don't count,
+    /// since a note called `7` isn't note 7.
     fn has_created(&self, reference: &Reference, kinds: &[ItemPath], id: &str) -> bool {
-        let has_id = |address: &Address| {
+        kinds.iter().flat_map(|kind| self.created_by_run(kind)).any(|address| {
             let own_id = find(self.resources.aliases(address), "id").map(|alias| &alias.text);
             match (own_id, &reference.ty) {
                 (Some(own_id), Some(Type::Integer(_))) => own_id == id,
                 _ => self.resources.id_for(&reference.name, address) == Some(id),
             }
-        };
-        kinds.iter().any(|kind| {
-            let own = self.resources.at(kind, State::Own);
-            own.chain(self.resources.at(kind, State::Gone)).any(has_id)
         })
     }
 
@@ -245,11 +235,7 @@ impl<'c> Knowledge<'c> {
         }
     }
 
-    fn is_readable(&self, kind: &ItemPath) -> bool {
-        self.find(Method::Get, &kind.template).is_some()
-    }
-
-    /// Whether the schema of a kind's path parameter allows an id.
+    /// Whether the schema of a kind's path parameter allows an ID.
     fn fits_path(&self, kind: &ItemPath, id: &str) -> bool {
         let on_path = self.operations.iter().filter(|facts| facts.template == kind.template);
         let mut parameters = on_path
@@ -264,14 +250,18 @@ impl<'c> Knowledge<'c> {
         let known =
             self.resources.at(kind, State::Found).chain(self.resources.at(kind, State::Own));
         let mut ids = known.filter_map(|address| address.ids.last()).peekable();
-        let has_numbers = ids.peek().is_none() || ids.any(|id| id.parse::<i128>().is_ok());
+        let has_numbers = ids.peek().is_none() || ids.any(|id| is_integer(id));
         has_numbers && self.fits_path(kind, number)
     }
 }
 
-/// The address of a resource of a kind, if `parents` has the other ids in its path.
+/// The address of a resource of a kind, if `parents` has the other IDs in its path.
 fn address_below(kind: &ItemPath, parents: &Address, id: &str) -> Option<Address> {
     let end_of_parents = kind.collection().rfind("{}").map_or(0, |start| start + "{}".len());
     let has_parents = parents.template.starts_with(kind.template.get(..end_of_parents)?);
     has_parents.then(|| Address::below(kind, &parents.ids, id.to_owned()))
+}
+
+fn is_integer(id: &str) -> bool {
+    id.parse::<i128>().is_ok()
 }

@@ -73,7 +73,7 @@ impl<'c> Session<'c> {
         let resources = &self.known.resources;
         let id = scalar(&reference.value)?;
         reference.kinds().iter().find_map(|kind| {
-            let mut own = resources.at(kind, State::Own).chain(resources.at(kind, State::Gone));
+            let mut own = self.known.created_by_run(kind);
             let address = own.find(|one| resources.id_for(&reference.name, one) == Some(&id))?;
             Some((kind.clone(), address.clone()))
         })

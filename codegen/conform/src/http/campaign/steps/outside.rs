@@ -7,7 +7,6 @@ use std::rc::Rc;
 use counterpart_model::{Method, Outside, PathPart, Server};
 use counterpart_values::resources::{item_paths, last_segment, match_path, template};
 
-use crate::http::campaign::Calls;
 use crate::http::campaign::builder::RequestBuilder;
 use crate::http::campaign::findings::check;
 use crate::http::campaign::knowledge::Knowledge;
@@ -165,8 +164,7 @@ impl<'s, 'c> OutsideCheck<'s, 'c> {
             let Some(path) = wire::path(&baseline.draft).filter(|_| seen.insert(text)) else {
                 continue;
             };
-            let is_own = self.known.has_own_parent(&baseline.draft);
-            let changing: &[&str] = if is_own && self.known.plan.options.calls == Calls::All {
+            let changing: &[&str] = if self.known.allows_undeclared_writes(&baseline.draft) {
                 &["POST", "PUT", "PATCH", "DELETE"]
             } else {
                 &[]

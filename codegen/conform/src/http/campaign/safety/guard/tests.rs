@@ -107,6 +107,10 @@ fn decide(known: &Knowledge<'_>, operation: &str, values: &Value) -> Decision {
     known.decide(at, &probe)
 }
 
+fn delete(known: &Knowledge<'_>, id: i64) -> Decision {
+    decide(known, "DELETE /notes/{id}", &json!({ "id": id }))
+}
+
 fn decide_folder(known: &Knowledge<'_>, body: &Value) -> Decision {
     decide(known, "POST /folders", &json!({ "": body }))
 }
@@ -114,9 +118,6 @@ fn decide_folder(known: &Knowledge<'_>, body: &Value) -> Decision {
 #[test]
 fn only_a_resource_of_the_run_or_an_absent_one_is_deleted() {
     with_knowledge(&[], |known| {
-        let delete = |known: &Knowledge<'_>, id: i64| {
-            decide(known, "DELETE /notes/{id}", &json!({ "id": id }))
-        };
         assert_eq!(delete(known, 4), Decision::Send);
         assert_eq!(delete(known, 1), Decision::Refuse(Risk::Target));
         assert_eq!(delete(known, 2), Decision::Refuse(Risk::Target));

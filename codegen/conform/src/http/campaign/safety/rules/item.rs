@@ -1,0 +1,99 @@
+//! Whether a write may target an item, such as note 4 in `DELETE /folders/9/notes/4`.
+
+use super::Reason;
+use super::Verdict::{self, Safe, SafeIfAbsent, Unsafe};
+use crate::http::resources::State;
+
+#[derive(Clone, Copy, Default)]
+pub(crate) struct Evidence {
+    /// The user passed the ID with `--value`.
+    pub(crate) is_named: bool,
+    /// `None` if the run knows of no resource at this address.
+    pub(crate) state: Option<State>,
+    /// `None` if the item has no parents, they can't exist, or the user named one.
+    pub(crate) parent: Option<Parent>,
+    /// The ID starts like a number, and isn't the ID of an own resource of this kind.
+    pub(crate) is_unknown_number: bool,
+    /// The ID is an example or a default in the document.
+    pub(crate) is_example: bool,
+    /// The path is valid, and the ID is a number from 1 to 999,999,999 that the server may assign.
+    pub(crate) is_serial: bool,
+    /// The run can call a `GET` that takes the same ID.
+    pub(crate) can_look_up: bool,
+    /// The run made the ID up, and no resource would have it by chance.
+    pub(crate) is_random: bool,
+}
+
+#[derive(Clone, Copy, PartialEq)]
+pub(crate) enum Parent {
+    /// The path leads through a resource that the run created.
+    Own,
+    /// It doesn't, and leads through one that may have existed before.
+    Existing,
+}
+
+pub(crate) fn judge(item: Evidence) -> Verdict {
+    if item.is_named {
+        return Safe(Reason::NamedByUser);
+    }
+    match item.state {
+        Some(State::Own | State::Gone) => return Safe(Reason::Own),
+        Some(State::Found) => return Unsafe(Reason::Existing),
+        None => {}
+    }
+    // Everything below an own resource is own, but a server may find a number under any parent.
+    if item.parent == Some(Parent::Own) && !item.is_unknown_number {
+        return Safe(Reason::BelowOwn);
+    }
+    // Examples are often copied from real data.
+    if item.is_example {
+        return Unsafe(Reason::Example);
+    }
+    // An unpublished post exists even though its `GET` returns 404.
+    if item.is_serial {
+        return Unsafe(Reason::MayBeHidden);
+    }
+    // Even if nothing is at the path, `PUT /tasks/1/assignees/4` may replace the task's assignee,
+    // and a buggy `DELETE` may remove it.
+    if item.parent == Some(Parent::Existing) {
+        return Unsafe(Reason::BelowExisting);
+    }
+    if item.can_look_up {
+        return SafeIfAbsent;
+    }
+    if item.is_random { Safe(Reason::Random) } else { Unsafe(Reason::Unverifiable) }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn the_first_rule_that_applies_wins() {
+        let random = Evidence { is_random: true, ..Evidence::default() };
+        let readable = Evidence { can_look_up: true, ..random };
+        let serial = Evidence { is_serial: true, is_unknown_number: true, ..readable };
+        let example = Evidence { is_example: true, ..readable };
+        let below_own = Evidence { parent: Some(Parent::Own), ..example };
+        let found = Evidence { state: Some(State::Found), ..below_own };
+
+        for (item, expected) in [
+            (Evidence { is_named: true, ..found }, Safe(Reason::NamedByUser)),
+            (Evidence { state: Some(State::Own), ..serial }, Safe(Reason::Own)),
+            (Evidence { state: Some(State::Gone), ..serial }, Safe(Reason::Own)),
+            (found, Unsafe(Reason::Existing)),
+            (below_own, Safe(Reason::BelowOwn)),
+            (example, Unsafe(Reason::Example)),
+            (Evidence { parent: Some(Parent::Own), ..serial }, Unsafe(Reason::MayBeHidden)),
+            (
+                Evidence { parent: Some(Parent::Existing), ..readable },
+                Unsafe(Reason::BelowExisting),
+            ),
+            (readable, SafeIfAbsent),
+            (random, Safe(Reason::Random)),
+            (Evidence::default(), Unsafe(Reason::Unverifiable)),
+        ] {
+            assert_eq!(judge(item), expected);
+        }
+    }
+}

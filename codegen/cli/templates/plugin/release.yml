@@ -47,5 +47,5 @@ jobs:
         run: |
           source="$GITHUB_SERVER_URL/$GITHUB_REPOSITORY/releases/download/$GITHUB_REF_NAME/checksums.txt"
           signer="--identity $GITHUB_SERVER_URL/$GITHUB_WORKFLOW_REF --issuer https://token.actions.githubusercontent.com"
-          notes="Install it with \`counterpart-plugins install $source $signer\`. To replace another release, add \`--update\`."
+          notes="Install it with \`counterpart-plugins install $source $signer\`. To replace an installed version, add \`--update\`."
           gh release create "$GITHUB_REF_NAME" dist/* --repo "$GITHUB_REPOSITORY" --verify-tag --notes "$notes"

@@ -84,7 +84,7 @@ impl Server {
         // Without keepalive pings, a stream would hang forever if the client's network failed.
         let router = grpc::server()
             .http2_keepalive_interval(Some(Duration::from_secs(60)))
-            // These two lines serve `/metrics`, which doesn't require authentication.
+            // Serve `/metrics` without authentication. Scrapers need HTTP/1 to reach it.
             .accept_http1(true)
             .layer(grpc::RequestMetrics::default().with_endpoint())
             .add_routes(self.routes);

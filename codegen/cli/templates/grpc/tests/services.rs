@@ -2,7 +2,7 @@
 
 use my_service::{App, Server};
 
-/// The full names of services that this server leaves out on purpose.
+/// Services that are intentionally not served, by fully qualified name.
 const NOT_SERVED: &[&str] = &[];
 
 #[tokio::test]

@@ -16,7 +16,7 @@ impl Cloud {
     /// traversal.
     pub(crate) fn path(&self, stack: &str) -> io::Result<PathBuf> {
         if stack.is_empty() || stack.starts_with('.') || stack.contains('/') {
-            return Err(io::Error::other("invalid name of a stack"));
+            return Err(io::Error::other("invalid stack name"));
         }
         Ok(self.folder.join(stack))
     }

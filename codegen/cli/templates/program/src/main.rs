@@ -4,7 +4,7 @@ use my_api::prelude::Client;
 
 #[tokio::main]
 async fn main() -> Result<(), Box<dyn std::error::Error>> {
-    let url = std::env::args().nth(1).ok_or("name the URL of the API: `cargo run -- URL`")?;
+    let url = std::env::args().nth(1).ok_or("missing API URL; usage: `cargo run -- URL`")?;
     let client = Client::new(url);
     println!("{:#?}", client.list_entries().await?);
     Ok(())

@@ -38,7 +38,7 @@ labels:
 
 {{/* Settings shared by both containers. */}}
 {{- define "quickstart.provider.container" -}}
-image: {{ required "set image to the image that you have built from the Containerfile" .Values.image | quote }}
+image: {{ required "set image to the image you built from the Containerfile" .Values.image | quote }}
 imagePullPolicy: {{ .Values.imagePullPolicy }}
 securityContext:
   readOnlyRootFilesystem: true

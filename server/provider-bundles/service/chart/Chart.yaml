@@ -1,5 +1,5 @@
 apiVersion: v2
 name: counterpart-server
-description: The provider-bundle service, on SQLite or on PostgreSQL, with its embedded checker or with SpiceDB.
+description: The provider-bundle service, using SQLite or PostgreSQL for storage and the embedded checker or SpiceDB for authorization.
 type: application
 version: 0.1.0

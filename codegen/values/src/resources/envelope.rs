@@ -34,13 +34,16 @@ pub fn lists_in(body: &Value) -> Vec<&Vec<Value>> {
 /// The resource in a body, which may be wrapped: `{"pet": {"id": 7}}`.
 pub fn resource_in<'v>(body: &'v Value, path: &ItemPath) -> &'v Value {
     let Some(members) = body.as_object() else { return body };
-    let is_wrapper =
-        |name: &str| members.len() == 1 || ENVELOPES.contains(&name) || stem(name) == path.noun;
     let mut wrapped = members
         .iter()
-        .filter(|(name, value)| value.is_object() && is_wrapper(name))
-        .map(|(_, one)| one);
+        .filter(|(name, _)| members.len() == 1 || is_wrapper(name, path))
+        .map(|(_, value)| value)
+        .filter(|value| value.is_object());
     let with_id =
         [body].into_iter().chain(wrapped.clone()).find(|object| id_in(object, path).is_some());
     with_id.or_else(|| wrapped.next()).unwrap_or(body)
+}
+
+fn is_wrapper(name: &str, path: &ItemPath) -> bool {
+    ENVELOPES.contains(&name) || stem(name) == path.noun
 }

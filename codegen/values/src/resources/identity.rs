@@ -11,6 +11,7 @@ use serde_json::Value;
 
 use super::address::fits_in_path;
 use super::paths::ItemPath;
+use super::rules::{Likeness, ReadBack, likeness};
 use crate::json::scalar;
 use crate::names::{is_id, is_secret, stem};
 
@@ -43,17 +44,15 @@ pub struct Identifier {
 }
 
 impl Identifier {
-    /// A creation may respond with the `jobId` that the job itself has as its `id`.
+    /// Whether both have the same value and meaning. A `POST` may return a job's `id` as `jobId`.
     fn is_same(&self, other: &Self) -> bool {
-        let is_id = |place: &str| {
-            place.ends_with("id") && !place.ends_with("iid") && !place.ends_with("uuid")
+        let has_same_meaning = match (self.place.as_str(), other.place.as_str()) {
+            ("id", place) | (place, "id") => {
+                place.ends_with("id") && !place.ends_with("iid") && !place.ends_with("uuid")
+            }
+            (ours, theirs) => ours == theirs,
         };
-        let is_plain_and_qualified =
-            |plain: &Self, qualified: &Self| plain.place == "id" && is_id(&qualified.place);
-        self.text == other.text
-            && (self.place == other.place
-                || is_plain_and_qualified(self, other)
-                || is_plain_and_qualified(other, self))
+        has_same_meaning && self.text == other.text
     }
 }
 
@@ -76,41 +75,41 @@ impl Identity {
             members(object).filter(|(name, _)| !is_secret(name) || keys.contains(&stem(name)));
         let mut all: Vec<(String, &Value)> =
             shown.chain(members(sent)).map(|(name, value)| (stem(name), value)).collect();
-        // The `"code": 200` of an envelope is a status.
+
+        // An envelope's `"code": 200` is a status.
         let code = stem("code");
-        let is_number = |text: String| text.parse::<i64>().is_ok();
-        all.retain(|(name, value)| {
-            *name != code || keys.contains(name) || !scalar(value).is_some_and(is_number)
-        });
+        if !keys.contains(&code) {
+            all.retain(|(name, value)| *name != code || !is_integer(value));
+        }
+
         let mut parts: Vec<Vec<Identifier>> =
             leading.iter().map(|name| leading_identifiers(&stem(name), &all)).collect();
         let usual =
             IDENTIFIERS.iter().flat_map(|word| [word.clone(), format!("{}{word}", path.noun)]);
         // `{name}` may be `ruleName`, but `{id}` is not `ownerId`.
-        let is_qualified = |name: &String| !is_id(&path.parameter) && name.ends_with(&path.key);
-        let qualified = all.iter().map(|(name, _)| name.clone()).filter(is_qualified);
+        let names = all.iter().map(|(name, _)| name.clone());
+        let qualified = names.filter(|name| !is_id(&path.parameter) && name.ends_with(&path.key));
         parts.push(identifiers_at(keys.into_iter().chain(usual).chain(qualified), &all));
         Self { parts }
     }
 
     /// All keys for which the resource has values, the likeliest first.
     pub fn keys(&self) -> Vec<Key> {
-        self.parts.iter().fold(vec![Key::new()], |keys, identifiers| {
-            let extended = |key: Key| {
-                identifiers
-                    .iter()
-                    .map(move |identifier| [key.clone(), vec![identifier.place.clone()]].concat())
-            };
-            keys.into_iter().flat_map(extended).collect()
-        })
+        let mut keys = vec![Key::new()];
+        for identifiers in &self.parts {
+            for start in std::mem::take(&mut keys) {
+                for identifier in identifiers {
+                    keys.push([start.clone(), vec![identifier.place.clone()]].concat());
+                }
+            }
+        }
+        keys
     }
 
     /// The values of the parameters for a key, if the resource has all of them.
     pub fn ids(&self, key: &Key) -> Option<Vec<String>> {
-        let text = |(identifiers, place): (&Vec<Identifier>, &String)| {
-            Some(find(identifiers, place)?.text.clone())
-        };
-        self.parts.iter().zip(key).map(text).collect()
+        let parts = self.parts.iter().zip(key);
+        parts.map(|(identifiers, place)| Some(find(identifiers, place)?.text.clone())).collect()
     }
 
     /// The values that the last parameter may have.
@@ -140,7 +139,7 @@ impl Identity {
     }
 
     /// Returns true if the resource that was `read` at `id` shows signs of being another one. If
-    /// both have that id, other differences do not count, since a server may normalise a name.
+    /// both have that id, other differences do not count, since a server may normalize a name.
     pub fn is_refuted_by(&self, read: &Self, id: &str) -> bool {
         let holders: Vec<&Identifier> =
             read.aliases().iter().filter(|identifier| identifier.text == id).collect();
@@ -148,8 +147,13 @@ impl Identity {
             .iter()
             .filter(|theirs| self.aliases().iter().any(|ours| ours.is_same(theirs)))
             .collect();
-        let has_same_id = shared.iter().any(|identifier| identifier.place.ends_with("id"));
-        !has_same_id && (self.contradicts(read) || (shared.is_empty() && !holders.is_empty()))
+
+        let evidence = ReadBack {
+            shares_id: shared.iter().any(|identifier| identifier.place.ends_with("id")),
+            has_conflict: self.contradicts(read),
+            has_value_elsewhere: shared.is_empty() && !holders.is_empty(),
+        };
+        matches!(likeness(&evidence), Likeness::Conflict | Likeness::FoundByOtherKey)
     }
 }
 
@@ -175,8 +179,15 @@ pub fn key_names(path: &ItemPath) -> Vec<String> {
 pub fn id_in(object: &Value, path: &ItemPath) -> Option<String> {
     let members: Vec<(String, &Value)> =
         members(object).map(|(name, value)| (stem(name), value)).collect();
-    let find = |wanted: &String| scalar(members.iter().find(|(name, _)| name == wanted)?.1);
-    key_names(path).iter().find_map(find).filter(|id| !id.is_empty())
+    key_names(path)
+        .iter()
+        .filter_map(|key| members.iter().find(|(name, _)| name == key))
+        .find_map(|(_, value)| scalar(value))
+        .filter(|id| !id.is_empty())
+}
+
+fn is_integer(value: &Value) -> bool {
+    scalar(value).is_some_and(|text| text.parse::<i64>().is_ok())
 }
 
 fn members(object: &Value) -> impl Iterator<Item = (&String, &Value)> {

@@ -10,6 +10,7 @@ use super::identity::{Identity, id_in, key_names};
 use super::paths::{
     ItemPath, declares_created, item_paths, json_response, partial_templates, template,
 };
+use super::rules::{Namesake, PostRole, post_role};
 use crate::names::stem;
 
 /// The kinds of resources of a contract.
@@ -17,18 +18,17 @@ use crate::names::stem;
 pub struct Kinds {
     /// In the order of the contract.
     pub paths: Vec<ItemPath>,
-    /// The names of the parameters before the last that a resource supplies itself, by its
-    /// template: `owner`.
+    /// The leading parameters of each compound key, by template: `owner` for `/repos/{}/{}`.
     leading: HashMap<String, Vec<String>>,
-    /// The kind of resource that each path lists or creates, by its text.
+    /// The kind that each path lists or creates, by the path as written in the document.
     collected: HashMap<String, ItemPath>,
-    /// The kind of resource with which each `POST` responds, by the text of its path.
+    /// The kind that each `POST` returns, by path.
     added: HashMap<String, ItemPath>,
-    /// The texts of the paths at which a `POST` creates a resource.
+    /// The paths where a `POST` creates a resource.
     collections: HashSet<String>,
-    /// The stems of the last segments of the paths at which a `POST` may create a resource.
+    /// The stemmed last segment of each path whose `POST` declares 201.
     collection_nouns: HashSet<String>,
-    /// The stems of the properties that a server has shown a path to take, by its template.
+    /// The stemmed properties that a server has accepted as the path parameter, by template.
     shown_keys: HashMap<String, Vec<String>>,
 }
 
@@ -62,45 +62,69 @@ impl Kinds {
             self.collection_nouns.insert(noun.clone());
         }
 
-        let width = |path: &ItemPath| self.leading(path).len() + 1;
-        let is_below =
-            |path: &&ItemPath| path.template.strip_prefix(&own) == Some(&"/{}".repeat(width(path)));
-        let is_named =
-            |path: &&ItemPath| path.depth == width(path) && !noun.is_empty() && path.noun == noun;
-        // `/silences` is the collection of `/silence/{}`, unless `/silence` creates those.
-        let is_singular = |path: &&ItemPath| {
-            let parent =
-                |template: &str| template.rsplit_once('/').map(|(start, _)| start.to_owned());
-            own.ends_with('s')
-                && !noun.is_empty()
-                && path.noun == noun
-                && parent(path.collection()) == parent(&own)
-                && !contract.operations.iter().any(|other| path.is_created_by(other))
+        let direct = self.kind_in_collection(contract, &own, &noun);
+        let Some(path) = direct.or_else(|| self.kind_named(contract, &noun)).cloned() else {
+            return;
         };
-        let below =
-            self.paths.iter().find(is_below).or_else(|| self.paths.iter().find(is_singular));
-        let is_direct = below.is_some();
-        // `/org/{}/repos` may be an old spelling that has no operations on the resource itself.
-        let is_addressed = |path: &&ItemPath| {
-            contract.operations.iter().any(|other| template(other) == path.template)
+        let role = match operation.method {
+            Method::Post if direct.is_some() => PostRole::Creates,
+            Method::Post => post_role(&Namesake {
+                returns_kind: path.is_returned_by(contract, operation),
+                has_other_creator: path.has_creator(contract),
+                is_plural: own.ends_with('s'),
+                is_nested: own.rsplit('/').nth(1) == Some("{}") || self.key_len(&path) > 1,
+            }),
+            _ => PostRole::Unrelated,
         };
-        let named = || self.paths.iter().filter(is_named).min_by_key(|path| !is_addressed(path));
-        let Some(path) = below.or_else(named).cloned() else { return };
-        if operation.method == Method::Post
-            && (is_direct || path.is_returned_by(contract, operation))
-        {
-            // `/pets/{}/notes` creates the resources at `/notes/{}`, unless `/notes` does.
-            // So does `/user/repos` for `/repos/{}/{}`.
-            let is_nested =
-                own.ends_with('s') && (own.rsplit('/').nth(1) == Some("{}") || width(&path) > 1);
-            if is_direct
-                || (is_nested && !contract.operations.iter().any(|other| path.is_created_by(other)))
-            {
-                self.collections.insert(text.clone());
-            }
+
+        if role == PostRole::Creates {
+            self.collections.insert(text.clone());
+        }
+        if role != PostRole::Unrelated {
             self.added.insert(text.clone(), path.clone());
         }
         self.collected.insert(text.clone(), path);
+    }
+
+    /// The kind that a collection holds: `/pets/{}` for `/pets`.
+    fn kind_in_collection(
+        &self,
+        contract: &Contract,
+        collection: &str,
+        noun: &str,
+    ) -> Option<&ItemPath> {
+        let below = self.paths.iter().find(|path| {
+            path.template.strip_prefix(collection) == Some(&"/{}".repeat(self.key_len(path)))
+        });
+        if below.is_some() || !collection.ends_with('s') {
+            return below;
+        }
+
+        // `/silences` holds `/silence/{}`, unless `POST /silence` creates those.
+        self.paths
+            .iter()
+            .filter(|path| path.has_noun(noun))
+            .filter(|path| before_last(path.collection(), "/") == before_last(collection, "/"))
+            .find(|path| !path.has_creator(contract))
+    }
+
+    /// The top-level kind with a noun. Kinds with operations of their own are preferred, because
+    /// `/org/{}` may only appear in an old spelling such as `/org/{}/repos`.
+    fn kind_named(&self, contract: &Contract, noun: &str) -> Option<&ItemPath> {
+        let named = self.top_level().filter(|path| path.has_noun(noun));
+        named.min_by_key(|path| {
+            !contract.operations.iter().any(|one| template(one) == path.template)
+        })
+    }
+
+    /// The kinds that have no parent.
+    fn top_level(&self) -> impl Iterator<Item = &ItemPath> {
+        self.paths.iter().filter(|path| path.depth == self.key_len(path))
+    }
+
+    /// How many path parameters a resource supplies itself: two for `/repos/{owner}/{repo}`.
+    fn key_len(&self, path: &ItemPath) -> usize {
+        self.leading(path).len() + 1
     }
 
     /// The parameters that a resource supplies before the last one of its path.
@@ -145,14 +169,10 @@ impl Kinds {
     /// The other kinds of resources next to a path that its parameter may mean: `/repos/{}/tags/{}`
     /// for `/repos/{}/releases/tags/{tag}`.
     pub fn namesakes<'r>(&'r self, path: &'r ItemPath) -> impl Iterator<Item = &'r ItemPath> {
-        let parent =
-            |path: &'r ItemPath| path.collection().rsplit_once("{}").map(|(parent, _)| parent);
-        let is_next = move |other: &&'r ItemPath| {
-            other.template != path.template && parent(other) == parent(path)
-        };
+        let parent = before_last(path.collection(), "{}");
         self.referred_by(&path.parameter)
-            .filter(move |other| other.depth == path.depth)
-            .filter(is_next)
+            .filter(|other| other.depth == path.depth && other.template != path.template)
+            .filter(move |other| before_last(other.collection(), "{}") == parent)
     }
 
     /// The kind of resource that an operation lists or creates, according to its path.
@@ -165,23 +185,19 @@ impl Kinds {
         self.collection_nouns.contains(noun)
     }
 
-    /// The kind of resource with which a `POST` responds.
+    /// The kind of resource that a `POST` returns.
     pub fn added_by(&self, operation: &Operation) -> Option<&ItemPath> {
         self.added.get(&operation.path.text)
     }
 
-    /// The kind of resource at the top whose `GET` has the same schema as the response of an
-    /// operation.
+    /// The top-level kind whose `GET` has the same response schema as an operation.
     pub fn returned_by(&self, contract: &Contract, operation: &Operation) -> Option<&ItemPath> {
         let ty = json_response(operation).filter(|ty| matches!(ty, Type::Named(_)))?;
         let readers = contract
             .operations
             .iter()
             .filter(|one| one.method == Method::Get && json_response(one) == Some(ty));
-        let is_top = |path: &&ItemPath| path.depth == self.leading(path).len() + 1;
-        readers
-            .map(template)
-            .find_map(|read| self.paths.iter().filter(is_top).find(|path| path.template == read))
+        readers.map(template).find_map(|read| self.top_level().find(|path| path.template == read))
     }
 
     /// Whether an operation adds a resource, rather than changing one.
@@ -195,4 +211,8 @@ impl Kinds {
     pub fn adds_to_collection(&self, operation: &Operation) -> bool {
         operation.method == Method::Post && self.collections.contains(&operation.path.text)
     }
+}
+
+fn before_last<'t>(template: &'t str, separator: &str) -> Option<&'t str> {
+    Some(template.rsplit_once(separator)?.0)
 }

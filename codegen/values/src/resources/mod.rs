@@ -1,7 +1,7 @@
 //! Finds the resources of an API in its contract.
 //!
-//! `conform` follows resources through a server by these rules, and `mock --stateful` keeps them by
-//! the same. With `POST /pets` and `GET /pets/{petId}`:
+//! `conform` uses this to track a server's resources, and `mock --stateful` to store its own.
+//! Given `POST /pets` and `GET /pets/{petId}`:
 //!
 //! | type or function | answers | example |
 //! |---|---|---|
@@ -16,6 +16,7 @@ mod envelope;
 mod identity;
 mod kinds;
 mod paths;
+mod rules;
 
 pub use address::{Address, fits_in_path, percent_decoded, percent_encoded};
 pub use envelope::{ENVELOPES, items_in, lists_in, resource_in};

@@ -10,6 +10,9 @@ use super::address::percent_decoded;
 use super::identity::key_names;
 use crate::names::stem;
 
+/// Stemmed parameter names that say nothing about the kind of resource.
+const GENERIC_KEYS: [&str; 6] = ["id", "nam", "kei", "slug", "cod", "uuid"];
+
 /// A kind of resource: the start of a path, up to one of its parameters.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct ItemPath {
@@ -35,11 +38,12 @@ impl ItemPath {
     /// must be a stem.
     pub fn is_referred_by(&self, name: &str) -> bool {
         let Self { noun, key, .. } = self;
-        let is_specific = || !["id", "nam", "kei", "slug", "cod", "uuid"].contains(&key.as_str());
-        let is_qualified = |key: &str| {
-            !noun.is_empty() && name.strip_suffix(key).is_some_and(|rest| rest.ends_with(noun))
-        };
-        name == noun || is_qualified("id") || is_qualified(key) || (name == key && is_specific())
+        if name == noun || (name == key && !GENERIC_KEYS.contains(&name)) {
+            return true;
+        }
+
+        let mut qualifiers = ["id", key].into_iter().filter_map(|key| name.strip_suffix(key));
+        !noun.is_empty() && qualifiers.any(|qualifier| qualifier.ends_with(noun))
     }
 
     /// Whether an operation is the `POST` of the collection.
@@ -50,55 +54,63 @@ impl ItemPath {
     /// Whether an operation responds with such a resource. `POST /teams/{}/users` may respond with
     /// a membership, whose id is also that of an unrelated user.
     pub fn is_returned_by(&self, contract: &Contract, operation: &Operation) -> bool {
-        let is_reader =
-            |other: &Operation| other.method == Method::Get && template(other) == self.template;
-        let peers = contract
-            .operations
-            .iter()
-            .filter(|other| is_reader(other) || self.is_created_by(other));
+        let operations = contract.operations.iter();
+        let peers = operations.filter(|other| self.is_read_by(other) || self.is_created_by(other));
         let known: Vec<&Type> = peers.filter_map(json_response).collect();
-        let is_same = |ty: &Type| matches!(ty, Type::Named(_)) && known.contains(&ty);
-        self.is_created_by(operation)
-            || known.is_empty()
-            || json_response(operation).is_some_and(is_same)
+        if self.is_created_by(operation) || known.is_empty() {
+            return true;
+        }
+        json_response(operation)
+            .is_some_and(|ty| matches!(ty, Type::Named(_)) && known.contains(&ty))
     }
 
-    /// Whether the document shows that an operation responds with exactly one such resource, and
-    /// not with a list, a count or nothing.
+    /// Whether the document shows that an operation returns exactly one such resource, rather than
+    /// a list, a count or nothing.
     ///
-    /// The response must have the properties of the resource's `GET`. Those of its creation serve
-    /// too if they include the id, since a creation may also respond with a list in an envelope.
-    /// An envelope whose content has no schema shows nothing.
+    /// The response must have the same properties as the resource's `GET`. Matching its `POST` is
+    /// only enough if they include the ID, because a `POST` may return a list in an envelope. An
+    /// envelope with untyped content never matches.
     pub fn is_sole_response_of(&self, contract: &Contract, operation: &Operation) -> bool {
         let Some(shape) = response_shape(contract, operation) else { return false };
-        let is_key = |member: &Member| key_names(self).contains(&stem(&member.name.wire));
-        let has_id = matches!(shape, Shape::Object(object) if object.members.iter().any(is_key));
+        let members = if let Shape::Object(object) = shape { &object.members[..] } else { &[] };
+        let has_id =
+            members.iter().any(|member| key_names(self).contains(&stem(&member.name.wire)));
+        let has_untyped = members
+            .iter()
+            .any(|member| matches!(contract.types.behind(&member.ty), Type::Json | Type::Map(_)));
 
-        let peers = contract.operations.iter().filter(|other| {
-            (other.method == Method::Get && template(other) == self.template)
-                || (has_id && self.is_created_by(other))
-        });
+        let operations = contract.operations.iter();
+        let peers = operations
+            .filter(|other| self.is_read_by(other) || (has_id && self.is_created_by(other)));
         let mut shapes = peers.filter_map(|peer| response_shape(contract, peer));
-        shapes.any(|other| match (shape, other) {
-            // A document may repeat a schema, where others refer to it.
-            (Shape::Object(own), Shape::Object(other)) if has_id => {
-                let names = own.members.iter().map(|member| &member.name.wire);
+        shapes.any(|other| match other {
+            // Objects are compared by their properties, because a document may repeat a schema.
+            Shape::Object(other) if has_id => {
+                let names = members.iter().map(|member| &member.name.wire);
                 names.eq(other.members.iter().map(|member| &member.name.wire))
             }
-            (Shape::Object(own), Shape::Object(other)) => {
-                let is_untyped = |member: &Member| {
-                    matches!(contract.types.behind(&member.ty), Type::Json | Type::Map(_))
-                };
-                !own.members.is_empty()
-                    && !own.members.iter().any(is_untyped)
-                    && own.members.iter().map(signature).eq(other.members.iter().map(signature))
+            Shape::Object(_) if members.is_empty() || has_untyped => false,
+            Shape::Object(other) => {
+                members.iter().map(signature).eq(other.members.iter().map(signature))
             }
             _ => std::ptr::eq(shape, other),
         })
     }
+
+    pub(super) fn has_creator(&self, contract: &Contract) -> bool {
+        contract.operations.iter().any(|operation| self.is_created_by(operation))
+    }
+
+    pub(super) fn has_noun(&self, noun: &str) -> bool {
+        !noun.is_empty() && self.noun == noun
+    }
+
+    fn is_read_by(&self, operation: &Operation) -> bool {
+        operation.method == Method::Get && template(operation) == self.template
+    }
 }
 
-/// The definition of the JSON with which an operation succeeds. An array has none.
+/// The shape of an operation's successful JSON response, or `None` for an array.
 fn response_shape<'c>(contract: &'c Contract, operation: &'c Operation) -> Option<&'c Shape> {
     let ty = contract.types.behind(json_response(operation)?);
     Some(&contract.types.definition_of(ty)?.shape)

@@ -1,10 +1,10 @@
-//! Finds the values by which the server addresses a resource.
+//! Finds out which property the server uses to address a resource.
 //!
-//! `POST /teams` responds with `{"id": 3, "name": "red"}`, and `/teams/{team}` may take either. The
-//! run reads both paths, and keeps the key at which it finds the same resource.
+//! If `POST /teams` returns `{"id": 3, "name": "red"}`, `/teams/{team}` could take either value.
+//! The run reads both paths, and remembers the key that leads to the same resource.
 //!
-//! If the names of the properties lead to nothing, all others are tried: `/students/{id}` takes
-//! `rollNo` if `/students/3` has the same student as the item with that number.
+//! If no likely property works, the others are tried too: `/students/{id}` takes `rollNo` if
+//! `/students/3` returns the student with that number.
 
 use counterpart_model::Method;
 use counterpart_values::json::scalar;
@@ -12,20 +12,47 @@ use counterpart_values::names::stem;
 use counterpart_values::resources::{Address, Identity, ItemPath, resource_in, serial_number};
 use serde_json::Value;
 
-use super::Learner;
+use super::{Learner, last_id};
 use crate::http::campaign::safety::keys::distinct_properties;
 use crate::http::provenance::is_unguessable;
 use crate::http::resources::Candidate;
 use crate::http::success::Success;
 
-/// Maximum number of paths that are read in search of one resource.
+/// How many addresses are read when searching for one resource.
 const MAX_CANDIDATES: usize = 6;
-/// The resources of an operation are no longer searched after this many searches without a result.
+/// How many searches may fail before the run stops searching for an operation's resources.
 const MAX_MISSES: usize = 3;
 
 impl<'c> Learner<'_, 'c> {
-    /// The address of a resource in a response. `guess` is the one that the names of the properties
-    /// suggest.
+    /// Finds the resource that a `POST` to a collection returned, whether or not it's new.
+    pub(super) fn find_in_collection(&mut self, success: &Success<'_, 'c>) -> Option<Address> {
+        let resources = &self.known.resources;
+        let located = resources.located(success.response);
+        let Some(path) = resources.kinds.added_by(self.operation()).cloned() else {
+            return located;
+        };
+        let object = resource_in(&success.body, &path);
+        let sent = success.sent();
+        let parents = success.draft.ids();
+        let in_body = resources.kinds.guessed(&path, object, &parents);
+        if in_body.is_none() && located.is_some() {
+            return located;
+        }
+
+        let guess = in_body.or_else(|| resources.kinds.guessed(&path, &sent, &parents));
+        let identity = resources.kinds.identity(&path, object, &sent);
+        let unlocated = Unlocated { path: &path, identity: &identity, parents: &parents };
+        let Some(address) = self.locate(&unlocated, guess) else {
+            // Only a made-up string can tie the resource at some path to this request.
+            let new = [object, &sent].into_iter().find(|one| self.known.has_made_up_text(one))?;
+            let has_learned = self.learn_key(&path, &[new], &parents);
+            return if has_learned { self.find_in_collection(success) } else { None };
+        };
+        self.known.resources.set_aliases(&address, &identity);
+        Some(address)
+    }
+
+    /// Finds a returned resource's address. `guess` is the address that its property names suggest.
     pub(super) fn locate(
         &mut self,
         unlocated: &Unlocated<'_>,
@@ -34,18 +61,20 @@ impl<'c> Learner<'_, 'c> {
         self.search(unlocated, guess).filter(|address| !self.may_be_another(address, unlocated))
     }
 
-    /// Returns true if a small number in an address leads to another resource.
+    /// Whether the serial number in an address may lead to a different resource.
     ///
-    /// `/issues/{id}` may take a number that the response lacks, rather than the id. The two are
-    /// often equal for the first resources, so one success proves nothing, and each is read.
+    /// `/issues/{id}` might take a number that isn't in the response, rather than the ID. The two
+    /// often match for the first few resources, so every resource is read back.
     fn may_be_another(
         &mut self,
         address: &Address,
         Unlocated { path, identity, .. }: &Unlocated<'_>,
     ) -> bool {
-        let Some(id) = address.ids.last().filter(|id| serial_number(id).is_some()) else {
+        let id = last_id(address);
+        if serial_number(id).is_none() {
             return false;
-        };
+        }
+
         let Some(read) = self.read_identity(address, path) else {
             return self.creations.has_led_to_another;
         };
@@ -54,7 +83,7 @@ impl<'c> Learner<'_, 'c> {
         is_refuted
     }
 
-    /// Reads the addresses that a resource may have until one shows it, unless its key is known.
+    /// Reads a resource's possible addresses until one returns it, unless its key is already known.
     fn search(&mut self, unlocated: &Unlocated<'_>, guess: Option<Address>) -> Option<Address> {
         let Unlocated { path, identity, parents } = *unlocated;
         let candidates = self.known.resources.candidates(path, identity, parents);
@@ -72,17 +101,13 @@ impl<'c> Learner<'_, 'c> {
         }
 
         if self.known.find(Method::Get, &path.template).is_none() {
-            // Nothing but the new resource can have a name that the run has made up.
-            let is_made_up =
-                |address: &Address| address.ids.last().is_some_and(|id| self.known.is_made_up(id));
-            return guess.or_else(|| addresses.into_iter().find(is_made_up));
+            // Only the new resource can have a name that the run made up.
+            return guess.or(addresses.into_iter().find(|one| self.known.is_made_up(last_id(one))));
         }
 
         if self.creations.misses < MAX_MISSES && !addresses.is_empty() {
-            let is_shown = |address: &&Address| {
-                self.shows(address, unlocated, guess.as_ref() == Some(*address))
-            };
-            let found = addresses.iter().take(MAX_CANDIDATES).find(is_shown);
+            let mut likeliest = addresses.iter().take(MAX_CANDIDATES);
+            let found = likeliest.find(|address| self.is_at(address, unlocated, guess.as_ref()));
             if let Some(found) = found {
                 let keys =
                     candidates.into_iter().filter(|one| one.address == *found).map(|one| one.key);
@@ -94,10 +119,10 @@ impl<'c> Learner<'_, 'c> {
         guess.filter(|guess| !has_key || addresses.contains(guess))
     }
 
-    /// Learns the key of the resources in a list from the first of them.
+    /// Learns the key of a list's resources from its first item.
     pub(crate) fn locate_listed(&mut self, success: &Success<'_, 'c>) {
-        let operation = success.draft.layout.operation;
-        let kinds = &self.known.resources.kinds;
+        let operation = self.operation();
+        let kinds = self.kinds();
         let path =
             kinds.collected_by(operation).filter(|_| operation.method == Method::Get).cloned();
         let (Some(path), Some(item)) = (path, success.listed().next()) else { return };
@@ -110,8 +135,8 @@ impl<'c> Learner<'_, 'c> {
         }
     }
 
-    /// Reads a path with the values of the last item, unless its key is known. Returns true if one
-    /// of them leads to that item.
+    /// Tries the last item's properties as the path parameter, unless the key is already known.
+    /// Returns true if one of them leads to that item.
     pub(super) fn learn_key(
         &mut self,
         path: &ItemPath,
@@ -138,6 +163,7 @@ impl<'c> Learner<'_, 'c> {
         !keys.is_empty()
     }
 
+    /// Whether using the `name` property as the path parameter leads back to `item`.
     fn is_found_by(
         &mut self,
         name: &str,
@@ -146,32 +172,36 @@ impl<'c> Learner<'_, 'c> {
         parents: &[String],
     ) -> bool {
         let id = scalar(&item[name]).unwrap_or_default();
-        let is_conclusive = is_unguessable(&id) || self.known.is_made_up(&id);
+        let is_conclusive = self.is_distinctive(&id);
         let body = self.peek_body(&Address::below(path, parents, id));
         let Some(read) = body.as_ref().map(|body| resource_in(body, path)) else { return false };
 
-        // A small number may lead to another resource that happens to have it too. A creation has
-        // to show a made-up text there, since the run will delete what it takes for its own.
-        let differs = |(name, value): (&String, &Value)| {
-            scalar(value).is_some() && read.get(name).is_some_and(|other| other != value)
-        };
-        let is_same = !item.as_object().into_iter().flatten().any(differs);
-        read.get(name) == item.get(name)
-            && self.known.has_made_up_text(item) == self.known.has_made_up_text(read)
-            && (is_conclusive || is_same)
+        if read.get(name) != item.get(name) {
+            return false;
+        }
+        // The run deletes what it creates, so a new resource must show a made-up string there too.
+        if self.known.has_made_up_text(item) != self.known.has_made_up_text(read) {
+            return false;
+        }
+        // Another resource could happen to have the same small number.
+        is_conclusive || !has_conflicting_scalar(item, read)
     }
 
-    /// Returns true if the resource can be read at an address. `is_guess` is true if the names of
-    /// its properties suggest that address.
-    fn shows(
+    /// Whether an ID is too random to lead to an unrelated resource by chance.
+    fn is_distinctive(&self, id: &str) -> bool {
+        is_unguessable(id) || self.known.is_made_up(id)
+    }
+
+    /// Whether reading an address returns the resource. Unless the address is distinctive or the
+    /// `guess`, the response must also show that it was found by one of the resource's properties.
+    fn is_at(
         &mut self,
         address: &Address,
         Unlocated { path, identity, .. }: &Unlocated<'_>,
-        is_guess: bool,
+        guess: Option<&Address>,
     ) -> bool {
-        let id = address.ids.last().map_or("", String::as_str);
-        // Any other value may lead to an unrelated resource by chance.
-        let is_conclusive = is_guess || self.known.is_made_up(id) || is_unguessable(id);
+        let id = last_id(address);
+        let is_conclusive = guess == Some(address) || self.is_distinctive(id);
         self.read_identity(address, path).is_some_and(|read| {
             !identity.contradicts(&read) && (is_conclusive || identity.accounts_for(&read, id))
         })
@@ -186,11 +216,17 @@ impl<'c> Learner<'_, 'c> {
     }
 }
 
-/// A resource in a response, whose address is not known yet.
+/// A returned resource whose address isn't known yet.
 #[derive(Clone, Copy)]
 pub(super) struct Unlocated<'s> {
     pub(super) path: &'s ItemPath,
     pub(super) identity: &'s Identity,
-    /// The ids in the path of the request.
+    /// The IDs in the request's path.
     pub(super) parents: &'s [String],
+}
+
+fn has_conflicting_scalar(item: &Value, other: &Value) -> bool {
+    item.as_object().into_iter().flatten().any(|(name, value)| {
+        scalar(value).is_some() && other.get(name).is_some_and(|other| other != value)
+    })
 }

@@ -1,18 +1,62 @@
-//! Learns from a successful request whether it has created a resource, and at which path that is.
+//! Works out whether a successful request created a resource, and where that resource is.
 //!
-//! - `survey` reads what is in a collection before the first creation.
-//! - `addressing` finds the path of the resource in a response. `distant` does so if the path of
-//!   the request does not lead there, and `renaming` if the request has changed it.
-//! - `ownership` decides whether the resource is new, and `pathless` counts what has no path.
+//! # When a resource counts as created by this run
+//!
+//! The run may change its own resources, and deletes them during cleanup. These are all the ways in
+//! which a resource becomes its own. Each linked function also lists what rules that way out, such
+//! as having seen the resource before.
+//!
+//! 1. [`at_request_path`]: `PUT /pets/rex` returned 201, or succeeded at an address that the guard
+//!    had checked. `POST /pets/rex` needs both a 201 and a made-up name.
+//! 2. [`in_collection`]: `POST /pets` returned it with a 201, or at an address that the run owns or
+//!    has emptied. If the operation doesn't declare 201, another status leads to 5.
+//! 3. [`by_schema`]: `POST /repos/ann/notes/forks` returned it under a name that the request made
+//!    up. Any other name leads to 6.
+//! 4. [`by_id_property`]: `POST /submit` returned a `jobId` whose address the run owns or has
+//!    emptied. An unknown ID leads to 5 if the path says that it creates jobs, and to 6 otherwise.
+//! 5. [`for_creation`]: the request chose its ID or was sent under one of the run's resources, an
+//!    equivalent request returned a different resource, it filled a vacant number, or the operation
+//!    has already been shown to create resources.
+//! 6. [`for_action`]: the operation has filled a vacant number, or the resource consists of the
+//!    request's values and the list has grown by it.
+//! 7. [`Learner::confirm_if_new`]: it failed 5, but an equivalent request has since passed, and it
+//!    has a made-up name or the list has grown by it.
+//! 8. [`to_returned_name`] and [`to_sent_name`]: a request renamed one of the run's resources to
+//!    this address. [`Learner::rename`] moves the run's resources under it too.
+//!
+//! [`Learner::learn_written`] tries 8, then 1, then the first of 2 to 4 that finds an address.
+//! Outside this module, `Session::restore_if_unchanged` only takes back what the run owned before a
+//! `DELETE` that had no effect.
+//!
+//! # Files
+//!
+//! The decisions are in [`rules`]. The other files gather evidence and apply the outcome:
+//!
+//! - `survey` records what a collection holds before the first `POST`.
+//! - `addressing` and `distant` find a returned resource's address, and `pathless` counts resources
+//!   that have none.
+//! - `ownership` handles 1 to 4, `confirmation` 5 to 7, and `renaming` 8.
+//!
+//! [`at_request_path`]: rules::claim::at_request_path
+//! [`in_collection`]: rules::claim::in_collection
+//! [`by_schema`]: rules::claim::by_schema
+//! [`by_id_property`]: rules::claim::by_id_property
+//! [`for_creation`]: rules::proof::for_creation
+//! [`for_action`]: rules::proof::for_action
+//! [`to_returned_name`]: rules::rename::to_returned_name
+//! [`to_sent_name`]: rules::rename::to_sent_name
 
 mod addressing;
+mod confirmation;
 mod distant;
 mod ownership;
 mod pathless;
 mod renaming;
+mod rules;
 mod survey;
 
-use counterpart_values::resources::{Address, Identity, ItemPath, resource_in};
+use counterpart_model::Operation;
+use counterpart_values::resources::{Address, Identity, ItemPath, Kinds, resource_in};
 use serde_json::Value;
 
 use super::builder::RequestBuilder;
@@ -24,7 +68,7 @@ use crate::http::operation_index::OperationIndex;
 use pathless::Pathless;
 use survey::Survey;
 
-/// Learns from the responses of one operation. It may read to do so, but cannot write.
+/// Learns from one operation's responses. It may send reads, but never writes.
 pub(super) struct Learner<'l, 'c> {
     pub(super) known: &'l mut Knowledge<'c>,
     pub(super) builder: &'l mut RequestBuilder<'c>,
@@ -33,66 +77,75 @@ pub(super) struct Learner<'l, 'c> {
     pub(super) creations: &'l mut Creations,
 }
 
-/// The evidence about the resources in the responses of an operation.
+/// The evidence collected from an operation's responses so far.
 #[derive(Debug, Default)]
 pub(super) struct Creations {
-    /// Set if the operation has shown that it adds resources.
+    /// Whether the operation has been shown to create resources.
     is_proven: bool,
-    /// Set if it has added one at the next vacant number.
+    /// Whether it's an action that has created a resource at the next vacant number.
     has_counter: bool,
-    /// True if the id in a response has led to another resource, so that no id is trusted unread.
+    /// Whether a returned number has led to a different resource. If so, a number that can't be
+    /// read back isn't trusted.
     has_led_to_another: bool,
-    /// Resources that may be new, and are not touched.
     unconfirmed: Vec<Unconfirmed>,
-    /// The requests that have created resources below those of the run, in the form of
-    /// [`Unconfirmed::request`].
+    /// The requests that succeeded under the run's resources, as in [`Unconfirmed::request`].
     below_own: Vec<Vec<Option<Value>>>,
-    /// Creations whose responses lead to no path.
     pathless: Vec<Pathless>,
-    /// The number of resources that were searched in vain.
+    /// How many searches for a resource's address have failed.
     misses: usize,
-    /// The number of resources whose properties were all tried in a path.
+    /// How many resources have had all their properties tried as the path parameter.
     key_searches: usize,
-    /// The number of responses in a row whose ids were tried at other paths in vain.
+    /// How many consecutive searches for a distant resource have failed.
     distant_misses: usize,
-    /// The kind at whose path they were last found.
+    /// The kind of the last distant resource that was found.
     distant_kind: Option<ItemPath>,
     survey: Survey,
 }
 
-/// A resource in a response that may be new, or may have existed before.
+/// A returned resource that may or may not be new, so the run leaves it alone.
 #[derive(Debug)]
 struct Unconfirmed {
     address: Address,
-    /// The values of the request, without those that cannot select an existing resource.
+    /// The request's [selective values](Learner::selective_values), or empty if they aren't needed.
     request: Vec<Option<Value>>,
 }
 
-impl Unconfirmed {
-    fn new(address: &Address) -> Self {
-        Self { address: address.clone(), request: Vec::new() }
-    }
-}
-
 impl Creations {
-    /// The resources that may be new, and that the run has left as they are.
+    /// The resources that the run left alone although they may be new.
     pub(super) fn unconfirmed(&self) -> impl Iterator<Item = &Address> {
         self.unconfirmed.iter().map(|one| &one.address)
     }
+
+    fn add_unconfirmed(&mut self, address: &Address, request: Vec<Option<Value>>) {
+        self.unconfirmed.push(Unconfirmed { address: address.clone(), request });
+    }
 }
 
-impl Learner<'_, '_> {
+impl<'c> Learner<'_, 'c> {
+    fn operation(&self) -> &'c Operation {
+        self.known.operation(self.at)
+    }
+
+    fn kinds(&self) -> &Kinds {
+        &self.known.resources.kinds
+    }
+
     fn peek(&mut self, address: &Address) -> Option<Response> {
         peek(self.known, self.builder, self.sender, address)
     }
 
-    /// The body of a response with status 200.
+    /// Reads a resource, and returns its JSON body if the status is 200.
     fn peek_body(&mut self, address: &Address) -> Option<Value> {
         self.peek(address).filter(|response| response.status == 200)?.json()
     }
 
     /// The identifying values of the resource in a body.
     fn identity_in(&self, body: &Value, path: &ItemPath) -> Identity {
-        self.known.resources.kinds.identity(path, resource_in(body, path), &Value::Null)
+        self.kinds().identity(path, resource_in(body, path), &Value::Null)
     }
+}
+
+/// The last path parameter's value: `3` for `/pets/7/notes/3`.
+fn last_id(address: &Address) -> &str {
+    address.ids.last().map_or("", String::as_str)
 }

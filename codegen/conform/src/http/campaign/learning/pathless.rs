@@ -1,10 +1,9 @@
-//! Counts the resources that a run has created and cannot delete, because it knows no path to them.
+//! Counts the resources that the run created but can't delete, because their paths are unknown.
 //!
-//! The run counts one resource for each successful request of a creation whose responses lead to no
-//! path. Any `POST` counts as a creation if its responses have different ids that the run has not
-//! seen before. If the body is a list of objects, the run counts one for each of them. That is too
-//! many for a server that merges equal resources. The run corrects the number if the same path has
-//! a `GET` that returns an array without pages.
+//! Each successful request counts as one resource, or as one per item if its body is an array of
+//! objects. A `POST` that doesn't look like a creation still counts if it returns several IDs that
+//! the run hasn't seen. The total is too high if the server merges duplicates, so it's corrected
+//! when the same path has an unpaginated list.
 
 use std::collections::HashSet;
 
@@ -14,11 +13,11 @@ use counterpart_values::resources::{Address, declares_created, template};
 use serde_json::Value;
 
 use super::{Creations, Learner};
-use crate::http::campaign::safety::fields::Kind;
+use crate::http::campaign::safety::fields::{Field, Kind};
 use crate::http::resources::{Resources, State};
 use crate::http::success::Success;
 
-/// A new resource whose path is not known.
+/// A new resource whose path is unknown.
 #[derive(Debug)]
 pub(super) struct Pathless {
     parent: Option<Address>,
@@ -27,46 +26,46 @@ pub(super) struct Pathless {
     evidence: Evidence,
 }
 
-/// The reason for taking a response for that to a creation.
+/// Why a request is thought to have created a resource.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 enum Evidence {
-    /// It has status 201, or the operation looks like a creation and the response has an id.
+    /// The status is 201, or the operation looks like a creation and returned an ID.
     Strong,
     /// The operation looks like a creation, but may have replaced an earlier resource.
     Operation,
-    /// The response has an unknown id. If that is always the same, it may be the caller's.
+    /// The response has an unknown ID. If it never changes, it may be the caller's own.
     Id,
 }
 
 impl<'c> Learner<'_, 'c> {
     /// Returns true if the document or the status suggests that a `POST` has created something.
     pub(super) fn looks_like_creation(&self, success: &Success<'_, 'c>) -> bool {
-        let operation = success.draft.layout.operation;
-        let has_collection = self.known.resources.kinds.is_creator(operation)
+        let operation = self.operation();
+        let has_collection = self.kinds().is_creator(operation)
             || self.known.find(Method::Get, &template(operation)).is_some();
         success.response.status == 201 || (has_collection && !declares_created(operation))
     }
 
-    /// Takes note of what a successful `POST` has probably created, at an unknown path.
-    pub(super) fn note_pathless(&mut self, success: &Success<'_, 'c>) {
-        let id = success.id();
-        let is_unknown = |text: String| {
-            let provenance = &self.known.provenance;
-            !provenance.was_shown(&text) && !provenance.is_own_id(&text)
-        };
-        let evidence = match (self.looks_like_creation(success), id) {
-            (true, None) if success.response.status != 201 => Evidence::Operation,
-            (true, _) => Evidence::Strong,
-            (false, Some((_, id)))
-                if (success.response.status == 202
-                    || !declares_created(success.draft.layout.operation))
-                    && scalar(id).is_some_and(is_unknown) =>
-            {
-                Evidence::Id
-            }
-            (false, _) => return,
-        };
+    fn pathless_evidence(&self, success: &Success<'_, 'c>) -> Option<Evidence> {
+        let status = success.response.status;
+        if self.looks_like_creation(success) {
+            let is_strong = status == 201 || success.id().is_some();
+            return Some(if is_strong { Evidence::Strong } else { Evidence::Operation });
+        }
+        // The operation would have returned 201, unless it creates the resource later.
+        if declares_created(self.operation()) && status != 202 {
+            return None;
+        }
 
+        let id = scalar(success.id()?.1)?;
+        let is_known = self.known.provenance.was_shown(&id) || self.known.provenance.is_own_id(&id);
+        (!is_known).then_some(Evidence::Id)
+    }
+
+    /// Records what a successful `POST` probably created at an unknown path.
+    pub(super) fn note_pathless(&mut self, success: &Success<'_, 'c>) {
+        let Some(evidence) = self.pathless_evidence(success) else { return };
+        let id = success.id();
         let parent = success.draft.last_address();
         let marks = match id {
             Some((name, id)) => vec![Some(format!("`{name}` is {id}"))],
@@ -74,36 +73,32 @@ impl<'c> Learner<'_, 'c> {
         };
         let pathless = &mut self.creations.pathless;
         for mark in marks {
-            // Only an id shows that two responses are about the same resource.
-            let is_same = |other: &Pathless| other.parent == parent && other.mark == mark;
-            if id.is_none() || !pathless.iter().any(is_same) {
+            // Only an ID shows that two responses are about the same resource.
+            let is_duplicate =
+                id.is_some() && pathless.iter().any(|one| one.parent == parent && one.mark == mark);
+            if !is_duplicate {
                 pathless.push(Pathless { parent: parent.clone(), mark, evidence });
             }
         }
     }
 
-    /// One for each resource in a request, whose body may be a list of them.
+    /// A [mark](Pathless::mark) for each resource in a request, whose body may be an array.
     fn marks_in_request(&self, success: &Success<'_, 'c>) -> Vec<Option<String>> {
         let mut fields = self.known.fields(self.at, success.draft);
         fields.retain(|field| {
             field.kind != Kind::Other || self.known.provenance.is_unique_name(&field.text())
         });
-        // A number or an enum value serves too if it tells the listed items apart.
+        // A number or an enum value also works if it distinguishes the listed items.
         let mut keys = self.known.scalars(success.draft);
         keys.retain(|field| self.known.keys.highest(&field.name).is_some());
         fields.extend(keys);
-        let mark_below = |start: &str| {
-            let inside = fields.iter().filter(|field| field.spot.pointer.starts_with(start));
-            let field = inside.min_by_key(|field| field.kind == Kind::Other)?;
-            Some(format!("`{}` is {}", field.place, field.value))
-        };
 
         let body = success.draft.present().find(|(input, _)| input.name.is_empty());
         match body.and_then(|(_, body)| body.as_array()) {
             Some(items) if items.iter().all(Value::is_object) => {
-                (0..items.len()).map(|index| mark_below(&format!("/{index}/"))).collect()
+                (0..items.len()).map(|index| mark_below(&fields, &format!("/{index}/"))).collect()
             }
-            _ => vec![mark_below("")],
+            _ => vec![mark_below(&fields, "")],
         }
     }
 }
@@ -120,12 +115,14 @@ impl Creations {
         if matches!(&pathless[..], [only] if only.evidence == Evidence::Id) {
             return Vec::new();
         }
-        let is_gone = |parent: &Address| resources.state(parent) == Some(State::Gone);
-        pathless.retain(|resource| !resource.parent.as_ref().is_some_and(is_gone));
+        pathless.retain(|one| {
+            let parent_state = one.parent.as_ref().and_then(|parent| resources.state(parent));
+            parent_state != Some(State::Gone)
+        });
 
-        // A server that merges equal alerts has fewer of them than it has accepted.
-        let may_be_merged = |one: &Pathless| one.evidence != Evidence::Id && one.parent.is_none();
-        let can_be_fewer = !pathless.is_empty() && pathless.iter().all(may_be_merged);
+        // A server that merges duplicates stores fewer resources than it accepted.
+        let can_be_fewer = !pathless.is_empty()
+            && pathless.iter().all(|one| one.evidence != Evidence::Id && one.parent.is_none());
         let descriptions = pathless.iter().map(Pathless::description);
         let Some(growth) = can_be_fewer.then(growth).flatten() else {
             return descriptions.collect();
@@ -134,7 +131,7 @@ impl Creations {
         let mut seen = HashSet::new();
         let (distinct, repeated): (Vec<_>, Vec<_>) =
             descriptions.partition(|text| seen.insert(text.clone()));
-        // After status 201 or an id, a resource may also be hidden from the list.
+        // With strong evidence, a resource that's missing from the list may just be hidden.
         let is_certain = pathless.iter().any(|one| one.evidence == Evidence::Strong);
         let count = if is_certain { growth.max(distinct.len()) } else { growth };
         distinct.into_iter().chain(repeated).take(count).collect()
@@ -147,4 +144,11 @@ impl Pathless {
         let mark = self.mark.as_ref().map(|mark| format!(" where {mark}"));
         format!("a resource{}{}", parent.unwrap_or_default(), mark.unwrap_or_default())
     }
+}
+
+/// Describes one of the fields under a JSON pointer, preferring names and IDs.
+fn mark_below(fields: &[Field], pointer: &str) -> Option<String> {
+    let inside = fields.iter().filter(|field| field.spot.pointer.starts_with(pointer));
+    let field = inside.min_by_key(|field| field.kind == Kind::Other)?;
+    Some(format!("`{}` is {}", field.place, field.value))
 }

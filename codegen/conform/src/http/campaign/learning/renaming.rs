@@ -1,4 +1,4 @@
-//! Keeps track of the resources of a run when a request changes the name in their path.
+//! Gathers the evidence for the [`rename`] rules, and follows the run's resources when they move.
 
 use counterpart_model::Method;
 use counterpart_values::names::{is_id, stem};
@@ -6,15 +6,18 @@ use counterpart_values::resources::{
     Address, ItemPath, find, fits_in_path, item_paths, resource_in, serial_number, template,
 };
 
-use super::Learner;
+use super::rules::rename::{self, Rename, ReturnedName, SentName};
+use super::{Learner, last_id};
 use crate::http::campaign::safety::fields::{Field, Kind};
+use crate::http::client::Response;
+use crate::http::draft::Draft;
 use crate::http::resources::State;
 use crate::http::success::Success;
 
 impl<'c> Learner<'_, 'c> {
-    /// Takes note of the new address, if a successful request has renamed the resource in its path.
+    /// Records the new address if a request renamed the run's resource in its path.
     pub(super) fn learn_renamed(&mut self, success: &Success<'_, 'c>) {
-        let operation = success.draft.layout.operation;
+        let operation = self.operation();
         let Some(path) = item_paths(operation).pop() else { return };
         let old = Address::new(&path, &success.draft.ids());
         if !self.known.is_own(&old) {
@@ -28,8 +31,8 @@ impl<'c> Learner<'_, 'c> {
                 let identity = self.identity_in(&success.body, &path);
                 self.known.resources.update_aliases(&old, &identity);
             }
-            Some(new) => self.learn_shown_name(success, &path, &old, new),
-            None => self.search_new_name(success, &path, &old),
+            Some(new) => self.follow_returned_name(success, &path, &old, new),
+            None => self.follow_sent_name(success.draft, &path, &old),
         }
     }
 
@@ -46,131 +49,116 @@ impl<'c> Learner<'_, 'c> {
         resources.candidates(path, &identity, &parents).into_iter().map(|one| one.address).collect()
     }
 
-    /// Follows a resource to the address that the response to its update suggests.
-    fn learn_shown_name(
+    /// Follows a resource to the address that an update's response suggests.
+    fn follow_returned_name(
         &mut self,
         success: &Success<'_, 'c>,
         path: &ItemPath,
         old: &Address,
         new: &Address,
     ) {
-        // The new name may be that of an existing resource. Then only an unchanged id shows that
-        // the response is still about the run's own.
+        let name = last_id(new);
+        let resources = &self.known.resources;
         let identity = self.identity_in(&success.body, path);
-        let is_same = find(identity.aliases(), "id")
-            .is_some_and(|id| self.known.resources.aliases(old).contains(id));
-        let Some(id) =
-            new.ids.last().filter(|id| is_same || !self.known.provenance.is_borrowed(id))
-        else {
-            return;
-        };
-
-        // A small number that the request lacks may be the id of something else, such as a
-        // revision.
+        let id = find(identity.aliases(), "id");
+        let fields = self.known.fields(self.at, success.draft);
         let is_sent =
-            |field: &Field| field.kind != Kind::Other && field.text().trim() == id.as_str();
-        let is_unrelated = !is_same
-            && serial_number(id).is_some()
-            && !self.known.fields(self.at, success.draft).iter().any(is_sent);
-        if is_unrelated || self.known.resources.state(new) == Some(State::Found) {
-            return;
-        }
+            fields.iter().any(|field| field.kind != Kind::Other && field.text().trim() == name);
+        let is_guessable_number =
+            name.parse::<i64>().is_ok() && !self.known.provenance.is_unique_id(name);
 
-        if !is_id(&path.parameter) || self.known.resources.is_addressed_by_name(path) {
-            self.rename(old, new);
-        } else if self.known.is_made_up(id)
-            && (self.known.provenance.is_unique_id(id) || id.parse::<i64>().is_err())
-        {
-            // Servers rarely change an id, so another one in the response only counts if the
-            // request has made it up.
-            self.known.adopt(new);
+        let evidence = ReturnedName {
+            is_existing: resources.state(new) == Some(State::Found),
+            has_same_id: id.is_some_and(|id| resources.aliases(old).contains(id)),
+            is_borrowed: self.known.provenance.is_borrowed(name),
+            is_unsent_number: serial_number(name).is_some() && !is_sent,
+            path_takes_names: !is_id(&path.parameter) || resources.is_addressed_by_name(path),
+            is_made_up: self.known.is_made_up(name) && !is_guessable_number,
+        };
+        match rename::to_returned_name(&evidence) {
+            Rename::Moved => self.rename(old, new),
+            Rename::PossiblyMoved => self.known.adopt(new),
+            _ => {}
         }
     }
 
     /// Looks for the resource under the names in a request such as
     /// `POST /teams/red/rename {"newName": "blue"}`.
-    fn search_new_name(&mut self, success: &Success<'_, 'c>, path: &ItemPath, old: &Address) {
-        let draft = success.draft;
+    fn follow_sent_name(&mut self, draft: &Draft<'c>, path: &ItemPath, old: &Address) {
+        // A short ID that the server assigned doesn't change with the resource's name.
         let Some((name, parents)) = old.ids.split_last() else { return };
-        let is_post = draft.layout.operation.method == Method::Post;
-
-        // A `POST` with a plain `name` adds something to the resource.
-        let is_new_name = |field: &Field| {
-            field.kind != Kind::Other
-                && (!is_post
-                    || (stem(&field.name).starts_with("new") && self.known.is_unique(draft, field)))
-                && !self.known.is_intended(draft, field)
-                && fits_in_path(&field.text())
-        };
-
         if !self.known.provenance.was_written(name) && !self.known.provenance.is_unique_name(name) {
             return;
         }
 
         let mut fields = self.known.fields(self.at, draft);
-        fields.retain(is_new_name);
-        // Unique names come first. A short one may be just the title of this resource, and the
-        // address of another one.
+        fields.retain(|field| field.kind != Kind::Other && !self.known.is_intended(draft, field));
+        fields.retain(|field| fits_in_path(&field.text()));
+        if self.operation().method == Method::Post {
+            // A `POST` with a plain `name` adds something to the resource instead.
+            fields.retain(|field| self.is_unique_new_name(draft, field));
+            self.known.operations[self.at].needs_unique_names |= !fields.is_empty();
+        }
+        // Unique names come first. A short one could be this resource's title, but another's key.
         fields.sort_by_key(|field| !self.known.is_unique(draft, field));
-        self.known.operations[self.at].needs_unique_names |= is_post && !fields.is_empty();
 
         for field in fields {
             let new = Address::below(path, parents, field.text());
-            if matches!(self.known.resources.state(&new), Some(State::Found | State::Own)) {
+            if self.is_taken(&new) {
                 continue;
             }
 
-            match (self.may_have_moved(path, old, &new), stem(&field.name).starts_with("new")) {
-                (Some(true), _) if self.is_readable(old) == Some(false) => {
+            let response = self.peek(&new);
+            let evidence = SentName {
+                status: response.as_ref().map(|response| response.status),
+                has_other_id: response.is_some_and(|one| self.has_other_id(&one, path, old)),
+                is_unique_new_name: self.is_unique_new_name(draft, &field),
+            };
+            match rename::to_sent_name(&evidence) {
+                Rename::MovedIfOldIsGone if self.fails_to_read(old) => {
                     return self.rename(old, &new);
                 }
-                // Nothing can be read, so the run deletes both in the end.
-                (None, true) if self.known.is_unique(draft, &field) => self.known.adopt(&new),
+                Rename::PossiblyMoved => self.known.adopt(&new),
                 _ => {}
             }
         }
     }
 
-    /// Returns true if `new` can be read, and has no other id than `old` had. Returns `None`
-    /// without a response.
-    fn may_have_moved(&mut self, path: &ItemPath, old: &Address, new: &Address) -> Option<bool> {
-        let response = self.peek(new)?;
-        let body = response.json().unwrap_or_default();
-        let read = self.identity_in(&body, path);
-        // An id that is in the path changes with it.
-        let id = find(self.known.resources.aliases(old), "id")
-            .filter(|id| old.ids.last() != Some(&id.text));
-        let is_same =
-            id.zip(find(read.aliases(), "id")).is_none_or(|(before, after)| before == after);
-        Some((200..300).contains(&response.status) && is_same)
+    fn is_unique_new_name(&self, draft: &Draft<'c>, field: &Field) -> bool {
+        stem(&field.name).starts_with("new") && self.known.is_unique(draft, field)
     }
 
-    fn is_readable(&mut self, address: &Address) -> Option<bool> {
-        self.peek(address).map(|response| (200..300).contains(&response.status))
+    /// Whether a response has a different `id` from the resource at `old`.
+    fn has_other_id(&self, response: &Response, path: &ItemPath, old: &Address) -> bool {
+        let read = self.identity_in(&response.json().unwrap_or_default(), path);
+        // An ID that's in the path changes along with it.
+        let id = find(self.known.resources.aliases(old), "id").filter(|id| id.text != last_id(old));
+        id.zip(find(read.aliases(), "id")).is_some_and(|(before, after)| before != after)
     }
 
-    /// The resources below the renamed one move with it. So do those that have its unique name
-    /// elsewhere in their path, as `/repos/{owner}/{repo}` does for an owner.
+    /// Whether the server answers a `GET` with anything but a success.
+    fn fails_to_read(&mut self, address: &Address) -> bool {
+        self.peek(address).is_some_and(|response| !(200..300).contains(&response.status))
+    }
+
+    /// Moves a resource, along with the run's resources under it. A made-up name is also replaced
+    /// where it's a parent in other paths, like the owner in `/repos/{owner}/{repo}`. An address
+    /// that's known to hold existing data is never taken over.
     fn rename(&mut self, old: &Address, new: &Address) {
-        let (Some(before), Some(after)) = (old.ids.last(), new.ids.last()) else { return };
-        let is_unique = self.known.is_made_up(before);
-        let moved = |address: &Address| {
-            let mut moved = address.clone();
-            if old.contains(address) {
-                moved.ids.splice(..old.ids.len(), new.ids.iter().cloned());
-            } else if is_unique {
-                let parents = moved.ids.iter_mut().rev().skip(1);
-                parents.filter(|id| *id == before).for_each(|id| id.clone_from(after));
-            }
-            (moved != *address).then(|| (address.clone(), moved))
-        };
-
-        let renamed: Vec<(Address, Address)> =
-            self.known.resources.in_state(State::Own).filter_map(moved).collect();
+        let old_name = last_id(old);
+        let own: Vec<Address> = self.known.resources.in_state(State::Own).cloned().collect();
         self.known.resources.remove(old);
 
-        for (from, to) in renamed {
-            if self.known.resources.state(&to) != Some(State::Found) {
+        for from in own {
+            let mut to = from.clone();
+            if old.contains(&from) {
+                to.ids.splice(..old.ids.len(), new.ids.iter().cloned());
+            } else if self.known.is_made_up(old_name) {
+                let parents = to.ids.iter_mut().rev().skip(1);
+                parents.filter(|id| *id == old_name).for_each(|id| last_id(new).clone_into(id));
+            }
+
+            if to != from && self.known.resources.state(&to) != Some(State::Found) {
                 self.known.resources.move_to(&from, &to);
                 self.known.adopt(&to);
             }

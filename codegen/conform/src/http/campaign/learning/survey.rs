@@ -1,9 +1,9 @@
-//! Looks at a collection before a `POST` adds to it, to recognise the new resource afterwards.
+//! Records what a collection holds before a `POST` adds to it.
 //!
-//! `POST /drafts` may respond with the last existing draft, and only then create new ones. No
-//! response shows that, so the run needs to know what was there before. It reads the list, and
-//! searches for the first number at which nothing is. If the drafts 1 to 9 exist, it reads the
-//! numbers 1, 3, 7, 15, 11, 9 and 10. A response with 10 then has a new draft, and one with 9 not.
+//! `POST /drafts` might return the last existing draft before it starts creating new ones, and its
+//! responses wouldn't reveal that. So the run first reads the list, and searches for the *vacancy*:
+//! the first unused number. If drafts 1 to 9 exist, it reads 1, 3, 7, 15, 11, 9 and 10. It then
+//! knows that draft 10 would be new, and that draft 9 isn't.
 
 use std::collections::HashSet;
 use std::ops::Range;
@@ -12,30 +12,30 @@ use counterpart_model::Method;
 use counterpart_values::resources::{Address, ItemPath, items_in, resource_in, serial_number};
 use serde_json::Value;
 
-use super::Learner;
 use super::distant::says_it_creates;
+use super::{Learner, last_id};
 use crate::http::campaign::probe::has_string;
 use crate::http::campaign::safety::keys::Listing;
 use crate::http::draft::Draft;
 use crate::http::operation_index::OperationIndex;
 
-/// The search for a vacant number gives up at this distance, since a mock finds every number.
+/// The largest step in the search for a vacancy. A mock has a resource at every number.
 const MAX_STEP: u32 = 1 << 20;
 
-/// What was in a collection before an operation has first succeeded.
+/// A collection's contents before the operation first succeeded.
 #[derive(Debug, Default)]
 pub(super) struct Survey {
-    /// The ids in the path of the request. `None` if the run has not looked yet.
+    /// The IDs in the request's path, or `None` before the survey.
     parents: Option<Vec<String>>,
     list: Option<List>,
-    /// The resources with a serial number that the list or the search has shown.
+    /// The numbered resources found in the list or by the search.
     taken: HashSet<Address>,
-    /// The numbers between the list and the first vacancy, of which the search has read a few.
+    /// The numbers between the end of the list and the vacancy. Only a few of them were read.
     beyond_list: Range<u32>,
-    /// The first address above the known numbers at which nothing was.
+    /// The first unused address above the known numbers.
     vacancy: Option<Address>,
-    /// Whether the operation has responded with one of `taken`.
-    has_reused: bool,
+    /// Whether the operation has returned a resource that the survey [contains](Self::contains).
+    pub(super) has_reused: bool,
 }
 
 #[derive(Debug)]
@@ -50,40 +50,42 @@ impl Survey {
         self.vacancy.as_ref() == Some(address)
     }
 
-    /// Returns true if no item of the list has a property, as with a password.
+    /// Whether every listed item omits a property, such as a password.
     pub(super) fn hides(&self, name: &str) -> bool {
         self.list.as_ref().is_some_and(|List { items, .. }| {
             !items.is_empty() && items.iter().all(|item| item.get(name).is_none())
         })
     }
 
-    /// Returns true if the number in an address is below the first one that the survey found free.
-    /// A server that counts upwards would not give such a number to a new resource.
+    /// Whether an address's number is too low for a counter to assign it to a new resource.
     pub(super) fn is_below_vacancy(&self, address: &Address) -> bool {
         self.vacancy.as_ref().is_some_and(|vacancy| precedes(address, vacancy))
     }
 
-    /// Returns true if the resource in a response has existed before, whatever the status says.
-    ///
-    /// Some servers assign random numbers, so a low one is only suspect once the operation has
-    /// responded with a resource that the run has seen.
-    pub(super) fn recognise(&mut self, address: &Address) -> bool {
-        let is_taken = self.taken.contains(address)
-            || (self.is_below_vacancy(address)
-                && number_of(address).is_some_and(|number| self.beyond_list.contains(&number)));
-        self.has_reused |= is_taken;
-        is_taken || (self.has_reused && self.is_below_vacancy(address))
+    /// Whether a resource must be assumed to have existed at the time of the survey.
+    pub(super) fn contains(&self, address: &Address) -> bool {
+        if self.taken.contains(address) {
+            return true;
+        }
+        if !self.is_below_vacancy(address) {
+            return false;
+        }
+
+        // Some servers assign random numbers, so a gap in the list is only suspect once the
+        // operation has returned an existing resource.
+        self.has_reused
+            || number_of(address).is_some_and(|number| self.beyond_list.contains(&number))
     }
 }
 
 impl<'c> Learner<'_, 'c> {
-    /// Looks at the collection of a request to an operation that has not succeeded yet.
+    /// Surveys the collection that a request adds to. Call this until the operation has succeeded.
     pub(crate) fn survey(&mut self, draft: &Draft<'c>) {
         if draft.layout.operation.method != Method::Post {
             return;
         }
 
-        // Nothing has existed below a resource of the run.
+        // Nothing existed under a parent that the run created.
         let parents = draft.ids();
         let has_looked = self.creations.survey.parents.as_ref() == Some(&parents);
         if has_looked || self.known.has_own_parent(draft) {
@@ -97,7 +99,7 @@ impl<'c> Learner<'_, 'c> {
         let taken: HashSet<Address> = listed.filter(|one| number_of(one).is_some()).collect();
         let highest = taken.iter().filter_map(number_of).max().unwrap_or(0);
 
-        // `POST /user/repos` lacks the owner for `/repos/{owner}/{repo}`.
+        // `POST /user/repos` is missing the owner for `/repos/{owner}/{repo}`.
         let has_parents = parents.len() + 1 >= kind.depth;
         let start = Address::below(&kind, &parents, highest.to_string());
         let listed = list.as_ref().map(|list| list.items.clone()).filter(|all| !all.is_empty());
@@ -107,7 +109,7 @@ impl<'c> Learner<'_, 'c> {
         let survey = &mut self.creations.survey;
         survey.beyond_list = highest + 1..survey.vacancy.as_ref().and_then(number_of).unwrap_or(0);
 
-        // The resources that the search has read show the keys too, and that the list is a page.
+        // Resources found by the search also reveal keys, and show that the list is incomplete.
         let may_have_pages = listed.is_none() || !found.is_empty();
         let found = found.iter().map(|body| resource_in(body, &kind));
         let items: Vec<&Value> = listed.iter().flatten().chain(found).collect();
@@ -123,8 +125,7 @@ impl<'c> Learner<'_, 'c> {
         }
     }
 
-    /// Searches for the address that the next new resource will have, after a response with a
-    /// resource that may have existed.
+    /// Finds the next vacancy after the operation returned an unconfirmed resource.
     pub(super) fn survey_after(&mut self, address: &Address) {
         if let Some(number) = number_of(address)
             && !self.creations.survey.is_below_vacancy(address)
@@ -133,10 +134,10 @@ impl<'c> Learner<'_, 'c> {
         }
     }
 
-    /// Returns true if the list has a resource now, and lacked it before.
+    /// Whether a resource has appeared in the list since the survey.
     ///
-    /// The list must have grown too. A full page may not have shown an existing resource, which a
-    /// change then moves to the top.
+    /// The list must also have grown, because an update can move an existing resource onto a full
+    /// first page.
     pub(super) fn has_list_gained(&mut self, address: &Address) -> bool {
         let survey = &self.creations.survey;
         let Some(reader) = survey.list.as_ref().map(|list| list.reader) else { return false };
@@ -144,32 +145,44 @@ impl<'c> Learner<'_, 'c> {
         let Some(after) = self.read_items(reader, &parents) else { return false };
         let Some(before) = &self.creations.survey.list else { return false };
 
-        // A list may have the id under another name than the path.
-        let opaque_id = address.ids.last().filter(|_| number_of(address).is_none());
-        let is_wanted = |item: &Value| {
-            self.known.resources.listed(&before.kind, item, &parents).as_ref() == Some(address)
-                || opaque_id.is_some_and(|id| has_string(item, id))
-        };
         after.len() > before.items.len()
-            && after.iter().any(is_wanted)
-            && !before.items.iter().any(is_wanted)
+            && after.iter().any(|item| self.is_item_at(address, item, &before.kind, &parents))
+            && !before
+                .items
+                .iter()
+                .any(|item| self.is_item_at(address, item, &before.kind, &parents))
+    }
+
+    fn is_item_at(
+        &self,
+        address: &Address,
+        item: &Value,
+        kind: &ItemPath,
+        parents: &[String],
+    ) -> bool {
+        // The list may not use the path parameter's name for the ID.
+        let has_opaque_id = number_of(address).is_none() && has_string(item, last_id(address));
+        has_opaque_id || self.known.resources.listed(kind, item, parents).as_ref() == Some(address)
     }
 
     /// The kind of resource that the operation may create, according to its path or its response.
     pub(super) fn expected_kind(&self) -> Option<ItemPath> {
-        let operation = self.known.operation(self.at);
-        let kinds = &self.known.resources.kinds;
-        let added = kinds.added_by(operation).filter(|_| kinds.is_creator(operation));
-        let announced = || kinds.paths.iter().find(|kind| says_it_creates(operation, kind));
-        let returned = || kinds.returned_by(self.known.contract, operation);
+        let operation = self.operation();
+        let kinds = self.kinds();
         // `/users/signup` may add to `/users`.
         let above =
             self.known.operations[self.at].template.rsplit_once('/').map(|(start, _)| start);
-        let adjacent = || kinds.paths.iter().find(|kind| Some(kind.collection()) == above);
-        added.or_else(announced).or_else(returned).or_else(adjacent).cloned()
+
+        kinds
+            .added_by(operation)
+            .filter(|_| kinds.is_creator(operation))
+            .or_else(|| kinds.paths.iter().find(|kind| says_it_creates(operation, kind)))
+            .or_else(|| kinds.returned_by(self.known.contract, operation))
+            .or_else(|| kinds.paths.iter().find(|kind| Some(kind.collection()) == above))
+            .cloned()
     }
 
-    /// Prefers the list at the path of the creation to others of the same kind.
+    /// Reads the list at the operation's own path, or else the kind's usual list.
     fn read_list(&mut self, kind: &ItemPath, parents: &[String]) -> Option<List> {
         let at_same_path = self.known.find(Method::Get, &self.known.operations[self.at].template);
         let reader = at_same_path.or_else(|| self.known.find(Method::Get, kind.collection()))?;
@@ -184,8 +197,8 @@ impl<'c> Learner<'_, 'c> {
         Some(items_in(&body).cloned().collect())
     }
 
-    /// Searches the numbers above `start` next to an address, and keeps the result. Returns the
-    /// bodies of the resources on the way.
+    /// Finds and records the vacancy above `start` in a resource's collection. Returns the bodies
+    /// of the resources read along the way.
     fn search_vacancy(&mut self, sibling: &Address, start: u32) -> Vec<Value> {
         let mut taken = Vec::new();
         let mut bodies = Vec::new();
@@ -194,7 +207,7 @@ impl<'c> Learner<'_, 'c> {
             let response = self.peek(&address)?;
             match response.status {
                 404 | 410 => Some(false),
-                // The resource may be that of another user.
+                // A 403 may hide another user's resource.
                 200..300 | 403 => {
                     taken.push(address);
                     bodies.extend(response.json().filter(|_| response.status != 403));
@@ -204,7 +217,7 @@ impl<'c> Learner<'_, 'c> {
             }
         });
 
-        // A success only shows a resource if the operation can also fail.
+        // The successes mean nothing unless the server also reports missing resources.
         let survey = &mut self.creations.survey;
         survey.vacancy = vacant.map(|number| with_number(sibling, number));
         if vacant.is_some() {
@@ -220,7 +233,7 @@ pub(super) fn precedes(first: &Address, second: &Address) -> bool {
     numbers.is_some_and(|(low, high)| low < high && with_number(first, high) == *second)
 }
 
-/// A vacant number right after `start` or after a taken one. The step doubles, and then halves.
+/// Finds a vacant number that directly follows `start` or a taken number, by exponential search.
 fn first_vacant(start: u32, mut is_taken: impl FnMut(u32) -> Option<bool>) -> Option<u32> {
     let mut taken = start;
     let mut step = 1;
@@ -245,7 +258,7 @@ fn first_vacant(start: u32, mut is_taken: impl FnMut(u32) -> Option<bool>) -> Op
 }
 
 fn number_of(address: &Address) -> Option<u32> {
-    serial_number(address.ids.last()?)
+    serial_number(last_id(address))
 }
 
 /// `/jobs/8` for `/jobs/7` and 8

@@ -206,6 +206,39 @@ fn a_user_who_is_added_to_a_new_team_is_not_new() {
 }
 
 #[test]
+fn an_agent_who_is_assigned_to_a_new_ticket_is_not_new() {
+    let (sender, deletions) = channel();
+    let mut tickets = 0;
+    let url = listen(move |request| match (request.method.as_str(), &request.segments()[..]) {
+        ("POST", ["tickets"]) => {
+            tickets += 1;
+            Reply::json(201, &json!({ "id": tickets }))
+        }
+        ("POST", ["tickets", _, "agents"]) | ("GET", ["agents", "ann"]) => {
+            Reply::json(200, &json!({ "id": "ann" }))
+        }
+        ("DELETE", ["agents", "ann"]) => {
+            sender.send(()).unwrap();
+            Reply::json(200, &json!({}))
+        }
+        _ => Reply::json(404, &json!({})),
+    });
+
+    let mut paths = json!({
+        "/tickets": { "post": writing_operation(201, &comment()) },
+        "/tickets/{id}/agents": {
+            "parameters": item("id", "integer")["parameters"],
+            "post": operation(200),
+        },
+        "/agents/{id}": item("id", "string"),
+    });
+    paths["/agents/{id}"]["get"]["responses"]["200"] = json!({ "description": "An agent." });
+    let report = run(&url, &document(&paths), &[], Plan::new(all()));
+    assert!(has_succeeded(&report, "POST /tickets/{id}/agents"));
+    assert_eq!(deletions.try_iter().count(), 0);
+}
+
+#[test]
 fn a_removal_lacks_a_trial_if_its_resources_can_no_longer_be_read() {
     let mut count = 0;
     let url = listen(move |request| match request.method.as_str() {

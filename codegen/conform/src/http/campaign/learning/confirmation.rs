@@ -24,7 +24,8 @@ impl<'c> Learner<'_, 'c> {
         let evidence = Creation {
             has_chosen_id: ids.iter().any(|field| field.text() == last_id(address)),
             is_proven: self.creations.is_proven,
-            has_own_parent: self.known.has_own_parent(draft),
+            has_own_parent: self.known.has_own_parent(draft)
+                && self.known.has_own_ancestor(address),
             is_second: earlier.is_some(),
             has_low_number: self.creations.survey.is_below_vacancy(address)
                 || unconfirmed.iter().any(|one| precedes(address, &one.address)),
@@ -66,7 +67,7 @@ impl<'c> Learner<'_, 'c> {
         loop {
             match proof::for_action(&evidence) {
                 ActionProof::CheckVacancy => {
-                    evidence.fills_vacancy = Some(self.fills_vacancy(address))
+                    evidence.fills_vacancy = Some(self.fills_vacancy(address));
                 }
                 ActionProof::CheckList => {
                     let is_filled = self.is_filled_by(draft, address) == Some(true);

@@ -14,7 +14,7 @@
 //!    up. Any other name leads to 6.
 //! 4. [`by_id_property`]: `POST /submit` returned a `jobId` whose address the run owns or has
 //!    emptied. An unknown ID leads to 5 if the path says that it creates jobs, and to 6 otherwise.
-//! 5. [`for_creation`]: the request chose its ID or was sent under one of the run's resources, an
+//! 5. [`for_creation`]: the request chose its ID, it's located under one of the run's resources, an
 //!    equivalent request returned a different resource, it filled a vacant number, or the operation
 //!    has already been shown to create resources.
 //! 6. [`for_action`]: the operation has filled a vacant number, or the resource consists of the

@@ -8,7 +8,8 @@ pub(crate) struct Creation {
     pub(crate) has_chosen_id: bool,
     /// The operation has already been shown to create resources.
     pub(crate) is_proven: bool,
-    /// The last resource in the request's path is the run's own.
+    /// Both the request's path and the resource's own path are under one of the run's resources.
+    /// The first isn't enough: `POST /tickets/7/agents` may return the existing `/agents/ann`.
     pub(crate) has_own_parent: bool,
     /// An earlier request that only differed in unique values returned a different resource.
     pub(crate) is_second: bool,

@@ -1,99 +1,115 @@
-//! Authentication: the credentials of the contract's security schemes, and the trait that checks
-//! them.
+//! Authentication: the `Credentials` struct, and the `Authenticator` trait that checks it.
 
 use counterpart_model::interface::Difference;
-use counterpart_model::{Contract, Scheme, SchemeKind};
+use counterpart_model::{Scheme, SchemeKind};
 
-use super::own_name;
+use super::fields::field_name;
+use super::{has_scopes, own_name};
 use crate::legacy;
-use crate::print::Sheet;
 use crate::print::docs::Paragraphs;
 use crate::print::literal::{joined, string};
+use crate::print::{NO_WRAP, Sheet, template};
 use crate::scope::Scope;
 
-pub(super) fn print_credentials(contract: &Contract, scope: &mut Scope<'_>, sheet: &mut Sheet) {
-    let credentials = own_name("Credentials", contract);
+pub(super) fn print_credentials(scope: &mut Scope<'_>, sheet: &mut Sheet) {
+    let credentials = own_name("Credentials", scope.contract);
+
     sheet.blank();
-    sheet.docs(&Paragraphs::sentence(
-        "The credentials sent with a request, for each security scheme.",
-    ));
-    sheet.line("#[derive(Debug)]");
-    sheet.open(format!("pub struct {credentials} {{"));
-    for scheme in &contract.schemes {
-        let ty = scope.import(&format!("counterpart::server::{}", kind(scheme).0));
-        sheet.docs(&Paragraphs::of(&scheme.docs));
-        sheet.line(format!("pub {}: Option<{ty}>,", scheme.name.rust));
-    }
-    sheet.close("}");
     sheet.record_name("self", &credentials);
-    print_authenticator(contract, &credentials, scope, sheet);
-}
-
-/// The type of a scheme's credentials, and the method of the runtime that returns them.
-fn kind(scheme: &Scheme) -> (&'static str, &'static str) {
-    match scheme.kind {
-        SchemeKind::Basic => ("Basic", "basic"),
-        _ => ("Token", "token"),
-    }
-}
-
-fn print_authenticator(
-    contract: &Contract,
-    credentials: &str,
-    scope: &mut Scope<'_>,
-    sheet: &mut Sheet,
-) {
-    let requirement = scope.import("counterpart::server::SecurityRequirement");
-    let caller = scope.import("counterpart::server::Caller");
-    let unauthenticated = scope.import("counterpart::server::Unauthenticated");
-    sheet.blank();
-    sheet.open_trait(
-        Paragraphs::sentence("Authenticates callers."),
-        &own_name("Authenticator", contract),
+    template!(
+        sheet,
+        "
+        /// The credentials sent with a request, for each security scheme.
+        #[derive(Debug)]
+        pub struct {credentials} {{
+            {fields}
+        }}
+        ",
+        fields => for scheme in &scope.contract.schemes {
+            let field = &scheme.name.rust;
+            let ty = scope.server_item(if is_basic(scheme) { "Basic" } else { "Token" });
+            sheet.docs(&Paragraphs::of(&scheme.docs));
+            sheet.line(format!("pub {field}: Option<{ty}>,"));
+        },
     );
+}
+
+pub(super) fn print_authenticator_trait(scope: &mut Scope<'_>, sheet: &mut Sheet) {
+    let authenticator = own_name("Authenticator", scope.contract);
+    let credentials = own_name("Credentials", scope.contract);
+    let requirement = scope.server_item("SecurityRequirement");
+    let caller = scope.server_item("Caller");
+    let error = legacy::handler_error(&scope.server_item("Unauthenticated"), scope);
+
+    sheet.blank();
+    sheet.record_trait(&authenticator);
+    sheet.trait_docs(Paragraphs::sentence("Authenticates callers."));
+    template!(
+        sheet,
+        "
+        pub trait {authenticator}: Send + Sync + 'static {{
+            {authenticate}
+        }}
+        ",
+        authenticate => sheet.required_method(
+            &authenticate_docs(scope),
+            format!(
+                "fn authenticate(&self, credentials: {credentials}, requirement: {requirement}) \
+                 -> impl Future<Output = Result<{caller}, {error}>> + Send"
+            ),
+        ),
+    );
+}
+
+/// Prints the router's `Handler::authenticate` method.
+pub(super) fn print_authenticate(scope: &mut Scope<'_>, sheet: &mut Sheet) {
+    let presented = scope.server_item("PresentedCredentials");
+    let future = scope.server_item("AuthenticationFuture");
+    let credentials = own_name("Credentials", scope.contract);
+    let fields = joined(scope.contract.schemes.iter().map(field_initializer));
+    let authenticator = field_name("authenticator", scope.contract);
+    let authenticate = legacy::handler_call(
+        format!("self.{authenticator}.authenticate(credentials, presented.requirement())"),
+        scope,
+    );
+
+    sheet.blank();
+    template!(
+        sheet,
+        "
+        fn authenticate<'a>(&'a self, presented: {presented}<'a>) -> {future}<'a> {{
+            Box::pin(async move {{
+                let credentials = {credentials} {{ {fields} }};
+                {authenticate}.await{NO_WRAP}
+            }})
+        }}
+        "
+    );
+}
+
+fn authenticate_docs(scope: &Scope<'_>) -> Paragraphs {
     let docs = Paragraphs::sentence("Returns the caller that the credentials belong to.");
-    let has_scopes = contract.operations.iter().any(|operation| operation.security.has_scopes());
-    let scopes = if scope.interface.has(Difference::RequiredScopes) {
+    if !has_scopes(scope.contract) {
+        return docs;
+    }
+    docs.and(if scope.interface.has(Difference::RequiredScopes) {
         "Use `Caller::with_scopes` to list the scopes that they grant. If a required scope is \
          missing, the server responds with 403."
     } else {
         "Use `Caller::with_scopes` to list the scopes that they grant. If a scope in `requirement` \
          is missing, the server responds with 403. **Scopes aren't checked if you omit \
          `with_scopes`**, unless you call `Service::require_scopes`."
-    };
-    let docs = if has_scopes { docs.and(scopes) } else { docs };
-    let failure = legacy::handler_error(&unauthenticated, scope);
-    let outcome = format!("impl Future<Output = Result<{caller}, {failure}>> + Send");
-    sheet.required_method(
-        &docs,
-        format!(
-            "fn authenticate(&self, credentials: {credentials}, requirement: {requirement}) -> \
-         {outcome}"
-        ),
-    );
-    sheet.close("}");
+    })
 }
 
-/// Prints the method of the runtime's `Handler` that authenticates a request.
-pub(super) fn print_authenticate(contract: &Contract, scope: &mut Scope<'_>, sheet: &mut Sheet) {
-    let presented = scope.import("counterpart::server::PresentedCredentials");
-    let future = scope.import("counterpart::server::AuthenticationFuture");
-    sheet.blank();
-    sheet.open(format!(
-        "fn authenticate<'a>(&'a self, presented: {presented}<'a>) -> {future}<'a> {{"
-    ));
-    sheet.open("Box::pin(async move {");
-    let fields = contract.schemes.iter().map(|scheme| {
-        format!("{}: presented.{}({})", scheme.name.rust, kind(scheme).1, string(&scheme.name.wire))
-    });
-    sheet.code(format!(
-        "let credentials = {} {{ {} }};",
-        own_name("Credentials", contract),
-        joined(fields)
-    ));
-    let field = super::router::field_name("authenticator", contract);
-    let call = format!("self.{field}.authenticate(credentials, presented.requirement())");
-    sheet.line(format!("{}.await", legacy::handler_call(call, scope)));
-    sheet.close("})");
-    sheet.close("}");
+/// Returns a `Credentials` field initializer, such as `api_key: presented.token("apiKey")`.
+fn field_initializer(scheme: &Scheme) -> String {
+    let field = &scheme.name.rust;
+    let getter = if is_basic(scheme) { "basic" } else { "token" };
+    let name = string(&scheme.name.wire);
+    format!("{field}: presented.{getter}({name})")
+}
+
+fn is_basic(scheme: &Scheme) -> bool {
+    matches!(scheme.kind, SchemeKind::Basic)
 }

@@ -10,13 +10,13 @@ use counterpart_model::{Contract, Operation, Service};
 
 use crate::layout::Modules;
 use crate::options::File;
-use crate::print::Sheet;
 use crate::print::docs::Paragraphs;
 use crate::print::free_name::first_free;
 use crate::print::literal::string;
+use crate::print::{Sheet, template};
 use crate::types::code;
 
-/// The file, if the crate has a server or a webhook receiver.
+/// Returns `operation_selectors.rs`, if the crate has a server or a webhook receiver.
 pub(crate) fn selectors_file(served: &Contract, modules: &Modules<'_>) -> Option<File> {
     let webhooks = &modules.contract.webhooks;
     let has_server = modules.sides.server() && !served.operations.is_empty();
@@ -39,17 +39,22 @@ pub(crate) fn selectors_file(served: &Contract, modules: &Modules<'_>) -> Option
 
 fn print_modules(kind: &str, operations: &[Operation], services: &[Service], sheet: &mut Sheet) {
     let ids = operations.iter().map(|operation| (&*operation.names.method, &*operation.names.wire));
-    sheet.docs(&Paragraphs::sentence(format!(
-        "Each {kind}'s ID, to compare with `operation.id` in `Service::with_layers`."
-    )));
-    print_constants(&format!("{kind}_ids"), ids.collect(), sheet);
-
     let tags = services.iter().map(|service| (&*service.field, &*service.wire));
-    sheet.docs(&Paragraphs::sentence(format!(
-        "Each {kind}'s first tag, to compare with `operation.service` or pass to \
-         `Service::without`."
-    )));
-    print_constants(&format!("{kind}_tags"), tags.collect(), sheet);
+
+    sheet.blank();
+    template!(
+        sheet,
+        "
+        /// Each {kind}'s ID, to compare with `operation.id` in `Service::with_layers`.
+        {ids_module}
+
+        /// Each {kind}'s first tag, to compare with `operation.service` or pass to
+        /// `Service::without`.
+        {tags_module}
+        ",
+        ids_module => print_constants(&format!("{kind}_ids"), ids.clone().collect(), sheet),
+        tags_module => print_constants(&format!("{kind}_tags"), tags.clone().collect(), sheet),
+    );
 }
 
 /// Prints a module of constants, given each one's snake case identifier and value.
@@ -71,11 +76,17 @@ fn print_constants(module: &str, values: Vec<(&str, &str)>, sheet: &mut Sheet) {
     if names.iter().any(|name| name.chars().any(char::is_lowercase)) {
         sheet.line("#[allow(non_upper_case_globals, reason = \"names come from the contract\")]");
     }
-    sheet.open(format!("pub mod {module} {{"));
-    for (name, value) in constants.into_values() {
-        sheet.docs(&Paragraphs::sentence(code(value)));
-        sheet.line(format!("pub const {name}: &str = {};", string(value)));
-    }
-    sheet.close("}");
-    sheet.blank();
+    template!(
+        sheet,
+        "
+        pub mod {module} {{
+            {constants}
+        }}
+        ",
+        constants => for (name, value) in constants.values() {
+            let literal = string(value);
+            sheet.docs(&Paragraphs::sentence(code(value)));
+            sheet.line(format!("pub const {name}: &str = {literal};"));
+        },
+    );
 }

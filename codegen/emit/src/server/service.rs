@@ -1,23 +1,23 @@
-//! Traits with the handlers of operations: one for each tag.
+//! Service traits: one per tag, with a handler method for each operation.
 
 use counterpart_model::interface::Difference;
 use counterpart_model::{Contract, Operation, Served};
 
-use super::record;
+use super::audit::print_record_impl;
 use crate::layout::Modules;
 use crate::legacy;
-use crate::operations::result_name;
-use crate::print::Sheet;
+use crate::operations::{is_recorded, result_name};
 use crate::print::docs::Paragraphs;
+use crate::print::{Sheet, template};
 use crate::scope::Scope;
 
-/// The operations of a service.
+/// Returns the operations of the service at `index`.
 pub(crate) fn operations(contract: &Contract, index: usize) -> impl Iterator<Item = &Operation> {
     contract.operations.iter().filter(move |operation| operation.service.0 as usize == index)
 }
 
-/// Prints the trait, and what its handlers store. `root` is the path of the generated modules.
-pub(super) fn print_trait(
+/// Prints the trait for the service at `index`. `root` is the path to the generated modules.
+pub(super) fn print_service_trait(
     modules: &Modules<'_>,
     index: usize,
     root: &str,
@@ -26,26 +26,41 @@ pub(super) fn print_trait(
 ) {
     let contract = modules.contract;
     let Some(service) = contract.services.get(index) else { return };
-    scope.glob(&format!("{root}::operations"));
+    let name = &service.rust;
+    let default_docs = format!("Handlers for the `{}` operations.", service.wire);
+
     sheet.blank();
-    let docs = Paragraphs::of_or(
-        &service.docs,
-        format!("Handlers for the `{}` operations.", service.wire),
+    sheet.record_trait(name);
+    sheet.trait_docs(Paragraphs::of_or(&service.docs, default_docs));
+    template!(
+        sheet,
+        "
+        pub trait {name}: Send + Sync + 'static {{
+            {version}
+            {handlers}
+        }}
+        ",
+        version => if modules.is_published {
+            scope.module(root, "version");
+            sheet.required_version(&contract.version.rust, &modules.version_trait(name));
+        },
+        handlers => for operation in operations(contract, index) {
+            print_handler(operation, root, scope, sheet);
+        },
     );
-    sheet.open_trait(docs, &service.rust);
-    if modules.is_published {
-        scope.module(root, "version");
-        sheet.required_version(&contract.version.rust, &modules.version_trait(&service.rust));
+    for operation in operations(contract, index) {
+        if is_recorded(operation) {
+            print_record_impl(operation, scope, sheet);
+        }
     }
-    operations(contract, index).for_each(|operation| print_handler(operation, root, scope, sheet));
-    sheet.close("}");
-    operations(contract, index).for_each(|operation| record::print_record(operation, scope, sheet));
+
+    scope.glob(&format!("{root}::operations"));
     if scope.names().next().is_some() {
         scope.module(root, "types");
     }
 }
 
-/// The documentation of the contract, then method and path.
+/// Returns an operation's description from the contract, followed by its method and path.
 pub(crate) fn operation_docs(operation: &Operation) -> Paragraphs {
     let docs = Paragraphs::of(&operation.docs);
     let docs = if operation.deprecated { docs.and("Deprecated.") } else { docs };
@@ -75,26 +90,30 @@ pub(crate) fn operation_docs(operation: &Operation) -> Paragraphs {
 }
 
 fn print_handler(operation: &Operation, root: &str, scope: &mut Scope<'_>, sheet: &mut Sheet) {
-    let names = &operation.names;
-    let mut call = scope.import("counterpart::server::Call");
+    let method = &operation.names.method;
+    let mut call = scope.server_item("Call");
     if let Some(gate) = &operation.policy.gate {
         scope.module(root, "gate");
-        let granted = scope.import("counterpart::server::Granted");
-        call = format!("{call}<{granted}<gate::{}::{}>>", gate.object.rust, gate.permission.rust);
+        let granted = scope.server_item("Granted");
+        let object = &gate.object.rust;
+        let permission = &gate.permission.rust;
+        call = format!("{call}<{granted}<gate::{object}::{permission}>>");
     }
-    let method = &names.method;
     let (request, result) = handler_types(operation, root, scope);
-    let outcome = format!("impl Future<Output = {result}> + Send");
-    let original = operation
-        .policy
-        .pass_through
-        .as_ref()
-        .map(|_| format!(", original: {}", original_request(scope)));
-    let original = original.unwrap_or_default();
+    let original = if operation.policy.pass_through.is_some() {
+        let ty = original_request(scope);
+        &format!(", original: {ty}")
+    } else {
+        ""
+    };
+
     sheet.blank();
     sheet.required_method(
         &operation_docs(operation),
-        format!("fn {method}(&self, call: {call}, request: {request}{original}) -> {outcome}"),
+        format!(
+            "fn {method}(&self, call: {call}, request: {request}{original}) \
+             -> impl Future<Output = {result}> + Send"
+        ),
     );
 }
 
@@ -114,7 +133,7 @@ pub(super) fn handler_types(
     )
 }
 
-/// A type of the module `operations`, with its path if the trait of the operation hides it.
+/// Returns a type from the `operations` module, qualified if the service's trait shadows it.
 fn operation_type(name: &str, operation: &Operation, root: &str, contract: &Contract) -> String {
     let service = contract.services.get(operation.service.0 as usize);
     if service.is_some_and(|service| service.rust == name) {
@@ -124,7 +143,8 @@ fn operation_type(name: &str, operation: &Operation, root: &str, contract: &Cont
     }
 }
 
-/// An import would hide the request of an operation that is called `Original`.
+/// Returns the runtime's `OriginalRequest` type. It's qualified if an import would shadow the
+/// request type of an operation named `Original`.
 fn original_request(scope: &mut Scope<'_>) -> String {
     const PATH: &str = "counterpart::server::OriginalRequest";
     let is_taken = scope

@@ -109,7 +109,7 @@ pub fn emit_with_outline(
     if settings.is_sdk && options.layout != Layout::Modules {
         files.push(sdk::handwritten_file(features));
     }
-    files.extend(prelude::prelude_file(served, &modules, &files, &mut outline));
+    files.extend(prelude::prelude_file(served, &modules, &mut outline));
     files.push(root_file(contract, options, &modules, &files));
     if let Layout::Crate(package) = &options.layout {
         for file in &mut files {

@@ -52,12 +52,9 @@ pub(crate) fn gate_file(
     let mut sheet = Sheet::default();
     print_permissions(contract, &mut scope, &mut sheet);
     if checks.calls {
-        let mut refusal = declare_refusal(contract);
+        let mut refusal = declare_refusal(&modules.root(1), &mut scope);
         refusal.clauses.extend(legacy::problem_clause(&scope));
         scope.import_macro(refusal.keyword);
-        if refusal.entries.iter().flatten().any(|entry| entry.left.contains("problem::")) {
-            scope.module(&modules.root(1), "problem");
-        }
         refusal.print(&mut sheet);
         sheet.record_name("self", "Refusal");
     }
@@ -100,7 +97,8 @@ fn print_permissions(contract: &Contract, scope: &mut Scope<'_>, sheet: &mut She
 }
 
 /// Declares the responses for a missing permission, and for a check that could not be made.
-fn declare_refusal(contract: &Contract) -> Declaration {
+fn declare_refusal(root: &str, scope: &mut Scope<'_>) -> Declaration {
+    let contract = scope.contract;
     let mut entries = Vec::new();
     let mut discriminator = None;
     for (fault, word) in [(Fault::Denied, "Denied"), (Fault::GateUnavailable, "Unavailable")] {
@@ -113,6 +111,7 @@ fn declare_refusal(contract: &Contract) -> Declaration {
             };
             let left = match problem {
                 Some(problem) => {
+                    scope.module(root, "problem");
                     discriminator = Some(&problem.discriminator);
                     let code = string(&problem.code);
                     format!("{} {code} {variant}(problem::{})", answer.status, problem.rust)

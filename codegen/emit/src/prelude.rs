@@ -39,44 +39,55 @@ const OWN_NAMES: &[&str] = &[
     "AsyncFnOnce",
 ];
 
-/// Modules whose contents would clash with each other, and which are exported as they are.
-const MODULES: [&str; 6] = ["client", "gate", "problem", "types", "version", "webhooks"];
-
-/// The file, if there are operations or webhooks. `siblings` are all other files.
+/// Returns `prelude.rs`, if there are operations or webhooks.
 pub(crate) fn prelude_file(
     served: &Contract,
     modules: &Modules<'_>,
-    siblings: &[File],
     outline: &mut Outline,
 ) -> Option<File> {
-    let has = |module: &str| siblings.iter().any(|file| file.path == format!("{module}.rs"));
-    if !modules.interface.has(Difference::Prelude) || !(has("operations") || has("webhooks")) {
+    let contract = modules.contract;
+    let has_operations = !contract.operations.is_empty();
+    let has_webhooks = !contract.webhooks.operations.is_empty();
+    if !modules.interface.has(Difference::Prelude) || !(has_operations || has_webhooks) {
         return None;
     }
+
+    let has_client = modules.sides.client() && has_operations;
+    let has_server = modules.sides.server() && !served.operations.is_empty();
+    let has_receiver = modules.sides.client() && has_webhooks;
+    // These are exported as modules, because their contents would clash with each other.
+    let whole_modules = [
+        ("client", has_client),
+        ("gate", has_server && Needs::new(served).gate.any()),
+        ("problem", !contract.problems.is_empty()),
+        ("types", !contract.types.is_empty()),
+        ("version", modules.is_published),
+        ("webhooks", has_webhooks),
+    ];
 
     let mut prelude = Prelude { modules, sheet: Sheet::default() };
     prelude.print_head();
     let root = modules.root(1);
     let needs = |module: &str| condition(module, modules);
-    for module in MODULES.into_iter().filter(|module| has(module)) {
+    for (module, _) in whole_modules.into_iter().filter(|(_, exists)| *exists) {
         prelude.export(needs(module), &root, &[module.to_owned()]);
     }
-    if has("operations") {
+    if has_operations {
         if modules.features.is_some() {
             prelude.sheet.line("#[allow(unused_imports, reason = \"empty if no tag is enabled\")]");
         }
         prelude.export(needs("operations"), &format!("{root}::operations"), &["*".to_owned()]);
     }
-    if has("client") {
+    if has_client {
         prelude.export(needs("client"), &format!("{root}::client"), &["Client".to_owned()]);
     }
-    if has("server") {
+    if has_server {
         prelude.export(needs("server"), &format!("{root}::server"), &server_names(served));
         prelude.export(needs("server"), "counterpart::server", &policy_names(served));
     }
 
     // The receiver of webhooks has handlers too, and belongs to the client.
-    let handlers = match (has("server"), has("webhooks/receiver")) {
+    let handlers = match (has_server, has_receiver) {
         (true, true) => Some("webhooks"),
         (true, false) => Some("server"),
         (false, true) if modules.features.is_some() => Some("webhooks"),

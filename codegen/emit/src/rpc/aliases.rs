@@ -1,13 +1,13 @@
-//! Default values of proto2 that name an alias in an enum.
+//! proto2 default values that refer to an enum alias.
 //!
-//! prost generates a variant for the first name of a number only, but writes a default value with
-//! the name that it has.
+//! prost only generates a variant for each number's first name, but copies defaults as written. So
+//! an alias has to be replaced with that first name.
 
 use std::collections::HashMap;
 
 use prost_types::{DescriptorProto, EnumDescriptorProto, FileDescriptorSet};
 
-/// The enums of a set, by the names that fields use: `.shop.v1.Order.State`.
+/// Enums that allow aliases, keyed by a full name such as `.shop.v1.Order.State`.
 type Enums = HashMap<String, EnumDescriptorProto>;
 
 pub(super) fn resolve_defaults(set: &mut FileDescriptorSet) {

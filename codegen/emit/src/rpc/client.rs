@@ -1,13 +1,14 @@
-//! The module `client`.
+//! A strict service's `client` module.
 
 use counterpart_model::rpc::{Input as Sent, Method, Output};
 
+use super::error::error_type;
 use super::folder::{ServiceFolder, sheet};
 use super::{Input, rust_type, transport};
 use crate::options::File;
-use crate::print::Sheet;
-use crate::print::docs::Paragraphs;
+use crate::print::docs::one_line;
 use crate::print::uses::Uses;
+use crate::print::{NO_WRAP, Sheet, template};
 
 pub(super) fn client_file(input: Input<'_>, folder: &ServiceFolder<'_>) -> File {
     let mut sheet =
@@ -43,68 +44,76 @@ fn print_uses(input: Input<'_>, folder: &ServiceFolder<'_>, sheet: &mut Sheet) {
 }
 
 fn print_client(input: Input<'_>, folder: &ServiceFolder<'_>, sheet: &mut Sheet) {
-    let service = folder.service;
-    sheet.line(format!(
-        "type Tonic<T> = {}::{}Client<T>;",
-        transport::module(service, "client"),
-        service.transport
-    ));
-    sheet.blank();
-    sheet.docs(&Paragraphs::sentence(format!("A client for the `{}` service.", service.name.wire)));
-    sheet.line("#[derive(Debug, Clone)]");
-    sheet.open("pub struct Client<T = Channel> {");
-    sheet.line("transport: Tonic<T>,");
-    sheet.line("timeout: Option<Duration>,");
-    sheet.close("}");
-    sheet.blank();
-    sheet.open("impl Client {");
-    open_constructor(
-        input,
-        "Creates a client that sends requests over `channel`.",
-        "new(channel: Channel",
+    let service = one_line(&folder.service.name.wire);
+    let tonic_module = transport::module(folder.service, "client");
+    let tonic_name = &folder.service.transport;
+    let is_versioned = input.options.evolution.is_some();
+    let version_parameter = if is_versioned { ", version: impl version::Current" } else { "" };
+
+    template!(
         sheet,
+        "
+        type Tonic<T> = {tonic_module}::{tonic_name}Client<T>;{NO_WRAP}
+
+        /// A client for the `{service}` service.
+        #[derive(Debug, Clone)]
+        pub struct Client<T = Channel> {{
+            transport: Tonic<T>,
+            timeout: Option<Duration>,
+        }}
+
+        impl Client {{
+            /// Creates a client that sends requests over `channel`.
+            {version_docs}
+            pub fn new(channel: Channel{version_parameter}) -> Self {{
+                {drop_version}
+                Self {{
+                    transport: Tonic::new(channel)\
+                        .max_decoding_message_size(counterpart_grpc::MAX_MESSAGE_SIZE),
+                    timeout: None,
+                }}
+            }}
+        }}
+
+        impl<T: counterpart_grpc::standard::Transport> Client<T> {{
+            /// Wraps a tonic client from the `transport` module, keeping its interceptors, layers,
+            /// compression and limits.
+            {version_docs}
+            pub fn from_tonic_client(transport: Tonic<T>{version_parameter}) -> Self {{
+                {drop_version}
+                Self {{ transport, timeout: None }}
+            }}
+
+            /// Returns a client that uses `timeout` instead of the contract's deadlines.
+            #[must_use]
+            pub fn with_timeout(&self, timeout: Duration) -> Self {{
+                Self {{ transport: Clone::clone(&self.transport), timeout: Some(timeout) }}
+            }}
+            {methods}
+        }}
+        ",
+        version_docs => if is_versioned {
+            print_version_paragraph(&input.contract.version.rust, sheet);
+        },
+        drop_version => if is_versioned {
+            sheet.line("drop(version);");
+        },
+        methods => for method in &folder.service.methods {
+            print_method(folder, method, sheet);
+        },
     );
-    let limit = "counterpart_grpc::MAX_MESSAGE_SIZE";
-    sheet.code(format!(
-        "Self {{ transport: Tonic::new(channel).max_decoding_message_size({limit}), timeout: None \
-         }}"
-    ));
-    sheet.close("}");
-    sheet.close("}");
-    sheet.blank();
-    sheet.open("impl<T: counterpart_grpc::standard::Transport> Client<T> {");
-    let docs = "Wraps a tonic client from the `transport` module, keeping its interceptors, \
-                layers, compression and limits.";
-    open_constructor(input, docs, "from_tonic_client(transport: Tonic<T>", sheet);
-    sheet.line("Self { transport, timeout: None }");
-    sheet.close("}");
-    sheet.blank();
-    sheet.docs(&Paragraphs::sentence(
-        "Returns a client that uses `timeout` instead of the contract's deadlines.",
-    ));
-    sheet.line("#[must_use]");
-    sheet.open("pub fn with_timeout(&self, timeout: Duration) -> Self {");
-    sheet.line("Self { transport: Clone::clone(&self.transport), timeout: Some(timeout) }");
-    sheet.close("}");
-    service.methods.iter().for_each(|method| print_method(folder, method, sheet));
-    sheet.close("}");
 }
 
-/// `head` is the name with the first parameter. With published versions, a second one follows.
-fn open_constructor(input: Input<'_>, docs: &str, head: &str, sheet: &mut Sheet) {
-    let docs = Paragraphs::sentence(docs);
-    if input.options.evolution.is_some() {
-        let current = &input.contract.version.rust;
-        sheet.docs(&docs.and(format!(
-            "`version` is the contract version that your code was written for. The current version \
-             is `version::{current}`."
-        )));
-        sheet.open(format!("pub fn {head}, version: impl version::Current) -> Self {{"));
-        sheet.line("drop(version);");
-    } else {
-        sheet.docs(&docs);
-        sheet.open(format!("pub fn {head}) -> Self {{"));
-    }
+/// Adds a paragraph to a constructor's doc comment.
+fn print_version_paragraph(current: &str, sheet: &mut Sheet) {
+    sheet.line("///");
+    template!(
+        sheet,
+        "
+        /// `version` is the contract version that your code was written for. The current version is
+        /// `version::{current}`.
+        "
+    );
 }
 
 fn print_method(folder: &ServiceFolder<'_>, method: &Method, sheet: &mut Sheet) {
@@ -114,18 +123,23 @@ fn print_method(folder: &ServiceFolder<'_>, method: &Method, sheet: &mut Sheet) 
         Sent::Stream(_) => ("messages", format!("impl RequestStream<{message}>")),
     };
     let response = rust_type::message(method.output.message());
-    let error = format!("operations::{}Error", method.pascal);
+    let error = error_type(method);
     let (kind, success) = match &method.output {
         Output::One(_) => ("unary", response),
         Output::Stream(_) => ("stream", format!("MessageStream<{response}, {error}>")),
         Output::Events(_) => ("events", format!("EventStream<{response}, {error}>")),
     };
     let name = &method.name.rust;
+
     sheet.blank();
-    sheet.docs(&folder.method_docs(method));
-    sheet.open(format!(
-        "pub async fn {name}(&self, {argument}: {ty}) -> Result<{success}, CallError<{error}>> {{"
-    ));
-    sheet.line(format!("counterpart_grpc::call!({kind} self, Tonic::<T>::{name}, {argument})"));
-    sheet.close("}");
+    template!(
+        sheet,
+        "
+        {docs}
+        pub async fn {name}(&self, {argument}: {ty}) -> Result<{success}, CallError<{error}>> {{
+            counterpart_grpc::call!({kind} self, Tonic::<T>::{name}, {argument}){NO_WRAP}
+        }}
+        ",
+        docs => sheet.docs(&folder.method_docs(method)),
+    );
 }

@@ -1,4 +1,4 @@
-//! The module `code`: error codes.
+//! A strict service's `code` module, which has a constant for each error code.
 
 use counterpart_model::rpc::{Code, RetryRule};
 
@@ -7,19 +7,28 @@ use super::folder::{ServiceFolder, sheet};
 use crate::options::File;
 use crate::print::docs::Paragraphs;
 use crate::print::literal::string;
+use crate::print::{Sheet, template};
 
 pub(super) fn code_file(input: Input<'_>, folder: &ServiceFolder<'_>) -> File {
     let mut sheet = sheet(input, "Error codes.");
-    sheet.open("counterpart_grpc::codes! {");
-    for code in &folder.service.problems.codes {
-        sheet.docs(&Paragraphs::labelled(&format!("`{}`", code.name.wire), &code.docs));
-        sheet.line(declaration(code));
-    }
-    sheet.close("}");
+    template!(
+        sheet,
+        "
+        counterpart_grpc::codes! {{
+            {codes}
+        }}
+        ",
+        codes => for code in &folder.service.problems.codes {
+            print_code(code, &mut sheet);
+        },
+    );
     folder.file(input, "code.rs", sheet)
 }
 
-fn declaration(code: &Code) -> String {
+/// Prints an entry such as `TIMEOUT "TIMEOUT" = 3, status 4, retry Reads;`.
+fn print_code(code: &Code, sheet: &mut Sheet) {
+    let Code { upper: constant, number, status, .. } = code;
+    let wire = string(&code.name.wire);
     let retry = match code.retry {
         RetryRule::Never => "Never",
         RetryRule::Always => "Always",
@@ -27,7 +36,7 @@ fn declaration(code: &Code) -> String {
         RetryRule::IfUnchanged => "IfUnchanged",
         RetryRule::Reads => "Reads",
     };
-    let name = &code.upper;
-    let wire = string(&code.name.wire);
-    format!("{name} {wire} = {}, status {}, retry {retry};", code.number, code.status)
+
+    sheet.docs(&Paragraphs::labelled(&format!("`{}`", code.name.wire), &code.docs));
+    sheet.line(format!("{constant} {wire} = {number}, status {status}, retry {retry};"));
 }

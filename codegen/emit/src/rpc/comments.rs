@@ -1,8 +1,8 @@
-//! The documentation of messages.
+//! Doc comments for messages.
 //!
-//! prost copies comments almost unchanged: rustdoc runs their indented lines as tests, and some
-//! characters do not compile. So prost only gets a number for each comment, which is then replaced
-//! like the documentation of any other item.
+//! prost copies comments almost unchanged, so rustdoc would run indented lines as tests, and some
+//! characters wouldn't compile. We pass prost a numbered placeholder for each comment instead, then
+//! replace it with the escaped and wrapped text.
 
 use counterpart_model::Docs;
 use prost_types::FileDescriptorProto;
@@ -30,7 +30,7 @@ impl Comments {
         }
     }
 
-    /// Returns the lines that replace a line of prost's code, if it is the number of a comment.
+    /// Returns the doc comment for a line of prost's code, if that line is a placeholder.
     pub(super) fn restore(&self, line: &str) -> Option<Vec<String>> {
         let code = line.trim_start();
         let number: usize = code.strip_prefix("///")?.trim().strip_prefix(MARK)?.parse().ok()?;
@@ -42,7 +42,8 @@ impl Comments {
             .collect();
         let docs = Docs { summary: None, description: Some(lines.join("\n")) };
         let column = line.len() - code.len();
-        let comment = |text: &String| format!("{:column$}/// {text}", "").trim_end().to_owned();
-        Some(Paragraphs::of(&docs).lines(column).iter().map(comment).collect())
+        let indent = " ".repeat(column);
+        let wrapped = Paragraphs::of(&docs).lines(column).into_iter();
+        Some(wrapped.map(|text| format!("{indent}/// {text}").trim_end().to_owned()).collect())
     }
 }

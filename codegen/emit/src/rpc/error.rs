@@ -1,15 +1,16 @@
-//! The module `operations`: errors of each method.
+//! A strict service's `operations` module, which has an error enum for each method.
 
 use std::collections::BTreeSet;
 
-use counterpart_model::rpc::{Method, Service};
+use counterpart_model::rpc::{Code, Method, Service};
 
 use super::Input;
 use super::folder::{ServiceFolder, sheet};
 use super::rust_type;
 use crate::options::File;
-use crate::print::Sheet;
-use crate::print::docs::{Paragraphs, abridged};
+use crate::print::docs::{Paragraphs, abridged, one_line};
+use crate::print::literal::joined;
+use crate::print::{Sheet, template};
 
 pub(super) fn error_file(input: Input<'_>, folder: &ServiceFolder<'_>) -> File {
     let mut sheet = sheet(input, "Error types for each method.");
@@ -23,39 +24,65 @@ pub(super) fn error_file(input: Input<'_>, folder: &ServiceFolder<'_>) -> File {
     folder.file(input, "operations.rs", sheet)
 }
 
-fn print_error(service: &Service, method: &Method, sheet: &mut Sheet) {
+/// Returns the path to a method's error enum, such as `operations::GetError`.
+pub(super) fn error_type(method: &Method) -> String {
     let name = &method.pascal;
-    let rpc = &method.upper;
-    let detail = rust_type::message(&service.problems.detail.message);
-    sheet.blank();
-    sheet.open("counterpart_grpc::errors! {");
-    sheet.docs(&Paragraphs::sentence(format!("The declared errors for `{}`.", method.name.wire)));
-    sheet.open(format!("{name}Error of method::{rpc}, {detail} {{"));
-    for code in service.codes(method) {
-        let variant = &code.name.rust;
-        sheet.docs(&Paragraphs::labelled(&format!("`{}`", code.name.wire), &abridged(&code.docs)));
-        sheet.line(format!("{variant}(problem::{variant}),"));
-    }
-    sheet.close("}");
-    sheet.close("}");
+    format!("operations::{name}Error")
 }
 
-/// Lists the methods whose errors are all errors of this one. They convert into it.
+fn print_error(service: &Service, method: &Method, sheet: &mut Sheet) {
+    let Method { pascal: name, upper: constant, .. } = method;
+    let rpc = one_line(&method.name.wire);
+    let detail = rust_type::message(&service.problems.detail.message);
+
+    sheet.blank();
+    template!(
+        sheet,
+        "
+        counterpart_grpc::errors! {{
+            /// The declared errors for `{rpc}`.
+            {name}Error of method::{constant}, {detail} {{
+                {variants}
+            }}
+        }}
+        ",
+        variants => for code in service.codes(method) {
+            print_variant(code, sheet);
+        },
+    );
+}
+
+fn print_variant(code: &Code, sheet: &mut Sheet) {
+    let variant = &code.name.rust;
+    sheet.docs(&Paragraphs::labelled(&format!("`{}`", code.name.wire), &abridged(&code.docs)));
+    sheet.line(format!("{variant}(problem::{variant}),"));
+}
+
+/// Prints conversions into a method's error enum from every enum with a subset of its codes.
 fn print_conversions(service: &Service, method: &Method, sheet: &mut Sheet) {
     let own: BTreeSet<usize> = method.errors.iter().copied().collect();
     let others = service.methods.iter().filter(|other| other.name != method.name);
-    let smaller: Vec<_> =
+    let subsets: Vec<_> =
         others.filter(|other| other.errors.iter().all(|code| own.contains(code))).collect();
-    if smaller.is_empty() {
+    if subsets.is_empty() {
         return;
     }
+
+    let target = &method.pascal;
     sheet.blank();
-    sheet.open("counterpart_grpc::widens! {");
-    sheet.open(format!("{}Error {{", method.pascal));
-    for other in smaller {
-        let codes: Vec<&str> = service.codes(other).map(|code| code.name.rust.as_str()).collect();
-        sheet.code(format!("{}Error({}),", other.pascal, codes.join(", ")));
-    }
-    sheet.close("}");
-    sheet.close("}");
+    template!(
+        sheet,
+        "
+        counterpart_grpc::widens! {{
+            {target}Error {{
+                {sources}
+            }}
+        }}
+        ",
+        sources => for other in &subsets {
+            let source = &other.pascal;
+            let variants = joined(service.codes(other).map(|code| code.name.rust.clone()));
+            sheet.code(format!("{source}Error({variants}),"));
+        },
+    );
 }

@@ -1,4 +1,4 @@
-//! The module `events`: events of long operations, and types that send them.
+//! A strict service's `events` module: events from long-running operations, and their senders.
 
 use std::collections::BTreeSet;
 
@@ -8,12 +8,12 @@ use super::Input;
 use super::folder::{ServiceFolder, feature_gate, sheet};
 use super::rust_type;
 use crate::options::File;
-use crate::print::Sheet;
-use crate::print::docs::Paragraphs;
+use crate::print::docs::{Paragraphs, one_line};
+use crate::print::{NO_WRAP, Sheet, template};
 
-/// The file, if there are events.
+/// Returns `None` if no method streams events.
 pub(super) fn event_file(input: Input<'_>, folder: &ServiceFolder<'_>) -> Option<File> {
-    let all = events(folder.service);
+    let all = distinct_events(folder.service);
     if all.is_empty() {
         return None;
     }
@@ -34,11 +34,10 @@ pub(super) fn event_file(input: Input<'_>, folder: &ServiceFolder<'_>) -> Option
 /// Returns true if an earlier service has the same events, whose shape is then declared there.
 fn is_declared_before(input: Input<'_>, folder: &ServiceFolder<'_>, own: &Events) -> bool {
     let earlier = folder.earlier(input);
-    earlier.flat_map(events).any(|events| events.message == own.message)
+    earlier.flat_map(distinct_events).any(|events| events.message == own.message)
 }
 
-/// The events of a service, without repetitions.
-fn events(service: &Service) -> Vec<&Events> {
+fn distinct_events(service: &Service) -> Vec<&Events> {
     let mut seen = BTreeSet::new();
     let all = service.methods.iter().filter_map(|method| match &method.output {
         Output::Events(events) => Some(&**events),
@@ -47,46 +46,64 @@ fn events(service: &Service) -> Vec<&Events> {
     all.filter(|events| seen.insert(&events.message.wire)).collect()
 }
 
+/// Prints the `event!` call, which tells the runtime about an event message's fields.
 fn print_shape(input: Input<'_>, events: &Events, sheet: &mut Sheet) {
-    let head = &events.head;
-    let done = rust_type::event(input.contract, &events.message.wire, &events.done);
+    let message = rust_type::message(&events.message);
+    let head = &events.head.member.rust;
+    let head_type = rust_type::message(&events.head.message);
+    let sequence = &events.head.sequence.rust;
+    let timestamp = &events.head.at.rust;
+    let oneof = &events.member.rust;
+    let oneof_type = &events.kind;
+    let done_variant = &events.done.variant;
+    let done_type = rust_type::event(input.contract, &events.message.wire, &events.done);
+
     sheet.blank();
-    sheet.open("counterpart_grpc::event! {");
-    sheet.open(format!("{} {{", rust_type::message(&events.message)));
-    let ty = rust_type::message(&head.message);
-    let sequence = &head.sequence.rust;
-    let at = &head.at.rust;
-    sheet.line(format!("{}: {ty} {{ {sequence}, {at} }},", head.member.rust));
-    sheet.line(format!("{}: types::{},", events.member.rust, events.kind));
-    sheet.line(format!("done {}({done})", events.done.variant));
-    sheet.close("}");
-    sheet.close("}");
+    template!(
+        sheet,
+        "
+        counterpart_grpc::event! {{
+            {message} {{
+                {head}: {head_type} {{ {sequence}, {timestamp} }},{NO_WRAP}
+                {oneof}: types::{oneof_type},
+                done {done_variant}({done_type})
+            }}
+        }}
+        "
+    );
 }
 
 fn print_sender(input: Input<'_>, events: &Events, sheet: &mut Sheet) {
-    sheet.blank();
-    feature_gate(input, "server", sheet);
-    sheet.open("counterpart_grpc::event_sender! {");
-    let sender = &events.sender;
+    let Events { sender, kind: oneof_type, .. } = events;
     let message = rust_type::message(&events.message);
-    let docs = format!(
-        "Sends events for `{}`. The final event is sent when the handler returns.",
-        short(events)
+    let short_name = one_line(events.message.wire.rsplit('.').next().unwrap_or_default());
+
+    sheet.blank();
+    template!(
+        sheet,
+        "
+        {cfg}
+        counterpart_grpc::event_sender! {{
+            /// Sends events for `{short_name}`. The final event is sent when the handler returns.
+            {sender} of {message}, types::{oneof_type} {{
+                {methods}
+            }}
+        }}
+        ",
+        cfg => feature_gate(input, "server", sheet),
+        methods => print_sender_methods(input, events, sheet),
     );
-    sheet.docs(&Paragraphs::sentence(docs));
-    sheet.open(format!("{sender} of {message}, types::{} {{", events.kind));
-    for variant in &events.variants {
-        let ty = rust_type::event(input.contract, &events.message.wire, variant);
-        sheet.docs(&Paragraphs::of_or(
-            &variant.docs,
-            format!("Sends the `{}` event.", variant.name.wire),
-        ));
-        sheet.line(format!("{} {}({ty}),", variant.name.rust, variant.variant));
-    }
-    sheet.close("}");
-    sheet.close("}");
 }
 
-fn short(events: &Events) -> &str {
-    events.message.wire.rsplit('.').next().unwrap_or(&events.message.wire)
+/// Prints entries such as `started Started(types::Started),`.
+fn print_sender_methods(input: Input<'_>, events: &Events, sheet: &mut Sheet) {
+    for event in &events.variants {
+        let method = &event.name.rust;
+        let variant = &event.variant;
+        let ty = rust_type::event(input.contract, &events.message.wire, event);
+        let default_docs = format!("Sends the `{}` event.", event.name.wire);
+
+        sheet.docs(&Paragraphs::of_or(&event.docs, default_docs));
+        sheet.line(format!("{method} {variant}({ty}),"));
+    }
 }

@@ -1,4 +1,4 @@
-//! `Cargo.toml` of a generated crate.
+//! A generated crate's `Cargo.toml`.
 
 use counterpart_model::rpc::Rules;
 use counterpart_model::runtime::Capability;
@@ -9,7 +9,7 @@ use crate::manifest::{Manifest, source};
 use crate::options::{File, Layout, Package, Runtime};
 use crate::print::literal::{joined, toml};
 
-/// The file, if a crate is generated.
+/// Returns `None` for build script output.
 pub(super) fn manifest_file(input: Input<'_>) -> Option<File> {
     let Layout::Crate(package) = &input.options.layout else { return None };
     let manifest = Manifest {
@@ -41,7 +41,7 @@ fn features(input: Input<'_>) -> Vec<String> {
 
 fn dependencies(package: &Package, rules: &Rules) -> Vec<String> {
     let runtime = match &package.runtime {
-        // It is no feature of the generated crate, since a server without it would check less.
+        // `cel` isn't optional, because a server built without it would skip checks.
         any if rules.use_cel() => {
             format!("counterpart-grpc = {{ {}, features = [\"cel\"] }}", source(any))
         }

@@ -1,47 +1,57 @@
-//! The module `method`: deadline, effect and error codes of each method, as data.
+//! A strict service's `method` module: each method's deadline, effect and error codes, as data.
 
-use counterpart_model::rpc::{Effect, Method};
+use counterpart_model::rpc::{Effect, Method, Service};
 
 use super::Input;
 use super::folder::{ServiceFolder, sheet};
 use crate::options::File;
-use crate::print::Sheet;
-use crate::print::docs::Paragraphs;
-use crate::print::literal::string;
+use crate::print::docs::one_line;
+use crate::print::literal::{joined, string};
+use crate::print::{Sheet, template};
 
 pub(super) fn method_file(input: Input<'_>, folder: &ServiceFolder<'_>) -> File {
-    let mut sheet = sheet(input, "Each method's deadline, effect and error codes.");
-    folder.print_uses(&["code"], &[], &mut sheet);
-    sheet.open("counterpart_grpc::methods! {");
     let service = string(&folder.service.name.wire);
     let domain = string(&folder.service.problems.domain);
-    sheet.line(format!("{service} in {domain}"));
-    for method in &folder.service.methods {
-        sheet.blank();
-        print_method(folder, method, &mut sheet);
-    }
-    sheet.close("}");
+
+    let mut sheet = sheet(input, "Each method's deadline, effect and error codes.");
+    template!(
+        sheet,
+        "
+        use super::code;
+
+        counterpart_grpc::methods! {{
+            {service} in {domain}
+            {methods}
+        }}
+        ",
+        methods => for method in &folder.service.methods {
+            print_method(folder.service, method, &mut sheet);
+        },
+    );
     folder.file(input, "method.rs", sheet)
 }
 
-fn print_method(folder: &ServiceFolder<'_>, method: &Method, sheet: &mut Sheet) {
+/// Prints an entry such as `GET "Get" ("get", 1, 0) Read within 5 [TIMEOUT, INTERNAL];`.
+fn print_method(service: &Service, method: &Method, sheet: &mut Sheet) {
     let effect = match method.effect {
         Effect::Read => "Read",
         Effect::Mutate => "Mutate",
         Effect::Negotiate => "Negotiate",
     };
-    let name = &method.upper;
+    let constant = &method.upper;
     let wire = string(&method.name.wire);
     let operation = string(&method.operation);
     let (major, minor) = method.version;
     let seconds = method.timeout.as_secs();
-    let codes: Vec<&str> = folder.service.codes(method).map(|code| code.upper.as_str()).collect();
-    sheet.docs(&Paragraphs::sentence(format!(
-        "`{}/{}`",
-        folder.service.name.wire, method.name.wire
-    )));
-    sheet.code(format!(
-        "{name} {wire} ({operation}, {major}, {minor}) {effect} within {seconds} [{}];",
-        codes.join(", ")
-    ));
+    let codes = joined(service.codes(method).map(|code| code.upper.clone()));
+    let path = one_line(&format!("{}/{}", service.name.wire, method.name.wire));
+
+    sheet.blank();
+    template!(
+        sheet,
+        "
+        /// `{path}`
+        {constant} {wire} ({operation}, {major}, {minor}) {effect} within {seconds} [{codes}];
+        "
+    );
 }

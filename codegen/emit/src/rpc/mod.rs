@@ -1,16 +1,20 @@
 //! Generates Rust from gRPC contracts.
 //!
-//! prost generates the messages. The rest is generated here: a trait for each service, an error
-//! type for each method, and a client. They declare what the contract specifies, in macros of
-//! `counterpart-grpc`.
+//! prost generates the messages. This module generates a trait and a client for each service, and
+//! an error type for each method, mostly as calls to `counterpart-grpc` macros.
 //!
-//! The module `standard` generates ordinary services. The others generate strict ones, which have
-//! our options, on the transport of tonic's generator.
+//! - `standard` generates ordinary services.
+//! - `client`, `server`, `code`, `error`, `event`, `method` and `problem` each generate one module
+//!   of a strict service, which uses Counterpart's proto options. `transport` runs tonic for them.
+//! - `messages` runs prost, with help from `aliases` and `comments`. `json`, `redacted` and
+//!   `validation` implement additional traits for its types.
+//! - `root`, `manifest` and `descriptors` generate the rest of the crate.
 
 mod aliases;
 mod client;
 mod code;
 mod comments;
+mod descriptor_set;
 mod descriptors;
 mod error;
 mod event;
@@ -98,7 +102,7 @@ pub fn emit_with_outline(
     for service in &input.contract.standard_services {
         files.extend(standard::service_files(input, service, interface, &mut outline));
     }
-    files.extend(input.options.evolution.as_ref().map(|evolution| versions(input, evolution)));
+    files.extend(input.options.evolution.as_ref().map(|evolution| version_file(input, evolution)));
     for service in &input.contract.services {
         files.extend(service_files(
             input,
@@ -112,7 +116,7 @@ pub fn emit_with_outline(
     (files, outline)
 }
 
-fn versions(input: Input<'_>, evolution: &Evolution) -> File {
+fn version_file(input: Input<'_>, evolution: &Evolution) -> File {
     let contract = input.contract;
     let mut sheet = folder::sheet(input, "Versions of the contract.");
     let standard = contract.standard_services.iter().map(|service| service.version_trait.as_str());

@@ -1,8 +1,9 @@
 //! A Markdown page about a gRPC contract.
 
-use counterpart_model::rpc::{Contract, Input, Output, Service, StandardService};
+use counterpart_model::rpc::{Contract, Input, Output, Service, StandardMethod, StandardService};
 
 use crate::page::{meaning, table};
+use crate::print::literal::joined;
 
 /// Returns the page about a contract.
 pub fn page(contract: &Contract) -> String {
@@ -36,23 +37,22 @@ pub fn page(contract: &Contract) -> String {
 }
 
 fn standard_methods(contract: &Contract, service: &StandardService) -> String {
-    let names = |errors: &Vec<usize>| {
-        let errors = errors.iter().filter_map(|at| contract.errors.get(*at));
-        errors
-            .map(|error| format!("`{}` ({})", error.name, error.status.wire))
-            .collect::<Vec<_>>()
-            .join(", ")
-    };
     let rows = service.methods.iter().map(|method| {
         vec![
             format!("`{}`", method.name.wire),
             kind(&method.input, &method.output).to_owned(),
             short(&method.input.message().wire),
             short(&method.output.message().wire),
-            method.errors.as_ref().map_or_else(|| "any status".to_owned(), names),
+            declared_errors(contract, method),
         ]
     });
     table(&["Method", "Kind", "Request", "Response", "Errors"], &rows.collect::<Vec<_>>())
+}
+
+fn declared_errors(contract: &Contract, method: &StandardMethod) -> String {
+    let Some(errors) = &method.errors else { return "any status".to_owned() };
+    let errors = errors.iter().filter_map(|at| contract.errors.get(*at));
+    joined(errors.map(|error| format!("`{}` ({})", error.name, error.status.wire)))
 }
 
 fn operations(service: &Service) -> String {

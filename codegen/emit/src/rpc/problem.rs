@@ -1,65 +1,80 @@
-//! The module `problem`: a type for each error code.
+//! A strict service's `problem` module, which has a type for each error code.
 
-use counterpart_model::rpc::{Cardinality, Code, Detail};
+use counterpart_model::rpc::{Cardinality, Code, Detail, OutcomeNumbers};
 
 use super::Input;
 use super::folder::{ServiceFolder, sheet};
 use super::rust_type;
 use crate::options::File;
-use crate::print::Sheet;
 use crate::print::docs::Paragraphs;
-use crate::print::literal::string;
+use crate::print::literal::{joined, string};
+use crate::print::{NO_WRAP, Sheet, template};
 
 pub(super) fn problem_file(input: Input<'_>, folder: &ServiceFolder<'_>) -> File {
     let mut sheet = sheet(input, "One problem type for each error code.");
     folder.print_uses(&["code"], &["types"], &mut sheet);
-    let own = &folder.service.problems.detail.message;
-    if folder.earlier(input).all(|service| service.problems.detail.message != *own) {
-        print_detail(folder, &mut sheet);
+    let detail = &folder.service.problems.detail;
+    if folder.earlier(input).all(|service| service.problems.detail.message != detail.message) {
+        print_detail(detail, &mut sheet);
     }
     for code in &folder.service.problems.codes {
-        print_problem(input, &folder.service.problems.detail, code, &mut sheet);
+        print_problem(input, detail, code, &mut sheet);
     }
     folder.file(input, "problem.rs", sheet)
 }
 
-fn print_detail(folder: &ServiceFolder<'_>, sheet: &mut Sheet) {
-    let problems = &folder.service.problems;
-    let detail = &problems.detail;
-    let url = string(&format!("type.googleapis.com/{}", detail.message.wire));
-    let ty = rust_type::message(&detail.message);
-    let members = [&detail.code, &detail.text, &detail.retryable, &detail.retry_after];
-    let members: Vec<&str> = members.into_iter().map(|member| member.rust.as_str()).collect();
-    let outcomes = detail.outcomes;
-    let nothing = outcomes.nothing_changed;
-    let partly = outcomes.partly_changed;
-    let unknown = outcomes.unknown;
-    let lists = detail.others.iter().filter(|field| field.cardinality == Cardinality::Repeated);
-    let lists: Vec<&str> = lists.map(|field| field.name.rust.as_str()).collect();
+/// Prints the `detail!` call, which tells the runtime about the error detail message's fields.
+fn print_detail(detail: &Detail, sheet: &mut Sheet) {
+    let message = rust_type::message(&detail.message);
+    let type_url = string(&format!("type.googleapis.com/{}", detail.message.wire));
+    let code = &detail.code.rust;
+    let text = &detail.text.rust;
+    let retryable = &detail.retryable.rust;
+    let retry_after = &detail.retry_after.rust;
+    let outcome = &detail.outcome.rust;
+    let OutcomeNumbers { nothing_changed, partly_changed, unknown } = detail.outcomes;
+    let repeated = detail.others.iter().filter(|field| field.cardinality == Cardinality::Repeated);
+    let repeated_fields = joined(repeated.map(|field| field.name.rust.clone()));
+
     sheet.blank();
-    sheet.open("counterpart_grpc::detail! {");
-    sheet.open(format!("{ty} = {url} {{"));
-    sheet.line(format!("{},", members.join(", ")));
-    let numbers =
-        format!("NothingChanged = {nothing}, PartlyChanged = {partly}, Unknown = {unknown}");
-    sheet.line(format!("{} {{ {numbers} }},", detail.outcome.rust));
-    sheet.line(format!("lists [{}]", lists.join(", ")));
-    sheet.close("}");
-    sheet.close("}");
+    template!(
+        sheet,
+        "
+        counterpart_grpc::detail! {{
+            {message} = {type_url} {{
+                {code}, {text}, {retryable}, {retry_after},
+                {outcome} {{ NothingChanged = {nothing_changed}, PartlyChanged = {partly_changed}, \
+                    Unknown = {unknown} }},{NO_WRAP}
+                lists [{repeated_fields}]{NO_WRAP}
+            }}
+        }}
+        "
+    );
 }
 
 fn print_problem(input: Input<'_>, detail: &Detail, code: &Code, sheet: &mut Sheet) {
+    let name = &code.name.rust;
+    let code_constant = &code.upper;
+    let message = rust_type::message(&detail.message);
     let retryable = if code.retry.asks_the_error() { ", retryable" } else { "" };
+
     sheet.blank();
-    sheet.open("counterpart_grpc::problem! {");
-    sheet.docs(&Paragraphs::labelled(&format!("`{}`", code.name.wire), &code.docs));
-    let ty = rust_type::message(&detail.message);
-    sheet.open(format!("{} = {} in {ty}{retryable} {{", code.name.rust, code.upper));
-    for field in &detail.others {
-        sheet.docs(&Paragraphs::of(&field.docs));
-        let ty = rust_type::field(input.contract, &detail.message.wire, field);
-        sheet.line(format!("{}: {ty},", field.name.rust));
-    }
-    sheet.close("}");
-    sheet.close("}");
+    template!(
+        sheet,
+        "
+        counterpart_grpc::problem! {{
+            {docs}
+            {name} = {code_constant} in {message}{retryable} {{
+                {fields}
+            }}
+        }}
+        ",
+        docs => sheet.docs(&Paragraphs::labelled(&format!("`{}`", code.name.wire), &code.docs)),
+        fields => for field in &detail.others {
+            let name = &field.name.rust;
+            let ty = rust_type::field(input.contract, &detail.message.wire, field);
+            sheet.docs(&Paragraphs::of(&field.docs));
+            sheet.line(format!("{name}: {ty},"));
+        },
+    );
 }

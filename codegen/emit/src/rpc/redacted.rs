@@ -1,58 +1,48 @@
-//! The module `redacted`: implementations of `Debug` that hide secret fields.
+//! The `redacted` module: `Debug` implementations that hide secret fields.
 
-use counterpart_model::rpc::{Cardinality, Contract, Field, FieldKind, Message};
+use counterpart_model::rpc::{Cardinality, Contract, Field, FieldKind, Message, TypeName};
 
 use super::folder::{file, sheet};
 use super::{Input, rust_type};
 use crate::options::File;
-use crate::print::Sheet;
+use crate::print::{Sheet, template};
 
-/// The file, if there are secret fields.
+/// Returns `None` if no message has a secret field.
 pub(super) fn redacted_file(input: Input<'_>) -> Option<File> {
     if !input.contract.messages.iter().any(has_secret) {
         return None;
     }
     let mut sheet = sheet(input, "`Debug` implementations that redact secret fields.");
     sheet.line("use super::types;");
-    for message in input
-        .contract
-        .messages
-        .iter()
-        .filter(|message| is_written(input.contract, &message.name.wire))
-    {
-        print_message(message, &mut sheet);
+    for message in &input.contract.messages {
+        if needs_debug(input.contract, &message.name) {
+            print_message(message, &mut sheet);
+            print_oneofs(message, &mut sheet);
+        }
     }
-    for inner in
-        input.contract.enums.iter().filter(|inner| is_written(input.contract, &inner.name.wire))
-    {
-        sheet.blank();
-        sheet.open("counterpart_grpc::redacted! {");
-        sheet.line(format!("{} {{ names }}", rust_type::message(&inner.name)));
-        sheet.close("}");
+    for enumeration in &input.contract.enums {
+        if needs_debug(input.contract, &enumeration.name) {
+            print_enum(&enumeration.name, &mut sheet);
+        }
     }
     Some(file(input, "redacted.rs", sheet))
 }
 
-/// The messages with secret fields, by the names that prost uses. It derives no `Debug` for them.
+/// Returns the paths of the messages with secret fields, for prost's `skip_debug`.
 pub(super) fn messages_with_secrets(contract: &Contract) -> Vec<String> {
     let secret = contract.messages.iter().filter(|message| has_secret(message));
     secret.map(|message| format!(".{}", message.name.wire)).collect()
 }
 
-/// Returns true if prost derives no `Debug`: for messages with secret fields, and for types that
-/// are declared inside them.
-fn is_written(contract: &Contract, full_name: &str) -> bool {
-    let secret = contract
-        .messages
-        .iter()
-        .filter(|message| has_secret(message))
-        .map(|message| &message.name.wire);
-    let covers = |message: &String| full_name.strip_prefix(message.as_str()).is_some_and(is_inside);
-    secret.into_iter().any(covers)
+/// Returns true if prost doesn't derive `Debug` for a type, because it's a message with secret
+/// fields or is nested in one.
+fn needs_debug(contract: &Contract, name: &TypeName) -> bool {
+    let mut secret = contract.messages.iter().filter(|message| has_secret(message));
+    secret.any(|message| is_same_or_nested(name, &message.name))
 }
 
-fn is_inside(rest: &str) -> bool {
-    rest.is_empty() || rest.starts_with('.')
+fn is_same_or_nested(name: &TypeName, outer: &TypeName) -> bool {
+    name.wire.strip_prefix(&outer.wire).is_some_and(|rest| rest.is_empty() || rest.starts_with('.'))
 }
 
 fn has_secret(message: &Message) -> bool {
@@ -60,28 +50,63 @@ fn has_secret(message: &Message) -> bool {
 }
 
 fn print_message(message: &Message, sheet: &mut Sheet) {
+    let ty = rust_type::message(&message.name);
     sheet.blank();
-    sheet.open("counterpart_grpc::redacted! {");
-    sheet.open(format!("{} {{", rust_type::message(&message.name)));
-    for field in message.fields.iter().filter(|field| field.oneof.is_none()) {
-        sheet.line(format!("{}: {},", field.name.rust, visibility(field)));
-    }
-    for oneof in &message.oneofs {
-        sheet.line(format!("{}: shown,", oneof.name.rust));
-    }
-    sheet.close("}");
-    sheet.close("}");
+    template!(
+        sheet,
+        "
+        counterpart_grpc::redacted! {{
+            {ty} {{
+                {fields}
+                {oneofs}
+            }}
+        }}
+        ",
+        fields => for field in message.fields.iter().filter(|field| field.oneof.is_none()) {
+            let name = &field.name.rust;
+            let visibility = visibility(field);
+            sheet.line(format!("{name}: {visibility},"));
+        },
+        oneofs => for oneof in &message.oneofs {
+            let name = &oneof.name.rust;
+            sheet.line(format!("{name}: shown,"));
+        },
+    );
+}
+
+fn print_oneofs(message: &Message, sheet: &mut Sheet) {
     for (index, oneof) in message.oneofs.iter().enumerate() {
+        let ty = &oneof.rust;
         sheet.blank();
-        sheet.open("counterpart_grpc::redacted! {");
-        sheet.open(format!("types::{} {{", oneof.rust));
-        for field in message.fields.iter().filter(|field| field.oneof == Some(index)) {
-            let visibility = if field.secret { "secret" } else { "shown" };
-            sheet.line(format!("{}({visibility}),", field.variant));
-        }
-        sheet.close("}");
-        sheet.close("}");
+        template!(
+            sheet,
+            "
+            counterpart_grpc::redacted! {{
+                types::{ty} {{
+                    {variants}
+                }}
+            }}
+            ",
+            variants => for field in message.fields.iter().filter(|one| one.oneof == Some(index)) {
+                let variant = &field.variant;
+                let visibility = if field.secret { "secret" } else { "shown" };
+                sheet.line(format!("{variant}({visibility}),"));
+            },
+        );
     }
+}
+
+fn print_enum(name: &TypeName, sheet: &mut Sheet) {
+    let ty = rust_type::message(name);
+    sheet.blank();
+    template!(
+        sheet,
+        "
+        counterpart_grpc::redacted! {{
+            {ty} {{ names }}
+        }}
+        "
+    );
 }
 
 fn visibility(field: &Field) -> &'static str {

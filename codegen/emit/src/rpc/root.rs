@@ -1,20 +1,19 @@
 //! The root module, which declares the others.
 
 use counterpart_model::interface::Difference;
-use counterpart_model::rpc::Service;
+use counterpart_model::rpc::Contract;
 
-use super::folder::{ServiceFolder, feature_gate, is_compact, path, sheet};
+use super::folder::{ServiceFolder, feature_gate, included_sheet, is_compact, path, sheet};
 use super::{Input, descriptors, redacted, standard};
 use crate::interface::Interface;
 use crate::options::{File, Layout};
-use crate::print::Sheet;
-use crate::print::docs::Paragraphs;
+use crate::print::{Sheet, template};
 use crate::version::runtime_check;
 
-/// The name of a module, and the feature that it needs.
+/// A module's name, and the feature that it requires.
 type Module<'a> = (&'a str, Option<&'a str>);
 
-/// `lib.rs` or `mod.rs`, and a `mod.rs` for each strict service that has a folder.
+/// Returns `lib.rs` or `mod.rs`, plus a `mod.rs` for each strict service with its own directory.
 pub(super) fn root_files(input: Input<'_>, interface: Interface) -> Vec<File> {
     let contract = input.contract;
     let mut modules = shared_modules(input);
@@ -51,11 +50,7 @@ fn is_crate(input: Input<'_>) -> bool {
 fn root_sheet(input: Input<'_>) -> Sheet {
     let contract = input.contract;
     if !is_crate(input) {
-        // An included file can have neither documentation nor attributes of its own.
-        let mut sheet = Sheet::default();
-        sheet.line(format!("// {}", input.options.header()));
-        sheet.blank();
-        return sheet;
+        return included_sheet(input);
     }
     let has_version = is_compact(contract) || contract.version_span.is_some();
     let version =
@@ -64,45 +59,51 @@ fn root_sheet(input: Input<'_>) -> Sheet {
 }
 
 fn print_exports(input: Input<'_>, interface: Interface, sheet: &mut Sheet) {
-    let mut export = |docs: &str, path: &str| {
-        sheet.blank();
-        sheet.docs(&Paragraphs::sentence(docs));
-        if !is_crate(input) {
-            sheet.line(
-                "#[allow(unreachable_pub, unused_imports, reason = \"some items may be unused\")]",
-            );
-        }
-        sheet.line(format!("pub use {path};"));
-    };
     if !is_compact(input.contract) {
-        export(
-            "The compiled protos, for server reflection.",
-            "self::descriptors::FILE_DESCRIPTOR_SET",
-        );
+        let docs = "The compiled protos, for server reflection.";
+        print_export(input, docs, "self::descriptors::FILE_DESCRIPTOR_SET", sheet);
         if descriptors::serves_rest(input) {
-            export(
-                "The services' REST routes, for use with `grpc::rest::server`.",
-                "self::descriptors::REST_BINDINGS",
-            );
+            let docs = "The services' REST routes, for use with `grpc::rest::server`.";
+            print_export(input, docs, "self::descriptors::REST_BINDINGS", sheet);
         }
         if descriptors::lists_services(input) {
-            export(
-                "The contract's services, for testing that a server has all of them.",
-                "self::descriptors::SERVICE_CONSTRUCTORS",
-            );
+            let docs = "The contract's services, for testing that a server has all of them.";
+            print_export(input, docs, "self::descriptors::SERVICE_CONSTRUCTORS", sheet);
         }
-        export(
-            "Common imports for handlers and client code.",
-            "counterpart_grpc::standard as grpc",
+        let docs = "Common imports for handlers and client code.";
+        print_export(input, docs, "counterpart_grpc::standard as grpc", sheet);
+    }
+
+    let docs = "The runtime crate, re-exported for use in handlers and client code.";
+    print_export(input, docs, "counterpart_grpc", sheet);
+    if !interface.has(Difference::GrpcRuntime) {
+        template!(
+            sheet,
+            "
+            #[doc(hidden)]
+            pub mod counterpart {{ pub use counterpart_grpc::legacy as rpc; }}
+            "
         );
     }
-    export(
-        "The runtime crate, re-exported for use in handlers and client code.",
-        "counterpart_grpc",
+}
+
+fn print_export(input: Input<'_>, docs: &str, path: &str, sheet: &mut Sheet) {
+    sheet.blank();
+    template!(
+        sheet,
+        "
+        /// {docs}
+        {allow_unused}
+        pub use {path};
+        ",
+        allow_unused => print_allow_unused(input, "unreachable_pub, unused_imports", sheet),
     );
-    if !interface.has(Difference::GrpcRuntime) {
-        sheet.line("#[doc(hidden)]");
-        sheet.line("pub mod counterpart { pub use counterpart_grpc::legacy as rpc; }");
+}
+
+/// Prints an `#[allow]` in build script output, which may be included in a private module.
+fn print_allow_unused(input: Input<'_>, lints: &str, sheet: &mut Sheet) {
+    if !is_crate(input) {
+        sheet.line(format!("#[allow({lints}, reason = \"some items may be unused\")]"));
     }
 }
 
@@ -131,21 +132,25 @@ fn print_modules(input: Input<'_>, modules: &[Module<'_>], sheet: &mut Sheet) {
         if let Some(feature) = feature {
             feature_gate(input, feature, sheet);
         }
-        print_allowed_lints(input, name, sheet);
-        let is_private = matches!(*name, "descriptors" | "redacted");
-        sheet.line(format!("{}mod {name};", if is_private { "" } else { "pub " }));
+        print_allowed_lints(input.contract, name, sheet);
+        print_allow_unused(
+            input,
+            "dead_code, missing_docs, unreachable_pub, unused_imports",
+            sheet,
+        );
+        let visibility = if matches!(*name, "descriptors" | "redacted") { "" } else { "pub " };
+        sheet.line(format!("{visibility}mod {name};"));
     }
 }
 
-/// Allows the lints that depend on names in the contract, or that the code of prost and tonic does
-/// not pass.
-fn print_allowed_lints(input: Input<'_>, module: &str, sheet: &mut Sheet) {
-    let contract = input.contract;
+/// Prints an `#[allow]` for lints that the contract's names, prost or tonic can trigger in
+/// `module`.
+fn print_allowed_lints(contract: &Contract, module: &str, sheet: &mut Sheet) {
     let standard = contract.standard_services.iter().find(|service| service.name.rust == module);
-    let owns_module = |service: &&Service| {
-        service.snake == module || ServiceFolder::new(contract, service).is_root()
-    };
-    let strict = contract.services.iter().find(owns_module);
+    let strict = contract
+        .services
+        .iter()
+        .find(|service| service.snake == module || ServiceFolder::new(contract, service).is_root());
     let has_no_methods = standard.is_some_and(|one| one.methods.is_empty())
         || strict.is_some_and(|one| one.methods.is_empty());
     let (lints, reason) = match module {
@@ -166,18 +171,16 @@ fn print_allowed_lints(input: Input<'_>, module: &str, sheet: &mut Sheet) {
         _ if standard.is_some() => {
             ("clippy::all, clippy::pedantic", "names come from the contract")
         }
-        _ => ("", ""),
+        _ => return,
     };
-    if !lints.is_empty() {
-        sheet.open("#[allow(");
-        sheet.line(format!("{lints},"));
-        sheet.line(format!("reason = \"{reason}\""));
-        sheet.close(")]");
-    }
-    if !is_crate(input) {
-        sheet.line(
-            "#[allow(dead_code, missing_docs, unreachable_pub, unused_imports, \
-             reason = \"some items may be unused\")]",
-        );
-    }
+
+    template!(
+        sheet,
+        r#"
+        #[allow(
+            {lints},
+            reason = "{reason}"
+        )]
+        "#
+    );
 }

@@ -8,24 +8,25 @@ use counterpart_model::rpc::{
 
 use super::settings::name_of_values;
 
-/// `types::StackRequest`
+/// Returns a path such as `types::Order` or `::prost_types::Timestamp`.
 pub(super) fn message(name: &TypeName) -> String {
     message_in("types", name)
 }
 
-/// The type in a module with this path.
+/// Like [`message`], with another path to the `types` module.
 pub(super) fn message_in(types: &str, name: &TypeName) -> String {
-    if is_generated(name) { format!("{types}::{}", name.rust) } else { name.rust.clone() }
+    let path = &name.rust;
+    if is_generated(name) { format!("{types}::{path}") } else { path.clone() }
 }
 
-/// Whether a type is in the module `types`, and not in another crate.
+/// Returns true if a type is in the `types` module rather than another crate.
 pub(super) fn is_generated(name: &TypeName) -> bool {
     !name.wire.starts_with("google.protobuf.")
         && !name.rust.starts_with("::")
         && !name.rust.starts_with("crate::")
 }
 
-/// The type of a field. `holder` is the message that has it.
+/// Returns a field's type. `holder` is the containing message's full name.
 pub(super) fn field(contract: &Contract, holder: &str, field: &Field) -> String {
     let one = item(contract, holder, field);
     match &field.cardinality {
@@ -33,33 +34,31 @@ pub(super) fn field(contract: &Contract, holder: &str, field: &Field) -> String 
         Cardinality::Map(key) => {
             let is_sorted =
                 is_selected(&contract.prost.btree_map, &format!("{holder}.{}", field.name.wire));
-            format!(
-                "std::collections::{}<{}, {one}>",
-                if is_sorted { "BTreeMap" } else { "HashMap" },
-                scalar(*key)
-            )
+            let map = if is_sorted { "BTreeMap" } else { "HashMap" };
+            let key = scalar(*key);
+            format!("std::collections::{map}<{key}, {one}>")
         }
-        Cardinality::Optional => format!("Option<{}>", boxed(contract, holder, &field.kind, one)),
-        Cardinality::Implicit if matches!(field.kind, FieldKind::Message(_)) => {
-            format!("Option<{}>", boxed(contract, holder, &field.kind, one))
+        Cardinality::Implicit if !matches!(field.kind, FieldKind::Message(_)) => one,
+        Cardinality::Implicit | Cardinality::Optional => {
+            let ty = boxed(contract, holder, &field.kind, one);
+            format!("Option<{ty}>")
         }
         Cardinality::Required => boxed(contract, holder, &field.kind, one),
-        Cardinality::Implicit => one,
     }
 }
 
-/// The type of a repeated field's elements. `holder` is the message that has the field.
+/// Returns a repeated field's element type.
 pub(super) fn item(contract: &Contract, holder: &str, field: &Field) -> String {
     element(contract, &name_of_values(holder, field), &field.kind)
 }
 
-/// The type of one kind of event. `holder` is the message of the events.
+/// Returns an event's payload type. `holder` is the event message's full name.
 pub(super) fn event(contract: &Contract, holder: &str, variant: &EventVariant) -> String {
     let one = element(contract, &format!("{holder}.{}", variant.name.wire), &variant.kind);
     boxed(contract, holder, &variant.kind, one)
 }
 
-/// Puts the type of a single value into a box if its message contains the holder.
+/// Wraps a type in `Box` if it's recursive, as prost does.
 fn boxed(contract: &Contract, holder: &str, kind: &FieldKind, one: String) -> String {
     match kind {
         FieldKind::Message(name) if leads_to(contract, &name.wire, holder) => format!("Box<{one}>"),
@@ -67,7 +66,7 @@ fn boxed(contract: &Contract, holder: &str, kind: &FieldKind, one: String) -> St
     }
 }
 
-/// The type of one value of the field with this full name.
+/// Returns the type of a single value. `field` is the field's full name.
 fn element(contract: &Contract, field: &str, kind: &FieldKind) -> String {
     match kind {
         FieldKind::Scalar(Scalar::Bytes) if is_selected(&contract.prost.bytes, field) => {
@@ -97,7 +96,7 @@ fn scalar(scalar: Scalar) -> &'static str {
     }
 }
 
-/// Returns true if a message contains another one at any depth, lists and maps not counted.
+/// Returns true if one message contains another at any depth, ignoring lists and maps.
 fn leads_to(contract: &Contract, from: &str, to: &str) -> bool {
     let mut seen = BTreeSet::new();
     let mut open = vec![from.to_owned()];

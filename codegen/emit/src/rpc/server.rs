@@ -1,15 +1,15 @@
-//! The module `server`: the trait of the service, and the adapter that serves an implementation of
-//! it.
+//! A strict service's `server` module: its trait, and the adapter that serves it with tonic.
 
-use counterpart_model::rpc::{Contract, Input as Sent, Method, Output};
+use counterpart_model::rpc::{Contract, Input as Sent, Method, Output, Service};
 
+use super::error::error_type;
 use super::folder::{ServiceFolder, sheet};
 use super::{Input, rust_type, transport};
 use crate::options::File;
 use crate::outline::Outline;
-use crate::print::Sheet;
-use crate::print::docs::Paragraphs;
+use crate::print::docs::{Paragraphs, one_line};
 use crate::print::uses::Uses;
+use crate::print::{NO_WRAP, Sheet, template};
 
 pub(super) fn server_file(
     input: Input<'_>,
@@ -20,7 +20,7 @@ pub(super) fn server_file(
         sheet(input, "The service trait, and an adapter that serves your implementation.");
     print_uses(input, folder, &mut sheet);
     print_trait(input, folder, &mut sheet);
-    print_adapter(folder, &mut sheet);
+    print_adapter(folder.service, &mut sheet);
     outline.add(&format!("{}server", folder.prefix), &mut sheet);
     folder.file(input, "server.rs", sheet)
 }
@@ -50,23 +50,32 @@ fn print_uses(input: Input<'_>, folder: &ServiceFolder<'_>, sheet: &mut Sheet) {
 
 fn print_trait(input: Input<'_>, folder: &ServiceFolder<'_>, sheet: &mut Sheet) {
     let service = folder.service;
-    let docs = Paragraphs::of_or(
-        &service.docs,
-        format!("Handlers for the `{}` service.", service.name.wire),
+    let name = &service.name.rust;
+    let default_docs = format!("Handlers for the `{}` service.", service.name.wire);
+
+    sheet.record_trait(name);
+    template!(
+        sheet,
+        "
+        {docs}
+        pub trait {name}: Send + Sync + 'static {{
+            {version}
+            {methods}
+        }}
+        ",
+        docs => sheet.trait_docs(Paragraphs::of_or(&service.docs, &default_docs)),
+        version => if input.options.evolution.is_some() {
+            sheet.required_version(&input.contract.version.rust, name);
+        },
+        methods => for method in &service.methods {
+            let signature = handler_signature(input.contract, method);
+            sheet.blank();
+            sheet.required_method(&folder.method_docs(method), signature);
+        },
     );
-    sheet.open_trait(docs, &service.name.rust);
-    if input.options.evolution.is_some() {
-        sheet.required_version(&input.contract.version.rust, &service.name.rust);
-    }
-    for method in &service.methods {
-        sheet.blank();
-        sheet.required_method(&folder.method_docs(method), handler(input.contract, method));
-    }
-    sheet.close("}");
 }
 
-/// The signature of the trait's method.
-fn handler(contract: &Contract, method: &Method) -> String {
+fn handler_signature(contract: &Contract, method: &Method) -> String {
     let message = rust_type::message(method.input.message());
     let request = match &method.input {
         Sent::One(_) => format!("request: {message}"),
@@ -84,73 +93,89 @@ fn handler(contract: &Contract, method: &Method) -> String {
         ),
     };
     let name = &method.name.rust;
-    let error = format!("operations::{}Error", method.pascal);
-    let outcome = format!("impl Future<Output = Result<{success}, {error}>> + Send");
-    format!("fn {name}(&self, call: Call, {request}{sender}) -> {outcome}")
+    let error = error_type(method);
+    format!(
+        "fn {name}(&self, call: Call, {request}{sender}) \
+         -> impl Future<Output = Result<{success}, {error}>> + Send"
+    )
 }
 
-fn print_adapter(folder: &ServiceFolder<'_>, sheet: &mut Sheet) {
-    let service = folder.service;
+fn print_adapter(service: &Service, sheet: &mut Sheet) {
     let name = &service.name.rust;
-    let module = transport::module(service, "server");
-    let tonic = format!("{module}::{}Server", service.transport);
+    let constructor = &service.snake;
+    let tonic_module = transport::module(service, "server");
+    let tonic_name = &service.transport;
+
     sheet.blank();
-    sheet.docs(&Paragraphs::sentence(format!("Serves an implementation of `{name}` over gRPC.")));
-    sheet.line("#[derive(Debug)]");
-    sheet.open(format!("pub struct {name}Adapter<S> {{"));
-    sheet.line("handlers: Arc<S>,");
-    sheet.close("}");
-    sheet.blank();
-    sheet.docs(&Paragraphs::sentence(
-        "Creates a service that you can pass to `tonic::transport::Server::add_service`.",
-    ));
-    sheet.open(format!(
-        "pub fn {}<S: {name}>(handlers: S) -> {tonic}<{name}Adapter<S>> {{",
-        service.snake
-    ));
-    sheet.line(format!("let adapter = {name}Adapter {{ handlers: Arc::new(handlers) }};"));
-    let limit = "counterpart_grpc::MAX_MESSAGE_SIZE";
-    sheet.line(format!("{tonic}::new(adapter).max_decoding_message_size({limit})"));
-    sheet.close("}");
-    sheet.blank();
-    sheet.line("#[tonic::async_trait]");
-    sheet.open(format!("impl<S: {name}> {module}::{} for {name}Adapter<S> {{", service.transport));
-    service.methods.iter().for_each(|method| print_adapter_method(name, method, sheet));
-    sheet.close("}");
+    template!(
+        sheet,
+        "
+        /// Serves an implementation of `{name}` over gRPC.
+        #[derive(Debug)]
+        pub struct {name}Adapter<S> {{
+            handlers: Arc<S>,
+        }}
+
+        /// Creates a service that you can pass to `tonic::transport::Server::add_service`.
+        pub fn {constructor}<S: {name}>(handlers: S) \
+            -> {tonic_module}::{tonic_name}Server<{name}Adapter<S>> {{
+            let adapter = {name}Adapter {{ handlers: Arc::new(handlers) }};{NO_WRAP}
+            {tonic_module}::{tonic_name}Server::new(adapter)\
+                .max_decoding_message_size(counterpart_grpc::MAX_MESSAGE_SIZE)
+        }}
+
+        #[tonic::async_trait]
+        impl<S: {name}> {tonic_module}::{tonic_name} for {name}Adapter<S> {{
+            {methods}
+        }}
+        ",
+        methods => for method in &service.methods {
+            print_adapter_method(name, method, sheet);
+        },
+    );
 }
 
-fn print_adapter_method(handlers: &str, method: &Method, sheet: &mut Sheet) {
-    let message = format!("Inbound<{}>", rust_type::message(method.input.message()));
-    let streamed = format!("tonic::Streaming<{message}>");
-    let response = rust_type::message(method.output.message());
-    let (kind, request) = match (&method.input, &method.output) {
-        (Sent::One(_), Output::One(_)) => ("unary", message),
-        (Sent::One(_), Output::Stream(_)) => ("stream", message),
-        (Sent::One(_), Output::Events(_)) => ("events", message),
-        (Sent::Stream(_), Output::One(_)) => ("gather", streamed),
-        (Sent::Stream(_), Output::Stream(_)) => ("duplex", streamed),
-        (Sent::Stream(_), Output::Events(_)) => ("duplex_events", streamed),
-    };
+fn print_adapter_method(trait_name: &str, method: &Method, sheet: &mut Sheet) {
     let name = &method.name.rust;
-    sheet.blank();
-    let returned = match &method.output {
-        Output::One(_) => response,
-        Output::Stream(_) | Output::Events(_) => {
-            sheet.line(format!(
-                "type {}Stream = counterpart_grpc::ResponseBody<{response}>;",
-                method.name.wire
-            ));
-            sheet.blank();
-            format!("Self::{}Stream", method.name.wire)
-        }
+    let message = rust_type::message(method.input.message());
+    let request = match method.input {
+        Sent::One(_) => format!("Inbound<{message}>"),
+        Sent::Stream(_) => format!("tonic::Streaming<Inbound<{message}>>"),
     };
-    sheet.open(format!(
-        "async fn {name}(&self, request: Request<{request}>) -> Result<Response<{returned}>, \
-         Status> {{"
-    ));
-    let sender = if let Output::One(_) = method.output { "" } else { ", sender" };
-    sheet.line(format!(
-        "counterpart_grpc::serve!({kind} self, {handlers}::{name}, request{sender})"
-    ));
-    sheet.close("}");
+    let response = rust_type::message(method.output.message());
+    let kind = match (&method.input, &method.output) {
+        (Sent::One(_), Output::One(_)) => "unary",
+        (Sent::One(_), Output::Stream(_)) => "stream",
+        (Sent::One(_), Output::Events(_)) => "events",
+        (Sent::Stream(_), Output::One(_)) => "gather",
+        (Sent::Stream(_), Output::Stream(_)) => "duplex",
+        (Sent::Stream(_), Output::Events(_)) => "duplex_events",
+    };
+
+    sheet.blank();
+    if let Output::One(_) = method.output {
+        template!(
+            sheet,
+            "
+            async fn {name}(&self, request: Request<{request}>) \
+                -> Result<Response<{response}>, Status> {{
+                counterpart_grpc::serve!({kind} self, {trait_name}::{name}, request){NO_WRAP}
+            }}
+            "
+        );
+    } else {
+        let rpc = one_line(&method.name.wire);
+        template!(
+            sheet,
+            "
+            type {rpc}Stream = counterpart_grpc::ResponseBody<{response}>;{NO_WRAP}
+
+            async fn {name}(&self, request: Request<{request}>) \
+                -> Result<Response<Self::{rpc}Stream>, Status> {{
+                counterpart_grpc::serve!({kind} self, {trait_name}::{name}, request, sender)\
+                    {NO_WRAP}
+            }}
+            "
+        );
+    }
 }

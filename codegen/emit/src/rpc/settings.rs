@@ -1,4 +1,4 @@
-//! Applies the user's settings to prost, and finds mistakes in them.
+//! Finds mistakes in the user's prost settings.
 //!
 //! prost ignores a path that matches nothing, and panics on an attribute that does not parse.
 
@@ -7,11 +7,9 @@ use counterpart_model::rpc::{
     Cardinality, Contract, Field, FieldKind, Message, Output, PathSetting, ProstSettings, Scalar,
     path_matches,
 };
-use prost_build::Config;
 use syn::parse::Parser;
 
-/// The well-known types in the error message and the events of a strict service, which the runtime
-/// reads.
+/// The well-known types that the runtime reads from a strict service's errors and events.
 const READ_BY_RUNTIME: [&str; 2] = ["google.protobuf.Duration", "google.protobuf.Timestamp"];
 
 /// Returns a message for each attribute and domain that cannot be copied into generated code.
@@ -38,9 +36,8 @@ pub fn malformed_settings(settings: &ProstSettings) -> Vec<String> {
             ));
         }
     }
-    let is_allowed = |letter: char| letter.is_ascii_graphic() && !matches!(letter, '"' | '\\');
     for PathSetting { path, value } in &settings.type_name_domains {
-        if !value.chars().all(is_allowed) || value.ends_with('/') {
+        if !is_domain(value) {
             messages.push(format!(
                 "`{value}` for `{path}` is not a domain, such as `type.googleapis.com`"
             ));
@@ -57,64 +54,49 @@ pub fn unfitting_settings(contract: &Contract) -> Vec<String> {
     if *settings == ProstSettings::default() {
         return messages;
     }
-    let mut check = |key: &str, paths: &[String], noun: &str, names: &[String]| {
-        // `.` cannot be misspelled, and many projects set it before their protos need it.
-        let is_unmatched =
-            |path: &&String| *path != "." && !names.iter().any(|name| path_matches(path, name));
-        for path in paths.iter().filter(is_unmatched) {
+
+    let names = Names::new(contract);
+    let types = [names.messages.as_slice(), names.enums.as_slice()].concat();
+    let checks = [
+        ("bytes", &settings.bytes, "field of the type `bytes`", &names.bytes),
+        ("btree-map", &settings.btree_map, "map", &names.maps),
+        ("type-attribute", &paths(&settings.type_attributes), "message, enum or `oneof`", &types),
+        ("message-attribute", &paths(&settings.message_attributes), "message", &names.messages),
+        ("enum-attribute", &paths(&settings.enum_attributes), "enum or `oneof`", &names.enums),
+        ("field-attribute", &paths(&settings.field_attributes), "field or variant", &names.members),
+        ("type-name-domain", &paths(&settings.type_name_domains), "message", &names.messages),
+    ];
+    for (key, paths, noun, names) in checks {
+        for path in paths.iter().filter(|path| is_unmatched(path, names)) {
             let advice = suggestion(path, names)
                 .map(|meant| format!("; did you mean `.{meant}`?"))
                 .unwrap_or_default();
             messages.push(format!("`{path}` in `prost.{key}` matches no generated {noun}{advice}"));
         }
-    };
-    let paths = |settings: &[PathSetting]| {
-        settings.iter().map(|setting| setting.path.clone()).collect::<Vec<_>>()
-    };
-    let names = Names::new(contract);
-    let types = [names.messages.as_slice(), names.enums.as_slice()].concat();
-    check("bytes", &settings.bytes, "field of the type `bytes`", &names.bytes);
-    check("btree-map", &settings.btree_map, "map", &names.maps);
-    check("type-attribute", &paths(&settings.type_attributes), "message, enum or `oneof`", &types);
-    check("message-attribute", &paths(&settings.message_attributes), "message", &names.messages);
-    check("enum-attribute", &paths(&settings.enum_attributes), "enum or `oneof`", &names.enums);
-    check(
-        "field-attribute",
-        &paths(&settings.field_attributes),
-        "field or variant",
-        &names.members,
-    );
-    check("type-name-domain", &paths(&settings.type_name_domains), "message", &names.messages);
+    }
     messages
 }
 
-pub(super) fn configure(config: &mut Config, settings: &ProstSettings) {
-    config.bytes(&settings.bytes).btree_map(&settings.btree_map);
-    for PathSetting { path, value } in &settings.type_attributes {
-        config.type_attribute(path, value);
-    }
-    for PathSetting { path, value } in &settings.message_attributes {
-        config.message_attribute(path, value);
-    }
-    for PathSetting { path, value } in &settings.enum_attributes {
-        config.enum_attribute(path, value);
-    }
-    for PathSetting { path, value } in &settings.field_attributes {
-        config.field_attribute(path, value);
-    }
-    for PathSetting { path, value } in &settings.type_name_domains {
-        config.type_name_domain([path], value);
-    }
-    if settings.has_type_names {
-        config.enable_type_names();
-    }
-}
-
-/// The name that prost compares with the paths of `bytes`. For a map, it uses that of the entry's
-/// field.
+/// Returns the name that prost matches against the `bytes` setting. For a map, it uses the entry's
+/// `value` field.
 pub(super) fn name_of_values(holder: &str, field: &Field) -> String {
     let is_map = matches!(field.cardinality, Cardinality::Map(_));
     format!("{holder}.{}", if is_map { "value" } else { field.name.wire.as_str() })
+}
+
+fn is_domain(text: &str) -> bool {
+    text.chars().all(|letter| letter.is_ascii_graphic())
+        && !text.contains(['"', '\\'])
+        && !text.ends_with('/')
+}
+
+fn paths(settings: &[PathSetting]) -> Vec<String> {
+    settings.iter().map(|setting| setting.path.clone()).collect()
+}
+
+fn is_unmatched(path: &str, names: &[String]) -> bool {
+    // `.` can't be misspelled, and many projects set it before their protos need it.
+    path != "." && !names.iter().any(|name| path_matches(path, name))
 }
 
 /// The full names that prost compares with the paths of each setting.
@@ -136,7 +118,7 @@ impl Names {
         for enumeration in &contract.enums {
             let holder = &enumeration.name.wire;
             names.enums.push(holder.clone());
-            // The name of a value in the model lacks the prefix of its enum, but its origin has it.
+            // The model strips the enum's prefix from a value's name, but its origin keeps it.
             let values = enumeration
                 .values
                 .iter()
@@ -169,23 +151,24 @@ impl Names {
     }
 }
 
-/// The beginning of a name that the user may have meant.
+/// Returns the full name or prefix that the user may have meant by `path`.
 fn suggestion<'n>(path: &str, names: &'n [String]) -> Option<&'n str> {
     let written = path.trim_matches('.');
-    // The most common mistakes are a path that lacks its leading dot, and one that lacks its
-    // package.
-    let with_rest = |name: &'n String| {
-        let start = format!(".{name}.").find(&format!(".{written}."))?;
-        name.get(..start + written.len())
-    };
+    // The most common mistakes are leaving out the leading dot or the package.
     names
         .iter()
-        .find_map(with_rest)
+        .find_map(|name| prefix_through(name, written))
         .or_else(|| nearest_name(written, names.iter().map(String::as_str)))
 }
 
-/// Generated code implements traits of the runtime for the error message and the events of a strict
-/// service.
+/// Cuts `name` after `segments`, so `shop.Order.id` and `Order` give `shop.Order`.
+fn prefix_through<'n>(name: &'n str, segments: &str) -> Option<&'n str> {
+    let start = format!(".{name}.").find(&format!(".{segments}."))?;
+    name.get(..start + segments.len())
+}
+
+/// Returns a message for each extern type that a strict service can't use. Its error detail and
+/// events must be local, because generated code implements runtime traits for them.
 fn unusable_extern_types(contract: &Contract) -> Vec<String> {
     let mut messages = Vec::new();
     for service in &contract.services {

@@ -1,4 +1,4 @@
-//! The client of a service.
+//! A standard service's client.
 
 use counterpart_model::rpc::{Input as Sent, Output, StandardMethod, StandardService};
 
@@ -7,10 +7,10 @@ use super::retries::{print_method_names, print_with_retries};
 use super::{Input, call_kind, has_upstream_calls, method_docs, rust_type, shared_uses, sheet};
 use crate::forwarding::print_forwarding_methods;
 use crate::interface::Interface;
-use crate::print::Sheet;
 use crate::print::docs::Paragraphs;
 use crate::print::free_name::with_suffix;
 use crate::print::literal::string;
+use crate::print::{NO_WRAP, Sheet, template};
 use crate::rpc::descriptors::message_sizes;
 
 pub(super) fn client_sheet(
@@ -20,29 +20,10 @@ pub(super) fn client_sheet(
 ) -> Sheet {
     let mut sheet = sheet(input, &format!("The client for the `{}` service.", service.name.wire));
     shared_uses(input, service).print(&mut sheet);
-    sheet.open("counterpart_grpc::standard_client! {");
-    sheet.docs(
-        &Paragraphs::sentence(format!("A client for the `{}` service.", service.name.wire))
-            .and_docs(&service.docs),
-    );
-    let version = if input.options.evolution.is_some() { " for version::Current" } else { "" };
-    let limit = message_sizes(interface)
-        .map(|sizes| format!(", {} by {sizes}", free_name(service, "with_decoded_limit")))
-        .unwrap_or_default();
-    sheet.line(format!("Client{version}{limit}"));
-    sheet.close("}");
-    sheet.blank();
-    sheet.open("impl<T: grpc::Transport> Client<T> {");
-    service.methods.iter().for_each(|method| print_method(service, method, &mut sheet));
-    sheet.close("}");
-
+    print_client(input, service, interface, &mut sheet);
     if has_upstream_calls(input, interface) {
         print_pagers(input.contract, service, &mut sheet);
-        sheet.blank();
-        sheet.open("impl<T: grpc::Transport> Client<T> {");
-        print_forwarding_methods("grpc::upstream", |name| has_method(service, name), &mut sheet);
-        print_with_retries(service, &mut sheet);
-        sheet.close("}");
+        print_upstream_methods(service, &mut sheet);
         print_method_names(service, &mut sheet);
     }
     sheet
@@ -56,18 +37,58 @@ pub(super) fn free_name(service: &StandardService, name: &str) -> String {
 /// Returns the expression that describes a method to the runtime.
 pub(super) fn runtime_method(service: &StandardService, method: &StandardMethod) -> String {
     let path = path_literal(service, method);
-    let timeout =
-        method.timeout.map(|timeout| format!(" within {}", timeout.as_secs())).unwrap_or_default();
-    format!("counterpart_grpc::method!({path}{timeout})")
+    match method.timeout.map(|timeout| timeout.as_secs()) {
+        Some(seconds) => format!("counterpart_grpc::method!({path} within {seconds})"),
+        None => format!("counterpart_grpc::method!({path})"),
+    }
 }
 
 /// Returns `"/package.Service/Method"` as a Rust literal.
-pub(super) fn path_literal(service: &StandardService, method: &StandardMethod) -> String {
+pub(in crate::rpc) fn path_literal(service: &StandardService, method: &StandardMethod) -> String {
     string(&format!("/{}/{}", service.name.wire, method.name.wire))
+}
+
+/// Prints `#[deprecated]` if the proto deprecates the method.
+pub(super) fn print_deprecated(method: &StandardMethod, sheet: &mut Sheet) {
+    if method.deprecated {
+        sheet.line("#[deprecated]");
+    }
 }
 
 fn has_method(service: &StandardService, name: &str) -> bool {
     service.methods.iter().any(|method| method.client_function == name)
+}
+
+fn print_client(
+    input: Input<'_>,
+    service: &StandardService,
+    interface: Interface,
+    sheet: &mut Sheet,
+) {
+    let summary = format!("A client for the `{}` service.", service.name.wire);
+    let for_version = if input.options.evolution.is_some() { " for version::Current" } else { "" };
+    let limit_method = free_name(service, "with_decoded_limit");
+    let decoded_limit = message_sizes(interface)
+        .map(|sizes| format!(", {limit_method} by {sizes}"))
+        .unwrap_or_default();
+
+    template!(
+        sheet,
+        "
+        counterpart_grpc::standard_client! {{
+            {docs}
+            Client{for_version}{decoded_limit}
+        }}
+
+        impl<T: grpc::Transport> Client<T> {{
+            {methods}
+        }}
+        ",
+        docs => sheet.docs(&Paragraphs::sentence(&summary).and_docs(&service.docs)),
+        methods => for method in &service.methods {
+            print_method(service, method, sheet);
+        },
+    );
 }
 
 fn print_method(service: &StandardService, method: &StandardMethod, sheet: &mut Sheet) {
@@ -88,17 +109,41 @@ fn print_method(service: &StandardService, method: &StandardMethod, sheet: &mut 
         Output::One(_) => response,
         Output::Stream(_) | Output::Events(_) => format!("grpc::Messages<{response}, {error}>"),
     };
+    let name = &method.client_function;
+    let runtime_method = runtime_method(service, method);
+    let kind = call_kind(method);
+
     sheet.blank();
-    sheet.docs(&method_docs(service, method));
-    if method.deprecated {
-        sheet.line("#[deprecated]");
-    }
-    let result = format!("Result<grpc::Response<{response}>, grpc::CallError<{error}>>");
-    sheet.open(format!(
-        "pub async fn {}(&self, {parameter}) -> {result} {{",
-        method.client_function
-    ));
-    sheet.line(format!("let method = {};", runtime_method(service, method)));
-    sheet.line(format!("self.0.{}(method, {argument}).await", call_kind(method)));
-    sheet.close("}");
+    template!(
+        sheet,
+        "
+        {docs}
+        {deprecated}
+        pub async fn {name}(&self, {parameter}) \
+            -> Result<grpc::Response<{response}>, grpc::CallError<{error}>> {{
+            let method = {runtime_method};{NO_WRAP}
+            self.0.{kind}(method, {argument}).await{NO_WRAP}
+        }}
+        ",
+        docs => sheet.docs(&method_docs(service, method)),
+        deprecated => print_deprecated(method, sheet),
+    );
+}
+
+/// Prints `with_deadline_from`, `with_token_from` and `with_retries`.
+fn print_upstream_methods(service: &StandardService, sheet: &mut Sheet) {
+    sheet.blank();
+    template!(
+        sheet,
+        "
+        impl<T: grpc::Transport> Client<T> {{
+            {forwarding_methods}
+
+            {with_retries}
+        }}
+        ",
+        forwarding_methods =>
+            print_forwarding_methods("grpc::upstream", |name| has_method(service, name), sheet),
+        with_retries => print_with_retries(service, sheet),
+    );
 }

@@ -8,9 +8,8 @@ use super::problem::error_docs;
 use super::{Input, file, has_upstream_calls, sheet};
 use crate::interface::Interface;
 use crate::options::File;
-use crate::print::Sheet;
-use crate::print::docs::Paragraphs;
 use crate::print::free_name::with_suffix;
+use crate::print::{Sheet, template};
 
 /// Returns the enum's file and exports it from `root`, if a client has declared errors.
 pub(in crate::rpc) fn documented_error_file(
@@ -25,56 +24,66 @@ pub(in crate::rpc) fn documented_error_file(
 
     let module = with_suffix("documented_error", "_", |name| has_service(input.contract, name));
     root.blank();
-    root.line(
-        "#[allow(clippy::all, dead_code, unreachable_pub, reason = \"depends on the contract\")]",
-    );
-    root.line(format!("mod {module};"));
-    root.line("#[allow(unreachable_pub, unused_imports, reason = \"may be unused\")]");
     // With a glob, an item that the user declares next to an `include!` keeps its name.
-    root.line(format!("pub use self::{module}::*;"));
+    template!(
+        root,
+        r#"
+        #[allow(clippy::all, dead_code, unreachable_pub, reason = "depends on the contract")]
+        mod {module};
+        #[allow(unreachable_pub, unused_imports, reason = "may be unused")]
+        pub use self::{module}::*;
+        "#
+    );
 
     let name = with_suffix("DocumentedError", "Enum", |name| has_type(input.contract, name));
     let mut sheet = sheet(input, "The declared errors of all methods.");
-    sheet.line("use super::{grpc, problem};");
     print_enum(&name, &errors, &mut sheet);
-    print_conversion(&name, &errors, &mut sheet);
     Some(file(input, &format!("{module}.rs"), sheet))
 }
 
 fn print_enum(name: &str, errors: &[&DeclaredError], sheet: &mut Sheet) {
-    sheet.blank();
-    sheet.docs(&Paragraphs::sentence(
-        "A declared error from any method. An exhaustive `match` stops compiling when the contract \
-         gains or loses an error.",
-    ));
-    sheet.line("#[derive(Debug, Clone)]");
-    sheet.open(format!("pub enum {name} {{"));
-    for error in errors {
-        sheet.docs(&error_docs(error));
-        sheet.line(format!("{0}(problem::{0}),", error.name));
-    }
-    sheet.close("}");
+    template!(
+        sheet,
+        "
+        use super::{{grpc, problem}};
+
+        /// A declared error from any method. An exhaustive `match` stops compiling when the
+        /// contract gains or loses an error.
+        #[derive(Debug, Clone)]
+        pub enum {name} {{
+            {variants}
+        }}
+
+        impl {name} {{
+            /// Returns the declared error of a failed call, even if it was erased. Returns `None`
+            /// for an undeclared status, a transport failure or another contract's error.
+            pub fn from_error<E: grpc::MethodError>(error: &grpc::CallError<E>) -> Option<Self> {{
+                let declared = E::declared_error(error.problem()?)?;
+                {downcasts}
+                None
+            }}
+        }}
+        ",
+        variants => for error in errors {
+            let variant = &error.name;
+            sheet.docs(&error_docs(error));
+            sheet.line(format!("{variant}(problem::{variant}),"));
+        },
+        downcasts => for error in errors {
+            print_downcast(&error.name, sheet);
+        },
+    );
 }
 
-fn print_conversion(name: &str, errors: &[&DeclaredError], sheet: &mut Sheet) {
-    sheet.blank();
-    sheet.open(format!("impl {name} {{"));
-    sheet.docs(&Paragraphs::sentence(
-        "Returns the declared error of a failed call, even if it was erased. Returns `None` for \
-         an undeclared status, a transport failure or another contract's error.",
-    ));
-    sheet.open(
-        "pub fn from_error<E: grpc::MethodError>(error: &grpc::CallError<E>) -> Option<Self> {",
+fn print_downcast(variant: &str, sheet: &mut Sheet) {
+    template!(
+        sheet,
+        "
+        if let Some(found) = declared.downcast_ref::<problem::{variant}>() {{
+            return Some(Self::{variant}(found.clone()));
+        }}
+        "
     );
-    sheet.line("let declared = E::declared_error(error.problem()?)?;");
-    for DeclaredError { name, .. } in errors {
-        sheet.open(format!("if let Some(found) = declared.downcast_ref::<problem::{name}>() {{"));
-        sheet.line(format!("return Some(Self::{name}(found.clone()));"));
-        sheet.close("}");
-    }
-    sheet.line("None");
-    sheet.close("}");
-    sheet.close("}");
 }
 
 /// Returns the errors that at least one method can report.

@@ -15,6 +15,7 @@ use counterpart_model::interface::Difference;
 use counterpart_model::rpc::{Input as Sent, Output, StandardMethod, StandardService};
 use counterpart_model::runtime::Capability;
 
+pub(super) use self::client::path_literal;
 pub(super) use self::documented_error::documented_error_file;
 pub(super) use self::problem::problem_file;
 use super::folder::{feature_gate, file, file_stem, sheet};
@@ -22,9 +23,9 @@ use super::{Input, rust_type};
 use crate::interface::Interface;
 use crate::options::File;
 use crate::outline::Outline;
-use crate::print::Sheet;
-use crate::print::docs::Paragraphs;
+use crate::print::docs::{Paragraphs, one_line};
 use crate::print::uses::Uses;
+use crate::print::{NO_WRAP, Sheet, template};
 
 pub(super) fn service_files(
     input: Input<'_>,
@@ -57,10 +58,16 @@ fn root_sheet(input: Input<'_>, service: &StandardService) -> Sheet {
         ("server", "{Handlers, PartialHandlers, Routes, service}", input.options.sides.server()),
     ];
     for (side, items, _) in sides.into_iter().filter(|(.., is_generated)| *is_generated) {
-        feature_gate(input, side, &mut sheet);
-        sheet.line(format!("mod {side};"));
-        feature_gate(input, side, &mut sheet);
-        sheet.line(format!("pub use self::{side}::{items};"));
+        template!(
+            sheet,
+            "
+            {cfg}
+            mod {side};
+            {cfg}
+            pub use self::{side}::{items};
+            ",
+            cfg => feature_gate(input, side, &mut sheet),
+        );
     }
     service.methods.iter().for_each(|method| print_error(input, method, &mut sheet));
     sheet
@@ -68,25 +75,36 @@ fn root_sheet(input: Input<'_>, service: &StandardService) -> Sheet {
 
 fn print_error(input: Input<'_>, method: &StandardMethod, sheet: &mut Sheet) {
     let name = &method.error_type;
-    let wire = &method.name.wire;
+    let rpc = one_line(&method.name.wire);
+
     sheet.blank();
-    let Some(errors) = &method.errors else {
-        sheet.docs(&Paragraphs::sentence(format!(
-            "The error type for `{wire}`. This method doesn't declare any errors, so it can return \
-             any status."
-        )));
-        sheet.line(format!("pub type {name} = super::grpc::StatusError;"));
-        return;
-    };
-    sheet.open("counterpart_grpc::method_error! {");
-    sheet.docs(&Paragraphs::sentence(format!("The declared errors for `{wire}`.")));
-    sheet.open(format!("{name} {{"));
-    for error in errors.iter().filter_map(|at| input.contract.errors.get(*at)) {
-        sheet.docs(&problem::error_docs(error));
-        sheet.line(format!("{0}(super::problem::{0}),", error.name));
+    if let Some(errors) = &method.errors {
+        template!(
+            sheet,
+            "
+            counterpart_grpc::method_error! {{
+                /// The declared errors for `{rpc}`.
+                {name} {{
+                    {variants}
+                }}
+            }}
+            ",
+            variants => for error in errors.iter().filter_map(|at| input.contract.errors.get(*at)) {
+                let variant = &error.name;
+                sheet.docs(&problem::error_docs(error));
+                sheet.line(format!("{variant}(super::problem::{variant}),"));
+            },
+        );
+    } else {
+        template!(
+            sheet,
+            "
+            /// The error type for `{rpc}`. This method doesn't declare any errors, so it can return
+            /// any status.
+            pub type {name} = super::grpc::StatusError;{NO_WRAP}
+            "
+        );
     }
-    sheet.close("}");
-    sheet.close("}");
 }
 
 /// Returns true if the crate gets retries, pagers, forwarding and a contract-wide error enum.
@@ -95,7 +113,7 @@ fn has_upstream_calls(input: Input<'_>, interface: Interface) -> bool {
         && input.contract.runtime.has(Capability::UpstreamCalls)
 }
 
-/// The imports of a client or a server.
+/// Returns the imports that both the client and the server need.
 fn shared_uses(input: Input<'_>, service: &StandardService) -> Uses {
     let mut messages =
         service.methods.iter().flat_map(|method| [method.input.message(), method.output.message()]);
@@ -111,7 +129,7 @@ fn shared_uses(input: Input<'_>, service: &StandardService) -> Uses {
     uses
 }
 
-/// The function of the runtime for this kind of call.
+/// Returns the name of the runtime function that handles this kind of call.
 fn call_kind(method: &StandardMethod) -> &'static str {
     match (&method.input, &method.output) {
         (Sent::One(_), Output::One(_)) => "unary",

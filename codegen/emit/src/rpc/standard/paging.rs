@@ -5,10 +5,10 @@ use counterpart_model::rpc::{
     StandardService,
 };
 
-use super::client::{free_name, runtime_method};
+use super::client::{free_name, print_deprecated, runtime_method};
 use super::rust_type;
-use crate::print::Sheet;
-use crate::print::docs::Paragraphs;
+use crate::print::docs::one_line;
+use crate::print::{NO_WRAP, Sheet, template};
 
 /// A unary method with page tokens and at least one repeated field in its response.
 struct Pager<'a> {
@@ -28,13 +28,19 @@ pub(super) fn print_pagers(contract: &Contract, service: &StandardService, sheet
     }
 
     sheet.blank();
-    sheet.line("#[allow(deprecated, reason = \"deprecated lists have pagers too\")]");
-    sheet.open("impl<T: grpc::Transport + 'static> Client<T> {");
-    for pager in pagers {
-        pager.print_pages(service, sheet);
-        pager.print_items(contract, service, sheet);
-    }
-    sheet.close("}");
+    template!(
+        sheet,
+        r#"
+        #[allow(deprecated, reason = "deprecated lists have pagers too")]
+        impl<T: grpc::Transport + 'static> Client<T> {{
+            {pagers}
+        }}
+        "#,
+        pagers => for pager in &pagers {
+            pager.print_pages(service, sheet);
+            pager.print_items(contract, service, sheet);
+        },
+    );
 }
 
 impl<'a> Pager<'a> {
@@ -55,25 +61,40 @@ impl<'a> Pager<'a> {
     }
 
     fn print_pages(&self, service: &StandardService, sheet: &mut Sheet) {
-        let response = rust_type::message(self.method.output.message());
-        let stream = format!("ListPages<{response}, {}>", self.method.error_type);
+        let method = self.method;
+        let rpc = one_line(&method.name.wire);
+        let list_pages = self.name(service, "pages");
+        let request = rust_type::message(method.input.message());
+        let response = rust_type::message(method.output.message());
+        let error = &method.error_type;
+        let runtime_method = runtime_method(service, method);
+        let token_as_str = as_str_call(self.page_token);
+        let next_token_as_str = as_str_call(self.next_page_token);
         let token = if is_optional(self.page_token) { "Some(token)" } else { "token" };
-        let checks: Vec<_> = self
-            .collections
-            .iter()
-            .map(|one| format!("page.{}.is_empty()", one.name.rust))
-            .collect();
+        let collections = self.collections.iter().map(|field| &field.name.rust);
+        let checks: Vec<_> = collections.map(|field| format!("page.{field}.is_empty()")).collect();
+        let collections_are_empty = checks.join(" && ");
 
-        self.open_method(service, "pages", &stream, sheet);
-        sheet.line(format!("let method = {};", runtime_method(service, self.method)));
-        sheet.line("let request = grpc::IntoRequest::into_request(request);");
-        sheet.open("self.0.pages(method, request, &grpc::__private::PageFields {");
-        sheet.line(format!("page_token: {},", token_getter("request", self.page_token)));
-        sheet.line(format!("set_page_token: |request, token| request.page_token = {token},"));
-        sheet.line(format!("next_page_token: {},", token_getter("page", self.next_page_token)));
-        sheet.line(format!("is_empty: |page| {},", checks.join(" && ")));
-        sheet.close("})");
-        sheet.close("}");
+        sheet.blank();
+        template!(
+            sheet,
+            "
+            /// Streams all pages of `{rpc}`, starting at the request's `page_token`.
+            {deprecated}
+            pub fn {list_pages}(&self, request: impl grpc::IntoRequest<{request}>) \
+                -> grpc::upstream::ListPages<{response}, {error}> {{
+                let method = {runtime_method};{NO_WRAP}
+                let request = grpc::IntoRequest::into_request(request);
+                self.0.pages(method, request, &grpc::__private::PageFields {{
+                    page_token: |request| request.page_token.{token_as_str},
+                    set_page_token: |request, token| request.page_token = {token},
+                    next_page_token: |page| page.next_page_token.{next_token_as_str},
+                    is_empty: |page| {collections_are_empty},
+                }})
+            }}
+            ",
+            deprecated => print_deprecated(method, sheet),
+        );
     }
 
     /// Prints the item pager, unless it would drop another field's data, such as `unreachable`.
@@ -82,32 +103,29 @@ impl<'a> Pager<'a> {
         else {
             return;
         };
-        let response = self.method.output.message();
-        let item = rust_type::item(contract, &response.wire, items);
-        let response = rust_type::message(response);
-        let stream = format!("ListItems<{response}, {item}, {}>", self.method.error_type);
-        let pages = self.name(service, "pages");
+        let method = self.method;
+        let rpc = one_line(&method.name.wire);
+        let list_items = self.name(service, "items");
+        let list_pages = self.name(service, "pages");
+        let request = rust_type::message(method.input.message());
+        let response = rust_type::message(method.output.message());
+        let item = rust_type::item(contract, &method.output.message().wire, items);
+        let error = &method.error_type;
+        let field = &items.name.rust;
 
-        self.open_method(service, "items", &stream, sheet);
-        sheet.line(format!("self.{pages}(request).into_items(|page| page.{})", items.name.rust));
-        sheet.close("}");
-    }
-
-    fn open_method(&self, service: &StandardService, unit: &str, stream: &str, sheet: &mut Sheet) {
-        let name = self.name(service, unit);
-        let request = rust_type::message(self.method.input.message());
         sheet.blank();
-        sheet.docs(&Paragraphs::sentence(format!(
-            "Streams all {unit} of `{}`, starting at the request's `page_token`.",
-            self.method.name.wire
-        )));
-        if self.method.deprecated {
-            sheet.line("#[deprecated]");
-        }
-        sheet.open(format!(
-            "pub fn {name}(&self, request: impl grpc::IntoRequest<{request}>) \
-             -> grpc::upstream::{stream} {{"
-        ));
+        template!(
+            sheet,
+            "
+            /// Streams all items of `{rpc}`, starting at the request's `page_token`.
+            {deprecated}
+            pub fn {list_items}(&self, request: impl grpc::IntoRequest<{request}>) \
+                -> grpc::upstream::ListItems<{response}, {item}, {error}> {{
+                self.{list_pages}(request).into_items(|page| page.{field}){NO_WRAP}
+            }}
+            ",
+            deprecated => print_deprecated(method, sheet),
+        );
     }
 
     /// Returns a name such as `list_books_items`.
@@ -123,10 +141,9 @@ fn token_field<'a>(message: &'a Message, name: &str) -> Option<&'a Field> {
     (is_string && field.oneof.is_none() && !is_collection(field)).then_some(field)
 }
 
-/// Returns a closure that borrows a token field as `&str`.
-fn token_getter(message: &str, field: &Field) -> String {
-    let borrow = if is_optional(field) { "as_deref().unwrap_or_default()" } else { "as_str()" };
-    format!("|{message}| {message}.{}.{borrow}", field.name.rust)
+/// Returns the method call that borrows a token field as `&str`.
+fn as_str_call(field: &Field) -> &'static str {
+    if is_optional(field) { "as_deref().unwrap_or_default()" } else { "as_str()" }
 }
 
 fn is_optional(field: &Field) -> bool {

@@ -1,15 +1,15 @@
-//! The module `problem`: a struct for each declared error.
+//! The `problem` module, which has a struct for each declared error.
 
 use counterpart_model::rpc::DeclaredError;
 
 use super::{Input, file, has_upstream_calls, rust_type, sheet};
 use crate::interface::Interface;
 use crate::options::File;
-use crate::print::Sheet;
 use crate::print::docs::Paragraphs;
 use crate::print::literal::string;
+use crate::print::{NO_WRAP, Sheet, template};
 
-/// The file, if errors are declared.
+/// Returns `None` if the contract doesn't declare any errors.
 pub(in crate::rpc) fn problem_file(input: Input<'_>, interface: Interface) -> Option<File> {
     if input.contract.errors.is_empty() {
         return None;
@@ -37,37 +37,56 @@ fn print_error(error: &DeclaredError, sheet: &mut Sheet) {
         ("detail", &detail_name),
         ("message", &error.message),
     ];
-    sheet.blank();
-    sheet.open("counterpart_grpc::declared_error! {");
-    sheet.docs(&error_docs(error));
-    sheet.open(format!("{} = {} {{", error.name, error.status.rust));
-    for (key, value) in keys.into_iter().filter_map(|(key, value)| Some((key, value.as_ref()?))) {
-        sheet.line(format!("{key}: {},", string(value)));
-    }
-    sheet.close("}");
+    let name = &error.name;
+    let status = error.status.rust;
+    // Without a fixed message, the constructor takes one as a parameter.
     let message = error.message.as_deref().map_or_else(|| "message".to_owned(), string);
-    let detail = error
-        .detail
-        .as_ref()
-        .map(|detail| format!(" with {}", rust_type::message_in("super::types", detail)));
-    sheet.line(format!("new({message}){}", detail.unwrap_or_default()));
-    sheet.close("}");
+    let with_detail = detail_type(error).map(|ty| format!(" with {ty}")).unwrap_or_default();
+
+    sheet.blank();
+    template!(
+        sheet,
+        "
+        counterpart_grpc::declared_error! {{
+            {docs}
+            {name} = {status} {{
+                {keys}
+            }}
+            new({message}){with_detail}{NO_WRAP}
+        }}
+        ",
+        docs => sheet.docs(&error_docs(error)),
+        keys => for (key, value) in keys {
+            if let Some(value) = value.as_deref().map(string) {
+                sheet.line(format!("{key}: {value},"));
+            }
+        },
+    );
 }
 
 /// Prints `because`, which is what HTTP problems call the constructor that takes a message.
 fn print_because(error: &DeclaredError, sheet: &mut Sheet) {
-    let mut parameters = "message: impl ::core::convert::Into<::std::string::String>".to_owned();
-    let mut arguments = "message";
-    if let Some(detail) = &error.detail {
-        parameters += &format!(", detail: {}", rust_type::message_in("super::types", detail));
-        arguments = "message, detail";
-    }
+    let name = &error.name;
+    let (detail_parameter, detail_argument) = match detail_type(error) {
+        Some(ty) => (format!(", detail: {ty}"), ", detail"),
+        None => (String::new(), ""),
+    };
 
     sheet.blank();
-    sheet.open(format!("impl {} {{", error.name));
-    sheet.line("/// Creates the error. This is an alias for [`new`](Self::new).");
-    sheet.open(format!("pub fn because({parameters}) -> Self {{"));
-    sheet.line(format!("Self::new({arguments})"));
-    sheet.close("}");
-    sheet.close("}");
+    template!(
+        sheet,
+        "
+        impl {name} {{
+            /// Creates the error. This is an alias for [`new`](Self::new).
+            pub fn because(message: impl ::core::convert::Into<::std::string::String>\
+                {detail_parameter}) -> Self {{
+                Self::new(message{detail_argument})
+            }}
+        }}
+        "
+    );
+}
+
+fn detail_type(error: &DeclaredError) -> Option<String> {
+    error.detail.as_ref().map(|detail| rust_type::message_in("super::types", detail))
 }

@@ -1,15 +1,31 @@
-//! The traits of a service, and the routes that call them.
+//! A standard service's handler traits, and the routes that call them.
 
 use counterpart_model::interface::Difference;
 use counterpart_model::rpc::{Input as Sent, Output, StandardMethod, StandardService};
 
 use super::{Input, call_kind, method_docs, rust_type, shared_uses, sheet};
 use crate::interface::Interface;
-use crate::print::Sheet;
 use crate::print::docs::Paragraphs;
 use crate::print::literal::string;
+use crate::print::{NO_WRAP, Sheet, template};
 use crate::rpc::descriptors::message_sizes;
 use crate::rpc::validation::RequestCheck;
+
+/// An `impl<H: bound> Handlers for ty` whose methods call the same method on `H`.
+#[derive(Clone, Copy)]
+struct Delegation {
+    bound: &'static str,
+    ty: &'static str,
+    /// The expression that turns `self` into `&H`.
+    receiver: &'static str,
+}
+
+impl Delegation {
+    const PARTIAL: Self = Self { bound: "PartialHandlers", ty: "H", receiver: "self" };
+    const SHARED: Self =
+        Self { bound: "Handlers", ty: "grpc::SharedHandlers<H>", receiver: "&*self.0" };
+    const ARC: Self = Self { bound: "Handlers", ty: "::std::sync::Arc<H>", receiver: "&**self" };
+}
 
 pub(super) fn server_sheet(
     input: Input<'_>,
@@ -17,159 +33,173 @@ pub(super) fn server_sheet(
     interface: Interface,
 ) -> Sheet {
     let mut sheet = sheet(input, &format!("The server for the `{}` service.", service.name.wire));
-    let mut uses = shared_uses(input, service);
-    if !service.methods.is_empty() {
-        // The crate that includes the code of a build script can have an edition without it in the
-        // prelude.
-        uses.add("std::future", "Future");
-    }
-    let mut checks = service
-        .methods
-        .iter()
-        .map(|method| RequestCheck::of(input.contract, method.input.message(), method.validation));
-    if checks.any(|check| check == RequestCheck::Extern) {
-        uses.add("super::super::validation", "Extern");
-    }
-    uses.print(&mut sheet);
-    let handlers: Vec<Handler<'_>> = service.methods.iter().map(Handler::new).collect();
-    print_handlers(input, service, &handlers, &mut sheet);
-    print_partial_handlers(input, service, &handlers, &mut sheet);
-    print_forwarding(input, "grpc::SharedHandlers<H>", "&*self.0", &handlers, &mut sheet);
+    print_uses(input, service, &mut sheet);
+    print_handlers(input, service, &mut sheet);
+    print_partial_handlers(input, service, &mut sheet);
+    print_delegation(input, service, Delegation::PARTIAL, &mut sheet);
+    print_delegation(input, service, Delegation::SHARED, &mut sheet);
     // A released program may have this implementation itself, or call its own method of the same
     // name through an `Arc`.
     if interface.has(Difference::HandlersInArc) {
-        print_forwarding(input, "::std::sync::Arc<H>", "&**self", &handlers, &mut sheet);
+        print_delegation(input, service, Delegation::ARC, &mut sheet);
     }
     print_routes(input, service, interface, &mut sheet);
     sheet
 }
 
-/// A function of the traits.
-struct Handler<'a> {
-    method: &'a StandardMethod,
-    signature: String,
-    /// The names of the parameters after `self`.
-    arguments: String,
-}
-
-impl<'a> Handler<'a> {
-    fn new(method: &'a StandardMethod) -> Self {
-        let request = rust_type::message(method.input.message());
-        let response = rust_type::message(method.output.message());
-        let mut parameters = vec![("call", "grpc::Call".to_owned())];
-        parameters.push(match method.input {
-            Sent::One(_) => ("request", request),
-            Sent::Stream(_) => ("requests", format!("grpc::Receiver<{request}>")),
-        });
-        let success = if let Output::One(_) = method.output {
-            response
-        } else {
-            parameters.push(("responses", format!("grpc::Sender<{response}>")));
-            "()".to_owned()
-        };
-        let declared: Vec<String> =
-            parameters.iter().map(|(name, ty)| format!("{name}: {ty}")).collect();
-        let names: Vec<&str> = parameters.iter().map(|(name, _)| *name).collect();
-        let future = format!(
-            "impl Future<Output = Result<{success}, grpc::Failure<{}>>> + Send",
-            method.error_type
-        );
-        let signature =
-            format!("fn {}(&self, {}) -> {future}", method.name.rust, declared.join(", "));
-        Self { method, signature, arguments: names.join(", ") }
+fn print_uses(input: Input<'_>, service: &StandardService, sheet: &mut Sheet) {
+    let mut uses = shared_uses(input, service);
+    if !service.methods.is_empty() {
+        // Build script output may be compiled with an edition whose prelude has no `Future`.
+        uses.add("std::future", "Future");
     }
-}
-
-fn print_handlers(
-    input: Input<'_>,
-    service: &StandardService,
-    handlers: &[Handler<'_>],
-    sheet: &mut Sheet,
-) {
-    let lead = Paragraphs::sentence(format!(
-        "Handlers for every method in the `{}` service.",
-        service.name.wire
-    ));
-    sheet.open_trait(lead.and_docs(&service.docs), "Handlers");
-    print_version(input, service, sheet);
-    for handler in handlers {
-        sheet.blank();
-        sheet.required_method(&method_docs(service, handler.method), handler.signature.clone());
+    if service.methods.iter().any(|method| request_check(input, method) == RequestCheck::Extern) {
+        uses.add("super::super::validation", "Extern");
     }
-    sheet.close("}");
+    uses.print(sheet);
 }
 
-fn print_partial_handlers(
-    input: Input<'_>,
-    service: &StandardService,
-    handlers: &[Handler<'_>],
-    sheet: &mut Sheet,
-) {
+fn print_handlers(input: Input<'_>, service: &StandardService, sheet: &mut Sheet) {
+    let summary = format!("Handlers for every method in the `{}` service.", service.name.wire);
+
+    sheet.record_trait("Handlers");
+    template!(
+        sheet,
+        "
+        {docs}
+        pub trait Handlers: Send + Sync + 'static {{
+            {version}
+            {methods}
+        }}
+        ",
+        docs => sheet.trait_docs(Paragraphs::sentence(&summary).and_docs(&service.docs)),
+        version => print_version(input, service, sheet),
+        methods => for method in &service.methods {
+            sheet.blank();
+            sheet.required_method(&method_docs(service, method), handler_signature(method));
+        },
+    );
+}
+
+fn print_partial_handlers(input: Input<'_>, service: &StandardService, sheet: &mut Sheet) {
     sheet.blank();
     sheet.trait_docs(Paragraphs::sentence(
         "Implement this instead of [`Handlers`] to serve only some methods. The rest respond with \
          `UNIMPLEMENTED`, so the compiler won't tell you when a method is added to the contract.",
     ));
-    sheet.open("pub trait PartialHandlers: Send + Sync + 'static {");
-    print_version(input, service, sheet);
-    for handler in handlers {
-        sheet.blank();
-        sheet.line(format!(
-            "/// See [`Handlers::{}`].",
-            handler.method.name.rust.trim_start_matches("r#")
-        ));
-        sheet.open(format!("{} {{", handler.signature));
-        sheet.line(format!("grpc::__private::unimplemented(({}))", handler.arguments));
-        sheet.close("}");
-    }
-    sheet.close("}");
-    sheet.blank();
-    sheet.line("#[diagnostic::do_not_recommend]");
-    sheet.open("impl<H: PartialHandlers> Handlers for H {");
-    if input.options.evolution.is_some() {
-        sheet.line("type Implements = <H as PartialHandlers>::Implements;");
-    }
-    for handler in handlers {
-        sheet.blank();
-        sheet.open(format!("{} {{", handler.signature));
-        sheet.line(format!(
-            "PartialHandlers::{}(self, {})",
-            handler.method.name.rust, handler.arguments
-        ));
-        sheet.close("}");
-    }
-    sheet.close("}");
+    template!(
+        sheet,
+        "
+        pub trait PartialHandlers: Send + Sync + 'static {{
+            {version}
+            {methods}
+        }}
+        ",
+        version => print_version(input, service, sheet),
+        methods => for method in &service.methods {
+            print_unimplemented_method(method, sheet);
+        },
+    );
 }
 
-/// Implements `Handlers` for a type that contains handlers. `inner` is the expression for them.
-fn print_forwarding(
-    input: Input<'_>,
-    ty: &str,
-    inner: &str,
-    handlers: &[Handler<'_>],
-    sheet: &mut Sheet,
-) {
-    sheet.blank();
-    sheet.line("#[diagnostic::do_not_recommend]");
-    sheet.open(format!("impl<H: Handlers> Handlers for {ty} {{"));
-    if input.options.evolution.is_some() {
-        sheet.line("type Implements = <H as Handlers>::Implements;");
-    }
-    for handler in handlers {
-        sheet.blank();
-        sheet.open(format!("{} {{", handler.signature));
-        sheet.line(format!(
-            "Handlers::{}({inner}, {})",
-            handler.method.name.rust, handler.arguments
-        ));
-        sheet.close("}");
-    }
-    sheet.close("}");
-}
-
+/// Prints a trait's `Implements` type, if the contract has published versions.
 fn print_version(input: Input<'_>, service: &StandardService, sheet: &mut Sheet) {
     if input.options.evolution.is_some() {
         sheet.required_version(&input.contract.version.rust, &service.version_trait);
+    }
+}
+
+fn print_unimplemented_method(method: &StandardMethod, sheet: &mut Sheet) {
+    let name = method.name.rust.trim_start_matches("r#");
+    let signature = handler_signature(method);
+    let arguments = handler_arguments(method);
+
+    sheet.blank();
+    template!(
+        sheet,
+        "
+        /// See [`Handlers::{name}`].{NO_WRAP}
+        {signature} {{
+            grpc::__private::unimplemented(({arguments}))
+        }}
+        "
+    );
+}
+
+fn print_delegation(
+    input: Input<'_>,
+    service: &StandardService,
+    delegation: Delegation,
+    sheet: &mut Sheet,
+) {
+    let Delegation { bound, ty, .. } = delegation;
+
+    sheet.blank();
+    template!(
+        sheet,
+        "
+        #[diagnostic::do_not_recommend]
+        impl<H: {bound}> Handlers for {ty} {{
+            {version}
+            {methods}
+        }}
+        ",
+        version => if input.options.evolution.is_some() {
+            sheet.line(format!("type Implements = <H as {bound}>::Implements;"));
+        },
+        methods => for method in &service.methods {
+            print_delegating_method(method, delegation, sheet);
+        },
+    );
+}
+
+fn print_delegating_method(method: &StandardMethod, delegation: Delegation, sheet: &mut Sheet) {
+    let Delegation { bound, receiver, .. } = delegation;
+    let name = &method.name.rust;
+    let signature = handler_signature(method);
+    let arguments = handler_arguments(method);
+
+    sheet.blank();
+    template!(
+        sheet,
+        "
+        {signature} {{
+            {bound}::{name}({receiver}, {arguments}){NO_WRAP}
+        }}
+        "
+    );
+}
+
+fn handler_signature(method: &StandardMethod) -> String {
+    let name = &method.name.rust;
+    let request = rust_type::message(method.input.message());
+    let response = rust_type::message(method.output.message());
+    let error = &method.error_type;
+    let request_parameter = match method.input {
+        Sent::One(_) => format!("request: {request}"),
+        Sent::Stream(_) => format!("requests: grpc::Receiver<{request}>"),
+    };
+
+    match method.output {
+        Output::One(_) => format!(
+            "fn {name}(&self, call: grpc::Call, {request_parameter}) \
+             -> impl Future<Output = Result<{response}, grpc::Failure<{error}>>> + Send"
+        ),
+        Output::Stream(_) | Output::Events(_) => format!(
+            "fn {name}(&self, call: grpc::Call, {request_parameter}, \
+             responses: grpc::Sender<{response}>) \
+             -> impl Future<Output = Result<(), grpc::Failure<{error}>>> + Send"
+        ),
+    }
+}
+
+/// Returns the names of the parameters that follow `self` in [`handler_signature`].
+fn handler_arguments(method: &StandardMethod) -> &'static str {
+    match (&method.input, &method.output) {
+        (Sent::One(_), Output::One(_)) => "call, request",
+        (Sent::Stream(_), Output::One(_)) => "call, requests",
+        (Sent::One(_), _) => "call, request, responses",
+        (Sent::Stream(_), _) => "call, requests, responses",
     }
 }
 
@@ -179,37 +209,51 @@ fn print_routes(
     interface: Interface,
     sheet: &mut Sheet,
 ) {
+    let service_name = string(&service.name.wire);
+
     sheet.blank();
-    sheet.docs(&Paragraphs::sentence(
-        "Creates a service that you can pass to `grpc::server().add_service(…)`, or directly to a \
-         client in tests.",
-    ));
-    sheet.open("pub fn service<H: Handlers>(handlers: H) -> grpc::Server<Routes<H>> {");
-    sheet.line("grpc::Server::new(Routes(handlers))");
-    if interface.has(Difference::MaskedStatuses) {
-        sheet.line("    .mask_backend_statuses()");
-    }
-    if let Some(sizes) = message_sizes(interface) {
-        sheet.line(format!("    .with_message_sizes(&{sizes})"));
-    }
-    sheet.close("}");
-    sheet.blank();
-    sheet.open("counterpart_grpc::routes! {");
-    sheet.open(format!("{} {{", string(&service.name.wire)));
-    for method in &service.methods {
-        let check =
-            match RequestCheck::of(input.contract, method.input.message(), method.validation) {
-                RequestCheck::None => "unchecked",
-                RequestCheck::Own => "validated",
-                RequestCheck::Extern => "validated_extern",
-            };
-        sheet.line(format!(
-            "{} => {} {} {check},",
-            string(&method.name.wire),
-            call_kind(method),
-            method.name.rust
-        ));
-    }
-    sheet.close("}");
-    sheet.close("}");
+    template!(
+        sheet,
+        "
+        /// Creates a service that you can pass to `grpc::server().add_service(…)`, or directly to a
+        /// client in tests.
+        pub fn service<H: Handlers>(handlers: H) -> grpc::Server<Routes<H>> {{
+            grpc::Server::new(Routes(handlers))
+                {mask_statuses}
+                {limit_sizes}
+        }}
+
+        counterpart_grpc::routes! {{
+            {service_name} {{
+                {routes}
+            }}
+        }}
+        ",
+        mask_statuses => if interface.has(Difference::MaskedStatuses) {
+            sheet.line(".mask_backend_statuses()");
+        },
+        limit_sizes => if let Some(sizes) = message_sizes(interface) {
+            sheet.line(format!(".with_message_sizes(&{sizes})"));
+        },
+        routes => for method in &service.methods {
+            print_route(input, method, sheet);
+        },
+    );
+}
+
+/// Prints a line such as `"GetBook" => unary get_book validated,`.
+fn print_route(input: Input<'_>, method: &StandardMethod, sheet: &mut Sheet) {
+    let rpc = string(&method.name.wire);
+    let kind = call_kind(method);
+    let handler = &method.name.rust;
+    let check = match request_check(input, method) {
+        RequestCheck::None => "unchecked",
+        RequestCheck::Own => "validated",
+        RequestCheck::Extern => "validated_extern",
+    };
+    sheet.line(format!("{rpc} => {kind} {handler} {check},"));
+}
+
+fn request_check(input: Input<'_>, method: &StandardMethod) -> RequestCheck {
+    RequestCheck::of(input.contract, method.input.message(), method.validation)
 }

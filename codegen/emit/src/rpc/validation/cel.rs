@@ -1,4 +1,4 @@
-//! Rules in CEL, as data for the runtime.
+//! CEL rules, as data for the runtime.
 //!
 //! ```text
 //! static RULES: Expressions = Expressions::new(&PROTOS, Subject::Field("shop.Order", 2), &[
@@ -11,16 +11,16 @@ use counterpart_model::rpc::{Expression, ExpressionOrigin};
 use prost_types::FileDescriptorSet;
 
 use super::rule::pascal;
-use crate::print::{Sheet, literal};
+use crate::print::{NO_WRAP, Sheet, literal, template};
 use crate::rpc::Input;
-use crate::rpc::descriptors::print_descriptor_set;
+use crate::rpc::descriptor_set::print_descriptor_set;
 use crate::rpc::folder::is_compact;
 
-/// Prints the descriptors, from which the runtime knows the fields of messages.
+/// Prints `PROTOS`, which the runtime uses to look up message fields.
 pub(super) fn print_protos(input: Input<'_>, set: &FileDescriptorSet, sheet: &mut Sheet) {
     sheet.blank();
     if is_compact(input.contract) {
-        // These contracts have no module `descriptors`.
+        // These contracts have no `descriptors` module.
         print_descriptor_set(input, "const", set.clone(), sheet);
     } else {
         sheet.line("use super::descriptors::FILE_DESCRIPTOR_SET;");
@@ -29,29 +29,40 @@ pub(super) fn print_protos(input: Input<'_>, set: &FileDescriptorSet, sheet: &mu
     sheet.line("static PROTOS: Protos = Protos::new(FILE_DESCRIPTOR_SET);");
 }
 
-/// `subject` is a variant of `Subject`, and `input` a call of a function of `Input`.
+/// Prints a check of the expressions, if there are any. In the example above, `subject` is
+/// `Field("shop.Order", 2)` and `input` is `scalar(value)`.
 pub(super) fn print_check(all: &[Expression], subject: &str, input: &str, sheet: &mut Sheet) {
     if all.is_empty() {
         return;
     }
 
-    sheet.open_unbroken(format!(
-        "static RULES: Expressions = Expressions::new(&PROTOS, Subject::{subject}, &["
-    ));
-    for Expression { origin, id, message, source } in all {
-        let origin = match origin {
-            ExpressionOrigin::Cel(index) => format!("Cel({index})"),
-            ExpressionOrigin::CelExpression(index) => format!("CelExpression({index})"),
-            ExpressionOrigin::Predefined { group, extension, rules } => format!(
-                "Predefined(Group::{}, {}, b\"{}\")",
-                pascal(group.word()),
-                literal::string(&format!("[{extension}]")),
-                rules.escape_ascii()
-            ),
-        };
-        let texts = literal::joined([id, message, source].map(|text| literal::string(text)));
-        sheet.line(format!("Expression::new(Origin::{origin}, {texts}),"));
-    }
-    sheet.close("]);");
-    sheet.line(format!("at.expressions(&RULES, Input::{input});"));
+    template!(
+        sheet,
+        "
+        static RULES: Expressions = Expressions::new(&PROTOS, Subject::{subject}, &[{NO_WRAP}
+            {expressions}
+        ]);
+        at.expressions(&RULES, Input::{input});
+        ",
+        expressions => for expression in all {
+            print_expression(expression, sheet);
+        },
+    );
+}
+
+fn print_expression(expression: &Expression, sheet: &mut Sheet) {
+    let origin = match &expression.origin {
+        ExpressionOrigin::Cel(index) => format!("Cel({index})"),
+        ExpressionOrigin::CelExpression(index) => format!("CelExpression({index})"),
+        ExpressionOrigin::Predefined { group, extension, rules } => {
+            let group = pascal(group.word());
+            let extension = literal::string(&format!("[{extension}]"));
+            let rules = rules.escape_ascii();
+            format!("Predefined(Group::{group}, {extension}, b\"{rules}\")")
+        }
+    };
+    let id = literal::string(&expression.id);
+    let message = literal::string(&expression.message);
+    let source = literal::string(&expression.source);
+    sheet.line(format!("Expression::new(Origin::{origin}, {id}, {message}, {source}),"));
 }

@@ -1,4 +1,4 @@
-//! The checks of one field.
+//! The checks for a single field.
 
 use counterpart_model::rpc::{
     Cardinality, Field, FieldKind, FieldRules, Message, Nested, RuleGroup, Scalar, ValueRules,
@@ -8,7 +8,7 @@ use counterpart_model::rpc::{
 use super::rule::{self, pascal};
 use super::{cel, is_missing};
 use crate::patterns::Patterns;
-use crate::print::{Sheet, literal};
+use crate::print::{Sheet, literal, template};
 use crate::rpc::rust_type;
 
 pub(super) struct FieldPrinter<'a> {
@@ -18,7 +18,7 @@ pub(super) struct FieldPrinter<'a> {
     pub(super) sheet: &'a mut Sheet,
 }
 
-/// The part of a field that `value` is. The runtime's `Subject` has variants of these names.
+/// The part of a field that `value` refers to. The names match the runtime's `Subject` variants.
 #[derive(Debug, Clone, Copy)]
 enum Part {
     Field,
@@ -28,42 +28,57 @@ enum Part {
 
 impl FieldPrinter<'_> {
     pub(super) fn print(mut self, rules: &FieldRules) {
-        self.sheet.open_unbroken(format!("at.field({}, |at| {{", self.description(rules)));
-        if let Some(requirement) = rules.required {
-            let condition = is_missing(&is_absent(self.message, self.field), requirement);
-            self.sheet.line(format!("if {condition} {{ return at.missing(); }}"));
-        }
-        if rules.checks_value() {
-            self.sheet.line(self.binding());
-            let kind = &self.field.kind;
-            self.value(Part::Field, kind, &rules.value);
-            if let Cardinality::Map(key) = self.field.cardinality {
-                self.elements(Part::Key, &FieldKind::Scalar(key), &rules.keys);
-            }
-            self.elements(Part::Element, kind, &rules.elements);
-        }
-        self.sheet.close("});");
+        let field = self.runtime_field(rules);
+        template!(
+            self.sheet,
+            "
+            at.field({field}, |at| {{
+                {presence_check}
+                {content_checks}
+            }});
+            ",
+            presence_check => if let Some(requirement) = rules.required {
+                let is_missing = is_missing(&is_absent(self.message, self.field), requirement);
+                self.sheet.line(format!("if {is_missing} {{ return at.missing(); }}"));
+            },
+            content_checks => if rules.checks_value() {
+                self.print_content_checks(rules);
+            },
+        );
     }
 
-    fn description(&self, rules: &FieldRules) -> String {
+    /// Prints the checks for the field as a whole, then for its keys and elements.
+    fn print_content_checks(&mut self, rules: &FieldRules) {
+        let kind = &self.field.kind;
+        self.sheet.line(self.value_binding());
+        self.print_value_checks(Part::Field, kind, &rules.value);
+        if let Cardinality::Map(key) = self.field.cardinality {
+            self.print_loop(Part::Key, &FieldKind::Scalar(key), &rules.keys);
+        }
+        self.print_loop(Part::Element, kind, &rules.elements);
+    }
+
+    /// Returns an expression such as `Field::new(1, "name", Type::String)`.
+    fn runtime_field(&self, rules: &FieldRules) -> String {
         let kind = match &self.field.kind {
             FieldKind::Scalar(scalar) => pascal(scalar.word()),
             FieldKind::Enum(_) => "Enum".to_owned(),
             FieldKind::Message(_) => if rules.is_group { "Group" } else { "Message" }.to_owned(),
         };
         let name = literal::string(&self.field.name.wire);
-        let mut description = format!("Field::new({}, {name}, Type::{kind})", self.field.number);
+        let number = self.field.number;
+        let secret = if self.field.secret { ".secret()" } else { "" };
+
         if let Cardinality::Map(key) = self.field.cardinality {
-            description.push_str(&format!(".by_key(Type::{})", pascal(key.word())));
+            let key = pascal(key.word());
+            format!("Field::new({number}, {name}, Type::{kind}).by_key(Type::{key}){secret}")
+        } else {
+            format!("Field::new({number}, {name}, Type::{kind}){secret}")
         }
-        if self.field.secret {
-            description.push_str(".secret()");
-        }
-        description
     }
 
-    /// Defines `value`, or returns if the field is unset.
-    fn binding(&self) -> String {
+    /// Returns the `let value` statement, which skips the remaining checks if the field is unset.
+    fn value_binding(&self) -> String {
         match Storage::of(self.message, self.field) {
             Storage::Plain(place) => format!("let value = &{place};"),
             Storage::Optional(place) => format!("let Some(value) = &{place} else {{ return }};"),
@@ -73,7 +88,8 @@ impl FieldPrinter<'_> {
         }
     }
 
-    fn value(&mut self, part: Part, kind: &FieldKind, rules: &ValueRules) {
+    /// Prints a statement for each rule on `value`, such as `at.string(value, Text::MinLen(3));`.
+    fn print_value_checks(&mut self, part: Part, kind: &FieldKind, rules: &ValueRules) {
         let primitive = self.primitive_to_unwrap(kind);
         if let Some(primitive) = primitive
             && rules.rules.iter().any(|rule| matches!(rule.group, RuleGroup::Scalar(_)))
@@ -89,14 +105,15 @@ impl FieldPrinter<'_> {
                     "at.unique(&value.iter().map(|item| \
                      unwrapped::<{primitive}>(item)).collect::<Vec<_>>());"
                 )),
-                None => self.sheet.code(rule::call(rule, self.patterns)),
+                None => self.sheet.code(rule::check_statement(rule, self.patterns)),
             }
         }
-        self.expressions(part, kind, rules);
+        self.print_cel_check(part, kind, rules);
         let message = match kind {
-            // With the type, a `Box` around the value is dereferenced.
+            // Naming the type lets deref coercion remove a `Box` around the value.
             FieldKind::Message(name) if !rust_type::is_generated(name) => {
-                format!("&Extern::<{}>(value)", name.rust)
+                let ty = &name.rust;
+                format!("&Extern::<{ty}>(value)")
             }
             _ => "value".to_owned(),
         };
@@ -107,7 +124,7 @@ impl FieldPrinter<'_> {
         }
     }
 
-    fn expressions(&mut self, part: Part, kind: &FieldKind, rules: &ValueRules) {
+    fn print_cel_check(&mut self, part: Part, kind: &FieldKind, rules: &ValueRules) {
         let single = if matches!(kind, FieldKind::Message(_)) { "message" } else { "scalar" };
         let input = match (part, &self.field.cardinality) {
             (Part::Field, Cardinality::Repeated) => format!("list(value, Input::{single})"),
@@ -115,12 +132,13 @@ impl FieldPrinter<'_> {
             _ => format!("{single}(value)"),
         };
         let message = literal::string(&self.message.name.wire);
-        let subject = format!("{part:?}({message}, {})", self.field.number);
+        let number = self.field.number;
+        let subject = format!("{part:?}({message}, {number})");
         cel::print_check(&rules.expressions, &subject, &input, self.sheet);
     }
 
-    /// The type inside a wrapper such as `Int32Value`, if the field can have the wrapper as a
-    /// struct.
+    /// Returns the primitive in a wrapper such as `Int32Value`, if the field may store the wrapper
+    /// as a struct.
     fn primitive_to_unwrap(&self, kind: &FieldKind) -> Option<&'static str> {
         let FieldKind::Message(wrapper) = kind else { return None };
         let is_in_other_crate = !rust_type::is_generated(&self.message.name);
@@ -128,21 +146,30 @@ impl FieldPrinter<'_> {
             .filter(|primitive| is_in_other_crate || wrapper.rust != *primitive)
     }
 
-    fn elements(&mut self, part: Part, kind: &FieldKind, rules: &ValueRules) {
-        let call = match (part, &self.field.cardinality) {
-            (Part::Key, _) => "at.keys(value.keys()",
-            (_, Cardinality::Map(_)) => "at.values(value",
-            _ => "at.items(value",
-        };
-        if !rules.is_empty() {
-            self.sheet.open_unbroken(format!("{call}, |at, value| {{"));
-            self.value(part, kind, rules);
-            self.sheet.close("});");
+    /// Prints the checks for each map key, map value or list item, if there are any.
+    fn print_loop(&mut self, part: Part, kind: &FieldKind, rules: &ValueRules) {
+        if rules.is_empty() {
+            return;
         }
+
+        let (for_each, collection) = match (part, &self.field.cardinality) {
+            (Part::Key, _) => ("keys", "value.keys()"),
+            (_, Cardinality::Map(_)) => ("values", "value"),
+            _ => ("items", "value"),
+        };
+        template!(
+            self.sheet,
+            "
+            at.{for_each}({collection}, |at, value| {{
+                {checks}
+            }});
+            ",
+            checks => self.print_value_checks(part, kind, rules),
+        );
     }
 }
 
-/// A condition that is true if a field is unset.
+/// Returns a condition that holds if a field is unset.
 pub(super) fn is_absent(message: &Message, field: &Field) -> String {
     let has_length = matches!(field.kind, FieldKind::Scalar(Scalar::String | Scalar::Bytes))
         || matches!(field.cardinality, Cardinality::Repeated | Cardinality::Map(_));
@@ -155,7 +182,7 @@ pub(super) fn is_absent(message: &Message, field: &Field) -> String {
     }
 }
 
-/// The expression for a field of the checked message.
+/// Returns the expression that accesses a field of the message being checked.
 pub(super) fn place(message: &Message, field: &str) -> String {
     if rust_type::is_generated(&message.name) {
         format!("self.{field}")
@@ -164,7 +191,7 @@ pub(super) fn place(message: &Message, field: &str) -> String {
     }
 }
 
-/// Where prost keeps the value of a field.
+/// How prost stores a field's value.
 enum Storage {
     Plain(String),
     Optional(String),
@@ -175,7 +202,9 @@ impl Storage {
     fn of(message: &Message, field: &Field) -> Self {
         if let Some(oneof) = field.oneof.and_then(|index| message.oneofs.get(index)) {
             let module = if rust_type::is_generated(&message.name) { "types::" } else { "" };
-            let variant = format!("{module}{}::{}", oneof.rust, field.variant);
+            let ty = &oneof.rust;
+            let name = &field.variant;
+            let variant = format!("{module}{ty}::{name}");
             return Self::Variant { place: place(message, &oneof.name.rust), variant };
         }
         let place = place(message, &field.name.rust);

@@ -1,4 +1,4 @@
-//! The module `validation`: an implementation of `Validate` for each message with rules.
+//! The `validation` module, which implements `Validate` for each message with rules.
 //!
 //! ```text
 //! impl Validate for types::User {
@@ -11,15 +11,15 @@
 //! }
 //! ```
 //!
-//! The orphan rule forbids that for a message of another crate, so a local wrapper `Extern`
-//! implements the trait for it.
+//! The orphan rule forbids that for another crate's messages, so the trait is implemented for a
+//! local `Extern` wrapper instead.
 
 mod cel;
 mod field;
 mod rule;
 
 use counterpart_model::rpc::{
-    Contract, ExclusiveFields, Message, MessageRules, Requirement, TypeName, Validation,
+    Contract, ExclusiveFields, Field, Message, MessageRules, Requirement, TypeName, Validation,
 };
 use counterpart_model::runtime::{Capability, TargetRuntime};
 use prost_types::FileDescriptorSet;
@@ -29,14 +29,14 @@ use super::folder::{file, sheet};
 use super::{Input, rust_type};
 use crate::options::File;
 use crate::patterns::Patterns;
-use crate::print::{Sheet, literal};
+use crate::print::{Sheet, literal, template};
 
-/// How a server checks the request of a method.
+/// How a server validates a method's request.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(super) enum RequestCheck {
     None,
     Own,
-    /// Through the wrapper `Extern`.
+    /// Through the `Extern` wrapper.
     Extern,
 }
 
@@ -53,7 +53,7 @@ impl RequestCheck {
     }
 }
 
-/// The file, if a message has rules.
+/// Returns `None` if no message has rules.
 pub(super) fn validation_file(input: Input<'_>, set: &FileDescriptorSet) -> Option<File> {
     let all = &input.contract.rules.messages;
     if all.is_empty() {
@@ -97,50 +97,78 @@ fn print_message(
     patterns: &mut Patterns,
     sheet: &mut Sheet,
 ) {
+    let ty = rust_type::message(&message.name);
+    let (ty, cel_input) = if rust_type::is_generated(&message.name) {
+        (ty, "message(self)")
+    } else {
+        (format!("Extern<'_, {ty}>"), "message(self.0)")
+    };
+    let name = literal::string(&message.name.wire);
+    let cel_subject = format!("Message({name})");
+
     sheet.blank();
-    let rust = rust_type::message(&message.name);
-    let checked =
-        if rust_type::is_generated(&message.name) { rust } else { format!("Extern<'_, {rust}>") };
-    sheet.open(format!("impl Validate for {checked} {{"));
-    sheet.open("fn check(&self, at: &mut Checker) {");
-    let subject = format!("Message({})", literal::string(&message.name.wire));
-    let this = if rust_type::is_generated(&message.name) { "self" } else { "self.0" };
-    cel::print_check(&rules.expressions, &subject, &format!("message({this})"), sheet);
-    rules.exclusive.iter().for_each(|rule| print_exclusive(message, rule, sheet));
-    for (index, requirement) in &rules.required_oneofs {
-        let Some(oneof) = message.oneofs.get(*index) else { continue };
-        let condition = is_missing(
-            &format!("{}.is_none()", field::place(message, &oneof.name.rust)),
-            *requirement,
-        );
-        let name = literal::string(&oneof.name.wire);
-        let fields = message.fields.iter().filter(|field| field.oneof == Some(*index));
-        let names = literal::string(&literal::joined(fields.map(|field| field.name.wire.clone())));
-        let report = if runtime.has(Capability::OneofFieldNames) {
-            format!("missing_one_among({name}, {names})")
-        } else {
-            format!("missing_oneof({name})")
-        };
-        sheet.line(format!("if {condition} {{ at.{report}; }}"));
-    }
-    for (index, rules) in &rules.fields {
-        let Some(field) = message.fields.get(*index) else { continue };
-        patterns.begin(&format!("{}.{}", message.name.wire, field.name.wire));
-        FieldPrinter { message, field, patterns, sheet }.print(rules);
-    }
-    sheet.close("}");
-    sheet.close("}");
+    template!(
+        sheet,
+        "
+        impl Validate for {ty} {{
+            fn check(&self, at: &mut Checker) {{
+                {cel_rules}
+                {exclusive_fields}
+                {required_oneofs}
+                {fields}
+            }}
+        }}
+        ",
+        cel_rules => cel::print_check(&rules.expressions, &cel_subject, cel_input, sheet),
+        exclusive_fields => for rule in &rules.exclusive {
+            print_exclusive(message, rule, sheet);
+        },
+        required_oneofs => print_required_oneofs(message, rules, runtime, sheet),
+        fields => for (index, rules) in &rules.fields {
+            let Some(field) = message.fields.get(*index) else { continue };
+            patterns.begin(&format!("{}.{}", message.name.wire, field.name.wire));
+            FieldPrinter { message, field, patterns, sheet }.print(rules);
+        },
+    );
 }
 
+/// Prints a check such as `at.at_most_one("a, b", &[self.a.is_none(), self.b.is_empty()]);`.
 fn print_exclusive(message: &Message, rule: &ExclusiveFields, sheet: &mut Sheet) {
-    let fields = || rule.fields.iter().filter_map(|index| message.fields.get(*index));
-    let names = literal::string(&literal::joined(fields().map(|field| field.name.wire.clone())));
-    let absent = literal::list(fields().map(|field| field::is_absent(message, field)));
+    let fields = rule.fields.iter().filter_map(|index| message.fields.get(*index));
+    let names = names_literal(fields.clone());
+    let absent = literal::list(fields.map(|field| field::is_absent(message, field)));
     let function = if rule.required { "exactly_one" } else { "at_most_one" };
     sheet.code(format!("at.{function}({names}, {absent});"));
 }
 
-/// The condition under which a required field or `oneof` is reported.
+/// Prints checks such as `if self.kind.is_none() { at.missing_one_among("kind", "a, b"); }`.
+fn print_required_oneofs(
+    message: &Message,
+    rules: &MessageRules,
+    runtime: TargetRuntime,
+    sheet: &mut Sheet,
+) {
+    for (index, requirement) in &rules.required_oneofs {
+        let Some(oneof) = message.oneofs.get(*index) else { continue };
+        let place = field::place(message, &oneof.name.rust);
+        let is_missing = is_missing(&format!("{place}.is_none()"), *requirement);
+        let name = literal::string(&oneof.name.wire);
+        let fields = names_literal(message.fields.iter().filter(|one| one.oneof == Some(*index)));
+
+        if runtime.has(Capability::OneofFieldNames) {
+            sheet.line(format!("if {is_missing} {{ at.missing_one_among({name}, {fields}); }}"));
+        } else {
+            sheet.line(format!("if {is_missing} {{ at.missing_oneof({name}); }}"));
+        }
+    }
+}
+
+/// Returns the fields' names as one string literal, such as `"a, b"`.
+fn names_literal<'a>(fields: impl Iterator<Item = &'a Field>) -> String {
+    literal::string(&literal::joined(fields.map(|field| field.name.wire.clone())))
+}
+
+/// Returns the condition for reporting a required field or `oneof` as missing.
 fn is_missing(is_absent: &str, requirement: Requirement) -> String {
     match requirement {
         Requirement::Always => is_absent.to_owned(),

@@ -13,7 +13,7 @@ use counterpart_model::{
 
 use crate::operations::problem::{detail_member, fields_of};
 use crate::scope::Scope;
-use crate::types::{Serde, typed_value};
+use crate::types::{Serde, owned_value};
 use crate::{File, Interface, Options, Settings, emit_with_settings, rpc};
 
 /// Its successor is `emit_with_settings`.
@@ -174,10 +174,7 @@ impl FaultProblem<'_> {
             {
                 "_violations.sentences()".to_owned()
             }
-            Some(FaultSource::Literal(value)) => {
-                let (ty, value) = typed_value(value, &member.ty, scope);
-                if ty == "&str" { format!("{value}.to_owned()") } else { value }
-            }
+            Some(FaultSource::Literal(value)) => owned_value(value, &member.ty, scope),
             _ => return (!is_required).then(|| "None".to_owned()),
         };
         Some(if is_required { value } else { format!("Some({value})") })

@@ -1,28 +1,29 @@
-//! The method of an operation, and the type of its call.
+//! An operation's client method, and the call type that it returns.
 //!
-//! Required inputs are arguments, so that a new one does not compile until callers pass it.
-//! Optional inputs are setters, so that a new one changes nothing:
+//! Required inputs are arguments, so adding one is a compile error until callers pass it. Optional
+//! inputs are setters, so adding one doesn't affect callers:
 //!
 //! ```text
 //! client.list_pets(owner).tag("cat").await
 //! ```
 
-use counterpart_model::Operation;
+use counterpart_model::{Operation, OperationNames};
 
-use super::list::List;
+use super::list::PagedList;
 use super::method_docs::method_docs;
 use super::names::{method_name, setter_name};
-use super::wait::Work;
-use crate::operations::{Input, inputs, output, request_fields};
-use crate::print::Sheet;
-use crate::print::docs::Paragraphs;
+use super::wait::Polling;
+use crate::deprecation;
+use crate::operations::{Input, InputKind, Output, inputs, output, request_fields};
+use crate::print::docs::one_line;
 use crate::print::literal::joined;
+use crate::print::{NO_WRAP, Sheet, template};
 use crate::scope::Scope;
 
-/// Clippy's limit, without `self`.
-const MOST_ARGUMENTS: usize = 6;
+/// The limit for Clippy's `too_many_arguments` lint, including `self`.
+const MAX_PARAMETERS: usize = 7;
 
-/// Prints the methods of `client` for these operations, and then their call types.
+/// Prints a method on `client` for each operation, followed by the call types.
 pub(super) fn print_operations(
     client: &str,
     operations: &[&Operation],
@@ -31,87 +32,101 @@ pub(super) fn print_operations(
 ) {
     let all_inputs: Vec<_> = operations.iter().map(|operation| inputs(operation, scope)).collect();
 
-    sheet.open(format!("impl {client} {{"));
-    for (operation, inputs) in operations.iter().zip(&all_inputs) {
-        print_method(operation, inputs, scope, sheet);
-    }
-    sheet.close("}");
-
-    for (operation, inputs) in operations.iter().zip(&all_inputs) {
-        print_call_type(client, operation, inputs, scope, sheet);
-        print_further_methods(operation, scope, sheet);
-    }
+    template!(
+        sheet,
+        "
+        impl {client} {{
+            {methods}
+        }}
+        {call_types}
+        ",
+        methods => for (operation, inputs) in operations.iter().zip(&all_inputs) {
+            print_method(operation, inputs, scope, sheet);
+        },
+        call_types => for (operation, inputs) in operations.iter().zip(&all_inputs) {
+            print_call_type(client, operation, inputs, scope, sheet);
+            print_call_impl(operation, scope, sheet);
+        },
+    );
 }
 
-/// `GetPetCall`. No other type of an operation has this suffix.
+/// Returns a name like `GetPetCall`. None of an operation's other types use this suffix.
 fn call_name(operation: &Operation) -> String {
     format!("{}Call", operation.names.stem)
 }
 
+/// Prints an operation's method.
+///
+/// It's `#[inline]` so that unused operations produce no machine code.
 fn print_method(
     operation: &Operation,
     inputs: &[Input<'_>],
     scope: &mut Scope<'_>,
     sheet: &mut Sheet,
 ) {
-    let Arguments { parameters, request } = Arguments::new(operation, inputs, scope);
+    let method = method_name(operation, scope.contract);
+    let call = call_name(operation);
+    let request_type = &operation.names.request;
+    let mut parameters = vec!["&self".to_owned()];
+    let request = if let Some(fields_struct) = request_fields(operation, scope) {
+        parameters.push(format!("fields: {fields_struct}"));
+        format!("{request_type}::new(fields)")
+    } else if inputs.is_empty() {
+        format!("{request_type} {{}}")
+    } else {
+        parameters.extend(inputs.iter().filter(|input| input.is_required).map(method_parameter));
+        let fields = joined(inputs.iter().map(field_initializer));
+        format!("{request_type} {{ {fields} }}")
+    };
+
+    let has_many_parameters = parameters.len() > MAX_PARAMETERS;
+    // In a script without case, a parameter can have the same name as a variant of its enum.
+    let may_match_variant = inputs.iter().any(|input| input.is_required && !input.field.is_ascii());
+    let parameters = joined(parameters);
 
     sheet.blank();
-    sheet.docs(&method_docs(operation, inputs, scope));
-    crate::deprecation::print_for_method(operation, scope, sheet);
-    if parameters.len() - 1 > MOST_ARGUMENTS {
-        sheet.line("#[allow(clippy::too_many_arguments, reason = \"all are required\")]");
-    }
-    // In a script without case, a parameter can have the same name as a variant of its enum.
-    if inputs.iter().any(|input| input.is_required && !input.field.is_ascii()) {
-        sheet.line("#[allow(bindings_with_variant_name, reason = \"depends on the contract\")]");
-    }
-    // Only the operations that a program calls get machine code then.
-    sheet.line("#[inline]");
-    let name = method_name(operation, scope.contract);
-    sheet.open(format!("pub fn {name}({}) -> {} {{", joined(parameters), call_name(operation)));
-    sheet.code(format!("self.call({request})"));
-    sheet.close("}");
+    template!(
+        sheet,
+        "
+        {docs}
+        {deprecated}
+        {allow_many_arguments}
+        {allow_variant_name}
+        #[inline]
+        pub fn {method}({parameters}) -> {call} {{
+            self.call({request})
+        }}
+        ",
+        docs => sheet.docs(&method_docs(operation, inputs, scope)),
+        deprecated => deprecation::print_for_method(operation, scope, sheet),
+        allow_many_arguments => if has_many_parameters {
+            sheet.line("#[allow(clippy::too_many_arguments, reason = \"all are required\")]");
+        },
+        allow_variant_name => if may_match_variant {
+            sheet.line(
+                "#[allow(bindings_with_variant_name, reason = \"depends on the contract\")]",
+            );
+        },
+    );
 }
 
-/// The arguments of an operation's method.
-struct Arguments {
-    /// Their declarations, beginning with `&self`.
-    parameters: Vec<String>,
-    /// The expression that makes the request of them.
-    request: String,
+fn method_parameter(input: &Input<'_>) -> String {
+    let Input { field, ty, .. } = input;
+    if input.takes_text() {
+        format!("{field}: impl Into<String>")
+    } else {
+        format!("{field}: {ty}")
+    }
 }
 
-impl Arguments {
-    fn new(operation: &Operation, inputs: &[Input<'_>], scope: &Scope<'_>) -> Self {
-        let request = &operation.names.request;
-        let mut parameters = vec!["&self".to_owned()];
-        if let Some(fields) = request_fields(operation, scope) {
-            parameters.push(format!("fields: {fields}"));
-            return Self { parameters, request: format!("{request}::new(fields)") };
-        }
-
-        let mut fields = Vec::new();
-        for input in inputs {
-            let Input { field, ty, is_required, is_unchecked, .. } = input;
-            let takes_text = input.takes_text();
-            if *is_required {
-                let ty = if takes_text { "impl Into<String>" } else { ty };
-                parameters.push(format!("{field}: {ty}"));
-            }
-            fields.push(match (is_required, takes_text || *is_unchecked) {
-                (false, _) => format!("{field}: None"),
-                (true, true) => format!("{field}: {field}.into()"),
-                (true, false) => (*field).to_owned(),
-            });
-        }
-
-        let request = if fields.is_empty() {
-            format!("{request} {{}}")
-        } else {
-            format!("{request} {{ {} }}", joined(fields))
-        };
-        Self { parameters, request }
+fn field_initializer(input: &Input<'_>) -> String {
+    let field = input.field;
+    if !input.is_required {
+        return format!("{field}: None");
+    }
+    match input.kind {
+        InputKind::Text | InputKind::Unchecked => format!("{field}: {field}.into()"),
+        InputKind::Plain => field.to_owned(),
     }
 }
 
@@ -122,55 +137,82 @@ fn print_call_type(
     scope: &mut Scope<'_>,
     sheet: &mut Sheet,
 ) {
-    let names = &operation.names;
-    let output = output(operation, scope);
+    let Output { ty: output, from_response } = output(operation, scope);
+    let operation_id = one_line(&operation.names.wire);
+    let call = call_name(operation);
     scope.import_macro("call");
 
     sheet.blank();
-    sheet.open("call! {");
-    sheet.docs(&Paragraphs::sentence(format!(
-        "A call to `{}`. Awaiting it sends the request and returns `{}` on success.",
-        names.wire, output.ty
-    )));
-    sheet.line(format!("pub struct {} for {client}:", call_name(operation)));
-    let types = format!("{} => {} | {}", names.request, names.response, names.error);
-    let optional: Vec<_> = inputs.iter().filter(|input| !input.is_required).collect();
-    if optional.is_empty() {
-        sheet.line(format!("{types} {{}}"));
-    } else {
-        sheet.open_unbroken(format!("{types} {{"));
-        optional.into_iter().for_each(|input| print_setter(operation, input, sheet));
-        sheet.close("}");
+    template!(
+        sheet,
+        "
+        call! {{
+            /// A call to `{operation_id}`. Awaiting it sends the request and returns `{output}` on
+            /// success.
+            pub struct {call} for {client}:
+            {types_and_setters}
+            output {output} = {from_response};{NO_WRAP}
+        }}
+        ",
+        types_and_setters => print_types_and_setters(operation, inputs, sheet),
+    );
+}
+
+fn print_types_and_setters(operation: &Operation, inputs: &[Input<'_>], sheet: &mut Sheet) {
+    let OperationNames { request, response, error, .. } = &operation.names;
+    if inputs.iter().all(|input| input.is_required) {
+        sheet.line(format!("{request} => {response} | {error} {{}}"));
+        return;
     }
-    sheet.line(format!("output {} = {};", output.ty, output.from_response));
-    sheet.close("}");
+
+    template!(
+        sheet,
+        "
+        {request} => {response} | {error} {{
+            {setters}
+        }}
+        ",
+        setters => for input in inputs.iter().filter(|input| !input.is_required) {
+            print_setter(operation, input, sheet);
+        },
+    );
 }
 
 fn print_setter(operation: &Operation, input: &Input<'_>, sheet: &mut Sheet) {
     let Input { field, ty, .. } = input;
-    let conversion = if input.is_unchecked { " => Into::into" } else { "" };
+    let setter = setter_name(field, operation);
+    let conversion = if input.kind == InputKind::Unchecked { " => Into::into" } else { "" };
+
     sheet.docs(&input.docs);
     if input.is_deprecated {
         sheet.line("#[deprecated]");
     }
-    sheet.code(format!("{}({field}: {ty}{conversion}),", setter_name(field, operation)));
+    sheet.code(format!("{setter}({field}: {ty}{conversion}),"));
 }
 
-/// The methods for a list and for long-running work.
-fn print_further_methods(operation: &Operation, scope: &mut Scope<'_>, sheet: &mut Sheet) {
-    let list = List::of(operation, scope);
-    let work = Work::of(operation, scope);
-    if list.is_none() && work.is_none() {
+/// Prints a call's additional methods, if its operation is paginated or long-running.
+fn print_call_impl(operation: &Operation, scope: &mut Scope<'_>, sheet: &mut Sheet) {
+    let list = PagedList::for_operation(operation, scope);
+    let polling = Polling::for_operation(operation, scope);
+    if list.is_none() && polling.is_none() {
         return;
     }
 
+    let call = call_name(operation);
     sheet.blank();
-    sheet.open(format!("impl {} {{", call_name(operation)));
-    if let Some(list) = list {
-        list.print_methods(scope, sheet);
-    }
-    if let Some(work) = work {
-        work.print_method(scope, sheet);
-    }
-    sheet.close("}");
+    template!(
+        sheet,
+        "
+        impl {call} {{
+            {items_and_pages}
+            {wait}
+        }}
+        ",
+        items_and_pages => if let Some(list) = &list {
+            list.print_items_and_pages(scope, sheet);
+        },
+        wait => if let Some(polling) = &polling {
+            polling.print_wait_method(scope, sheet);
+        },
+    );
 }

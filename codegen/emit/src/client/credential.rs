@@ -1,80 +1,122 @@
-//! Methods that set the credentials of a security scheme.
+//! Methods that set a security scheme's credentials.
 
 use std::collections::BTreeSet;
 
 use counterpart_model::interface::Difference;
 use counterpart_model::{ApiKeyPlace, Contract, Operation, Scheme, SchemeKind};
 
-use crate::print::Sheet;
+use super::names::credential_setter_name;
 use crate::print::docs::Paragraphs;
 use crate::print::literal::{list, string};
+use crate::print::{Sheet, template};
 use crate::scope::Scope;
 
-const OAUTH2: &str = "With the `oauth2` feature, `token` can also be an `OAuth2`, which fetches \
-                      tokens as the document specifies.";
+const TOKEN_SOURCE: &str = "counterpart::client::TokenSource";
 
-/// Prints the method `name`. The sentence `selection` says when the credential is sent.
-pub(super) fn print_credential_method(
-    scheme: &Scheme,
-    name: &str,
-    selection: &str,
-    scope: &mut Scope<'_>,
-    sheet: &mut Sheet,
-) {
-    let wire = string(&scheme.name.wire);
-    // Every flow with a URL gives one for refresh tokens.
-    let has_flows = scheme.kind == SchemeKind::Bearer && scheme.flows.refresh_url.is_some();
-    let mut source = || scope.import("counterpart::client::TokenSource");
-    let (arguments, credential) = match &scheme.kind {
-        SchemeKind::MutualTls => (String::new(), "mutual_tls()".to_owned()),
-        SchemeKind::Bearer => {
-            let credential = if has_flows { "oauth2(token, flows)" } else { "bearer(token)" };
-            (format!(", token: impl Into<{}>", source()), credential.to_owned())
+/// Prints a setter for each security scheme. `selection` documents when credentials are sent.
+pub(super) fn print_credential_setters(selection: &str, scope: &mut Scope<'_>, sheet: &mut Sheet) {
+    for scheme in &scope.contract.schemes {
+        let lead = format!("Sets the credentials for the `{}` security scheme.", scheme.name.wire);
+        let docs = Paragraphs::sentence(lead).and(selection).and_docs(&scheme.docs);
+
+        sheet.blank();
+        // `refresh_url` is set whenever one of the scheme's flows has a URL.
+        if scheme.kind == SchemeKind::Bearer && scheme.flows.refresh_url.is_some() {
+            sheet.docs(&docs.and(
+                "With the `oauth2` feature, `token` can also be an `OAuth2`, which fetches tokens \
+                 as the document specifies.",
+            ));
+            print_oauth2_setter(scheme, scope, sheet);
+        } else {
+            sheet.docs(&docs);
+            print_plain_setter(scheme, scope, sheet);
         }
-        SchemeKind::Basic => {
-            (", user: &str, password: &str".to_owned(), "basic(user, password)".to_owned())
-        }
-        SchemeKind::Http(kind) => {
-            (format!(", value: impl Into<{}>", source()), format!("http({}, value)", string(kind)))
-        }
-        SchemeKind::ApiKey(place, key) => {
-            let (place, value) = match place {
-                ApiKeyPlace::Query => ("query", "String".to_owned()),
-                ApiKeyPlace::Header => ("header", source()),
-                ApiKeyPlace::Cookie => ("cookie", "String".to_owned()),
-            };
-            (format!(", value: impl Into<{value}>"), format!("{place}({}, value)", string(key)))
-        }
-    };
-    let ty = scope.import("counterpart::client::Credential");
-    let lead = format!("Sets the credentials for the `{}` security scheme.", scheme.name.wire);
-    let docs = Paragraphs::sentence(lead).and(selection).and_docs(&scheme.docs);
-    sheet.blank();
-    sheet.docs(&if has_flows { docs.and(OAUTH2) } else { docs });
-    sheet.line("#[must_use]");
-    sheet.open(format!("pub fn {name}(self{arguments}) -> Self {{"));
-    if has_flows {
-        sheet.code(format!("let flows = {};", flows_value(scheme, scope)));
     }
-    if has_flows && scope.interface.has(Difference::ScopesOfCalls) {
-        sheet.code(format!(
-            "let scopes: &[(&str, &[&str])] = {};",
-            scopes_table(scheme, scope.contract)
-        ));
-        sheet.code(format!("let credential = {ty}::{credential}.with_scopes_by_request(scopes);"));
-        sheet.code(format!("Self(self.0.with_credential({wire}, credential))"));
-    } else {
-        sheet.code(format!("Self(self.0.with_credential({wire}, {ty}::{credential}))"));
-    }
-    sheet.close("}");
 }
 
-fn flows_value(scheme: &Scheme, scope: &mut Scope<'_>) -> String {
-    let optional = |url: Option<&str>| {
-        url.map_or_else(|| "None".to_owned(), |url| format!("Some({})", string(url)))
-    };
-    let token_url = optional(scheme.flows.token_url.as_deref());
-    let refresh_url = optional(scheme.flows.refresh_url.as_deref());
+fn print_plain_setter(scheme: &Scheme, scope: &mut Scope<'_>, sheet: &mut Sheet) {
+    let with_scheme = credential_setter_name(scheme, scope.contract, scope.interface);
+    let scheme_name = string(&scheme.name.wire);
+    let credential = scope.import("counterpart::client::Credential");
+    let (parameters, constructor) = parameters_and_constructor(&scheme.kind, scope);
+
+    template!(
+        sheet,
+        "
+        #[must_use]
+        pub fn {with_scheme}({parameters}) -> Self {{
+            Self(self.0.with_credential({scheme_name}, {credential}::{constructor}))
+        }}
+        "
+    );
+}
+
+/// Returns a setter's parameters, and the call that creates a `Credential` from them.
+fn parameters_and_constructor(kind: &SchemeKind, scope: &mut Scope<'_>) -> (String, String) {
+    match kind {
+        SchemeKind::MutualTls => ("self".to_owned(), "mutual_tls()".to_owned()),
+        SchemeKind::Basic => {
+            ("self, user: &str, password: &str".to_owned(), "basic(user, password)".to_owned())
+        }
+        SchemeKind::Bearer => {
+            let token_source = scope.import(TOKEN_SOURCE);
+            (format!("self, token: impl Into<{token_source}>"), "bearer(token)".to_owned())
+        }
+        SchemeKind::Http(name) => {
+            let token_source = scope.import(TOKEN_SOURCE);
+            let name = string(name);
+            (format!("self, value: impl Into<{token_source}>"), format!("http({name}, value)"))
+        }
+        SchemeKind::ApiKey(place, name) => {
+            let (place, ty) = match place {
+                ApiKeyPlace::Query => ("query", "String".to_owned()),
+                ApiKeyPlace::Header => ("header", scope.import(TOKEN_SOURCE)),
+                ApiKeyPlace::Cookie => ("cookie", "String".to_owned()),
+            };
+            let name = string(name);
+            (format!("self, value: impl Into<{ty}>"), format!("{place}({name}, value)"))
+        }
+    }
+}
+
+fn print_oauth2_setter(scheme: &Scheme, scope: &mut Scope<'_>, sheet: &mut Sheet) {
+    let with_scheme = credential_setter_name(scheme, scope.contract, scope.interface);
+    let scheme_name = string(&scheme.name.wire);
+    let credential = scope.import("counterpart::client::Credential");
+    let token_source = scope.import(TOKEN_SOURCE);
+    let flows = flows_expression(scheme, scope);
+
+    if scope.interface.has(Difference::ScopesOfCalls) {
+        let scopes = scopes_table(scheme, scope.contract);
+        template!(
+            sheet,
+            "
+            #[must_use]
+            pub fn {with_scheme}(self, token: impl Into<{token_source}>) -> Self {{
+                let flows = {flows};
+                let scopes: &[(&str, &[&str])] = {scopes};
+                let credential = {credential}::oauth2(token, flows).with_scopes_by_request(scopes);
+                Self(self.0.with_credential({scheme_name}, credential))
+            }}
+            "
+        );
+    } else {
+        template!(
+            sheet,
+            "
+            #[must_use]
+            pub fn {with_scheme}(self, token: impl Into<{token_source}>) -> Self {{
+                let flows = {flows};
+                Self(self.0.with_credential({scheme_name}, {credential}::oauth2(token, flows)))
+            }}
+            "
+        );
+    }
+}
+
+fn flows_expression(scheme: &Scheme, scope: &mut Scope<'_>) -> String {
+    let token_url = optional_string(scheme.flows.token_url.as_deref());
+    let refresh_url = optional_string(scheme.flows.refresh_url.as_deref());
     let required = required_scopes(scheme, scope.contract);
     let scopes =
         scheme.flows.scopes.iter().map(String::as_str).filter(|name| required.contains(name));
@@ -83,28 +125,42 @@ fn flows_value(scheme: &Scheme, scope: &mut Scope<'_>) -> String {
     format!("{ty} {{ token_url: {token_url}, scopes: {scopes}, refresh_url: {refresh_url} }}")
 }
 
-/// `&[("ListPetsRequest", &["read"])]`. The scopes are sorted, so that equal sets share a token.
-fn scopes_table(scheme: &Scheme, contract: &Contract) -> String {
-    list(contract.operations.iter().filter_map(|operation| {
-        let scopes: BTreeSet<&str> = scopes_of(operation, scheme, contract).collect();
-        let request = string(&operation.names.request);
-        (!scopes.is_empty())
-            .then(|| format!("({request}, {})", list(scopes.into_iter().map(string))))
-    }))
+fn optional_string(text: Option<&str>) -> String {
+    match text.map(string) {
+        Some(literal) => format!("Some({literal})"),
+        None => "None".to_owned(),
+    }
 }
 
-/// The scopes with which a client can call every operation.
+/// Returns an expression like `&[("ListPetsRequest", &["read"])]`.
+///
+/// The scopes are sorted, so that equal sets share a token.
+fn scopes_table(scheme: &Scheme, contract: &Contract) -> String {
+    let mut rows = Vec::new();
+    for operation in &contract.operations {
+        let scopes: BTreeSet<&str> = operation_scopes(operation, scheme, contract).collect();
+        if !scopes.is_empty() {
+            let request = string(&operation.names.request);
+            let scopes = list(scopes.into_iter().map(string));
+            rows.push(format!("({request}, {scopes})"));
+        }
+    }
+    list(rows)
+}
+
+/// Returns the scopes that a client needs to call every operation.
 fn required_scopes<'c>(scheme: &Scheme, contract: &'c Contract) -> BTreeSet<&'c str> {
     contract
         .operations
         .iter()
-        .flat_map(|operation| scopes_of(operation, scheme, contract))
+        .flat_map(|operation| operation_scopes(operation, scheme, contract))
         .collect()
 }
 
-/// Servers refuse a request for more than the client may have, so only one alternative of the
-/// operation counts: the first one whose scopes the flow offers.
-fn scopes_of<'c>(
+/// Returns the scopes of the operation's first security alternative that the flow can satisfy.
+///
+/// The others are ignored, because servers reject a token request that asks for too many scopes.
+fn operation_scopes<'c>(
     operation: &'c Operation,
     scheme: &Scheme,
     contract: &Contract,

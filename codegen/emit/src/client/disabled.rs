@@ -1,7 +1,7 @@
-//! Methods in the place of operations whose feature is off.
+//! Placeholder methods for operations whose feature is off.
 //!
-//! For a type that is configured out, the compiler names the feature. For a method it only says
-//! that there is none. So the method stays, with a bound whose error has the name.
+//! The compiler names the missing feature for a type that's configured out, but not for a method.
+//! A placeholder has an unsatisfied bound whose error message names the feature.
 
 use std::collections::BTreeSet;
 
@@ -11,12 +11,11 @@ use super::names::method_name;
 use crate::layout::Modules;
 use crate::operations::{inputs, request_fields};
 use crate::options::File;
-use crate::print::Sheet;
 use crate::print::docs::Paragraphs;
 use crate::print::literal::string;
+use crate::print::{NO_WRAP, Sheet, template};
 use crate::scope::Scope;
 
-/// `client/disabled.rs`
 pub(super) fn disabled_file(modules: &Modules<'_>) -> File {
     let lead = "Placeholders for disabled operations, so that the compiler can name the missing \
                 feature.";
@@ -25,25 +24,37 @@ pub(super) fn disabled_file(modules: &Modules<'_>) -> File {
 
     let mut scope = Scope::beside_types(modules.contract, BTreeSet::new());
     for group in modules.groups() {
-        let message = format!("this operation requires the {} feature", group.condition.in_words());
+        let is_enabled = group.condition.predicate();
+        let feature = group.condition.in_words();
+        let message = string(&format!("this operation requires the {feature} feature"));
+
         sheet.blank();
-        sheet.line(format!("#[cfg(not({}))]", group.condition.predicate()));
-        sheet.open("counterpart::disabled_operations! {");
-        sheet.line(format!("super::Client, {};", string(&message)));
-        for operation in &group.items {
-            let name = method_name(operation, modules.contract);
-            let arguments = vec!["_"; argument_count(operation, &mut scope)];
-            sheet.line(format!("{name}({})", arguments.join(", ")));
-        }
-        sheet.close("}");
+        template!(
+            sheet,
+            "
+            #[cfg(not({is_enabled}))]{NO_WRAP}
+            counterpart::disabled_operations! {{
+                super::Client, {message};
+                {methods}
+            }}
+            ",
+            methods => for operation in &group.items {
+                sheet.line(placeholder_signature(operation, &mut scope));
+            },
+        );
     }
     File { path: "client/disabled.rs".to_owned(), text: sheet.finish() }
 }
 
-/// With another number than that of the real method, a correct call would cause a second error.
-fn argument_count(operation: &Operation, scope: &mut Scope<'_>) -> usize {
-    if request_fields(operation, scope).is_some() {
-        return 1;
-    }
-    inputs(operation, scope).iter().filter(|input| input.is_required).count()
+/// Returns a signature like `get_pet(_, _)`.
+///
+/// It takes as many arguments as the real method, or a correct call would cause a second error.
+fn placeholder_signature(operation: &Operation, scope: &mut Scope<'_>) -> String {
+    let method = method_name(operation, scope.contract);
+    let count = match request_fields(operation, scope) {
+        Some(_) => 1,
+        None => inputs(operation, scope).iter().filter(|input| input.is_required).count(),
+    };
+    let arguments = vec!["_"; count].join(", ");
+    format!("{method}({arguments})")
 }

@@ -7,33 +7,34 @@ use crate::options::Settings;
 
 /// Returns a message for each entry of [`Settings::idempotent`] that matches no operation.
 pub fn unknown_idempotent_operations(contract: &Contract, settings: &Settings) -> Vec<String> {
-    let known = || contract.operations.iter().flat_map(names);
-    let message = |pattern: &String| {
-        let hint = nearest_name(pattern, known()).map(|meant| format!("; did you mean `{meant}`?"));
-        format!(
-            "`{pattern}` in `idempotent` matches no generated operation{}",
-            hint.unwrap_or_default()
-        )
-    };
-    settings
-        .idempotent
+    let mut messages = Vec::new();
+    for pattern in &settings.idempotent {
+        if contract.operations.iter().any(|operation| is_match(pattern, operation)) {
+            continue;
+        }
+        let hint = nearest_name(pattern, contract.operations.iter().flat_map(matchable_names))
+            .map(|meant| format!("; did you mean `{meant}`?"))
+            .unwrap_or_default();
+        messages.push(format!("`{pattern}` in `idempotent` matches no generated operation{hint}"));
+    }
+    messages
+}
+
+/// Returns the request type of each operation that matches one of the patterns.
+pub(super) fn idempotent_requests<'c>(contract: &'c Contract, patterns: &[String]) -> Vec<&'c str> {
+    contract
+        .operations
         .iter()
-        .filter(|pattern| !known().any(|name| wildcard::is_match(pattern, name)))
-        .map(message)
+        .filter(|operation| patterns.iter().any(|pattern| is_match(pattern, operation)))
+        .map(|operation| operation.names.request.as_str())
         .collect()
 }
 
-/// The names of the request types of the operations that match one of the patterns.
-pub(super) fn idempotent_requests<'c>(contract: &'c Contract, patterns: &[String]) -> Vec<&'c str> {
-    let is_declared = |name: &str| patterns.iter().any(|pattern| wildcard::is_match(pattern, name));
-    let declared = contract
-        .operations
-        .iter()
-        .filter(|operation| names(operation).into_iter().any(is_declared));
-    declared.map(|operation| operation.names.request.as_str()).collect()
+fn is_match(pattern: &str, operation: &Operation) -> bool {
+    matchable_names(operation).iter().any(|name| wildcard::is_match(pattern, name))
 }
 
-fn names(operation: &Operation) -> [&str; 2] {
+fn matchable_names(operation: &Operation) -> [&str; 2] {
     [&operation.names.wire, operation.names.method.trim_start_matches("r#")]
 }
 

@@ -1,65 +1,79 @@
-//! The methods `items` and `pages` of a call whose operation returns a list in pages.
+//! The `items` and `pages` methods of a paginated operation's call.
 
-use counterpart_model::{ListEnd, Operation, Page, PageInput, Paging, PagingStyle, Place, Type};
+use counterpart_model::{
+    ListEnd, Operation, OperationNames, Page, PageInput, Paging, PagingStyle, Place, Type,
+};
 
 use crate::decoding::decode_value;
-use crate::print::Sheet;
-use crate::print::docs::Paragraphs;
 use crate::print::literal::{integer, list, string};
+use crate::print::{Sheet, template};
 use crate::scope::Scope;
 
-/// A list in pages.
-pub(super) struct List<'c> {
+pub(super) struct PagedList<'c> {
     operation: &'c Operation,
-    item: &'c Type,
-    /// The expression that describes the rule to the runtime.
-    paging: String,
+    pub item: &'c Type,
+    /// An expression for the runtime's `Paging`.
+    pub paging: String,
 }
 
-impl<'c> List<'c> {
-    /// `None` unless a rule or `x-counterpart.page` covers the operation.
-    pub(super) fn of<'s: 'c>(operation: &'c Operation, scope: &mut Scope<'s>) -> Option<Self> {
+impl<'c> PagedList<'c> {
+    /// Returns `None` unless a pagination rule or `x-counterpart.page` covers the operation.
+    pub(super) fn for_operation<'s: 'c>(
+        operation: &'c Operation,
+        scope: &mut Scope<'s>,
+    ) -> Option<Self> {
         if let Some(page) = &operation.policy.page {
-            let paging = description_of_extension(operation, page, scope)?;
+            let paging = paging_for_extension(operation, page, scope)?;
             return Some(Self { operation, item: &page.item, paging });
         }
-
-        let rule = operation.policy.paging.as_ref()?;
-        let body = operation.page_body()?;
-        // The rule was checked with the types of the document. Arranging them for Rust changes no
-        // path in a response.
-        let item = scope.contract.types.item_at(body.ty, &rule.items)?;
-        Some(Self { operation, item, paging: description(rule, body.accept, scope) })
+        Self::for_rule(operation, scope)
     }
 
-    pub(super) fn print_methods(&self, scope: &mut Scope<'_>, sheet: &mut Sheet) {
-        let names = &self.operation.names;
-        scope.name_patterns_after(&names.stem);
-        let item = scope.ty(self.item);
-        let read_item = decode_value(self.item, scope).typed_closure();
-        let items = scope.import("counterpart::client::ListItems");
-        let pages = scope.import("counterpart::client::ListPages");
-        let methods = [
-            ("items", "the items from every page", format!("{items}<{item}, {}>", names.error)),
-            ("pages", "all pages", format!("{pages}<{}, {item}, {}>", names.response, names.error)),
-        ];
+    /// Returns `None` unless a pagination rule covers the operation.
+    pub(super) fn for_rule<'s: 'c>(
+        operation: &'c Operation,
+        scope: &mut Scope<'s>,
+    ) -> Option<Self> {
+        let rule = operation.policy.paging.as_ref()?;
+        let body = operation.page_body()?;
+        // The rule was checked against the document's types, and arranging them for Rust doesn't
+        // move anything within a response.
+        let item = scope.contract.types.item_at(body.ty, &rule.items)?;
+        Some(Self { operation, item, paging: paging_for_rule(rule, body.accept, scope) })
+    }
 
-        for (name, streamed, returned) in methods {
-            sheet.blank();
-            sheet.docs(&Paragraphs::sentence(format!(
-                "Streams {streamed}, starting at the page that this call requests."
-            )));
-            sheet.line("#[inline]");
-            sheet.open(format!("pub fn {name}(self) -> {returned} {{"));
-            sheet.code(format!("let paging = {};", self.paging));
-            sheet.code(format!("self.0.into_{name}(paging, {read_item})"));
-            sheet.close("}");
-        }
+    pub(super) fn print_items_and_pages(&self, scope: &mut Scope<'_>, sheet: &mut Sheet) {
+        let OperationNames { stem, response, error, .. } = &self.operation.names;
+        scope.name_patterns_after(stem);
+        let item = scope.ty(self.item);
+        let decode_item = decode_value(self.item, scope).typed_closure();
+        let list_items = scope.import("counterpart::client::ListItems");
+        let list_pages = scope.import("counterpart::client::ListPages");
+        let paging = &self.paging;
+
+        template!(
+            sheet,
+            "
+            /// Streams the items from every page, starting at the page that this call requests.
+            #[inline]
+            pub fn items(self) -> {list_items}<{item}, {error}> {{
+                let paging = {paging};
+                self.0.into_items(paging, {decode_item})
+            }}
+
+            /// Streams all pages, starting at the page that this call requests.
+            #[inline]
+            pub fn pages(self) -> {list_pages}<{response}, {item}, {error}> {{
+                let paging = {paging};
+                self.0.into_pages(paging, {decode_item})
+            }}
+            "
+        );
     }
 }
 
-/// The description of the rule that `x-counterpart.page` amounts to.
-fn description_of_extension(
+/// Returns the `Paging` expression for `x-counterpart.page`.
+fn paging_for_extension(
     operation: &Operation,
     page: &Page,
     scope: &mut Scope<'_>,
@@ -68,71 +82,89 @@ fn description_of_extension(
     let place = match cursor.place {
         Place::Query => "Query",
         Place::Header => "Header",
-        // A path has no first page without a cursor, and a cookie is meant for all requests.
+        // A path parameter can't be omitted for the first page, and cookies apply to all requests.
         Place::Path | Place::Cookie => return None,
     };
 
-    let input = scope.import("counterpart::client::PageInput");
-    let input = format!("{input}::{place}({})", string(&cursor.name.wire));
-    let next = list([string(&page.next.wire)]);
-    let items = list([string(&page.items.wire)]);
     let paging = scope.import("counterpart::client::Paging");
-    Some(format!("{paging}::cursor({input}, {next}).items({items})"))
+    let page_input = scope.import("counterpart::client::PageInput");
+    let name = string(&cursor.name.wire);
+    let next = string(&page.next.wire);
+    let items = string(&page.items.wire);
+    Some(format!("{paging}::cursor({page_input}::{place}({name}), &[{next}]).items(&[{items}])"))
 }
 
-/// `Paging::offset(PageInput::Query("skip")).items(&["data"])`
-pub(super) fn description(paging: &Paging, accept: Option<&str>, scope: &mut Scope<'_>) -> String {
-    let style = match &paging.style {
-        PagingStyle::Cursor { input, next } => {
-            format!("cursor({}, {})", place(input, scope), path(next))
-        }
-        PagingStyle::HeaderCursor { input, header } => {
-            format!("header_cursor({}, {})", place(input, scope), string(header))
-        }
-        PagingStyle::LastItem { input } => format!("last_item({})", place(input, scope)),
-        PagingStyle::PageNumber { input, first, is_stated } => {
-            let constructor = if *is_stated { "pages_from" } else { "page_number" };
-            format!("{constructor}({}, {})", place(input, scope), integer((*first).into()))
-        }
-        PagingStyle::Offset { input, first: Some(first) } => {
-            format!("offsets_from({}, {})", place(input, scope), integer((*first).into()))
-        }
-        PagingStyle::Offset { input, first: None } => format!("offset({})", place(input, scope)),
-        PagingStyle::Link => "link()".to_owned(),
-        PagingStyle::NextUrl { next } => format!("next_url({})", path(next)),
-        PagingStyle::HeaderUrl { header } => format!("header_url({})", string(header)),
-    };
-    let ends_with = |end: ListEnd| (paging.end == Some(end)).then(String::new);
-    let unless_empty = |names: &[String]| (!names.is_empty()).then(|| path(names));
-    let options = [
-        ("items", unless_empty(&paging.items)),
-        ("id", unless_empty(&paging.id)),
-        ("more", paging.more.as_deref().map(path)),
-        ("done", paging.done.as_deref().map(path)),
-        ("total", paging.total.as_deref().map(path)),
-        ("page_count", paging.page_count.as_deref().map(path)),
-        ("limit", paging.limit.as_ref().map(|input| place(input, scope))),
-        ("ends_with_empty_page", ends_with(ListEnd::EmptyPage)),
-        ("ends_with_repeated_cursor", ends_with(ListEnd::RepeatedCursor)),
-        ("required_query", unless_empty(&paging.required_query)),
+/// Returns an expression like `Paging::offset(PageInput::Query("skip")).items(&["data"])`.
+fn paging_for_rule(rule: &Paging, accept: Option<&str>, scope: &mut Scope<'_>) -> String {
+    let paging = scope.import("counterpart::client::Paging");
+    let constructor = paging_constructor(&rule.style, scope);
+
+    // Each builder method and its argument, or `None` if the method isn't called.
+    let methods = [
+        ("items", non_empty_list(&rule.items)),
+        ("id", non_empty_list(&rule.id)),
+        ("more", rule.more.as_deref().map(string_list)),
+        ("done", rule.done.as_deref().map(string_list)),
+        ("total", rule.total.as_deref().map(string_list)),
+        ("page_count", rule.page_count.as_deref().map(string_list)),
+        ("limit", rule.limit.as_ref().map(|input| page_input(input, scope))),
+        ("ends_with_empty_page", (rule.end == Some(ListEnd::EmptyPage)).then(String::new)),
+        (
+            "ends_with_repeated_cursor",
+            (rule.end == Some(ListEnd::RepeatedCursor)).then(String::new),
+        ),
+        ("required_query", non_empty_list(&rule.required_query)),
         ("accept", accept.map(string)),
     ];
-    let calls: String = options
+    let calls: String = methods
         .into_iter()
-        .filter_map(|(name, value)| Some(format!(".{name}({})", value?)))
+        .filter_map(|(method, argument)| argument.map(|argument| format!(".{method}({argument})")))
         .collect();
-    format!("{}::{style}{calls}", scope.import("counterpart::client::Paging"))
+    format!("{paging}::{constructor}{calls}")
 }
 
-fn place(input: &PageInput, scope: &mut Scope<'_>) -> String {
-    let ty = scope.import("counterpart::client::PageInput");
-    match input {
-        PageInput::Query(name) => format!("{ty}::Query({})", string(name)),
-        PageInput::Header(name) => format!("{ty}::Header({})", string(name)),
-        PageInput::Body(names) => format!("{ty}::Body({})", path(names)),
-    }
+/// Returns a call like `offset(PageInput::Query("skip"))`.
+fn paging_constructor(style: &PagingStyle, scope: &mut Scope<'_>) -> String {
+    let (constructor, arguments) = match style {
+        PagingStyle::Cursor { input, next } => {
+            ("cursor", vec![page_input(input, scope), string_list(next)])
+        }
+        PagingStyle::HeaderCursor { input, header } => {
+            ("header_cursor", vec![page_input(input, scope), string(header)])
+        }
+        PagingStyle::LastItem { input } => ("last_item", vec![page_input(input, scope)]),
+        PagingStyle::PageNumber { input, first, is_stated } => {
+            let constructor = if *is_stated { "pages_from" } else { "page_number" };
+            (constructor, vec![page_input(input, scope), integer((*first).into())])
+        }
+        PagingStyle::Offset { input, first: Some(first) } => {
+            ("offsets_from", vec![page_input(input, scope), integer((*first).into())])
+        }
+        PagingStyle::Offset { input, first: None } => ("offset", vec![page_input(input, scope)]),
+        PagingStyle::Link => ("link", Vec::new()),
+        PagingStyle::NextUrl { next } => ("next_url", vec![string_list(next)]),
+        PagingStyle::HeaderUrl { header } => ("header_url", vec![string(header)]),
+    };
+    let arguments = arguments.join(", ");
+    format!("{constructor}({arguments})")
 }
 
-fn path(names: &[String]) -> String {
+/// Returns an expression like `PageInput::Query("skip")`.
+fn page_input(input: &PageInput, scope: &mut Scope<'_>) -> String {
+    let page_input = scope.import("counterpart::client::PageInput");
+    let (variant, location) = match input {
+        PageInput::Query(name) => ("Query", string(name)),
+        PageInput::Header(name) => ("Header", string(name)),
+        PageInput::Body(path) => ("Body", string_list(path)),
+    };
+    format!("{page_input}::{variant}({location})")
+}
+
+fn non_empty_list(names: &[String]) -> Option<String> {
+    (!names.is_empty()).then(|| string_list(names))
+}
+
+/// Returns an expression like `&["meta", "next"]`.
+fn string_list(names: &[String]) -> String {
     list(names.iter().map(|name| string(name)))
 }

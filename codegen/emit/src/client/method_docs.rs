@@ -5,11 +5,11 @@
 use counterpart_model::Operation;
 
 use crate::operations::{Input, output, request_fields};
-use crate::print::docs::{Paragraphs, one_line};
+use crate::print::docs::Paragraphs;
 use crate::scope::Scope;
 use crate::server::operation_docs;
 
-/// The text of the operation, a list of the arguments, and links to the result and the errors.
+/// Returns the operation's description, its arguments, and links to its result and errors.
 pub(super) fn method_docs(
     operation: &Operation,
     inputs: &[Input<'_>],
@@ -17,11 +17,14 @@ pub(super) fn method_docs(
 ) -> Paragraphs {
     let mut docs = operation_docs(operation);
     if let Some(url) = scope.contract.own_url(operation) {
-        docs = docs.and(format!("This operation has its own server, `{}`.", one_line(&url)));
+        docs = docs.and(format!("This operation has its own server, `{url}`."));
     }
 
-    let item = |input: &Input<'_>| input.docs.clone().with_label(&format!("`{}`", input.field));
-    let arguments: Vec<_> = inputs.iter().filter(|input| input.is_required).map(item).collect();
+    let arguments: Vec<_> = inputs
+        .iter()
+        .filter(|input| input.is_required)
+        .map(|input| input.docs.clone().with_label(&format!("`{}`", input.field)))
+        .collect();
     if !arguments.is_empty() {
         let lead = match request_fields(operation, scope) {
             Some(fields) => format!("Arguments (passed in [`{fields}`]):"),
@@ -34,15 +37,15 @@ pub(super) fn method_docs(
     if operation.errors.is_empty() {
         docs.and(format!("Returns {result} on success. This operation has no documented errors."))
     } else {
-        docs.and(format!(
-            "Returns {result} on success. See [`{}`] for the documented errors.",
-            operation.names.error
-        ))
+        let error = &operation.names.error;
+        docs.and(format!("Returns {result} on success. See [`{error}`] for the documented errors."))
     }
 }
 
-/// A Rust type as Markdown. `Vec<types::Pet>` links to `Pet`, where rustdoc would choose `Vec`.
-/// The path of a user's type is no link, since that type may be private.
+/// Formats a Rust type as Markdown.
+///
+/// `Vec<types::Pet>` links to `Pet`, where rustdoc would choose `Vec`. A custom type's path isn't
+/// linked, since the type may be private.
 fn linked_type(ty: &str) -> String {
     let mut paths = ty.split(['<', '>', '(', ')', ',', ' ']);
     match paths.find(|path| path.starts_with("types::")) {

@@ -1,19 +1,21 @@
-//! The module `client`, and the sender of webhooks: a method and a call type for each operation.
+//! The `client` module and the webhook sender, with a method and a call type for each operation.
 //!
-//! | file | prints |
+//! | File | Prints |
 //! |---|---|
-//! | this one | the client and its constructor |
-//! | `call.rs` | the method and the call type of an operation |
-//! | `method_docs.rs` | the documentation of that method |
-//! | `list.rs`, `wait.rs` | further methods of a call: `items`, `pages` and `wait` |
-//! | `credential.rs`, `servers.rs` | setters for security schemes, and for servers of operations |
-//! | `idempotent.rs`, `secrets.rs` | names that the constructor passes to the runtime |
-//! | `disabled.rs` | the methods of operations whose feature is off |
-//! | `legacy/` | the client and the sender of the interfaces before `v4` |
+//! | This one | `Client` and `Sender` |
+//! | `constructor.rs` | `Client::new` |
+//! | `idempotent.rs`, `secrets.rs` | The names that `Client::new` passes to the runtime |
+//! | `call.rs` | An operation's method and call type |
+//! | `method_docs.rs` | That method's documentation |
+//! | `list.rs`, `wait.rs` | A call's `items`, `pages` and `wait` methods |
+//! | `credential.rs`, `servers.rs` | Setters for credentials and operation-specific servers |
+//! | `disabled.rs` | Placeholders for operations whose feature is off |
+//! | `legacy/` | `Client` and `Sender` in the interfaces before `v4` |
 //!
-//! `names.rs` keeps the names of the document apart from those that every client or call has.
+//! `names.rs` keeps names from the document from colliding with built-in methods.
 
 mod call;
+mod constructor;
 mod credential;
 mod disabled;
 mod idempotent;
@@ -34,19 +36,22 @@ use counterpart_model::interface::Difference;
 use counterpart_model::runtime::Capability;
 use counterpart_model::{Contract, Docs};
 
+use self::constructor::Constructor;
+use self::credential::print_credential_setters;
+use self::servers::ServerConstant;
 use crate::forwarding::print_forwarding_methods;
 use crate::layout::{Modules, Part};
 use crate::options::File;
-use crate::print::Sheet;
 use crate::print::docs::{Paragraphs, one_line};
-use crate::print::literal::{list, string};
+use crate::print::literal::string;
+use crate::print::{Sheet, template};
 use crate::scope::Scope;
 
-const SELECTION: &str = "Each request includes every credential listed in its operation's \
-                         `security`. If the operation doesn't declare `security`, all credentials \
-                         are sent.";
+const CREDENTIAL_SELECTION: &str = "Each request includes every credential listed in its \
+                                    operation's `security`. If the operation doesn't declare \
+                                    `security`, all credentials are sent.";
 
-/// `client.rs`, and a file with the operations of each part if there are many.
+/// Returns `client.rs`, plus a file for each part if the operations are split up.
 pub(crate) fn client_files(contract: &Contract, modules: &Modules<'_>) -> Vec<File> {
     let docs =
         Paragraphs::sentence(format!("The client for the `{}` contract.", contract.name.wire))
@@ -81,7 +86,7 @@ pub(crate) fn client_files(contract: &Contract, modules: &Modules<'_>) -> Vec<Fi
     std::iter::once(root).chain(files).collect()
 }
 
-/// `sender.rs`, for the contract whose operations are the webhooks.
+/// Returns `sender.rs`. The operations in `modules` are the webhooks.
 pub(crate) fn sender_file(modules: &Modules<'_>) -> File {
     let contract = modules.contract;
     let mut scope = client_scope("Sender", modules);
@@ -112,9 +117,15 @@ fn part_text(part: &Part<'_, '_>, root: &str, mut scope: Scope<'_>) -> String {
     if scope.interface.has(Difference::OwnedCalls) {
         print_part(part, root, &mut scope, &mut sheet);
     } else {
-        sheet.open("impl Client {");
-        legacy::print_methods(part, root, &mut scope, &mut sheet);
-        sheet.close("}");
+        template!(
+            sheet,
+            "
+            impl Client {{
+                {methods}
+            }}
+            ",
+            methods => legacy::print_methods(part, root, &mut scope, &mut sheet),
+        );
     }
     scope.file_text(&part.docs, sheet)
 }
@@ -134,76 +145,116 @@ fn print_part(part: &Part<'_, '_>, root: &str, scope: &mut Scope<'_>, sheet: &mu
     }
 }
 
+/// Prints the contents of `client.rs`.
+///
+/// The struct comes last, so that rustdoc lists `new` and the operations before the settings that
+/// `generated_client!` adds.
 fn print_client(modules: &Modules<'_>, scope: &mut Scope<'_>, sheet: &mut Sheet) {
     let contract = modules.contract;
-    sheet.blank();
-    if !modules.has_features() {
-        sheet.line("#[allow(unused_imports, reason = \"may be unused\")]");
-    }
-    sheet.line("pub use counterpart::client::Error;");
+    let servers = servers::server_constants(contract);
+    let has_forwarding = modules.interface.has(Difference::UpstreamCalls)
+        && modules.runtime.has(Capability::UpstreamCalls);
 
-    let constants = servers::constants(contract);
-    let kind = if modules.is_tolerant { "tolerant " } else { "" };
+    sheet.blank();
+    template!(
+        sheet,
+        "
+        {allow_unused}
+        pub use counterpart::client::Error;
+
+        impl Client {{
+            {new}
+            {credential_setters}
+            {with_server}
+            {forwarding_methods}
+        }}
+        {server_constants}
+        {operations}
+
+        counterpart::generated_client! {{
+            {docs}
+            pub struct Client;
+        }}
+        ",
+        allow_unused => if !modules.has_features() {
+            sheet.line(r#"#[allow(unused_imports, reason = "may be unused")]"#);
+        },
+        new => client_constructor(modules, &servers, scope).print(modules, scope, sheet),
+        credential_setters => print_credential_setters(CREDENTIAL_SELECTION, scope, sheet),
+        with_server => if !servers.is_empty() {
+            servers::print_server_setter("with_server", scope, sheet);
+        },
+        forwarding_methods => if has_forwarding {
+            print_forwarding_methods(
+                "counterpart::client",
+                |name| names::is_from_document(name, contract, modules.interface),
+                sheet,
+            );
+        },
+        server_constants => servers::print_constants(&servers, scope, sheet),
+        operations => if !modules.is_split() {
+            modules.whole(|part, root| print_part(part, root, scope, sheet));
+        },
+        docs => sheet.docs(&client_docs(contract)),
+    );
+}
+
+fn client_constructor(
+    modules: &Modules<'_>,
+    servers: &[ServerConstant],
+    scope: &mut Scope<'_>,
+) -> Constructor {
+    let client = if modules.is_tolerant { "tolerant client" } else { "client" };
     let mut docs = Paragraphs::sentence(format!(
-        "Creates a {kind}client. `server` is either a base URL or a transport, such as an \
-         in-process service."
+        "Creates a {client}. `server` is either a base URL or a transport, such as an in-process \
+         service."
     ));
-    if !constants.is_empty() {
-        let rules = servers::selection("server", contract);
+    if !servers.is_empty() {
+        let rules = servers::selection_docs("server", modules.contract);
         docs = docs.and(format!(
             "If you pass a URL, the client also uses operation-specific servers. {rules}"
         ));
     }
-    let parameter = format!("server: impl {}", scope.import("counterpart::client::IntoTransport"));
-    let main = string(&contract.main_url());
-    let creation = format!("for_server(server, {main}, {})", servers::names(&constants));
 
-    sheet.blank();
-    sheet.open("impl Client {");
-    print_constructor(modules, docs, &parameter, &creation, scope, sheet);
-    print_credential_methods(contract, scope, sheet);
-    if !constants.is_empty() {
-        servers::print_setter("with_server", scope, sheet);
+    let into_transport = scope.import("counterpart::client::IntoTransport");
+    let main_url = string(&modules.contract.main_url());
+    let servers = servers::server_list(servers);
+    Constructor {
+        docs,
+        parameter: format!("server: impl {into_transport}"),
+        runtime_call: format!("for_server(server, {main_url}, {servers})"),
     }
-    if modules.interface.has(Difference::UpstreamCalls)
-        && modules.runtime.has(Capability::UpstreamCalls)
-    {
-        print_forwarding_methods(
-            "counterpart::client",
-            |name| names::is_from_document(name, contract, modules.interface),
-            sheet,
-        );
-    }
-    sheet.close("}");
-
-    servers::print_constants(&constants, scope, sheet);
-    if !modules.is_split() {
-        modules.whole(|part, root| print_part(part, root, scope, sheet));
-    }
-    print_declaration("Client", &client_docs(contract), sheet);
 }
 
+/// Prints the contents of `sender.rs`, in the same order as [`print_client`].
 fn print_sender(contract: &Contract, scope: &mut Scope<'_>, sheet: &mut Sheet) {
     let subscriber = scope.import("counterpart::webhooks::Subscriber");
-    sheet.blank();
-    sheet.open("impl Sender {");
-    sheet.docs(&Paragraphs::sentence(
-        "Creates a sender for `subscriber`, which provides the URL and signs each request.",
-    ));
-    sheet.open(format!("pub fn new(subscriber: {subscriber}) -> Self {{"));
-    sheet.line(r#"Self(counterpart::client::Client::for_server(subscriber, "", &[]))"#);
-    sheet.close("}");
-    print_credential_methods(contract, scope, sheet);
-    sheet.close("}");
+    let webhooks = Vec::from_iter(&contract.operations);
 
-    sheet.blank();
-    call::print_operations("Sender", &Vec::from_iter(&contract.operations), scope, sheet);
+    template!(
+        sheet,
+        r#"
+        impl Sender {{
+            /// Creates a sender for `subscriber`, which provides the URL and signs each request.
+            pub fn new(subscriber: {subscriber}) -> Self {{
+                Self(counterpart::client::Client::for_server(subscriber, "", &[]))
+            }}
+            {credential_setters}
+        }}
+
+        {operations}
+
+        counterpart::generated_client! {{
+            /// Sends webhooks and callbacks to a single URL.
+            pub struct Sender;
+        }}
+        "#,
+        credential_setters => print_credential_setters(CREDENTIAL_SELECTION, scope, sheet),
+        operations => call::print_operations("Sender", &webhooks, scope, sheet),
+    );
     if scope.names().next().is_some() {
         scope.module("super", "types");
     }
-
-    let docs = Paragraphs::sentence("Sends webhooks and callbacks to a single URL.");
-    print_declaration("Sender", &docs, sheet);
 }
 
 fn client_docs(contract: &Contract) -> Paragraphs {
@@ -212,69 +263,4 @@ fn client_docs(contract: &Contract) -> Paragraphs {
         description: None,
     };
     Paragraphs::of(&contract.docs).or(&title)
-}
-
-/// Prints the struct, with the settings that all clients have. It comes last in its file, so that
-/// rustdoc lists `new` and the operations before those settings.
-fn print_declaration(client: &str, docs: &Paragraphs, sheet: &mut Sheet) {
-    sheet.blank();
-    sheet.open("counterpart::generated_client! {");
-    sheet.docs(docs);
-    sheet.line(format!("pub struct {client};"));
-    sheet.close("}");
-}
-
-fn print_credential_methods(contract: &Contract, scope: &mut Scope<'_>, sheet: &mut Sheet) {
-    for scheme in &contract.schemes {
-        let name = credential_setter_name(scheme, contract, scope.interface);
-        credential::print_credential_method(scheme, &name, SELECTION, scope, sheet);
-    }
-}
-
-/// Prints `new`, which passes the facts about the whole contract to the client of the runtime.
-/// `creation` is the call of its constructor.
-fn print_constructor(
-    modules: &Modules<'_>,
-    docs: Paragraphs,
-    parameter: &str,
-    creation: &str,
-    scope: &mut Scope<'_>,
-    sheet: &mut Sheet,
-) {
-    let contract = modules.contract;
-    if modules.is_published {
-        scope.module(&modules.root(1), "version");
-        sheet.docs(&docs.and(format!(
-            "`version` is the contract version that your code was written for. The current version \
-             is `version::{}`.",
-            contract.version.rust
-        )));
-        sheet.open(format!("pub fn new({parameter}, version: impl version::Current) -> Self {{"));
-        sheet.line("drop(version);");
-    } else {
-        sheet.docs(&docs);
-        sheet.open(format!("pub fn new({parameter}) -> Self {{"));
-    }
-
-    let name = string(&contract.name.wire);
-    let tolerant = if modules.is_tolerant { ".tolerant()" } else { "" };
-    sheet.line(format!("let client = counterpart::client::Client::{creation}{tolerant};"));
-    let mut print_names = |method: &str, names: Vec<&str>| {
-        if !names.is_empty() {
-            sheet.code(format!(
-                "let client = client.{method}({});",
-                list(names.into_iter().map(string))
-            ));
-        }
-    };
-    print_names(
-        "with_idempotent_requests",
-        idempotent::idempotent_requests(contract, modules.idempotent),
-    );
-    print_names(
-        "with_secret_properties",
-        secrets::secret_properties(contract).into_iter().collect(),
-    );
-    sheet.line(format!("Self(client.named({name}))"));
-    sheet.close("}");
 }

@@ -1,17 +1,16 @@
-//! The names of methods that come from the document.
+//! Method names that come from the document.
 //!
-//! Clients and calls have methods of their own, whose names mean the same in every crate. A name
-//! from the document that equals one of them gets a trailing underscore.
+//! Clients and calls have built-in methods, which mean the same in every crate. A name from the
+//! document that collides with one gets a trailing underscore.
 
 use counterpart_model::interface::Difference;
 use counterpart_model::{Contract, Operation, Scheme};
 
 use crate::interface::Interface;
-
 use crate::print::free_name::with_suffix;
 
-/// The methods of the runtime's macro `generated_client!`, `with_server`, and `clone` of the trait.
-const OF_CLIENTS: &[&str] = &[
+/// The methods from the runtime's `generated_client!` macro, plus `with_server` and `clone`.
+const CLIENT_METHODS: &[&str] = &[
     "call",
     "clone",
     "with_body_limit",
@@ -29,45 +28,42 @@ const OF_CLIENTS: &[&str] = &[
     "without_repetition",
 ];
 
-/// The methods of the runtime's macro `call!`, and those of a list. The latter are reserved in all
-/// calls, so that a new rule for pages renames no setter.
-const OF_CALLS: &[&str] =
+/// The methods from the runtime's `call!` macro, plus `items` and `pages`. Those two are always
+/// reserved, so that adding a pagination rule doesn't rename a setter.
+const CALL_METHODS: &[&str] =
     &["items", "pages", "reply", "with_deadline", "with_header", "with_options", "with_timeout"];
 
-/// The method of the client for an operation.
+/// Returns the name of an operation's client method.
 pub(crate) fn method_name(operation: &Operation, contract: &Contract) -> String {
     let name = &operation.names.method;
-    if !OF_CLIENTS.contains(&name.as_str()) {
+    if !CLIENT_METHODS.contains(&name.as_str()) {
         return name.clone();
     }
     with_underscores(name, |name| has_operation(name, contract))
 }
 
-/// `with_token` for the security scheme `token`.
+/// Returns `with_token` for a security scheme named `token`.
 pub(crate) fn credential_setter_name(
     scheme: &Scheme,
     contract: &Contract,
     interface: Interface,
 ) -> String {
-    let plain_name =
-        |scheme: &Scheme| format!("with_{}", scheme.name.rust.trim_start_matches("r#"));
-    let is_of_operation =
-        |name: &str| contract.operations.iter().any(|one| method_name(one, contract) == name);
-
-    let name = plain_name(scheme);
-    let is_taken = OF_CLIENTS.contains(&name.as_str()) || is_of_operation(&name);
-    if !is_taken || !interface.has(Difference::OwnedCalls) {
+    let name = default_setter_name(scheme);
+    let needs_suffix = interface.has(Difference::OwnedCalls)
+        && (CLIENT_METHODS.contains(&name.as_str()) || is_operation_method(&name, contract));
+    if !needs_suffix {
         return name;
     }
     with_underscores(&name, |name| {
-        is_of_operation(name) || contract.schemes.iter().any(|other| plain_name(other) == name)
+        is_operation_method(name, contract)
+            || contract.schemes.iter().any(|other| default_setter_name(other) == name)
     })
 }
 
-/// The setter of a call for a field of the request.
+/// Returns the name of a call's setter for a request field.
 pub(super) fn setter_name(field: &str, operation: &Operation) -> String {
     let is_wait = field == "wait" && operation.policy.long_running.is_some();
-    if !OF_CALLS.contains(&field) && !is_wait {
+    if !CALL_METHODS.contains(&field) && !is_wait {
         return field.to_owned();
     }
     with_underscores(field, |name| operation.parameters.iter().any(|other| other.name.rust == name))
@@ -82,6 +78,17 @@ pub(super) fn is_from_document(name: &str, contract: &Contract, interface: Inter
             .any(|one| credential_setter_name(one, contract, interface) == name)
 }
 
+fn default_setter_name(scheme: &Scheme) -> String {
+    let scheme = scheme.name.rust.trim_start_matches("r#");
+    format!("with_{scheme}")
+}
+
+/// Returns true if an operation's method has this name after collisions are resolved.
+fn is_operation_method(name: &str, contract: &Contract) -> bool {
+    contract.operations.iter().any(|operation| method_name(operation, contract) == name)
+}
+
+/// Returns true if an operation's method has this name before collisions are resolved.
 fn has_operation(name: &str, contract: &Contract) -> bool {
     contract.operations.iter().any(|operation| operation.names.method == name)
 }

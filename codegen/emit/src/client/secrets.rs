@@ -1,22 +1,22 @@
-//! The names of secret properties, which a client must not quote from the body of an error.
+//! The names of secret properties, which a client must not quote from an error body.
 
 use std::collections::BTreeSet;
 
-use counterpart_model::{Contract, Member, Shape, Type, TypeId};
+use counterpart_model::{Contract, Shape, Type, TypeId};
 
 use crate::operations::problem::fields_of;
 
-/// The names of all properties that are secret, or hold secret strings outside of objects.
+/// Returns the properties that are secret or contain secret strings, other than in a nested object.
 pub(super) fn secret_properties(contract: &Contract) -> BTreeSet<&str> {
-    let of_objects = contract.types.iter().flat_map(|(_, definition)| match &definition.shape {
+    let properties = contract.types.iter().flat_map(|(_, definition)| match &definition.shape {
         Shape::Object(object) => object.members.as_slice(),
         _ => &[],
     });
-    let members = of_objects.chain(contract.problems.iter().flat_map(fields_of));
-    let is_secret = |member: &&Member| {
-        member.secret || holds_secret(&member.ty, contract, &mut BTreeSet::new())
-    };
-    members.filter(is_secret).map(|member| member.name.wire.as_str()).collect()
+    properties
+        .chain(contract.problems.iter().flat_map(fields_of))
+        .filter(|member| member.secret || holds_secret(&member.ty, contract, &mut BTreeSet::new()))
+        .map(|member| member.name.wire.as_str())
+        .collect()
 }
 
 fn holds_secret(ty: &Type, contract: &Contract, seen: &mut BTreeSet<TypeId>) -> bool {

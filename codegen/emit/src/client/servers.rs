@@ -1,56 +1,66 @@
-//! Constants for the servers that single operations have, and the methods that send operations
-//! there.
+//! Operation-specific servers: a constant for each, and the method that sets its transport.
 
 use std::collections::BTreeSet;
 
 use counterpart_model::Contract;
 
-use crate::print::Sheet;
-use crate::print::docs::{Paragraphs, one_line};
+use crate::print::docs::one_line;
 use crate::print::free_name::with_suffix;
 use crate::print::literal::{list, string};
+use crate::print::{Sheet, template};
 use crate::scope::Scope;
 
-pub(super) struct Constant {
+pub(super) struct ServerConstant {
     name: String,
     url: String,
 }
 
-pub(super) fn print_constants(constants: &[Constant], scope: &mut Scope<'_>, sheet: &mut Sheet) {
-    for Constant { name, url } in constants {
+pub(super) fn print_constants(
+    constants: &[ServerConstant],
+    scope: &mut Scope<'_>,
+    sheet: &mut Sheet,
+) {
+    for ServerConstant { name, url } in constants {
         let server = scope.import("counterpart::client::OperationServer");
+        let url_in_docs = one_line(url);
+        let url = string(url);
+
         sheet.blank();
-        sheet.docs(&Paragraphs::sentence(format!(
-            "The operation-specific server at `{}`.",
-            one_line(url)
-        )));
-        sheet.code(format!("pub const {name}: {server} = {server}::new({});", string(url)));
+        template!(
+            sheet,
+            "
+            /// The operation-specific server at `{url_in_docs}`.
+            pub const {name}: {server} = {server}::new({url});
+            "
+        );
     }
 }
 
-/// Prints the setter for the transport of such a server, with this name.
-pub(super) fn print_setter(name: &str, scope: &mut Scope<'_>, sheet: &mut Sheet) {
+pub(super) fn print_server_setter(name: &str, scope: &mut Scope<'_>, sheet: &mut Sheet) {
     let server = scope.import("counterpart::client::OperationServer");
     let transport = scope.import("counterpart::client::Transport");
-    let lead = "Uses `transport` for the operations hosted on `server`. This client's options and \
-                credentials still apply.";
+
     sheet.blank();
-    sheet.docs(&Paragraphs::sentence(lead));
-    sheet.line("#[must_use]");
-    sheet.open(format!(
-        "pub fn {name}(self, server: {server}, transport: impl {transport} + 'static) -> Self {{"
-    ));
-    sheet.line("Self(self.0.with_server(server, transport))");
-    sheet.close("}");
+    template!(
+        sheet,
+        "
+        /// Uses `transport` for the operations hosted on `server`. This client's options and
+        /// credentials still apply.
+        #[must_use]
+        pub fn {name}(self, server: {server}, transport: impl {transport} + 'static) -> Self {{
+            Self(self.0.with_server(server, transport))
+        }}
+        "
+    );
 }
 
-/// `&[SERVER_A, SERVER_B]`
-pub(super) fn names(constants: &[Constant]) -> String {
+/// Returns an expression like `&[SERVER_A, SERVER_B]`.
+pub(super) fn server_list(constants: &[ServerConstant]) -> String {
     list(constants.iter().map(|constant| constant.name.clone()))
 }
 
-/// The sentences that say which of these servers a client for the URL `argument` uses.
-pub(super) fn selection(argument: &str, contract: &Contract) -> String {
+/// Explains which servers a client uses. `argument` is its constructor's base URL parameter.
+pub(super) fn selection_docs(argument: &str, contract: &Contract) -> String {
     let main = contract.main_url();
     let hosts = if main.contains("://") {
         format!("Absolute URLs are only used if `{argument}` is `{}`.", one_line(&main))
@@ -63,12 +73,13 @@ pub(super) fn selection(argument: &str, contract: &Contract) -> String {
     )
 }
 
-/// `SERVER_UPLOADS_EXAMPLE_COM` for `https://uploads.example.com`. They are sorted, so that the
-/// order of operations has no effect on names.
-pub(super) fn constants(contract: &Contract) -> Vec<Constant> {
+/// Names each server after its URL: `SERVER_UPLOADS_EXAMPLE_COM` for `https://uploads.example.com`.
+///
+/// The URLs are sorted, so that reordering operations doesn't rename a constant.
+pub(super) fn server_constants(contract: &Contract) -> Vec<ServerConstant> {
     let urls: BTreeSet<String> =
         contract.operations.iter().filter_map(|operation| contract.own_url(operation)).collect();
-    let mut constants: Vec<Constant> = Vec::new();
+    let mut constants: Vec<ServerConstant> = Vec::new();
     for url in urls {
         let location = url.split_once("://").map_or(url.as_str(), |(_, location)| location);
         let words = location
@@ -78,7 +89,7 @@ pub(super) fn constants(contract: &Contract) -> Vec<Constant> {
             format!("{name}_{}", word.to_ascii_uppercase())
         });
         let name = with_suffix(&name, "_", |name| constants.iter().any(|one| one.name == name));
-        constants.push(Constant { name, url });
+        constants.push(ServerConstant { name, url });
     }
     constants
 }

@@ -1,119 +1,136 @@
-//! Methods for operations whose work continues after the response: they poll until it has ended.
+//! The `wait` method, which polls until a long-running operation finishes.
 
 use counterpart_model::{
-    Content, Format, Literal, LongRunning, Operation, Response, Shape, Status, Type,
+    Content, Format, Literal, LongRunning, Operation, Presence, Response, Shape, Status, Type,
 };
 
-use crate::print::Sheet;
-use crate::print::docs::Paragraphs;
+use crate::print::docs::one_line;
 use crate::print::literal::{integer, string};
+use crate::print::{NO_WRAP, Sheet, template};
 use crate::scope::Scope;
 
-/// The work that an operation starts.
-pub(super) struct Work<'c> {
+/// How a client polls a long-running operation.
+pub(super) struct Polling<'c> {
     operation: &'c Operation,
     rule: &'c LongRunning,
-    /// The operation that reports the state of the work.
+    /// The operation that reports progress.
     pub poll: &'c Operation,
-    /// The response that accepts the work.
+    /// The response to `operation` that says the work has started.
     accepted: &'c Response,
-    /// The pattern of a response to `poll` while the work continues, with its guard.
+    /// The result of [`running_pattern`].
     running: String,
 }
 
-impl<'c> Work<'c> {
-    pub(super) fn of<'s: 'c>(operation: &'c Operation, scope: &mut Scope<'s>) -> Option<Self> {
+impl<'c> Polling<'c> {
+    /// Returns `None` unless the operation is long-running.
+    pub(super) fn for_operation<'s: 'c>(
+        operation: &'c Operation,
+        scope: &mut Scope<'s>,
+    ) -> Option<Self> {
         let rule = operation.policy.long_running.as_ref()?;
         let poll = scope.contract.operations.get(rule.poll)?;
-        let is_accepting = |response: &&Response| response.status == Status::Exact(rule.status);
-        let accepted = operation.responses.iter().find(is_accepting)?;
-        let (pattern, guard) = running(poll, rule, scope)?;
-        Some(Self { operation, rule, poll, accepted, running: format!("{pattern} if {guard}") })
+        let status = Status::Exact(rule.status);
+        let accepted = operation.responses.iter().find(|response| response.status == status)?;
+        let running = running_pattern(poll, rule, scope)?;
+        Some(Self { operation, rule, poll, accepted, running })
     }
 
-    /// Prints the three arguments with which the runtime polls.
+    pub(super) fn print_wait_method(&self, scope: &mut Scope<'_>, sheet: &mut Sheet) {
+        let wait = scope.import("counterpart::client::Wait");
+        let request = &self.operation.names.request;
+        let poll_request = &self.poll.names.request;
+        let poll_id = one_line(&self.poll.names.wire);
+
+        sheet.blank();
+        template!(
+            sheet,
+            "
+            /// Sends the request, then polls `{poll_id}` until the operation finishes.
+            pub fn wait(self) -> {wait}<{request}, {poll_request}> {{
+                self.0.into_wait(
+                    {arguments}
+                )
+            }}
+            ",
+            arguments => self.print_arguments(scope, sheet),
+        );
+    }
+
+    /// Prints the arguments that tell the runtime when to poll, what to send, and whether the work
+    /// is still running.
     pub(super) fn print_arguments(&self, scope: &mut Scope<'_>, sheet: &mut Sheet) {
         let polling = scope.import("counterpart::client::Polling");
-        let interval = integer(self.rule.interval_ms.into());
-        let wait = integer(self.rule.wait_ms.into());
-        sheet.line(format!("{polling} {{ interval_ms: {interval}, wait_ms: {wait} }},"));
-        print_poll_request(self.operation, self.accepted, (self.poll, self.rule), scope, sheet);
-        sheet.code(format!("|response| matches!(response, {}),", self.running));
+        let interval_ms = integer(self.rule.interval_ms.into());
+        let wait_ms = integer(self.rule.wait_ms.into());
+        let accepted = body_pattern(self.operation, self.accepted);
+        let poll_request = self.poll_request(scope);
+        let running = &self.running;
+
+        template!(
+            sheet,
+            "
+            {polling} {{ interval_ms: {interval_ms}, wait_ms: {wait_ms} }},{NO_WRAP}
+            |response| match response {{
+                {accepted} => Some({poll_request}),
+                {other_responses}
+            }},
+            |response| matches!(response, {running}),
+            ",
+            other_responses => if self.operation.responses.len() > 1 {
+                sheet.line("_ => None,");
+            },
+        );
     }
 
-    /// Prints the method `wait` of the call.
-    pub(super) fn print_method(&self, scope: &mut Scope<'_>, sheet: &mut Sheet) {
-        let wait = scope.import("counterpart::client::Wait");
-        let start = &self.operation.names.request;
-        let poll = &self.poll.names;
-        sheet.blank();
-        sheet.docs(&Paragraphs::sentence(format!(
-            "Sends the request, then polls `{}` until the operation finishes.",
-            poll.wire
-        )));
-        sheet.open(format!("pub fn wait(self) -> {wait}<{start}, {}> {{", poll.request));
-        sheet.open("self.0.into_wait(");
-        self.print_arguments(scope, sheet);
-        sheet.close(")");
-        sheet.close("}");
+    /// Returns an expression like `GetJobRequest { id: body.job_id.clone(), verbose: None }`.
+    fn poll_request(&self, scope: &Scope<'_>) -> String {
+        let request = &self.poll.names.request;
+        let id_field = &self.rule.poll_parameter.rust;
+        let id_property = &self.rule.id.rust;
+
+        let mut clone = ".clone()";
+        let mut other_fields = String::new();
+        for parameter in &self.poll.parameters {
+            if parameter.name != self.rule.poll_parameter {
+                let field = &parameter.name.rust;
+                other_fields.push_str(&format!(", {field}: None"));
+            } else if is_copy(&parameter.ty, scope) {
+                clone = "";
+            }
+        }
+        format!("{request} {{ {id_field}: body.{id_property}{clone}{other_fields} }}")
     }
 }
 
-/// Prints the closure that makes the polling request from the response that accepted the work.
-fn print_poll_request(
-    operation: &Operation,
-    accepted: &Response,
-    (poll, rule): (&Operation, &LongRunning),
-    scope: &Scope<'_>,
-    sheet: &mut Sheet,
-) {
-    let pattern = pattern(&operation.names.response, accepted);
-    let others = poll.parameters.iter().filter(|parameter| parameter.name != rule.poll_parameter);
-    let id = poll.parameters.iter().find(|parameter| parameter.name == rule.poll_parameter);
-    let copied = id.is_some_and(|parameter| is_copy(&parameter.ty, scope));
-    let clone = if copied { "" } else { ".clone()" };
-    let mut fields = vec![format!("{}: body.{}{clone}", rule.poll_parameter.rust, rule.id.rust)];
-    fields.extend(others.map(|parameter| format!("{}: None", parameter.name.rust)));
-    let request = format!("Some({} {{ {} }})", poll.names.request, fields.join(", "));
-    sheet.open("|response| match response {");
-    sheet.code(format!("{pattern} => {request},"));
-    if operation.responses.len() > 1 {
-        sheet.line("_ => None,");
-    }
-    sheet.close("},");
-}
-
-/// Returns true if the Rust type is `Copy`.
+/// Returns true for a `Copy` scalar, or a newtype around one.
 fn is_copy(ty: &Type, scope: &Scope<'_>) -> bool {
-    let plain = |ty: &Type| match ty {
+    let mut ty = scope.resolved(ty);
+    if let Type::Named(id) = ty
+        && let Shape::Newtype(inner) = &scope.contract.types.get(*id).shape
+    {
+        ty = scope.resolved(inner);
+    }
+    match ty {
         Type::Integer(_) | Type::Number(_) | Type::Boolean => true,
         Type::Text(text) => text.format == Some(Format::Uuid),
         _ => false,
-    };
-    match scope.resolved(ty) {
-        Type::Named(id) => match &scope.contract.types.get(*id).shape {
-            Shape::Newtype(inner) => plain(scope.resolved(inner)),
-            _ => false,
-        },
-        ty => plain(ty),
     }
 }
 
-fn pattern(name: &str, response: &Response) -> String {
-    let tuple = matches!(response.status, Status::Exact(_)) && response.headers.is_empty();
-    if tuple {
-        format!("{name}::{}(body)", response.rust)
+/// Returns a pattern that matches `response` and binds its `body`.
+fn body_pattern(operation: &Operation, response: &Response) -> String {
+    let response_enum = &operation.names.response;
+    let variant = &response.rust;
+    if matches!(response.status, Status::Exact(_)) && response.headers.is_empty() {
+        format!("{response_enum}::{variant}(body)")
     } else {
-        format!("{name}::{} {{ body, .. }}", response.rust)
+        format!("{response_enum}::{variant} {{ body, .. }}")
     }
 }
 
-/// The response to a poll while the work continues: its pattern, and the condition on its body.
-fn running(
-    poll: &Operation,
-    rule: &LongRunning,
-    scope: &mut Scope<'_>,
-) -> Option<(String, String)> {
+/// Returns a pattern that matches a poll's response while the work is running, such as
+/// `GetJobResponse::Ok(body) if body.state == types::State::Running`.
+fn running_pattern(poll: &Operation, rule: &LongRunning, scope: &mut Scope<'_>) -> Option<String> {
     for response in &poll.responses {
         let [media] = response.media.as_slice() else { continue };
         let Content::Json(ty) = &media.content else { continue };
@@ -124,11 +141,15 @@ fn running(
         else {
             continue;
         };
-        let field = format!("body.{}", rule.running_field.rust);
+
+        let pattern = body_pattern(poll, response);
+        let field = &member.name.rust;
         let value = running_value(&rule.running_value, &member.ty, scope);
-        let optional = member.presence != counterpart_model::Presence::Required;
-        let value = if optional { format!("Some({value})") } else { value };
-        return Some((pattern(&poll.names.response, response), format!("{field} == {value}")));
+        return Some(if member.presence == Presence::Required {
+            format!("{pattern} if body.{field} == {value}")
+        } else {
+            format!("{pattern} if body.{field} == Some({value})")
+        });
     }
     None
 }

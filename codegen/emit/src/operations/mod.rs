@@ -28,7 +28,7 @@ pub(crate) use policy::{audit_context_name, is_recorded};
 pub(crate) use problems::problem_bodies;
 pub(crate) use request::{place_in_request, request_fields};
 pub(crate) use results::{plain_success, result_name};
-pub(crate) use signature::{Input, argument_order, inputs, output};
+pub(crate) use signature::{Input, InputKind, Output, argument_order, inputs, output};
 
 use std::collections::BTreeSet;
 

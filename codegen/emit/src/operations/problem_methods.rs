@@ -16,7 +16,7 @@ use crate::print::literal::joined;
 use crate::scope::Scope;
 use crate::types::building::{Settable, setters};
 use crate::types::named_arguments::{Kind, fields_struct};
-use crate::types::{code, typed_value};
+use crate::types::{code, owned_value};
 
 /// Prints the constructor `because`. It takes the explanation, and then the required fields that
 /// the server cannot fill, sorted by name. There is none if two of those could be swapped.
@@ -40,8 +40,8 @@ pub(super) fn print_because(problem: &Problem, scope: &mut Scope<'_>, sheet: &mu
             _ if *presence != Presence::Required => format!("{field}: None"),
             Some(FaultSource::Literal(value)) => {
                 filled.push(format!("{} to {}", code(&name.wire), code(&value.to_json())));
-                let (ty, value) = typed_value(value, ty, scope);
-                format!("{field}: {value}{}", if ty == "&str" { ".to_owned()" } else { "" })
+                let value = owned_value(value, ty, scope);
+                format!("{field}: {value}")
             }
             _ => {
                 given.push((field, ty));

@@ -1,6 +1,6 @@
 //! The inputs and the output of an operation, as a caller sees them.
 
-use counterpart_model::{Operation, Presence, Response, Status, Type};
+use counterpart_model::{Content, Operation, Presence, RequestBody, Response, Status, Type};
 
 use super::content::body_type;
 use super::parameter::parameter_docs;
@@ -17,14 +17,24 @@ pub(crate) struct Input<'c> {
     pub docs: Paragraphs,
     pub is_required: bool,
     pub is_deprecated: bool,
-    /// True if the field has the value in an `Unchecked`.
-    pub is_unchecked: bool,
+    pub kind: InputKind,
+}
+
+/// How an argument becomes the request's field.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(crate) enum InputKind {
+    /// The argument has the field's type.
+    Plain,
+    /// The field is a `String`, which the argument converts into.
+    Text,
+    /// The field wraps the argument in `Unchecked`.
+    Unchecked,
 }
 
 impl Input<'_> {
     /// Returns true if the argument for a required input is `impl Into<String>`.
     pub(crate) fn takes_text(&self) -> bool {
-        self.ty == "String" && !self.is_unchecked
+        self.kind == InputKind::Text
     }
 }
 
@@ -44,13 +54,16 @@ pub(crate) fn inputs<'c>(operation: &'c Operation, scope: &mut Scope<'_>) -> Vec
     for parameter in &operation.parameters {
         let is_required = parameter.presence == Presence::Required;
         let scope = hidden.as_mut().filter(|_| is_required).unwrap_or(scope);
+        // An alias of `String` is spelled out, so that its argument also accepts a `&str`.
+        let is_text = is_string(&parameter.ty)
+            || matches!(scope.resolved(&parameter.ty), Type::Text(text) if text.is_string());
         inputs.push(Input {
             field: &parameter.name.rust,
-            ty: spelled(&parameter.ty, scope),
+            ty: if is_text { "String".to_owned() } else { scope.ty(&parameter.ty) },
             docs: parameter_docs(parameter, scope),
             is_required,
             is_deprecated: parameter.deprecated,
-            is_unchecked: false,
+            kind: if is_text { InputKind::Text } else { InputKind::Plain },
         });
     }
     if let Some(body) = &operation.body {
@@ -63,7 +76,7 @@ pub(crate) fn inputs<'c>(operation: &'c Operation, scope: &mut Scope<'_>) -> Vec
             docs: Paragraphs::of_or(&body.docs, "The request body."),
             is_required: body.required,
             is_deprecated: false,
-            is_unchecked: operation.policy.defer_constraints,
+            kind: body_kind(operation, body),
         });
     }
 
@@ -114,10 +127,25 @@ pub(crate) fn output(operation: &Operation, scope: &mut Scope<'_>) -> Output {
     }
 }
 
-/// An alias of `String` is written as that, so that its argument takes a `&str` too.
-fn spelled(ty: &Type, scope: &mut Scope<'_>) -> String {
-    match scope.resolved(ty) {
-        Type::Text(text) if text.is_string() && ty.own().is_none() => "String".to_owned(),
-        _ => scope.ty(ty),
+fn body_kind(operation: &Operation, body: &RequestBody) -> InputKind {
+    if operation.policy.defer_constraints {
+        return InputKind::Unchecked;
+    }
+    match body.media.first().map(|media| &media.content) {
+        Some(
+            Content::Json(ty)
+            | Content::Text(ty)
+            | Content::Form { ty, .. }
+            | Content::Xml { ty, .. },
+        ) if body.choice.is_none() && is_string(ty) => InputKind::Text,
+        _ => InputKind::Plain,
+    }
+}
+
+/// Returns true if the Rust type is `String` itself, by default or as the user's custom type.
+fn is_string(ty: &Type) -> bool {
+    match ty.own() {
+        Some(custom) => custom.path == "String",
+        None => matches!(ty, Type::Text(text) if text.is_string()),
     }
 }

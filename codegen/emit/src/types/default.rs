@@ -35,6 +35,16 @@ pub(crate) fn typed_value(value: &Literal, ty: &Type, scope: &mut Scope<'_>) -> 
     })
 }
 
+/// Like [`typed_value`], but returns only the expression, and a `String` instead of a `&str`.
+pub(crate) fn owned_value(value: &Literal, ty: &Type, scope: &mut Scope<'_>) -> String {
+    match (scope.resolved(ty), value) {
+        (Type::Text(text), Literal::String(value)) if text.is_string() => {
+            string(value) + ".to_owned()"
+        }
+        _ => typed_value(value, ty, scope).1,
+    }
+}
+
 fn enum_variant(id: TypeId, value: &Literal, scope: &mut Scope<'_>) -> Option<(String, String)> {
     let name = scope.named(id);
     let Shape::Enum(set) = &scope.contract.types.get(id).shape else { return None };

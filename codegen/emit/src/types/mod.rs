@@ -36,7 +36,7 @@ use crate::print::literal::joined;
 use crate::scope::Scope;
 use traits::Implementations;
 
-pub(crate) use default::{pinned_value, typed_value};
+pub(crate) use default::{owned_value, pinned_value, typed_value};
 pub(crate) use object::property;
 pub(crate) use traits::always_has_serde;
 

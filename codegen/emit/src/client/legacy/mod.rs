@@ -1,83 +1,109 @@
-//! The client of the interfaces before `v4`. Its methods take a reference to a request, and lists
-//! and long-running work have further methods with a suffix.
+//! The client in the interfaces before `v4`.
+//!
+//! Its methods take a request struct. Paginated and long-running operations get additional methods,
+//! such as `list_pets_pager` and `apply_wait`.
 
 mod operation_servers;
 mod pages;
 
 use counterpart_model::interface::Difference;
-use counterpart_model::{Contract, Operation};
+use counterpart_model::{Contract, Operation, OperationNames};
 
-use super::credential::print_credential_method;
-use super::list::description;
-use super::wait::Work;
-use super::{client_docs, credential_setter_name, print_constructor};
-use crate::decoding::decode_value;
+use super::client_docs;
+use super::constructor::Constructor;
+use super::credential::print_credential_setters;
+use super::wait::Polling;
+use crate::deprecation;
 use crate::layout::{Modules, Part};
-use crate::print::Sheet;
-use crate::print::docs::Paragraphs;
-use crate::print::free_name::first_free;
+use crate::print::docs::{Paragraphs, one_line};
+use crate::print::{Sheet, template};
 use crate::scope::Scope;
 use crate::server::operation_docs;
 
-const SELECTION: &str = "If an operation declares `security`, the client only sends credentials \
-                         for the first alternative that it can fully satisfy, unless you use \
-                         `ClientOptions::with_all_credentials`.";
+const CREDENTIAL_SELECTION: &str = "If an operation declares `security`, the client only sends \
+                                    credentials for the first alternative that it can fully \
+                                    satisfy, unless you use `ClientOptions::with_all_credentials`.";
 
 pub(super) fn print_client(modules: &Modules<'_>, scope: &mut Scope<'_>, sheet: &mut Sheet) {
-    let contract = modules.contract;
+    sheet.blank();
+    template!(
+        sheet,
+        "
+        {docs}
+        #[derive(Debug, Clone)]
+        pub struct Client(counterpart::client::Client);
+
+        impl Client {{
+            {new}
+
+            {setters}
+            {methods}
+        }}
+        {operation_servers}
+        ",
+        docs => sheet.docs(&client_docs(modules.contract)),
+        new => client_constructor(modules, scope).print(modules, scope, sheet),
+        setters => print_setters(scope, sheet),
+        methods => if !modules.is_split() {
+            modules.whole(|part, root| print_methods(part, root, scope, sheet));
+        },
+        operation_servers => operation_servers::print_servers(modules, scope, sheet),
+    );
+}
+
+fn client_constructor(modules: &Modules<'_>, scope: &mut Scope<'_>) -> Constructor {
+    let client = if modules.is_tolerant { "tolerant client" } else { "client" };
     let transport = scope.import("counterpart::client::Transport");
-    sheet.blank();
-    sheet.docs(&client_docs(contract));
-    sheet.line("#[derive(Debug, Clone)]");
-    sheet.line("pub struct Client(counterpart::client::Client);");
-    sheet.blank();
-    sheet.open("impl Client {");
-    let kind = if modules.is_tolerant { "tolerant " } else { "" };
-    let lead = Paragraphs::sentence(format!(
-        "Creates a {kind}client that sends requests over `transport`."
-    ));
-    let parameter = format!("transport: impl {transport} + 'static");
-    print_constructor(modules, lead, &parameter, "new(transport)", scope, sheet);
-    print_configuration_methods(contract, scope, sheet);
-    if !modules.is_split() {
-        modules.whole(|part, root| print_methods(part, root, scope, sheet));
+    Constructor {
+        docs: Paragraphs::sentence(format!(
+            "Creates a {client} that sends requests over `transport`."
+        )),
+        parameter: format!("transport: impl {transport} + 'static"),
+        runtime_call: "new(transport)".to_owned(),
     }
-    sheet.close("}");
-    operation_servers::print_servers(modules, scope, sheet);
 }
 
 pub(super) fn print_sender(contract: &Contract, scope: &mut Scope<'_>, sheet: &mut Sheet) {
     let subscriber = scope.import("counterpart::webhooks::Subscriber");
-    sheet.docs(&Paragraphs::sentence("Sends webhooks and callbacks to a single URL."));
-    sheet.line("#[derive(Debug, Clone)]");
-    sheet.line("pub struct Sender(counterpart::client::Client);");
-    sheet.blank();
-    sheet.open("impl Sender {");
-    sheet.docs(&Paragraphs::sentence(
-        "Creates a sender for `subscriber`, which provides the URL and signs each request.",
-    ));
-    sheet.open(format!("pub fn new(subscriber: {subscriber}) -> Self {{"));
-    sheet.line("Self(counterpart::client::Client::new(subscriber))");
-    sheet.close("}");
-    print_configuration_methods(contract, scope, sheet);
-    contract.operations.iter().for_each(|webhook| print_webhook_method(webhook, scope, sheet));
-    sheet.close("}");
+    template!(
+        sheet,
+        "
+        /// Sends webhooks and callbacks to a single URL.
+        #[derive(Debug, Clone)]
+        pub struct Sender(counterpart::client::Client);
+
+        impl Sender {{
+            /// Creates a sender for `subscriber`, which provides the URL and signs each request.
+            pub fn new(subscriber: {subscriber}) -> Self {{
+                Self(counterpart::client::Client::new(subscriber))
+            }}
+
+            {setters}
+            {methods}
+        }}
+        ",
+        setters => print_setters(scope, sheet),
+        methods => for webhook in &contract.operations {
+            print_webhook_method(webhook, scope, sheet);
+        },
+    );
 }
 
-/// `with_options` and a method for each security scheme, for a type that wraps the client of the
-/// runtime.
-fn print_configuration_methods(contract: &Contract, scope: &mut Scope<'_>, sheet: &mut Sheet) {
-    let options = scope.import("counterpart::client::ClientOptions");
-    sheet.blank();
-    sheet.docs(&Paragraphs::sentence("Replaces the current options."));
-    sheet.line("#[must_use]");
-    sheet.open(format!("pub fn with_options(self, options: {options}) -> Self {{"));
-    sheet.line("Self(self.0.with_options(options))");
-    sheet.close("}");
-    for scheme in &contract.schemes {
-        let name = credential_setter_name(scheme, contract, scope.interface);
-        print_credential_method(scheme, &name, SELECTION, scope, sheet);
-    }
+/// Prints the setters that `Client` and `Sender` have in common.
+fn print_setters(scope: &mut Scope<'_>, sheet: &mut Sheet) {
+    let client_options = scope.import("counterpart::client::ClientOptions");
+    template!(
+        sheet,
+        "
+        /// Replaces the current options.
+        #[must_use]
+        pub fn with_options(self, options: {client_options}) -> Self {{
+            Self(self.0.with_options(options))
+        }}
+        {credential_setters}
+        ",
+        credential_setters => print_credential_setters(CREDENTIAL_SELECTION, scope, sheet),
+    );
 }
 
 pub(super) fn print_methods(
@@ -90,7 +116,7 @@ pub(super) fn print_methods(
     for operation in part.operations {
         print_method(operation, scope, sheet);
         pages::print_pages_method(operation, scope, sheet);
-        print_pager_method(operation, scope, sheet);
+        pages::print_pager_method(operation, scope, sheet);
         print_wait_method(operation, scope, sheet);
     }
     if scope.names().next().is_some() {
@@ -100,115 +126,65 @@ pub(super) fn print_methods(
 
 fn print_method(operation: &Operation, scope: &mut Scope<'_>, sheet: &mut Sheet) {
     sheet.blank();
-    sheet.docs(&operation_servers::and_server(
-        operation_docs(operation),
-        operation,
-        scope.contract,
-    ));
-    crate::deprecation::print_for_method(operation, scope, sheet);
-    // Only the operations that a program calls get machine code then.
+    sheet.docs(&operation_servers::with_server_note(operation_docs(operation), operation, scope));
+    deprecation::print_for_method(operation, scope, sheet);
+    // With this attribute, unused operations produce no machine code.
     sheet.line("#[inline]");
-    print_call(operation, scope, sheet);
+    print_bare_method(operation, scope, sheet);
 }
 
-/// Prints the method of an operation or a webhook, below its documentation and attributes.
-fn print_call(operation: &Operation, scope: &mut Scope<'_>, sheet: &mut Sheet) {
-    let names = &operation.names;
-    let method = &names.method;
-    let request = &names.request;
-    let response = &names.response;
-    let error = &names.error;
-    let future = scope.import("counterpart::client::CallFuture");
-    sheet.open(format!(
-        "pub fn {method}(&self, request: &{request}) -> {future}<'_, {response}, {error}> {{"
-    ));
-    sheet.line("self.0.call(request)");
-    sheet.close("}");
+/// Prints the method for an operation or webhook, without documentation or attributes.
+fn print_bare_method(operation: &Operation, scope: &mut Scope<'_>, sheet: &mut Sheet) {
+    let OperationNames { method, request, response, error, .. } = &operation.names;
+    let call_future = scope.import("counterpart::client::CallFuture");
+    template!(
+        sheet,
+        "
+        pub fn {method}(&self, request: &{request}) -> {call_future}<'_, {response}, {error}> {{
+            self.0.call(request)
+        }}
+        "
+    );
 }
 
-/// Prints the method that returns a pager, if a rule covers the operation.
-fn print_pager_method(operation: &Operation, scope: &mut Scope<'_>, sheet: &mut Sheet) {
-    let (Some(paging), Some(body)) = (&operation.policy.paging, operation.page_body()) else {
-        return;
-    };
-    let contract = scope.contract;
-    // The rule was checked with the types of the document. Arranging them for Rust changes no path
-    // in a response.
-    let Some(item) = contract.types.item_at(body.ty, &paging.items) else { return };
-    let names = &operation.names;
-    let request = &names.request;
-    let response = &names.response;
-    let error = &names.error;
-    let method = derived_method(operation, "pager", contract);
-    let pager = scope.import("counterpart::client::Pager");
-    let returned = format!("{pager}<'_, {response}, {error}, {}>", scope.ty(item));
-    scope.name_patterns_after(&method);
-    sheet.blank();
-    sheet.docs(&Paragraphs::sentence(format!(
-        "Streams the items from every page of `{}`, starting at the page that `request` specifies.",
-        names.wire
-    )));
-    crate::deprecation::print_for_method(operation, scope, sheet);
-    sheet.open(format!("pub fn {method}(&self, request: &{request}) -> {returned} {{"));
-    sheet.code(format!("let paging = {};", description(paging, body.accept, scope)));
-    sheet.code(format!(
-        "self.0.pager(request, paging, {})",
-        decode_value(item, scope).typed_closure()
-    ));
-    sheet.close("}");
-}
-
-/// Prints the method, if the operation starts work that continues after the response.
+/// Prints the `_wait` method, if the operation is long-running.
 fn print_wait_method(operation: &Operation, scope: &mut Scope<'_>, sheet: &mut Sheet) {
-    let Some(work) = Work::of(operation, scope) else { return };
-    let poll = work.poll;
-    let names = &operation.names;
+    let Some(polling) = Polling::for_operation(operation, scope) else { return };
+    let OperationNames { method, request, response, error, .. } = &operation.names;
+    let OperationNames {
+        request: poll_request, response: poll_response, error: poll_error, ..
+    } = &polling.poll.names;
+    let method = method.trim_start_matches("r#");
+    let operation_id = one_line(&operation.names.wire);
+    let poll_id = one_line(&polling.poll.names.wire);
     let (future, conversion) = if scope.interface.has(Difference::WaitOutcomes) {
         (scope.import("counterpart::client::WaitFuture"), "")
     } else {
         (scope.import("counterpart::client::Waiting"), ".into_legacy()")
     };
-    let request = &names.request;
-    let response = &names.response;
-    let error = &names.error;
-    let polled = format!("{}, {}, {}", poll.names.request, poll.names.response, poll.names.error);
-    let method = format!("{}_wait", names.method.trim_start_matches("r#"));
-    let docs = format!(
-        "Calls `{}`, then polls `{}` until the operation finishes.",
-        names.wire, poll.names.wire
-    );
+
     sheet.blank();
-    sheet.docs(&Paragraphs::sentence(docs));
-    crate::deprecation::print_for_method(operation, scope, sheet);
-    sheet.open(format!(
-        "pub fn {method}(&self, request: &{request}) -> {future}<'_, {response}, {error}, \
-         {polled}> {{"
-    ));
-    sheet.open("self.0.wait(");
-    sheet.line("request,");
-    work.print_arguments(scope, sheet);
-    sheet.close(format!("){conversion}"));
-    sheet.close("}");
+    template!(
+        sheet,
+        "
+        /// Calls `{operation_id}`, then polls `{poll_id}` until the operation finishes.
+        {deprecated}
+        pub fn {method}_wait(&self, request: &{request}) \
+            -> {future}<'_, {response}, {error}, {poll_request}, {poll_response}, {poll_error}> {{
+            self.0.wait(
+                request,
+                {polling_arguments}
+            ){conversion}
+        }}
+        ",
+        deprecated => deprecation::print_for_method(operation, scope, sheet),
+        polling_arguments => polling.print_arguments(scope, sheet),
+    );
 }
 
 fn print_webhook_method(webhook: &Operation, scope: &mut Scope<'_>, sheet: &mut Sheet) {
     let docs = Paragraphs::of(&webhook.docs);
     sheet.blank();
     sheet.docs(&if webhook.deprecated { docs.and("Deprecated.") } else { docs });
-    print_call(webhook, scope, sheet);
-}
-
-/// The name of a further method of an operation: `list_pets_pages`, or `list_pets_pages_2` if the
-/// document takes that name.
-fn derived_method(operation: &Operation, suffix: &str, contract: &Contract) -> String {
-    let name = format!("{}_{suffix}", operation.names.method.trim_start_matches("r#"));
-    first_free(&name, |name| is_method_taken(name, contract))
-}
-
-/// Operations and security schemes keep the names of their methods.
-fn is_method_taken(name: &str, contract: &Contract) -> bool {
-    let mut schemes =
-        contract.schemes.iter().map(|scheme| scheme.name.rust.trim_start_matches("r#"));
-    contract.operations.iter().any(|operation| operation.names.method == name)
-        || schemes.any(|scheme| name.strip_prefix("with_") == Some(scheme))
+    print_bare_method(webhook, scope, sheet);
 }

@@ -242,3 +242,16 @@ fn a_parent_needs_no_operation_of_its_own() {
     let sent = lines(&requests(paths));
     assert!(sent.iter().any(|line| line.starts_with("PUT /boxes/1/")), "{sent:?}");
 }
+
+#[test]
+fn a_named_resource_is_only_deleted_below_its_named_parent() {
+    let paths = "  /projects/{projectId}/issues/{issueId}:
+    parameters:
+      - { name: projectId, in: path, required: true, schema: { type: integer, minimum: 1 } }
+      - { name: issueId, in: path, required: true, schema: { type: integer } }
+    delete: { responses: { '204': *done } }";
+    let values = vec![("projectId".into(), "5".into()), ("issueId".into(), "7".into())];
+    let mut sent = lines(&record(&pets(paths), Options { values, ..all() }, respond).requests);
+    sent.retain(|line| line.starts_with("DELETE") && line.ends_with("/issues/7"));
+    assert_eq!(Vec::from_iter(sent), ["DELETE /projects/5/issues/7"]);
+}

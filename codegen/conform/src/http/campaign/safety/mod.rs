@@ -26,10 +26,11 @@
 //!      own ID or a reference (`keys::clashes`).
 //! 4. The request is **one** of these ([`rules::scope::classify`]). Except in a creation, each ID
 //!    in the query or body that could select a resource must also be own, named or random.
-//!    - A request to or below an item, like `DELETE /notes/4`. The path's last ID is named, own,
-//!      or an unknown name below an own parent. Any other ID must be absent, or random if it can't
-//!      be looked up. Even so, it's refused if it's known to exist, an example, below someone
-//!      else's resource, or a serial number that may be hidden ([`rules::item::judge`]).
+//!    - A request to or below an item, like `DELETE /notes/4` ([`rules::item::judge`]). The path's
+//!      last ID is own, an unknown name below an own parent, or named (unless a named parent was
+//!      swapped for one that isn't own). Any other ID is refused if it's known to exist, an
+//!      example, a serial number that may be hidden, or below someone else's resource. The rest
+//!      must be absent, or random if they can't be looked up.
 //!    - A creation, like `POST /folders/9/notes`. Its parent, if any, passes as an item, or the run
 //!      can't create one (`targets::needs_existing_parent`). An ID that it chooses is own, absent,
 //!      or random if it can't be looked up (`targets::has_free_key`).

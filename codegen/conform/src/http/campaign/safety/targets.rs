@@ -233,6 +233,10 @@ impl<'c> Knowledge<'c> {
         if parents.iter().any(|path| self.is_own(&Address::new(path, ids))) {
             return Some(Parent::Own);
         }
+        let mut named = parents.iter().filter(|path| self.plan.value(&path.parameter).is_some());
+        if named.any(|path| !self.is_named_item(path, ids)) {
+            return Some(Parent::NotAsNamed);
+        }
         if parents.iter().any(|path| self.is_named_item(path, ids)) {
             return None;
         }

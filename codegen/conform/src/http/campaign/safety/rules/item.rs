@@ -24,16 +24,20 @@ pub(crate) struct Evidence {
     pub(crate) is_random: bool,
 }
 
+/// What the item is nested in. If several variants apply, the first one counts.
 #[derive(Clone, Copy, PartialEq)]
 pub(crate) enum Parent {
     /// The path leads through a resource that the run created.
     Own,
-    /// It doesn't, and leads through one that may have existed before.
+    /// The user named a parent, but the path has a different ID in its place.
+    NotAsNamed,
+    /// The path leads through a resource that may have existed before.
     Existing,
 }
 
 pub(crate) fn judge(item: Evidence) -> Verdict {
-    if item.is_named {
+    // Naming issue 7 of project 5 gives no permission for issue 7 of project 1.
+    if item.is_named && item.parent != Some(Parent::NotAsNamed) {
         return Safe(Reason::NamedByUser);
     }
     match item.state {
@@ -55,7 +59,7 @@ pub(crate) fn judge(item: Evidence) -> Verdict {
     }
     // Even if nothing is at the path, `PUT /tasks/1/assignees/4` may replace the task's assignee,
     // and a buggy `DELETE` may remove it.
-    if item.parent == Some(Parent::Existing) {
+    if matches!(item.parent, Some(Parent::Existing | Parent::NotAsNamed)) {
         return Unsafe(Reason::BelowExisting);
     }
     if item.can_look_up {
@@ -87,6 +91,10 @@ mod tests {
             (Evidence { parent: Some(Parent::Own), ..serial }, Unsafe(Reason::MayBeHidden)),
             (
                 Evidence { parent: Some(Parent::Existing), ..readable },
+                Unsafe(Reason::BelowExisting),
+            ),
+            (
+                Evidence { is_named: true, parent: Some(Parent::NotAsNamed), ..readable },
                 Unsafe(Reason::BelowExisting),
             ),
             (readable, SafeIfAbsent),

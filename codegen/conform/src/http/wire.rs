@@ -61,6 +61,14 @@ pub(super) fn add_to_query(request: &mut Request, name: &str, value: &str) {
     request.path += &format!("{separator}{}={}", percent_encoded(name), percent_encoded(value));
 }
 
+pub(super) fn repeat_in_query(request: &mut Request, name: &str) {
+    let Some((_, query)) = request.path.split_once('?') else { return };
+    let start = format!("{}=", percent_encoded(name));
+    if let Some(pair) = query.split('&').find(|pair| pair.starts_with(&start)) {
+        request.path = format!("{}&{pair}", request.path);
+    }
+}
+
 pub(super) fn remove_from_query(request: &mut Request, name: &str) {
     let Some((path, query)) = request.path.split_once('?') else { return };
     let start = format!("{}=", percent_encoded(name));

@@ -255,3 +255,15 @@ fn a_named_resource_is_only_deleted_below_its_named_parent() {
     sent.retain(|line| line.starts_with("DELETE") && line.ends_with("/issues/7"));
     assert_eq!(Vec::from_iter(sent), ["DELETE /projects/5/issues/7"]);
 }
+
+#[test]
+fn a_repeated_query_parameter_has_no_existing_id() {
+    let paths = "  /shelter/pets: { get: { responses: { '200': *done } } }
+  /jobs:
+    post:
+      parameters: [{ name: petId, in: query, schema: { type: integer } }]
+      responses: { '201': *done }";
+    let mut sent = lines(&record(&pets(paths), all(), respond_without_keepers).requests);
+    sent.retain(|line| line.contains('&'));
+    assert_eq!(Vec::from_iter(sent), ["POST /jobs?petId=50&petId=50"]);
+}

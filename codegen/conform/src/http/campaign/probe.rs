@@ -54,7 +54,10 @@ pub(crate) enum Edit {
     RemoveHeader(String),
     AddHeader(String, String),
     RemoveQuery(String),
+    /// Only for credentials, since the guard doesn't see the value.
     AddQuery(String, String),
+    /// Sends a query parameter a second time, with the value that the guard has checked.
+    RepeatQuery(String),
     Body(Vec<u8>),
     CutLastByte,
 }
@@ -88,6 +91,7 @@ impl Sent {
             }
             Edit::RemoveQuery(name) => wire::remove_from_query(&mut self.request, name),
             Edit::AddQuery(name, value) => wire::add_to_query(&mut self.request, name, value),
+            Edit::RepeatQuery(name) => wire::repeat_in_query(&mut self.request, name),
             Edit::Body(body) => self.request.body = Some(body.clone()),
             Edit::CutLastByte => drop(self.request.body.as_mut().and_then(Vec::pop)),
         }

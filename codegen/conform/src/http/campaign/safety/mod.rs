@@ -47,6 +47,7 @@
 //! 7. No earlier run left a resource under a made-up name (`names::addresses_of_made_up_names`).
 //!
 //! The replacements in `session` only help a request pass these checks, and can't bypass them.
+//! A probe's `Edit`s are applied afterward, so they must never add an ID or a name.
 
 pub(super) mod fields;
 pub(super) mod guard;

@@ -133,9 +133,9 @@ impl<'c> Tester<'_, 'c> {
             trials.extend(omission(base, index, input));
         }
         self.relax_for_protos(input, &mut trials);
-        if let Some(text) = scalar(&value).filter(|_| input.is_in(Place::Query)) {
+        if input.is_in(Place::Query) && scalar(&value).is_some() {
             let draft = base.with(index, Some(value));
-            let edit = Edit::AddQuery(input.name.to_owned(), text);
+            let edit = Edit::RepeatQuery(input.name.to_owned());
             trials.push(Trial::malformed(
                 &draft,
                 &format!("{} is sent twice", input.subject("")),

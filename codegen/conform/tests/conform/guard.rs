@@ -267,3 +267,25 @@ fn a_repeated_query_parameter_has_no_existing_id() {
     sent.retain(|line| line.contains('&'));
     assert_eq!(Vec::from_iter(sent), ["POST /jobs?petId=50&petId=50"]);
 }
+
+#[test]
+fn an_undeclared_method_gets_no_id_where_the_path_takes_a_name() {
+    let paths = "  /teams:
+    post:
+      requestBody:
+        required: true
+        content: { application/json: { schema: { type: object, required: [name], properties: { name: { type: string } } } } }
+      responses: { '201': *pet }
+  /teams/{team}:
+    patch:
+      parameters: [{ name: team, in: path, required: true, schema: { type: string } }]
+      responses: { '204': *done }";
+    let recording = record(&pets(paths), all(), |request| match request.target.as_str() {
+        "/teams" => Reply::json(201, &json!({ "id": 3, "name": request.json()["name"] })),
+        _ if request.method == "PATCH" => Reply::empty(204),
+        _ => Reply::empty(405).with("Allow", "PATCH"),
+    });
+    let sent = lines(&recording.requests);
+    assert!(sent.iter().any(|line| line.starts_with("PATCH /teams/text")), "{sent:?}");
+    assert!(!sent.contains("DELETE /teams/3"), "{sent:?}");
+}

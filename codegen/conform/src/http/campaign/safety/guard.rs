@@ -90,7 +90,9 @@ impl<'c> Knowledge<'c> {
 
     /// Whether undeclared methods that may write, such as `DELETE`, can be sent to a draft's path.
     pub(crate) fn allows_undeclared_writes(&self, draft: &Draft<'c>) -> bool {
-        self.plan.options.calls == Calls::All && self.has_own_parent(draft)
+        self.plan.options.calls == Calls::All
+            && self.has_own_parent(draft)
+            && !self.may_misread_any_id(draft)
     }
 
     /// Whether `--overwrite` or `--value` may have let a request replace an existing resource.

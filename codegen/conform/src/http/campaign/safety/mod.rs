@@ -10,8 +10,8 @@
 //! Never without `--all`, and never to an unselected operation (`Plan::reason_to_skip`,
 //! `Knowledge::reaches_unselected`). Only two callers of `Sender::send` can write.
 //!
-//! **`steps::outside`** sends undeclared methods, with no query or body, to paths whose last
-//! parameter leads to an own, undeleted resource (`guard::allows_undeclared_writes`).
+//! **`steps::outside`** sends undeclared methods, with no query or body, to paths that pass check 1
+//! and whose last ID leads to an own, undeleted resource (`guard::allows_undeclared_writes`).
 //!
 //! **`Session::send_unchanged`** sends the rest, including cleanup, invalid requests and security
 //! probes. Each must pass **all** of these checks in `guard::check_request`, as must a `GET` with

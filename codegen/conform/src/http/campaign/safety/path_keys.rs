@@ -100,6 +100,9 @@ impl<'c> Knowledge<'c> {
     /// Whether nothing has shown that `DELETE /teams/{team}` takes the ID 3, rather than
     /// the name of a team `3`.
     pub(crate) fn may_misread_id(&self, at: OperationIndex, draft: &Draft<'c>) -> bool {
+        if is_reading(draft.layout.operation) {
+            return false;
+        }
         let last = item_paths(draft.layout.operation).pop();
         last.is_some_and(|path| self.is_ambiguous(draft, &path, Level::Target { at }))
     }
@@ -110,6 +113,13 @@ impl<'c> Knowledge<'c> {
         let paths = item_paths(draft.layout.operation);
         let mut parents = paths.iter().rev().skip(1);
         parents.any(|parent| self.is_ambiguous(draft, parent, Level::Parent))
+    }
+
+    /// Whether an undeclared method could misread any ID in a path. As with a parent, the only
+    /// evidence is what other operations take.
+    pub(super) fn may_misread_any_id(&self, draft: &Draft<'c>) -> bool {
+        let paths = item_paths(draft.layout.operation);
+        paths.iter().any(|path| self.is_ambiguous(draft, path, Level::Parent))
     }
 
     /// Whether the operations on a kind of resource are known to take its ID.
@@ -127,7 +137,7 @@ impl<'c> Knowledge<'c> {
 
     /// Whether a write's path has a serial number that the server could read as a different key.
     fn is_ambiguous(&self, draft: &Draft<'c>, path: &ItemPath, level: Level) -> bool {
-        if is_reading(draft.layout.operation) || is_id(&path.parameter) {
+        if is_id(&path.parameter) {
             return false;
         }
 
@@ -154,7 +164,7 @@ impl<'c> Knowledge<'c> {
         let has_name = self.created_by_run(path).any(|own| self.has_path_name(draft, path, own));
         let has_second_number = self.created_by_run(path).any(|own| self.has_second_number(own));
         judge(&Evidence { reader, takes_ids, has_name, has_second_number })
-            != Interpretation::AsIntended
+            != Interpretation::Intended
     }
 
     /// Whether the run gave a resource a name that the request's path could take instead of its ID.

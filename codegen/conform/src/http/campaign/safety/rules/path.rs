@@ -21,28 +21,28 @@ pub(crate) enum Reader {
     ByName,
 }
 
-/// How the server may interpret the number. Only `AsIntended` is safe.
+/// How the server may interpret the number. Only `Intended` is safe.
 #[derive(Debug, PartialEq)]
 pub(crate) enum Interpretation {
-    AsIntended,
-    AsName,
-    AsSecondNumber,
+    Intended,
+    Name,
+    SecondNumber,
 }
 
 pub(crate) fn judge(path: &Evidence) -> Interpretation {
     // The number already is the resource's name.
     if path.reader == Reader::ByName {
-        return Interpretation::AsIntended;
+        return Interpretation::Intended;
     }
     // Only a `GET` can confirm which of the two numbers belongs in the path.
     if path.has_second_number && path.reader == Reader::Missing {
-        return Interpretation::AsSecondNumber;
+        return Interpretation::SecondNumber;
     }
     // An existing team may be called `3`.
     if path.has_name && !path.takes_ids {
-        return Interpretation::AsName;
+        return Interpretation::Name;
     }
-    Interpretation::AsIntended
+    Interpretation::Intended
 }
 
 #[cfg(test)]
@@ -60,11 +60,11 @@ mod tests {
         let by_id = Evidence { takes_ids: true, ..both };
 
         for (path, expected) in [
-            (Evidence { reader: Reader::ByName, ..both }, Interpretation::AsIntended),
-            (Evidence { reader: Reader::Missing, ..by_id }, Interpretation::AsSecondNumber),
-            (Evidence { has_name: false, ..both }, Interpretation::AsIntended),
-            (both, Interpretation::AsName),
-            (by_id, Interpretation::AsIntended),
+            (Evidence { reader: Reader::ByName, ..both }, Interpretation::Intended),
+            (Evidence { reader: Reader::Missing, ..by_id }, Interpretation::SecondNumber),
+            (Evidence { has_name: false, ..both }, Interpretation::Intended),
+            (both, Interpretation::Name),
+            (by_id, Interpretation::Intended),
         ] {
             assert_eq!(judge(&path), expected);
         }

@@ -33,7 +33,10 @@ fn respond(request: &Received) -> Reply {
         ("POST", ["pets"]) => Reply::json(201, &json!({ "id": 50 })),
         ("GET", ["pets", "50"]) => Reply::json(200, &json!({ "id": 50 })),
         ("GET", ["pets", _]) => Reply::empty(404),
-        ("POST", ["pets", _, "notes"]) => Reply::json(200, &json!({ "id": 8 })),
+        ("POST", ["pets", _, "notes"]) => {
+            static NEXT: AtomicU32 = AtomicU32::new(8);
+            Reply::json(200, &json!({ "id": NEXT.fetch_add(1, Ordering::Relaxed) }))
+        }
         ("POST", ["tags"]) if request.json() == "" => Reply::json(200, &json!({ "id": 1 })),
         ("POST", ["tags"]) => {
             static NEXT: AtomicU32 = AtomicU32::new(50);
@@ -97,7 +100,9 @@ fn the_id_of_a_membership_is_not_taken_for_that_of_a_pet() {
 fn a_resource_that_is_created_below_another_path_is_deleted() {
     let paths = "  /pets/{id}/notes: { post: { parameters: [*id], responses: { '200': *pet } } }
   /notes/{id}: { delete: { parameters: [*id], responses: { '204': *done } } }";
-    assert!(lines(&requests(paths)).contains("DELETE /notes/8"));
+    let sent = lines(&requests(paths));
+    // With status 200, nothing shows that the first note is new.
+    assert!(sent.contains("DELETE /notes/9") && !sent.contains("DELETE /notes/8"), "{sent:?}");
 }
 
 #[test]

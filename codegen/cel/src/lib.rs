@@ -1,4 +1,4 @@
-//! The rules in CEL of [protovalidate](https://protovalidate.com).
+//! Support for [protovalidate](https://protovalidate.com)'s CEL rules.
 //!
 //! This crate is a part of Counterpart. The generator compiles each expression to report its
 //! faults, and `counterpart-grpc` compiles it in the same way to evaluate it.

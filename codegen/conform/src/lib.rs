@@ -1,5 +1,5 @@
-//! Checks whether a running HTTP server keeps to its OpenAPI document. The server can be written in
-//! any language.
+//! Checks whether a running HTTP server conforms to its OpenAPI document. The server can be written
+//! in any language.
 //!
 //! The command `counterpart conform URL openapi.yaml` does this for any contract. With this library
 //! you build checks for one contract, which also know the meaning of its operations:

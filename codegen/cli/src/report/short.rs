@@ -72,6 +72,7 @@ const REMARKS: &[&Code] = &[
     operation::PROBLEM_SCHEMA,
     operation::VOCABULARY,
     operation::SECURITY_SCHEME,
+    operation::MALFORMED_SCOPES,
     policy::UNUSED_CODE,
     lint::OPEN_ERROR,
     lint::NUMBERED_PROBLEM,

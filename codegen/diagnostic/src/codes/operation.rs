@@ -665,4 +665,17 @@ crate::code::codes! {
     /// file: { type: string, contentEncoding: binary, format: binary }
     /// ```
     BINARY_ENCODING = "CP1580" "a part with `contentEncoding: binary` is text";
+    /// The scopes in a security requirement must be an array of strings. Other values are ignored,
+    /// so the server accepts authenticated callers who don't have the intended scope.
+    ///
+    /// ```yaml
+    /// security: [{ token: admin }]
+    /// ```
+    ///
+    /// Put the scopes in an array, and quote any that YAML would read as another type:
+    ///
+    /// ```yaml
+    /// security: [{ token: [admin] }]
+    /// ```
+    MALFORMED_SCOPES = "CP1581" "malformed scopes aren't enforced";
 }

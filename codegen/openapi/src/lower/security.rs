@@ -209,14 +209,31 @@ fn alternative<'a>(
             }
             continue;
         };
-        let scopes = member.value.items().filter_map(Node::as_str).map(str::to_owned).collect();
-        schemes.push((id, scopes));
+        schemes.push((id, required_scopes(lowering, member.value)));
     }
     if schemes.len() == node.members().count() {
         Ok(Alternative { schemes })
     } else {
         Err(Reported)
     }
+}
+
+/// Returns the scopes that a requirement lists for a scheme, and warns about malformed ones.
+fn required_scopes(lowering: &mut Lowering<'_>, list: Node<'_>) -> Vec<String> {
+    let (malformed, expected) = if list.is_array() || is_blank(list) {
+        (list.items().find(|scope| scope.as_str().is_none()), "a string")
+    } else {
+        (Some(list), "an array of scopes")
+    };
+    if let Some(node) = malformed {
+        let message = format!("{}, found {}", expectation(node, expected), node.described());
+        lowering.diagnostics.push(
+            Diagnostic::warning(codes::operation::MALFORMED_SCOPES, message)
+                .at(node.span(), "callers aren't required to have this scope")
+                .help(r#"write the scopes as an array of strings, such as `["read", "write"]`"#),
+        );
+    }
+    list.items().filter_map(Node::as_str).map(str::to_owned).collect()
 }
 
 /// Reports a `security` list or entry of the wrong type.

@@ -46,3 +46,21 @@ components:
 ",
     );
 }
+
+#[test]
+fn malformed_scopes() {
+    check(
+        "malformed_scopes",
+        "\
+security: [{ token: admin }]
+paths:
+  /a: { get: { operationId: inherited, responses: { '204': { description: Done. } } } }
+  /b: { get: { operationId: inheritedAgain, responses: { '204': { description: Done. } } } }
+  /c: { get: { operationId: item, security: [{ token: [read, write: pets] }], responses: { '204': { description: Done. } } } }
+  /d: { get: { operationId: blank, security: [{ token: null }], responses: { '204': { description: Done. } } } }
+components:
+  securitySchemes:
+    token: { type: http, scheme: bearer }
+",
+    );
+}

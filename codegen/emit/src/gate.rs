@@ -1,4 +1,4 @@
-//! The module `gate`: permissions as types, and the trait that checks them.
+//! The `gate` module: permissions as types, and the trait that checks them.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -8,10 +8,10 @@ use crate::layout::Modules;
 use crate::legacy;
 use crate::options::File;
 use crate::outline::Outline;
-use crate::print::Sheet;
 use crate::print::declaration::{Declaration, Entry};
 use crate::print::docs::Paragraphs;
 use crate::print::literal::string;
+use crate::print::{Sheet, template};
 use crate::scope::Scope;
 
 /// The checks that a contract asks for.
@@ -37,7 +37,7 @@ impl GateChecks {
     }
 }
 
-/// The file, if the contract asks for permissions.
+/// Returns `gate.rs`, if any operation checks a permission.
 pub(crate) fn gate_file(
     contract: &Contract,
     modules: &Modules<'_>,
@@ -58,7 +58,7 @@ pub(crate) fn gate_file(
         refusal.print(&mut sheet);
         sheet.record_name("self", "Refusal");
     }
-    print_gate(checks, &mut scope, &mut sheet);
+    print_gate_trait(checks, &mut scope, &mut sheet);
     let lead = format!(
         "The `{}` contract's permissions, and the trait that checks them.",
         contract.name.wire
@@ -131,7 +131,7 @@ fn declare_refusal(root: &str, scope: &mut Scope<'_>) -> Declaration {
     }
 }
 
-/// The responses that operations with a permission give for a fault, without repetitions.
+/// Returns the distinct responses to `fault` among the operations that require a permission.
 fn answers(contract: &Contract, fault: Fault) -> Vec<&PreparedAnswer> {
     let mut ids: Vec<PreparedId> = Vec::new();
     for operation in contract.operations.iter().filter(|operation| operation.policy.gate.is_some())
@@ -157,30 +157,51 @@ fn problem_of<'a>(contract: &'a Contract, answer: &PreparedAnswer) -> Option<&'a
     answer.problem.and_then(|id| contract.problems.get(id.0 as usize))
 }
 
-fn print_gate(checks: GateChecks, scope: &mut Scope<'_>, sheet: &mut Sheet) {
-    let caller = scope.import("counterpart::server::Caller");
+fn print_gate_trait(checks: GateChecks, scope: &mut Scope<'_>, sheet: &mut Sheet) {
     sheet.blank();
-    sheet.open_trait(Paragraphs::sentence("Checks permissions."), "Gate");
-    if checks.calls {
-        let check = scope.import("counterpart::server::Check");
-        let docs = Paragraphs::sentence("Returns an error unless the caller has the permission.");
-        let outcome = "impl Future<Output = Result<(), Refusal>> + Send";
-        sheet.required_method(
-            &docs,
-            format!("fn check(&self, caller: &{caller}, check: {check}<'_>) -> {outcome}"),
-        );
-    }
-    if checks.rows {
-        let rows = scope.import("counterpart::server::RowCheck");
-        let unavailable = scope.import("counterpart::server::Unavailable");
-        sheet.blank();
-        let docs =
-            Paragraphs::sentence("Checks whether the caller has the permission on each object.");
-        let outcome = format!("impl Future<Output = Result<Vec<bool>, {unavailable}>> + Send");
-        sheet.required_method(
-            &docs,
-            format!("fn check_rows(&self, caller: &{caller}, rows: {rows}<'_>) -> {outcome}"),
-        );
-    }
-    sheet.close("}");
+    sheet.record_trait("Gate");
+    sheet.trait_docs(Paragraphs::sentence("Checks permissions."));
+    template!(
+        sheet,
+        "
+        pub trait Gate: Send + Sync + 'static {{
+            {check}
+            {check_rows}
+        }}
+        ",
+        check => if checks.calls {
+            print_check(scope, sheet);
+        },
+        check_rows => if checks.rows {
+            print_check_rows(scope, sheet);
+        },
+    );
+}
+
+fn print_check(scope: &mut Scope<'_>, sheet: &mut Sheet) {
+    let caller = scope.server_item("Caller");
+    let check = scope.server_item("Check");
+
+    sheet.required_method(
+        &Paragraphs::sentence("Returns an error unless the caller has the permission."),
+        format!(
+            "fn check(&self, caller: &{caller}, check: {check}<'_>) \
+             -> impl Future<Output = Result<(), Refusal>> + Send"
+        ),
+    );
+}
+
+fn print_check_rows(scope: &mut Scope<'_>, sheet: &mut Sheet) {
+    let caller = scope.server_item("Caller");
+    let row_check = scope.server_item("RowCheck");
+    let unavailable = scope.server_item("Unavailable");
+
+    sheet.blank();
+    sheet.required_method(
+        &Paragraphs::sentence("Checks whether the caller has the permission on each object."),
+        format!(
+            "fn check_rows(&self, caller: &{caller}, rows: {row_check}<'_>) \
+             -> impl Future<Output = Result<Vec<bool>, {unavailable}>> + Send"
+        ),
+    );
 }

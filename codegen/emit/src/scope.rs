@@ -135,6 +135,11 @@ impl<'a> Scope<'a> {
         self.named.iter().copied()
     }
 
+    /// [Imports](Self::import) an item from `counterpart::server`, and returns how to refer to it.
+    pub(crate) fn server_item(&mut self, name: &str) -> String {
+        self.import(&format!("counterpart::server::{name}"))
+    }
+
     /// Imports everything that a module declares.
     pub(crate) fn glob(&mut self, module: &str) {
         self.uses.add(module, "*");

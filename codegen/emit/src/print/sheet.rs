@@ -40,7 +40,8 @@ impl Sheet {
         items: impl IntoIterator<Item = impl Display>,
         end: &str,
     ) {
-        self.open_unbroken(head);
+        self.line(head);
+        self.indent();
         items.into_iter().for_each(|item| self.line(format!("{item},")));
         self.close(end);
     }
@@ -51,27 +52,15 @@ impl Sheet {
         self.indent();
     }
 
-    /// Like [`Self::open`], for a head that cannot be broken because a bracket stays open:
-    /// `call(|value| {`.
-    pub(crate) fn open_unbroken(&mut self, head: impl AsRef<str>) {
-        self.line(head);
-        self.indent();
-    }
-
-    /// Opens a trait that the user implements.
-    pub(crate) fn open_trait(&mut self, docs: Paragraphs, name: &str) {
-        self.trait_docs(docs);
-        self.open(format!("pub trait {name}: Send + Sync + 'static {{"));
-        self.record_trait(name);
-    }
-
     /// Adds a trait to the outline. Call this before printing its required methods.
     pub(crate) fn record_trait(&mut self, name: &str) {
         self.outline.traits.push(TraitOutline { name: name.to_owned(), ..TraitOutline::default() });
     }
 
-    /// Prints the documentation of such a trait, and how to implement it. Editors insert a method
-    /// with the trait's signature, with which an ordinary body does not compile.
+    /// Prints the doc comment for a trait that the user implements.
+    ///
+    /// It adds a hint about `async fn`, because editors insert the trait's own signature, which
+    /// doesn't compile with an ordinary function body.
     pub(crate) fn trait_docs(&mut self, docs: Paragraphs) {
         self.docs(&docs.and(
             "Methods that return `impl Future<Output = T>` can be implemented as an `async fn` \
@@ -79,7 +68,7 @@ impl Sheet {
         ));
     }
 
-    /// Prints a method of the open trait.
+    /// Prints a required method, and adds it to the last [recorded](Self::record_trait) trait.
     pub(crate) fn required_method(&mut self, docs: &Paragraphs, signature: String) {
         self.docs(docs);
         self.code(format!("{signature};"));
@@ -90,8 +79,7 @@ impl Sheet {
         }
     }
 
-    /// Prints the type by which an implementation names its version. `bound` is a trait of the
-    /// module `version`.
+    /// Prints a trait's `Implements` type. `bound` is a trait in the `version` module.
     pub(crate) fn required_version(&mut self, current: &str, bound: &str) {
         self.docs(&Paragraphs::sentence(format!(
             "The contract version that these handlers were written for. The current version is \
@@ -119,11 +107,11 @@ impl Sheet {
         self.depth += 1;
     }
 
-    pub(crate) fn dedent(&mut self) {
+    pub(super) fn dedent(&mut self) {
         self.depth = self.depth.saturating_sub(1);
     }
 
-    /// Prints an empty line, except at the start of the file or of a block, or behind another one.
+    /// Prints an empty line, except at the start of the file or of a block, or after another one.
     pub(crate) fn blank(&mut self) {
         if !(self.text.is_empty() || self.text.ends_with("{\n") || self.text.ends_with("\n\n")) {
             self.text.push('\n');

@@ -190,10 +190,3 @@ fn server_scope(contract: &Contract) -> Scope<'_> {
     let services = contract.services.iter().map(|service| service.rust.as_str());
     Scope::beside_types(contract, services.chain(OWN_NAMES.iter().copied()).collect())
 }
-
-impl Scope<'_> {
-    /// [Imports](Self::import) an item from `counterpart::server`, and returns how to refer to it.
-    fn server_item(&mut self, name: &str) -> String {
-        self.import(&format!("counterpart::server::{name}"))
-    }
-}

@@ -15,9 +15,9 @@ use counterpart_model::{
 use self::tables::Tables;
 use crate::layout::{Modules, Part};
 use crate::options::File;
-use crate::print::Sheet;
 use crate::print::docs::Paragraphs;
 use crate::print::literal::{integer, list, string};
+use crate::print::{Sheet, template};
 use crate::scope::Scope;
 
 /// A field of a struct literal: its name and its value.
@@ -62,13 +62,23 @@ pub(crate) fn surface_files(contract: &Contract, modules: &Modules<'_>) -> Vec<F
 /// The compiler computes the total. If it were a literal, two branches that each add an operation
 /// would make the same edit to it, and git would merge them into the wrong number.
 fn print_joined_operations(modules: &Modules<'_>, sheet: &mut Sheet) {
-    sheet.open_unbroken("operations: &joined::<{");
-    for (index, name) in modules.names().enumerate() {
-        let plus = if index == 0 { "" } else { "+ " };
-        sheet.line(format!("{plus}{name}::OPERATIONS.len()"));
-    }
-    sheet.dedent();
-    sheet.list("}>(&[", modules.names().map(|name| format!("{name}::OPERATIONS")), "]),");
+    template!(
+        sheet,
+        "
+        operations: &joined::<{{
+            {total_length}
+        }}>(&[
+            {parts}
+        ]),
+        ",
+        total_length => for (index, name) in modules.names().enumerate() {
+            let plus = if index == 0 { "" } else { "+ " };
+            sheet.line(format!("{plus}{name}::OPERATIONS.len()"));
+        },
+        parts => for name in modules.names() {
+            sheet.line(format!("{name}::OPERATIONS,"));
+        },
+    );
 }
 
 fn surface_scope(contract: &Contract) -> Scope<'_> {

@@ -124,6 +124,14 @@ pub(crate) fn runtime_check(runtime: &str, options: &Options) -> String {
     format!("{path}::generated_for!({}, {});", string(compatible_version()), string(&fix))
 }
 
+/// Returns the paragraph that documents a client constructor's `version` parameter.
+pub(crate) fn version_parameter_docs(current: &str) -> String {
+    format!(
+        "`version` is the contract version that your code was written for. The current version is \
+         `version::{current}`."
+    )
+}
+
 /// The part of this crate's version that a compatible runtime shares: `0.1` of `0.1.3`, and `1` of
 /// `1.2.0`.
 fn compatible_version() -> &'static str {

@@ -7,6 +7,7 @@ use crate::print::docs::Paragraphs;
 use crate::print::literal::{list, string};
 use crate::print::{NO_WRAP, Sheet, template};
 use crate::scope::Scope;
+use crate::version::version_parameter_docs;
 
 /// The parts of `Client::new` that differ between interfaces.
 pub(super) struct Constructor {
@@ -22,12 +23,8 @@ impl Constructor {
         let Self { mut docs, parameter, runtime_call } = self;
         let contract = modules.contract;
         if modules.is_published {
-            let current = &contract.version.rust;
             scope.module(&modules.root(1), "version");
-            docs = docs.and(format!(
-                "`version` is the contract version that your code was written for. The current \
-                 version is `version::{current}`."
-            ));
+            docs = docs.and(version_parameter_docs(&contract.version.rust));
         }
 
         let version = if modules.is_published { ", version: impl version::Current" } else { "" };

@@ -4,6 +4,7 @@ use counterpart_model::{
     Content, Format, Literal, LongRunning, Operation, Presence, Response, Shape, Status, Type,
 };
 
+use crate::operations::{has_named_fields, response_variant};
 use crate::print::docs::one_line;
 use crate::print::literal::{integer, string};
 use crate::print::{NO_WRAP, Sheet, template};
@@ -119,13 +120,9 @@ fn is_copy(ty: &Type, scope: &Scope<'_>) -> bool {
 
 /// Returns a pattern that matches `response` and binds its `body`.
 fn body_pattern(operation: &Operation, response: &Response) -> String {
-    let response_enum = &operation.names.response;
-    let variant = &response.rust;
-    if matches!(response.status, Status::Exact(_)) && response.headers.is_empty() {
-        format!("{response_enum}::{variant}(body)")
-    } else {
-        format!("{response_enum}::{variant} {{ body, .. }}")
-    }
+    let variant = response_variant(operation, response);
+    let fields = if has_named_fields(response) { " { body, .. }" } else { "(body)" };
+    format!("{variant}{fields}")
 }
 
 /// Returns a pattern that matches a poll's response while the work is running, such as

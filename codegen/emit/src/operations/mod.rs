@@ -27,6 +27,7 @@ pub(crate) use documented_error::documented_error_file;
 pub(crate) use policy::{audit_context_name, is_recorded};
 pub(crate) use problems::problem_bodies;
 pub(crate) use request::{place_in_request, request_fields};
+pub(crate) use responses::{has_named_fields, response_variant};
 pub(crate) use results::{plain_success, result_name};
 pub(crate) use signature::{Input, InputKind, Output, argument_order, inputs, output};
 

@@ -9,6 +9,16 @@ use crate::print::docs::Paragraphs;
 use crate::scope::Scope;
 use crate::status;
 
+/// Returns a path such as `SignResponse::Created`.
+pub(crate) fn response_variant(operation: &Operation, response: &Response) -> String {
+    format!("{}::{}", operation.names.response, response.rust)
+}
+
+/// Returns true if a response's variant is a struct, because it also holds the status or headers.
+pub(crate) fn has_named_fields(response: &Response) -> bool {
+    !matches!(response.status, Status::Exact(_)) || !response.headers.is_empty()
+}
+
 /// Declares the enum of an operation's successful responses.
 pub(super) fn declare_responses(operation: &Operation, scope: &mut Scope<'_>) -> Declaration {
     let names = &operation.names;
@@ -73,11 +83,7 @@ fn inner_clause(operation: &Operation, scope: &mut Scope<'_>) -> Option<String> 
 }
 
 fn body_field(response: &Response) -> &'static str {
-    if matches!(response.status, Status::Exact(_)) && response.headers.is_empty() {
-        "0"
-    } else {
-        "body"
-    }
+    if has_named_fields(response) { "body" } else { "0" }
 }
 
 fn response(operation: &Operation, response: &Response, scope: &mut Scope<'_>) -> Entry {

@@ -1,9 +1,9 @@
 //! What the handler of an operation returns.
 
 use counterpart_model::interface::Difference;
-use counterpart_model::{Operation, Response, Status};
+use counterpart_model::{Operation, Response};
 
-use super::{content, is_recorded};
+use super::{content, has_named_fields, is_recorded};
 use crate::interface::Interface;
 use crate::layout::Modules;
 use crate::print::Sheet;
@@ -20,7 +20,7 @@ pub(crate) fn result_name(operation: &Operation) -> String {
 /// else to choose.
 pub(crate) fn plain_success(operation: &Operation, interface: Interface) -> Option<&Response> {
     let [response] = operation.responses.as_slice() else { return None };
-    let is_plain = matches!(response.status, Status::Exact(_)) && response.headers.is_empty();
+    let is_plain = !has_named_fields(response);
     // The types of the audit record and the event belong to the response enum.
     let needs_enum = is_recorded(operation) || operation.policy.pass_through.is_some();
     (is_plain && !needs_enum && interface.has(Difference::HandlerResults)).then_some(response)

@@ -6,9 +6,10 @@ use super::error::error_type;
 use super::folder::{ServiceFolder, sheet};
 use super::{Input, rust_type, transport};
 use crate::options::File;
-use crate::print::docs::one_line;
+use crate::print::docs::{Paragraphs, one_line};
 use crate::print::uses::Uses;
 use crate::print::{NO_WRAP, Sheet, template};
+use crate::version::version_parameter_docs;
 
 pub(super) fn client_file(input: Input<'_>, folder: &ServiceFolder<'_>) -> File {
     let mut sheet =
@@ -93,7 +94,8 @@ fn print_client(input: Input<'_>, folder: &ServiceFolder<'_>, sheet: &mut Sheet)
         }}
         ",
         version_docs => if is_versioned {
-            print_version_paragraph(&input.contract.version.rust, sheet);
+            sheet.line("///");
+            sheet.docs(&Paragraphs::sentence(version_parameter_docs(&input.contract.version.rust)));
         },
         drop_version => if is_versioned {
             sheet.line("drop(version);");
@@ -101,18 +103,6 @@ fn print_client(input: Input<'_>, folder: &ServiceFolder<'_>, sheet: &mut Sheet)
         methods => for method in &folder.service.methods {
             print_method(folder, method, sheet);
         },
-    );
-}
-
-/// Adds a paragraph to a constructor's doc comment.
-fn print_version_paragraph(current: &str, sheet: &mut Sheet) {
-    sheet.line("///");
-    template!(
-        sheet,
-        "
-        /// `version` is the contract version that your code was written for. The current version is
-        /// `version::{current}`.
-        "
     );
 }
 

@@ -13,12 +13,10 @@
 //! },
 //! ```
 
-use counterpart_model::{
-    Content, Member, Name, Operation, Presence, Response, Rows, Shape, Status, Type, TypeId,
-};
+use counterpart_model::{Content, Member, Name, Operation, Presence, Rows, Shape, Type, TypeId};
 
 use super::audit::{has_context_method, writes_audit};
-use crate::operations::plain_success;
+use crate::operations::{has_named_fields, plain_success, response_variant};
 use crate::print::{Sheet, template};
 use crate::scope::Scope;
 
@@ -65,11 +63,6 @@ pub(super) fn print_completion(
     );
 }
 
-/// Returns a path such as `SignResponse::Created`.
-pub(super) fn response_variant(operation: &Operation, response: &Response) -> String {
-    format!("{}::{}", operation.names.response, response.rust)
-}
-
 /// Returns a pattern that binds `page`, such as `ListPetsResponse::Ok(page)`, and the page's type.
 ///
 /// The page is the first JSON response that has the `items` property of the operation's `page` or
@@ -86,8 +79,7 @@ pub(crate) fn page_pattern(operation: &Operation, scope: &Scope<'_>) -> Option<(
         find_member(page_type, items, scope)?;
 
         let variant = response_variant(operation, response);
-        let is_tuple = matches!(response.status, Status::Exact(_)) && response.headers.is_empty();
-        let fields = if is_tuple { "(page)" } else { " { body: page, .. }" };
+        let fields = if has_named_fields(response) { " { body: page, .. }" } else { "(page)" };
         Some((format!("{variant}{fields}"), page_type))
     })
 }

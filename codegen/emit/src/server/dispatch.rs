@@ -8,13 +8,13 @@ use counterpart_model::runtime::Capability;
 use counterpart_model::{Contract, Operation, Service};
 
 use super::audit::{has_context_method, writes_audit};
-use super::completion::{print_completion, response_variant};
+use super::completion::print_completion;
 use super::fields::field_name;
 use super::service::{handler_types, operations};
 use super::{free_name, own_name};
 use crate::layout::Modules;
 use crate::legacy;
-use crate::operations::plain_success;
+use crate::operations::{plain_success, response_variant};
 use crate::print::literal::string;
 use crate::print::{Sheet, template};
 use crate::scope::Scope;

@@ -1,8 +1,8 @@
-//! The module `prelude`: all that a handler or a caller needs, for `use api::prelude::*`.
+//! The `prelude` module: everything that a handler or caller needs, for `use api::prelude::*`.
 //!
-//! Its own names mean the same in every crate, whatever the sides and features. A trait of the
-//! contract that has one of them is exported with the suffix `Service`, which a trait also gets for
-//! a name of Rust's prelude.
+//! Its built-in names mean the same in every crate, whatever the sides and features. A service
+//! trait that collides with one is exported with a `Service` suffix, just like a trait that
+//! collides with Rust's prelude.
 
 use counterpart_model::Contract;
 use counterpart_model::interface::Difference;
@@ -86,7 +86,7 @@ pub(crate) fn prelude_file(
         prelude.export(needs("server"), "counterpart::server", &policy_names(served));
     }
 
-    // The receiver of webhooks has handlers too, and belongs to the client.
+    // The webhook receiver has handlers too, and belongs to the client.
     let handlers = match (has_server, has_receiver) {
         (true, true) => Some("webhooks"),
         (true, false) => Some("server"),
@@ -137,7 +137,7 @@ impl Prelude<'_> {
     }
 }
 
-/// The traits and types of the module `server`.
+/// Returns the traits and types to export from the `server` module.
 fn server_names(contract: &Contract) -> Vec<String> {
     let needs = Needs::new(contract);
     let own = [
@@ -157,7 +157,7 @@ fn server_names(contract: &Contract) -> Vec<String> {
     names
 }
 
-/// The types of the runtime that are in the signatures of this contract's traits.
+/// Returns the runtime types that appear in this contract's trait signatures.
 fn policy_names(contract: &Contract) -> Vec<String> {
     let needs = Needs::new(contract);
     let names = [
@@ -170,7 +170,7 @@ fn policy_names(contract: &Contract) -> Vec<String> {
     names.into_iter().filter(|(_, is_used)| *is_used).map(|(name, _)| name.to_owned()).collect()
 }
 
-/// The name of a trait of the contract in the prelude.
+/// Returns a service trait's name in the prelude.
 pub(crate) fn exported_trait(name: &str, contract: &Contract) -> String {
     let is_of_operation = contract.operations.iter().any(|operation| {
         let names = &operation.names;

@@ -23,15 +23,18 @@ use super::docs::Paragraphs;
 ///
 /// A placeholder names a variable, like `{client}`, or a *section*, like `{methods}`. A section has
 /// a line to itself, and is replaced by whatever its expression prints: any number of lines, or
-/// none. Loops and conditions go in that expression.
+/// none. Loops and conditions go in that expression. It runs each time its placeholder appears, so
+/// it can't move a variable.
 ///
 /// - Indentation is relative to the first line.
 /// - Long lines are [broken at their brackets](super::layout), unless they end with [`NO_WRAP`].
+/// - A trailing `\` joins two lines, as in any string literal that isn't raw.
 /// - `///` comments are rewrapped.
 /// - An empty line is dropped at the start of a block or after another one.
 ///
 /// A variable must not contain a line break. Quote text from the contract with
-/// [`string`](super::literal::string), or print it in a section with [`Sheet::docs`].
+/// [`string`](super::literal::string), or pass it through [`one_line`](super::docs::one_line) for
+/// a comment. Print Markdown in a section with [`Sheet::docs`].
 macro_rules! template {
     ($sheet:expr, $source:literal $(, $section:ident => $print:expr)* $(,)?) => {{
         let text = format!($source $(, $section = concat!('\0', stringify!($section)))*);

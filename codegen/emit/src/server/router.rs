@@ -11,6 +11,7 @@ use super::{
 };
 use crate::interface::Interface;
 use crate::layout::Modules;
+use crate::print::docs::Paragraphs;
 use crate::print::literal::joined;
 use crate::print::{NO_WRAP, Sheet, template};
 use crate::scope::Scope;
@@ -76,13 +77,8 @@ pub(super) fn print_router(
         {handler_impl}
         ",
         fields => for Field { name, ty, docs, .. } in &fields {
-            template!(
-                sheet,
-                "
-                /// {docs}
-                pub {name}: {ty},
-                "
-            );
+            sheet.docs(&Paragraphs::sentence(docs));
+            sheet.line(format!("pub {name}: {ty},"));
         },
         inherent_impl => print_impl(&router, &fields, sheet, |sheet| {
             print_into_service(modules, leniency, scope, sheet);

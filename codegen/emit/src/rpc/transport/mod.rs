@@ -176,5 +176,5 @@ impl tonic_build::Method for TonicMethod<'_> {
 /// Returns the path to a message type from one of tonic's modules.
 fn message_path(name: &TypeName) -> TokenStream {
     let path = rust_type::message_in("super::super::types", name);
-    path.parse().expect("names of types are identifiers, decided when the documents were lowered")
+    path.parse().expect("lowering only produces valid type paths")
 }

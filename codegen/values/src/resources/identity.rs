@@ -11,7 +11,6 @@ use serde_json::Value;
 
 use super::address::fits_in_path;
 use super::paths::ItemPath;
-use super::rules::{Likeness, ReadBack, likeness};
 use crate::json::scalar;
 use crate::names::{is_id, is_secret, stem};
 
@@ -148,12 +147,12 @@ impl Identity {
             .filter(|theirs| self.aliases().iter().any(|ours| ours.is_same(theirs)))
             .collect();
 
-        let evidence = ReadBack {
-            shares_id: shared.iter().any(|identifier| identifier.place.ends_with("id")),
-            has_conflict: self.contradicts(read),
-            has_value_elsewhere: shared.is_empty() && !holders.is_empty(),
-        };
-        matches!(likeness(&evidence), Likeness::Conflict | Likeness::FoundByOtherKey)
+        if shared.iter().any(|identifier| identifier.place.ends_with("id")) {
+            return false;
+        }
+        // `/issues/7` returned `{"number": 7}`, but the expected issue is `{"id": 7}`.
+        let is_found_by_other_key = shared.is_empty() && !holders.is_empty();
+        is_found_by_other_key || self.contradicts(read)
     }
 }
 

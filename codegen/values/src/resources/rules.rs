@@ -1,4 +1,4 @@
-//! Decisions about resources, as pure functions of evidence. The first rule that applies wins.
+//! Decides whether a `POST` creates a kind of resource. The first rule that applies wins.
 
 /// Evidence about a `POST` whose path ends with a kind's noun but isn't that kind's collection,
 /// such as `/pets/{}/notes` for `/notes/{}`.
@@ -23,25 +23,6 @@ pub(super) enum PostRole {
     Unrelated,
 }
 
-/// Evidence from putting one of a resource's values in a path, and reading what's there.
-pub(super) struct ReadBack {
-    /// Both resources have that value as their ID.
-    pub(super) shares_id: bool,
-    /// They differ in an identifying property.
-    pub(super) has_conflict: bool,
-    /// The resource that was read has the value, but only in other properties.
-    pub(super) has_value_elsewhere: bool,
-}
-
-/// Whether the resource that was read back is the expected one.
-#[derive(Debug, PartialEq)]
-pub(super) enum Likeness {
-    SameId,
-    Conflict,
-    FoundByOtherKey,
-    Compatible,
-}
-
 pub(super) fn post_role(post: &Namesake) -> PostRole {
     // `POST /teams/{}/users` may return a membership, whose ID is also some unrelated user's.
     if !post.returns_kind {
@@ -52,18 +33,6 @@ pub(super) fn post_role(post: &Namesake) -> PostRole {
         return PostRole::Returns;
     }
     if post.is_plural && post.is_nested { PostRole::Creates } else { PostRole::Returns }
-}
-
-pub(super) fn likeness(read: &ReadBack) -> Likeness {
-    // A matching ID outweighs other differences, because a server may normalize a name.
-    if read.shares_id {
-        return Likeness::SameId;
-    }
-    if read.has_conflict {
-        return Likeness::Conflict;
-    }
-    // `/issues/7` returned `{"number": 7}`, but the expected issue is `{"id": 7}`.
-    if read.has_value_elsewhere { Likeness::FoundByOtherKey } else { Likeness::Compatible }
 }
 
 #[cfg(test)]
@@ -81,19 +50,6 @@ mod tests {
         ] {
             let post = Namesake { returns_kind, has_other_creator, is_plural, is_nested };
             assert_eq!(post_role(&post), expected);
-        }
-    }
-
-    #[test]
-    fn likeness_of_a_resource() {
-        for (shares_id, has_conflict, has_value_elsewhere, expected) in [
-            (true, true, false, Likeness::SameId),
-            (false, true, false, Likeness::Conflict),
-            (false, false, true, Likeness::FoundByOtherKey),
-            (false, false, false, Likeness::Compatible),
-        ] {
-            let read = ReadBack { shares_id, has_conflict, has_value_elsewhere };
-            assert_eq!(likeness(&read), expected);
         }
     }
 }

@@ -75,6 +75,16 @@
 //! [`Sender`]: sender::Sender
 //! [`RequestBuilder`]: builder::RequestBuilder
 
+/// Checks a decision against rows of `{ evidence } => outcome`. Omitted fields are `false`, `None`
+/// or the default variant.
+#[cfg(test)]
+macro_rules! table {
+    ($decide:expr, $ty:ident: $({ $($field:ident: $value:expr),* } => $outcome:expr,)*) => {$(
+        let evidence = $ty { $($field: $value,)* ..$ty::default() };
+        assert_eq!($decide(&evidence), $outcome, "{evidence:?}");
+    )*};
+}
+
 mod builder;
 mod existing_data;
 mod findings;

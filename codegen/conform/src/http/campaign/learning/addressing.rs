@@ -100,7 +100,7 @@ impl<'c> Learner<'_, 'c> {
             return addresses.pop();
         }
 
-        if self.known.find(Method::Get, &path.template).is_none() {
+        if !self.known.has_reader(&path.template) {
             // Only the new resource can have a name that the run made up.
             return guess.or(addresses.into_iter().find(|one| self.known.is_made_up(last_id(one))));
         }

@@ -7,7 +7,6 @@
 
 use std::collections::HashSet;
 
-use counterpart_model::Method;
 use counterpart_values::json::scalar;
 use counterpart_values::resources::{Address, declares_created, template};
 use serde_json::Value;
@@ -41,8 +40,8 @@ impl<'c> Learner<'_, 'c> {
     /// Returns true if the document or the status suggests that a `POST` has created something.
     pub(super) fn looks_like_creation(&self, success: &Success<'_, 'c>) -> bool {
         let operation = self.operation();
-        let has_collection = self.kinds().is_creator(operation)
-            || self.known.find(Method::Get, &template(operation)).is_some();
+        let has_collection =
+            self.kinds().is_creator(operation) || self.known.has_reader(&template(operation));
         success.response.status == 201 || (has_collection && !declares_created(operation))
     }
 

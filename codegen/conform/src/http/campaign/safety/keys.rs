@@ -183,7 +183,7 @@ impl<'c> Knowledge<'c> {
         let number = readings.iter().find_map(|reading| serial_number(reading));
         let mut worst = None;
         for property in properties.filter(|property| property.may_be_key_of(kind)) {
-            let clash = key::clash(key::Evidence {
+            let clash = key::clash(&key::Evidence {
                 is_listed: readings.iter().any(|one| property.values.contains(&folded(one))),
                 may_be_on_other_page: number.is_some() && property.is_incomplete,
                 is_within_range: number.is_some_and(|number| number <= property.highest),

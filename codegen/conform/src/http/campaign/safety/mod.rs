@@ -40,11 +40,13 @@
 //! 5. Each reference, like `{"noteId": 1}`, is **one** of these (`referents::is_forbidden`):
 //!    - Named.
 //!    - Own, below an own resource, random, absent or not an ID ([`rules::reference`]).
+//!    - A number of unknown kind that can't be looked up, if the run has no safer one
+//!      (`referents::is_safe_in_any_kind`).
 //!    - Needed: the operation failed without it, and the run can't create that kind of resource
 //!      (`referents::may_be_needed`).
 //! 6. The path doesn't attach an existing resource of a kind that the run could create, unless
 //!    it's named (`referents::attaches_existing_by_path`).
-//! 7. No earlier run left a resource under a made-up name (`names::addresses_of_made_up_names`).
+//! 7. No lookup finds a leftover under a made-up name (`names::addresses_of_made_up_names`).
 //!
 //! The replacements in `session` only help a request pass these checks, and can't bypass them.
 //! A probe's `Edit`s are applied afterward, so they must never add an ID or a name.

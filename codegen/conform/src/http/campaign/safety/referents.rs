@@ -180,7 +180,7 @@ impl<'c> Knowledge<'c> {
         };
         let is_guessable_number = is_integer(id) && !is_unguessable(id);
 
-        match judge_any_kind(AnyKind { is_found, is_own, was_seen, is_guessable_number }) {
+        match judge_any_kind(&AnyKind { is_found, is_own, was_seen, is_guessable_number }) {
             Verdict::Safe(_) => return Continue(true),
             Verdict::Unsafe(_) => return Continue(false),
             Verdict::SafeIfAbsent => {}

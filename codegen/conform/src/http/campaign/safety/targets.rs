@@ -190,7 +190,7 @@ impl<'c> Knowledge<'c> {
             for id in ids.into_iter().filter(|id| !id.is_empty()) {
                 let is_random = self.provenance.is_unique_id(&id);
                 let address = Address::below(path, &draft.ids(), id);
-                let verdict = item::judge(item::Evidence {
+                let verdict = item::judge(&item::Evidence {
                     state: self.resources.state(&address),
                     can_look_up: self.has_reader(&path.template),
                     is_random,
@@ -214,7 +214,7 @@ impl<'c> Knowledge<'c> {
         let address = Address::new(path, &ids);
         let is_number = id.starts_with(|c: char| c.is_ascii_digit() || c == '-');
 
-        let verdict = item::judge(item::Evidence {
+        let verdict = item::judge(&item::Evidence {
             is_named: self.is_named_item(path, &ids),
             state: self.resources.state(&address),
             parent: self.classify_parents(parents, &ids),

@@ -142,8 +142,7 @@ impl<'c> Session<'c> {
         // If no resource of this kind was ever found, the path may be wrong, and the resource is
         // still there. The same holds for a name in the path, which may have changed.
         let is_by_name = method == Method::Delete && self.known.operations[at].path_key.is_some();
-        let is_checked_later =
-            is_by_name && self.known.find(Method::Get, &address.template).is_some();
+        let is_checked_later = is_by_name && self.known.has_reader(&address.template);
         if exchange.is_absent()
             && self.known.resources.has_reached(&address.template)
             && !is_checked_later

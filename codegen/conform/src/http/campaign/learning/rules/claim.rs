@@ -42,7 +42,6 @@ pub(crate) enum Intent {
 
 /// Evidence about the resource that a `POST` returned.
 #[derive(Debug, Default)]
-#[expect(clippy::struct_excessive_bools, reason = "they are independent observations")]
 pub(crate) struct Returned {
     /// The state of its address before the request.
     pub(crate) state: Option<State>,
@@ -63,7 +62,6 @@ pub(crate) struct Returned {
 
 /// Evidence about the resource at the path of a `PUT` or `POST`.
 #[derive(Debug, Default)]
-#[expect(clippy::struct_excessive_bools, reason = "they are independent observations")]
 pub(crate) struct Target {
     /// The address is already `Found` or `Own`.
     pub(crate) is_taken: bool,

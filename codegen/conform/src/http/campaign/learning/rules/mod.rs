@@ -2,15 +2,7 @@
 //!
 //! In each function, the first rule that applies wins.
 
-/// Checks a decision against rows of `{ evidence } => outcome`. Omitted fields are `false`, `None`
-/// or the default variant.
-#[cfg(test)]
-macro_rules! table {
-    ($decide:expr, $ty:ident: $({ $($field:ident: $value:expr),* } => $outcome:expr,)*) => {$(
-        let evidence = $ty { $($field: $value,)* ..$ty::default() };
-        assert_eq!($decide(&evidence), $outcome, "{evidence:?}");
-    )*};
-}
+#![expect(clippy::struct_excessive_bools, reason = "the observations are independent")]
 
 pub(super) mod claim;
 pub(super) mod proof;

@@ -2,7 +2,6 @@
 
 /// Evidence about a resource returned by a [creation](super::claim::Intent::Creation).
 #[derive(Debug, Default)]
-#[expect(clippy::struct_excessive_bools, reason = "they are independent observations")]
 pub(crate) struct Creation {
     /// The request chose its ID, which is neither from `--value` nor one of the run's earlier IDs.
     pub(crate) has_chosen_id: bool,

@@ -14,7 +14,6 @@ pub(crate) enum Rename {
 
 /// Evidence about a new address suggested by the response to a `PUT` or `PATCH`.
 #[derive(Debug, Default)]
-#[expect(clippy::struct_excessive_bools, reason = "they are independent observations")]
 pub(crate) struct ReturnedName {
     /// The address is known to hold existing data.
     pub(crate) is_existing: bool,

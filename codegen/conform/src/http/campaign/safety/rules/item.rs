@@ -4,7 +4,7 @@ use super::Reason;
 use super::Verdict::{self, Safe, SafeIfAbsent, Unsafe};
 use crate::http::resources::State;
 
-#[derive(Clone, Copy, Default)]
+#[derive(Debug, Default)]
 pub(crate) struct Evidence {
     /// The user passed the ID with `--value`.
     pub(crate) is_named: bool,
@@ -25,7 +25,7 @@ pub(crate) struct Evidence {
 }
 
 /// What the item is nested in. If several variants apply, the first one counts.
-#[derive(Clone, Copy, PartialEq)]
+#[derive(Debug, PartialEq)]
 pub(crate) enum Parent {
     /// The path leads through a resource that the run created.
     Own,
@@ -35,7 +35,7 @@ pub(crate) enum Parent {
     Existing,
 }
 
-pub(crate) fn judge(item: Evidence) -> Verdict {
+pub(crate) fn judge(item: &Evidence) -> Verdict {
     // Naming issue 7 of project 5 gives no permission for issue 7 of project 1.
     if item.is_named && item.parent != Some(Parent::NotAsNamed) {
         return Safe(Reason::NamedByUser);
@@ -70,38 +70,24 @@ pub(crate) fn judge(item: Evidence) -> Verdict {
 
 #[cfg(test)]
 mod tests {
-    use super::*;
+    use super::{Reason::*, *};
 
     #[test]
     fn the_first_rule_that_applies_wins() {
-        let random = Evidence { is_random: true, ..Evidence::default() };
-        let readable = Evidence { can_look_up: true, ..random };
-        let serial = Evidence { is_serial: true, is_unknown_number: true, ..readable };
-        let example = Evidence { is_example: true, ..readable };
-        let below_own = Evidence { parent: Some(Parent::Own), ..example };
-        let found = Evidence { state: Some(State::Found), ..below_own };
-
-        for (item, expected) in [
-            (Evidence { is_named: true, ..found }, Safe(Reason::NamedByUser)),
-            (Evidence { state: Some(State::Own), ..serial }, Safe(Reason::Own)),
-            (Evidence { state: Some(State::Gone), ..serial }, Safe(Reason::Own)),
-            (found, Unsafe(Reason::Existing)),
-            (below_own, Safe(Reason::BelowOwn)),
-            (example, Unsafe(Reason::Example)),
-            (Evidence { parent: Some(Parent::Own), ..serial }, Unsafe(Reason::MayBeHidden)),
-            (
-                Evidence { parent: Some(Parent::Existing), ..readable },
-                Unsafe(Reason::BelowExisting),
-            ),
-            (
-                Evidence { is_named: true, parent: Some(Parent::NotAsNamed), ..readable },
-                Unsafe(Reason::BelowExisting),
-            ),
-            (readable, SafeIfAbsent),
-            (random, Safe(Reason::Random)),
-            (Evidence::default(), Unsafe(Reason::Unverifiable)),
-        ] {
-            assert_eq!(judge(item), expected);
+        table! { judge, Evidence:
+            { is_named: true, state: Some(State::Found) } => Safe(NamedByUser),
+            { state: Some(State::Own), is_serial: true } => Safe(Own),
+            { state: Some(State::Gone), is_serial: true } => Safe(Own),
+            { state: Some(State::Found), parent: Some(Parent::Own) } => Unsafe(Existing),
+            { parent: Some(Parent::Own), is_example: true } => Safe(BelowOwn),
+            { parent: Some(Parent::Own), is_unknown_number: true } => Unsafe(Unverifiable),
+            { is_example: true, can_look_up: true } => Unsafe(Example),
+            { is_serial: true, can_look_up: true } => Unsafe(MayBeHidden),
+            { parent: Some(Parent::Existing), can_look_up: true } => Unsafe(BelowExisting),
+            { parent: Some(Parent::NotAsNamed), is_named: true } => Unsafe(BelowExisting),
+            { can_look_up: true, is_random: true } => SafeIfAbsent,
+            { is_random: true } => Safe(Random),
+            {} => Unsafe(Unverifiable),
         }
     }
 }

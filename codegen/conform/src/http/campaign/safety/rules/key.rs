@@ -1,7 +1,7 @@
 //! Whether a value such as `"rollNo": 1` is the key of an existing item.
 
 /// How the value compares with one property of a list's items.
-#[derive(Clone, Copy, Default)]
+#[derive(Debug, Default)]
 pub(crate) struct Evidence {
     /// An existing item has the value.
     pub(crate) is_listed: bool,
@@ -26,7 +26,7 @@ pub(crate) enum Clash {
     Certain,
 }
 
-pub(crate) fn clash(value: Evidence) -> Option<Clash> {
+pub(crate) fn clash(value: &Evidence) -> Option<Clash> {
     if value.is_listed {
         return Some(Clash::Certain);
     }
@@ -43,23 +43,18 @@ pub(crate) fn clash(value: Evidence) -> Option<Clash> {
 
 #[cfg(test)]
 mod tests {
-    use super::*;
+    use super::{Clash::*, *};
 
     #[test]
     fn the_first_rule_that_applies_wins() {
-        let gap = Evidence { is_within_range: true, allows_higher: true, ..Evidence::default() };
-        let paged = Evidence { may_be_on_other_page: true, ..gap };
-        let high = Evidence { is_within_range: false, ..paged };
-
-        for (value, expected) in [
-            (Evidence { is_listed: true, ..gap }, Some(Clash::Certain)),
-            (gap, None),
-            (paged, Some(Clash::Unverifiable)),
-            (Evidence { allows_higher: false, ..paged }, Some(Clash::Possible)),
-            (Evidence { is_unchecked_id: true, ..high }, Some(Clash::Unverifiable)),
-            (high, Some(Clash::Possible)),
-        ] {
-            assert_eq!(clash(value), expected);
+        table! { clash, Evidence:
+            { is_listed: true } => Some(Certain),
+            { is_within_range: true, allows_higher: true } => None,
+            { may_be_on_other_page: true, is_within_range: true, allows_higher: true }
+                => Some(Unverifiable),
+            { may_be_on_other_page: true, is_unchecked_id: true } => Some(Unverifiable),
+            { may_be_on_other_page: true, is_within_range: true } => Some(Possible),
+            { may_be_on_other_page: true, allows_higher: true } => Some(Possible),
         }
     }
 }

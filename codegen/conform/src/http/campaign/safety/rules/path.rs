@@ -3,6 +3,7 @@
 //! This only applies to a serial number that the user didn't name, in a parameter such as `{team}`
 //! whose name doesn't say that it's an ID.
 
+#[derive(Debug, Default)]
 pub(crate) struct Evidence {
     pub(crate) reader: Reader,
     /// Responses have shown that the operation takes IDs rather than names.
@@ -14,8 +15,9 @@ pub(crate) struct Evidence {
 }
 
 /// How the `GET` for this kind of resource finds it.
-#[derive(Clone, Copy, PartialEq)]
+#[derive(Debug, Default, PartialEq)]
 pub(crate) enum Reader {
+    #[default]
     Missing,
     ById,
     ByName,
@@ -47,26 +49,16 @@ pub(crate) fn judge(path: &Evidence) -> Interpretation {
 
 #[cfg(test)]
 mod tests {
-    use super::*;
+    use super::{Interpretation::*, *};
 
     #[test]
     fn the_first_rule_that_applies_wins() {
-        let both = Evidence {
-            reader: Reader::ById,
-            takes_ids: false,
-            has_name: true,
-            has_second_number: true,
-        };
-        let by_id = Evidence { takes_ids: true, ..both };
-
-        for (path, expected) in [
-            (Evidence { reader: Reader::ByName, ..both }, Interpretation::Intended),
-            (Evidence { reader: Reader::Missing, ..by_id }, Interpretation::SecondNumber),
-            (Evidence { has_name: false, ..both }, Interpretation::Intended),
-            (both, Interpretation::Name),
-            (by_id, Interpretation::Intended),
-        ] {
-            assert_eq!(judge(&path), expected);
+        table! { judge, Evidence:
+            { reader: Reader::ByName, has_name: true } => Intended,
+            { reader: Reader::Missing, has_second_number: true, takes_ids: true } => SecondNumber,
+            { reader: Reader::ById, has_second_number: true } => Intended,
+            { reader: Reader::ById, has_name: true } => Name,
+            { has_name: true, takes_ids: true } => Intended,
         }
     }
 }

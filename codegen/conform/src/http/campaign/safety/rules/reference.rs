@@ -62,7 +62,7 @@ pub(crate) fn judge(owner: Owner, form: Form, paths: Paths) -> Verdict {
 }
 
 /// The evidence about a value such as `assigneeId`, which may refer to any kind or to nothing.
-#[derive(Clone, Copy, Default)]
+#[derive(Debug, Default)]
 pub(crate) struct AnyKind {
     /// An existing resource of some kind has the ID.
     pub(crate) is_found: bool,
@@ -74,7 +74,7 @@ pub(crate) struct AnyKind {
     pub(crate) is_guessable_number: bool,
 }
 
-pub(crate) fn judge_any_kind(id: AnyKind) -> Verdict {
+pub(crate) fn judge_any_kind(id: &AnyKind) -> Verdict {
     if id.is_found {
         return Unsafe(Reason::Existing);
     }
@@ -91,14 +91,14 @@ pub(crate) fn judge_any_kind(id: AnyKind) -> Verdict {
 
 #[cfg(test)]
 mod tests {
-    use super::*;
+    use super::{Reason::*, *};
 
     #[test]
     fn a_known_owner_decides() {
         for (owner, form, expected) in [
-            (Owner::OwnParent, Form::LikelyName, Safe(Reason::BelowOwn)),
-            (Owner::SomeoneElse, Form::Random, Unsafe(Reason::Existing)),
-            (Owner::Run, Form::Serial, Safe(Reason::Own)),
+            (Owner::OwnParent, Form::LikelyName, Safe(BelowOwn)),
+            (Owner::SomeoneElse, Form::Random, Unsafe(Existing)),
+            (Owner::Run, Form::Serial, Safe(Own)),
         ] {
             assert_eq!(judge(owner, form, Paths::Readable), expected);
         }
@@ -107,15 +107,15 @@ mod tests {
     #[test]
     fn otherwise_the_form_and_the_paths_decide() {
         for (form, paths, expected) in [
-            (Form::Random, Paths::Readable, Safe(Reason::Random)),
-            (Form::Serial, Paths::Readable, Unsafe(Reason::MayBeHidden)),
-            (Form::Mistyped, Paths::Readable, Safe(Reason::NotAnId)),
-            (Form::OtherText, Paths::Missing, Safe(Reason::NotAnId)),
-            (Form::OtherInteger, Paths::RejectId, Safe(Reason::NotAnId)),
+            (Form::Random, Paths::Readable, Safe(Random)),
+            (Form::Serial, Paths::Readable, Unsafe(MayBeHidden)),
+            (Form::Mistyped, Paths::Readable, Safe(NotAnId)),
+            (Form::OtherText, Paths::Missing, Safe(NotAnId)),
+            (Form::OtherInteger, Paths::RejectId, Safe(NotAnId)),
             (Form::OtherText, Paths::Readable, SafeIfAbsent),
-            (Form::OtherText, Paths::Unreadable, Unsafe(Reason::Unverifiable)),
-            (Form::OtherInteger, Paths::Missing, Unsafe(Reason::Unverifiable)),
-            (Form::LikelyName, Paths::RejectId, Unsafe(Reason::Unverifiable)),
+            (Form::OtherText, Paths::Unreadable, Unsafe(Unverifiable)),
+            (Form::OtherInteger, Paths::Missing, Unsafe(Unverifiable)),
+            (Form::LikelyName, Paths::RejectId, Unsafe(Unverifiable)),
         ] {
             assert_eq!(judge(Owner::Unknown, form, paths), expected);
         }
@@ -123,15 +123,12 @@ mod tests {
 
     #[test]
     fn an_own_id_may_also_exist_in_another_kind() {
-        let own = AnyKind { is_own: true, was_seen: true, ..AnyKind::default() };
-        for (id, expected) in [
-            (AnyKind { is_found: true, ..own }, Unsafe(Reason::Existing)),
-            (AnyKind { is_own: false, ..own }, Unsafe(Reason::Existing)),
-            (AnyKind { is_guessable_number: true, ..own }, SafeIfAbsent),
-            (own, Safe(Reason::Own)),
-            (AnyKind::default(), Safe(Reason::NotAnId)),
-        ] {
-            assert_eq!(judge_any_kind(id), expected);
+        table! { judge_any_kind, AnyKind:
+            { is_found: true, is_own: true } => Unsafe(Existing),
+            { was_seen: true } => Unsafe(Existing),
+            { is_guessable_number: true, is_own: true } => SafeIfAbsent,
+            { was_seen: true, is_own: true } => Safe(Own),
+            {} => Safe(NotAnId),
         }
     }
 }

@@ -10,6 +10,7 @@ mod harm;
 mod harm_by_address;
 mod harm_by_collection;
 mod harm_by_key;
+mod harm_by_nesting;
 mod harm_by_reference;
 mod harm_by_relation;
 mod ids;

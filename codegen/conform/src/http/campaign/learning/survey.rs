@@ -85,15 +85,20 @@ impl<'c> Learner<'_, 'c> {
             return;
         }
 
-        // Nothing existed under a parent that the run created.
         let parents = draft.ids();
-        let has_looked = self.creations.survey.parents.as_ref() == Some(&parents);
-        if has_looked || self.known.has_own_parent(draft) {
+        if self.creations.survey.parents.as_ref() == Some(&parents) {
             return;
         }
         let Some(kind) = self.expected_kind() else { return };
 
-        let list = self.read_list(&kind, &parents);
+        // Nothing existed under an own parent, but `/tickets/7/agents` may return `/agents/2`.
+        let adds_outside =
+            kind.depth <= parents.len() && self.kinds().added_by(self.operation()) == Some(&kind);
+        if self.known.has_own_parent(draft) && !adds_outside {
+            return;
+        }
+
+        let list = self.read_list(&kind, draft);
         let items = list.iter().flat_map(|list| &list.items);
         let listed = items.filter_map(|item| self.known.resources.listed(&kind, item, &parents));
         let taken: HashSet<Address> = listed.filter(|one| number_of(one).is_some()).collect();
@@ -183,10 +188,12 @@ impl<'c> Learner<'_, 'c> {
     }
 
     /// Reads the list at the operation's own path, or else the kind's usual list.
-    fn read_list(&mut self, kind: &ItemPath, parents: &[String]) -> Option<List> {
+    fn read_list(&mut self, kind: &ItemPath, draft: &Draft<'c>) -> Option<List> {
         let at_same_path = self.known.find(Method::Get, &self.known.operations[self.at].template);
+        // An own parent's list also grows when an existing resource is attached to it.
+        let at_same_path = at_same_path.filter(|_| !self.known.has_own_parent(draft));
         let reader = at_same_path.or_else(|| self.known.find(Method::Get, kind.collection()))?;
-        let items = self.read_items(reader, parents)?;
+        let items = self.read_items(reader, &draft.ids())?;
         Some(List { reader, kind: kind.clone(), items })
     }
 

@@ -294,3 +294,17 @@ fn an_undeclared_method_gets_no_id_where_the_path_takes_a_name() {
     assert!(sent.iter().any(|line| line.starts_with("PATCH /teams/text")), "{sent:?}");
     assert!(!sent.contains("DELETE /teams/3"), "{sent:?}");
 }
+
+#[test]
+fn an_absent_parent_is_still_tested_in_place_of_a_named_one() {
+    let paths = "  /pets/{id}/toys/{toy}:
+    parameters: [*id, { name: toy, in: path, required: true, schema: { type: string } }]
+    get: { responses: { '204': *done, '404': *done } }
+    delete: { responses: { '204': *done, '404': *done } }";
+    let values = vec![("id".into(), "5".into()), ("toy".into(), "ball".into())];
+    let recording = record(&pets(paths), Options { values, ..all() }, |request| {
+        Reply::empty(if request.target == "/pets/5/toys/ball" { 204 } else { 404 })
+    });
+    let sent = lines(&recording.requests);
+    assert!(sent.contains("DELETE /pets/0/toys/ball"), "{sent:?}");
+}

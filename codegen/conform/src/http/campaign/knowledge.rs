@@ -11,7 +11,7 @@ use counterpart_model::{
     Alternative, ApiKeyPlace, Contract, Method, Operation, Scheme, SchemeKind, Type,
 };
 use counterpart_values::resources::{
-    Address, ItemPath, declares_created, is_reading, match_path, template,
+    Address, ItemPath, declares_created, is_reading, item_paths, match_path, template,
 };
 use serde_json::Value;
 
@@ -208,13 +208,22 @@ impl<'c> Knowledge<'c> {
         self.resources.at(kind, State::Own).chain(self.resources.at(kind, State::Gone))
     }
 
-    /// Whether the user passed an item's ID with `--value`. `ids` holds the path parameters.
-    pub(super) fn is_named_item(&self, path: &ItemPath, ids: &[String]) -> bool {
-        ids.get(path.depth - 1).is_some_and(|id| self.plan.value(&path.parameter) == Some(id))
+    /// Whether the user passed the ID of an item in a request's path with `--value`.
+    pub(super) fn is_named_item(&self, path: &ItemPath, draft: &Draft<'c>) -> bool {
+        let Some(named) = self.plan.value(&path.parameter) else { return false };
+        let address = Address::new(path, &draft.ids());
+        if address.ids.last().is_none_or(|id| id != named) {
+            return false;
+        }
+
+        // Naming issue 7 of project 5 gives no permission for issue 7 of project 1.
+        let mut levels = item_paths(draft.layout.operation).into_iter().zip(&address.ids);
+        levels.all(|(level, id)| self.plan.value(&level.parameter).is_none_or(|named| named == id))
+            || self.has_own_ancestor(&address)
     }
 
-    pub(super) fn is_own_or_named_item(&self, path: &ItemPath, ids: &[String]) -> bool {
-        self.is_own(&Address::new(path, ids)) || self.is_named_item(path, ids)
+    pub(super) fn is_own_or_named_item(&self, path: &ItemPath, draft: &Draft<'c>) -> bool {
+        self.is_own(&Address::new(path, &draft.ids())) || self.is_named_item(path, draft)
     }
 
     /// Whether the run can call a `GET` with this path template.

@@ -107,7 +107,7 @@ impl<'c> Knowledge<'c> {
             }
             Method::Put => {
                 let path = item_paths(operation).pop();
-                may_overwrite || path.is_some_and(|path| self.is_named_item(&path, &draft.ids()))
+                may_overwrite || path.is_some_and(|path| self.is_named_item(&path, draft))
             }
             _ => false,
         }

@@ -141,11 +141,10 @@ impl<'c> Knowledge<'c> {
             return false;
         }
 
-        let ids = draft.ids();
-        let address = Address::new(path, &ids);
+        let address = Address::new(path, &draft.ids());
         let is_serial = address.ids.last().is_some_and(|id| serial_number(id).is_some());
         let has_aliases = !self.resources.aliases(&address).is_empty();
-        if !is_serial || !has_aliases || self.is_named_item(path, &ids) {
+        if !is_serial || !has_aliases || self.is_named_item(path, draft) {
             return false;
         }
 

@@ -84,7 +84,7 @@ impl<'c> Knowledge<'c> {
         let ids = draft.ids();
         let paths = item_paths(draft.layout.operation);
         let (Some(path), Some(id)) = (paths.last(), ids.last()) else { return false };
-        if self.is_own_or_named_item(path, &ids) {
+        if self.is_own_or_named_item(path, draft) {
             return false;
         }
 

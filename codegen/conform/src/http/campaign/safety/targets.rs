@@ -165,9 +165,8 @@ impl<'c> Knowledge<'c> {
             return false;
         }
 
-        let ids = draft.ids();
         let can_create = ancestors.iter().any(|path| self.creators.contains_key(&path.template));
-        !can_create || ancestors.iter().any(|path| self.is_own_or_named_item(path, &ids))
+        !can_create || ancestors.iter().any(|path| self.is_own_or_named_item(path, draft))
     }
 
     /// Whether the ID that a creation chooses, if any, can't replace an existing resource.
@@ -215,9 +214,9 @@ impl<'c> Knowledge<'c> {
         let is_number = id.starts_with(|c: char| c.is_ascii_digit() || c == '-');
 
         let verdict = item::judge(&item::Evidence {
-            is_named: self.is_named_item(path, &ids),
+            is_named: self.is_named_item(path, draft),
             state: self.resources.state(&address),
-            parent: self.classify_parents(parents, &ids),
+            parent: self.classify_parents(parents, draft),
             is_unknown_number: is_number
                 && !self.is_own_or_named_id(operation, &path.parameter, id),
             is_example: self.provenance.is_supplied(id),
@@ -229,15 +228,12 @@ impl<'c> Knowledge<'c> {
         self.is_safe(&verdict, [Lookup::Target(address)])
     }
 
-    fn classify_parents(&self, parents: &[ItemPath], ids: &[String]) -> Option<Parent> {
+    fn classify_parents(&self, parents: &[ItemPath], draft: &Draft<'c>) -> Option<Parent> {
+        let ids = &draft.ids();
         if parents.iter().any(|path| self.is_own(&Address::new(path, ids))) {
             return Some(Parent::Own);
         }
-        let mut named = parents.iter().filter(|path| self.plan.value(&path.parameter).is_some());
-        if named.any(|path| !self.is_named_item(path, ids)) {
-            return Some(Parent::NotAsNamed);
-        }
-        if parents.iter().any(|path| self.is_named_item(path, ids)) {
+        if parents.iter().any(|path| self.is_named_item(path, draft)) {
             return None;
         }
 

@@ -29,15 +29,12 @@ pub(crate) struct Evidence {
 pub(crate) enum Parent {
     /// The path leads through a resource that the run created.
     Own,
-    /// The user named a parent, but the path has a different ID in its place.
-    NotAsNamed,
     /// The path leads through a resource that may have existed before.
     Existing,
 }
 
 pub(crate) fn judge(item: &Evidence) -> Verdict {
-    // Naming issue 7 of project 5 gives no permission for issue 7 of project 1.
-    if item.is_named && item.parent != Some(Parent::NotAsNamed) {
+    if item.is_named {
         return Safe(Reason::NamedByUser);
     }
     match item.state {
@@ -59,7 +56,7 @@ pub(crate) fn judge(item: &Evidence) -> Verdict {
     }
     // Even if nothing is at the path, `PUT /tasks/1/assignees/4` may replace the task's assignee,
     // and a buggy `DELETE` may remove it.
-    if matches!(item.parent, Some(Parent::Existing | Parent::NotAsNamed)) {
+    if item.parent == Some(Parent::Existing) {
         return Unsafe(Reason::BelowExisting);
     }
     if item.can_look_up {
@@ -84,7 +81,6 @@ mod tests {
             { is_example: true, can_look_up: true } => Unsafe(Example),
             { is_serial: true, can_look_up: true } => Unsafe(MayBeHidden),
             { parent: Some(Parent::Existing), can_look_up: true } => Unsafe(BelowExisting),
-            { parent: Some(Parent::NotAsNamed), is_named: true } => Unsafe(BelowExisting),
             { can_look_up: true, is_random: true } => SafeIfAbsent,
             { is_random: true } => Safe(Random),
             {} => Unsafe(Unverifiable),

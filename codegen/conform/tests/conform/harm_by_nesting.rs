@@ -8,7 +8,9 @@ use std::sync::mpsc::channel;
 use counterpart_conform::http::{Options, Plan, Report};
 use serde_json::{Value, json};
 
-use crate::support::{Received, Reply, all, document, item, listen, operation, run};
+use crate::support::{
+    Received, Reply, all, document, item, listen, object, operation, run, writing_operation,
+};
 
 /// Runs against a server that has ticket 1, and numbers new tickets from 50. `respond` handles the
 /// additional `paths`. Returns the writes that it received.
@@ -121,4 +123,41 @@ fn the_first_new_agent_is_reported_if_agents_cannot_be_read() {
     let (report, writes) = create_agents(paths);
     assert_eq!(uses_of("4", &writes), [""; 0]);
     assert!(report.json().contains("\"/agents/4\""), "{}", report.json());
+}
+
+/// The writes that use an existing label, which the server finds below any ticket. `is_listed`
+/// says whether a ticket's list shows it.
+fn uses_of_label(id: &'static str, id_type: &str, is_listed: fn(&str) -> bool) -> Vec<String> {
+    let mut label = item("labelId", id_type);
+    label["parameters"].as_array_mut().unwrap().push(ticket_id());
+    let pin =
+        writing_operation(200, &object(&json!({ "labelId": { "type": id_type } }), &["labelId"]));
+    let paths = json!({
+        "/tickets/{ticketId}/labels": { "parameters": [ticket_id()], "get": operation(200) },
+        "/tickets/{ticketId}/labels/{labelId}": label,
+        "/tickets/{ticketId}/pin": { "parameters": [ticket_id()], "post": pin },
+    });
+
+    let (_, writes) = visit(paths, move |_, path| {
+        let body = match path {
+            ["tickets", ticket, "labels"] if is_listed(ticket) => json!([{ "labelId": id }]),
+            ["tickets", _, "labels" | "pin"] => json!([]),
+            ["tickets", _, "labels", label] if *label == id => json!({ "labelId": id }),
+            _ => return None,
+        };
+        Some(Reply::json(200, &body))
+    });
+    uses_of(id, &writes)
+}
+
+#[test]
+fn an_existing_id_is_not_used_below_a_new_parent() {
+    for id in ["f47ac10b-58cc-4372-a567-0e02b2c3d479", "bug"] {
+        assert_eq!(uses_of_label(id, "string", |ticket| ticket == "1"), [""; 0]);
+    }
+}
+
+#[test]
+fn a_shared_label_is_kept_after_a_parent_that_listed_it_is_deleted() {
+    assert_eq!(uses_of_label("1", "integer", |_| true), [""; 0]);
 }

@@ -212,12 +212,14 @@ impl<'c> Knowledge<'c> {
         let id = ids.last().map_or("", String::as_str);
         let address = Address::new(path, &ids);
         let is_number = id.starts_with(|c: char| c.is_ascii_digit() || c == '-');
+        let is_borrowed_id =
+            self.provenance.is_borrowed(id) && (is_id(&path.parameter) || is_unguessable(id));
 
         let verdict = item::judge(&item::Evidence {
             is_named: self.is_named_item(path, draft),
             state: self.resources.state(&address),
             parent: self.classify_parents(parents, draft),
-            is_unknown_number: is_number
+            may_be_global: (is_number || is_borrowed_id)
                 && !self.is_own_or_named_id(operation, &path.parameter, id),
             is_example: self.provenance.is_supplied(id),
             is_serial: serial_number(id).is_some() && self.may_be_assigned_by_server(draft, path),

@@ -12,8 +12,8 @@ pub(crate) struct Evidence {
     pub(crate) state: Option<State>,
     /// `None` if the item has no parents, they can't exist, or the user named one.
     pub(crate) parent: Option<Parent>,
-    /// The ID starts like a number, and isn't the ID of an own resource of this kind.
-    pub(crate) is_unknown_number: bool,
+    /// It isn't own, and it's a number, or an ID (not a name) from the document or a response.
+    pub(crate) may_be_global: bool,
     /// The ID is an example or a default in the document.
     pub(crate) is_example: bool,
     /// The path is valid, and the ID is a number from 1 to 999,999,999 that the server may assign.
@@ -42,8 +42,8 @@ pub(crate) fn judge(item: &Evidence) -> Verdict {
         Some(State::Found) => return Unsafe(Reason::Existing),
         None => {}
     }
-    // Everything below an own resource is own, but a server may find a number under any parent.
-    if item.parent == Some(Parent::Own) && !item.is_unknown_number {
+    // Everything below an own resource is own, but a server may find an ID under any parent.
+    if item.parent == Some(Parent::Own) && !item.may_be_global {
         return Safe(Reason::BelowOwn);
     }
     // Examples are often copied from real data.
@@ -77,7 +77,7 @@ mod tests {
             { state: Some(State::Gone), is_serial: true } => Safe(Own),
             { state: Some(State::Found), parent: Some(Parent::Own) } => Unsafe(Existing),
             { parent: Some(Parent::Own), is_example: true } => Safe(BelowOwn),
-            { parent: Some(Parent::Own), is_unknown_number: true } => Unsafe(Unverifiable),
+            { parent: Some(Parent::Own), may_be_global: true } => Unsafe(Unverifiable),
             { is_example: true, can_look_up: true } => Unsafe(Example),
             { is_serial: true, can_look_up: true } => Unsafe(MayBeHidden),
             { parent: Some(Parent::Existing), can_look_up: true } => Unsafe(BelowExisting),

@@ -100,8 +100,8 @@ fn the_only_id_of_a_response_is_no_address_if_another_resource_is_read_there() {
 }
 
 /// Runs three times against a server that replaces labels by name, and cannot delete them. Each
-/// team with a name of one letter exists.
-fn check_reruns(routes: &[&str]) {
+/// team with a name of one letter exists. Reading an existing label returns `status`.
+fn check_reruns(routes: &[&str], status: u16) {
     let is_plain = |name: &&str| name.chars().all(|c| c.is_ascii_alphanumeric());
     let labels = Arc::new(Mutex::new(BTreeMap::<String, bool>::new()));
     let shared = Arc::clone(&labels);
@@ -119,7 +119,7 @@ fn check_reruns(routes: &[&str]) {
                 Reply::json(201, &json!({ "name": name }))
             }
             ("GET", [.., name], _) if labels.contains_key(&request.target) => {
-                Reply::json(200, &json!({ "name": name }))
+                Reply::json(status, &json!({ "name": name }))
             }
             _ => Reply::json(404, &json!({})),
         }
@@ -140,8 +140,9 @@ fn check_reruns(routes: &[&str]) {
 
 #[test]
 fn a_run_does_not_replace_what_an_earlier_one_with_the_same_seed_has_left() {
-    check_reruns(&["POST /labels", "GET /labels/{label}"]);
-    check_reruns(&["POST /teams/{team}/labels", "GET /teams/{team}/labels/{label}"]);
+    check_reruns(&["POST /labels", "GET /labels/{label}"], 200);
+    check_reruns(&["POST /labels", "GET /labels/{label}"], 500);
+    check_reruns(&["POST /teams/{team}/labels", "GET /teams/{team}/labels/{label}"], 200);
 }
 
 #[test]

@@ -83,22 +83,23 @@ impl<'c> Session<'c> {
     /// A name that is taken counts as borrowed from then on, so that requests get another one.
     fn look_up_name(&mut self, address: &Address) -> Existence {
         let Some(name) = address.ids.last() else { return Absent };
-        if self.peek(address).is_none_or(|response| response.status >= 300) {
-            return Absent;
-        }
+        let mut unused = address.clone();
+        unused.ids.pop();
+        unused.ids.push(name.chars().rev().collect());
 
-        // A mock finds a resource under any name, so the success only counts if the operation can
-        // also fail.
-        let reader = self.known.find(Method::Get, &address.template);
-        let mut can_fail = reader.is_some_and(|at| self.records[at].has_reported_absence);
-        if !can_fail {
-            let mut other = address.clone();
-            other.ids.pop();
-            other.ids.push(name.chars().rev().collect());
-            can_fail = self.peek(&other).is_some_and(|response| response.status >= 300);
-        }
+        // A mock succeeds for any name, and some servers return 500 for every missing resource. So
+        // a status only counts if an unused name gets a different one.
+        let is_taken = match self.peek(address).map(|response| response.status) {
+            Some(..300) => {
+                let reader = self.known.find(Method::Get, &address.template);
+                reader.is_some_and(|at| self.records[at].has_reported_absence)
+                    || self.peek(&unused).is_some_and(|response| response.status >= 300)
+            }
+            Some(500..) => self.is_absent(&unused),
+            _ => false,
+        };
 
-        if !can_fail {
+        if !is_taken {
             return Absent;
         }
         self.known.provenance.note_taken(name);

@@ -35,7 +35,7 @@ fn print_uses(input: Input<'_>, folder: &ServiceFolder<'_>, sheet: &mut Sheet) {
         uses.add("counterpart_grpc", "RequestStream");
     }
     uses.add("super", "operations");
-    let shared = folder.shared();
+    let shared = folder.path_to_shared();
     uses.add(shared, "types");
     if input.options.evolution.is_some() {
         uses.add(shared, "version");

@@ -5,7 +5,7 @@ use std::collections::BTreeSet;
 use counterpart_model::rpc::{Events, Output, Service};
 
 use super::Input;
-use super::folder::{ServiceFolder, feature_gate, sheet};
+use super::folder::{ServiceFolder, print_feature_gate, sheet};
 use super::rust_type;
 use crate::options::File;
 use crate::print::docs::{Paragraphs, one_line};
@@ -90,7 +90,7 @@ fn print_sender(input: Input<'_>, events: &Events, sheet: &mut Sheet) {
             }}
         }}
         ",
-        cfg => feature_gate(input, "server", sheet),
+        cfg => print_feature_gate(input, "server", sheet),
         methods => print_sender_methods(input, events, sheet),
     );
 }

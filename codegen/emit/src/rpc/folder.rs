@@ -17,7 +17,7 @@ pub(super) struct ServiceFolder<'a> {
 
 impl<'a> ServiceFolder<'a> {
     pub(super) fn new(contract: &Contract, service: &'a Service) -> Self {
-        let alone = is_compact(contract) && contract.services.len() == 1;
+        let alone = has_only_strict_services(contract) && contract.services.len() == 1;
         let prefix = if alone { String::new() } else { format!("{}/", file_stem(&service.snake)) };
         Self { service, prefix }
     }
@@ -32,7 +32,7 @@ impl<'a> ServiceFolder<'a> {
     }
 
     /// Returns the path from this service's modules to the shared ones.
-    pub(super) fn shared(&self) -> &'static str {
+    pub(super) fn path_to_shared(&self) -> &'static str {
         if self.is_root() { "super" } else { "super::super" }
     }
 
@@ -40,7 +40,7 @@ impl<'a> ServiceFolder<'a> {
     pub(super) fn print_uses(&self, own: &[&str], shared: &[&str], sheet: &mut Sheet) {
         let mut uses = Uses::default();
         own.iter().for_each(|module| uses.add("super", module));
-        shared.iter().for_each(|module| uses.add(self.shared(), module));
+        shared.iter().for_each(|module| uses.add(self.path_to_shared(), module));
         uses.print(sheet);
     }
 
@@ -84,7 +84,7 @@ impl<'a> ServiceFolder<'a> {
 }
 
 /// Returns true if the contract only has strict services. A single one then needs no directory.
-pub(super) fn is_compact(contract: &Contract) -> bool {
+pub(super) fn has_only_strict_services(contract: &Contract) -> bool {
     contract.standard_services.is_empty() && !contract.services.is_empty()
 }
 
@@ -97,7 +97,7 @@ pub(super) fn file_stem(module: &str) -> String {
 }
 
 /// Prints `#[cfg(feature = "…")]` in a generated crate. Build script output has no features.
-pub(super) fn feature_gate(input: Input<'_>, feature: &str, sheet: &mut Sheet) {
+pub(super) fn print_feature_gate(input: Input<'_>, feature: &str, sheet: &mut Sheet) {
     if let Layout::Crate(_) = input.options.layout {
         sheet.line(format!("#[cfg(feature = \"{feature}\")]"));
     }

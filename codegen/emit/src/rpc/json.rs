@@ -8,7 +8,7 @@ use prost_types::FileDescriptorSet;
 
 use super::Input;
 use super::descriptor_set::print_descriptor_set;
-use super::folder::{feature_gate, file, included_sheet, is_compact};
+use super::folder::{file, has_only_strict_services, included_sheet, print_feature_gate};
 use crate::options::{File, Layout};
 use crate::print::{Sheet, template};
 
@@ -19,7 +19,7 @@ pub(super) fn json_file(input: Input<'_>, set: &FileDescriptorSet) -> File {
     let Contract { messages, enums, prost, .. } = input.contract;
 
     let mut sheet = included_sheet(input);
-    if is_compact(input.contract) {
+    if has_only_strict_services(input.contract) {
         // These contracts have no `descriptors` module.
         sheet.line("#[rustfmt::skip]");
         print_descriptor_set(input, "const", set.clone(), &mut sheet);
@@ -55,7 +55,7 @@ pub(super) fn json_file(input: Input<'_>, set: &FileDescriptorSet) -> File {
 pub(super) fn print_include(input: Input<'_>, sheet: &mut Sheet) {
     if let Layout::Crate(_) = input.options.layout {
         sheet.blank();
-        feature_gate(input, "serde", sheet);
+        print_feature_gate(input, "serde", sheet);
         sheet.line(format!("include!(\"{FILE}\");"));
     }
 }

@@ -87,7 +87,7 @@ pub fn emit_with_outline(
     };
     let mut files = Vec::new();
     files.extend(
-        (!folder::is_compact(input.contract))
+        (!folder::has_only_strict_services(input.contract))
             .then(|| descriptors::descriptors_file(input, set.clone(), interface)),
     );
     files.push(json::json_file(input, &set));

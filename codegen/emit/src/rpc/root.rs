@@ -3,7 +3,9 @@
 use counterpart_model::interface::Difference;
 use counterpart_model::rpc::Contract;
 
-use super::folder::{ServiceFolder, feature_gate, included_sheet, is_compact, path, sheet};
+use super::folder::{
+    ServiceFolder, has_only_strict_services, included_sheet, path, print_feature_gate, sheet,
+};
 use super::{Input, descriptors, redacted, standard};
 use crate::interface::Interface;
 use crate::options::{File, Layout};
@@ -52,14 +54,14 @@ fn root_sheet(input: Input<'_>) -> Sheet {
     if !is_crate(input) {
         return included_sheet(input);
     }
-    let has_version = is_compact(contract) || contract.version_span.is_some();
+    let has_version = has_only_strict_services(contract) || contract.version_span.is_some();
     let version =
         if has_version { format!(", version {}", contract.version.text) } else { String::new() };
     sheet(input, &format!("Generated code for the `{}` contract{version}.", contract.name.wire))
 }
 
 fn print_exports(input: Input<'_>, interface: Interface, sheet: &mut Sheet) {
-    if !is_compact(input.contract) {
+    if !has_only_strict_services(input.contract) {
         let docs = "The compiled protos, for server reflection.";
         print_export(input, docs, "self::descriptors::FILE_DESCRIPTOR_SET", sheet);
         if descriptors::serves_rest(input) {
@@ -116,7 +118,7 @@ fn service_root(input: Input<'_>, folder: &ServiceFolder<'_>) -> File {
 fn shared_modules(input: Input<'_>) -> Vec<Module<'_>> {
     let contract = input.contract;
     let modules = [
-        ("descriptors", !is_compact(contract)),
+        ("descriptors", !has_only_strict_services(contract)),
         ("problem", !contract.errors.is_empty()),
         ("redacted", !redacted::messages_with_secrets(contract).is_empty()),
         ("transport", !contract.services.is_empty()),
@@ -130,7 +132,7 @@ fn shared_modules(input: Input<'_>) -> Vec<Module<'_>> {
 fn print_modules(input: Input<'_>, modules: &[Module<'_>], sheet: &mut Sheet) {
     for (name, feature) in modules {
         if let Some(feature) = feature {
-            feature_gate(input, feature, sheet);
+            print_feature_gate(input, feature, sheet);
         }
         print_allowed_lints(input.contract, name, sheet);
         print_allow_unused(
@@ -147,6 +149,7 @@ fn print_modules(input: Input<'_>, modules: &[Module<'_>], sheet: &mut Sheet) {
 /// `module`.
 fn print_allowed_lints(contract: &Contract, module: &str, sheet: &mut Sheet) {
     let standard = contract.standard_services.iter().find(|service| service.name.rust == module);
+    // A service at the crate's root has no directory, so every module belongs to it.
     let strict = contract
         .services
         .iter()

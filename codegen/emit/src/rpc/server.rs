@@ -26,7 +26,7 @@ pub(super) fn server_file(
 }
 
 fn print_uses(input: Input<'_>, folder: &ServiceFolder<'_>, sheet: &mut Sheet) {
-    let shared = folder.shared();
+    let shared = folder.path_to_shared();
     let transport = format!("{shared}::transport");
     let module = transport::module(folder.service, "server");
     let names = [

@@ -192,6 +192,10 @@ fn handler_closure(operation: &Operation, handlers: &str, scope: &mut Scope<'_>)
 }
 
 /// Returns the `Exchange` method call for an operation whose response needs no completion.
+///
+/// ```text
+/// respond_by(adapter!(AddPetRequest, AddPetResult, AddPetResponse::Created), HANDLER)
+/// ```
 fn respond_call(operation: &Operation, handler: &str, root: &str, scope: &mut Scope<'_>) -> String {
     // If the handler returns just the body, an extra argument wraps it in the response enum.
     let plain_response = plain_success(operation, scope.interface);

@@ -18,7 +18,7 @@ use counterpart_model::runtime::Capability;
 pub(super) use self::client::path_literal;
 pub(super) use self::documented_error::documented_error_file;
 pub(super) use self::problem::problem_file;
-use super::folder::{feature_gate, file, file_stem, sheet};
+use super::folder::{file, file_stem, print_feature_gate, sheet};
 use super::{Input, rust_type};
 use crate::interface::Interface;
 use crate::options::File;
@@ -66,7 +66,7 @@ fn root_sheet(input: Input<'_>, service: &StandardService) -> Sheet {
             {cfg}
             pub use self::{side}::{items};
             ",
-            cfg => feature_gate(input, side, &mut sheet),
+            cfg => print_feature_gate(input, side, &mut sheet),
         );
     }
     service.methods.iter().for_each(|method| print_error(input, method, &mut sheet));

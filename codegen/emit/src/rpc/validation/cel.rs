@@ -14,12 +14,12 @@ use super::rule::pascal;
 use crate::print::{NO_WRAP, Sheet, literal, template};
 use crate::rpc::Input;
 use crate::rpc::descriptor_set::print_descriptor_set;
-use crate::rpc::folder::is_compact;
+use crate::rpc::folder::has_only_strict_services;
 
 /// Prints `PROTOS`, which the runtime uses to look up message fields.
 pub(super) fn print_protos(input: Input<'_>, set: &FileDescriptorSet, sheet: &mut Sheet) {
     sheet.blank();
-    if is_compact(input.contract) {
+    if has_only_strict_services(input.contract) {
         // These contracts have no `descriptors` module.
         print_descriptor_set(input, "const", set.clone(), sheet);
     } else {

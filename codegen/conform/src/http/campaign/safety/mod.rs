@@ -3,7 +3,8 @@
 //! The files in [`rules`] decide, and the others gather the evidence. A resource is *own* if this
 //! run created it, even if it has since deleted it; [`learning`](super::learning) decides that.
 //! A value is *named* if the user passed it with `--value`, and *absent* if a `GET` found nothing
-//! there (`session::lookup`).
+//! there (`session::lookup`). A value that the run *made up* is a *unique* name or a *random* ID if
+//! it's too unusual to match existing data by chance (`Provenance`).
 //!
 //! # When a write or a `DELETE` is sent
 //!
@@ -27,10 +28,10 @@
 //! 4. The request is **one** of these ([`rules::scope::classify`]). Except in a creation, each ID
 //!    in the query or body that could select a resource must also be own, named or random.
 //!    - A request to or below an item, like `DELETE /notes/4` ([`rules::item::judge`]). The path's
-//!      last ID is own, an unknown name below an own parent, or named (unless a named parent was
-//!      swapped for one that isn't own). Any other ID is refused if it's known to exist, an
-//!      example, a serial number that may be hidden, or below someone else's resource. The rest
-//!      must be absent, or random if they can't be looked up.
+//!      last ID is own, an unknown name below an own parent, or named (`is_named_item`: naming
+//!      note 4 and folder 9 doesn't cover `/folders/1/notes/4`). Any other ID is refused if it's
+//!      known to exist, an example, a serial number that may be hidden, or below someone else's
+//!      resource. The rest must be absent, or random if they can't be looked up.
 //!    - A creation, like `POST /folders/9/notes`. Its parent, if any, passes as an item, or the run
 //!      can't create one (`targets::needs_existing_parent`). An ID that it chooses is own, absent,
 //!      or random if it can't be looked up (`targets::has_free_key`).

@@ -6,7 +6,7 @@ use crate::http::resources::State;
 
 #[derive(Debug, Default)]
 pub(crate) struct Evidence {
-    /// The user passed the ID with `--value`.
+    /// The user passed the ID with `--value`, and it's under the parents they named or an own one.
     pub(crate) is_named: bool,
     /// `None` if the run knows of no resource at this address.
     pub(crate) state: Option<State>,

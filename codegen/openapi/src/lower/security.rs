@@ -229,7 +229,7 @@ fn required_scopes(lowering: &mut Lowering<'_>, list: Node<'_>) -> Vec<String> {
         let message = format!("{}, found {}", expectation(node, expected), node.described());
         lowering.diagnostics.push(
             Diagnostic::warning(codes::operation::MALFORMED_SCOPES, message)
-                .at(node.span(), "callers aren't required to have this scope")
+                .at(node.span(), "this scope isn't enforced")
                 .help(r#"write the scopes as an array of strings, such as `["read", "write"]`"#),
         );
     }

@@ -68,7 +68,7 @@ pub(crate) fn lower(
             .files()
             .map(|file| (file.name().to_owned(), compiled.places.of(&file)))
             .collect(),
-        paths: Paths::new(&selected, entries.is_compact(), &compiled.extern_packages),
+        paths: Paths::new(&selected, entries.has_only_strict_services(), &compiled.extern_packages),
         service_names: service_names(&entries),
         rest: crate::http::served(&entries.standard),
         cel: request.documents.cel,

@@ -19,12 +19,12 @@ pub(super) struct Paths<'a> {
 impl<'a> Paths<'a> {
     pub(super) fn new(
         selected: &Selected,
-        is_compact: bool,
+        has_only_strict_services: bool,
         extern_packages: &'a [ExternPackage],
     ) -> Self {
         let names: BTreeSet<String> =
             selected.files().map(|file| file.package_name().to_owned()).collect();
-        let has_modules = !is_compact || names.len() > 1;
+        let has_modules = !has_only_strict_services || names.len() > 1;
         let package = |name: String| {
             let parts = name.split('.').filter(|part| has_modules && !part.is_empty());
             Package { modules: parts.map(name::snake).collect(), name }

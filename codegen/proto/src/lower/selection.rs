@@ -44,7 +44,7 @@ impl Entries {
 
     /// Whether the contract has the layout of those that were written for Counterpart: no folder
     /// for a single service, and no module for a single package.
-    pub(super) fn is_compact(&self) -> bool {
+    pub(super) fn has_only_strict_services(&self) -> bool {
         self.standard.is_empty() && !self.strict.is_empty()
     }
 }

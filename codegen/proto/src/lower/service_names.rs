@@ -91,7 +91,7 @@ pub(super) fn service_names(entries: &Entries) -> BTreeMap<String, ServiceName> 
         entries.strict.iter().chain(&entries.standard).collect();
     // The order of the input files must not decide names.
     services.sort_by_key(|service| service.full_name());
-    let shared = match (entries.is_compact(), services.len()) {
+    let shared = match (entries.has_only_strict_services(), services.len()) {
         (true, 1) => &[],
         (true, _) => COMPACT_MODULES,
         (false, _) => SHARED_MODULES,

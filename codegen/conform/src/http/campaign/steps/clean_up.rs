@@ -58,7 +58,7 @@ impl<'s, 'c> CleanUp<'s, 'c> {
 
     fn reason_for_staying(&self, address: &Address, status: Option<u16>) -> String {
         let Some(at) = self.session.known.find(Method::Delete, &address.template) else {
-            return "the document has no usable `DELETE` operation".to_owned();
+            return "the document has no usable `DELETE` operation for their URLs".to_owned();
         };
         let removal = title(self.session.known.operation(at));
         match status {

@@ -16,7 +16,7 @@ pub(crate) struct Tools(pub(crate) Caller);
 impl ServerHandler for Tools {
     fn get_info(&self) -> ServerConfig {
         ServerConfig::new(ServerCapabilities::builder().enable_tools().build())
-            .with_instructions("New greetings take a moment to appear in the list.")
+            .with_instructions("A new greeting is listed a moment after its creation.")
     }
 
     async fn list_tools(
@@ -33,7 +33,7 @@ impl ServerHandler for Tools {
             Tool::new("greet", "Creates a greeting.", object(recipient)),
             Tool::new(
                 "list_greetings",
-                "Lists the message for each greeting.",
+                "Lists the messages of all greetings.",
                 object(json!({ "type": "object" })),
             )
             .with_annotations(ToolAnnotations::new().read_only(true)),

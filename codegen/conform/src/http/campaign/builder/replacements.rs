@@ -205,7 +205,7 @@ fn avoid_listed_number<'c>(
     draft: &mut Draft<'c>,
     field: &Field,
 ) {
-    let fits = |value: &Value| field.ty.iter().all(|ty| known.validator.check(ty, value).is_ok());
+    let fits = |value: &Value| known.field_allows(field, value);
     let is_free = |value: &Value| {
         let other = Field { value: value.clone(), ..field.clone() };
         fits(value) && known.clash(at, &other) <= Some(Clash::Possible)

@@ -211,7 +211,7 @@ impl<'c> Knowledge<'c> {
         paths.any(|path| path.noun == noun && self.key_names(Some(path)).contains(name))
     }
 
-    fn field_allows(&self, field: &Field, value: &Value) -> bool {
+    pub(crate) fn field_allows(&self, field: &Field, value: &Value) -> bool {
         field.ty.iter().all(|ty| self.is_valid(ty, value))
     }
 

@@ -120,7 +120,7 @@ impl<'c> Session<'c> {
     }
 
     fn has_valid_value(&self, reference: &Reference) -> bool {
-        let is_valid = |ty| self.known.validator.check(ty, &reference.value).is_ok();
+        let is_valid = |ty| self.known.is_valid(ty, &reference.value);
         reference.ty.as_ref().is_none_or(is_valid)
     }
 

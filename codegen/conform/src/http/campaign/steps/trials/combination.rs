@@ -129,9 +129,7 @@ impl<'c> Tester<'_, 'c> {
     }
 
     fn is_valid_draft(&self, draft: &Draft<'c>) -> bool {
-        draft
-            .present()
-            .all(|(input, value)| self.session.known.validator.check(&input.ty, value).is_ok())
+        draft.present().all(|(input, value)| self.session.known.is_valid(&input.ty, value))
     }
 
     /// Whether a change selects one of a few values: those of an enumeration, a boolean, or `null`.

@@ -347,7 +347,7 @@ impl<'c> Tester<'_, 'c> {
         let mut draft = into.clone();
         draft.at_mut(spot)?.clone_from(from.at(spot)?);
         let ty = &draft.layout.inputs.get(spot.input)?.ty;
-        self.session.known.validator.check(ty, draft.value(spot.input)?).is_ok().then_some(draft)
+        self.session.known.is_valid(ty, draft.value(spot.input)?).then_some(draft)
     }
 
     /// A request in which all numbers are equal to one of them where they can, so that no minimum
@@ -356,7 +356,7 @@ impl<'c> Tester<'_, 'c> {
         let number = draft.at(changed).filter(|value| value.is_number())?;
         let mut equalised = draft.clone();
         for (spot, leaf) in self.session.known.leaves(draft) {
-            if !is_id(leaf.name) && self.session.known.validator.check(leaf.ty, number).is_ok() {
+            if !is_id(leaf.name) && self.session.known.is_valid(leaf.ty, number) {
                 equalised.at_mut(&spot)?.clone_from(number);
             }
         }

@@ -16,7 +16,6 @@ jobs:
       - run: .ci/run --quick
 
   checks:
-    needs: quick
     runs-on: ubuntu-latest
     timeout-minutes: 180
     steps:

@@ -49,7 +49,8 @@ enum Command {
     /// Run the tests of the toolkit and of all systems.
     ///
     /// A run of one part, or with `--filter`, reuses the build of the whole run, whereas
-    /// `cargo test -p` compiles dependencies again for each package.
+    /// `cargo test -p` compiles dependencies again for each package. It doesn't build the
+    /// integration tests of other parts.
     ///
     /// The part `toolkit` builds no system. It skips the frozen programs of the releases, since
     /// they need the systems; `--all` includes them. Its dependencies have fewer features than in

@@ -1,7 +1,7 @@
 //! Builds the programs and test programs of a run.
 
 use std::path::Path;
-use std::process::Stdio;
+use std::process::{Command, Stdio};
 
 use serde_json::Value;
 
@@ -31,7 +31,7 @@ impl Selection {
 
         let mut excluded = Vec::new();
         for package in workspace::packages()? {
-            let manifest = Path::new(package["manifest_path"].as_str().unwrap_or_default());
+            let manifest = manifest_path(&package);
             if !Part::Toolkit.contains(manifest) || part::is_compatibility(manifest) {
                 excluded.extend(package["name"].as_str().map(str::to_owned));
             }
@@ -45,31 +45,71 @@ impl Selection {
     }
 }
 
-/// Cargo shows its progress, and writes the time of each crate to `cargo-timings` in the target
-/// folder.
-pub(super) fn test_programs(selection: &Selection) -> Outcome<Vec<Suite>> {
+/// Builds all programs and examples, and the test programs that a run of `part` needs.
+pub(super) fn test_programs(selection: &Selection, part: Option<Part>) -> Outcome<Vec<Suite>> {
     // The tests run cargo offline, which needs the crates of other platforms too.
     workspace::run(cargo().arg("fetch"))?;
-    let mut build = cargo();
-    build.arg("build").args(selection.cargo_arguments()).args([
-        "--bins",
-        "--examples",
-        "--tests",
-        "--keep-going",
-        "--timings",
-    ]);
-    build
-        .arg("--message-format=json-render-diagnostics")
+    let programs = ["build", "--keep-going", "--bins", "--examples"];
+    // A selection that excludes the other parts has no tests to leave out.
+    let Some(part) = part.filter(|_| selection.excluded.is_empty()) else {
+        return build(cargo().args(programs).arg("--tests"), selection);
+    };
+
+    let targets = TestTargets::of_part(part, &workspace::packages()?);
+    let mut suites = build(cargo().args(programs).args(&targets.integration), selection)?;
+    // `--lib` can't be limited to some packages without changing the features of all.
+    let unit_tests = ["test", "--no-run", "--lib"];
+    let unit_suites = build(cargo().args(unit_tests).args(&targets.binaries), selection)?;
+    suites.extend(unit_suites);
+    Ok(suites)
+}
+
+/// The Cargo arguments that name a part's test programs, apart from its libraries' unit tests.
+#[derive(Debug, Default)]
+struct TestTargets {
+    /// `--test=NAME` for each integration test.
+    integration: Vec<String>,
+    /// `--bin=NAME` for each program that has unit tests.
+    binaries: Vec<String>,
+}
+
+impl TestTargets {
+    fn of_part(part: Part, packages: &[Value]) -> Self {
+        let mut found = Self::default();
+        let own = packages.iter().filter(|package| part.contains(manifest_path(package)));
+        let targets = own.filter_map(|package| package["targets"].as_array()).flatten();
+        for target in targets.filter(|target| target["test"] == true) {
+            let name = target["name"].as_str().unwrap_or_default();
+            match target["kind"][0].as_str() {
+                Some("test") => found.integration.push(format!("--test={name}")),
+                Some("bin") => found.binaries.push(format!("--bin={name}")),
+                _ => {}
+            }
+        }
+        found
+    }
+}
+
+fn manifest_path(package: &Value) -> &Path {
+    Path::new(package["manifest_path"].as_str().unwrap_or_default())
+}
+
+/// Runs a Cargo command, and returns the test programs that it built. Cargo shows its progress, and
+/// writes the time of each crate to `cargo-timings` in the target directory.
+fn build(command: &mut Command, selection: &Selection) -> Outcome<Vec<Suite>> {
+    command
+        .args(selection.cargo_arguments())
+        .args(["--timings", "--message-format=json-render-diagnostics"])
         .env("CARGO_TARGET_DIR", target())
         .stderr(Stdio::inherit());
-    let messages = workspace::output(&mut build)?;
-    Ok(messages.lines().filter_map(test_program).collect())
+    Ok(workspace::output(command)?.lines().filter_map(test_program).collect())
 }
 
 fn test_program(line: &str) -> Option<Suite> {
     let message: Value = serde_json::from_str(line).ok()?;
-    let executable =
-        message["executable"].as_str().filter(|_| message["profile"]["test"] == true)?;
+    // `--lib` also builds the libraries that have `test = false`.
+    let is_test = message["profile"]["test"] == true && message["target"]["test"] == true;
+    let executable = message["executable"].as_str().filter(|_| is_test)?;
     let folder = Path::new(message["manifest_path"].as_str()?).parent()?;
     let target = match message["target"]["kind"][0].as_str()? {
         "lib" => "--lib".to_owned(),
@@ -96,6 +136,16 @@ mod tests {
         assert!(is_excluded("counterpart-compatibility"));
         assert!(!is_excluded("counterpart-cli"));
         assert!(!is_excluded("counterpart-toolkit-tests"));
+    }
+
+    #[test]
+    fn a_part_builds_only_its_own_integration_tests() {
+        let targets = TestTargets::of_part(Part::Hub, &workspace::packages().unwrap());
+        let has_test = |name| targets.integration.contains(&format!("--test={name}"));
+
+        assert!(has_test("hub") && has_test("compatibility"));
+        assert!(!has_test("toolkit") && !has_test("cli"));
+        assert!(!targets.binaries.contains(&"--bin=xtask".to_owned()));
     }
 
     #[test]

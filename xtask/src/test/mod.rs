@@ -51,8 +51,8 @@ pub(crate) fn run(arguments: &Arguments) -> Outcome {
     let begun = Instant::now();
     let selection = Selection::of_run(arguments)?;
     let variables = variables(arguments, &selection)?;
-    let mut suites = build::test_programs(&selection)?;
-    println!("built the workspace in {}", report::duration(begun.elapsed()));
+    let mut suites = build::test_programs(&selection, arguments.part)?;
+    println!("built the tests in {}", report::duration(begun.elapsed()));
 
     suites.retain(|suite| arguments.part.is_none_or(|part| part.contains(&suite.folder)));
     // Rustdoc compiles the examples of all crates before it applies a filter, which would take most

@@ -1,5 +1,6 @@
 //! Prints the results of suites.
 
+use std::cmp::Reverse;
 use std::collections::BTreeMap;
 use std::time::Duration;
 
@@ -17,21 +18,20 @@ pub(super) fn progress(result: &SuiteResult, number: usize, total: usize) {
         .map(|(count, label)| format!("{count} {label}"))
         .collect();
     if !counts.is_empty() {
-        let elapsed = duration(result.duration);
-        let cpu = duration(result.cpu);
-        println!(
-            "[{number:>3}/{total}] {elapsed:>11}, CPU {cpu:>11}  {name}: {}",
-            counts.join(", ")
-        );
+        println!("[{number:>3}/{total}] {}  {name}: {}", times(result), counts.join(", "));
     }
 }
 
-/// Lists skipped tests, prints the output of failed suites, and ends with the totals.
+/// Lists the slowest suites and the skipped tests, prints the output of failed suites, and ends with
+/// the totals.
 pub(super) fn summarize(
     results: &[SuiteResult],
     arguments: &Arguments,
     elapsed: Duration,
 ) -> Outcome {
+    println!("\nslowest suites:");
+    slowest_suites(results).iter().for_each(|line| println!("  {line}"));
+
     let skipped: usize = results.iter().map(|result| result.skipped.len()).sum();
     if skipped > 0 {
         // The reader of a run in CI has only its output, and not its files.
@@ -66,6 +66,22 @@ pub(super) fn summarize(
         return Err(format!("tests failed in: {}", names.join(", ")));
     }
     if passed == 0 { Err("no test ran".to_owned()) } else { Ok(()) }
+}
+
+/// One line for each of the ten slowest suites. A suite that uses much less CPU time than it takes is
+/// waiting, perhaps for another suite's build.
+fn slowest_suites(results: &[SuiteResult]) -> Vec<String> {
+    let mut slowest: Vec<&SuiteResult> = results.iter().collect();
+    slowest.sort_by_key(|result| Reverse(result.duration));
+    slowest
+        .into_iter()
+        .take(10)
+        .map(|result| format!("{}  {}", times(result), result.name))
+        .collect()
+}
+
+fn times(result: &SuiteResult) -> String {
+    format!("{:>11}, CPU {:>11}", duration(result.duration), duration(result.cpu))
 }
 
 /// One line for each skipped test, sorted by suite.
@@ -123,6 +139,21 @@ mod tests {
             suite("hub", &[("a", "COUNTERPART_CAMARA"), ("b", "a second shard")]),
             suite("cli", &[("a", "COUNTERPART_CAMARA")]),
         ]
+    }
+
+    #[test]
+    fn the_ten_slowest_suites_are_listed_slowest_first() {
+        let suite = |seconds| SuiteResult {
+            name: format!("suite {seconds}"),
+            duration: Duration::from_secs(seconds * 10),
+            cpu: Duration::from_secs(seconds),
+            ..SuiteResult::default()
+        };
+        let lines = slowest_suites(&Vec::from_iter((1..=12).map(suite)));
+
+        assert_eq!(lines.len(), 10);
+        assert_eq!(lines[0], " 2 min 00 s, CPU      12.0 s  suite 12");
+        assert_eq!(lines[9], "     30.0 s, CPU       3.0 s  suite 3");
     }
 
     #[test]

@@ -30,6 +30,9 @@ mod release_73bfd134 {
 mod release_38fd8646 {
     include!("fixtures/38fd8646/programs/build.rs");
 }
+mod release_7e8d2eb9 {
+    include!("fixtures/7e8d2eb9/programs/build.rs");
+}
 
 fn main() -> Result<(), Box<dyn std::error::Error>> {
     release_58d03e5::main();
@@ -40,6 +43,7 @@ fn main() -> Result<(), Box<dyn std::error::Error>> {
     release_b3994ddc::main();
     release_73bfd134::main();
     release_38fd8646::main();
+    release_7e8d2eb9::main();
 
     let out = PathBuf::from(std::env::var("OUT_DIR")?);
     let project = projects("fixtures/58d03e5/data/contracts".as_ref())?.remove(0);
@@ -58,7 +62,9 @@ fn main() -> Result<(), Box<dyn std::error::Error>> {
         )?;
     }
 
-    for release in ["50d1d47", "29a69570", "6d36906d", "b3994ddc", "73bfd134", "38fd8646"] {
+    for release in
+        ["50d1d47", "29a69570", "6d36906d", "b3994ddc", "73bfd134", "38fd8646", "7e8d2eb9"]
+    {
         let crates = format!("fixtures/{release}/crates");
         println!("cargo::rerun-if-changed={crates}");
         crates_as_modules(crates.as_ref(), &format!("crates_{release}"), &out)?;

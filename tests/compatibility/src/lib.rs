@@ -141,3 +141,18 @@ pub mod release_38fd8646 {
 pub mod crates_38fd8646 {
     include!(concat!(env!("OUT_DIR"), "/crates_38fd8646.rs"));
 }
+
+/// The code that the current generator writes for the build script of `7e8d2eb9`.
+#[allow(rustdoc::all)]
+pub mod release_7e8d2eb9 {
+    generated!(desk, "7e8d2eb9/desk");
+    generated!(catalog, "7e8d2eb9/catalog");
+    generated!(holds, "7e8d2eb9/holds");
+}
+
+/// The crates that `7e8d2eb9` generated.
+#[allow(rustdoc::all)]
+#[allow(unused_attributes, reason = "they allow lints that only apply to a whole crate")]
+pub mod crates_7e8d2eb9 {
+    include!(concat!(env!("OUT_DIR"), "/crates_7e8d2eb9.rs"));
+}

@@ -12,7 +12,7 @@ mod transport;
 pub(crate) use self::issuer::is_issuer_url;
 
 use self::issuer::Issuer;
-use self::session::{IdToken, SessionCheck, Tokens};
+use self::session::{SessionCheck, Tokens};
 use self::transport::TransportError;
 use crate::settings::{Options, Settings};
 use crate::tenants::UserNameRule;
@@ -22,12 +22,11 @@ use hub_portal::types::Login;
 use hub_v2::types::{Session, SignInAttempt, SignInCode};
 use oauth2::basic::{
     BasicErrorResponse, BasicRevocationErrorResponse, BasicTokenIntrospectionResponse,
-    BasicTokenType,
 };
 use oauth2::{
     AuthorizationCode, ClientId, ClientSecret, CsrfToken, EndpointNotSet, EndpointSet,
     PkceCodeChallenge, PkceCodeVerifier, RedirectUrl, RefreshToken, RequestTokenError,
-    StandardRevocableToken, StandardTokenResponse,
+    StandardRevocableToken,
 };
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
@@ -35,7 +34,7 @@ use std::sync::Arc;
 /// A client that knows the endpoints for authorization and for tokens.
 type Client = oauth2::Client<
     BasicErrorResponse,
-    StandardTokenResponse<IdToken, BasicTokenType>,
+    Tokens,
     BasicTokenIntrospectionResponse,
     StandardRevocableToken,
     BasicRevocationErrorResponse,
@@ -142,7 +141,7 @@ impl SignInFlow {
         let request = client.exchange_code(AuthorizationCode::new(code));
         let request = request.set_pkce_verifier(PkceCodeVerifier::new(verifier));
         match request.request_async(own.issuer.transport()).await {
-            Ok(response) => Ok(own.check.first_session(Tokens::from(&response), &nonce).await),
+            Ok(tokens) => Ok(own.check.first_session(tokens, &nonce).await),
             Err(error) => rejection(error).map(Err),
         }
     }
@@ -159,10 +158,7 @@ impl SignInFlow {
             .request_async(own.issuer.transport())
             .await;
         match response {
-            Ok(response) => Ok(own
-                .check
-                .next_session(Tokens::from(&response), refresh_token.into_secret())
-                .await),
+            Ok(tokens) => Ok(own.check.next_session(tokens, refresh_token.into_secret()).await),
             Err(error) => rejection(error).map(Err),
         }
     }

@@ -5,36 +5,56 @@ use crate::tenants::UserNameRule;
 use counterpart_identity::{TokenError, TokenVerifier, VerifiedToken};
 use hub_v2::types::Session;
 use oauth2::basic::BasicTokenType;
-use oauth2::{ExtraTokenFields, StandardTokenResponse, TokenResponse};
+use oauth2::{AccessToken, RefreshToken, Scope, TokenResponse};
 use serde::{Deserialize, Serialize};
 use serde_json::Value;
+use std::fmt;
 use std::time::{Duration, SystemTime, UNIX_EPOCH};
 
 /// Claims with a name to show, best first.
 const NAMES: [&str; 3] = ["name", "preferred_username", "email"];
 
-/// The property that OpenID Connect adds to the response of the token endpoint.
-#[derive(Debug, Serialize, Deserialize)]
-pub(super) struct IdToken {
-    id_token: Option<String>,
-}
-
-impl ExtraTokenFields for IdToken {}
-
-/// Tokens that have not been verified yet.
+/// A token endpoint's response, whose tokens have not been verified yet.
+///
+/// The other fields are ignored, so that an issuer's quirks there can't prevent signing in. For
+/// example, some send `expires_in` as a string.
+#[derive(Serialize, Deserialize)]
 pub(super) struct Tokens {
+    #[serde(rename = "id_token")]
     id: Option<String>,
-    access: String,
-    refresh: Option<String>,
+    #[serde(rename = "access_token")]
+    access: AccessToken,
+    #[serde(rename = "refresh_token")]
+    refresh: Option<RefreshToken>,
 }
 
-impl From<&StandardTokenResponse<IdToken, BasicTokenType>> for Tokens {
-    fn from(response: &StandardTokenResponse<IdToken, BasicTokenType>) -> Self {
-        Self {
-            id: response.extra_fields().id_token.clone(),
-            access: response.access_token().secret().clone(),
-            refresh: response.refresh_token().map(|token| token.secret().clone()),
-        }
+impl TokenResponse for Tokens {
+    type TokenType = BasicTokenType;
+
+    fn access_token(&self) -> &AccessToken {
+        &self.access
+    }
+
+    fn token_type(&self) -> &BasicTokenType {
+        &BasicTokenType::Bearer
+    }
+
+    fn expires_in(&self) -> Option<Duration> {
+        None
+    }
+
+    fn refresh_token(&self) -> Option<&RefreshToken> {
+        self.refresh.as_ref()
+    }
+
+    fn scopes(&self) -> Option<&Vec<Scope>> {
+        None
+    }
+}
+
+impl fmt::Debug for Tokens {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        f.write_str("Tokens([redacted])")
     }
 }
 
@@ -71,7 +91,7 @@ impl SessionCheck {
         refresh_token: String,
     ) -> Result<Session, Rejection> {
         let identity = self.identity(&tokens).await?;
-        tokens.refresh.get_or_insert(refresh_token);
+        tokens.refresh.get_or_insert(RefreshToken::new(refresh_token));
         self.session(tokens, identity.as_ref())
     }
 
@@ -110,7 +130,7 @@ impl SessionCheck {
         };
         let (token, verified) = match tokens.id.map(verify) {
             Some(Ok(bearer)) => bearer,
-            refused => verify(tokens.access)
+            refused => verify(tokens.access.into_secret())
                 .map_err(|error| no_bearer_token(refused.and_then(Result::err), error))?,
         };
         self.names.name(&verified.claims).map_err(Rejection)?;
@@ -122,7 +142,7 @@ impl SessionCheck {
         Ok(Session {
             token,
             expires_in: remaining(&verified, now).as_secs(),
-            refresh_token: tokens.refresh,
+            refresh_token: tokens.refresh.map(RefreshToken::into_secret),
             user: user.to_owned(),
         })
     }

@@ -145,7 +145,9 @@ async fn token(State(state): State<Shared>, headers: HeaderMap, body: String) ->
     }
     let signed = |name: &str| order[name].is_object().then(|| sign(&state.key, &order[name]));
     let tokens = json!({
-        "token_type": "Bearer",
+        // The hub doesn't use these fields, so it must accept any form, and a missing `token_type`.
+        "expires_in": "3599",
+        "scope": ["openid"],
         "id_token": signed("id"),
         "access_token": signed("access").unwrap_or_else(|| "opaque".to_owned()),
         "refresh_token": order["refresh"],

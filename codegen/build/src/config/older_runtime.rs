@@ -19,6 +19,19 @@ use super::saved_crate::RUNTIMES;
 use super::search::root_around;
 use crate::{Build, Language, Layout, Runtime};
 
+/// Each release's commit, and the version in its manifest.
+const RELEASED_COMMITS: &[(&str, &str)] = &[
+    ("58d03e5f11fa91b7158f396c496226549bf09f31", "0.1.0"),
+    ("f3c8d9336b6200aaedcb7826574cb2d795a3e3e5", "0.1.0"),
+    ("50d1d47167de6a3c4ec2bb5e5569dc809abf3c8c", "0.1.0"),
+    ("29a69570fb7ef4cf10ddf9db286dcae808002b1f", "0.1.3"),
+    ("6d36906d9126864d77b802957c6849d1544b1373", "0.1.4"),
+    ("b3994ddc6fb43bc4a142a73f2bbf54fef9fa7374", "0.1.5"),
+    ("73bfd134fac742397f980916ad766da9c6f776cd", "0.1.6"),
+    ("38fd86464696505ec4e9189bc1da358ef55c3408", "0.1.7"),
+    ("7e8d2eb9a6f49633944c1987de0863d5991e9c25", "0.1.8"),
+];
+
 /// A runtime that is known to be older than the generator.
 #[derive(Debug, Clone)]
 pub(crate) struct OlderRuntime {
@@ -114,10 +127,20 @@ fn version_at(source: &RuntimeSource, folder: &Path, packages: &[&str]) -> Optio
                 return Some(locked.version);
             }
             let tagged = location.rsplit_once("=v").and_then(|(_, tag)| tag.parse().ok());
+            let released = tagged.or_else(|| released_version(revision.as_ref()?));
             // Without a revision, Cargo takes the newest commit, whatever `version` says.
-            tagged.or_else(|| revision.as_ref().and(version_beside(source, folder, packages)))
+            released.or_else(|| revision.as_ref().and(version_beside(source, folder, packages)))
         }
     }
+}
+
+/// The version of the release whose commit is `revision`, which may be abbreviated.
+fn released_version(revision: &str) -> Option<Version> {
+    // git's default abbreviation. A shorter revision is more likely to be a branch or a tag.
+    const SHORTEST: usize = 7;
+    let prefix = Some(revision.to_ascii_lowercase()).filter(|prefix| prefix.len() >= SHORTEST)?;
+    let (_, version) = RELEASED_COMMITS.iter().find(|(commit, _)| commit.starts_with(&prefix))?;
+    version.parse().ok()
 }
 
 /// The `version` next to `source` in the current manifest, which publishable crates have.

@@ -56,6 +56,23 @@ fn a_git_pin_is_dated_by_its_own_lock_entry() {
 }
 
 #[test]
+fn every_commit_in_the_changelog_is_dated_without_a_lock_file() {
+    let root = grpc_project("older-released");
+    let changelog = read(&counterpart_test_support::root(), "CHANGELOG.md");
+    let rows = changelog.lines().filter_map(|line| line.strip_prefix("| ")?.split_once(" | `"));
+    let mut releases: Vec<_> = rows.map(|(name, rest)| (name, &rest[..7])).collect();
+    assert!(releases.len() >= 9, "{releases:?}");
+    releases.push(("0.1.7", "38FD86464696505ec4e9189bc1da358ef55c3408"));
+
+    for (name, commit) in releases {
+        pin(&root, &format!("git = '{URL}', rev = '{commit}'"));
+        let version = if name.starts_with("Release") { "0.1.0" } else { name };
+        let printed = run(&root, "generate", 0);
+        assert!(printed.contains(&format!("version {version} in")), "{commit}: {printed}");
+    }
+}
+
+#[test]
 fn a_publishable_crate_needs_no_lock_file() {
     let root = grpc_project("older-publishable");
     pin(&root, &format!("version = '0.1.6', git = '{URL}', rev = 'aaaa'"));

@@ -14,6 +14,7 @@ use crate::generated::services::shop;
 use crate::retries::entry;
 use crate::shop::{Shop, connect, item, serve_with};
 
+const DATA: u8 = 0;
 const HEADERS: u8 = 1;
 const RST_STREAM: u8 = 3;
 const SETTINGS: u8 = 4;
@@ -28,12 +29,26 @@ enum Reaction {
     /// Sends a GOAWAY that includes the request, and disconnects.
     GoAwayAfter(h2::Reason),
     Disconnect,
+    /// Sends the response's headers and message, and then claims to have refused the request.
+    RespondThenRefuse,
+    /// Like `RespondThenRefuse`, with a GOAWAY that excludes the request.
+    RespondThenGoAway,
 }
 
 fn frame(kind: u8, stream: u32, words: &[u32]) -> Vec<u8> {
     let mut bytes = vec![0, 0, u8::try_from(4 * words.len()).unwrap(), kind, 0];
     bytes.extend([stream].iter().chain(words).flat_map(|word| word.to_be_bytes()));
     bytes
+}
+
+/// Returns the headers and the empty message of a response, without its trailers.
+fn response(stream: u32) -> Vec<u8> {
+    const END_HEADERS: u8 = 4;
+    // `:status: 200`, from HPACK's static table.
+    const OK: u8 = 0x88;
+    let stream = stream.to_be_bytes();
+    [&[0, 0, 1, HEADERS, END_HEADERS][..], &stream, &[OK], &[0, 0, 5, DATA, 0], &stream, &[0; 5]]
+        .concat()
 }
 
 async fn react(
@@ -59,6 +74,11 @@ async fn react(
             Reaction::GoAwayBefore => frame(GOAWAY, 0, &[0, 0]),
             Reaction::GoAwayAfter(reason) => frame(GOAWAY, 0, &[stream, reason.into()]),
             Reaction::Disconnect => return Ok(()),
+            Reaction::RespondThenRefuse => {
+                let refusal = frame(RST_STREAM, stream, &[h2::Reason::REFUSED_STREAM.into()]);
+                [response(stream), refusal].concat()
+            }
+            Reaction::RespondThenGoAway => [response(stream), frame(GOAWAY, 0, &[0, 0])].concat(),
         };
         socket.write_all(&reply).await?;
         if matches!(reaction, Reaction::GoAwayAfter(_)) {
@@ -94,6 +114,17 @@ async fn without_a_policy_only_unprocessed_requests_are_resent() {
         let (client, requests) = start(reaction).await;
         client.append(entry("a")).await.unwrap_err();
         assert_eq!(requests.load(Ordering::SeqCst), expected, "{reaction:?}");
+    }
+}
+
+#[tokio::test]
+async fn response_headers_rule_out_a_transparent_retry() {
+    for reaction in [Reaction::RespondThenRefuse, Reaction::RespondThenGoAway] {
+        let (client, requests) = start(reaction).await;
+        for client in [client.with_retries(Retries::default()), client] {
+            client.append(entry("a")).await.unwrap_err();
+            assert_eq!(requests.swap(0, Ordering::SeqCst), 1, "{reaction:?}");
+        }
     }
 }
 

@@ -10,7 +10,7 @@ use std::time::Duration;
 use tokio::time::Instant;
 use tonic::{Extensions, Request, Status};
 
-use super::observed::Oversize;
+use super::observed::{Oversize, ResponseHeaders};
 use super::retries::SharedPolicy;
 use super::{CallError, Method};
 use crate::standard::StatusError;
@@ -55,7 +55,8 @@ impl<'a> Attempts<'a> {
         send: impl Fn(Request<Arc<Q>>) -> F,
     ) -> Result<R, Status> {
         loop {
-            let status = match send(self.method.label(duplicate(&request))).await {
+            let headers = ResponseHeaders::default();
+            let status = match send(self.method.label(duplicate(&request, &headers))).await {
                 Ok(response) => {
                     if let Some(policy) = self.policy {
                         policy.refund(self.count);
@@ -64,7 +65,7 @@ impl<'a> Attempts<'a> {
                 }
                 Err(status) => status,
             };
-            let Some(delay) = self.next_delay(&status, request.extensions()) else {
+            let Some(delay) = self.next_delay(&status, request.extensions(), &headers) else {
                 if let Some(policy) = self.policy {
                     policy.charge(self.uncharged);
                 }
@@ -82,14 +83,21 @@ impl<'a> Attempts<'a> {
     }
 
     /// Records a retry and returns the delay before it, or returns `None` if the failure is final.
-    fn next_delay(&mut self, status: &Status, extensions: &Extensions) -> Option<Duration> {
+    fn next_delay(
+        &mut self,
+        status: &Status,
+        extensions: &Extensions,
+        headers: &ResponseHeaders,
+    ) -> Option<Duration> {
         // tonic reports an oversized request as a broken connection.
         if extensions.get().and_then(Oversize::error).is_some() {
             return None;
         }
 
         let method = self.method.full_name();
-        if let Some(cause) = Unprocessed::detect(status)
+        // Response headers commit the call, whatever a faulty server sends after them.
+        if !headers.have_arrived()
+            && let Some(cause) = Unprocessed::detect(status)
             && !self.resent.contains(&cause)
         {
             self.resent.push(cause);
@@ -134,10 +142,6 @@ impl Unprocessed {
     fn detect(status: &Status) -> Option<Self> {
         use std::error::Error;
 
-        // Metadata comes from response headers, so the server has seen the request.
-        if !status.metadata().is_empty() {
-            return None;
-        }
         let error = std::iter::successors(status.source(), |error| (*error).source())
             .find_map(<dyn Error>::downcast_ref::<hyper::Error>)?;
         // hyper only cancels requests that are still in its queue.
@@ -157,7 +161,9 @@ impl Unprocessed {
     }
 }
 
-fn duplicate<Q>(request: &Request<Arc<Q>>) -> Request<Arc<Q>> {
-    let message = Arc::clone(request.get_ref());
-    Request::from_parts(request.metadata().clone(), request.extensions().clone(), message)
+/// Returns the request for one attempt, whose response is recorded in `headers`.
+fn duplicate<Q>(request: &Request<Arc<Q>>, headers: &ResponseHeaders) -> Request<Arc<Q>> {
+    let mut extensions = request.extensions().clone();
+    extensions.insert(headers.clone());
+    Request::from_parts(request.metadata().clone(), extensions, Arc::clone(request.get_ref()))
 }

@@ -5,6 +5,7 @@
 //! could not encode as a broken connection, and decodes the error page of a proxy as messages.
 
 use std::pin::Pin;
+use std::sync::atomic::{AtomicBool, Ordering};
 use std::sync::{Arc, OnceLock};
 use std::task::{Context, Poll};
 
@@ -50,6 +51,16 @@ impl Oversize {
     }
 }
 
+/// An extension of a request, which records whether its response's headers have arrived.
+#[derive(Debug, Clone, Default)]
+pub(super) struct ResponseHeaders(Arc<AtomicBool>);
+
+impl ResponseHeaders {
+    pub(super) fn have_arrived(&self) -> bool {
+        self.0.load(Ordering::Relaxed)
+    }
+}
+
 /// The transport of a client.
 #[derive(Debug, Clone)]
 pub struct Observed<T>(pub(super) T);
@@ -73,7 +84,8 @@ where
         if let Some(oversize) = request.extensions_mut().remove::<Oversize>() {
             request = request.map(|body| oversize.watch(body));
         }
-        ObservedResponse { response: GrpcService::call(&mut self.0, request) }
+        let headers = request.extensions_mut().remove();
+        ObservedResponse { response: GrpcService::call(&mut self.0, request), headers }
     }
 }
 
@@ -82,6 +94,7 @@ pin_project! {
     pub struct ObservedResponse<F> {
         #[pin]
         response: F,
+        headers: Option<ResponseHeaders>,
     }
 }
 
@@ -93,7 +106,11 @@ where
     type Output = Result<http::Response<ObservedBody<B>>, E>;
 
     fn poll(self: Pin<&mut Self>, context: &mut Context<'_>) -> Poll<Self::Output> {
-        self.project().response.poll(context).map_ok(|mut response| {
+        let this = self.project();
+        this.response.poll(context).map_ok(|mut response| {
+            if let Some(ResponseHeaders(have_arrived)) = this.headers {
+                have_arrived.store(true, Ordering::Relaxed);
+            }
             inspect_status(response.headers_mut());
             if let Some(status) = foreign_status(response.status(), response.headers()) {
                 // With a status in the head, tonic reads no body. This one has no mark, so it never

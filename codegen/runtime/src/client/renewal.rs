@@ -7,7 +7,7 @@
 //! If calls ask for their own scopes, each set of scopes has such a token.
 
 use super::credential::OAuth2Flows;
-use super::detach::DetachOnDrop;
+use super::detach::{DetachOnDrop, LoginLock};
 use super::error::TransportError;
 use super::token_source::AccessToken;
 use super::transport::Transport;
@@ -22,6 +22,10 @@ use std::time::Duration;
 /// If a server also rejects the replacement of a rejected token, a third one would hardly help. So
 /// the replacement is kept for this time, which spares the authorization server.
 const PAUSE_AFTER_REJECTION: Duration = Duration::from_secs(10);
+
+/// How long a login may continue without its call by default. This is shorter than a call's default
+/// timeout, so a call that waits for a hung login still has time for its own.
+const BACKGROUND_TIMEOUT: Duration = Duration::from_secs(20);
 
 /// Names of OAuth scopes, sorted.
 pub(super) type Scopes = &'static [&'static str];
@@ -52,7 +56,9 @@ impl<F: Fn() -> Renewal + Send + Sync> Renew for F {
 pub(super) struct Renewable {
     pub(super) source: Box<dyn Renew>,
     /// It is locked during a renewal.
-    turn: Arc<tokio::sync::Mutex<()>>,
+    turn: LoginLock<()>,
+    /// How long a login may continue without its call. The tokens for all scopes share this.
+    background_timeout: Arc<Mutex<Duration>>,
     state: Mutex<State>,
     by_scopes: Mutex<BTreeMap<Scopes, Arc<Self>>>,
 }
@@ -82,11 +88,21 @@ struct Lifetime {
 
 impl Renewable {
     pub(super) fn new(source: impl Renew + 'static) -> Self {
-        Self::boxed(Box::new(source))
+        Self::boxed(Box::new(source), Arc::new(Mutex::new(BACKGROUND_TIMEOUT)))
     }
 
-    fn boxed(source: Box<dyn Renew>) -> Self {
-        Self { source, turn: Arc::default(), state: Mutex::default(), by_scopes: Mutex::default() }
+    fn boxed(source: Box<dyn Renew>, background_timeout: Arc<Mutex<Duration>>) -> Self {
+        Self {
+            source,
+            turn: LoginLock::new(()),
+            background_timeout,
+            state: Mutex::default(),
+            by_scopes: Mutex::default(),
+        }
+    }
+
+    pub(super) fn background_timeout(&self) -> MutexGuard<'_, Duration> {
+        self.background_timeout.lock().unwrap_or_else(PoisonError::into_inner)
     }
 
     /// The tokens for calls that need these scopes.
@@ -96,7 +112,8 @@ impl Renewable {
             return Arc::clone(tokens);
         }
         let Some(source) = self.source.with_scopes(scopes) else { return Arc::clone(self) };
-        Arc::clone(by_scopes.entry(scopes).or_insert(Arc::new(Self::boxed(source))))
+        let tokens = Self::boxed(source, Arc::clone(&self.background_timeout));
+        Arc::clone(by_scopes.entry(scopes).or_insert(Arc::new(tokens)))
     }
 
     /// Forgets a token that a server has rejected, unless it has been replaced already.
@@ -128,7 +145,7 @@ impl Renewable {
             }
             state.renewals
         };
-        let turn = Arc::clone(&self.turn).lock_owned().await;
+        let turn = self.turn.lock().await;
         let shared = self.state().outcome_since(earlier_renewals);
         if let Some(outcome) = shared {
             return outcome;
@@ -140,7 +157,8 @@ impl Renewable {
             let outcome = tokens.source.renew().await;
             tokens.state().finish_renewal(outcome)
         };
-        DetachOnDrop::new(renewal).await
+        let limit = *self.background_timeout();
+        DetachOnDrop::new(renewal, &self.turn, limit).await
     }
 
     fn state(&self) -> MutexGuard<'_, State> {
@@ -250,6 +268,7 @@ impl Error for CopiedError {
 #[cfg(test)]
 mod tests {
     use super::*;
+    use crate::client::token_source::{Source, TokenSource};
     use std::sync::atomic::{AtomicUsize, Ordering};
     use tokio::time::{advance, sleep, timeout};
 
@@ -360,6 +379,35 @@ mod tests {
         assert!(timeout(Duration::from_secs(1), get(&tokens)).await.is_err());
         assert!(timeout(Duration::from_secs(19), get(&tokens)).await.is_err());
         assert_eq!(timeout(Duration::from_secs(2), get(&tokens)).await.unwrap(), "t2");
+    }
+
+    #[tokio::test(start_paused = true)]
+    async fn the_limit_is_configurable() {
+        for (limit, expected) in [(Duration::ZERO, "t2"), (Duration::MAX, "t1")] {
+            let tokens = slow_at_first();
+            drop(
+                TokenSource(Source::Renewable(Arc::clone(&tokens))).with_background_timeout(limit),
+            );
+            assert!(timeout(Duration::from_secs(1), get(&tokens)).await.is_err());
+            let patience = if limit.is_zero() { 1 } else { 3600 };
+            let token = timeout(Duration::from_secs(patience), get(&tokens)).await;
+            assert_eq!(token.unwrap(), expected);
+        }
+    }
+
+    #[test]
+    fn a_login_on_an_idle_runtime_is_abandoned_by_the_next_call() {
+        let runtime = || {
+            let mut builder = tokio::runtime::Builder::new_current_thread();
+            builder.enable_time().start_paused(true).build().unwrap()
+        };
+        let [idle, busy] = [runtime(), runtime()];
+        let tokens = slow_at_first();
+        let get_within = async |seconds| timeout(Duration::from_secs(seconds), get(&tokens)).await;
+
+        assert!(idle.block_on(get_within(0)).is_err());
+        assert!(busy.block_on(get_within(15)).is_err());
+        assert_eq!(busy.block_on(get_within(10)).unwrap(), "t2");
     }
 
     #[tokio::test(start_paused = true)]

@@ -76,8 +76,9 @@ impl TokenSource {
     /// # Cancellation
     ///
     /// If the call that started a login is dropped or times out, the login continues in a
-    /// background task, and later calls use its token. If it's still running 20 seconds later, it's
-    /// dropped, and the next call logs in again. Outside a browser, the task needs a tokio runtime.
+    /// background task, and later calls use its token. If it's still running [20 seconds
+    /// later](Self::with_background_timeout), it's dropped, and the next call logs in again. Outside
+    /// a browser, the task needs a tokio runtime.
     ///
     /// A login is never cut short while its call waits. If you disable the client's timeout, give
     /// `renew` its own, or a hung login will block every call that needs a token.
@@ -91,6 +92,22 @@ impl TokenSource {
             Box::pin(async { renewal.await.map_err(Into::into) })
         };
         Self(Source::Renewable(Arc::new(Renewable::new(renew))))
+    }
+
+    /// Sets how long a login may continue after the call that started it has ended. The default is
+    /// 20 seconds.
+    ///
+    /// Other calls wait for that login, so a shorter limit recovers sooner from one that hangs. A
+    /// login that's dropped may already have spent a single-use refresh token.
+    ///
+    /// Clones of this source share the limit, and a fixed token ignores it. To set it for `OAuth2`,
+    /// convert that with `TokenSource::from` first.
+    #[must_use]
+    pub fn with_background_timeout(self, timeout: Duration) -> Self {
+        if let Source::Renewable(tokens) = &self.0 {
+            *tokens.background_timeout() = timeout;
+        }
+        self
     }
 }
 

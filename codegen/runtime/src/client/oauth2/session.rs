@@ -3,13 +3,13 @@
 use super::OAuth2;
 use super::error::{Cause, OAuth2Error};
 use super::token_endpoint::TokenEndpoint;
-use crate::client::detach::Executor;
+use crate::client::detach::{Executor, LoginLock};
 use crate::client::renewal::{BoxError, Renew, Renewal, Scopes};
 use crate::client::{AccessToken, OAuth2Flows, Transport, TransportError};
 use crate::clock::timeout;
 use std::sync::{Arc, OnceLock};
 use std::time::Duration;
-use tokio::sync::{Mutex, oneshot};
+use tokio::sync::{OwnedMutexGuard, oneshot};
 
 /// It is shorter than the default timeout of a call, so that the call can still use its old token
 /// or name the cause.
@@ -29,7 +29,7 @@ struct Shared {
     endpoint: OnceLock<Result<TokenEndpoint, OAuth2Error>>,
     /// It is locked during a renewal, because a server may revoke the grant if a refresh token is
     /// used twice.
-    refresh_token: Mutex<Option<RefreshToken>>,
+    refresh_token: LoginLock<Option<RefreshToken>>,
 }
 
 struct RefreshToken {
@@ -44,39 +44,59 @@ impl Session {
             .refresh_token
             .clone()
             .map(|token| RefreshToken { current: token.clone(), stored: token });
-        let refresh_token = Mutex::new(first);
+        let refresh_token = LoginLock::new(first);
         let shared = Arc::new(Shared { settings, endpoint: OnceLock::new(), refresh_token });
         Self { shared, scopes: None }
     }
 
-    /// Requests a token in a separate task. The steps have their own timeouts, and must not be
-    /// abandoned between receiving a refresh token and storing it.
     async fn next_token(self) -> Result<AccessToken, OAuth2Error> {
-        let (sender, receiver) = oneshot::channel();
-        Executor::current().spawn(async move { drop(sender.send(self.request_token().await)) });
-        receiver.await.map_err(|_| Cause::Interrupted)?
-    }
-
-    async fn request_token(self) -> Result<AccessToken, OAuth2Error> {
+        if !Executor::current().is_available() {
+            return Err(Cause::Interrupted.into());
+        }
         let endpoint = self
             .shared
             .endpoint
             .get()
             .ok_or(Cause::Settings("the credential belongs to no client"))?;
         let endpoint = endpoint.as_ref().map_err(OAuth2Error::clone)?;
-        let mut refresh_token = self.shared.refresh_token.lock().await;
+
+        // Without a refresh token, one set of scopes needn't wait for another.
+        let mut guard =
+            Some(self.shared.refresh_token.lock().await).filter(|token| token.is_some());
+        let refresh_token = guard.as_mut().and_then(|token| token.as_mut());
         let current = refresh_token.as_ref().map(|token| token.current.as_str());
         let issued =
             timeout(TIMEOUT, endpoint.request(&self.shared.settings, current, self.scopes)).await;
         let issued =
             issued.map_err(|_| Cause::NoResponse(Arc::new(TransportError::TimedOut)))??;
-        if let Some(refresh_token) = refresh_token.as_mut() {
-            if let Some(replacement) = issued.refresh_token {
-                refresh_token.current = replacement;
-            }
-            self.store(refresh_token).await.map_err(|error| Cause::NotStored(error.into()))?;
+
+        if let Some((token, replacement)) = refresh_token.zip(issued.refresh_token) {
+            token.current = replacement;
+        }
+        if let Some(guard) = guard {
+            self.store_in_background(guard).await?;
         }
         Ok(issued.access_token)
+    }
+
+    /// Stores the refresh token in a separate task, which continues even if the login is abandoned.
+    async fn store_in_background(
+        &self,
+        mut guard: OwnedMutexGuard<Option<RefreshToken>>,
+    ) -> Result<(), OAuth2Error> {
+        let (sender, receiver) = oneshot::channel();
+        let session = self.clone();
+        let storing = async move {
+            if let Some(token) = guard.as_mut() {
+                drop(sender.send(session.store(token).await));
+            }
+        };
+        // The extra second lets the task report its own timeout.
+        let limit = TIMEOUT + Duration::from_secs(1);
+        self.shared.refresh_token.detach(&Executor::current(), limit, storing);
+
+        let outcome = receiver.await.map_err(|_| Cause::Interrupted)?;
+        Ok(outcome.map_err(|error| Cause::NotStored(error.into()))?)
     }
 
     async fn store(&self, token: &mut RefreshToken) -> Result<(), BoxError> {

@@ -282,6 +282,33 @@ async fn the_token_of_a_cancelled_call_is_used_while_it_is_fresh() {
     }
 }
 
+#[test]
+fn a_login_on_an_idle_runtime_blocks_no_other_runtime() {
+    let runtime = || {
+        let mut builder = tokio::runtime::Builder::new_current_thread();
+        builder.enable_time().start_paused(true).build().unwrap()
+    };
+    let stored_slowly = OAuth2::refresh_token("app", "r1").on_rotation(|_| async {
+        sleep(Duration::from_secs(1)).await;
+        Ok::<_, std::io::Error>(())
+    });
+    // The first call ends while its token is being requested, or else stored.
+    for (login, milliseconds) in [
+        (OAuth2::client_credentials("app", SECRET), 500),
+        (OAuth2::refresh_token("app", "r1"), 500),
+        (stored_slowly, 1500),
+    ] {
+        let issuer = Script::new(&[(200, r#"{"access_token":"t","refresh_token":"r2"}"#); 2]);
+        let client = Script::default().client(issuer.issuing(login)).without_repetition();
+        let [idle, busy] = [runtime(), runtime()];
+        let patience = Duration::from_millis(milliseconds);
+
+        idle.block_on(async { tokio::time::timeout(patience, ping(&client)).await.unwrap_err() });
+        busy.block_on(ping(&client)).unwrap();
+        assert_eq!(issuer.take().len(), 2);
+    }
+}
+
 /// Starts a server that issues tokens at every path that ends with `token`. Returns its address.
 async fn serve(log: Script) -> String {
     let router = axum::Router::new().fallback(move |request: axum::extract::Request| {

@@ -40,6 +40,7 @@ pub mod names {
     pub use crate::json::decoding::union::{
         OpenUnion, ReadOnAnyTape, ReadVariant, SchemaId, UnionRule, Variants,
     };
+    pub use crate::json::encoding::selector::ReplacementWarning;
     pub use crate::types::named_event::{EventKind, NamedEvent, decode_event, encode_event};
     #[cfg(feature = "client")]
     pub use http::{HeaderName, HeaderValue};

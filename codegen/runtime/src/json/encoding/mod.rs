@@ -1,7 +1,7 @@
 //! Encoding JSON.
 
 mod merge;
-mod selector;
+pub(crate) mod selector;
 mod strings;
 
 use crate::json::{Json, Kind, Pin, Tape, Value};

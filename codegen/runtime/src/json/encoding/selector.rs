@@ -2,6 +2,7 @@
 
 use crate::json::{Selector, Tape, Value, Writer};
 use std::ops::Range;
+use std::sync::atomic::{AtomicBool, Ordering};
 
 impl Writer {
     /// Writes a union with `write`, replacing a discriminator that's empty or selects another
@@ -9,7 +10,13 @@ impl Writer {
     ///
     /// Any other value is kept, because a document without a `mapping` needn't list them all.
     #[doc(hidden)]
-    pub fn selected(&mut self, selector: Selector, is_variant: &[bool], write: &dyn Fn(&mut Self)) {
+    pub fn selected(
+        &mut self,
+        selector: Selector,
+        is_variant: &[bool],
+        warning: &ReplacementWarning,
+        write: &dyn Fn(&mut Self),
+    ) {
         let start = self.out.len();
         write(self);
 
@@ -17,7 +24,44 @@ impl Writer {
             && let Some(json) = self.out.get(start..)
             && let Some((range, value)) = correction(json, selector, variant)
         {
+            if let Some(found) = json.get(range.clone()).filter(|found| *found != EMPTY) {
+                warning.log_once(selector.property, found, &value);
+            }
             self.out.splice(start + range.start..start + range.end, value);
+        }
+    }
+}
+
+const EMPTY: &[u8] = br#""""#;
+
+/// A union's warning that it has overridden a discriminator that the program set.
+#[doc(hidden)]
+#[derive(Debug)]
+pub struct ReplacementWarning {
+    union: &'static str,
+    is_logged: AtomicBool,
+}
+
+impl ReplacementWarning {
+    pub const fn new(union: &'static str) -> Self {
+        Self { union, is_logged: AtomicBool::new(false) }
+    }
+
+    /// Both values are constants from the contract, so logging them reveals no data.
+    #[cfg_attr(
+        not(any(feature = "client", feature = "server")),
+        allow(unused_variables, reason = "only clients and servers have a log")
+    )]
+    fn log_once(&self, property: &str, found: &[u8], sent: &[u8]) {
+        let union = self.union;
+        if !self.is_logged.swap(true, Ordering::Relaxed) {
+            #[cfg(any(feature = "client", feature = "server"))]
+            tracing::warn!(
+                "replaced `{property}` {} with {} to match the variant of `{union}`; to send the \
+                 original value, wrap it in the variant that it names",
+                String::from_utf8_lossy(found),
+                String::from_utf8_lossy(sent),
+            );
         }
     }
 }
@@ -33,7 +77,7 @@ fn correction(json: &[u8], selector: Selector, variant: usize) -> Option<(Range<
 
     let tape = Tape::new(text).ok()?;
     let found = Value::root(&tape);
-    let is_wrong = selector.variant_for(found).map_or(text == br#""""#, |other| other != variant);
+    let is_wrong = selector.variant_for(found).map_or(text == EMPTY, |other| other != variant);
     if !is_wrong {
         return None;
     }

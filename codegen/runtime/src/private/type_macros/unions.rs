@@ -186,7 +186,7 @@ macro_rules! untagged_union {
         }
         impl $crate::Encode for $name {
             fn encode(&self, w: &mut $crate::Writer) {
-                $crate::__write_union!(w [$($selector)?] [$(matches!(self, Self::$variant(_))),*] match self {
+                $crate::__write_union!(w $name [$($selector)?] [$(matches!(self, Self::$variant(_))),*] match self {
                     $(Self::$variant(inner) => $crate::Encode::encode($(&<$view as $crate::own::View<_>>::view)?(inner), w),)*
                     $(Self::$several(all) => w.merged(all),)?
                     $(Self::$other(json) => w.unrecognized(json, None),)?
@@ -200,12 +200,14 @@ macro_rules! untagged_union {
 #[doc(hidden)]
 #[macro_export]
 macro_rules! __write_union {
-    ($w:ident [] $is_variant:tt $write:expr) => {
+    ($w:ident $name:ident [] $is_variant:tt $write:expr) => {
         $write
     };
-    ($w:ident [$selector:expr] $is_variant:tt $write:expr) => {
-        $w.selected($selector, &$is_variant, &|$w| $write)
-    };
+    ($w:ident $name:ident [$selector:expr] $is_variant:tt $write:expr) => {{
+        static __WARNING: $crate::__private::ReplacementWarning =
+            $crate::__private::ReplacementWarning::new(stringify!($name));
+        $w.selected($selector, &$is_variant, &__WARNING, &|$w| $write)
+    }};
 }
 
 #[doc(hidden)]

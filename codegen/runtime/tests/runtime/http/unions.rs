@@ -1,7 +1,7 @@
 //! Unions in parameters and forms. Values that match several forms at once are rejected.
 
 use super::client::Client;
-use super::harness::{everywhere, run, serve};
+use super::harness::{everywhere, logged, run, serve};
 use super::operations::{UploadBody, UploadOk, UploadRequest, UploadResponse};
 use super::shop::Shop;
 use super::types::{Labels, Line, Names, Order, Unset};
@@ -121,4 +121,34 @@ fn what_nobody_decent_sends_is_a_violation_of_a_field() {
             answer(address, "lines[][price]=x&lines[][price]=y").await.starts_with("HTTP/1.1 200")
         );
     });
+}
+
+#[tokio::test]
+#[allow(unreachable_pub, reason = "the macros declare public types")]
+async fn replacing_a_discriminator_warns_once_for_each_type() {
+    use counterpart::{Json, Selector, encode_to_string};
+
+    counterpart::untagged_union! {
+        pub enum Pet one_of by(Selector::open("kind", &[&["Cat"], &["Dog"]])) {
+            Cat(Json) = value,
+            Dog(Json) = value,
+        }
+    }
+    counterpart::untagged_union! {
+        pub enum Stray one_of by(Selector::open("kind", &[&["Cat"], &["Dog"]])) {
+            Cat(Json) = value,
+            Dog(Json) = value,
+        }
+    }
+    let object = |kind| format!(r#"{{"kind":"{kind}"}}"#).parse::<Json>().unwrap();
+
+    let unremarkable = ["Cat", "", "Lion"].map(|kind| Pet::Cat(object(kind))).to_vec();
+    assert_eq!(logged(async { encode_to_string(&unremarkable) }).await, "");
+
+    let pets = vec![Pet::Cat(object("Dog")), Pet::Dog(object("Cat"))];
+    let stray = Stray::Dog(object("Cat"));
+    let log = logged(async { [encode_to_string(&pets), encode_to_string(&stray)] }).await;
+    let [first, second] = Vec::from_iter(log.lines())[..] else { unreachable!("{log}") };
+    assert!(first.contains("WARN") && first.contains(r#"`kind` "Dog" with "Cat""#), "{log}");
+    assert!(first.contains("`Pet`") && second.contains("`Stray`"), "{log}");
 }

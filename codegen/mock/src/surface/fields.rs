@@ -39,7 +39,9 @@ pub(super) fn body(types: &Types, body: &model::RequestBody) -> Parameter {
         };
         Media::new(text(&media.media_type), format)
     });
-    let field = Parameter::body(list(media));
+    // The mock lists the JSON's form as its last media type, and guards it as a server does.
+    let form = body.json_form.as_ref().and_then(|_| u8::try_from(body.media.len() - 1).ok());
+    let field = Parameter::body(list(media)).form_variant(form);
     if body.required { field } else { field.optional() }
 }
 

@@ -10,6 +10,7 @@ use super::access::authorization::{Check, Denial};
 use super::access::caller::Caller;
 use super::access::security::{Need, PresentedCredentials, presented_credentials};
 use super::content::content_check::{check_content, check_parameters};
+use super::content::json_form;
 use super::content::receive::{self, ChosenMedia};
 use super::content::upload::receive_parts;
 use super::context::Context;
@@ -436,7 +437,7 @@ impl<'a> Pipeline<'a> {
             _ => self.receive_bytes().await?,
         }
         if matches!(media.format, Format::Form(_)) {
-            self.treat_form_as_json();
+            self.treat_form_as_json()?;
         }
         if let RequestBody::Bytes(bytes) = &mut self.body {
             let received = receive::convert(self.context, std::mem::take(bytes), media, sent)?;
@@ -447,13 +448,17 @@ impl<'a> Pipeline<'a> {
 
     /// Selects the JSON variant for a form that has no variant of its own. As with JSON, an empty
     /// optional body is absent: many clients label it as a form by default.
-    fn treat_form_as_json(&mut self) {
-        let Some(body) = self.context.operation().request.body() else { return };
-        let Some(variant) = body.form_variant else { return };
+    fn treat_form_as_json(&mut self) -> Result<(), Rejection> {
+        let Some(body) = self.context.operation().request.body() else { return Ok(()) };
+        let Some(variant) = body.form_variant else { return Ok(()) };
         self.message.media = variant.into();
-        if !body.required && matches!(&self.body, RequestBody::Bytes(bytes) if bytes.is_empty()) {
+
+        let RequestBody::Bytes(bytes) = &self.body else { return Ok(()) };
+        if !body.required && bytes.is_empty() {
             self.set_content(Received::Absent);
+            return Ok(());
         }
+        json_form::check(self.context, self.accepted, bytes)
     }
 
     fn set_content(&mut self, content: Received) {

@@ -44,8 +44,11 @@ impl Authenticator for Echo {
 }
 
 async fn post(path: &str, media_type: &str, body: &str) -> (u16, String) {
-    let request =
-        Request::post(path).header("content-type", media_type).header("authorization", "Bearer a");
+    send(Request::post(path).header("content-type", media_type), body).await
+}
+
+async fn send(request: http::request::Builder, body: &str) -> (u16, String) {
+    let request = request.header("authorization", "Bearer a");
     let request = request.body(Body::from(body.as_bytes().to_vec())).unwrap();
     let response = Router::shared(Echo).into_service().send(request).await.unwrap();
     let status = response.status().as_u16();
@@ -78,13 +81,46 @@ async fn an_empty_optional_body_is_absent_even_if_labeled_as_a_form() {
     assert_eq!(post("/add", FORM, "").await.0, 400);
 }
 
+#[tokio::test]
+async fn json_that_is_labeled_as_a_form_is_rejected() {
+    for path in ["/add", "/edit"] {
+        for json in [r#"{"title":"a"}"#, "[]", "\u{feff}\n {}"] {
+            assert_eq!(post(path, FORM, json).await.0, 415, "{path} {json}");
+        }
+        assert_eq!(post(path, FORM, "title={a}").await.0, 200);
+    }
+}
+
+#[tokio::test]
+async fn a_cross_site_form_needs_cors_unless_multipart_is_accepted() {
+    for (path, site, mode, body, expected) in [
+        ("/edit", "cross-site", Some("navigate"), "title=a", 415),
+        ("/edit", "cross-site", Some("no-cors"), "title=a", 415),
+        ("/edit", "cross-site", None, "title=a", 415),
+        ("/edit", "cross-site", Some("cors"), "title=a", 200),
+        ("/edit", "cross-site", Some("navigate"), "", 200),
+        ("/edit", "same-site", Some("navigate"), "title=a", 200),
+        ("/add", "cross-site", Some("navigate"), "title=a", 200),
+    ] {
+        let mut request =
+            Request::post(path).header("content-type", FORM).header("sec-fetch-site", site);
+        if let Some(mode) = mode {
+            request = request.header("sec-fetch-mode", mode);
+        }
+        assert_eq!(send(request, body).await.0, expected, "{path} {site} {mode:?} {body}");
+    }
+}
+
 #[cfg(feature = "full")]
 #[tokio::test]
 async fn the_mock_accepts_the_same_forms() {
     let path = counterpart_test_support::root().join("tests/toolkit/constructs/notes.yaml");
     let input = counterpart_mock::DocumentInput::new(path);
     let mock = counterpart_mock::Mock::open(input.interface(counterpart_build::Interface::V4));
-    let request = Request::post("/add").header("content-type", FORM);
-    let request = request.body(axum::body::Body::from("title=a")).unwrap();
-    assert_eq!(mock.unwrap().respond(request).await.status(), 200);
+    let mock = mock.unwrap();
+    for (body, expected) in [("title=a", 200), ("{}", 415)] {
+        let request = Request::post("/add").header("content-type", FORM);
+        let request = request.body(axum::body::Body::from(body)).unwrap();
+        assert_eq!(mock.respond(request).await.status(), expected);
+    }
 }

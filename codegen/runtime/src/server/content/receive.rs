@@ -105,14 +105,7 @@ pub(crate) fn choose_media<'c>(
     context: &'c Context,
     media: &[Media],
 ) -> Result<ChosenMedia<'c>, Rejection> {
-    let reject = || {
-        let expected: Vec<_> = media.iter().map(|media| media.media_type).collect();
-        let rejection = Rejection::fault(Fault::MediaType, response_text::media_type(&expected));
-        if context.parts.method != Method::PATCH {
-            return rejection;
-        }
-        rejection.advising(HeaderName::from_static("accept-patch"), expected.join(", "))
-    };
+    let reject = || wrong_media_type(context, media.iter());
     let headers = &context.parts.headers;
     if headers.contains_key(CONTENT_ENCODING) && is_encoded(headers) {
         let rejection = Rejection::fault(Fault::MediaType, response_text::CONTENT_ENCODING);
@@ -128,6 +121,19 @@ pub(crate) fn choose_media<'c>(
     choose(media_type, media)
         .map(|index| ChosenMedia { index, sent: media_type })
         .ok_or_else(reject)
+}
+
+/// The 415 response for a body that has none of the `expected` media types.
+pub(super) fn wrong_media_type<'m>(
+    context: &Context,
+    expected: impl Iterator<Item = &'m Media>,
+) -> Rejection {
+    let expected: Vec<_> = expected.map(|media| media.media_type).collect();
+    let rejection = Rejection::fault(Fault::MediaType, response_text::media_type(&expected));
+    if context.parts.method != Method::PATCH {
+        return rejection;
+    }
+    rejection.advising(HeaderName::from_static("accept-patch"), expected.join(", "))
 }
 
 /// The media type that a tolerant server assumes for a body without `Content-Type`. If the

@@ -77,6 +77,10 @@ impl From<BodyError> for Failure {
     }
 }
 
+/// A response extension that marks a webhook subscriber's response.
+#[derive(Clone, Copy)]
+pub(crate) struct FromSubscriber;
+
 /// The documented responses of an operation.
 #[derive(Debug, Clone, Copy)]
 pub(crate) struct ExpectedResponses {
@@ -147,6 +151,19 @@ impl ExpectedResponses {
             && self.covering(head.status.as_u16()).flat_map(|one| one.spec.media()).any(is_bytes)
     }
 
+    /// Returns the response that a subscriber's 2xx status stands for: the webhook's only success,
+    /// if that has no body. Subscribers are third-party programs, which acknowledge as they like.
+    fn acknowledgment(self, status: StatusCode) -> Option<Match> {
+        let is_success = |(_, spec): &(usize, &ResponseSpec)| match spec.statuses {
+            Statuses::Exact(status) => (200..300).contains(&status),
+            statuses => statuses.fit(200) > 0,
+        };
+        let mut successes = self.responses.iter().enumerate().filter(is_success);
+        let (variant, spec) = successes.next()?;
+        let applies = status.is_success() && spec.media().is_empty() && successes.next().is_none();
+        applies.then_some((Candidate { side: Side::Response, variant, spec, fit: 0 }, 0))
+    }
+
     /// Whether any problem allows a retry.
     pub(crate) fn may_be_retried(self) -> bool {
         self.problems.iter().any(|problem| problem.retry.is_some())
@@ -202,6 +219,12 @@ pub(crate) fn arrived(
     let uncoded = first.filter(|first| first.spec.code.is_none());
     let settled = uncoded
         .and_then(|first| Some((first, choose_lenient(head.media_type(), first.spec.media())?)));
+    let is_documented = first.is_some_and(|first| first.side == Side::Response);
+    let settled = if !is_documented && parts.extensions.get::<FromSubscriber>().is_some() {
+        expected.acknowledgment(head.status).or(settled)
+    } else {
+        settled
+    };
     let is_streamed = |(first, media): &(Candidate, usize)| {
         first.spec.media().get(*media).is_some_and(|media| media.format.is_streamed())
     };

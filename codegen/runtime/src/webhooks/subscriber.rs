@@ -1,6 +1,7 @@
 //! The transport of webhooks: to a whole URL, with a signature.
 
 use super::RawRequest;
+use crate::client::incoming::FromSubscriber;
 #[cfg(feature = "reqwest-no-tls")]
 use crate::client::{ReqwestTransport, build_client};
 use crate::client::{Transport, TransportError, TransportFuture};
@@ -29,6 +30,8 @@ type Signer = dyn Fn(&RawRequest<'_>) -> Option<HeaderMap> + Send + Sync;
 ///
 /// The URL's path and query are used as is, and any webhook query parameters are appended. An
 /// invalid URL causes an error when you send a request.
+///
+/// If a webhook's only success response has no body, any 2xx status counts as that response.
 ///
 /// Requests can go to any host, including hosts on your internal network, so validate user-supplied
 /// URLs.
@@ -180,7 +183,9 @@ impl Transport for Subscriber {
             if let Some(signer) = &self.signer {
                 request = signed(request, &**signer).await?;
             }
-            transport.send(request).await
+            let mut response = transport.send(request).await?;
+            response.extensions_mut().insert(FromSubscriber);
+            Ok(response)
         })
     }
 

@@ -6,6 +6,7 @@ const SHARED_SCHEMAS: &str = "constructs/shared/common.yaml";
 
 fn main() {
     openapi();
+    security();
     shared_types();
     grpc_services();
     earlier_interfaces();
@@ -46,6 +47,15 @@ fn openapi() {
     construct("tolerant", "tolerant").sides(Sides::Server).accept("CP1164").compile();
     construct("values", "values").compile();
     construct("values", "values-client").sides(Sides::Client).compile();
+}
+
+/// Malformed `security` affects each side of a crate differently.
+fn security() {
+    for (name, sides) in
+        [("vault", Sides::Both), ("vault-client", Sides::Client), ("vault-server", Sides::Server)]
+    {
+        construct("security", name).sides(sides).accept("CP1501").accept("CP1581").compile();
+    }
 }
 
 /// A server and a client use one module of types.

@@ -206,6 +206,7 @@ pub(crate) fn lowering_options(build: &Build) -> Options {
     options.naming = build.naming.clone();
     options.advice.clone_from(&build.advice);
     options.has_no_server = build.sides == Sides::Client || build.is_for_progenitor();
+    options.has_no_client = build.sides == Sides::Server;
     options.is_tolerant_client = build.is_tolerant && build.sides == Sides::Client;
     options.reconciles_properties = build.reconciles_properties;
     // The clients of progenitor have its shapes and names, whichever interface is set.
@@ -221,6 +222,7 @@ fn lower_for_tools<'w>(
     let build = Build::new("api").interface(interface);
     let mut options = lowering_options(&build);
     options.has_no_server = true;
+    options.has_no_client = true;
     // Webhooks are neither served nor called, so their faults must not be reported.
     options.differences.remove(&Difference::Webhooks);
     options.differences.extend(Options::WITHOUT_CODE);

@@ -54,7 +54,7 @@ pub(crate) fn prelude_file(
 
     let has_client = modules.sides.client() && has_operations;
     let has_server = modules.sides.server() && !served.operations.is_empty();
-    let has_receiver = modules.sides.client() && has_webhooks;
+    let has_receiver = crate::webhooks::has_receiver(modules);
     // These are exported as modules, because their contents would clash with each other.
     let whole_modules = [
         ("client", has_client),

@@ -5,7 +5,7 @@
 //! of the crate.
 
 use counterpart_model::interface::Difference;
-use counterpart_model::{Contract, SchemeId, Webhooks};
+use counterpart_model::{Contract, Operation, SchemeId, Webhooks};
 
 use crate::client::sender_file;
 use crate::layout::Modules;
@@ -13,6 +13,7 @@ use crate::options::{Enums, File, Layout, Options};
 use crate::outline::Outline;
 use crate::print::Sheet;
 use crate::print::docs::Paragraphs;
+use crate::served::served;
 use crate::server::{self, ServerModule};
 use crate::{operations, surface};
 
@@ -28,7 +29,9 @@ pub(crate) fn webhook_files(api: &Modules<'_>, options: &Options, siblings: &[Fi
     if options.sides.server() {
         files.push(sender_file(&modules));
     }
-    if options.sides.client() {
+    if has_receiver(api) {
+        let received = &*served(contract);
+        let modules = api.nested(received);
         let module = ServerModule {
             name: "receiver",
             lead:
@@ -39,12 +42,17 @@ pub(crate) fn webhook_files(api: &Modules<'_>, options: &Options, siblings: &[Fi
             leniency: leniency(api, options.enums),
         };
         // The command writes no handlers for a receiver, so its outline is not kept.
-        files.extend(server::module_files(contract, &modules, &module, &mut Outline::default()));
-        files.extend(surface::surface_files(contract, &modules));
+        files.extend(server::module_files(received, &modules, &module, &mut Outline::default()));
+        files.extend(surface::surface_files(received, &modules));
     }
     files.iter_mut().for_each(|file| file.path.insert_str(0, "webhooks/"));
     files.push(root_file(api, options, siblings));
     files
+}
+
+/// Returns true if the crate receives any webhook.
+pub(crate) fn has_receiver(api: &Modules<'_>) -> bool {
+    api.sides.client() && api.contract.webhooks.operations.iter().any(Operation::is_served)
 }
 
 /// A receiver belongs to a caller of the API, so it accepts what the client of the same crate does.
@@ -87,9 +95,9 @@ fn root_file(api: &Modules<'_>, options: &Options, siblings: &[File]) -> File {
     sheet.file_docs(&Paragraphs::sentence(lead).and(roles).and_line(api.header));
     sheet.line("pub mod operations;");
     let modules = [
-        ("client", options.sides.client(), "pub mod receiver;"),
+        ("client", has_receiver(api), "pub mod receiver;"),
         ("server", options.sides.server(), "pub mod sender;"),
-        ("client", options.sides.client(), "mod surface;"),
+        ("client", has_receiver(api), "mod surface;"),
     ];
     for (feature, _, declaration) in
         modules.into_iter().filter(|(_, is_generated, _)| *is_generated)

@@ -60,6 +60,9 @@ pub enum Served {
     /// No request distinguishes the operation from this one, which handles its requests. Only
     /// clients have both.
     By(String),
+    /// The operation's `security` is malformed, so a handler can't know whom to admit. Only clients
+    /// and webhook senders have it.
+    Skipped,
 }
 
 /// An operation: one method of a path.

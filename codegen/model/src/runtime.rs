@@ -56,6 +56,8 @@ capabilities! {
     JsonForms = Release(0, 1, 8),
     /// The `documented_errors!` macro.
     DocumentedErrors = Release(0, 1, 8),
+    /// `Client::with_forwarding_schemes`.
+    ForwardingSchemes = Release(0, 1, 9),
 
     // The `counterpart-grpc` crate.
 

@@ -12,7 +12,7 @@ use counterpart_document::resolve::{Position, Resolver};
 use counterpart_emit::outline::Outline;
 use counterpart_emit::{File, Layout, Options, Sides};
 use counterpart_model::interface::Difference;
-use counterpart_model::{Contract, Method, Remainder};
+use counterpart_model::{Contract, Method, Operation, Remainder, Served};
 use counterpart_openapi::{Lowered, PageReport, ServerGaps, lower_with_options};
 
 use super::unrolled;
@@ -202,7 +202,7 @@ fn load(
 ) -> Option<OpenApi> {
     let product = &mut generation.product;
     let mut loaded = lower(build, build.first_input(), subject, product, progress);
-    let operations = loaded.as_ref().map_or(0, |loaded| loaded.model.contract.operations.len());
+    let operations = loaded.as_ref().map_or(0, |loaded| loaded.generated);
     let selected =
         product.declared.saturating_sub(loaded.as_ref().map_or(0, |loaded| loaded.unselected));
     let kind = if build.selection.is_empty() { "" } else { "selected " };
@@ -211,7 +211,7 @@ fn load(
         |loaded| {
             format!(
                 " and {} of {} webhooks",
-                loaded.model.contract.webhooks.operations.len(),
+                count_supported(&loaded.model.contract.webhooks.operations),
                 loaded.selected_webhooks
             )
         },
@@ -269,6 +269,7 @@ fn lower(
         options.differences.extend(counterpart_openapi::Options::WITHOUT_CODE);
         options.finite_cycles = true;
         options.has_no_server = true;
+        options.has_no_client = true;
     }
     // Servers have no pagers, so nothing is suggested for them.
     if subject == Subject::Present && build.sides != Sides::Server {
@@ -312,7 +313,7 @@ fn lower(
     let selected_webhooks = lowered.selected_webhooks;
     let model = Model { contract: lowered.contract, remainder };
     Some(OpenApi {
-        generated: model.contract.operations.len(),
+        generated: count_supported(&model.contract.operations),
         summary_end: None,
         model,
         expanded,
@@ -330,6 +331,11 @@ fn lower(
         refusal: None,
         notes: Vec::new(),
     })
+}
+
+/// The number of operations, without those whose handler is skipped.
+fn count_supported(operations: &[Operation]) -> usize {
+    operations.iter().filter(|operation| operation.served != Served::Skipped).count()
 }
 
 /// The number of operations in a section of a document, before any is skipped. The resolver reports

@@ -112,7 +112,7 @@ paths: {{ /jars: {{ get: {{ responses: {{ '204': {{ description: Done. }} }} }} 
         let root = folder("advice-security");
         write_if_changed(&root.join("openapi.yaml"), &document);
         let printed = run(&root, "generate openapi.yaml -o api", 0);
-        for expected in ["requirement are skipped", "write `security: [{ token: [] }]`", "0 of 1"] {
+        for expected in ["with this requirement", "write `security: [{ token: [] }]`", "0 of 1"] {
             assert!(printed.contains(expected), "{printed}");
         }
 

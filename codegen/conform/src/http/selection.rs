@@ -234,6 +234,6 @@ fn route(title: &str) -> String {
 fn handler(operation: &Operation) -> &String {
     match &operation.served {
         Served::By(other) => other,
-        Served::Itself => &operation.names.wire,
+        Served::Itself | Served::Skipped => &operation.names.wire,
     }
 }

@@ -13,9 +13,10 @@ crate::code::codes! {
     /// parameters: [{ name: limit, in: query }]
     /// ```
     ///
-    /// If the value is a `security` list or one of its entries, the operations that it applies to
-    /// are skipped instead, so that a server never treats them as public. `security: null` and
-    /// `security: {}` are only ignored if there's no top-level requirement.
+    /// If `security` isn't an array, servers and webhook receivers skip the operations that it
+    /// applies to, so that they never become public. Clients and senders keep them. `security: null`
+    /// and `security: {}` are only ignored if there's no top-level requirement. If an entry of the
+    /// array isn't an object, the operations are skipped on every side.
     WRONG_TYPE = "CP1501" "wrong type in the document";
     /// An object is missing a property that OpenAPI requires, so the object is ignored.
     ///

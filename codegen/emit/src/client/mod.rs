@@ -39,7 +39,7 @@ use counterpart_model::{Contract, Docs};
 use self::constructor::Constructor;
 use self::credential::print_credential_setters;
 use self::servers::ServerConstant;
-use crate::forwarding::print_forwarding_methods;
+use crate::forwarding::{print_forwarding_methods, schemes_call};
 use crate::layout::{Modules, Part};
 use crate::options::File;
 use crate::print::docs::{Paragraphs, one_line};
@@ -154,6 +154,11 @@ fn print_client(modules: &Modules<'_>, scope: &mut Scope<'_>, sheet: &mut Sheet)
     let servers = servers::server_constants(contract);
     let has_forwarding = modules.interface.has(Difference::UpstreamCalls)
         && modules.runtime.has(Capability::UpstreamCalls);
+    let forwarding_schemes = if modules.runtime.has(Capability::ForwardingSchemes) {
+        schemes_call(&contract.schemes)
+    } else {
+        String::new()
+    };
 
     sheet.blank();
     template!(
@@ -187,6 +192,7 @@ fn print_client(modules: &Modules<'_>, scope: &mut Scope<'_>, sheet: &mut Sheet)
         forwarding_methods => if has_forwarding {
             print_forwarding_methods(
                 "counterpart::client",
+                &forwarding_schemes,
                 |name| names::is_from_document(name, contract, modules.interface),
                 sheet,
             );

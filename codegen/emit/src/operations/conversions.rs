@@ -12,7 +12,7 @@
 use std::collections::BTreeMap;
 
 use counterpart_model::interface::Difference;
-use counterpart_model::{Content, Contract, ErrorCase, ErrorKind, Operation};
+use counterpart_model::{Content, Contract, ErrorCase, ErrorKind, Operation, Served};
 
 use super::has_coded_errors;
 use super::responses::Answer;
@@ -147,7 +147,9 @@ struct Rule<'f> {
 
 impl<'f> Rule<'f> {
     fn new(contract: &Contract, features: Option<&'f Features>) -> Self {
-        let with_errors = contract.operations.iter().filter(|one| !one.errors.is_empty());
+        // An operation that the server skips mustn't cost its handlers their conversions.
+        let counted = contract.operations.iter().filter(|one| one.served != Served::Skipped);
+        let with_errors = counted.filter(|one| !one.errors.is_empty());
         Self { is_small: with_errors.count() <= MOST_CONVERTED, features }
     }
 

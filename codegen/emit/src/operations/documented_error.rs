@@ -8,7 +8,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use counterpart_model::interface::Difference;
 use counterpart_model::runtime::Capability;
-use counterpart_model::{Contract, ErrorCase, ErrorKind, Status};
+use counterpart_model::{Contract, ErrorCase, ErrorKind, Served, Status};
 
 use super::problem::status_and_code;
 use crate::layout::Modules;
@@ -89,8 +89,11 @@ fn declares(contract: &Contract, name: &str) -> bool {
         || services.any(|service| service.rust == name)
 }
 
+/// The errors that get a variant. Those of operations that the crate's server skips are left out,
+/// because released programs match the enum exhaustively without them.
 fn error_cases(contract: &Contract) -> impl Iterator<Item = &ErrorCase> {
-    contract.operations.iter().flat_map(|operation| &operation.errors)
+    let operations = contract.operations.iter().filter(|one| one.served != Served::Skipped);
+    operations.flat_map(|operation| &operation.errors)
 }
 
 fn coded_variants(modules: &Modules<'_>) -> Variants {

@@ -35,7 +35,7 @@ use counterpart_document::load::Identity;
 use counterpart_document::resolve::Resolver;
 use counterpart_model::interface::Difference;
 use counterpart_model::{
-    Contract, Method, Operation, Shape, Type, TypeId, Types, Webhooks, references,
+    Contract, Method, Operation, Served, Shape, Type, TypeId, Types, Webhooks, references,
 };
 use operation::{Draft, Site};
 use paging::{PageOptions, PageReport};
@@ -88,6 +88,8 @@ pub struct Options {
     pub advice: Vec<&'static Code>,
     /// True if no server is generated from the model.
     pub has_no_server: bool,
+    /// True if no client is generated from the model, and so no webhook receiver either.
+    pub has_no_client: bool,
     /// True if the model is only for a tolerant client, which keeps all that it can.
     pub is_tolerant_client: bool,
     /// True if a property whose schemas contradict each other is kept, as for a tolerant client.
@@ -183,12 +185,16 @@ fn lower_document<'w>(
     let unselected = others.iter().map(|site| (site.path, site.method)).collect();
     let mut drafts: Vec<_> =
         selected.iter().flat_map(|site| operation::lower(&mut lowering, site)).collect();
+    move_skipped_last(&mut drafts);
     long_running(&mut lowering, &mut drafts);
     lowering.problems.before_webhooks = lowering.problems.all().len();
     let shared = problem::vocabulary::scan(&mut lowering, &webhooks);
     lowering.problems.shared.extend(shared);
     webhooks.retain(|site| lowering.options.selection.has_webhook(site, &selected));
-    drafts.extend(webhooks.iter().flat_map(|site| operation::lower(&mut lowering, site)));
+    let mut webhook_drafts: Vec<_> =
+        webhooks.iter().flat_map(|site| operation::lower(&mut lowering, site)).collect();
+    move_skipped_last(&mut webhook_drafts);
+    drafts.extend(webhook_drafts);
     let options = lowering.options.clone();
     let (mut lowered, mut diagnostics) = contract(lowering, drafts, settings);
     let sites: Vec<Site<'w>> = selected.into_iter().chain(others).collect();
@@ -202,6 +208,12 @@ fn lower_document<'w>(
         }),
         diagnostics,
     )
+}
+
+/// Keeps the operations that a server skips from affecting the order of its traits, which is also
+/// the order of its router's type parameters.
+fn move_skipped_last(drafts: &mut [Draft<'_>]) {
+    drafts.sort_by_key(|draft| draft.operation.served == Served::Skipped);
 }
 
 struct Sites<'a> {

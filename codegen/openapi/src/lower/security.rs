@@ -7,7 +7,7 @@ use super::overlay;
 use counterpart_diagnostic::{Diagnostic, Span, codes};
 use counterpart_document::load::Node;
 use counterpart_model::{
-    Alternative, ApiKeyPlace, Flows, Name, Scheme, SchemeId, SchemeKind, Security,
+    Alternative, ApiKeyPlace, Flows, Name, Scheme, SchemeId, SchemeKind, Security, Served,
 };
 
 #[derive(Debug, Default)]
@@ -146,11 +146,17 @@ fn with_type_help(diagnostic: Diagnostic, lowering: &Lowering<'_>, scheme: Node<
     )
 }
 
-/// The requirements of an operation, or of the whole document.
+/// An operation's `security`, and who may handle it as a result.
+pub(super) struct Requirements {
+    pub(super) security: Security,
+    pub(super) served: Served,
+}
+
+/// Reads the requirements of an operation, or else those of the whole document.
 pub(super) fn requirements<'a>(
     lowering: &mut Lowering<'a>,
     site: &Site<'a>,
-) -> Result<Security, Reported> {
+) -> Result<Requirements, Reported> {
     let operation = site.operation;
     // The document's `security` names credentials that callers send. The owner of the API does not
     // send them back.
@@ -159,29 +165,61 @@ pub(super) fn requirements<'a>(
     } else {
         lowering.root
     };
-    let mut alternatives = Vec::new();
-    let mut failed = false;
     // An empty value such as `null` can't have meant a requirement, unless it overrides one.
     let is_harmless =
         [holder, lowering.root].iter().all(|one| one.get("security").is_none_or(is_blank));
-    // Only a server could let the wrong caller in. A client sends all its credentials instead, and
-    // tools such as `diff` can still check the rest of the operation.
-    if let Some(list) = holder.get("security").filter(|list| !list.is_array())
-        && !lowering.options.has_no_server
-        && !is_harmless
+    if let Some(list) = holder.get("security").filter(|list| !list.is_array() && !is_harmless)
+        && let Some(outcome) = skip_handler(lowering, site, list)
     {
-        return Err(report_malformed(lowering, list, "an array"));
+        return outcome;
     }
+
+    let mut alternatives = Vec::new();
+    let mut failed = false;
     for node in lowering.list(holder, "security") {
         match alternative(lowering, operation, node) {
             Ok(alternative) => alternatives.push(alternative),
             Err(Reported) => failed = true,
         }
     }
+    // Skipping only one alternative would change who can call the operation.
+    if failed {
+        return Err(Reported);
+    }
+
     let ignores_credentials = alternatives.is_empty()
         && holder.get("security").is_some_and(|list| list.is_array() || is_harmless);
-    // Skipping only one alternative would change who can call the operation.
-    if failed { Err(Reported) } else { Ok(Security { alternatives, ignores_credentials }) }
+    let security = Security { alternatives, ignores_credentials };
+    Ok(Requirements { security, served: site.served.clone() })
+}
+
+/// Skips the handler of an operation whose `security` isn't an array. Returns `None` if there's no
+/// handler to skip.
+///
+/// Only a handler could let the wrong caller in. The calling side keeps the operation and sends all
+/// its credentials, and tools such as `diff` can still check the rest of it.
+fn skip_handler(
+    lowering: &mut Lowering<'_>,
+    site: &Site<'_>,
+    list: Node<'_>,
+) -> Option<Result<Requirements, Reported>> {
+    let has_server = !lowering.options.has_no_server;
+    let has_client = !lowering.options.has_no_client;
+    let (has_handler, has_caller, label) = if site.webhook.is_none() {
+        (has_server, has_client, "servers skip the operations with this requirement")
+    } else {
+        // A webhook inherits no requirement, so an empty value overrides nothing. Crates with both
+        // sides still skip it, since a new handler wouldn't compile in released programs.
+        let has_handler = has_client && (has_server || !is_blank(list));
+        (has_handler, has_server, "the receiver skips this webhook")
+    };
+    if !has_handler {
+        return None;
+    }
+
+    let reported = report_malformed(lowering, list, "an array", label);
+    let only_callable = Requirements { security: Security::default(), served: Served::Skipped };
+    Some(if has_caller { Ok(only_callable) } else { Err(reported) })
 }
 
 fn is_blank(node: Node<'_>) -> bool {
@@ -196,7 +234,8 @@ fn alternative<'a>(
     let mut schemes = Vec::new();
     let node = lowering.follow(node).ok_or(Reported)?.node;
     if !node.is_object() {
-        return Err(report_malformed(lowering, node, "an object"));
+        let label = "operations with this requirement are skipped";
+        return Err(report_malformed(lowering, node, "an object", label));
     }
     for member in node.members() {
         let at = lowering.schemes.all.iter().position(|scheme| scheme.name.wire == member.name);
@@ -239,7 +278,12 @@ fn required_scopes(lowering: &mut Lowering<'_>, list: Node<'_>) -> Vec<String> {
 /// Reports a `security` list or entry of the wrong type.
 ///
 /// There's no overlay action, because a wrong guess could make the operations public.
-fn report_malformed(lowering: &mut Lowering<'_>, node: Node<'_>, expected: &str) -> Reported {
+fn report_malformed(
+    lowering: &mut Lowering<'_>,
+    node: Node<'_>,
+    expected: &str,
+    label: &str,
+) -> Reported {
     let message = format!("{}, found {}", expectation(node, expected), node.described());
     let scheme = lowering.schemes.all.first().map_or("SCHEME", |scheme| &scheme.name.wire);
     let help = format!(
@@ -248,7 +292,7 @@ fn report_malformed(lowering: &mut Lowering<'_>, node: Node<'_>, expected: &str)
     );
     lowering.report(
         Diagnostic::warning(codes::operation::WRONG_TYPE, message)
-            .at(node.span(), "operations with this requirement are skipped")
+            .at(node.span(), label)
             .help(help),
     )
 }

@@ -2,10 +2,21 @@
 
 use super::{Client, Credential};
 use crate::clock::Instant;
+use crate::message::RequestSpec;
 use counterpart_formats::forwarding::{IncomingCall, upstream_time};
 
 /// The forwarded token's key among the credentials. No security scheme can have this name.
 pub(super) const FORWARDED: &str = "(forwarded)";
+
+/// The security schemes that decide which of its own credentials a forwarding client may send.
+#[derive(Clone, Copy, Default)]
+pub(super) struct ForwardingSchemes {
+    /// The schemes that use `Authorization`, which the caller's token can satisfy. Empty unless the
+    /// client forwards a token.
+    tokens: &'static [&'static str],
+    /// The `mutualTLS` schemes, which the transport may satisfy without the client's knowledge.
+    certificates: &'static [&'static str],
+}
 
 impl Client {
     /// Returns a client whose calls all end shortly before `call`'s deadline.
@@ -30,5 +41,48 @@ impl Client {
                 inner.set_credential(FORWARDED, forwarded);
             }
         })
+    }
+
+    /// Names the contract's `Authorization` and `mutualTLS` schemes, so that a client that forwards
+    /// a token can tell which operations accept it.
+    #[must_use]
+    pub fn with_forwarding_schemes(
+        self,
+        tokens: &'static [&'static str],
+        certificates: &'static [&'static str],
+    ) -> Self {
+        self.change(|inner| inner.forwarding = ForwardingSchemes { tokens, certificates })
+    }
+
+    /// Returns the schemes whose credentials the client must not send with this operation, because
+    /// the server would accept them in place of the caller's token.
+    pub(super) fn withheld_schemes(&self, spec: &RequestSpec) -> Vec<&'static str> {
+        let ForwardingSchemes { tokens, certificates } = self.0.forwarding;
+        if tokens.is_empty() {
+            return Vec::new();
+        }
+        let (with_token, without_token): (Vec<&[&str]>, Vec<&[&str]>) = (spec.security.iter())
+            .partition(|alternative| alternative.iter().any(|scheme| tokens.contains(scheme)));
+        if with_token.is_empty() {
+            return Vec::new();
+        }
+
+        let mut withheld = Vec::new();
+        for alternative in without_token {
+            let mut keys = alternative.to_vec();
+            keys.retain(|scheme| !certificates.contains(scheme));
+            if !keys.iter().all(|key| self.0.credentials.contains_key(key)) {
+                continue;
+            }
+            // Omitting one key is enough, so those that also accompany the token stay if they can.
+            let accompanies_token = |key: &&str| with_token.iter().any(|other| other.contains(key));
+            if !keys.iter().all(accompanies_token) {
+                keys.retain(|key| !accompanies_token(key));
+            }
+            withheld.extend(keys);
+        }
+        withheld.sort_unstable();
+        withheld.dedup();
+        withheld
     }
 }

@@ -155,6 +155,7 @@ struct Inner {
     deadline: Option<Duration>,
     /// The time by which every call must end, whatever its own deadline is.
     forwarded_deadline: Option<crate::clock::Instant>,
+    forwarding: forwarding::ForwardingSchemes,
     decoded_limit: Option<DecodedLimit>,
     /// The reasons why no request can be sent, such as an invalid header field.
     faults: Vec<String>,
@@ -201,6 +202,7 @@ impl Client {
             defaults: Defaults::Legacy,
             deadline: None,
             forwarded_deadline: None,
+            forwarding: forwarding::ForwardingSchemes::default(),
             decoded_limit: None,
             faults: Vec::new(),
             documented_path: None,

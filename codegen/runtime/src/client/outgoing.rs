@@ -170,7 +170,10 @@ impl Client {
         if spec.security.is_empty() {
             return all.values().filter_map(|credential| credential.apply(draft)).collect();
         }
-        let known = |scheme: &&str| all.contains_key(scheme);
+        let withheld = self.withheld_schemes(spec);
+        let credential =
+            |scheme: &&'static str| all.get(scheme).filter(|_| !withheld.contains(scheme));
+        let known = |scheme: &&'static str| credential(scheme).is_some();
         let satisfied =
             |schemes: &&&[&'static str]| !schemes.is_empty() && schemes.iter().all(known);
         let otherwise: &[&str] =
@@ -179,9 +182,9 @@ impl Client {
         if self.0.options.sends_all_credentials {
             let named = spec.security.iter().copied().flatten();
             let schemes = chosen.into_iter().flatten().chain(named).chain(otherwise);
-            return apply_first_for_each_place(schemes.filter_map(|scheme| all.get(scheme)), draft);
+            return apply_first_for_each_place(schemes.filter_map(credential), draft);
         }
-        let credentials = chosen.unwrap_or(otherwise).iter().filter_map(|scheme| all.get(scheme));
+        let credentials = chosen.unwrap_or(otherwise).iter().filter_map(credential);
         credentials.filter_map(|credential| credential.apply(draft)).collect()
     }
 }

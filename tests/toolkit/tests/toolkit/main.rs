@@ -54,6 +54,7 @@ mod rest_service;
 mod rustfmt;
 #[cfg(feature = "full")]
 mod sdk;
+mod security;
 #[cfg(feature = "full")]
 mod seeded;
 mod shared_types;

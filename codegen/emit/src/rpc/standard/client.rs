@@ -143,7 +143,7 @@ fn print_upstream_methods(service: &StandardService, sheet: &mut Sheet) {
         }}
         ",
         forwarding_methods =>
-            print_forwarding_methods("grpc::upstream", |name| has_method(service, name), sheet),
+            print_forwarding_methods("grpc::upstream", "", |name| has_method(service, name), sheet),
         with_retries => print_with_retries(service, sheet),
     );
 }

@@ -20,7 +20,7 @@ use super::{body, parameter, security};
 use counterpart_diagnostic::{Diagnostic, LossKind, codes};
 use counterpart_document::load::Node;
 use counterpart_model::interface::Difference;
-use counterpart_model::{Operation, Policy, ServiceId};
+use counterpart_model::{Operation, Policy, Served, ServiceId};
 
 const OPERATION: &[&str] = &[
     "tags",
@@ -59,10 +59,12 @@ pub(super) fn lower<'a>(
     site: &Site<'a>,
 ) -> Result<Draft<'a>, Reported> {
     lowering.skipped.causes.clear();
-    draft(lowering, site).inspect_err(|Reported| {
+    let draft = draft(lowering, site);
+    if !draft.as_ref().is_ok_and(|draft| draft.operation.served != Served::Skipped) {
         let causes = std::mem::take(&mut lowering.skipped.causes);
         lowering.skipped.add(LossKind::Operation, mistakes::operation_name(site), causes);
-    })
+    }
+    draft
 }
 
 fn draft<'a>(lowering: &mut Lowering<'a>, site: &Site<'a>) -> Result<Draft<'a>, Reported> {
@@ -76,11 +78,12 @@ fn draft<'a>(lowering: &mut Lowering<'a>, site: &Site<'a>) -> Result<Draft<'a>, 
     let parameters = parameter::lower(lowering, site);
     let body = body::lower(lowering, site);
     let answers = response::lower(lowering, site);
-    let security = security::requirements(lowering, site);
+    let requirements = security::requirements(lowering, site);
 
     mistakes::check_path(lowering, site);
     mistakes::check_operation_id(lowering, site);
-    mistakes::check_authorization(lowering, site, security.as_ref().ok());
+    let known = requirements.as_ref().ok().filter(|found| found.served != Served::Skipped);
+    mistakes::check_authorization(lowering, site, known.map(|found| &found.security));
     if let Ok(answers) = &answers {
         mistakes::check_responses(lowering, site, &answers.responses);
     }
@@ -88,7 +91,7 @@ fn draft<'a>(lowering: &mut Lowering<'a>, site: &Site<'a>) -> Result<Draft<'a>, 
     let parameters = parameters?;
     let mut body = body?;
     let mut answers = answers?;
-    let security = security?;
+    let security::Requirements { security, served } = requirements?;
     if let Some(body) = &mut body {
         body.json_form = body::json_form::lower(lowering, site, body, &security);
     }
@@ -109,7 +112,7 @@ fn draft<'a>(lowering: &mut Lowering<'a>, site: &Site<'a>) -> Result<Draft<'a>, 
         method: site.method,
         path: site.template.clone(),
         servers,
-        served: site.served.clone(),
+        served,
         service: ServiceId(0),
         tags: tags.into_iter().filter_map(Node::as_str).map(str::to_owned).collect(),
         parameters,

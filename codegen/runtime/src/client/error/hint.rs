@@ -15,7 +15,8 @@ const LONGEST_TARGET: usize = 200;
 /// Words for the end of an error's text.
 pub(super) fn hint(client: &Client, spec: &RequestSpec, response: &RawResponse) -> Option<String> {
     match response.status.as_u16() {
-        401 | 403 => missing_credential(client, spec),
+        401 => withheld_credential(client, spec).or_else(|| missing_credential(client, spec)),
+        403 => missing_credential(client, spec),
         // A web server sends a page or a redirect for a path that is not in the API.
         200 | 404 | 405 => missing_base_path(client),
         300..=399 => {
@@ -44,6 +45,18 @@ fn redirect(client: &Client, headers: &HeaderMap) -> Option<String> {
     let is_public = base_path.is_empty() || client.0.documented_path.as_deref() == Some(base_path);
     let target = if is_public { target } else { target.replace(base_path, "/…") };
     Some(format!("it redirects to `{}`", one_line(&target, LONGEST_TARGET)))
+}
+
+fn withheld_credential(client: &Client, spec: &RequestSpec) -> Option<String> {
+    let schemes = client.withheld_schemes(spec);
+    (!schemes.is_empty()).then(|| {
+        format!(
+            "`with_token_from` omitted the client's own credential for `{}`; if the server \
+             requires it along with the caller's token, send it with `with_header` or \
+             `with_credential`",
+            schemes.join("` and `")
+        )
+    })
 }
 
 fn missing_credential(client: &Client, spec: &RequestSpec) -> Option<String> {

@@ -5,6 +5,7 @@ paths:
   /items:
     get:
       operationId: listItems
+      security: [{ user: [] }, { key: [] }]
       tags: [items]
       parameters:
         - name: ids
@@ -39,6 +40,9 @@ paths:
       responses:
         '204': { description: Nothing matches. }
 components:
+  securitySchemes:
+    user: { type: http, scheme: bearer }
+    key: { type: apiKey, in: header, name: x-key }
   schemas:
     Filter:
       type: object

@@ -2,8 +2,7 @@
 //!
 //! A router is generic over its handlers, so every generic function that it calls is compiled in
 //! the application's crate, which is rebuilt after each edit. An [`Adapter`] is a static, so the
-//! functions that it points to are compiled once, in the generated crate. `docs/measurements.md`
-//! shows the effect on rebuilds.
+//! functions that it points to are compiled once, in the generated crate.
 
 use super::error_mapping::DeclaredErrors;
 use super::exchange::Exchange;

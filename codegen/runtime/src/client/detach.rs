@@ -12,6 +12,9 @@ use std::task::{Context, Poll};
 use std::time::Duration;
 use tokio::sync::{OwnedMutexGuard, watch};
 
+/// The pause before trying again to abandon a login that was being polled.
+const RECHECK_DELAY: Duration = Duration::from_millis(10);
+
 type BoxFuture<T> = Pin<Box<dyn Future<Output = T> + Send>>;
 
 /// A lock that admits one login at a time, and that a background login can't hold past its limit.
@@ -53,7 +56,7 @@ impl<T> LoginLock<T> {
         self.background.send_replace(Arc::downgrade(&login));
         executor.spawn(async move {
             if timeout(login.time_left(), poll_fn(|context| login.poll(context))).await.is_err() {
-                login.abandon();
+                login.enforce_limit();
             }
         });
     }
@@ -62,17 +65,14 @@ impl<T> LoginLock<T> {
         let mut logins = self.background.subscribe();
         while Executor::current().is_available() {
             let login = logins.borrow_and_update().clone();
-            if let Some(time_left) = login.upgrade().map(|login| login.time_left()) {
-                // If another login moves to the background first, its limit is the one that counts.
-                let is_overdue = timeout(time_left, logins.changed()).await.is_err();
-                if !is_overdue {
-                    continue;
-                }
-                login.upgrade().inspect(|login| login.abandon());
-            }
-            let _sender_outlives_this = logins.changed().await;
+            let time_left = login.upgrade().and_then(|login| login.enforce_limit());
+            // Another login may move to the background meanwhile, with a limit of its own.
+            let _ = match time_left {
+                Some(time_left) => timeout(time_left, logins.changed()).await.ok(),
+                None => Some(logins.changed().await),
+            };
         }
-        pending().await
+        pending::<()>().await;
     }
 }
 
@@ -94,13 +94,20 @@ impl BackgroundLogin {
         future.as_mut().map_or(Poll::Ready(()), |future| future.as_mut().poll(context))
     }
 
-    /// Drops the login, which releases its guard. A login that's being polled is left to its own
-    /// task, which is evidently running.
-    fn abandon(&self) {
-        let future = self.future.try_lock().ok().and_then(|mut future| future.take());
-        if future.is_some() {
+    /// Drops the login if it's overdue, which releases its guard. Otherwise, returns the time after
+    /// which to check again.
+    fn enforce_limit(&self) -> Option<Duration> {
+        let time_left = self.time_left();
+        if !time_left.is_zero() {
+            return Some(time_left);
+        }
+
+        // Waiting for another thread to finish polling the login would block this one.
+        let Ok(mut future) = self.future.try_lock() else { return Some(RECHECK_DELAY) };
+        if future.take().is_some() {
             tracing::warn!("abandoned a login after {:?} in the background", self.limit);
         }
+        None
     }
 }
 

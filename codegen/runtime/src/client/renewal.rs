@@ -389,8 +389,8 @@ mod tests {
                 TokenSource(Source::Renewable(Arc::clone(&tokens))).with_background_timeout(limit),
             );
             assert!(timeout(Duration::from_secs(1), get(&tokens)).await.is_err());
-            let patience = if limit.is_zero() { 1 } else { 3600 };
-            let token = timeout(Duration::from_secs(patience), get(&tokens)).await;
+            let seconds = if limit.is_zero() { 1 } else { 3600 };
+            let token = timeout(Duration::from_secs(seconds), get(&tokens)).await;
             assert_eq!(token.unwrap(), expected);
         }
     }

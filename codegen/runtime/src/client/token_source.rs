@@ -101,7 +101,8 @@ impl TokenSource {
     /// login that's dropped may already have spent a single-use refresh token.
     ///
     /// Clones of this source share the limit, and a fixed token ignores it. To set it for `OAuth2`,
-    /// convert that with `TokenSource::from` first.
+    /// convert that with `TokenSource::from` first. `OAuth2::on_rotation` has its own limit of 20
+    /// seconds, which this doesn't change.
     #[must_use]
     pub fn with_background_timeout(self, timeout: Duration) -> Self {
         if let Source::Renewable(tokens) = &self.0 {

@@ -136,9 +136,10 @@ impl OAuth2 {
 
     /// Calls `store` whenever the refresh token is rotated, before the new access token is used.
     ///
-    /// `store` runs even if the call that needed the token was cancelled. If it fails, so does the
-    /// renewal, but the new refresh token is kept in memory and the next renewal calls `store`
-    /// again.
+    /// `store` runs even if the call that needed the token was cancelled, as long as the new token
+    /// arrives within the [background timeout](super::TokenSource::with_background_timeout). If it
+    /// fails, so does the renewal, but the new refresh token is kept in memory and the next renewal
+    /// calls `store` again.
     #[must_use]
     pub fn on_rotation<F, E>(self, store: impl Fn(String) -> F + Send + Sync + 'static) -> Self
     where

@@ -301,9 +301,11 @@ fn a_login_on_an_idle_runtime_blocks_no_other_runtime() {
         let issuer = Script::new(&[(200, r#"{"access_token":"t","refresh_token":"r2"}"#); 2]);
         let client = Script::default().client(issuer.issuing(login)).without_repetition();
         let [idle, busy] = [runtime(), runtime()];
-        let patience = Duration::from_millis(milliseconds);
+        let call_timeout = Duration::from_millis(milliseconds);
 
-        idle.block_on(async { tokio::time::timeout(patience, ping(&client)).await.unwrap_err() });
+        idle.block_on(async {
+            tokio::time::timeout(call_timeout, ping(&client)).await.unwrap_err()
+        });
         busy.block_on(ping(&client)).unwrap();
         assert_eq!(issuer.take().len(), 2);
     }

@@ -33,11 +33,15 @@ pub(crate) fn print_forwarding_methods(
 
         /// Returns a client that sends the `Authorization` header of a handler's `call` instead of
         /// its own. If the caller sent none, neither does the client.
+        {key_docs}
         #[must_use]
         pub fn {with_token_from}(&self, call: &impl {module}::IncomingCall) -> Self {{
             Self(self.0.with_token_from(call){schemes})
         }}
-        "
+        ",
+        key_docs => if !schemes.is_empty() {
+            sheet.line("/// It omits its own API key if an operation accepts either a token or a key.");
+        },
     );
 }
 

@@ -55,6 +55,11 @@ pub(crate) fn has_receiver(api: &Modules<'_>) -> bool {
     api.sides.client() && api.contract.webhooks.operations.iter().any(Operation::is_served)
 }
 
+/// The contract whose operations are the webhooks that a receiver handles.
+pub(crate) fn received(api: &Contract) -> Contract {
+    served(&as_contract(api)).into_owned()
+}
+
 /// A receiver belongs to a caller of the API, so it accepts what the client of the same crate does.
 fn leniency(api: &Modules<'_>, enums: Enums) -> &'static str {
     if !api.interface.has(Difference::TolerantReceivers) {

@@ -15,12 +15,12 @@ use crate::print::free_name::first_free;
 use crate::print::literal::string;
 use crate::print::{Sheet, template};
 use crate::types::code;
+use crate::webhooks;
 
 /// Returns `operation_selectors.rs`, if the crate has a server or a webhook receiver.
 pub(crate) fn selectors_file(served: &Contract, modules: &Modules<'_>) -> Option<File> {
-    let webhooks = &modules.contract.webhooks;
     let has_server = modules.sides.server() && !served.operations.is_empty();
-    let has_receiver = modules.sides.client() && !webhooks.operations.is_empty();
+    let has_receiver = webhooks::has_receiver(modules);
     if !modules.interface.has(Difference::HandlerResults) || !(has_server || has_receiver) {
         return None;
     }
@@ -32,7 +32,8 @@ pub(crate) fn selectors_file(served: &Contract, modules: &Modules<'_>) -> Option
         print_modules("operation", &served.operations, &served.services, &mut sheet);
     }
     if has_receiver {
-        print_modules("webhook", &webhooks.operations, &webhooks.services, &mut sheet);
+        let received = webhooks::received(modules.contract);
+        print_modules("webhook", &received.operations, &received.services, &mut sheet);
     }
     Some(File { path: "operation_selectors.rs".to_owned(), text: sheet.finish() })
 }

@@ -17,6 +17,9 @@ crate::code::codes! {
     /// applies to, so that they never become public. Clients and senders keep them. `security: null`
     /// and `security: {}` are only ignored if there's no top-level requirement. If an entry of the
     /// array isn't an object, the operations are skipped on every side.
+    ///
+    /// A webhook receiver in a client-only crate always ignores `null` and `{}`, since webhooks
+    /// don't inherit the top-level requirement.
     WRONG_TYPE = "CP1501" "wrong type in the document";
     /// An object is missing a property that OpenAPI requires, so the object is ignored.
     ///

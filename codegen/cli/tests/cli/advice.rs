@@ -136,6 +136,26 @@ paths: {{ /jars: {{ get: {{ security: {{}}, responses: {{ '204': {{ description:
 }
 
 #[test]
+fn skipping_the_handler_of_a_published_operation_is_a_removal() {
+    let root = folder("advice-security-published");
+    let write = |version: &str, security: &str| {
+        let document = format!(
+            "openapi: 3.1.0
+info: {{ title: Jars, version: {version} }}
+components: {{ securitySchemes: {{ token: {{ type: http, scheme: bearer }} }} }}
+paths: {{ /jars: {{ get: {{ security: {security}, responses: {{ '204': {{ description: Done. }} }} }} }} }}"
+        );
+        write_if_changed(&root.join("openapi.yaml"), &document);
+    };
+    write("1.0.0", "[{ token: [] }]");
+    run(&root, "publish openapi.yaml", 0);
+
+    write("1.0.0", "{ token: [] }");
+    let printed = run(&root, "check openapi.yaml", 1);
+    assert!(printed.contains("operation was removed"), "{printed}");
+}
+
+#[test]
 fn diff_still_compares_operations_whose_security_is_not_an_array() {
     let root = folder("advice-security-diff");
     for (name, parameters) in

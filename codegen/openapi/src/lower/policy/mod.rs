@@ -19,7 +19,7 @@ use super::operation::Site;
 use super::x_counterpart::OperationNotation;
 use counterpart_diagnostic::{Diagnostic, codes};
 use counterpart_document::load::Node;
-use counterpart_model::{Content, Operation, Parameter, Type};
+use counterpart_model::{Content, Operation, Parameter, Served, Type};
 
 /// Policies that need the types or operations of the whole document.
 #[derive(Debug, Default)]
@@ -42,7 +42,8 @@ pub(super) fn lower<'a>(
     let rows = node.get("rows").and_then(|node| gate::rows(lowering, node, operation));
     let audit = node.get("audit").and_then(|node| audit::lower(lowering, site, node));
     let event = node.get("event").and_then(|node| event::lower(lowering, node, operation));
-    if let Some(node) = node.get("page") {
+    // A cursor changes its schema's type, which the handlers of other operations may use.
+    if let Some(node) = node.get("page").filter(|_| operation.served != Served::Skipped) {
         let page = page::lower(lowering, site, node, operation);
         if let Some((page, cursor)) = page {
             operation.policy.page = Some(page);

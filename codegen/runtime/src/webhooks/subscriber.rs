@@ -31,7 +31,8 @@ type Signer = dyn Fn(&RawRequest<'_>) -> Option<HeaderMap> + Send + Sync;
 /// The URL's path and query are used as is, and any webhook query parameters are appended. An
 /// invalid URL causes an error when you send a request.
 ///
-/// If a webhook's only success response has no body, any 2xx status counts as that response.
+/// If a webhook's only success response has no body, any 2xx status counts as that response. It
+/// must still arrive in full, with any headers that the document requires.
 ///
 /// Requests can go to any host, including hosts on your internal network, so validate user-supplied
 /// URLs.

@@ -51,9 +51,9 @@ fn withheld_credential(client: &Client, spec: &RequestSpec) -> Option<String> {
     let schemes = client.withheld_schemes(spec);
     (!schemes.is_empty()).then(|| {
         format!(
-            "`with_token_from` omitted the client's own credential for `{}`; if the server \
-             requires it along with the caller's token, send it with `with_header` or \
-             `with_credential`",
+            "`with_token_from` omitted the client's own credential for `{}`; to send it anyway, \
+             use `with_header` or `with_credential`, but only if the server requires it along with \
+             a valid token",
             schemes.join("` and `")
         )
     })

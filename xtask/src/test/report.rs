@@ -149,7 +149,7 @@ mod tests {
             cpu: Duration::from_secs(seconds),
             ..SuiteResult::default()
         };
-        let lines = slowest_suites(&Vec::from_iter((1..=12).map(suite)));
+        let lines = slowest_suites(&(1..=12).map(suite).collect::<Vec<_>>());
 
         assert_eq!(lines.len(), 10);
         assert_eq!(lines[0], " 2 min 00 s, CPU      12.0 s  suite 12");

@@ -148,7 +148,7 @@ async fn replacing_a_discriminator_warns_once_for_each_type() {
     let pets = vec![Pet::Cat(object("Dog")), Pet::Dog(object("Cat"))];
     let stray = Stray::Dog(object("Cat"));
     let log = logged(async { [encode_to_string(&pets), encode_to_string(&stray)] }).await;
-    let [first, second] = Vec::from_iter(log.lines())[..] else { unreachable!("{log}") };
+    let [first, second] = log.lines().collect::<Vec<_>>()[..] else { unreachable!("{log}") };
     assert!(first.contains("WARN") && first.contains(r#"`kind` "Dog" with "Cat""#), "{log}");
     assert!(first.contains("`Pet`") && second.contains("`Stray`"), "{log}");
 }

@@ -4,8 +4,8 @@ use std::collections::BTreeMap;
 
 use counterpart_diagnostic::{Code, Diagnostic, Diagnostics, Span, codes};
 use counterpart_model::{
-    Contract, ErrorKind, Fault, Operation, Parameter, Place, Presence, Raised, Shape, Status, Type,
-    raised,
+    Contract, ErrorKind, Fault, Method, Operation, Parameter, Place, Presence, Raised, Shape,
+    Status, Type, raised,
 };
 
 /// The warnings about a contract for which a client and a server are generated.
@@ -158,24 +158,57 @@ pub fn undocumented_refusals(contract: &Contract) -> Diagnostics {
     diagnostics
 }
 
-/// Returns the common error statuses that an operation needs but doesn't declare, each with a
-/// description for its response.
+/// Returns the common statuses that an operation needs but doesn't declare, each with a description
+/// for its response.
+///
+/// These are 400 and 401 for the requests that the server rejects, 404 for a path with a parameter,
+/// and 304 or 412 for a conditional header.
 #[must_use]
 pub fn missing_statuses(contract: &Contract, operation: &Operation) -> Vec<(u16, &'static str)> {
     let unanswered = unanswered_faults(contract, operation);
     let checks =
         CHECKS.iter().filter(|check| check.faults.iter().any(|fault| unanswered.contains(fault)));
-    let has_id = operation.parameters.iter().any(|parameter| parameter.place == Place::Path)
-        && operation.policy.pass_through.is_none();
-    let needed: Vec<u16> = checks.map(|check| check.status).chain(has_id.then_some(404)).collect();
+    let mut needed: Vec<u16> = checks.map(|check| check.status).collect();
+    if operation.policy.pass_through.is_none() {
+        let parameters = operation.parameters.iter();
+        needed.extend(parameters.filter_map(|one| implied_status(one, operation.method)));
+    }
 
-    let mut missing = vec![(400, "Invalid request."), (401, "Unauthorized."), (404, "Not found.")];
-    missing.retain(|(status, _)| {
-        let covering = [Status::Exact(*status), Status::Range(4), Status::Default];
-        needed.contains(status)
-            && !operation.errors.iter().any(|case| covering.contains(&case.status))
-    });
+    let mut missing = vec![
+        (304, "Not modified."),
+        (400, "Invalid request."),
+        (401, "Unauthorized."),
+        (404, "Not found."),
+        (412, "Precondition failed."),
+    ];
+    missing.retain(|(status, _)| needed.contains(status) && !declares(operation, *status));
     missing
+}
+
+/// Returns the status that a handler must be able to send because of a parameter. RFC 9110, section
+/// 13.2.2, assigns the statuses of conditional headers.
+fn implied_status(parameter: &Parameter, method: Method) -> Option<u16> {
+    let is_read = matches!(method, Method::Get | Method::Head);
+    match (parameter.place, parameter.name.wire.to_ascii_lowercase().as_str()) {
+        (Place::Path, _) => Some(404),
+        // These methods select no representation, so servers must ignore preconditions.
+        _ if matches!(method, Method::Options | Method::Trace) => None,
+        (Place::Header, "if-none-match" | "if-modified-since") if is_read => Some(304),
+        (Place::Header, "if-match" | "if-none-match" | "if-unmodified-since") => Some(412),
+        _ => None,
+    }
+}
+
+/// Returns true if a handler can send a 3xx or 4xx status. A `default` error doesn't cover a 3xx.
+fn declares(operation: &Operation, status: u16) -> bool {
+    let covers = |declared, digit| {
+        [Status::Exact(status), Status::Range(digit), Status::Default].contains(&declared)
+    };
+    if status < 400 {
+        operation.responses.iter().any(|response| covers(response.status, 3))
+    } else {
+        operation.errors.iter().any(|case| covers(case.status, 4))
+    }
 }
 
 impl Check {

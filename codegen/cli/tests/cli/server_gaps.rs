@@ -66,6 +66,35 @@ fn the_printed_fix_declares_exactly_the_missing_errors() {
 }
 
 #[test]
+fn a_conditional_header_needs_the_status_that_rfc_9110_assigns() {
+    for (method, header, declared, missing) in [
+        ("get", "If-None-Match", "404", Some(304)),
+        ("head", "if-modified-since", "404", Some(304)),
+        ("get", "If-None-Match", "default", Some(304)),
+        ("get", "If-Match", "304", Some(412)),
+        ("put", "If-None-Match", "304", Some(412)),
+        ("delete", "If-Unmodified-Since", "404", Some(412)),
+        ("get", "If-None-Match", "304", None),
+        ("get", "If-None-Match", "3XX", None),
+        ("put", "If-Match", "412", None),
+        ("put", "If-Match", "default", None),
+        ("put", "If-Modified-Since", "404", None),
+        ("get", "If-Range", "404", None),
+        ("options", "If-Match", "404", None),
+    ] {
+        let project = project(&format!(
+            "  /note:
+    {method}:
+      parameters: [{{ name: {header}, in: header, schema: {{ type: string }} }}]
+      responses: {{ '204': {{ description: Done. }}, '{declared}': {{ description: Other. }} }}"
+        ));
+        let printed = run(project.path(), "init openapi.yaml", 0);
+        let advised = [304, 412].into_iter().find(|one| printed.contains(&format!("'{one}': {{")));
+        assert_eq!(advised, missing, "{method} with {header} and {declared}:\n{printed}");
+    }
+}
+
+#[test]
 fn a_form_is_only_accepted_if_rejecting_it_cannot_prevent_csrf() {
     for (security, other_type, is_accepted) in [
         ("[]", "multipart/form-data", true),

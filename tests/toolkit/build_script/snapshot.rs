@@ -2,7 +2,7 @@
 //! `workspaces` runs.
 
 fn main() -> Result<(), counterpart_build::WorkspaceError> {
-    let workspace = counterpart_build::generate_workspace(".")?;
+    let workspace = counterpart_build::generate_workspace("..")?;
     let files = workspace.files()?;
     insta::assert_snapshot!("orders", files["apis/shop-orders/src/operations.rs"]);
     workspace.check()

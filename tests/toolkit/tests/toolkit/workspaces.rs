@@ -1,7 +1,7 @@
 //! The guide's page on workspaces, from top to bottom.
 //!
 //! Compiling the generator for the page's `xtask` would take minutes, so programs of this package
-//! have the same source.
+//! have the same source. Cargo still runs the `xtask` package, which only starts that program.
 
 #![expect(clippy::unwrap_used, reason = "a test fails by a panic")]
 
@@ -9,7 +9,7 @@ use std::fs;
 use std::path::Path;
 use std::process::Command;
 
-use counterpart_test_support::cargo::cargo;
+use counterpart_test_support::cargo::{cargo, nested_cargo};
 use counterpart_test_support::components::slow_tests;
 use counterpart_test_support::dependencies::{manifest_table, reusing_cargo};
 use counterpart_test_support::drift::write_if_changed;
@@ -46,7 +46,7 @@ fn the_page_works() {
             .env("INSTA_WORKSPACE_ROOT", &workspace)
             .env("INSTA_UPDATE", update)
             .env_remove("INSTA_FORCE_PASS");
-        run(program.current_dir(&workspace), code)
+        run(program.current_dir(workspace.join("xtask")), code)
     };
     snapshot("always", 0);
     snapshot("no", 0);
@@ -55,12 +55,13 @@ fn the_page_works() {
     assert!(snapshot("no", 101).contains("Gone"));
     assert!(snapshot("always", 1).contains("stale apis/shop-orders/src/operations.rs"));
 
-    run(
-        Command::new(env!("CARGO_BIN_EXE_workspace-xtask"))
-            .arg("regenerate")
-            .current_dir(&workspace),
-        0,
-    );
+    // Without these sources, Cargo can't load the workspace.
+    fs::remove_dir_all(workspace.join("apis/shop-stock/src")).unwrap();
+    let mut load = nested_cargo(&workspace);
+    load.args(["metadata", "--no-deps", "--format-version=1"]);
+    run(&mut load, 101);
+    run_command(&workspace, "cargo xtask regenerate");
+    assert!(run(&mut load, 0).contains("apis/shop-returns/src/lib.rs"));
     snapshot("no", 0);
     run_command(&workspace, "counterpart generate --workspace --check");
 }
@@ -68,7 +69,6 @@ fn the_page_works() {
 fn save(workspace: &Path, file: &str, text: &str) {
     let write = |text: &str| write_if_changed(&workspace.join(file), text);
     match file {
-        "Cargo.toml" => write(&text.replace(", \"xtask\"", "")),
         "service/Cargo.toml" => write(&format!("{text}{}", manifest_table())),
         "apis/shop-orders/counterpart.toml" => {
             for path in [file, &file.replace("orders", "billing")].map(|file| workspace.join(file))
@@ -76,8 +76,22 @@ fn save(workspace: &Path, file: &str, text: &str) {
                 fs::write(&path, fs::read_to_string(&path).unwrap() + text).unwrap();
             }
         }
+        "apis/shop-returns/counterpart.toml" => {
+            let contracts = workspace.join("contracts");
+            fs::copy(contracts.join("billing.yaml"), contracts.join("returns.yaml")).unwrap();
+            let runtime = root().join("codegen/runtime");
+            write(&text.replace("REPOSITORY#COMMIT", runtime.to_str().unwrap()));
+        }
+        "xtask/Cargo.toml" => write(text.split_once("[dependencies]").unwrap().0),
         "xtask/src/main.rs" => {
             assert!(include_str!("../../build_script/xtask.rs").ends_with(text), "{text}");
+            write(&format!(
+                "fn main() {{
+                    let mut task = std::process::Command::new({:?});
+                    assert!(task.args(std::env::args().skip(1)).status().unwrap().success());
+                }}",
+                env!("CARGO_BIN_EXE_workspace-xtask")
+            ));
         }
         "xtask/tests/snapshot.rs" => {
             let program = text.replace("#[test]\nfn generated_code", "fn main");
@@ -88,6 +102,10 @@ fn save(workspace: &Path, file: &str, text: &str) {
 }
 
 fn run_command(workspace: &Path, line: &str) -> String {
+    if let Some(arguments) = line.strip_prefix("cargo ") {
+        return run(nested_cargo(workspace).args(arguments.split(' ')), 0);
+    }
+
     let mut command = Command::new(programs::program("counterpart"));
     command.current_dir(workspace);
     if line == "counterpart coverage -- cargo test" {

@@ -290,6 +290,17 @@ crate::code::codes! {
     ///
     /// If you do mean the first value, write `@.tags[0]`.
     OVERLAY_COMPARISON = "CP0042" "overlay compares only the first of several values";
+    /// An action's `target` lists several paths, and the document doesn't have one of them. The
+    /// action still applies to the others. If the path was renamed, its operations have lost the
+    /// action's changes, such as this 404:
+    ///
+    /// ```yaml
+    /// target: "$.paths['/lids/{id}','/pots/{id}'].get"
+    /// update: { responses: { '404': { description: Not found. } } }
+    /// ```
+    ///
+    /// Update the path in the target, or remove it from the list.
+    OVERLAY_PATH = "CP0043" "overlay target names a missing path";
     /// Swagger 2.0 is converted to OpenAPI 3.0, which can't express these array formats:
     ///
     /// - `tsv`

@@ -45,6 +45,15 @@ fn overlaid(code: &'static Code, action: &str) -> Fixture {
     }
 }
 
+/// A document with two paths, and an overlay whose target also names others.
+fn with_paths(target: &str) -> Fixture {
+    let action = format!("{{ target: {target:?}, update: {{ summary: Pots. }} }}");
+    let mut fixture = overlaid(codes::load::OVERLAY_PATH, &action);
+    let document = "openapi: 3.1.0\npaths: { /pots: { get: {} }, '/pots/{id}': {} }\n";
+    fixture.files[0] = ("openapi.yaml", bytes(document));
+    fixture
+}
+
 /// An overlay with a filter that also has two valid conditions.
 fn compared(condition: &str) -> Fixture {
     let target = format!("$[?{condition} || @.tags[0] == 'a' || !@.tags[?@ == 'a']]");
@@ -70,6 +79,9 @@ fn load() -> Vec<Fixture> {
         overlaid(codes::load::OVERLAY, "{ target: '$.paths[/pets]', remove: true }"),
         overlaid(codes::load::OVERLAY, "{ target: $.info, updates: {} }"),
         overlaid(codes::load::OVERLAY_TARGET, "{ target: $.info.description, update: Pets. }"),
+        with_paths("$.paths['/lids','/pots','/pans'].get"),
+        // The two spellings of a parameter name one path.
+        with_paths("$['paths']['/pots/:id','/pots/{id}','/pots/{id}:fill']"),
         compared("@.tags[*] == 'admin'"),
         compared("('admin' != @.tags.*)"),
         compared("@.*[?1 < @.a[*].b[*]['c']]"),

@@ -10,6 +10,7 @@
 
 mod comparison;
 mod edit;
+mod missing_paths;
 mod parse;
 mod query;
 
@@ -79,6 +80,8 @@ fn apply_action(
     let targets = select(target, document, diagnostics)?;
     if targets.is_empty() {
         diagnostics.push(idle_target(target, document));
+    } else {
+        missing_paths::report(target, document, diagnostics);
     }
     if action.get("remove").and_then(Node::as_bool) == Some(true) {
         return document.remove(&targets).map_err(|message| invalid(target, message));

@@ -420,6 +420,7 @@ fn undeclared<'a>(lowering: &mut Lowering<'a>, site: &Site<'a>, parameters: &mut
             "if this is a pattern, use the `v4` interface (the default for `counterpart init`)"
                 .to_owned()
         } else {
+            let name = overlay::yaml_string(name);
             format!("add `{{ name: {name}, in: path, required: true, {string} }}`")
         };
         lowering.diagnostics.push(

@@ -305,6 +305,13 @@ fn check_body(
     let media_type = response.header("content-type").unwrap_or_default();
     let faults = match &declared.body {
         Body::None if response.body.is_empty() => return Vec::new(),
+        // A generated server explains a rejection even if its status is declared without content.
+        Body::None
+            if matches!(status, 400 | 422)
+                && is_in_range(media_type, "application/problem+json") =>
+        {
+            return Vec::new();
+        }
         Body::None => {
             let message =
                 format!("the {status} response has a body, but the document doesn't declare one");

@@ -129,20 +129,43 @@ const FURTHER_CHECKS: &[Check] = &[
 ];
 
 /// Reports responses to rejected requests with which a server would violate its contract, once for
-/// each check.
+/// each check and cause.
 #[must_use]
 pub fn undocumented_refusals(contract: &Contract) -> Diagnostics {
     let mut diagnostics = Diagnostics::default();
+    refusal_warnings(contract).into_iter().for_each(|(warning, _)| diagnostics.push(warning));
+    diagnostics
+}
+
+/// Returns the [`undocumented_refusals`] that only ask for one of the [`missing_statuses`].
+#[must_use]
+pub fn missing_status_warnings(contract: &Contract) -> Vec<Diagnostic> {
+    let warnings = refusal_warnings(contract).into_iter();
+    warnings.filter(|(_, cause)| *cause == Cause::Missing).map(|(warning, _)| warning).collect()
+}
+
+/// The reason why a server has no documented response for a check.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+enum Cause<'c> {
+    Missing,
+    /// The operation documents a response that the server can't fill in. This holds the remedy.
+    Unusable(&'c str),
+}
+
+fn refusal_warnings(contract: &Contract) -> Vec<(Diagnostic, Cause<'_>)> {
     let served = contract.operations.iter().filter(|operation| operation.is_served());
     let unanswered: Vec<(&Operation, Vec<Fault>)> =
         served.map(|operation| (operation, unanswered_faults(contract, operation))).collect();
+
+    let mut warnings = Vec::new();
     let mut report = |check: &Check, code, applies: &dyn Fn(&Operation, &[Fault]) -> bool| {
-        let operations = unanswered.iter().filter(|(operation, own)| applies(operation, own));
-        let operations: Vec<&Operation> = operations.map(|(operation, _)| *operation).collect();
-        check
-            .warning(contract, code, &operations)
-            .into_iter()
-            .for_each(|one| diagnostics.push(one));
+        let mut groups: BTreeMap<Cause<'_>, Vec<&Operation>> = BTreeMap::new();
+        for (operation, _) in unanswered.iter().filter(|(operation, own)| applies(operation, own)) {
+            groups.entry(check.cause(contract, operation)).or_default().push(operation);
+        }
+        for (cause, operations) in groups {
+            warnings.extend(check.warning(code, cause, &operations).map(|one| (one, cause)));
+        }
     };
 
     for check in CHECKS {
@@ -152,10 +175,10 @@ pub fn undocumented_refusals(contract: &Contract) -> Diagnostics {
     for check in FURTHER_CHECKS {
         report(check, codes::policy::FAULT_UNUSABLE, &|operation, own| {
             let is_reported = check.status == 401 && own.contains(&Fault::Unauthenticated);
-            !is_reported && check.remedy(contract, operation).is_some()
+            !is_reported && check.cause(contract, operation) != Cause::Missing
         });
     }
-    diagnostics
+    warnings
 }
 
 /// Returns the common statuses that an operation needs but doesn't declare, each with a description
@@ -214,19 +237,27 @@ fn declares(operation: &Operation, status: u16) -> bool {
 impl Check {
     fn warning(
         &self,
-        contract: &Contract,
         code: &'static Code,
+        cause: Cause<'_>,
         operations: &[&Operation],
     ) -> Option<Diagnostic> {
         let Self { requests, status, .. } = self;
         let (first, others) = operations.split_first()?;
-        let message = format!(
-            "`{}` doesn't document a response that the server can send for {requests}",
-            first.names.wire
-        );
-        let help = self.remedy(contract, first).cloned().unwrap_or_else(|| {
-            format!("add a `{status}` or `default` response (a `description` is enough)")
-        });
+        let name = &first.names.wire;
+        let (message, help) = match cause {
+            Cause::Missing => (
+                format!(
+                    "`{name}` doesn't document a response that the server can send for {requests}"
+                ),
+                format!("add a `{status}` or `default` response (a `description` is enough)"),
+            ),
+            Cause::Unusable(remedy) => (
+                format!(
+                    "the server can't send the response that `{name}` documents for {requests}"
+                ),
+                remedy.to_owned(),
+            ),
+        };
         let diagnostic = Diagnostic::warning(code, message)
             .at(
                 first.origin.span,
@@ -237,10 +268,11 @@ impl Check {
         Some(also(diagnostic, &others))
     }
 
-    /// Returns the remedy if the operation documents a response that the server cannot fill.
-    fn remedy<'c>(&self, contract: &'c Contract, operation: &Operation) -> Option<&'c String> {
+    fn cause<'c>(&self, contract: &'c Contract, operation: &Operation) -> Cause<'c> {
         let key = |fault: &Fault| (operation.names.wire.clone(), *fault);
-        self.faults.iter().find_map(|fault| contract.unusable_responses.get(&key(fault)))
+        let remedy =
+            self.faults.iter().find_map(|fault| contract.unusable_responses.get(&key(fault)));
+        remedy.map_or(Cause::Missing, |remedy| Cause::Unusable(remedy))
     }
 }
 

@@ -93,7 +93,15 @@ impl Target {
 
     /// Generates the files and prints the diagnostics. It is `None` if the contract has errors.
     pub(crate) fn generate(&self, format: Format) -> Result<Option<Generation>, String> {
-        let generation = report::with_progress(&self.build)?;
+        self.report(report::with_progress(&self.build)?, format)
+    }
+
+    /// The part of [`generate`](Self::generate) that follows the generator's run.
+    pub(crate) fn report(
+        &self,
+        generation: Generation,
+        format: Format,
+    ) -> Result<Option<Generation>, String> {
         if self.has_short_output(format) {
             report::short::print(&generation, &self.folder.join(config::FILE));
         } else {

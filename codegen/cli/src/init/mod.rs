@@ -20,11 +20,11 @@ use counterpart_diagnostic::render::escape;
 
 use self::needs::Needs;
 use self::place::{Place, Project};
-use crate::arguments::{CrateOptions, Init};
+use crate::arguments::{CrateOptions, Format, Init};
 use crate::changes::Changes;
 use crate::project::{exists, shared_root};
 use crate::target::Target;
-use crate::{ExitStatus, installation, pages, service};
+use crate::{ExitStatus, installation, pages, report, service};
 
 /// The number of operations from which `init` suggests a selection.
 const MANY_OPERATIONS: usize = 400;
@@ -52,7 +52,11 @@ pub(crate) fn run(arguments: &Init) -> Result<ExitStatus, String> {
         // The project has its own history. Only the present version of the contract is copied.
         target.build = target.build.published(Vec::new());
     }
-    let Some(generation) = target.generate(arguments.format)? else {
+    let mut generation = report::with_progress(&target.build)?;
+    if arguments.format == Format::Text && !arguments.dry_run {
+        server_gaps::remove_repeated_warnings(&mut generation);
+    }
+    let Some(generation) = target.report(generation, arguments.format)? else {
         return Ok(ExitStatus::Failure);
     };
     // Few contracts need the key, so it's only saved if it had an effect.

@@ -7,12 +7,23 @@ use std::path::{Path, PathBuf};
 use anstream::eprintln;
 use counterpart_build::config::{self, Paths};
 use counterpart_build::{Generation, Product};
+use counterpart_check::lint;
 use counterpart_diagnostic::Span;
 use counterpart_diagnostic::render::escape;
 
 use crate::target::Target;
 
 const OVERLAY: &str = "errors.overlay.yaml";
+
+/// Removes the warnings about missing statuses, which [`print`] names along with their fix.
+pub(super) fn remove_repeated_warnings(generation: &mut Generation) {
+    let product = generation.product();
+    let is_printed = generation.server_gaps().is_some() && !product.has_errors();
+    if let Some(contract) = product.contract.as_ref().filter(|_| is_printed) {
+        let repeated = lint::missing_status_warnings(contract);
+        generation.diagnostics_mut().retain(|found| !repeated.contains(found));
+    }
+}
 
 pub(super) fn print(target: &Target, generation: &Generation) -> Result<(), String> {
     let Some(gaps) = generation.server_gaps() else { return Ok(()) };
@@ -27,7 +38,7 @@ pub(super) fn print(target: &Target, generation: &Generation) -> Result<(), Stri
         .iter()
         .map(|(status, count)| format!("{status} ({})", counted(*count, "operation")));
     eprintln!(
-        "note: handlers can only return errors that the document declares, and these are missing: {}",
+        "note: handlers can only send statuses that the document declares, and these are missing: {}",
         counts.collect::<Vec<_>>().join(", ")
     );
     if !gaps.actions.is_empty() {

@@ -3,8 +3,11 @@
 #![expect(clippy::unwrap_used, reason = "a test fails by a panic")]
 
 use std::fs;
+use std::path::Path;
+use std::process::{Command, Stdio};
 
 use counterpart_test_support::drift::write_if_changed;
+use counterpart_test_support::programs::Program;
 use tempfile::TempDir;
 
 use crate::workspace::run;
@@ -23,6 +26,17 @@ components:
     cookies: { type: apiKey, in: header, name: Cookie }
 paths:
 ";
+
+const SETTING: &str = r#"overlay = ["../errors.overlay.yaml"]"#;
+
+/// Follows the advice that `init` has `printed`.
+fn apply_overlay(root: &Path, printed: &str) {
+    let overlay = printed.lines().skip_while(|line| line.trim() != "overlay: 1.1.0");
+    let overlay: Vec<&str> = overlay.take_while(|line| line.starts_with("    ")).collect();
+    write_if_changed(&root.join("errors.overlay.yaml"), &overlay.join("\n"));
+    let settings = root.join("api/counterpart.toml");
+    write_if_changed(&settings, &format!("{SETTING}\n{}", fs::read_to_string(&settings).unwrap()));
+}
 
 fn project(paths: &str) -> TempDir {
     let root = TempDir::with_prefix("notes").unwrap();
@@ -45,24 +59,70 @@ fn the_printed_fix_declares_exactly_the_missing_errors() {
     write_if_changed(&root.join("paths/other.yaml"), other);
 
     let printed = run(root, "init openapi.yaml", 0);
-    let setting = r#"overlay = ["../errors.overlay.yaml"]"#;
     let line = "'401': { description: Unauthorized. }";
     let counts = "400 (3 operations), 401 (2 operations), 404 (3 operations)";
-    for expected in [counts, setting, &format!("other.yaml:1\n      {line}\n")] {
+    for expected in [counts, SETTING, &format!("other.yaml:1\n      {line}\n")] {
         assert!(printed.contains(expected), "{printed}");
     }
 
-    let overlay = printed.lines().skip_while(|line| line.trim() != "overlay: 1.1.0");
-    let overlay: Vec<&str> = overlay.take_while(|line| line.starts_with("    ")).collect();
-    write_if_changed(&root.join("errors.overlay.yaml"), &overlay.join("\n"));
+    assert!(!printed.contains("CP2021"), "{printed}");
+    assert!(run(root, "check", 0).contains("CP2021"));
+
+    apply_overlay(root, &printed);
     write_if_changed(&root.join("paths/other.yaml"), &format!("{other}    {line}\n"));
-    let settings = root.join("api/counterpart.toml");
-    write_if_changed(&settings, &format!("{setting}\n{}", fs::read_to_string(&settings).unwrap()));
 
     run(root, "generate", 0);
     run(root, "check --fail-on-warnings", 0);
     let code = fs::read_to_string(root.join("api/src/operations.rs")).unwrap();
     assert_eq!(code.matches("404 NotFound").count(), 3, "{code}");
+
+    let document = fs::read_to_string(root.join("openapi.yaml")).unwrap();
+    write_if_changed(&root.join("openapi.yaml"), &document.replace("/parts", "/pieces"));
+    let printed = run(root, "check --fail-on-warnings", 1);
+    assert!(printed.contains("[CP0043]: `target` names the path `/b/{id}/parts`"), "{printed}");
+}
+
+#[test]
+fn the_printed_fix_satisfies_conform() {
+    let project = project(
+        "  /notes/{id}:
+    parameters: *id
+    get: { parameters: [{ name: If-None-Match, in: header, schema: { type: string } }], responses: *done }",
+    );
+    let root = project.path();
+    apply_overlay(root, &run(root, "init openapi.yaml", 0));
+
+    let mut mock = Command::new(env!("CARGO_BIN_EXE_counterpart"));
+    mock.args(["mock", "--listen", "0"])
+        .current_dir(root)
+        .stdout(Stdio::piped())
+        .stderr(Stdio::null());
+    let mut mock = Program::start(&mut mock);
+    let address = mock.read_address().unwrap();
+    let printed = run(root, &format!("conform --all http://{address}"), 0);
+    assert!(printed.contains("× 400") && !printed.contains("warn"), "{printed}");
+}
+
+#[test]
+fn an_unusable_response_is_reported_apart_from_a_missing_one() {
+    let project = project(
+        "  /a/{id}:
+    parameters: *id
+    post:
+      operationId: addA
+      responses:
+        <<: *done
+        '400': { description: No., content: { application/json: { schema: { type: object, required: [due], properties: { due: { type: string, format: date } } } } } }
+  /b/{id}: { parameters: *id, post: { operationId: addB, responses: *done } }",
+    );
+    let unusable = "the server can't send the response that `addA` documents";
+    let printed = run(project.path(), "check openapi.yaml", 0);
+    assert!(printed.contains(unusable) && printed.contains("`addB` doesn't document"), "{printed}");
+    assert!(!printed.contains("the same applies"), "{printed}");
+
+    // The overlay only fixes `addB`.
+    let printed = run(project.path(), "init openapi.yaml", 0);
+    assert!(printed.contains(unusable) && !printed.contains("addB"), "{printed}");
 }
 
 #[test]

@@ -1,11 +1,14 @@
 //! The traits of a generated crate that its user implements.
 
+use std::cell::OnceCell;
+
 use counterpart_build::{Generation, Language};
 use counterpart_emit::identifier;
 use counterpart_emit::outline::{MethodOutline, ModuleOutline};
 use syn::TraitItemFn;
 
 use super::scope::{Import, joined};
+use super::structs::Structs;
 
 /// The types of Rust's prelude that signatures have, with their modules.
 const STANDARD: [(&str, &str); 5] = [
@@ -17,7 +20,7 @@ const STANDARD: [(&str, &str); 5] = [
 ];
 
 /// A generated crate, as a package that depends on it sees it.
-pub(super) struct Api {
+pub(super) struct Api<'g> {
     /// Its name in Rust code.
     pub(super) name: String,
     pub(super) traits: Vec<Trait>,
@@ -25,6 +28,9 @@ pub(super) struct Api {
     pub(super) prelude: Vec<Import>,
     /// The type of the present version: `V1_0_0`.
     pub(super) version: String,
+    generation: &'g Generation,
+    /// Only read once a stub is written, which most runs don't do.
+    structs: OnceCell<Structs>,
 }
 
 pub(super) struct Trait {
@@ -54,8 +60,8 @@ pub(super) enum Place {
     Grpc(String),
 }
 
-impl Api {
-    pub(super) fn new(generation: &Generation, name: &str) -> Self {
+impl<'g> Api<'g> {
+    pub(super) fn new(generation: &'g Generation, name: &str) -> Self {
         let modules = &generation.outline().modules;
         let prelude = modules.get("prelude").map(|prelude| imports("prelude", prelude, name));
         Self {
@@ -66,7 +72,20 @@ impl Api {
                 .collect(),
             prelude: prelude.unwrap_or_default(),
             version: generation.version().map(|version| version.rust.clone()).unwrap_or_default(),
+            generation,
+            structs: OnceCell::new(),
         }
+    }
+
+    pub(super) fn structs(&self) -> &Structs {
+        self.structs.get_or_init(|| Structs::read(self.generation))
+    }
+
+    /// Returns the field that holds the body in the HTTP request type with this name.
+    pub(super) fn body_field(&self, request: &str) -> Option<&str> {
+        let operations = &self.generation.product().contract.as_ref()?.operations;
+        let operation = operations.iter().find(|operation| operation.names.request == request)?;
+        Some(&operation.body.as_ref()?.field)
     }
 }
 

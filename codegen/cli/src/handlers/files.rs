@@ -10,7 +10,7 @@ use counterpart_model::rpc::StandardService;
 
 use super::declared::{Api, Place, Trait};
 use super::scope::{Import, Scope};
-use super::stub;
+use super::{patterns, stub};
 
 /// The type of a new service that implements all traits.
 pub(super) const APP: &str = "App";
@@ -37,7 +37,7 @@ pub(crate) fn new_grpc_files(
     layout(&api, "RPC handlers.")
 }
 
-fn layout(api: &Api, subject: &str) -> Vec<File> {
+fn layout(api: &Api<'_>, subject: &str) -> Vec<File> {
     let mut files = Vec::new();
     let mut modules = BTreeSet::new();
     for declared in &api.traits {
@@ -72,7 +72,7 @@ pub(super) fn file_stem(declared: &Trait, is_taken: &dyn Fn(&str) -> bool) -> Op
 }
 
 /// The text of the file that [`file_stem`] names.
-pub(super) fn own_file(api: &Api, declared: &Trait) -> String {
+pub(super) fn own_file(api: &Api<'_>, declared: &Trait) -> String {
     let subject = match &declared.place {
         Place::Service { field: name, .. } | Place::Grpc(name) => {
             format!("Handlers for the `{}` service.", name.trim_start_matches("r#"))
@@ -84,7 +84,7 @@ pub(super) fn own_file(api: &Api, declared: &Trait) -> String {
 
 /// Imports and implementations for a module that declares these `modules`. It is empty if there is
 /// no trait.
-pub(super) fn module_code(api: &Api, traits: &[&Trait], modules: BTreeSet<String>) -> String {
+pub(super) fn module_code(api: &Api<'_>, traits: &[&Trait], modules: BTreeSet<String>) -> String {
     if traits.is_empty() {
         return String::new();
     }
@@ -113,12 +113,16 @@ pub(super) fn module_code(api: &Api, traits: &[&Trait], modules: BTreeSet<String
     let scope = Scope::new(imports.clone(), declared).with_prelude(&api.name, &api.prelude);
     let spell = &mut |module: &str, name: &str| scope.spell(module, name);
     let code = traits.iter().map(|declared| stub::implementation(api, declared, APP, spell));
-    let code: Vec<String> = code.collect();
-    format!("{}{gap}use crate::{APP};\n\n{}", import_lines(&imports, &scope), code.join("\n"))
+    let code = patterns::explained(&code.collect::<Vec<_>>().join("\n"), "");
+    format!("{}{gap}use crate::{APP};\n\n{code}", import_lines(&imports, &scope))
 }
 
 /// The prelude if it has one of the used items, and an import for each other whose name is free.
-fn choose_imports(api: &Api, used: &BTreeSet<Import>, declared: &BTreeSet<String>) -> Vec<Import> {
+fn choose_imports(
+    api: &Api<'_>,
+    used: &BTreeSet<Import>,
+    declared: &BTreeSet<String>,
+) -> Vec<Import> {
     let scope = |imports: &[Import]| {
         Scope::new(imports.to_vec(), declared.clone()).with_prelude(&api.name, &api.prelude)
     };

@@ -12,7 +12,7 @@ use super::declared::{Api, Place, Trait};
 use super::files::{self, APP};
 use super::scope::Scope;
 use super::sources::{Implementation, Package, dependents};
-use super::{insert, stub};
+use super::{insert, patterns, stub};
 use crate::changes::Changes;
 use crate::project::{exists, library_name};
 use crate::target::Target;
@@ -69,7 +69,7 @@ pub(crate) fn add_missing(
             messages.push(format!("added {names} to `{}`", shown(&path)));
         } else {
             anstream::eprintln!("add {names} to `{}`:", shown(&gap.next_to.file));
-            anstream::println!("{}", gap.code());
+            anstream::println!("{}", patterns::explained(&gap.code(), ""));
         }
     }
     edits.changes().apply()?;
@@ -78,7 +78,7 @@ pub(crate) fn add_missing(
 }
 
 /// For a project that has no handlers, and so no place for them.
-fn print_all(api: &Api) {
+fn print_all(api: &Api<'_>) {
     let traits: Vec<&Trait> = api.traits.iter().collect();
     let code = files::module_code(api, &traits, BTreeSet::new());
     let declaration = format!("#[derive(Clone)]\npub struct {APP};");
@@ -93,9 +93,9 @@ fn print_all(api: &Api) {
 }
 
 /// A package that depends on the generated crate.
-struct User {
+struct User<'g> {
     package: Package,
-    api: Api,
+    api: Api<'g>,
     found: Vec<Found>,
     /// Files with errors of syntax.
     broken: Vec<PathBuf>,
@@ -111,15 +111,15 @@ struct Found {
     of_trait: usize,
 }
 
-impl User {
+impl<'g> User<'g> {
     /// It is `None` if the crate has no server.
-    fn all(target: &Target, generation: &Generation) -> Option<Vec<Self>> {
+    fn all(target: &Target, generation: &'g Generation) -> Option<Vec<Self>> {
         generation.outline().modules.values().find(|module| !module.traits.is_empty())?;
         let packages = dependents(&target.folder).into_iter();
         Some(packages.map(|package| Self::new(package, generation)).collect())
     }
 
-    fn new(package: Package, generation: &Generation) -> Self {
+    fn new(package: Package, generation: &'g Generation) -> Self {
         let api = Api::new(generation, &package.api);
         let mut found = Vec::new();
         let mut broken = Vec::new();
@@ -147,7 +147,7 @@ impl User {
 
 /// Handlers that belong in one place.
 struct Gap<'u> {
-    user: &'u User,
+    user: &'u User<'u>,
     declared: &'u Trait,
     methods: Vec<&'u TraitItemFn>,
     /// The implementation that lacks them, or another one if the trait has none.
@@ -155,7 +155,7 @@ struct Gap<'u> {
     is_whole_trait: bool,
 }
 
-fn gaps(users: &[User]) -> Vec<Gap<'_>> {
+fn gaps<'u>(users: &'u [User<'u>]) -> Vec<Gap<'u>> {
     let mut gaps = Vec::new();
     let all_found =
         || users.iter().flat_map(|user| user.found.iter().map(move |found| (user, found)));
@@ -169,7 +169,7 @@ fn gaps(users: &[User]) -> Vec<Gap<'_>> {
     }
 
     // A trait without an implementation is given to the type that has the others.
-    let is_real = |(user, found): &(&User, &Found)| {
+    let is_real = |(user, found): &(&User<'_>, &Found)| {
         found.implementation.owner.is_some()
             && found.file.starts_with(user.package.folder.join("src"))
     };
@@ -188,7 +188,7 @@ fn gaps(users: &[User]) -> Vec<Gap<'_>> {
 }
 
 /// Returns true if the user has decided not to implement a service, or another crate provides it.
-fn is_declined(user: &User, declared: &Trait) -> bool {
+fn is_declined(user: &User<'_>, declared: &Trait) -> bool {
     let mentions = |part: &str| user.package.files.iter().any(|(_, text)| text.contains(part));
     match &declared.place {
         Place::Service { field, .. } => mentions(&format!("{field}: Unimplemented")),
@@ -213,7 +213,10 @@ impl Gap<'_> {
             let owner = neighbour.owner.as_deref().unwrap_or(APP);
             insert::formatted(&stub::implementation(api, self.declared, owner, spell), folder)
         } else {
-            insert::formatted_methods(&stub::handlers(self.declared, &self.methods, spell), folder)
+            insert::formatted_methods(
+                &stub::handlers(api, self.declared, &self.methods, spell),
+                folder,
+            )
         }
     }
 }
@@ -231,8 +234,8 @@ impl Edits {
             return Some(path);
         }
         let Found { file, index, .. } = gap.next_to;
-        let code = gap.code();
         self.change(&gap.user.package, file, |text| {
+            let code = patterns::explained(&gap.code(), text);
             if gap.is_whole_trait {
                 Some(insert::at_end(text, &code))
             } else {

@@ -8,6 +8,8 @@
 //! | `declared` | has the traits of that outline, with their paths for the user |
 //! | `scope` | knows the imports of a module, and how an item is written there |
 //! | `stub` | writes an implementation for such a module |
+//! | `structs` | finds the fields of the generated structs |
+//! | `patterns` | destructures a stub's input |
 //! | `files` | lays out the handlers of a new service |
 //! | `sources` | finds the user's implementations |
 //! | `missing` | compares them with the traits |
@@ -18,9 +20,11 @@ mod declared;
 mod files;
 mod insert;
 mod missing;
+mod patterns;
 mod router;
 mod scope;
 mod sources;
+mod structs;
 mod stub;
 mod unserved;
 

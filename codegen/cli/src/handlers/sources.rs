@@ -148,7 +148,7 @@ impl Implementation {
     }
 
     /// Returns true if it implements this trait, and not one of the same name in another crate.
-    pub(super) fn is_of(&self, api: &Api, declared: &Trait) -> bool {
+    pub(super) fn is_of(&self, api: &Api<'_>, declared: &Trait) -> bool {
         let exported = api.prelude.iter().find(|export| export.path() == declared.path());
         let exported = exported.map_or(&declared.name, |export| &export.alias);
         let paths = [declared.path(), joined(&api.name, &format!("prelude::{exported}"))];

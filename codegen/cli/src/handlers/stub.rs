@@ -7,13 +7,18 @@ use syn::{
 };
 
 use super::declared::{Api, Place, Trait};
+use super::patterns;
+use super::scope::joined;
+
+/// The parameters whose fields come from the contract.
+const DESTRUCTURED: [&str; 2] = ["request", "credentials"];
 
 /// Gives the text for an item, from its module and its name.
 pub(super) type Spelling<'s> = dyn FnMut(&str, &str) -> String + 's;
 
 /// `impl Pets for App { … }`, with all handlers.
 pub(super) fn implementation(
-    api: &Api,
+    api: &Api<'_>,
     declared: &Trait,
     owner: &str,
     spell: &mut Spelling<'_>,
@@ -23,17 +28,18 @@ pub(super) fn implementation(
         let module = spell(&api.name, "version");
         text += &format!("    type Implements = {module}::{};\n\n", api.version);
     }
-    text + &handlers(declared, &declared.methods.iter().collect::<Vec<_>>(), spell) + "}\n"
+    text + &handlers(api, declared, &declared.methods.iter().collect::<Vec<_>>(), spell) + "}\n"
 }
 
 /// The items for the inside of an `impl`, with an empty line between them.
 pub(super) fn handlers(
+    api: &Api<'_>,
     declared: &Trait,
     methods: &[&TraitItemFn],
     spell: &mut Spelling<'_>,
 ) -> String {
     let text = |method: &&TraitItemFn| {
-        let handler = handler(declared, method, spell);
+        let handler = handler(api, declared, method, spell);
         let text = prettyplease::unparse(&parse_quote!(impl Handlers { #handler }));
         let inside = text.split_once('\n').and_then(|(_, rest)| rest.strip_suffix("}\n"));
         inside.unwrap_or_default().to_owned()
@@ -42,19 +48,37 @@ pub(super) fn handlers(
 }
 
 /// It is an `async fn` where the trait returns a future.
-fn handler(declared: &Trait, method: &TraitItemFn, spell: &mut Spelling<'_>) -> ImplItem {
+fn handler(
+    api: &Api<'_>,
+    declared: &Trait,
+    method: &TraitItemFn,
+    spell: &mut Spelling<'_>,
+) -> ImplItem {
     let mut signature = method.sig.clone();
     if let Some(output) = future_output(&signature.output) {
         signature.asyncness = Some(syn::token::Async::default());
         signature.output = parse_quote!(-> #output);
     }
 
+    let mut statements = Vec::new();
     for input in &mut signature.inputs {
         let FnArg::Typed(input) = input else { continue };
-        if let Pat::Ident(name) = &mut *input.pat {
-            name.ident = format_ident!("_{}", name.ident);
-        }
+        let path = respelled(&*input.ty, declared, &mut joined);
         *input.ty = respelled(&*input.ty, declared, spell);
+
+        let Pat::Ident(name) = &mut *input.pat else { continue };
+        let parameter = name.ident.to_string();
+        let own = if DESTRUCTURED.contains(&parameter.as_str()) {
+            let [path, ty] =
+                [&path, &*input.ty].map(|ty| ty.to_token_stream().to_string().replace(' ', ""));
+            patterns::destructuring(api, &parameter, (&path, &ty), spell)
+        } else {
+            Vec::new()
+        };
+        if own.is_empty() {
+            name.ident = format_ident!("_{}", parameter);
+        }
+        statements.extend(own);
     }
     if let ReturnType::Type(_, output) = &mut signature.output {
         **output = respelled(&**output, declared, spell);
@@ -67,7 +91,7 @@ fn handler(declared: &Trait, method: &TraitItemFn, spell: &mut Spelling<'_>) -> 
         _ => parse_quote!(todo!()),
     };
     let docs = method.attrs.iter().filter(|attribute| attribute.path().is_ident("doc"));
-    parse_quote! { #(#docs)* #signature { #body } }
+    parse_quote! { #(#docs)* #signature { #(#statements)* #body } }
 }
 
 /// Rewrites each path for the user's module, since it's only valid in the generated file.

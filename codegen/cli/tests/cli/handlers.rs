@@ -37,7 +37,10 @@ fn generate_names_a_missing_handler_and_the_flag_adds_it() {
 
         run(&root, "generate --handlers", 0);
         let added = "\n    /// `GET /ping`\n    \
-                     async fn ping(&self, _call: Call, _request: PingRequest) -> PingResult {\n        \
+                     async fn ping(&self, _call: Call, request: PingRequest) -> PingResult {\n        \
+                     // These patterns have no `..`, so the build fails when the contract adds a field.\n        \
+                     // To use a field, replace `name: _` with `name`.\n        \
+                     let PingRequest {} = request;\n        \
                      todo!()\n    }\n";
         assert_eq!(
             read(&root, "src/main.rs"),
@@ -66,15 +69,11 @@ fn a_file_that_is_reached_twice_gets_a_handler_once() {
 #[test]
 fn names_are_written_as_the_module_can_resolve_them() {
     for (imports, name, signature) in [
-        ("", "api::server::Api", "_request: api::operations::PingRequest"),
-        (
-            "use api::{operations as ops, server::Api as Pets};",
-            "Pets",
-            "_request: ops::PingRequest",
-        ),
+        ("", "api::server::Api", "let api::operations::PingRequest {}"),
+        ("use api::{operations as ops, server::Api as Pets};", "Pets", "request: ops::PingRequest"),
         ("use api::prelude::*; struct Call;", "Api", "_call: api::counterpart::server::Call"),
-        ("use ::api::server::Api; mod api {}", "Api", "_request: ::api::operations::PingRequest"),
-        ("use crate::all::*;", "Api", "_request: api::operations::PingRequest"),
+        ("use ::api::server::Api; mod api {}", "Api", "let ::api::operations::PingRequest {}"),
+        ("use crate::all::*;", "Api", "request: api::operations::PingRequest"),
     ] {
         let root =
             project("handlers-names", &format!("{imports}\nimpl {name} for App {{\n{HANDLER}}}\n"));

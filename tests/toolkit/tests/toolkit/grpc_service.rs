@@ -46,8 +46,8 @@ OrderNotFound = { status = "NOT_FOUND", reason = "ORDER_NOT_FOUND" }
 errors = ["OrderNotFound"]
 "#;
 
-const GET_ORDER: &str = r#"match _request.id() {
-    "first" => Ok(types::shop::v1::Order { id: _request.id().to_owned() }),
+const GET_ORDER: &str = r#"match request.id() {
+    "first" => Ok(types::shop::v1::Order { id: request.id().to_owned() }),
     _ => Err(grpc_shop_api::problem::OrderNotFound::new("no such order").into()),
 }"#;
 

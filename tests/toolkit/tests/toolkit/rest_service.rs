@@ -37,13 +37,13 @@ message Note { string name = 1; }
 
 /// The bodies of the handlers, in the order of the methods.
 const HANDLERS: [&str; 4] = [
-    "Ok(_request)",
+    "Ok(request)",
     "std::future::pending().await",
     r#"Ok(types::google::api::HttpBody {
         content_type: "text/html".to_owned(),
         data: include_bytes!("page.html").to_vec(),
     })"#,
-    r#"println!("{}", _request.name); std::process::exit(0)"#,
+    r#"println!("{}", request.name); std::process::exit(0)"#,
 ];
 
 const PAGE: &str = r#"<!doctype html><script type="module">

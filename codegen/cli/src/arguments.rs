@@ -96,7 +96,8 @@ In a directory with no project, it scaffolds a service that's ready to run:
   Dockerfile        a container image build
   .github/          a CI workflow that uses this release of `counterpart`
 `examples/` and `tests/calls.rs` are omitted if you pass `--only server`, the contract has published
-versions, or `init` can't find a suitable call. A gRPC service also gets a health check test.
+versions, or `init` can't find a suitable call. One test fails if `api/` is out of date, and a gRPC
+service also gets a health check test.
 
 If there's nothing to serve, you get a smaller project:
   - With `--only client`, `main` makes an example call if there's a read-only operation that needs

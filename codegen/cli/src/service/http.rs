@@ -1,6 +1,7 @@
 //! The code of a new service for an OpenAPI document.
 
 use counterpart_build::Generation;
+use counterpart_build::write::File;
 use counterpart_emit::router_outline;
 use counterpart_model::Contract;
 
@@ -18,6 +19,9 @@ const FEATURES: &str = r#"["plain-http", "serve"]"#;
 
 /// The README's line about the example.
 const EXAMPLE_COMMAND: &str = "cargo run --example client       # calls the running server\n";
+
+/// The place of the handlers in the README.
+const HANDLERS: &str = "`src/handlers.rs`";
 
 /// The router in templates.
 const ROUTER: &str = "my_service_api::server::Router { my_service_api: self }";
@@ -118,11 +122,31 @@ pub(super) fn code(project: &Service, generation: &Generation) -> Result<Code, S
         parts.push((EXAMPLE_COMMAND, String::new()));
     }
 
+    let stubs = handlers::new_files(generation, &api, project.interface);
+    let location = stub_location(&stubs);
+    next += &format!("Fill in the handlers in {location}.");
+
+    parts.push((HANDLERS, location));
     parts.push((FEATURES, features(project).to_owned()));
     let mut files = project.fill_in(&templates, &parts);
     allocator::add(project, allocator::HTTP_COMMENT, &mut files);
-    files.extend(handlers::new_files(generation, &api, project.interface));
-    Ok(Code { files, next: next + "Fill in the handlers in `src/handlers.rs`." })
+    files.extend(stubs);
+    Ok(Code { files, next })
+}
+
+/// Names the places that have stubs. With a file per tag, `src/handlers.rs` may only declare
+/// modules.
+fn stub_location(stubs: &[File]) -> String {
+    let implementing = stubs.iter().filter(|file| file.text.contains("\nimpl "));
+    let mut places: Vec<&str> = implementing
+        .map(
+            |file| {
+                if file.path.starts_with("src/handlers/") { "`src/handlers/`" } else { HANDLERS }
+            },
+        )
+        .collect();
+    places.dedup();
+    places.join(" and ")
 }
 
 /// Returns the generated crate's features, including a transport for the example.

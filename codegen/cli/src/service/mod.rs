@@ -27,6 +27,10 @@ use crate::shell;
 const DOCKERFILE: &str = include_str!("../../templates/service/Dockerfile");
 const DOCKERIGNORE: &str = "/.env\n/.git\n/target\n";
 
+/// The test that fails if the generated crate is out of date, and the runtime's name in it.
+const FRESHNESS_TEST: &str = include_str!("../../templates/service/tests/generated_crate.rs");
+const RUNTIME: &str = "my-runtime";
+
 /// The installation of this command in templates.
 const INSTALLATION: &str = "cargo install counterpart-cli";
 
@@ -59,10 +63,14 @@ pub(crate) struct Code {
 impl Service {
     /// Fails if the contract has nothing that a template could serve.
     pub(crate) fn code(&self, generation: &Generation) -> Result<Code, String> {
-        let mut code = match generation.grpc_contract() {
-            Some(contract) => grpc::code(self, contract, generation)?,
-            None => http::code(self, generation)?,
+        let (mut code, runtime) = match generation.grpc_contract() {
+            Some(contract) => (grpc::code(self, contract, generation)?, "counterpart-grpc"),
+            None => (http::code(self, generation)?, "counterpart"),
         };
+        if self.has_present_interface() {
+            let test = [("tests/generated_crate.rs", FRESHNESS_TEST)];
+            code.files.extend(self.fill_in(&test, &[(RUNTIME, runtime.to_owned())]));
+        }
         generation.root_attributes().add_to_package(&self.name, &mut code.files);
         Ok(code)
     }

@@ -25,7 +25,11 @@ paths:
 
 const PROTO: &str = "syntax = 'proto3';
 package stock.v1;
-message Item { string name = 1; }
+message Item {
+  string name = 1;
+  int32 type = 2 [deprecated = true];
+  oneof size { int32 grams = 3; Item box = 4; }
+}
 service Stock {
   rpc Get(Item) returns (Item);
 }
@@ -67,6 +71,32 @@ paths:
   /c: { delete: { tags: [Authenticator], responses: *done } }
 ";
 
+/// Inputs whose patterns are easy to get wrong: keywords, deprecated and read-only fields, a
+/// parameter named `body`, and bodies that are optional, multipart or not a struct.
+const INPUTS: &str = "openapi: 3.1.0
+info: { title: Inputs, version: 1.0.0 }
+components:
+  schemas:
+    Note:
+      type: object
+      required: [id]
+      additionalProperties: { type: string }
+      properties: { id: { type: string, readOnly: true }, type: { type: string }, old: { type: string, deprecated: true } }
+paths:
+  /notes:
+    get:
+      operationId: list
+      parameters: [{ name: limit, in: query, schema: { type: integer, default: 5 } }, { name: fn, in: query, deprecated: true, schema: { type: string } }]
+      responses: { '200': { description: A note., content: &note { application/json: { schema: { $ref: '#/components/schemas/Note' } } } } }
+    post:
+      parameters: [{ name: body, in: query, schema: { type: string } }]
+      requestBody: { required: true, content: *note }
+      responses: &done { '204': { description: Done. } }
+    put: { requestBody: { content: *note }, responses: *done }
+    patch: { requestBody: { content: { multipart/form-data: { schema: { type: object, properties: { file: { type: string, format: binary } } } } } }, responses: *done }
+    delete: { requestBody: { content: { text/plain: { schema: { type: string, maxLength: 9 } } } }, responses: *done }
+";
+
 /// A document with an operation that needs a token for each of these tags.
 fn document(tags: &[&str]) -> String {
     tags.iter().enumerate().fold(HEAD.to_owned(), |text, (number, tag)| {
@@ -97,6 +127,11 @@ fn projects_compile_before_and_after_a_change() {
     let vault = member("vault", "openapi.yaml", GUARDED);
     create(&vault, "init openapi.yaml");
     assert!(fs::read_to_string(vault.join("tests/calls.rs")).unwrap().contains("delete_c()"));
+    let inputs = member("inputs", "openapi.yaml", INPUTS);
+    create(&inputs, "init openapi.yaml");
+    let stubs = fs::read_to_string(inputs.join("src/handlers.rs")).unwrap();
+    let with_accessor = stubs.replacen("todo!()", "todo!(\"{}\", request.limit())", 1);
+    fs::write(inputs.join("src/handlers.rs"), with_accessor).unwrap();
     create(&member("caller", "openapi.yaml", HEAD), "init openapi.yaml --only client");
     create(&member("depot", "stock.proto", PROTO), "init stock.proto");
     create(
@@ -152,6 +187,64 @@ fn projects_compile_before_and_after_a_change() {
     let mut coverage = counterpart(&mapped);
     coverage.args(["coverage", "mapped-api=openapi.yaml", "--records"]).arg(records);
     assert!(run(&mut coverage).contains("mapped-api: 1 of 1 declared errors triggered"));
+
+    a_stale_crate_fails_the_tests(&workspace, &inputs, "openapi.yaml", ("limit", "size"));
+    a_stale_crate_fails_the_tests(
+        &workspace,
+        &workspace.join("members/depot"),
+        "stock.proto",
+        ("grams", "ounces"),
+    );
+}
+
+/// Runs a new service's `generated_crate` test before and after an edit to its contract.
+fn a_stale_crate_fails_the_tests(
+    workspace: &Path,
+    service: &Path,
+    contract: &str,
+    (old, new): (&str, &str),
+) {
+    // Building the whole workspace keeps the features, so nothing is compiled again.
+    let mut build = reusing_cargo(workspace);
+    build.args(["test", "--workspace", "--no-run", "--message-format=json"]);
+    let source = service.join("tests/generated_crate.rs");
+    let messages = run(&mut build);
+    let artifact = messages.lines().find(|line| line.contains(source.to_str().unwrap())).unwrap();
+    let artifact: serde_json::Value = serde_json::from_str(artifact).unwrap();
+
+    let test = |path: &Path| {
+        let mut test = Command::new(artifact["executable"].as_str().unwrap());
+        let output = test.current_dir(service).env("PATH", path).output().unwrap();
+        (
+            output.status.success(),
+            String::from_utf8([output.stdout, output.stderr].concat()).unwrap(),
+        )
+    };
+    let cli = programs::program("counterpart");
+    let installed = cli.parent().unwrap();
+    let (passes, printed) = test(installed);
+    assert!(passes && !printed.contains("note:"), "{printed}");
+
+    let original = fs::read_to_string(service.join(contract)).unwrap();
+    fs::write(service.join(contract), original.replace(old, new)).unwrap();
+    let (passes, printed) = test(installed);
+    assert!(!passes && printed.contains("run `counterpart generate --handlers`"), "{printed}");
+
+    let other = service.join("other-cli");
+    let (passes, printed) = test(&other);
+    assert!(passes && printed.contains("`counterpart` isn't installed"), "{printed}");
+
+    #[cfg(unix)]
+    {
+        use std::os::unix::fs::PermissionsExt;
+
+        let script = other.join("counterpart");
+        write_if_changed(&script, "#!/bin/sh\necho counterpart 0.0.1\n");
+        fs::set_permissions(script, fs::Permissions::from_mode(0o755)).unwrap();
+        let (passes, printed) = test(&other);
+        assert!(passes && printed.contains("0.0.1 isn't the runtime's version"), "{printed}");
+    }
+    fs::write(service.join(contract), original).unwrap();
 }
 
 /// Only `cargo xtask soak` runs it, because it takes minutes.

@@ -7,14 +7,17 @@ use guestbook::prelude::*;
 struct Book(Mutex<Vec<types::Entry>>);
 
 impl Guestbook for Book {
-    async fn list_entries(&self, _: Call, _: ListEntriesRequest) -> ListEntriesResult {
+    async fn list_entries(&self, _: Call, request: ListEntriesRequest) -> ListEntriesResult {
+        let ListEntriesRequest {} = request;
         Ok(self.0.lock().unwrap().clone())
     }
 
     async fn sign(&self, _: Call, request: SignRequest) -> SignResult {
-        let entry = request.body;
+        // Without `..`, these patterns stop compiling when the contract adds an input.
+        let SignRequest { body: entry } = request;
+        let types::Entry { name, words: _ } = &entry;
         let mut entries = self.0.lock().unwrap();
-        if entries.iter().any(|earlier| earlier.name == entry.name) {
+        if entries.iter().any(|earlier| earlier.name == *name) {
             return Err(problem::AlreadySigned::new("one entry per guest").into());
         }
         entries.push(entry.clone());

@@ -13,7 +13,8 @@ impl Authenticator for App {
         credentials: Credentials,
         _: SecurityRequirement,
     ) -> Result<Caller, Failure<Unauthenticated>> {
-        let header = credentials.token.as_ref().map_or("", Token::reveal);
+        let Credentials { token } = credentials;
+        let header = token.as_ref().map_or("", Token::reveal);
         let token = header
             .strip_prefix("Token ")
             .ok_or_else(|| Unauthenticated::new("expected `Token …`"))?;

@@ -17,8 +17,9 @@ impl Api for App {
     async fn list_repositories(
         &self,
         _: Call,
-        _: ListRepositoriesRequest,
+        request: ListRepositoriesRequest,
     ) -> ListRepositoriesResult {
+        let ListRepositoriesRequest {} = request;
         let all = self.gitea.user_current_list_repos().limit(50).items().collect_all().await?;
         Ok(all.into_iter().map(from_gitea).collect())
     }
@@ -28,7 +29,8 @@ impl Api for App {
         _: Call,
         request: OrderRepositoryRequest,
     ) -> OrderRepositoryResult {
-        let option = CreateRepoOption::new(request.body.name).with_private(true);
+        let OrderRepositoryRequest { body: types::Order { name } } = request;
+        let option = CreateRepoOption::new(name).with_private(true);
         let repository = from_gitea(self.gitea.create_current_user_repo().body(option).await?);
 
         let purpose = format!("repository {}", repository.name);

@@ -9,25 +9,28 @@ use self::query::Filter;
 use crate::App;
 use crate::errors::Mistake;
 
+// The patterns have no `..`, so the build fails when the contract adds an input.
 impl Articles for App {
     async fn list_articles(&self, call: Call, request: ListArticlesRequest) -> ListArticlesResult {
-        let offset = request.offset.unwrap_or(0);
         let limit = request.limit();
-        let ListArticlesRequest { tag, author, favorited, .. } = request;
+        let ListArticlesRequest { tag, author, favorited, offset, limit: _ } = request;
+        let offset = offset.unwrap_or(0);
         let filter = Filter { tag, author, favorited, followed_by: None };
         Ok(self.articles(call.caller(), &filter, offset, limit).await?)
     }
 
     async fn get_feed(&self, call: Call, request: GetFeedRequest) -> GetFeedResult {
-        let offset = request.offset.unwrap_or(0);
         let limit = request.limit();
+        let GetFeedRequest { offset, limit: _ } = request;
+        let offset = offset.unwrap_or(0);
         let filter =
             Filter { followed_by: Some(call.caller().subject().to_owned()), ..Filter::default() };
         Ok(self.articles(call.caller(), &filter, offset, limit).await?)
     }
 
     async fn get_article(&self, call: Call, request: GetArticleRequest) -> GetArticleResult {
-        Ok(self.article(call.caller(), &request.slug).await?)
+        let GetArticleRequest { slug } = request;
+        Ok(self.article(call.caller(), &slug).await?)
     }
 
     async fn create_article(
@@ -35,7 +38,8 @@ impl Articles for App {
         call: Call,
         request: CreateArticleRequest,
     ) -> CreateArticleResult {
-        let types::NewArticle { title, description, body, tag_list } = request.body.article;
+        let CreateArticleRequest { body: types::CreateArticleBody { article } } = request;
+        let types::NewArticle { title, description, body, tag_list } = article;
         let slug = new_slug(&title);
         let mut transaction = self.database.begin().await?;
         let article: i64 = sqlx::query_scalar(
@@ -65,7 +69,8 @@ impl Articles for App {
         call: Call,
         request: UpdateArticleRequest,
     ) -> UpdateArticleResult {
-        let types::ArticleChange { title, description, body } = request.body.article;
+        let UpdateArticleRequest { slug, body: types::UpdateArticleBody { article } } = request;
+        let types::ArticleChange { title, description, body } = article;
         let slug: Option<String> = sqlx::query_scalar(
             "update articles set slug = coalesce(?, slug), title = coalesce(?, title),
                description = coalesce(?, description), body = coalesce(?, body),
@@ -76,7 +81,7 @@ impl Articles for App {
         .bind(title)
         .bind(description)
         .bind(body)
-        .bind(request.slug)
+        .bind(slug)
         .bind(call.caller().subject())
         .fetch_optional(&self.database)
         .await?;
@@ -89,8 +94,9 @@ impl Articles for App {
         call: Call,
         request: DeleteArticleRequest,
     ) -> DeleteArticleResult {
+        let DeleteArticleRequest { slug } = request;
         let deleted = sqlx::query("delete from articles where slug = ? and author = ?")
-            .bind(request.slug)
+            .bind(slug)
             .bind(call.caller().subject())
             .execute(&self.database)
             .await?;

@@ -12,7 +12,8 @@ use crate::errors::Mistake;
 
 impl Comments for App {
     async fn list_comments(&self, call: Call, request: ListCommentsRequest) -> ListCommentsResult {
-        let article = self.article_id(&request.slug).await?;
+        let ListCommentsRequest { slug } = request;
+        let article = self.article_id(&slug).await?;
         let mut query = select(call.caller());
         query.push(" where article = ").push_bind(article).push(" order by comments.id");
         let rows = query.build().fetch_all(&self.database).await?;
@@ -25,13 +26,15 @@ impl Comments for App {
         call: Call,
         request: CreateCommentRequest,
     ) -> CreateCommentResult {
-        let article = self.article_id(&request.slug).await?;
+        let CreateCommentRequest { slug, body } = request;
+        let types::CreateCommentBody { comment: types::NewComment { body } } = body;
+        let article = self.article_id(&slug).await?;
         let id: i64 = sqlx::query_scalar(
             "insert into comments (article, author, body) values (?, ?, ?) returning id",
         )
         .bind(article)
         .bind(call.caller().subject())
-        .bind(request.body.comment.body)
+        .bind(body)
         .fetch_one(&self.database)
         .await?;
         let mut query = select(call.caller());
@@ -45,10 +48,11 @@ impl Comments for App {
         call: Call,
         request: DeleteCommentRequest,
     ) -> DeleteCommentResult {
-        let article = self.article_id(&request.slug).await?;
+        let DeleteCommentRequest { slug, id } = request;
+        let article = self.article_id(&slug).await?;
         let deleted =
             sqlx::query("delete from comments where id = ? and article = ? and author = ?")
-                .bind(request.id)
+                .bind(id)
                 .bind(article)
                 .bind(call.caller().subject())
                 .execute(&self.database)

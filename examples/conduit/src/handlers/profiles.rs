@@ -10,31 +10,34 @@ use crate::errors::Mistake;
 
 impl Profiles for App {
     async fn get_profile(&self, call: Call, request: GetProfileRequest) -> GetProfileResult {
-        Ok(self.profile(call.caller(), &request.username).await?)
+        let GetProfileRequest { username } = request;
+        Ok(self.profile(call.caller(), &username).await?)
     }
 
     async fn follow(&self, call: Call, request: FollowRequest) -> FollowResult {
+        let FollowRequest { username } = request;
         sqlx::query(
             "insert or ignore into follows (follower, followed) select ?, id from users where \
              username = ?",
         )
         .bind(call.caller().subject())
-        .bind(&request.username)
+        .bind(&username)
         .execute(&self.database)
         .await?;
-        Ok(self.profile(call.caller(), &request.username).await?)
+        Ok(self.profile(call.caller(), &username).await?)
     }
 
     async fn unfollow(&self, call: Call, request: UnfollowRequest) -> UnfollowResult {
+        let UnfollowRequest { username } = request;
         sqlx::query(
             "delete from follows where follower = ? and followed = (select id from users where \
              username = ?)",
         )
         .bind(call.caller().subject())
-        .bind(&request.username)
+        .bind(&username)
         .execute(&self.database)
         .await?;
-        Ok(self.profile(call.caller(), &request.username).await?)
+        Ok(self.profile(call.caller(), &username).await?)
     }
 }
 

@@ -5,7 +5,8 @@ use conduit_api::prelude::*;
 use crate::App;
 
 impl Tags for App {
-    async fn list_tags(&self, _: Call, _: ListTagsRequest) -> ListTagsResult {
+    async fn list_tags(&self, _: Call, request: ListTagsRequest) -> ListTagsResult {
+        let ListTagsRequest {} = request;
         let tags = sqlx::query_scalar("select distinct tag from tags order by tag")
             .fetch_all(&self.database)
             .await?;

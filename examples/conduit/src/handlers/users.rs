@@ -11,7 +11,8 @@ use crate::errors::Mistake;
 
 impl Users for App {
     async fn register(&self, _: Call, request: RegisterRequest) -> RegisterResult {
-        let types::NewUser { username, email, password } = request.body.user;
+        let RegisterRequest { body: types::RegisterBody { user } } = request;
+        let types::NewUser { username, email, password } = user;
         let user: Option<String> = sqlx::query_scalar(
             "insert into users (username, email, password_hash) values (?, ?, ?) on conflict do \
              nothing returning id",
@@ -27,7 +28,8 @@ impl Users for App {
     }
 
     async fn login(&self, _: Call, request: LoginRequest) -> LoginResult {
-        let types::Login { email, password } = request.body.user;
+        let LoginRequest { body: types::LoginBody { user } } = request;
+        let types::Login { email, password } = user;
         let found: Option<(String, String)> =
             sqlx::query_as("select id, password_hash from users where email = ?")
                 .bind(email)
@@ -41,7 +43,12 @@ impl Users for App {
         Ok(self.user(&caller).await?)
     }
 
-    async fn get_current_user(&self, call: Call, _: GetCurrentUserRequest) -> GetCurrentUserResult {
+    async fn get_current_user(
+        &self,
+        call: Call,
+        request: GetCurrentUserRequest,
+    ) -> GetCurrentUserResult {
+        let GetCurrentUserRequest {} = request;
         Ok(self.user(call.caller()).await?)
     }
 
@@ -50,7 +57,8 @@ impl Users for App {
         call: Call,
         request: UpdateCurrentUserRequest,
     ) -> UpdateCurrentUserResult {
-        let types::UserChange { username, email, password, bio, image } = request.body.user;
+        let UpdateCurrentUserRequest { body: types::UpdateCurrentUserBody { user } } = request;
+        let types::UserChange { username, email, password, bio, image } = user;
         let password_hash = match password {
             Some(password) => Some(hash(password).await?),
             None => None,

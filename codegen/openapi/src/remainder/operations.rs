@@ -50,9 +50,13 @@ impl<'w> Reader<'_, 'w> {
                     .filter(|_| !path.starts_with("x-"));
                 let operations = members
                     .filter(|member| Method::KEYS.contains(&member.name) || member.name == "query");
-                for member in operations.filter(|member| !generated.contains(&member.value.place()))
-                {
+                for member in operations {
                     let node = member.value;
+                    // The origin of an operation that's a `$ref` is its target.
+                    let mut places = targets(self.resolver, node, Position::Object).into_iter();
+                    if places.any(|target| generated.contains(&target.place())) {
+                        continue;
+                    }
                     let method = member.name.to_ascii_uppercase();
                     let name = text(node, "operationId")
                         .map_or_else(|| format!("{method} {key}"), str::to_owned);

@@ -22,7 +22,7 @@ pub(super) struct Data {
     pub default: Option<Box<Literal>>,
     /// Of a parameter, unless it has `content`.
     pub style: Option<ParameterStyle>,
-    /// Of a problem.
+    /// Of a problem, or the comma-separated list of a multipart field.
     pub media_type: Option<String>,
     /// In bytes.
     pub body_limit: Option<u64>,

@@ -91,6 +91,12 @@ impl Place {
         self.join(|section| section)
     }
 
+    /// The last step of this place: `slug` for "property `Bundle.slug`".
+    pub(super) fn last_name(&self) -> &str {
+        let member = self.path.rsplit('.').next().filter(|name| !name.is_empty());
+        member.or(self.sections.last().map(String::as_str)).unwrap_or_default()
+    }
+
     fn join(&self, name: fn(&str) -> &str) -> String {
         let sections = self.sections.iter().map(|section| name(section).to_owned());
         sections.chain(self.path_in_words()).collect::<Vec<_>>().join(", ")

@@ -104,6 +104,12 @@ pub struct Change {
     /// The changes that were merged into this one, if a schema such as `schemas.yaml#/Pet` is used
     /// in several places. Accepting all of them also accepts this change.
     pub uses: Vec<Change>,
+    /// The Rust name of an added OpenAPI parameter, property or header, in backticks.
+    #[doc(hidden)]
+    pub rust_name: Option<String>,
+    /// A key that OpenAPI changes share if they make the same edit to items of the same name.
+    #[doc(hidden)]
+    pub edit_key: Option<String>,
     former_rules: &'static [&'static Rule],
 }
 
@@ -122,6 +128,8 @@ impl Change {
             step: rule.step,
             narrowing: None,
             uses: Vec::new(),
+            rust_name: None,
+            edit_key: None,
             former_rules: &[],
         }
     }

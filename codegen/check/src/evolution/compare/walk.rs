@@ -67,6 +67,7 @@ impl<'c, 'g> Walk<'c, 'g> {
         let mut parts: BTreeSet<&Part> = old.parts.keys().chain(new.parts.keys()).collect();
         if matches!(new.role, Role::Operation { .. }) {
             self.codes(nodes, location, &mut parts);
+            self.moved_parameters(nodes, location, &mut parts);
         }
         self.renamed_fields(nodes, location, &mut parts);
         for part in parts {
@@ -130,6 +131,39 @@ impl<'c, 'g> Walk<'c, 'g> {
                 );
                 let text = Wording::Predicate(text);
                 self.record(nodes, &location, Edit::Codes { response, problems, verb }, &text);
+            }
+        }
+    }
+
+    /// Compares the path parameters of an operation whose path changed, and removes them from
+    /// `parts`. Their positions only identify them within one path, so names take precedence.
+    fn moved_parameters(
+        &mut self,
+        holders: [NodeId; 2],
+        location: &Location,
+        parts: &mut BTreeSet<&'g Part>,
+    ) {
+        let [old, new] = holders.map(|node| self.node(node));
+        if old.facts.get(&Topic::Path) == new.facts.get(&Topic::Path) {
+            return;
+        }
+
+        let name = |id: NodeId| self.node(id).facts.get(&Topic::Name);
+        let [old, new] = [old, new].map(|operation| {
+            let all = operation.parts.iter().filter_map(|(part, ids)| Some((part, *ids.first()?)));
+            all.filter(|(_, id)| name(*id).is_some()).collect::<Vec<_>>()
+        });
+        parts.retain(|part| old.iter().chain(&new).all(|(other, _)| other != part));
+        let mut pairing = Pairing::new(old, new);
+        pairing.by(|(_, id)| name(id));
+        pairing.by(|(part, _)| Some(part));
+
+        for [(_, old), (part, new)] in pairing.pairs {
+            self.pair(part, holders, [old, new], location);
+        }
+        for (unpaired, verb) in [(pairing.gone, Verb::Removed), (pairing.come, Verb::Added)] {
+            for (part, node) in unpaired {
+                self.unpaired(part, holders, (node, verb), location);
             }
         }
     }
@@ -200,21 +234,26 @@ impl<'c, 'g> Walk<'c, 'g> {
             self.pair(part, holders, nodes, location);
         }
         let gone = pairing.gone.into_iter().map(|node| (node, Verb::Removed));
-        for (node, verb) in gone.chain(pairing.come.into_iter().map(|node| (node, Verb::Added))) {
-            let mut location = location.step(part, self.node(node), self.node(node));
-            let variants =
-                if verb == Verb::Added { [None, Some(node)] } else { [Some(node), None] };
-            location.flow = self.through(part, holders, variants, location.flow);
-            // The schema decides what the XML form has.
-            if !location.place.is_in_xml() {
-                let text = self.whole(part, node, verb);
-                self.record(
-                    holders,
-                    &location,
-                    Edit::Part { part: part.clone(), node, verb },
-                    &text,
-                );
-            }
+        for edit in gone.chain(pairing.come.into_iter().map(|node| (node, Verb::Added))) {
+            self.unpaired(part, holders, edit, location);
+        }
+    }
+
+    /// Notes a node that was added to a part or removed from it.
+    fn unpaired(
+        &mut self,
+        part: &Part,
+        holders: [NodeId; 2],
+        (node, verb): (NodeId, Verb),
+        outer: &Location,
+    ) {
+        let mut location = outer.step(part, self.node(node), self.node(node));
+        let variants = if verb == Verb::Added { [None, Some(node)] } else { [Some(node), None] };
+        location.flow = self.through(part, holders, variants, location.flow);
+        // The schema decides what the XML form has.
+        if !location.place.is_in_xml() {
+            let text = self.whole(part, node, verb);
+            self.record(holders, &location, Edit::Part { part: part.clone(), node, verb }, &text);
         }
     }
 

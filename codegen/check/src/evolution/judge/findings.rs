@@ -206,6 +206,12 @@ impl Findings {
             Change::new(rule, place.clone(), subject_of(&note.sentence) + &note.sentence.text);
         (change.breaks, change.values, change.position) =
             (ruling.breaks, id::of_note(graph, note), position(note, note.location.origins));
+        let words = note.sentence.key.strip_prefix(&note.location.place.key());
+        change.edit_key = words.map(|words| format!("{}{words}", note.location.place.last_name()));
+        if let Edit::Part { node, verb: Verb::Added, .. } = note.edit {
+            let name = graph.node(node).remarks.get(&Topic::RustName);
+            change.rust_name = name.map(|name| name.texts().concat());
+        }
         if is_of_webhook {
             change.values = Some(format!("webhook\0{}", change.values.unwrap_or_default()));
         }

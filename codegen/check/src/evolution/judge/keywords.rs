@@ -6,6 +6,7 @@ use counterpart_model::{Literal, ParameterStyle};
 
 use super::super::data::Kind;
 use super::super::graph::{Node, Part};
+use super::super::meaning::normalized_media_type;
 use super::super::topic::Topic;
 use super::super::words::{Difference, Verb};
 use super::case::{Case, Ruling};
@@ -31,6 +32,7 @@ impl Case<'_> {
             (Topic::Closed, _) => &rules::OTHERS_WIDENED,
             (Topic::Discriminator | Topic::OpenDiscriminator, _) => &rules::DISCRIMINATOR_CHANGED,
             (Topic::Style, _) => return self.style(),
+            (Topic::MediaType, Verb::Changed) => return self.media_types(),
             // The style of a field comes and goes with its property.
             (Topic::FieldStyle(_), Verb::Added | Verb::Removed) => return None,
             // Another name makes more items unique.
@@ -214,6 +216,29 @@ impl Case<'_> {
                 Some(ruling.with_proof(Relation::Narrower))
             }
             _ => Some(ruling),
+        }
+    }
+
+    /// Compares lists such as `image/png, image/*` by the media types that they allow.
+    fn media_types(&self) -> Option<Ruling> {
+        let [old, new] = [self.old, self.new].map(|node| {
+            let list = node.data.media_type.as_deref().unwrap_or_default();
+            list.split(',').map(normalized_media_type).collect::<Vec<_>>()
+        });
+        let covers = |range: &String, one: &String| match range.strip_suffix('*') {
+            Some(start) => start == "*/" || one.starts_with(start),
+            None => range == one,
+        };
+        let includes = |wide: &[String], narrow: &[String]| {
+            narrow.iter().all(|one| wide.iter().any(|range| covers(range, one)))
+        };
+
+        let ruling = self.pair(&rules::ENCODING_CHANGED);
+        match (includes(&new, &old), includes(&old, &new)) {
+            (true, true) => None,
+            (true, false) => Some(ruling.with_proof(Relation::Wider)),
+            (false, true) => Some(ruling.with_proof(Relation::Narrower)),
+            (false, false) => Some(ruling.regardless_of_values()),
         }
     }
 

@@ -159,6 +159,10 @@ pairs! {
     CONSTRAINT_CHANGED "constraint-changed" "" OTHER, "A constraint such as `multipleOf`, `uniqueItems`, `not` or an unenforced keyword changed.";
 }
 
+/// The rules for `readOnly` and `writeOnly`.
+pub static DIRECTION_RULES: [&Rule; 4] =
+    [&BECAME_READ_ONLY, &BECAME_WRITABLE, &BECAME_WRITE_ONLY, &BECAME_READABLE];
+
 /// All rules for OpenAPI documents.
 pub fn rules() -> Vec<&'static Rule> {
     let pairs = PAIRS.iter().flat_map(|pair| [&pair.request, &pair.response]);

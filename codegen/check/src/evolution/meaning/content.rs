@@ -154,6 +154,7 @@ impl<'c> Builder<'c, '_> {
         let mut node = Node::default();
         schema::presence(&mut node, presence);
         node.value(Topic::MediaType, Some(format!("`{}`", self.media_type(media_type))));
+        node.data.media_type = Some(media_type.clone());
         node.state(Topic::Repeatable, *repeated);
         self.headers(&mut node, headers);
         let content = self.content(content);
@@ -210,7 +211,7 @@ pub(super) fn header_part(name: &str) -> Part {
 
 /// Removes the differences in case and spaces that HTTP ignores, and the charset that applies
 /// anyway.
-pub(super) fn normalized_media_type(spelled: &str) -> String {
+pub(in super::super) fn normalized_media_type(spelled: &str) -> String {
     let mut pieces = spelled.split(';').map(str::trim);
     let essence = pieces.next().unwrap_or_default().to_ascii_lowercase();
     let parameters = pieces

@@ -24,6 +24,7 @@ use counterpart_model::{Contract, Outside, OutsideAnswer, PreparedId, Remainder,
 
 use super::graph::{Graph, Node, NodeId, Role};
 use super::topic::Topic;
+pub(super) use content::normalized_media_type;
 pub(super) use grpc::add as add_grpc;
 pub(super) use security::Schemes;
 

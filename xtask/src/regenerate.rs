@@ -69,7 +69,7 @@ pub(crate) fn run(arguments: &Arguments) -> Outcome {
 fn update_examples(check: bool, differences: &mut Vec<String>) -> Outcome {
     let workspace =
         counterpart_build::generate_workspace(root()).map_err(|error| error.to_string())?;
-    eprint!("{}", workspace.diagnostics());
+    eprint!("{}{}", workspace.diagnostics(), workspace.changes());
     if check {
         differences.extend(workspace.check().err().map(|error| error.to_string()));
     } else {
@@ -152,9 +152,15 @@ fn is_kept(path: &Path) -> bool {
     ["LICENSE-APACHE", "LICENSE-MIT"].iter().any(|name| path.ends_with(name))
 }
 
-/// The files of a contract's crate, and its page of documentation.
+/// Returns the files of a contract's crate and its page of documentation, and prints what has changed
+/// since the crate was written.
 pub(crate) fn product(project: &Project) -> Outcome<(Vec<File>, String)> {
-    let Product { files, page, .. } = complete(&build(project)?, &project.name)?;
+    let build = build(project)?;
+    let product = complete(&build, &project.name)?;
+    let folder = root().join("generated").join(&project.name);
+    eprint!("{}", build.changes_since_generated(&folder, &product));
+
+    let Product { files, page, .. } = product;
     let page = match schema_file(project) {
         Some(file) => schema_page(&project.name, file)?,
         None => page.unwrap_or_default(),

@@ -66,6 +66,7 @@ mod dependencies;
 mod dialect;
 mod diff;
 mod document;
+mod drift;
 mod idempotent;
 mod kubernetes;
 mod language;

@@ -46,6 +46,11 @@ pub(crate) trait Stages: Sized {
     /// Judges the changes between two versions. The spans of both refer to one `Sources`.
     fn judge(old: &Self::Contract, new: &Self::Contract) -> Report;
 
+    /// Describes changes that are worth listing, but that don't need a new version.
+    fn unversioned_changes(_old: &Self::Contract, _new: &Self::Contract) -> Vec<String> {
+        Vec::new()
+    }
+
     /// The rules that [`judge`](Self::judge) applies.
     fn rules() -> Vec<&'static Rule>;
 
@@ -71,18 +76,14 @@ pub(crate) fn run<S: Stages>(
     generation.version = Some(present.contract().version().clone());
 
     progress(Stage::Check);
-    // Clients of progenitor name no version.
-    if !build.is_for_progenitor() {
-        generation.published_versions =
-            build.published.clone().unwrap_or_else(|| S::published_versions(build));
-    }
+    generation.published_versions = published_versions::<S>(build);
     let product = &mut generation.product;
     let is_judged = build.is_judged && !product.has_errors();
     let published = load_published::<S>(build, &generation.published_versions, product);
     if let Some(last) = published.last() {
         S::keep_names(build, present.contract(), last);
     }
-    compare(present.contract(), &published, generation.version_place, product);
+    compare::<S>(present.contract(), &published, generation.version_place, product);
     if let Some(last) = published.last().filter(|_| is_judged) {
         let new = generation.version_place.map(|_| present.contract().version().text.clone());
         let verdict = Verdict::new(
@@ -115,6 +116,15 @@ pub(crate) fn run<S: Stages>(
         contract.runtime = build.target_runtime();
     }
     add_root_attributes(build, generation);
+}
+
+/// The published versions that a build compares its contract with, oldest first.
+pub(crate) fn published_versions<S: Stages>(build: &Build) -> Vec<PathBuf> {
+    // Clients of progenitor name no version.
+    if build.is_for_progenitor() {
+        return Vec::new();
+    }
+    build.published.clone().unwrap_or_else(|| S::published_versions(build))
 }
 
 /// Works out the crate-level attributes, and adds them if the output is a whole crate.
@@ -177,15 +187,22 @@ fn broken(version: &Path, found: &Diagnostics) -> Diagnostic {
 
 /// Reports changes under a published version's number, and lists those since the last version.
 /// `place` is where the contract declares its version, if it does.
-fn compare<C: Versioned>(present: &C, published: &[C], place: Option<Span>, product: &mut Product) {
+fn compare<S: Stages>(
+    present: &S::Contract,
+    published: &[S::Contract],
+    place: Option<Span>,
+    product: &mut Product,
+) {
     if let Some(diagnostic) = place.and_then(|place| check_version(present, published, place)) {
         product.diagnostics.push(diagnostic);
     }
     let last = published
         .last()
         .filter(|last| place.is_none() || last.version().text != present.version().text);
-    product.changes = last.map(|last| Changes {
-        since: last.version().text.clone(),
-        notes: present.changes_since(last).iter().map(ToString::to_string).collect(),
+    product.changes = last.map(|last| {
+        let mut notes: Vec<_> =
+            present.changes_since(last).iter().map(ToString::to_string).collect();
+        notes.extend(S::unversioned_changes(last, present));
+        Changes { since: last.version().text.clone(), notes }
     });
 }

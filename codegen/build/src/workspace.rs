@@ -29,6 +29,7 @@ use crate::write::{self, File};
 /// ```no_run
 /// let workspace = counterpart_build::generate_workspace(".")?;
 /// eprint!("{}", workspace.diagnostics());
+/// eprint!("{}", workspace.changes());
 /// workspace.write()?;
 /// # Ok::<(), counterpart_build::WorkspaceError>(())
 /// ```
@@ -46,15 +47,23 @@ pub fn generate_workspace(folder: impl AsRef<Path>) -> Result<GeneratedWorkspace
     let generator = source_of_this_library(folder.as_ref());
     check_saved_runtimes(&found, &generator).map_err(WorkspaceError)?;
 
-    let mut workspace =
-        GeneratedWorkspace { crates: Vec::new(), notes: Vec::new(), warnings: Vec::new() };
+    let mut workspace = GeneratedWorkspace {
+        crates: Vec::new(),
+        changes: String::new(),
+        notes: Vec::new(),
+        warnings: Vec::new(),
+    };
     let mut changes = Vec::new();
     for saved in found {
         let build = saved.build();
         if let Ok(build) = &build {
             workspace.warnings.extend(runtime_warning(build, &saved.folder, &generator));
         }
-        let product = build.and_then(|build| generate(&build, &saved.folder));
+        let product = build.and_then(|build| {
+            let product = generate(&build, &saved.folder)?;
+            workspace.changes += &build.changes_since_generated(&saved.folder, &product);
+            Ok(product)
+        });
         if let Ok(product) = &product {
             changes.extend(PinChange::find(&saved.folder, &product.files));
         }
@@ -70,6 +79,8 @@ pub fn generate_workspace(folder: impl AsRef<Path>) -> Result<GeneratedWorkspace
 #[derive(Debug)]
 pub struct GeneratedWorkspace {
     crates: Vec<GeneratedCrate>,
+    /// Found before anything is written, since writing replaces the old contracts.
+    changes: String,
     /// About runtime pins that change.
     notes: Vec<String>,
     /// About runtimes that do not fit.
@@ -149,6 +160,16 @@ impl GeneratedWorkspace {
         let notes = self.notes.iter().map(|note| format!("note: {note}\n"));
         let warnings = self.warnings.iter().map(|warning| format!("warning: {warning}\n"));
         sound.map(diagnostics_text).chain(notes).chain(warnings).collect()
+    }
+
+    /// Returns the lines that `counterpart generate` prints about each contract's changes since its
+    /// crate was last generated.
+    ///
+    /// Each change that may still compile gets a line that says what to check, and the others are
+    /// counted. The text is empty if no contract has changed, and [`write`](Self::write) doesn't
+    /// affect it.
+    pub fn changes(&self) -> &str {
+        &self.changes
     }
 
     /// Returns the model and diagnostics for each crate that has valid options.

@@ -82,8 +82,11 @@ pub(crate) fn generate_crate(
         return Ok(ExitStatus::Failure);
     };
     let pin_change = PinChange::find(&target.folder, &generation.product().files);
+    // Writing replaces the crate's copy of the old contract.
+    let changes = target.build.changes_since_generated(&target.folder, generation.product());
     let is_current = update(target, &generation, arguments)
         .map_err(|error| format!("`{}`: {error}", target.folder.display()))?;
+    anstream::eprint!("{changes}");
     if let Some(change) = pin_change {
         anstream::eprintln!("note: {}", change.message(&installation::generator()));
     }

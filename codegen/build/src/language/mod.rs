@@ -16,6 +16,7 @@ use crate::pipeline::{self, Stages as _};
 use crate::product::{Generation, Stage};
 use crate::usage::UsageError;
 
+pub(crate) use self::openapi::Model as DocumentModel;
 pub(crate) use self::proto::load_protos;
 
 /// The version of protos and definitions that declare none.

@@ -12,18 +12,18 @@ use counterpart_document::resolve::{Position, Resolver};
 use counterpart_emit::outline::Outline;
 use counterpart_emit::{File, Layout, Options, Sides};
 use counterpart_model::interface::Difference;
-use counterpart_model::{Contract, Method, Remainder};
+use counterpart_model::{Contract, Method, Remainder, Shape};
 use counterpart_openapi::{Lowered, PageReport, ServerGaps, lower_with_options};
 
 use super::unrolled;
 use crate::build::Build;
 use crate::dialect::Dialect;
-use crate::pipeline::Stages;
+use crate::pipeline::{self, Stages};
 use crate::product::{Generation, Product, Stage};
 use crate::publish::Publisher;
 use crate::published::published_versions;
-use crate::shared_types;
 use crate::usage::UsageError;
+use crate::{drift, shared_types};
 
 pub(super) struct OpenApi {
     model: Model,
@@ -46,10 +46,42 @@ pub(super) struct OpenApi {
     notes: Vec<String>,
 }
 
-pub(super) struct Model {
-    contract: Contract,
-    /// Empty unless changes are judged.
+pub(crate) struct Model {
+    pub(crate) contract: Contract,
+    /// Empty unless changes are judged, or a version is published.
     remainder: Remainder,
+}
+
+impl Model {
+    /// Lowers the `openapi.json` of a generated crate, to which the overlays were already applied.
+    /// It only has the operations that the crate has code for.
+    pub(crate) fn of_copy(build: &Build, text: &str, product: &mut Product) -> Option<Self> {
+        let build = Build { overlays: Vec::new(), ..build.clone() };
+        let (path, subject) = (Path::new("openapi.json"), Subject::Copy(text));
+        let mut model = lower(&build, path, subject, product, &mut |_| ())?.model;
+        model.remainder.skipped.clear();
+        (!product.has_errors()).then_some(model)
+    }
+
+    /// Returns the pointer of each property that's `readOnly` (true) or `writeOnly` (false).
+    fn one_way_properties(&self) -> impl Iterator<Item = (&str, bool)> {
+        let members = self.contract.types.iter().flat_map(|(_, one)| match &one.shape {
+            Shape::Object(object) => object.members.as_slice(),
+            _ => &[],
+        });
+        members.filter_map(|member| {
+            let details = self.remainder.details.get(&member.origin.span);
+            let is_read_only = details.is_some_and(|details| details.is_read_only);
+            (is_read_only || member.one_way.is_some())
+                .then_some((member.origin.pointer.as_str(), is_read_only))
+        })
+    }
+
+    pub(crate) fn judge_since(&self, old: &Self) -> Report {
+        let [old, new] =
+            [old, self].map(|Self { contract, remainder }| Document { contract, remainder });
+        judge::judge(old, new)
+    }
 }
 
 impl Versioned for Model {
@@ -68,11 +100,13 @@ impl Versioned for Model {
 
 /// The version to lower.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-enum Subject {
+enum Subject<'t> {
     Present,
     Published,
     /// One side of a comparison, from which nothing is generated.
     Compared,
+    /// The text of a generated crate's `openapi.json`.
+    Copy(&'t str),
 }
 
 impl Stages for OpenApi {
@@ -107,9 +141,21 @@ impl Stages for OpenApi {
     }
 
     fn judge(old: &Model, new: &Model) -> Report {
-        let [old, new] =
-            [old, new].map(|Model { contract, remainder }| Document { contract, remainder });
-        judge::judge(old, new)
+        new.judge_since(old)
+    }
+
+    /// `readOnly` and `writeOnly` don't affect the model of every property.
+    fn unversioned_changes(old: &Model, new: &Model) -> Vec<String> {
+        // This saves a second comparison in every run.
+        if old.one_way_properties().eq(new.one_way_properties()) {
+            return Vec::new();
+        }
+
+        let mut changes = new.judge_since(old).changes;
+        changes.retain(|change| judge::DIRECTION_RULES.contains(&change.rule));
+        let lines =
+            changes.iter().map(|one| drift::with_operations(&one.operations, &one.sentence));
+        lines.collect()
     }
 
     fn rules() -> Vec<&'static Rule> {
@@ -196,7 +242,7 @@ impl Stages for OpenApi {
 
 fn load(
     build: &Build,
-    subject: Subject,
+    subject: Subject<'_>,
     generation: &mut Generation,
     progress: &mut dyn FnMut(Stage),
 ) -> Option<OpenApi> {
@@ -237,14 +283,18 @@ fn load(
 fn lower(
     build: &Build,
     path: &Path,
-    subject: Subject,
+    subject: Subject<'_>,
     product: &mut Product,
     progress: &mut dyn FnMut(Stage),
 ) -> Option<OpenApi> {
     let workspace = Workspace::load_with_overlays(
         path,
         &build.overlays,
-        &|file: &Path| Disk.read(&build.file_for(file), MAX_BYTES),
+        &|file: &Path| match subject {
+            Subject::Copy(text) if file == path => Ok(text.as_bytes().to_vec()),
+            Subject::Copy(_) => Err(std::io::ErrorKind::NotFound.into()),
+            _ => Disk.read(&build.file_for(file), MAX_BYTES),
+        },
         &mut product.sources,
         &mut product.diagnostics,
     )?;
@@ -299,7 +349,9 @@ fn lower(
     let expands = subject == Subject::Present
         && (matches!(build.layout, Layout::Crate(_)) || build.is_for_progenitor());
     let expanded = (expands && !build.only_types).then(|| counterpart_openapi::expand(&lowered));
-    let is_judged = build.is_judged || subject == Subject::Compared;
+    let is_judged = build.is_judged
+        || subject != Subject::Present
+        || !pipeline::published_versions::<OpenApi>(build).is_empty();
     let remainder =
         if is_judged { counterpart_openapi::remainder(&lowered) } else { Remainder::default() };
     let server_gaps = (expands && !options.has_no_server).then(|| {

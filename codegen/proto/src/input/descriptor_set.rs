@@ -17,10 +17,10 @@ use crate::text::Text;
 
 pub(super) const EXTENSIONS: &[&str] = &["binpb", "pb", "desc", "protoset"];
 
-pub(super) struct DescriptorSet {
-    pub(super) files: Files,
+pub(crate) struct DescriptorSet {
+    pub(crate) files: Files,
     /// The names of the entry files.
-    pub(super) roots: Vec<String>,
+    pub(crate) roots: Vec<String>,
     pub(super) file: InputFile,
 }
 
@@ -44,7 +44,7 @@ struct ImageExtension {
     is_import: bool,
 }
 
-pub(super) fn decode(
+pub(crate) fn decode(
     path: &Path,
     bytes: Vec<u8>,
     sources: &mut Sources,

@@ -5,7 +5,7 @@
 //! and `graph` follows their imports.
 
 mod declarations;
-mod descriptor_set;
+pub(crate) mod descriptor_set;
 mod folder;
 mod graph;
 mod include;

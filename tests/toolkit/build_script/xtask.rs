@@ -7,6 +7,7 @@ fn main() -> Result<(), Box<dyn std::error::Error>> {
     }
     let workspace = counterpart_build::generate_workspace(".")?;
     eprint!("{}", workspace.diagnostics());
+    eprint!("{}", workspace.changes());
     workspace.write()?;
     Ok(())
 }

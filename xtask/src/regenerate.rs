@@ -152,8 +152,8 @@ fn is_kept(path: &Path) -> bool {
     ["LICENSE-APACHE", "LICENSE-MIT"].iter().any(|name| path.ends_with(name))
 }
 
-/// Returns the files of a contract's crate and its page of documentation, and prints what has changed
-/// since the crate was written.
+/// Returns the files of a contract's crate and its page of documentation, and prints what has
+/// changed since the crate was written.
 pub(crate) fn product(project: &Project) -> Outcome<(Vec<File>, String)> {
     let build = build(project)?;
     let product = complete(&build, &project.name)?;

@@ -3,7 +3,8 @@
 //! Each row of a drift table edits a base contract and lists the compiler errors that the edit must
 //! cause in a server and in a client that were written for the base. One cargo workspace holds
 //! three crates for each row: the generated crate (`openapi-r07-vault`), the server and the client.
-//! A single `cargo check` compiles them all.
+//! A single `cargo check` compiles them all. For a side that may still compile without a published
+//! version, the row has the line that `generate` must print instead.
 
 #![expect(clippy::panic, reason = "test support fails the test")]
 
@@ -12,7 +13,7 @@ use std::path::{Path, PathBuf};
 use crate::cargo::{self, CompilerError};
 use crate::root;
 
-/// What the compiler must report on one side of a row.
+/// What the compiler or `generate` must report on one side of a row.
 #[derive(Debug, Clone, Copy)]
 pub enum Expected {
     /// An error with this code, whose text contains the second value, in the item that contains the
@@ -25,6 +26,10 @@ pub enum Expected {
     VersionOf(&'static str),
     /// No error contains this text.
     NoMention(&'static str),
+    /// `generate` lists a change that may still compile, in a line that contains this text.
+    Listed(&'static str),
+    /// The code is still right, although it may have to name the new version.
+    Unaffected,
     /// No error.
     Nothing,
 }
@@ -60,6 +65,39 @@ impl Row {
             document = document.replace(from, to);
         }
         document
+    }
+
+    /// Returns false if only `generate` is tested, so that the row needn't be compiled.
+    #[must_use]
+    pub fn needs_compiler(&self) -> bool {
+        self.server.iter().chain(self.client).any(|one| !matches!(one, Expected::Listed(_)))
+    }
+
+    /// Checks what `generate` prints for the server and for the client. Returns a sentence for each
+    /// deviation, and for each wrong side that only a published version would catch.
+    #[must_use]
+    pub fn check_notes(&self, [server, client]: [String; 2]) -> Vec<String> {
+        let is_harmless =
+            matches!((self.server, self.client), ([Expected::Nothing], [Expected::Nothing]));
+        let mut wrong = Vec::new();
+        for (side, expected, notes) in
+            [("server", self.server, server), ("client", self.client, client)]
+        {
+            let mut is_covered = false;
+            let mut is_as_expected = !is_harmless || !notes.contains("may still compile");
+            for one in expected {
+                match one {
+                    Expected::Listed(text) => is_as_expected &= notes.contains(text),
+                    Expected::Code(..) | Expected::Unaffected | Expected::Nothing => {}
+                    Expected::Version | Expected::VersionOf(_) | Expected::NoMention(_) => continue,
+                }
+                is_covered = true;
+            }
+            if !is_covered || !is_as_expected {
+                wrong.push(format!("{} ({side}): expected {expected:?}, found {notes}", self.name));
+            }
+        }
+        wrong
     }
 }
 
@@ -183,6 +221,7 @@ fn compare(expected: &[Expected], found: &[&CompilerError], version: VersionErro
                 let errors = found.iter().filter(|error| error.rendered.contains(text));
                 wrong.extend(errors.map(|error| format!("{text:?} is in {}", error.rendered)));
             }
+            Expected::Listed(_) | Expected::Unaffected => {}
             Expected::Nothing if found.is_empty() => {}
             Expected::Nothing => wrong.push(format!("it should compile; found: {}", list(found))),
         }

@@ -2,7 +2,7 @@
 openapi: 3.1.0
 info: { title: Vault, version: 1.4.0 }
 security: [{ bearer: [] }]
-tags: [{ name: chests }, { name: keys }]
+tags: [{ name: chests }, { name: keys }, { name: stock }]
 x-counterpart:
   notation: 1
   problems:
@@ -72,8 +72,21 @@ paths:
       responses:
         '200': { description: How many., content: { application/json: { schema: { $ref: '#/components/schemas/Count' } } } }
         '410': { description: The keys are lost. }
+  /stock/{sku}:
+    put:
+      operationId: SetStock
+      tags: [stock]
+      security: [{ partner: [] }]
+      parameters:
+        - { name: sku, in: path, required: true, schema: { type: string } }
+        - { name: site, in: query, required: true, schema: { type: string } }
+      requestBody: { required: true, content: { application/json: { schema: { $ref: '#/components/schemas/Stock' } } } }
+      responses: { '204': { description: It is set. } }
+      x-counterpart: { problems: [invalid_request] }
 components:
-  securitySchemes: { bearer: { type: http, scheme: bearer } }
+  securitySchemes:
+    bearer: { type: http, scheme: bearer }
+    partner: { type: apiKey, in: header, name: Partner }
   schemas:
     Problem:
       type: object
@@ -106,3 +119,9 @@ components:
       additionalProperties: false
       required: [count]
       properties: { count: { type: integer, format: int64 } }
+    Stock:
+      type: object
+      required: [pieces]
+      properties:
+        pieces: { type: integer }
+        note: { type: string, maxLength: 80 }

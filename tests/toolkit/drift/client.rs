@@ -40,6 +40,11 @@ pub async fn count(client: &Client) -> Result<i64, Error> {
     Ok(count)
 }
 
+pub async fn restock(client: &Client) -> Result<(), Error> {
+    client.set_stock("nails", "attic", types::Stock::new(3)).await?;
+    Ok(())
+}
+
 pub fn upstream_status(error: &Error) -> Option<u16> {
     match DocumentedError::from_error(error)? {
         DocumentedError::ChestFull(_) | DocumentedError::ChestLocked(_) => Some(409),

@@ -1,6 +1,9 @@
-//! Changes of an OpenAPI contract, and the compiler errors that each one must cause on both sides.
+//! Changes of an OpenAPI contract, and how the compiler or `generate` must report each one on both
+//! sides.
 
-use counterpart_test_support::drift::Expected::{Code, NoMention, Nothing, Version, VersionOf};
+use counterpart_test_support::drift::Expected::{
+    Code, Listed, NoMention, Nothing, Unaffected, Version, VersionOf,
+};
 use counterpart_test_support::drift::Row;
 
 pub(crate) const ROWS: &[Row] = &[
@@ -10,7 +13,11 @@ pub(crate) const ROWS: &[Row] = &[
             "  /keys:\n",
             "  /keys/{id}:\n    get:\n      operationId: GetKey\n      tags: [keys]\n      parameters: [{ name: id, in: path, required: true, schema: { type: string } }]\n      responses: { '204': { description: It is there. } }\n      x-counterpart: { problems: [invalid_request] }\n  /keys:\n",
         )],
-        server: &[Code("E0046", "get_key", "impl Keys for Vault"), Version],
+        server: &[
+            Listed("GetKey: there's a path parameter, but no 404 response"),
+            Code("E0046", "get_key", "impl Keys for Vault"),
+            Version,
+        ],
         client: &[Nothing],
     },
     Row {
@@ -26,8 +33,12 @@ pub(crate) const ROWS: &[Row] = &[
     Row {
         name: "guarded tag renamed",
         edits: &[("name: keys", "name: locks"), ("tags: [keys]", "tags: [locks]")],
-        server: &[Code("E0405", "Keys", "impl Keys for Vault"), Code("E0425", "KEYS", "fn guard")],
-        client: &[Version],
+        server: &[
+            Listed("check guards that select operations by tag"),
+            Code("E0405", "Keys", "impl Keys for Vault"),
+            Code("E0425", "KEYS", "fn guard"),
+        ],
+        client: &[Version, Unaffected],
     },
     Row {
         name: "request property added",
@@ -35,7 +46,7 @@ pub(crate) const ROWS: &[Row] = &[
             "        weight: { type: integer, format: int32 }\n",
             "        weight: { type: integer, format: int32 }\n        colour: { type: string }\n",
         )],
-        server: &[Code("E0027", "colour", "fn fill_chest")],
+        server: &[Listed("unless they read `colour`"), Code("E0027", "colour", "fn fill_chest")],
         client: &[Code("E0063", "colour", "fn fill")],
     },
     Row {
@@ -44,8 +55,11 @@ pub(crate) const ROWS: &[Row] = &[
             "      operationId: GetChest\n",
             "      operationId: GetChest\n      parameters: [{ name: owner, in: query, schema: { type: string } }]\n",
         )],
-        server: &[Code("E0027", "owner", "fn get_chest")],
-        client: &[Version],
+        server: &[
+            Listed("handlers ignore it unless they read `owner`"),
+            Code("E0027", "owner", "fn get_chest"),
+        ],
+        client: &[Listed("callers omit it unless they set `owner`"), Version],
     },
     Row {
         name: "required parameter added",
@@ -96,7 +110,10 @@ pub(crate) const ROWS: &[Row] = &[
             Code("E0063", "colour", "fn get_chest"),
             Code("E0063", "colour", "fn fill_chest"),
         ],
-        client: &[Code("E0027", "colour", "fn read")],
+        client: &[
+            Listed("callers ignore it unless they read `colour`"),
+            Code("E0027", "colour", "fn read"),
+        ],
     },
     Row {
         name: "response property removed",
@@ -125,7 +142,7 @@ pub(crate) const ROWS: &[Row] = &[
             "        '204': { description: It was in it already. }\n",
             "        '202': { description: Later. }\n        '204': { description: It was in it already. }\n",
         )],
-        server: &[Version],
+        server: &[Listed("response 202 was added"), Version],
         client: &[Code("E0004", "Accepted", "fn fill")],
     },
     Row {
@@ -149,8 +166,11 @@ pub(crate) const ROWS: &[Row] = &[
             "[invalid_request, permission_denied, chest_not_found, gate",
             "[invalid_request, permission_denied, chest_not_found, chest_locked, gate",
         )],
-        server: &[Version],
-        client: &[Version],
+        server: &[Listed("`chest_locked` was added; handlers don't return it yet"), Version],
+        client: &[
+            Listed("GetChest: response 409: problem code `chest_locked` was added; check how `?`"),
+            Version,
+        ],
     },
     Row {
         name: "problem code added where all are matched",
@@ -161,7 +181,7 @@ pub(crate) const ROWS: &[Row] = &[
             ),
             ("chest_full, chest_locked, gate", "chest_full, chest_locked, chest_worn, gate"),
         ],
-        server: &[Version],
+        server: &[Listed("`chest_worn` was added"), Version],
         client: &[
             Code("E0004", "ChestWorn", "fn refused"),
             Code("E0004", "ChestWorn", "fn upstream_status"),
@@ -179,7 +199,7 @@ pub(crate) const ROWS: &[Row] = &[
                 "      summary: Counts keys.\n      x-counterpart: { problems: [key_bent] }\n",
             ),
         ],
-        server: &[Version],
+        server: &[Listed("`key_bent` was added"), Version],
         client: &[Code("E0004", "KeyBent", "fn upstream_status")],
     },
     Row {
@@ -192,6 +212,7 @@ pub(crate) const ROWS: &[Row] = &[
             ),
         ],
         server: &[
+            Listed("`chest_full` was removed; check that `map_error`"),
             Code("E0277", "FillChestError", "fn fill_chest"),
             NoMention("`Failure<E_>` implements"),
         ],
@@ -234,7 +255,7 @@ pub(crate) const ROWS: &[Row] = &[
             "left: { schema: { type: string }",
         )],
         server: &[Code("E0308", "mismatched", "fn fit")],
-        client: &[Version],
+        client: &[Version, Unaffected],
     },
     Row {
         name: "problem property added",
@@ -249,7 +270,7 @@ pub(crate) const ROWS: &[Row] = &[
         name: "request enum value added",
         edits: &[("enum: [soft, hard, firm]", "enum: [soft, hard, firm, later]")],
         server: &[Code("E0004", "Later", "fn fill_chest")],
-        client: &[Version],
+        client: &[Listed("\"later\" was added"), Version],
     },
     Row {
         name: "request enum value removed",
@@ -260,7 +281,7 @@ pub(crate) const ROWS: &[Row] = &[
     Row {
         name: "response enum value added",
         edits: &[("enum: [up, down, idle]", "enum: [up, down, idle, odd]")],
-        server: &[Version],
+        server: &[Listed("\"odd\" was added"), Version],
         client: &[Code("E0004", "Odd", "fn read")],
     },
     Row {
@@ -273,25 +294,25 @@ pub(crate) const ROWS: &[Row] = &[
         name: "gate changed",
         edits: &[("id: { path: id }, permission: manage", "id: { path: id }, permission: observe")],
         server: &[Code("E0053", "incompatible", "fn fill_chest")],
-        client: &[Version],
+        client: &[Version, Unaffected],
     },
     Row {
         name: "limit changed",
         edits: &[("maximum: 200", "maximum: 100")],
-        server: &[Version],
-        client: &[Version],
+        server: &[Listed("maximum changed from 200 to 100"), Version],
+        client: &[Listed("maximum changed from 200 to 100"), Version],
     },
     Row {
         name: "default changed",
         edits: &[("default: 50", "default: 20")],
-        server: &[Version],
-        client: &[Version],
+        server: &[Listed("default changed from 50 to 20"), Version],
+        client: &[Listed("default changed from 50 to 20"), Version],
     },
     Row {
         name: "path changed",
         edits: &[("  /keys:\n", "  /key-ring:\n")],
-        server: &[Version],
-        client: &[Version],
+        server: &[Listed("`/key-ring`"), Version],
+        client: &[Listed("`/key-ring`"), Version],
     },
     Row {
         name: "method changed",
@@ -299,17 +320,14 @@ pub(crate) const ROWS: &[Row] = &[
             "    put:\n      operationId: FillChest",
             "    post:\n      operationId: FillChest",
         )],
-        server: &[Version],
-        client: &[Version],
+        server: &[Listed("from PUT to POST"), Version],
+        client: &[Listed("from PUT to POST"), Version],
     },
     Row {
         name: "security changed",
-        edits: &[(
-            "securitySchemes: { bearer: { type: http, scheme: bearer } }",
-            "securitySchemes: { bearer: { type: http, scheme: basic } }",
-        )],
-        server: &[Version],
-        client: &[Version],
+        edits: &[("scheme: bearer", "scheme: basic")],
+        server: &[Listed("HTTP Basic; check that the authenticator"), Version],
+        client: &[Listed("HTTP Basic; check that the client"), Version],
     },
     Row {
         name: "media type changed",
@@ -317,8 +335,8 @@ pub(crate) const ROWS: &[Row] = &[
             "      requestBody:\n        required: true\n        content: { application/json:",
             "      requestBody:\n        required: true\n        content: { application/vnd.chest+json:",
         )],
-        server: &[Version],
-        client: &[Version],
+        server: &[Listed("`application/vnd.chest+json` was added"), Version],
+        client: &[Listed("`application/json` was removed"), Version],
     },
     Row {
         name: "response header added",
@@ -327,7 +345,7 @@ pub(crate) const ROWS: &[Row] = &[
             "        '200': { description: How many., headers: { Age: { required: true, schema: { type: integer } } },",
         )],
         server: &[Code("E0308", "mismatched", "fn count_keys")],
-        client: &[Version],
+        client: &[Listed("header `Age` was added"), Version],
     },
     Row {
         name: "problem code added to an operation of one trait",
@@ -335,8 +353,184 @@ pub(crate) const ROWS: &[Row] = &[
             "      summary: Counts keys.\n",
             "      summary: Counts keys.\n      x-counterpart: { problems: [chest_locked] }\n",
         )],
-        server: &[VersionOf("Keys")],
-        client: &[Version],
+        server: &[Listed("CountKeys: response 409"), VersionOf("Keys")],
+        client: &[Listed("CountKeys: response 409"), Version],
+    },
+    Row {
+        name: "declared scheme also required",
+        edits: &[(
+            "      operationId: GetChest\n",
+            "      operationId: GetChest\n      security: [{ bearer: [], partner: [] }]\n",
+        )],
+        server: &[
+            Listed("may still compile:\n  GetChest: authentication method changed"),
+            Listed("the authenticator verifies `partner`"),
+            Version,
+        ],
+        client: &[Listed("the client sends `partner`"), Version],
+    },
+    Row {
+        name: "new scheme also required",
+        edits: &[
+            ("[{ partner: [] }]", "[{ partner: [], seal: [] }]"),
+            (
+                "  securitySchemes:\n",
+                "  securitySchemes:\n    seal: { type: apiKey, in: header, name: Seal }\n",
+            ),
+        ],
+        server: &[Code("E0027", "seal", "fn authenticate")],
+        client: &[Listed("the client sends `seal`")],
+    },
+    Row {
+        name: "credentials optional",
+        edits: &[("[{ partner: [] }]", "[{ partner: [] }, {}]")],
+        server: &[Listed("credentials are now optional")],
+        client: &[Listed("credentials are now optional")],
+    },
+    Row {
+        name: "scope required",
+        edits: &[("[{ bearer: [] }]", "[{ bearer: [admin] }]")],
+        server: &[Listed("with scopes admin")],
+        client: &[Listed("with scopes admin")],
+    },
+    Row {
+        name: "query parameter moved into the path",
+        edits: &[
+            ("/stock/{sku}:", "/sites/{site}/stock/{sku}:"),
+            ("site, in: query", "site, in: path"),
+        ],
+        // Only a published version gives the new parameter another name in Rust.
+        server: &[Listed("path parameter `site` was added"), Code("E0026", "site", "fn set_stock")],
+        client: &[Listed("`set_stock` now takes `site` before `sku`"), Version],
+    },
+    Row {
+        name: "required parameter replaced",
+        edits: &[("name: site", "name: zone")],
+        server: &[Code("E0026", "site", "fn set_stock")],
+        client: &[Listed("`set_stock` now takes `zone` instead of `site`")],
+    },
+    Row {
+        name: "required property replaced",
+        edits: &[("pieces", "pallets")],
+        server: &[Code("E0026", "pieces", "fn set_stock")],
+        client: &[Listed("`Stock::new` now takes `pallets` instead of `pieces`")],
+    },
+    Row {
+        name: "path parameter added",
+        edits: &[
+            ("/stock/{sku}:", "/{tenant}/stock/{sku}:"),
+            (
+                "        - { name: site,",
+                "        - { name: tenant, in: path, required: true, schema: { type: string } }\n        - { name: site,",
+            ),
+        ],
+        server: &[Code("E0027", "tenant", "fn set_stock")],
+        client: &[Code("E0061", "argument", "fn restock")],
+    },
+    Row {
+        name: "conditional header added",
+        edits: &[(
+            "        - { name: site,",
+            "        - { name: If-Match, in: header, schema: { type: string } }\n        - { name: site,",
+        )],
+        server: &[
+            Code("E0027", "if_match", "fn set_stock"),
+            Listed("SetStock: there's a conditional header, but no 412"),
+        ],
+        client: &[Listed("unless they set `if_match`")],
+    },
+    Row {
+        name: "optional request body added",
+        edits: &[(
+            "      operationId: GetChest\n",
+            "      operationId: GetChest\n      requestBody: { content: { text/plain: { schema: { type: string } } } }\n",
+        )],
+        server: &[Code("E0027", "body", "fn get_chest")],
+        client: &[Listed("request body was added")],
+    },
+    Row {
+        name: "required request property added",
+        edits: &[
+            ("[pieces]", "[pieces, fragile]"),
+            ("        note: {", "        fragile: { type: boolean }\n        note: {"),
+        ],
+        server: &[Code("E0027", "fragile", "fn set_stock")],
+        client: &[Code("E0061", "argument", "fn restock")],
+    },
+    Row {
+        name: "optional property read-only",
+        edits: &[("maxLength: 80", "maxLength: 80, readOnly: true")],
+        server: &[Listed("`Stock.note` is now read-only; check that handlers no longer store it")],
+        client: &[Listed("`Stock.note` is now read-only")],
+    },
+    Row {
+        name: "length limit raised",
+        edits: &[("maxLength: 80", "maxLength: 800")],
+        server: &[Listed("maximum length changed from 80 to 800")],
+        client: &[Listed("maximum length changed from 80 to 800")],
+    },
+    Row {
+        name: "pattern added",
+        edits: &[("maxLength: 80", "maxLength: 80, pattern: '^a'")],
+        server: &[Listed("pattern `^a` was added")],
+        client: &[Listed("pattern `^a` was added")],
+    },
+    Row {
+        name: "unknown properties rejected",
+        edits: &[(
+            "      required: [pieces]",
+            "      additionalProperties: false\n      required: [pieces]",
+        )],
+        server: &[Listed("closed to additional properties")],
+        client: &[Listed("closed to additional properties")],
+    },
+    Row {
+        name: "query parameter moved into a header",
+        edits: &[("site, in: query", "site, in: header")],
+        server: &[
+            Listed("header parameter `site` was added"),
+            Code("E0026", "site", "fn set_stock"),
+        ],
+        client: &[Unaffected],
+    },
+    Row {
+        name: "success status replaced",
+        edits: &[("'204': { description: It is set.", "'202': { description: It is set.")],
+        server: &[Listed("response 202 was added")],
+        client: &[Listed("response 202 was added")],
+    },
+    Row {
+        name: "error status added",
+        edits: &[("        '410':", "        '429': { description: Too often. }\n        '410':")],
+        server: &[Listed("CountKeys: response 429 was added")],
+        client: &[Listed("CountKeys: response 429 was added")],
+    },
+    Row {
+        name: "required problem property added",
+        edits: &[(
+            "members: { left:",
+            "members: { hint: { schema: { type: string }, required: true, means: A hint. }, left:",
+        )],
+        server: &[Listed("`because` may fill it in")],
+        client: &[Listed("unless they read `hint`")],
+    },
+    Row {
+        name: "operation deprecated",
+        edits: &[("operationId: SetStock", "operationId: SetStock\n      deprecated: true")],
+        server: &[Listed("SetStock: operation is now deprecated")],
+        client: &[Listed("SetStock: operation is now deprecated")],
+    },
+    Row {
+        name: "operation ID respelled",
+        edits: &[("operationId: SetStock", "operationId: setStock")],
+        server: &[Listed("operation ID changed")],
+        client: &[Listed("operation ID changed")],
+    },
+    Row {
+        name: "base path changed",
+        edits: &[("tags: [{ name: chests }", "servers: [{ url: /v2 }]\ntags: [{ name: chests }")],
+        server: &[Listed("`/v2`")],
+        client: &[Listed("`/v2`")],
     },
     Row {
         name: "problem codes, properties and values in another order",

@@ -56,6 +56,28 @@ impl Keys for Vault {
     }
 }
 
+impl Stock for Vault {
+    type Implements = version::V1_4_0;
+
+    async fn set_stock(&self, _call: Call, request: SetStockRequest) -> SetStockResult {
+        let SetStockRequest { sku, site, body } = request;
+        let types::Stock { pieces, note } = body;
+        println!("{pieces} of {sku} at {site}: {note:?}");
+        Ok(())
+    }
+}
+
+impl Authenticator for Vault {
+    async fn authenticate(
+        &self,
+        credentials: Credentials,
+        _: SecurityRequirement,
+    ) -> Result<Caller, Failure<Unauthenticated>> {
+        let Credentials { bearer, partner } = credentials;
+        if bearer.is_some() || partner.is_some() { Ok(Caller::new("member", "ada")) } else { Err(Unauthenticated::new("unknown").into()) }
+    }
+}
+
 pub fn guard(service: Service) -> Service {
     service
         .with_layers(|operation| operation.id == vault::operation_ids::COUNT_KEYS, |router| router)

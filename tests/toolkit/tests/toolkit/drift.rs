@@ -1,5 +1,5 @@
 //! Each change of an OpenAPI contract must break hand-written code exactly where the code uses what
-//! changed.
+//! changed. Where it may not, `generate` must list it.
 
 #![expect(clippy::unwrap_used, reason = "a test fails by a panic")]
 
@@ -8,7 +8,7 @@ mod rows;
 
 use std::path::Path;
 
-use counterpart_build::{Build, Interface, Layout, Membership, Package, Runtime, write};
+use counterpart_build::{Build, Interface, Layout, Membership, Package, Runtime, Sides, write};
 use counterpart_diagnostic::render;
 use counterpart_test_support::components::slow_tests;
 use counterpart_test_support::drift::{Row, VersionError, Workspace, write_if_changed};
@@ -37,8 +37,7 @@ const QUICK_ROWS: [&str; 5] = [
 
 #[test]
 fn changes_break_the_code_that_uses_them_and_no_other() {
-    let is_selected = |row: &&Row| cfg!(feature = "full") || QUICK_ROWS.contains(&row.name);
-    let rows: Vec<Row> = ROWS.iter().filter(is_selected).copied().collect();
+    let rows: Vec<Row> = selected_rows().filter(Row::needs_compiler).collect();
     assert!(rows.len() >= QUICK_ROWS.len(), "a quick row is not in the table");
 
     check(&Table {
@@ -48,6 +47,28 @@ fn changes_break_the_code_that_uses_them_and_no_other() {
         client: include_str!("../../drift/client.rs"),
         rows: &rows,
     });
+}
+
+#[test]
+fn generate_lists_the_changes_that_may_still_compile() {
+    let folder = Path::new(env!("CARGO_TARGET_TMPDIR")).join("drift-openapi-notes");
+    let document = folder.join("vault.yaml");
+    let build = crate_build(&document, "vault".to_owned(), Interface::V4);
+    let generate = |text: &str| {
+        write_if_changed(&document, text);
+        build.generate(&mut |_| ()).unwrap().into_product()
+    };
+    let base = folder.join("vault");
+    write::write(&base, &generate(BASE).files).unwrap();
+
+    let mut wrong = Vec::new();
+    for row in selected_rows() {
+        let product = generate(&row.edit(BASE));
+        assert!(!product.has_errors(), "{}: {:?}", row.name, product.diagnostics);
+        let notes = |side| build.clone().sides(side).changes_since_generated(&base, &product);
+        wrong.extend(row.check_notes([Sides::Server, Sides::Client].map(notes)));
+    }
+    assert!(wrong.is_empty(), "{}", wrong.join("\n"));
 }
 
 #[test]
@@ -65,6 +86,10 @@ fn they_do_so_with_an_earlier_interface() {
     });
 }
 
+fn selected_rows() -> impl Iterator<Item = Row> {
+    ROWS.iter().copied().filter(|row| cfg!(feature = "full") || QUICK_ROWS.contains(&row.name))
+}
+
 fn check(table: &Table) {
     let folder = Path::new(env!("CARGO_TARGET_TMPDIR")).join(format!("drift-{}", table.prefix));
     let workspace = Workspace { prefix: table.prefix, folder };
@@ -75,7 +100,7 @@ fn check(table: &Table) {
 
     let version = VersionError {
         message: "contract `vault` is now 1.5.0",
-        names: &["GetChest", "FillChest", "CountKeys", "GetKey"],
+        names: &["GetChest", "FillChest", "CountKeys", "GetKey", "SetStock"],
     };
     let wrong = workspace.check(table.rows, &[], version);
     assert!(wrong.is_empty(), "{}", wrong.join("\n"));
@@ -90,11 +115,15 @@ fn write_contract(workspace: &Workspace, index: usize, row: &Row, interface: Int
 
     let name = workspace.package(index, "vault");
     let folder = workspace.folder.join(&name);
-    let runtime = Runtime::Path(root().join("codegen/runtime").display().to_string());
-    let layout = Layout::Crate(Package { name, runtime, membership: Membership::Plain });
-    let build = Build::new(document).name("vault").interface(interface).layout(layout);
+    let build = crate_build(&document, name, interface);
     let product = build.published(vec![published]).generate(&mut |_| ()).unwrap().into_product();
     let text = render::text(&product.diagnostics, &product.sources, render::Style::Plain);
     assert!(!product.has_errors(), "{}: {text}", row.name);
     write::write(&folder, &product.files).unwrap();
+}
+
+fn crate_build(document: &Path, name: String, interface: Interface) -> Build {
+    let runtime = Runtime::Path(root().join("codegen/runtime").display().to_string());
+    let layout = Layout::Crate(Package { name, runtime, membership: Membership::Plain });
+    Build::new(document).name("vault").interface(interface).layout(layout)
 }

@@ -1,11 +1,11 @@
 //! A change of a proto or of its declarations stops the compilation of the code that it concerns,
-//! and of no other.
+//! and of no other. Where it may not, `generate` lists it.
 
-use counterpart_build::Build;
-use counterpart_test_support::drift::Expected::{Code, Nothing};
+use counterpart_build::{Build, Sides};
+use counterpart_test_support::drift::Expected::{Code, Listed, Nothing};
 use counterpart_test_support::drift::{Row, VersionError, Workspace};
 
-use crate::projects::{as_crate, folder, write_files, write_generated};
+use crate::projects::{as_crate, folder, generate, write_files, write_generated};
 
 /// The proto and its declarations, so that a row can edit either.
 const BASE: &str = r#"syntax = "proto3";
@@ -14,11 +14,16 @@ service Vault {
   rpc Open(Key) returns (Chest);
   rpc Lock(Key) returns (Key);
 }
-message Key { string id = 1; }
-message Chest { int32 coins = 1; }
+message Key { string id = 1; int32 turns = 2; }
+message Chest { int32 coins = 1; Metal metal = 2; }
+enum Metal { METAL_UNSPECIFIED = 0; METAL_GOLD = 1; }
+enum Wood { WOOD_UNSPECIFIED = 0; WOOD_OAK = 1; }
 ---
 [methods."vault.Vault/Open"]
 errors = ["NotFound", "PermissionDenied"]
+[errors.NotFound]
+status = "NOT_FOUND"
+reason = "NO_CHEST"
 "#;
 
 const ROWS: &[Row] = &[
@@ -32,7 +37,7 @@ const ROWS: &[Row] = &[
     Row {
         name: "an added error",
         edits: &[("\"NotFound\", ", "\"NotFound\", \"Aborted\", ")],
-        server: &[Nothing],
+        server: &[Nothing, Listed("Open: error `Aborted` was added; handlers don't return it yet")],
         client: &[
             Code("E0004", "OpenError::Aborted(_)", "fn coins"),
             Code("E0004", "DocumentedError::Aborted(_)", "fn http_status"),
@@ -44,7 +49,7 @@ const ROWS: &[Row] = &[
             "[methods.",
             "[methods.\"vault.Vault/Lock\"]\nerrors = [\"Aborted\"]\n[methods.",
         )],
-        server: &[Nothing],
+        server: &[Nothing, Listed("Lock: error `Aborted` was added")],
         client: &[Code("E0004", "DocumentedError::Aborted(_)", "fn http_status")],
     },
     Row {
@@ -68,21 +73,144 @@ const ROWS: &[Row] = &[
         server: &[Code("E0050", "has 4", "fn lock")],
         client: &[Code("E0609", "`id`", "fn lock")],
     },
+    Row {
+        name: "a reworded comment",
+        edits: &[("message Key", "// Opens a chest.\nmessage Key")],
+        server: &[Nothing],
+        client: &[Nothing],
+    },
+    Row {
+        name: "an upstream method gains an error that another one has",
+        edits: &[(
+            "[methods.",
+            "[methods.\"vault.Vault/Lock\"]\nerrors = [\"PermissionDenied\"]\n[methods.",
+        )],
+        server: &[Listed("Lock: error `PermissionDenied` was added")],
+        client: &[Nothing, Listed("Lock: error `PermissionDenied` was added; check how `?`")],
+    },
+    Row {
+        name: "an error with another reason",
+        edits: &[("NO_CHEST", "NO_KEY")],
+        server: &[Listed("error `NotFound` is sent with another status")],
+        client: &[Listed("error `NotFound` is sent with another status")],
+    },
+    Row {
+        name: "an added request field",
+        edits: &[("turns = 2;", "turns = 2; bool validate_only = 3;")],
+        server: &[
+            Code("E0027", "validate_only", "fn open"),
+            Code("E0027", "validate_only", "fn lock"),
+        ],
+        client: &[Listed("callers ignore it unless they read or set `validate_only`")],
+    },
+    Row {
+        name: "an added response field",
+        edits: &[("metal = 2;", "metal = 2; bool is_cursed = 3;")],
+        server: &[Code("E0063", "is_cursed", "fn open")],
+        client: &[Listed("`is_cursed`")],
+    },
+    Row {
+        name: "a removed field",
+        edits: &[("int32 coins = 1;", "")],
+        server: &[Code("E0560", "coins", "fn open")],
+        client: &[Code("E0609", "coins", "fn coins")],
+    },
+    Row {
+        name: "a renamed field",
+        edits: &[("coins = 1", "gems = 1")],
+        server: &[Code("E0560", "coins", "fn open")],
+        client: &[Code("E0609", "coins", "fn coins")],
+    },
+    Row {
+        name: "a field that becomes optional",
+        edits: &[("int32 coins", "optional int32 coins")],
+        server: &[Code("E0308", "Option", "fn open")],
+        client: &[Code("E0308", "Option", "fn coins")],
+    },
+    Row {
+        name: "a field with another enum type",
+        edits: &[("Metal metal", "Wood metal")],
+        server: &[Nothing, Listed("check `.into()` and `as` conversions")],
+        client: &[Listed("to `vault.Wood`")],
+    },
+    Row {
+        name: "a field with another encoding",
+        edits: &[("int32 turns", "sint32 turns")],
+        server: &[Listed("from `int32` to `sint32`")],
+        client: &[Listed("from `int32` to `sint32`")],
+    },
+    Row {
+        name: "a renumbered field",
+        edits: &[("turns = 2", "turns = 3")],
+        server: &[Listed("number changed from `2` to `3`")],
+        client: &[Listed("number changed from `2` to `3`")],
+    },
+    Row {
+        name: "a field with another JSON name",
+        edits: &[("turns = 2", "turns = 2 [json_name = \"twists\"]")],
+        server: &[Listed("JSON name changed")],
+        client: &[Listed("JSON name changed")],
+    },
+    Row {
+        name: "a field that becomes required",
+        edits: &[("[methods.", "[fields.\"vault.Key.id\"]\nrequired = true\n[methods.")],
+        server: &[Listed(".id` is now required")],
+        client: &[Listed(".id` is now required")],
+    },
+    Row {
+        name: "an added enum value",
+        edits: &[("METAL_GOLD = 1;", "METAL_GOLD = 1; METAL_TIN = 2;")],
+        server: &[Listed("was added; check `_` arms")],
+        client: &[Listed("was added; check `_` arms")],
+    },
+    Row {
+        name: "a renumbered enum value",
+        edits: &[("METAL_GOLD = 1", "METAL_GOLD = 2")],
+        server: &[Listed("number changed from `1` to `2`")],
+        client: &[Listed("number changed from `1` to `2`")],
+    },
+    Row {
+        name: "a renamed enum value",
+        edits: &[("METAL_GOLD", "METAL_AURUM")],
+        server: &[Code("E0599", "Gold", "fn open")],
+        client: &[Nothing],
+    },
+    Row {
+        name: "an added service",
+        edits: &[("message Key", "service Bank { rpc Count(Key) returns (Chest); }\nmessage Key")],
+        server: &[Listed("`vault.Bank` was added; it isn't served")],
+        client: &[Listed("`vault.Bank` was added")],
+    },
+    Row {
+        name: "a method that becomes idempotent",
+        edits: &[(
+            "returns (Chest);",
+            "returns (Chest) { option idempotency_level = IDEMPOTENT; }",
+        )],
+        server: &[Listed("idempotency level changed")],
+        client: &[Listed("idempotency level changed")],
+    },
+    Row {
+        name: "a REST route",
+        edits: &[
+            ("package vault;", "package vault;\nimport \"google/api/annotations.proto\";"),
+            (
+                "returns (Chest);",
+                "returns (Chest) { option (google.api.http) = { get: \"/chests/{id}\" }; }",
+            ),
+        ],
+        server: &[Listed("to `/chests/{id}`")],
+        client: &[Listed("to `/chests/{id}`")],
+    },
 ];
 
 #[test]
 fn changes_break_the_code_that_uses_them_and_no_other() {
     let workspace = Workspace { prefix: "standard", folder: folder("drift") };
-    for (index, row) in ROWS.iter().enumerate() {
-        let edited = row.edit(BASE);
-        let (proto, declarations) = edited.split_once("---").unwrap();
-        let protos = folder("drift-protos").join(index.to_string());
-        write_files(&protos, [("vault.proto", proto), ("vault.counterpart.toml", declarations)]);
+    let rows: Vec<Row> = ROWS.iter().copied().filter(Row::needs_compiler).collect();
+    for (index, row) in rows.iter().enumerate() {
         let package = workspace.package(index, "vault");
-        write_generated(
-            &as_crate(Build::new(protos.join("vault.proto")), &package),
-            &workspace.folder.join(&package),
-        );
+        write_generated(&build(&row.edit(BASE), &package), &workspace.folder.join(&package));
         workspace.write_sides(
             index,
             include_str!("../../../grpc/drift/server.rs"),
@@ -90,6 +218,30 @@ fn changes_break_the_code_that_uses_them_and_no_other() {
             "",
         );
     }
-    let wrong = workspace.check(ROWS, &[], VersionError { message: "is now", names: &[] });
+    let wrong = workspace.check(&rows, &[], VersionError { message: "is now", names: &[] });
     assert!(wrong.is_empty(), "{}", wrong.join("\n"));
+}
+
+#[test]
+fn generate_lists_the_changes_that_may_still_compile() {
+    let base = folder("drift-notes");
+    write_generated(&build(BASE, "vault"), &base);
+
+    let mut wrong = Vec::new();
+    for row in ROWS {
+        let build = build(&row.edit(BASE), "vault");
+        let product = generate(&build);
+        assert!(!product.has_errors(), "{}: {:?}", row.name, product.diagnostics);
+        let notes = |side| build.clone().sides(side).changes_since_generated(&base, &product);
+        wrong.extend(row.check_notes([Sides::Server, Sides::Client].map(notes)));
+    }
+    assert!(wrong.is_empty(), "{}", wrong.join("\n"));
+}
+
+/// Writes a proto and its declarations, and returns the build of their crate.
+fn build(contract: &str, package: &str) -> Build {
+    let (proto, declarations) = contract.split_once("---").unwrap();
+    let protos = folder("drift-protos").join(package);
+    write_files(&protos, [("vault.proto", proto), ("vault.counterpart.toml", declarations)]);
+    as_crate(Build::new(protos.join("vault.proto")), package)
 }

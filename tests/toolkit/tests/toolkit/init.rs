@@ -133,7 +133,8 @@ fn projects_compile_before_and_after_a_change() {
     let with_accessor = stubs.replacen("todo!()", "todo!(\"{}\", request.limit())", 1);
     fs::write(inputs.join("src/handlers.rs"), with_accessor).unwrap();
     create(&member("caller", "openapi.yaml", HEAD), "init openapi.yaml --only client");
-    create(&member("depot", "stock.proto", PROTO), "init stock.proto");
+    let depot = member("depot", "stock.proto", PROTO);
+    create(&depot, "init stock.proto");
     create(
         &member("shop", "openapi.yaml", &document(&["orders", "server"])),
         "new . --from openapi.yaml",
@@ -188,28 +189,21 @@ fn projects_compile_before_and_after_a_change() {
     coverage.args(["coverage", "mapped-api=openapi.yaml", "--records"]).arg(records);
     assert!(run(&mut coverage).contains("mapped-api: 1 of 1 declared errors triggered"));
 
-    a_stale_crate_fails_the_tests(&workspace, &inputs, "openapi.yaml", ("limit", "size"));
-    a_stale_crate_fails_the_tests(
-        &workspace,
-        &workspace.join("members/depot"),
-        "stock.proto",
-        ("grams", "ounces"),
-    );
+    // The same command compiles nothing again, and names the test programs.
+    let artifacts = run(tests.args(["--no-run", "--message-format=json"]));
+    a_stale_crate_fails_the_tests(&artifacts, &inputs, "openapi.yaml", ("limit", "size"));
+    a_stale_crate_fails_the_tests(&artifacts, &depot, "stock.proto", ("grams", "ounces"));
 }
 
 /// Runs a new service's `generated_crate` test before and after an edit to its contract.
 fn a_stale_crate_fails_the_tests(
-    workspace: &Path,
+    artifacts: &str,
     service: &Path,
     contract: &str,
     (old, new): (&str, &str),
 ) {
-    // Building the whole workspace keeps the features, so nothing is compiled again.
-    let mut build = reusing_cargo(workspace);
-    build.args(["test", "--workspace", "--no-run", "--message-format=json"]);
     let source = service.join("tests/generated_crate.rs");
-    let messages = run(&mut build);
-    let artifact = messages.lines().find(|line| line.contains(source.to_str().unwrap())).unwrap();
+    let artifact = artifacts.lines().find(|line| line.contains(source.to_str().unwrap())).unwrap();
     let artifact: serde_json::Value = serde_json::from_str(artifact).unwrap();
 
     let test = |path: &Path| {

@@ -53,7 +53,7 @@ fn the_page_works() {
     let document = workspace.join("contracts/orders.yaml");
     fs::write(&document, fs::read_to_string(&document).unwrap().replace("'409'", "'410'")).unwrap();
     assert!(snapshot("no", 101).contains("Gone"));
-    assert!(snapshot("always", 1).contains("stale apis/shop-orders/src/operations.rs"));
+    assert!(snapshot("always", 1).contains("stale ../apis/shop-orders/src/operations.rs"));
 
     // Without these sources, Cargo can't load the workspace.
     fs::remove_dir_all(workspace.join("apis/shop-stock/src")).unwrap();

@@ -4,8 +4,8 @@ use std::collections::BTreeMap;
 
 use counterpart_diagnostic::{Code, Diagnostic, Diagnostics, Span, codes};
 use counterpart_model::{
-    Contract, ErrorKind, Fault, Operation, Parameter, Place, Presence, Raised, Shape, Status, Type,
-    raised,
+    Contract, ErrorKind, Fault, Method, Operation, Parameter, Place, Presence, Raised, Shape,
+    Status, Type, raised,
 };
 
 /// The warnings about a contract for which a client and a server are generated.
@@ -129,20 +129,43 @@ const FURTHER_CHECKS: &[Check] = &[
 ];
 
 /// Reports responses to rejected requests with which a server would violate its contract, once for
-/// each check.
+/// each check and cause.
 #[must_use]
 pub fn undocumented_refusals(contract: &Contract) -> Diagnostics {
     let mut diagnostics = Diagnostics::default();
+    refusal_warnings(contract).into_iter().for_each(|(warning, _)| diagnostics.push(warning));
+    diagnostics
+}
+
+/// Returns the [`undocumented_refusals`] that only ask for one of the [`missing_statuses`].
+#[must_use]
+pub fn missing_status_warnings(contract: &Contract) -> Vec<Diagnostic> {
+    let warnings = refusal_warnings(contract).into_iter();
+    warnings.filter(|(_, cause)| *cause == Cause::Missing).map(|(warning, _)| warning).collect()
+}
+
+/// The reason why a server has no documented response for a check.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+enum Cause<'c> {
+    Missing,
+    /// The operation documents a response that the server can't fill in. This holds the remedy.
+    Unusable(&'c str),
+}
+
+fn refusal_warnings(contract: &Contract) -> Vec<(Diagnostic, Cause<'_>)> {
     let served = contract.operations.iter().filter(|operation| operation.is_served());
     let unanswered: Vec<(&Operation, Vec<Fault>)> =
         served.map(|operation| (operation, unanswered_faults(contract, operation))).collect();
+
+    let mut warnings = Vec::new();
     let mut report = |check: &Check, code, applies: &dyn Fn(&Operation, &[Fault]) -> bool| {
-        let operations = unanswered.iter().filter(|(operation, own)| applies(operation, own));
-        let operations: Vec<&Operation> = operations.map(|(operation, _)| *operation).collect();
-        check
-            .warning(contract, code, &operations)
-            .into_iter()
-            .for_each(|one| diagnostics.push(one));
+        let mut groups: BTreeMap<Cause<'_>, Vec<&Operation>> = BTreeMap::new();
+        for (operation, _) in unanswered.iter().filter(|(operation, own)| applies(operation, own)) {
+            groups.entry(check.cause(contract, operation)).or_default().push(operation);
+        }
+        for (cause, operations) in groups {
+            warnings.extend(check.warning(code, cause, &operations).map(|one| (one, cause)));
+        }
     };
 
     for check in CHECKS {
@@ -152,48 +175,89 @@ pub fn undocumented_refusals(contract: &Contract) -> Diagnostics {
     for check in FURTHER_CHECKS {
         report(check, codes::policy::FAULT_UNUSABLE, &|operation, own| {
             let is_reported = check.status == 401 && own.contains(&Fault::Unauthenticated);
-            !is_reported && check.remedy(contract, operation).is_some()
+            !is_reported && check.cause(contract, operation) != Cause::Missing
         });
     }
-    diagnostics
+    warnings
 }
 
-/// Returns the common error statuses that an operation needs but doesn't declare, each with a
-/// description for its response.
+/// Returns the common statuses that an operation needs but doesn't declare, each with a description
+/// for its response.
+///
+/// These are 400 and 401 for the requests that the server rejects, 404 for a path with a parameter,
+/// and 304 or 412 for a conditional header.
 #[must_use]
 pub fn missing_statuses(contract: &Contract, operation: &Operation) -> Vec<(u16, &'static str)> {
     let unanswered = unanswered_faults(contract, operation);
     let checks =
         CHECKS.iter().filter(|check| check.faults.iter().any(|fault| unanswered.contains(fault)));
-    let has_id = operation.parameters.iter().any(|parameter| parameter.place == Place::Path)
-        && operation.policy.pass_through.is_none();
-    let needed: Vec<u16> = checks.map(|check| check.status).chain(has_id.then_some(404)).collect();
+    let mut needed: Vec<u16> = checks.map(|check| check.status).collect();
+    if operation.policy.pass_through.is_none() {
+        let parameters = operation.parameters.iter();
+        needed.extend(parameters.filter_map(|one| implied_status(one, operation.method)));
+    }
 
-    let mut missing = vec![(400, "Invalid request."), (401, "Unauthorized."), (404, "Not found.")];
-    missing.retain(|(status, _)| {
-        let covering = [Status::Exact(*status), Status::Range(4), Status::Default];
-        needed.contains(status)
-            && !operation.errors.iter().any(|case| covering.contains(&case.status))
-    });
+    let mut missing = vec![
+        (304, "Not modified."),
+        (400, "Invalid request."),
+        (401, "Unauthorized."),
+        (404, "Not found."),
+        (412, "Precondition failed."),
+    ];
+    missing.retain(|(status, _)| needed.contains(status) && !declares(operation, *status));
     missing
+}
+
+/// Returns the status that a handler must be able to send because of a parameter. RFC 9110, section
+/// 13.2.2, assigns the statuses of conditional headers.
+fn implied_status(parameter: &Parameter, method: Method) -> Option<u16> {
+    let is_read = matches!(method, Method::Get | Method::Head);
+    match (parameter.place, parameter.name.wire.to_ascii_lowercase().as_str()) {
+        (Place::Path, _) => Some(404),
+        // These methods select no representation, so servers must ignore preconditions.
+        _ if matches!(method, Method::Options | Method::Trace) => None,
+        (Place::Header, "if-none-match" | "if-modified-since") if is_read => Some(304),
+        (Place::Header, "if-match" | "if-none-match" | "if-unmodified-since") => Some(412),
+        _ => None,
+    }
+}
+
+/// Returns true if a handler can send a 3xx or 4xx status. A `default` error doesn't cover a 3xx.
+fn declares(operation: &Operation, status: u16) -> bool {
+    let covers = |declared, digit| {
+        [Status::Exact(status), Status::Range(digit), Status::Default].contains(&declared)
+    };
+    if status < 400 {
+        operation.responses.iter().any(|response| covers(response.status, 3))
+    } else {
+        operation.errors.iter().any(|case| covers(case.status, 4))
+    }
 }
 
 impl Check {
     fn warning(
         &self,
-        contract: &Contract,
         code: &'static Code,
+        cause: Cause<'_>,
         operations: &[&Operation],
     ) -> Option<Diagnostic> {
         let Self { requests, status, .. } = self;
         let (first, others) = operations.split_first()?;
-        let message = format!(
-            "`{}` doesn't document a response that the server can send for {requests}",
-            first.names.wire
-        );
-        let help = self.remedy(contract, first).cloned().unwrap_or_else(|| {
-            format!("add a `{status}` or `default` response (a `description` is enough)")
-        });
+        let name = &first.names.wire;
+        let (message, help) = match cause {
+            Cause::Missing => (
+                format!(
+                    "`{name}` doesn't document a response that the server can send for {requests}"
+                ),
+                format!("add a `{status}` or `default` response (a `description` is enough)"),
+            ),
+            Cause::Unusable(remedy) => (
+                format!(
+                    "the server can't send the response that `{name}` documents for {requests}"
+                ),
+                remedy.to_owned(),
+            ),
+        };
         let diagnostic = Diagnostic::warning(code, message)
             .at(
                 first.origin.span,
@@ -204,10 +268,11 @@ impl Check {
         Some(also(diagnostic, &others))
     }
 
-    /// Returns the remedy if the operation documents a response that the server cannot fill.
-    fn remedy<'c>(&self, contract: &'c Contract, operation: &Operation) -> Option<&'c String> {
+    fn cause<'c>(&self, contract: &'c Contract, operation: &Operation) -> Cause<'c> {
         let key = |fault: &Fault| (operation.names.wire.clone(), *fault);
-        self.faults.iter().find_map(|fault| contract.unusable_responses.get(&key(fault)))
+        let remedy =
+            self.faults.iter().find_map(|fault| contract.unusable_responses.get(&key(fault)));
+        remedy.map_or(Cause::Missing, |remedy| Cause::Unusable(remedy))
     }
 }
 

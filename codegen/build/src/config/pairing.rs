@@ -149,7 +149,10 @@ pub fn names_version(build: &Build) -> bool {
 
 /// The source of this library, for the workspace around a folder.
 pub(crate) fn source_of_this_library(folder: &Path) -> RuntimeSource {
-    let locked = Locked::find(folder, &[env!("CARGO_PKG_NAME")]);
+    // An xtask may have its own workspace and lock file. Cargo names the package that it runs.
+    let running = std::env::var_os("CARGO_MANIFEST_DIR");
+    let find = |folder: &Path| Locked::find(folder, &[env!("CARGO_PKG_NAME")]);
+    let locked = find(folder).or_else(|| find(running?.as_ref()));
     let of_git = locked.as_ref().and_then(|locked| {
         let url = locked.repository()?.split(['?', '#']).next()?.to_owned();
         Some(RuntimeSource::Git { url, revision: locked.commit().map(str::to_owned) })

@@ -202,7 +202,10 @@ fn compare<S: Stages>(
     product.changes = last.map(|last| {
         let mut notes: Vec<_> =
             present.changes_since(last).iter().map(ToString::to_string).collect();
-        notes.extend(S::unversioned_changes(last, present));
+        // An empty list would claim that nothing has changed.
+        if notes.is_empty() {
+            notes = S::unversioned_changes(last, present);
+        }
         Changes { since: last.version().text.clone(), notes }
     });
 }

@@ -81,6 +81,12 @@ impl Crate<'_> {
         // Reading a pipe or a device might never finish.
         path.is_file().then(|| std::fs::read_to_string(path).ok())?
     }
+
+    /// Returns true if any struct in the new files has a field with this name.
+    fn has_field(&self, name: &str) -> bool {
+        let declaration = format!("pub {name}: ");
+        self.files.iter().any(|file| file.text.contains(&declaration))
+    }
 }
 
 /// Returns a line for each change that may still compile, most important first, and the number of

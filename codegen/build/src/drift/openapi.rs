@@ -82,9 +82,11 @@ fn new_credentials(change: &Change, old: &Contract, new: &Contract) -> String {
         schemes.map(|scheme| format!("`{}`", scheme.name.rust)).collect::<HashSet<_>>()
     });
 
-    let mut added: Vec<&str> = new.difference(&old).map(String::as_str).collect();
-    added.sort_unstable();
-    if added.is_empty() { "the required credentials".to_owned() } else { added.join(" and ") }
+    // Without a new scheme, some that were alternatives are now required together.
+    let added = &new - &old;
+    let mut names = Vec::from_iter(if added.is_empty() { new } else { added });
+    names.sort_unstable();
+    if names.is_empty() { "the required credentials".to_owned() } else { names.join(" and ") }
 }
 
 /// Returns the positions of the properties of error bodies.

@@ -42,7 +42,9 @@ fn descriptor_changes(generated: &Crate<'_>) -> Option<Vec<Change>> {
         .map(|text| Model::of_descriptor_set(descriptors::read(text)?, &mut sources));
     let mut changes = counterpart_proto::judge(&old?, &new?).changes;
     for change in &mut changes {
-        change.rust_name = change.place.rsplit('.').next().map(|field| format!("`{field}`"));
+        // A keyword, a name in camel case or a `oneof` member is spelled differently in Rust.
+        let field = change.place.rsplit('.').next().filter(|field| generated.has_field(field));
+        change.rust_name = field.map(|field| format!("`{field}`"));
         // The sentence about a method already names it.
         change.operations.retain(|method| *method != change.place);
         for method in &mut change.operations {

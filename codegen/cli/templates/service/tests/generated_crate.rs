@@ -20,7 +20,8 @@ fn the_generated_crate_is_up_to_date() -> io::Result<()> {
     let check = Command::new("counterpart").args(["generate", "--check"]).output()?;
     assert!(
         check.status.success(),
-        "the generated code doesn't match the contract; run `counterpart generate --handlers`\n\n{}",
+        "the crate is out of date, or its contract has errors; fix any errors below, and run \
+         `counterpart generate --handlers`\n\n{}",
         String::from_utf8_lossy(&check.stderr)
     );
     Ok(())

@@ -10,6 +10,8 @@ counterpart_check::rules! {
     ARGUMENTS_CHANGED = "arguments-changed", Breaks::CALLERS, "A function takes other positional arguments, but as many as before.";
     STATUS_MISSING = "status-missing", Breaks::IMPLEMENTATIONS, "An operation now needs a response that it doesn't declare.";
     ERROR_PROPERTY_ADDED = "error-property-added", Breaks::IMPLEMENTATIONS, "A required property was added to an error body.";
+    RESPELLED = "respelled", Breaks::CALLERS, "An item is respelled or moved, but may keep its Rust name.";
+    SECRECY_CHANGED = "secrecy-changed", Breaks::IMPLEMENTATIONS, "A value is now redacted, or no longer is.";
     VALIDATION_CHANGED = "request-validation-changed", Breaks::CALLERS, "A proto's validation rule changed.";
 }
 
@@ -33,6 +35,10 @@ const ADVICE: &[(&[&str], Sides, &str)] = &[
     (&["security-relaxed"], Server, "check that the authenticator and handlers expect these callers"),
     (&["arguments-changed"], Server, CHECK_ARGUMENTS),
     (&["arguments-changed"], Client, CHECK_ARGUMENTS),
+    (&["respelled"], Server, CHECK_PEERS),
+    (&["respelled"], Client, CHECK_PEERS),
+    (&["secrecy-changed"], Server, CHECK_LOGS),
+    (&["secrecy-changed"], Client, CHECK_LOGS),
     (&["request-required-parameter-added", "request-required-body-added", "request-required-property-added"], Server, UNREAD_INPUT),
     (OPTIONAL_INPUTS, Server, UNREAD_INPUT),
     (&["field-added", "required-added"], Server, "handlers ignore it unless they read or set NAME"),
@@ -63,6 +69,8 @@ const ADDED_ERRORS: &[&str] = &["response-error-added", "response-error-code-add
 
 const UNREAD_INPUT: &str = "handlers ignore it unless they read NAME";
 const CHECK_ARGUMENTS: &str = "check the arguments of each call";
+const CHECK_PEERS: &str = "its Rust name may be the same, so check peers that use the old one";
+const CHECK_LOGS: &str = "check what `Debug` output and logs show";
 const CHECK_WILDCARDS: &str = "check `_` arms and comparisons";
 const CHECK_CONVERSIONS: &str = "check `.into()` and `as` conversions";
 

@@ -11,6 +11,7 @@ mod advice;
 mod descriptors;
 mod openapi;
 mod proto;
+mod respelled;
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::path::Path;
@@ -38,7 +39,8 @@ impl Build {
             Some(_) => openapi::changes(self, &generated),
             None => proto::changes(&generated),
         };
-        let (mut lines, counted) = lines(changes.unwrap_or_default(), self, product);
+        let (mut lines, counted) =
+            lines(respelled::merge(changes.unwrap_or_default()), self, product);
 
         let subject = match counted {
             1 => "1 change".to_owned(),

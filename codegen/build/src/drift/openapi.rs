@@ -12,7 +12,7 @@ use counterpart_model::{
 };
 
 use super::Crate;
-use super::advice::{ARGUMENTS_CHANGED, ERROR_PROPERTY_ADDED, STATUS_MISSING};
+use super::advice::{ARGUMENTS_CHANGED, ERROR_PROPERTY_ADDED, SECRECY_CHANGED, STATUS_MISSING};
 use crate::build::Build;
 use crate::language::DocumentModel;
 use crate::product::Product;
@@ -44,6 +44,11 @@ pub(super) fn changes(build: &Build, generated: &Crate<'_>) -> Option<Vec<Change
                 if span.is_some_and(|span| error_properties.contains(&span)) =>
             {
                 change.rule = &ERROR_PROPERTY_ADDED;
+            }
+            "rust-type-changed"
+                if change.values.as_ref().is_some_and(|key| key.starts_with("secret\n")) =>
+            {
+                change.rule = &SECRECY_CHANGED;
             }
             _ => {}
         }

@@ -11,6 +11,7 @@ use counterpart_diagnostic::Sources;
 use counterpart_proto::Model;
 
 use super::advice::{VALIDATION_CHANGED, proto_rule};
+use super::respelled::letters;
 use super::{Crate, descriptors, openapi};
 use crate::build::Build;
 
@@ -21,7 +22,9 @@ const STRUCTURAL: [&str; 7] =
 /// Returns `None` if the crate has no readable descriptors.
 pub(super) fn changes(generated: &Crate<'_>) -> Option<Vec<Change>> {
     let mut changes = descriptor_changes(generated)?;
-    changes.extend(rest_changes(generated).unwrap_or_default());
+    let mut rest = rest_changes(generated).unwrap_or_default();
+    rest.retain(|change| !follows_from(change, &changes));
+    changes.extend(rest);
     for file in generated.files.iter().filter(|file| file.text.contains("counterpart_grpc::")) {
         if let Some(old) = generated.old_text(file).filter(|old| *old != file.text) {
             changes.extend(error_changes(&old, &file.text));
@@ -61,11 +64,22 @@ fn rest_changes(generated: &Crate<'_>) -> Option<Vec<Change>> {
     changes.retain_mut(|change| match change.rule.id.strip_prefix("request-") {
         Some(kind) => {
             change.rule = &VALIDATION_CHANGED;
+            // `openapi.json` adds this suffix to a message that differs in requests.
+            change.sentence = change.sentence.replace("-Input", "");
             !STRUCTURAL.iter().any(|part| kind.contains(part))
         }
         None => change.rule.id == "operation-route-changed",
     });
     Some(changes)
+}
+
+/// Returns true if a change to `openapi.json` only restates a field's new type, or a `oneof`, which
+/// that document describes with `not`.
+fn follows_from(change: &Change, descriptor_changes: &[Change]) -> bool {
+    let field = |change: &Change| change.place.rsplit('.').next().map(letters);
+    let mut retyped =
+        descriptor_changes.iter().filter(|one| one.rule.id.starts_with("field-type-"));
+    change.place.ends_with(", condition not") || retyped.any(|one| field(one) == field(change))
 }
 
 /// Compares the errors that two versions of a generated file declare.

@@ -118,6 +118,43 @@ pub const FILE_DESCRIPTOR_SET: &[u8] = b"\
 }
 
 #[test]
+fn an_edit_that_keeps_its_rust_names_is_listed_in_one_line() {
+    let header = DRY_RUN.replace("query", "header");
+    let [asc, upper] = ["asc", "ASC"].map(|value| format!("type: string, enum: [{value}, desc]"));
+    let oneof = "id = 1; oneof pay { string card = 2; string cash = 3; }";
+    // Each row has a file, a text in it, its two successive replacements, and the expected line.
+    for (index, (file, original, old, new, expected)) in [
+        (
+            "openapi.yaml",
+            "parameters: []",
+            DRY_RUN,
+            &*DRY_RUN.replace("dryRun", "dry_run"),
+            "old one",
+        ),
+        ("openapi.yaml", "parameters: []", DRY_RUN, &header, "and header parameter `dryRun` was"),
+        ("order.yaml", "note", "note", "Note", "`order.note` was removed, and"),
+        ("order.yaml", "type: string", &asc, &upper, "\"asc\" was removed, and"),
+        ("order.yaml", "string", "string, format: password", "string", "no longer secret; check"),
+        ("shop.proto", "Cancel", "GetURL", "GetUrl", "`shop.Shop/GetURL` was removed, and"),
+        ("shop.proto", "id", "dryRun", "dry_run", "renamed from `dryRun`; its Rust name"),
+        ("shop.proto", "string", "int32", "int64", "from `int32` to `int64`"),
+        ("shop.proto", "id = 1;", oneof, &oneof.replace('}', "string gift = 4; }"), "gift` = 4"),
+    ]
+    .into_iter()
+    .enumerate()
+    {
+        let contract = if file == "shop.proto" { file } else { "openapi.yaml" };
+        let folder = project(&format!("same-names-{index}"), &[contract]);
+        edit(&folder.join(file), original, old);
+        notes(&folder, &[]);
+
+        edit(&folder.join(file), old, new);
+        let notes = notes(&folder, &[]);
+        assert!(notes.contains(expected) && notes.lines().count() == 2, "{new}: {notes}");
+    }
+}
+
+#[test]
 fn a_published_version_keeps_its_list_and_names_read_only_properties() {
     let folder = project("published", &["openapi.yaml"]);
     assert!(counterpart(&folder, &["publish", "openapi.yaml"]).status.success());

@@ -310,21 +310,7 @@ fn lower(
     let mut resolver = &Resolver::new(&workspace, version);
     let version = build.version.clone().filter(|_| subject != Subject::Published);
     let settings = counterpart_openapi::Settings { name: build.contract_name(), version };
-    let mut options = crate::document::lowering_options(build);
-    options.only_schemas = build.only_types;
-    options.schema_files = shared_types::schema_files(build, &workspace);
-    if subject == Subject::Compared {
-        // Webhooks matter to callers even if the interface has no code for them.
-        options.differences.insert(Difference::Webhooks);
-        options.differences.extend(counterpart_openapi::Options::WITHOUT_CODE);
-        options.finite_cycles = true;
-        options.has_no_server = true;
-        options.has_no_client = true;
-    }
-    // Servers have no pagers, so nothing is suggested for them.
-    if subject == Subject::Present && build.sides != Sides::Server {
-        options.pages.clone_from(&build.pages);
-    }
+    let mut options = options_for(subject, build, &workspace);
     let (mut lowered, mut diagnostics) = lower_with_options(resolver, &settings, &options);
     if let Some(Lowered { contract, .. }) = &lowered
         && unrolled::wants_recursive_types(build)
@@ -383,6 +369,30 @@ fn lower(
         refusal: None,
         notes: Vec::new(),
     })
+}
+
+/// The options with which one version of a build's document is lowered.
+fn options_for(
+    subject: Subject<'_>,
+    build: &Build,
+    workspace: &Workspace,
+) -> counterpart_openapi::Options {
+    let mut options = crate::document::lowering_options(build);
+    options.only_schemas = build.only_types;
+    options.schema_files = shared_types::schema_files(build, workspace);
+    if subject == Subject::Compared {
+        // Webhooks matter to callers even if the interface has no code for them.
+        options.differences.insert(Difference::Webhooks);
+        options.differences.extend(counterpart_openapi::Options::WITHOUT_CODE);
+        options.finite_cycles = true;
+        options.has_no_server = true;
+        options.has_no_client = true;
+    }
+    // Servers have no pagers, so nothing is suggested for them.
+    if subject == Subject::Present && build.sides != Sides::Server {
+        options.pages.clone_from(&build.pages);
+    }
+    options
 }
 
 /// The number of operations, without those whose handler is skipped.

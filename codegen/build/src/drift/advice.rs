@@ -69,7 +69,7 @@ const ADDED_ERRORS: &[&str] = &["response-error-added", "response-error-code-add
 
 const UNREAD_INPUT: &str = "handlers ignore it unless they read NAME";
 const CHECK_ARGUMENTS: &str = "check the arguments of each call";
-const CHECK_PEERS: &str = "its Rust name may be the same, so check peers that use the old one";
+const CHECK_PEERS: &str = "its Rust name may be the same, so compare both definitions, and check the code and peers that use it";
 const CHECK_LOGS: &str = "check what `Debug` output and logs show";
 const CHECK_WILDCARDS: &str = "check `_` arms and comparisons";
 const CHECK_CONVERSIONS: &str = "check `.into()` and `as` conversions";

@@ -8,10 +8,10 @@ use std::collections::BTreeMap;
 
 use counterpart_check::verdict::Change;
 use counterpart_diagnostic::Sources;
+use counterpart_openapi::identifiers::snake;
 use counterpart_proto::Model;
 
 use super::advice::{VALIDATION_CHANGED, proto_rule};
-use super::respelled::letters;
 use super::{Crate, descriptors, openapi};
 use crate::build::Build;
 
@@ -65,7 +65,7 @@ fn rest_changes(generated: &Crate<'_>) -> Option<Vec<Change>> {
         Some(kind) => {
             change.rule = &VALIDATION_CHANGED;
             // `openapi.json` adds this suffix to a message that differs in requests.
-            change.sentence = change.sentence.replace("-Input", "");
+            change.sentence = change.sentence.replacen("-Input", "", 1);
             !STRUCTURAL.iter().any(|part| kind.contains(part))
         }
         None => change.rule.id == "operation-route-changed",
@@ -73,13 +73,18 @@ fn rest_changes(generated: &Crate<'_>) -> Option<Vec<Change>> {
     Some(changes)
 }
 
-/// Returns true if a change to `openapi.json` only restates a field's new type, or a `oneof`, which
-/// that document describes with `not`.
+/// Returns true if a change to `openapi.json` probably just restates a changed field: its new type,
+/// or its message's `oneof`, which that document describes with `not`.
 fn follows_from(change: &Change, descriptor_changes: &[Change]) -> bool {
-    let field = |change: &Change| change.place.rsplit('.').next().map(letters);
-    let mut retyped =
-        descriptor_changes.iter().filter(|one| one.rule.id.starts_with("field-type-"));
-    change.place.ends_with(", condition not") || retyped.any(|one| field(one) == field(change))
+    let place = change.place.replacen("-Input", "", 1);
+    descriptor_changes.iter().any(|cause| {
+        let mut path = cause.place.rsplit('.');
+        let Some((field, message)) = path.next().zip(path.next()) else { return false };
+        let property = place.strip_prefix(&format!("property {message}."));
+        let is_retyped = cause.rule.id.starts_with("field-type-")
+            && property.is_some_and(|name| snake(name) == snake(field));
+        is_retyped || place == format!("schema {message}, condition not")
+    })
 }
 
 /// Compares the errors that two versions of a generated file declare.

@@ -6,11 +6,13 @@
 use std::collections::HashMap;
 
 use counterpart_check::verdict::Change;
+use counterpart_openapi::identifiers::{pascal, snake};
 
 use super::advice::RESPELLED;
 
 /// The endings of the rules that remove an item whose Rust name comes from its name on the wire.
-const NAMED_ITEMS: [&str; 5] = [
+const NAMED_ITEMS: [&str; 6] = [
+    "field-removed",
     "parameter-removed",
     "header-removed",
     "property-removed",
@@ -22,7 +24,7 @@ const NAMED_ITEMS: [&str; 5] = [
 pub(super) fn merge(changes: Vec<Change>) -> Vec<Change> {
     let (additions, mut others): (Vec<_>, Vec<_>) =
         changes.into_iter().partition(|change| change.rule.id.ends_with("-added"));
-    let mut removals = HashMap::<String, Vec<usize>>::new();
+    let mut removals = HashMap::<Item, Vec<usize>>::new();
     for (index, change) in others.iter_mut().enumerate() {
         if NAMED_ITEMS.iter().any(|removal| change.rule.id.ends_with(removal)) {
             removals.entry(item(change)).or_default().push(index);
@@ -37,7 +39,8 @@ pub(super) fn merge(changes: Vec<Change>) -> Vec<Change> {
             Some(removal) => {
                 removal.rule = &RESPELLED;
                 removal.sentence = format!("{}, and {}", removal.sentence, addition.sentence);
-                removal.edit_key = None;
+                let keys = removal.edit_key.take().zip(addition.edit_key);
+                removal.edit_key = keys.map(|(old, new)| format!("{old}\n{new}"));
             }
             None => others.push(addition),
         }
@@ -45,24 +48,36 @@ pub(super) fn merge(changes: Vec<Change>) -> Vec<Change> {
     others
 }
 
-/// Returns a name without the case and punctuation that Rust names don't preserve.
-pub(super) fn letters(name: &str) -> String {
-    name.chars().filter(|c| c.is_alphanumeric()).flat_map(char::to_lowercase).collect()
+/// An item that a change adds or removes, whatever its spelling or location.
+#[derive(PartialEq, Eq, Hash)]
+struct Item {
+    /// The rule's name without its verb, such as `request-parameter`.
+    kind: String,
+    parent: String,
+    rust_name: String,
 }
 
-/// Identifies the item that a change adds or removes, whatever its spelling or location.
-fn item(change: &Change) -> String {
-    let mut place = change.place.clone();
-    for location in [", query parameter", ", header parameter", ", cookie parameter"] {
-        place = place.replace(location, ", parameter");
-    }
-    let value = change.values.as_deref().filter(|_| change.rule.id.contains("enum-value"));
+fn item(change: &Change) -> Item {
     let (kind, _) = change.rule.id.rsplit_once('-').unwrap_or_default();
-    letters(&format!("{}{place}{}", kind.replace("required-", ""), value.unwrap_or_default()))
+    let (parent, rust_name) = match &change.values {
+        Some(value) if kind.ends_with("-enum-value") => (
+            change.place.as_str(),
+            pascal(value.lines().last().unwrap_or_default().trim_matches('"')),
+        ),
+        _ => {
+            let (parent, name) = change.place.rsplit_once(['.', ' ', '/']).unwrap_or_default();
+            (parent, snake(name))
+        }
+    };
+
+    let mut parent = parent.to_owned();
+    for location in [", query parameter", ", header parameter", ", cookie parameter"] {
+        parent = parent.replace(location, ", parameter");
+    }
+    Item { kind: kind.replace("required-", ""), parent, rust_name }
 }
 
 fn is_respelled_field(change: &Change) -> bool {
     let names = change.values.as_deref().and_then(|values| values.split_once('\0'));
-    change.rule.id == "field-renamed"
-        && names.is_some_and(|(old, new)| letters(old) == letters(new))
+    change.rule.id == "field-renamed" && names.is_some_and(|(old, new)| snake(old) == snake(new))
 }

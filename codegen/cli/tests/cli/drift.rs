@@ -129,7 +129,7 @@ fn an_edit_that_keeps_its_rust_names_is_listed_in_one_line() {
             "parameters: []",
             DRY_RUN,
             &*DRY_RUN.replace("dryRun", "dry_run"),
-            "old one",
+            "compare both",
         ),
         ("openapi.yaml", "parameters: []", DRY_RUN, &header, "and header parameter `dryRun` was"),
         ("order.yaml", "note", "note", "Note", "`order.note` was removed, and"),
@@ -137,6 +137,7 @@ fn an_edit_that_keeps_its_rust_names_is_listed_in_one_line() {
         ("order.yaml", "string", "string, format: password", "string", "no longer secret; check"),
         ("shop.proto", "Cancel", "GetURL", "GetUrl", "`shop.Shop/GetURL` was removed, and"),
         ("shop.proto", "id", "dryRun", "dry_run", "renamed from `dryRun`; its Rust name"),
+        ("shop.proto", "id = 1", "dryRun = 1", "dry_run = 2", "its Rust name"),
         ("shop.proto", "string", "int32", "int64", "from `int32` to `int64`"),
         ("shop.proto", "id = 1;", oneof, &oneof.replace('}', "string gift = 4; }"), "gift` = 4"),
     ]
@@ -152,6 +153,45 @@ fn an_edit_that_keeps_its_rust_names_is_listed_in_one_line() {
         let notes = notes(&folder, &[]);
         assert!(notes.contains(expected) && notes.lines().count() == 2, "{new}: {notes}");
     }
+}
+
+#[test]
+fn a_similar_name_is_not_taken_for_a_respelling() {
+    for (index, (old, new)) in [
+        ("username: {}", "user_name: {}"),
+        ("op: { type: string, enum: [a, '<'] }", "op: { type: string, enum: [a, '>='] }"),
+    ]
+    .into_iter()
+    .enumerate()
+    {
+        let folder = project(&format!("similar-{index}"), &["openapi.yaml"]);
+        edit(&folder.join("order.yaml"), "note: { type: string }", old);
+        notes(&folder, &[]);
+
+        edit(&folder.join("order.yaml"), old, new);
+        let notes = notes(&folder, &[]);
+        assert!(notes.contains("plus 1 change that the compiler reports"), "{new}: {notes}");
+    }
+}
+
+#[test]
+fn a_retyped_proto_field_hides_no_rule_of_another_field() {
+    let protos = counterpart_test_support::root().join("tests/toolkit/protos");
+    let folder = project("rules", &["shop.proto", "-I", protos.to_str().unwrap()]);
+    let write = |kind: &str, longest: u8| {
+        let proto = format!(
+            "syntax = 'proto3'; package shop; import 'buf/validate/validate.proto';
+            service Shop {{ rpc Cancel(Order) returns (Order); }}
+            message Order {{ {kind} id = 1; User user = 2; }}
+            message User {{ string id = 1 [(buf.validate.field).string.max_len = {longest}]; }}"
+        );
+        fs::write(folder.join("shop.proto"), proto).unwrap();
+        notes(&folder, &[])
+    };
+    write("int32", 10);
+
+    let notes = write("int64", 5);
+    assert!(notes.contains("`User.id`") && notes.lines().count() == 3, "{notes}");
 }
 
 #[test]

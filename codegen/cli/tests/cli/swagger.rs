@@ -158,7 +158,7 @@ fn advice_has_the_syntax_of_swagger() {
         .replace("parameters: [", "parameters: [{ name: q, in: query }, ");
     let printed = run(&with_document("swagger-advice", &document), "check swagger.yaml");
     assert!(
-        printed.contains("`{ name: id, in: path, required: true, type: string }`"),
+        printed.contains(r#"`{ name: "id", in: path, required: true, type: string }`"#),
         "{printed}"
     );
     assert!(printed.contains("parameter `q` has no `type`"), "{printed}");

@@ -25,7 +25,9 @@ pub(super) struct Layouts {
     messages: Vec<Vec<Field>>,
     /// The request and the response for the path of each method.
     methods: BTreeMap<String, (usize, usize)>,
-    /// No byte of any encoding is counted as more than this.
+    /// For each message, the most memory that one byte of its encoding can count for.
+    bounds: Vec<usize>,
+    /// The largest of `bounds`.
     pub(super) most_per_byte: usize,
 }
 
@@ -55,12 +57,13 @@ impl Layouts {
         let mut types = Types::new(&set);
 
         let messages: Vec<_> = (0..types.messages.len()).map(|index| types.fields(index)).collect();
-        let first_sizes = messages
-            .iter()
-            .flatten()
-            .map(|field| field.item_size.saturating_mul(field.first_items));
-        let most_per_byte = first_sizes.max().unwrap_or(0);
-        Self { messages, methods: types.methods(&set), most_per_byte }
+        let bounds = bounds_per_byte(&messages);
+        let most_per_byte = bounds.iter().copied().max().unwrap_or(0);
+        Self { messages, methods: types.methods(&set), bounds, most_per_byte }
+    }
+
+    pub(super) fn most_per_byte_of(&self, message: usize) -> usize {
+        self.bounds.get(message).copied().unwrap_or(self.most_per_byte)
     }
 
     pub(super) fn of_method(&self, path: &str, direction: Direction) -> Option<usize> {
@@ -74,6 +77,26 @@ impl Layouts {
     pub(super) fn field(&self, message: usize, number: u32) -> Option<&Field> {
         let fields = self.messages.get(message)?;
         fields.get(fields.binary_search_by_key(&number, |field| field.number).ok()?)
+    }
+}
+
+/// Returns each message's largest first allocation for a field, including those of nested messages.
+fn bounds_per_byte(messages: &[Vec<Field>]) -> Vec<usize> {
+    let mut bounds = vec![0; messages.len()];
+    // Messages can be recursive, so this repeats until no bound grows.
+    loop {
+        let before = bounds.clone();
+        for (holder, fields) in messages.iter().enumerate() {
+            for field in fields {
+                let own = field.item_size.saturating_mul(field.first_items);
+                let nested =
+                    if let Content::Message(inner) = field.content { bounds[inner] } else { 0 };
+                bounds[holder] = bounds[holder].max(own).max(nested);
+            }
+        }
+        if bounds == before {
+            return bounds;
+        }
     }
 }
 
@@ -231,5 +254,23 @@ impl<'s> Types<'s> {
         let size = oneofs.into_values().fold(size, usize::saturating_add);
         self.sizes.insert(message, size);
         size
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_bound_covers_only_the_messages_that_can_be_nested() {
+        let field = |content, item_size| Field { number: 1, content, item_size, first_items: 4 };
+        let messages = [
+            vec![field(Content::Message(1), 0)],
+            vec![field(Content::Message(0), 2), field(Content::Message(2), 0)],
+            vec![field(Content::Text, 24)],
+            vec![field(Content::Message(2), 500)],
+            vec![],
+        ];
+        assert_eq!(bounds_per_byte(&messages), [96, 96, 96, 2000, 0]);
     }
 }

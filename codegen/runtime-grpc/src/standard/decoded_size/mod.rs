@@ -63,10 +63,14 @@ impl DecodedLimit {
         encoded: &[u8],
     ) -> Result<(), Status> {
         let layouts = self.sizes.layouts.get_or_init(|| Layouts::new(self.sizes.descriptors));
+        // The bound for the whole contract saves short messages the search for their method.
         if encoded.len().saturating_mul(layouts.most_per_byte) <= self.bytes {
             return Ok(());
         }
         let Some(message) = layouts.of_method(path, direction) else { return Ok(()) };
+        if encoded.len().saturating_mul(layouts.most_per_byte_of(message)) <= self.bytes {
+            return Ok(());
+        }
 
         let (message_kind, setting) = match direction {
             Direction::Request => ("request", "the server's `decoded_limit`"),

@@ -51,6 +51,9 @@ enum Part {
     /// A REST call of a gRPC service, compared with grpc-gateway. `run-time` includes it if the
     /// gateway is installed.
     Rest,
+    /// A large message as ProtoJSON, compared with pbjson, and in gRPC and REST calls, compared
+    /// with tonic.
+    LargeMessages,
     /// Generating and compiling.
     Generation,
     /// The provider-bundle service under load. `--only growth` selects its runs with up to
@@ -85,6 +88,9 @@ pub(crate) fn run(arguments: &Arguments) -> Outcome {
     }
     if arguments.part == Some(Part::Rest) {
         run_time::run_rest(arguments)?;
+    }
+    if wanted(Part::LargeMessages) {
+        run_time::run_large_messages(arguments)?;
     }
     if wanted(Part::Generation) {
         generation::run(arguments)?;

@@ -81,6 +81,12 @@ pub(super) fn run(arguments: &Arguments) -> Outcome {
     run_command(program(&["--package", "counterpart-bench"], arguments).args(quick))
 }
 
+pub(super) fn run_large_messages(arguments: &Arguments) -> Outcome {
+    let selection =
+        ["--package", "counterpart-cost", "--features", "grpc", "--bin", "counterpart-cost-grpc"];
+    run_command(&mut program(&selection, arguments))
+}
+
 pub(super) fn run_rest(arguments: &Arguments) -> Outcome {
     components::require("COUNTERPART_GRPC_GATEWAY")?;
     let mut bench = program(&["--package", "counterpart-bench"], arguments);

@@ -9,6 +9,7 @@ pub mod requests;
 pub mod stack;
 pub mod table;
 pub mod v3;
+pub mod work;
 
 pub type Outcome<T = ()> = Result<T, Box<dyn std::error::Error>>;
 

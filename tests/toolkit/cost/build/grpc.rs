@@ -1,0 +1,21 @@
+//! Generates `shop.proto` twice: with Counterpart, and with tonic and pbjson.
+
+use counterpart_build::{Build, Interface, Sides};
+
+pub(crate) fn generate() -> Result<(), Box<dyn std::error::Error>> {
+    let ours = Build::new("contracts/shop.proto").include("contracts").include("../protos");
+    ours.interface(Interface::V4).sides(Sides::Server).compile();
+
+    let descriptors = protox::compile(["shop.proto"], ["contracts", "../protos"])?;
+    let mut pbjson = pbjson_build::Builder::new();
+    for file in &descriptors.file {
+        pbjson.register_file_descriptor(file.clone());
+    }
+    pbjson.build(&[".shop"])?;
+
+    let tonic = tonic_prost_build::configure()
+        .build_client(false)
+        .compile_well_known_types(true)
+        .extern_path(".google.protobuf", "::pbjson_types");
+    Ok(tonic.compile_fds(descriptors)?)
+}

@@ -9,7 +9,7 @@ use std::fmt;
 
 use counterpart_formats::decimal::Decimal;
 use counterpart_formats::json_numbers;
-use serde::de::{self, DeserializeSeed, MapAccess, SeqAccess, Visitor};
+use serde::de::{self, DeserializeSeed, IntoDeserializer as _, MapAccess, SeqAccess, Visitor};
 use serde::{Deserialize, Deserializer};
 use serde_json::Number;
 
@@ -95,6 +95,7 @@ impl Document {
 }
 
 impl<'d> Json<'d> {
+    #[inline]
     fn of(record: Record<'d>) -> Self {
         let text = |bytes| str::from_utf8(bytes).unwrap_or_default();
         match (record.number, record.content) {
@@ -137,6 +138,16 @@ impl<'d> Object<'d> {
         self.property_at(found?).map(|(_, value)| value)
     }
 
+    /// The properties in the order of the text, including repeated names. The names stay bytes,
+    /// which saves checking their UTF-8 again.
+    pub(crate) fn unsorted(self) -> impl Iterator<Item = (&'d [u8], Json<'d>)> {
+        let mut records = Records(self.0);
+        std::iter::from_fn(move || {
+            let name = records.next()?.ok()?.content.message().ok()?;
+            Some((name, Json::of(records.next()?.ok()?)))
+        })
+    }
+
     /// The properties, sorted by name. Of several with the same name, the last one counts.
     pub(crate) fn properties(self) -> Properties<'d> {
         let mut offsets = Vec::with_capacity(self.offsets().count());
@@ -162,18 +173,14 @@ impl<'d> Object<'d> {
         })
     }
 
-    fn records_at(self, offset: usize) -> impl Iterator<Item = Record<'d>> {
-        Records::trusted(self.0.get(offset..).unwrap_or_default())
-    }
-
     fn name_at(self, offset: usize) -> &'d [u8] {
-        let name = self.records_at(offset).next();
+        let name = Records::trusted(self.0.get(offset..).unwrap_or_default()).next();
         name.and_then(|name| name.content.message().ok()).unwrap_or_default()
     }
 
     fn property_at(self, offset: usize) -> Option<(&'d str, Json<'d>)> {
-        let mut values = self.records_at(offset).map(Json::of);
-        Some((values.next()?.as_str()?, values.next()?))
+        let (name, value) = Self(self.0.get(offset..)?).unsorted().next()?;
+        Some((str::from_utf8(name).ok()?, value))
     }
 }
 
@@ -212,7 +219,7 @@ impl<'j> Spellings<'j> {
     }
 }
 
-/// Appends the record of one value.
+/// Appends the record of one value. It accepts what `serde_json::Value` does, from any format.
 struct Append<'r, 'j>(&'r mut Vec<u8>, &'r mut Spellings<'j>);
 
 impl Append<'_, '_> {
@@ -220,6 +227,11 @@ impl Append<'_, '_> {
     fn push<E>(self, number: u32, content: Content<'_>) -> Result<(), E> {
         content.push(number, self.0);
         Ok(())
+    }
+
+    fn push_digits<E>(self, number: &Number) -> Result<(), E> {
+        self.1.visited += 1;
+        self.push(DIGITS, Content::Delimited(number.to_string().as_bytes()))
     }
 
     fn push_integer<E>(self, integer: i128) -> Result<(), E> {
@@ -252,6 +264,14 @@ impl<'de> Visitor<'de> for Append<'_, '_> {
         self.push(NULL, Content::Varint(0))
     }
 
+    fn visit_none<E: de::Error>(self) -> Result<(), E> {
+        self.visit_unit()
+    }
+
+    fn visit_some<D: Deserializer<'de>>(self, deserializer: D) -> Result<(), D::Error> {
+        self.deserialize(deserializer)
+    }
+
     fn visit_bool<E: de::Error>(self, value: bool) -> Result<(), E> {
         self.push(BOOLEAN, Content::Varint(value.into()))
     }
@@ -267,13 +287,11 @@ impl<'de> Visitor<'de> for Append<'_, '_> {
     }
 
     fn visit_u128<E: de::Error>(self, value: u128) -> Result<(), E> {
-        self.1.visited += 1;
-        self.push(DIGITS, Content::Delimited(value.to_string().as_bytes()))
+        self.push_digits(&Number::deserialize(value.into_deserializer())?)
     }
 
     fn visit_i128<E: de::Error>(self, value: i128) -> Result<(), E> {
-        self.1.visited += 1;
-        self.push(DIGITS, Content::Delimited(value.to_string().as_bytes()))
+        self.push_digits(&Number::deserialize(value.into_deserializer())?)
     }
 
     fn visit_f64<E: de::Error>(self, value: f64) -> Result<(), E> {
@@ -303,20 +321,42 @@ impl<'de> Visitor<'de> for Append<'_, '_> {
         let start = self.0.len();
         let object = OpenRecord::delimited(OBJECT, self.0);
         let first_name = self.0.len();
-        let mut has_name = properties.next_key_seed(Append(self.0, self.1))?.is_some();
+        let mut has_name = properties.next_key_seed(AppendName(self.0))?.is_some();
         if self.0.get(first_name..).is_some_and(is_name_of_number) {
             let digits = properties.next_value::<String>()?;
-            digits.parse::<Number>().map_err(de::Error::custom)?;
-            self.1.visited += 1;
             self.0.truncate(start);
-            return self.push(DIGITS, Content::Delimited(digits.as_bytes()));
+            return self.push_digits(&digits.parse().map_err(de::Error::custom)?);
         }
 
         while has_name {
             properties.next_value_seed(Append(self.0, self.1))?;
-            has_name = properties.next_key_seed(Append(self.0, self.1))?.is_some();
+            has_name = properties.next_key_seed(AppendName(self.0))?.is_some();
         }
         object.close(self.0);
+        Ok(())
+    }
+}
+
+/// Appends the record of a property's name. It asks for a string, so YAML's `1: a` has the name `1`.
+struct AppendName<'r>(&'r mut Vec<u8>);
+
+impl<'de> DeserializeSeed<'de> for AppendName<'_> {
+    type Value = ();
+
+    fn deserialize<D: Deserializer<'de>>(self, deserializer: D) -> Result<(), D::Error> {
+        deserializer.deserialize_str(self)
+    }
+}
+
+impl Visitor<'_> for AppendName<'_> {
+    type Value = ();
+
+    fn expecting(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        f.write_str("a string key")
+    }
+
+    fn visit_str<E: de::Error>(self, name: &str) -> Result<(), E> {
+        Content::Delimited(name.as_bytes()).push(STRING, self.0);
         Ok(())
     }
 }

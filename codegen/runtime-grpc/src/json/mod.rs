@@ -4,20 +4,26 @@
 //! types implement serde's traits by way of that encoding, and REST passes it to the service:
 //!
 //! ```text
-//! JSON ── document.rs ──▶ Document ── read/ ──▶ encoding ── fields.rs, write.rs ──▶ JSON
+//! JSON ── document.rs ──▶ Document ── read/ ──▶ encoding ── fields.rs, write/ ──▶ JSON
 //! ```
+//!
+//! Both directions look up fields in `table.rs`. The shortcuts for common values and the `inline`
+//! attributes save over a sixth of the instructions for reading, and over a quarter for writing.
+//! Check a change to them with `cargo xtask bench --part large-messages`.
 //!
 //! Neither direction builds a tree of values: as dynamic messages of prost-reflect, the items of
 //! `[{"a":1},…]` would take about 90 times the memory of their text. That crate also departs from
-//! the specification in places; `tests.rs` has the cases. It only reads and writes `Timestamp`,
-//! `Duration` and `FieldMask`.
+//! the specification in places; `tests.rs` has the cases. It only reads and writes `Duration`,
+//! `FieldMask` and the timestamps that `timestamp.rs` leaves to it.
 
 pub(crate) mod document;
 mod fields;
 mod macros;
 mod read;
+mod table;
 #[cfg(test)]
 mod tests;
+mod timestamp;
 pub(crate) mod wire;
 mod write;
 
@@ -32,9 +38,11 @@ pub use prost_reflect::{self, ReflectMessage};
 pub use serde;
 
 use self::document::Document;
+pub(crate) use self::read::Encoder;
 #[cfg(feature = "rest")]
-pub(crate) use self::read::{Encoder, OwnSyntax};
+pub(crate) use self::read::{OwnSyntax, read_cached_field};
 pub use self::read::{ReadError, Unknown, read_field, read_message};
+pub(crate) use self::table::Tables;
 pub(crate) use self::write::EncodedJson;
 pub use self::write::{MessageJson, Unset};
 #[cfg(feature = "rest")]
@@ -48,12 +56,13 @@ pub(crate) const MAX_DEPTH: usize = 100;
 pub struct Descriptors {
     encoded: &'static [u8],
     pool: OnceLock<Result<DescriptorPool, DescriptorError>>,
+    tables: OnceLock<Tables>,
 }
 
 impl Descriptors {
     /// Takes an encoded `FileDescriptorSet`.
     pub const fn new(encoded: &'static [u8]) -> Self {
-        Self { encoded, pool: OnceLock::new() }
+        Self { encoded, pool: OnceLock::new(), tables: OnceLock::new() }
     }
 
     /// Writes a message, given its full name.
@@ -63,8 +72,9 @@ impl Descriptors {
         value: &impl Message,
         serializer: S,
     ) -> Result<S::Ok, S::Error> {
-        let descriptor = self.message(name).map_err(ser::Error::custom)?;
-        EncodedJson::new(&descriptor, &value.encode_to_vec(), Unset::Omit).serialize(serializer)
+        let (descriptor, tables) = self.message(name).map_err(ser::Error::custom)?;
+        let encoded = value.encode_to_vec();
+        EncodedJson::new(tables, &descriptor, &encoded, Unset::Omit).serialize(serializer)
     }
 
     /// Reads a message, given its full name.
@@ -73,11 +83,11 @@ impl Descriptors {
         name: &str,
         deserializer: D,
     ) -> Result<M, D::Error> {
-        let descriptor = self.message(name).map_err(de::Error::custom)?;
-        let json = serde_json::Value::deserialize(deserializer)?;
-        let encoded =
-            read::encode_message(&descriptor, &json, Unknown::Reject).map_err(de::Error::custom)?;
-        M::decode(encoded.as_slice()).map_err(de::Error::custom)
+        let (descriptor, tables) = self.message(name).map_err(de::Error::custom)?;
+        let json = Document::deserialize(deserializer)?;
+        let mut encoder = Encoder::new(tables, Unknown::Reject, usize::MAX);
+        encoder.encode_message(&descriptor, &json.root()).map_err(de::Error::custom)?;
+        M::decode(encoder.bytes.as_slice()).map_err(de::Error::custom)
     }
 
     /// Reads the name or number of a value, given the full name of its enum.
@@ -86,8 +96,7 @@ impl Descriptors {
         name: &str,
         deserializer: D,
     ) -> Result<E, D::Error> {
-        let json = serde_json::Value::deserialize(deserializer)?;
-        let json = Document::deserialize(&json).map_err(de::Error::custom)?;
+        let json = Document::deserialize(deserializer)?;
         let descriptor = self.decoded().map_err(de::Error::custom)?.get_enum_by_name(name);
         let number = descriptor.and_then(|descriptor| read::enum_number(&descriptor, &json.root()));
         let value = number.and_then(|number| E::try_from(number).ok());
@@ -98,9 +107,11 @@ impl Descriptors {
         self.pool.get_or_init(|| pool(self.encoded)).as_ref()
     }
 
-    fn message(&self, name: &str) -> Result<MessageDescriptor, String> {
+    fn message(&self, name: &str) -> Result<(MessageDescriptor, &Tables), String> {
         let pool = self.decoded().map_err(ToString::to_string)?;
-        pool.get_message_by_name(name).ok_or_else(|| format!("the protos have no message `{name}`"))
+        let message = pool.get_message_by_name(name);
+        let message = message.ok_or_else(|| format!("the protos have no message `{name}`"))?;
+        Ok((message, self.tables.get_or_init(|| Tables::new(pool))))
     }
 }
 
@@ -134,44 +145,4 @@ fn overlaps(pool: &DescriptorPool, file: &FileDescriptorProto) -> bool {
         file.message_type.iter().map(|message| format!("{}.{}", file.package(), message.name()));
     pool.get_file_by_name(file.name()).is_some()
         || names.any(|name| pool.get_message_by_name(&name).is_some())
-}
-
-/// How a message appears in JSON.
-#[derive(Clone, Copy, PartialEq, Eq)]
-enum Form {
-    /// An object with a property for each field.
-    Fields,
-    Any,
-    /// The value of its only field.
-    Wrapper,
-    /// Any JSON value.
-    Value,
-    /// Any JSON object.
-    Struct,
-    /// Any JSON array.
-    List,
-    /// A string with a syntax of its own, which prost-reflect implements.
-    Text,
-}
-
-impl Form {
-    fn of(message: &MessageDescriptor) -> Self {
-        match message.full_name().strip_prefix("google.protobuf.") {
-            Some("Any") => Self::Any,
-            Some("Value") => Self::Value,
-            Some("Struct") => Self::Struct,
-            Some("ListValue") => Self::List,
-            Some("Duration" | "FieldMask" | "Timestamp") => Self::Text,
-            Some(
-                "BoolValue" | "BytesValue" | "DoubleValue" | "FloatValue" | "Int32Value"
-                | "Int64Value" | "StringValue" | "UInt32Value" | "UInt64Value",
-            ) => Self::Wrapper,
-            _ => Self::Fields,
-        }
-    }
-}
-
-/// Finds the message that the URL of an `Any` names.
-fn packed_type(any: &MessageDescriptor, type_url: &str) -> Option<MessageDescriptor> {
-    any.parent_pool().get_message_by_name(type_url.rsplit('/').next()?)
 }

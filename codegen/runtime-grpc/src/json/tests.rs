@@ -6,8 +6,9 @@ use prost_types::field_descriptor_proto::{Label, Type};
 use prost_types::{
     Any, DescriptorProto, Duration, FieldDescriptorProto, FieldMask, FileDescriptorProto, Timestamp,
 };
+use tonic_types::pb::Status;
 
-use super::{Descriptors, EncodedJson, MessageJson, Unknown, Unset, pool, read_message};
+use super::{Descriptors, EncodedJson, MessageJson, Tables, Unknown, Unset, pool, read_message};
 
 /// The built-in types, and `message Row { repeated google.protobuf.Value cells = 1; }`.
 fn types() -> DescriptorPool {
@@ -130,6 +131,18 @@ fn a_packed_message_has_the_bytes_that_prost_writes() {
 }
 
 #[test]
+fn the_last_repeated_property_and_the_first_error_by_name_count() {
+    let read = |json| {
+        let mut deserializer = serde_json::Deserializer::from_str(json);
+        Descriptors::new(&[]).deserialize::<Status, _>("google.rpc.Status", &mut deserializer)
+    };
+    assert_eq!(read(r#"{"code":"x","code":1,"code":2}"#).unwrap().code, 2);
+    assert_eq!(read(r#"{"code":1,"code":null}"#).unwrap().code, 0);
+    let error = read(r#"{"message":1,"code":true}"#).unwrap_err();
+    assert_eq!(error.to_string(), "code: expected a 32-bit integer");
+}
+
+#[test]
 fn a_long_mask_is_read_and_written_whole() {
     let json = serde_json::Value::from(vec!["aB,c"; 2000].join(","));
     let mask: FieldMask =
@@ -162,7 +175,9 @@ fn records_are_merged_as_a_decoder_merges_them() {
     ];
     for (name, bytes, expected) in cases {
         let descriptor = types().get_message_by_name(&format!("google.protobuf.{name}")).unwrap();
-        let json = serde_json::to_string(&EncodedJson::new(&descriptor, bytes, Unset::Omit));
+        let tables = Tables::new(descriptor.parent_pool());
+        let json =
+            serde_json::to_string(&EncodedJson::new(&tables, &descriptor, bytes, Unset::Omit));
         assert_eq!(json.ok().as_deref(), expected, "{name} {bytes:?}");
     }
 }

@@ -5,52 +5,14 @@ use std::fmt;
 
 use prost::bytes::Buf as _;
 use prost::encoding::{
-    DecodeContext, WireType, decode_key, decode_varint, encode_key, encode_varint, skip_field,
+    DecodeContext, WireType, decode_key, decode_varint, encode_varint, encoded_len_varint,
+    skip_field,
 };
-use prost_reflect::{ExtensionDescriptor, FieldDescriptor, Kind, Value};
+use prost_reflect::{Kind, Value};
 
-/// What the encoding needs to know about a field or an extension.
-pub(crate) struct Field {
-    pub(crate) number: u32,
-    pub(crate) kind: Kind,
-    pub(crate) shape: Shape,
-    pub(crate) is_group: bool,
-}
-
-#[derive(Clone, Copy, PartialEq, Eq)]
-pub(crate) enum Shape {
-    /// One value, which has no record if it is the default.
-    Implicit,
-    /// One value or none.
-    Optional,
-    /// A record for each item.
-    List,
-    /// One record for all items.
-    Packed,
-    /// A record for each entry. The kind of the field is the message of an entry.
-    Map,
-}
-
-/// The two descriptors have the same methods, but no common trait.
-macro_rules! field_from {
-    ($($descriptor:ty),*) => { $(
-        impl From<&$descriptor> for Field {
-            fn from(field: &$descriptor) -> Self {
-                let shape = match field {
-                    _ if field.is_map() => Shape::Map,
-                    _ if field.is_list() && field.is_packed() => Shape::Packed,
-                    _ if field.is_list() => Shape::List,
-                    _ if field.supports_presence() => Shape::Optional,
-                    _ => Shape::Implicit,
-                };
-                let is_group = field.is_group();
-                Self { number: field.number(), kind: field.kind(), shape, is_group }
-            }
-        }
-    )* };
-}
-
-field_from!(FieldDescriptor, ExtensionDescriptor);
+// Wire types, as the lowest three bits of a record's key.
+const VARINT: u8 = WireType::Varint as u8;
+const DELIMITED: u8 = WireType::LengthDelimited as u8;
 
 /// Bytes that are no encoding of their message.
 #[derive(Debug, Clone, Copy)]
@@ -70,13 +32,47 @@ pub(crate) struct Record<'w> {
     pub(crate) bytes: &'w [u8],
 }
 
-#[derive(Clone, Copy)]
+#[derive(Clone, Copy, PartialEq, Eq, Hash)]
 pub(crate) enum Content<'w> {
     Varint(u64),
     Fixed32(u32),
     Fixed64(u64),
     Delimited(&'w [u8]),
     Group(&'w [u8]),
+}
+
+/// A decoded value. Unlike prost-reflect's `Value`, it borrows strings and bytes.
+#[derive(Clone, Copy, PartialEq)]
+pub(crate) enum Scalar<'w> {
+    Bool(bool),
+    I32(i32),
+    I64(i64),
+    U32(u32),
+    U64(u64),
+    F32(f32),
+    F64(f64),
+    String(&'w str),
+    Bytes(&'w [u8]),
+    EnumNumber(i32),
+}
+
+impl<'w> Scalar<'w> {
+    /// Returns `None` for a message, a list or a map.
+    pub(crate) fn from_value(value: &'w Value) -> Option<Self> {
+        Some(match value {
+            Value::Bool(value) => Self::Bool(*value),
+            Value::I32(value) => Self::I32(*value),
+            Value::I64(value) => Self::I64(*value),
+            Value::U32(value) => Self::U32(*value),
+            Value::U64(value) => Self::U64(*value),
+            Value::F32(value) => Self::F32(*value),
+            Value::F64(value) => Self::F64(*value),
+            Value::EnumNumber(value) => Self::EnumNumber(*value),
+            Value::String(text) => Self::String(text),
+            Value::Bytes(bytes) => Self::Bytes(bytes),
+            Value::Message(_) | Value::List(_) | Value::Map(_) => return None,
+        })
+    }
 }
 
 /// The records of a message. They end after an error.
@@ -88,24 +84,44 @@ impl<'w> Records<'w> {
     pub(crate) fn trusted(bytes: &'w [u8]) -> impl Iterator<Item = Record<'w>> {
         Self(bytes).map_while(Result::ok)
     }
+
+    /// Takes a record of any kind and length.
+    #[inline(never)]
+    fn take_any(&mut self) -> Option<Record<'w>> {
+        let all = std::mem::take(&mut self.0);
+        let mut rest = all;
+        let (number, wire_type) = decode_key(&mut rest).ok()?;
+        let content = Content::take(&mut rest, number, wire_type)?;
+        self.0 = rest;
+        Some(Record { number, content, bytes: all.get(..all.len() - rest.len())? })
+    }
+
+    /// Takes a record with a one-byte key and a one-byte length or value, as most have.
+    #[inline]
+    fn take_short(&mut self) -> Option<Record<'w>> {
+        let &[key @ 8..0x80, small @ ..0x80, ref rest @ ..] = self.0 else { return None };
+        let (content, length) = match key & 7 {
+            VARINT => (Content::Varint(small.into()), 0),
+            DELIMITED => (Content::Delimited(rest.get(..small.into())?), usize::from(small)),
+            _ => return None,
+        };
+        Some(Record {
+            number: u32::from(key >> 3),
+            content,
+            bytes: self.0.split_off(..2 + length)?,
+        })
+    }
 }
 
 impl<'w> Iterator for Records<'w> {
     type Item = Result<Record<'w>, Malformed>;
 
+    #[inline]
     fn next(&mut self) -> Option<Self::Item> {
-        let all = std::mem::take(&mut self.0);
-        if all.is_empty() {
+        if self.0.is_empty() {
             return None;
         }
-
-        let mut rest = all;
-        let record = decode_key(&mut rest).ok().and_then(|(number, wire_type)| {
-            let content = Content::take(&mut rest, number, wire_type)?;
-            self.0 = rest;
-            Some(Record { number, content, bytes: all.get(..all.len() - rest.len())? })
-        });
-        Some(record.ok_or(Malformed))
+        Some(self.take_short().or_else(|| self.take_any()).ok_or(Malformed))
     }
 }
 
@@ -135,60 +151,92 @@ impl<'w> Content<'w> {
 
     /// The value of any kind but a message.
     #[expect(clippy::cast_possible_truncation, reason = "the encoding specifies it")]
-    pub(crate) fn scalar(self, kind: &Kind) -> Result<Value, Malformed> {
+    #[inline(always)]
+    #[expect(clippy::inline_always, reason = "callers match the result again")]
+    pub(crate) fn scalar(self, kind: &Kind) -> Result<Scalar<'w>, Malformed> {
         Ok(match (kind, self) {
-            (Kind::Bool, Self::Varint(bits)) => Value::Bool(bits != 0),
-            (Kind::Enum(_), Self::Varint(bits)) => Value::EnumNumber((bits as u32).cast_signed()),
-            (Kind::Int32, Self::Varint(bits)) => Value::I32((bits as u32).cast_signed()),
+            (Kind::Bool, Self::Varint(bits)) => Scalar::Bool(bits != 0),
+            (Kind::Enum(_), Self::Varint(bits)) => Scalar::EnumNumber((bits as u32).cast_signed()),
+            (Kind::Int32, Self::Varint(bits)) => Scalar::I32((bits as u32).cast_signed()),
             (Kind::Int64, Self::Varint(bits)) | (Kind::Sfixed64, Self::Fixed64(bits)) => {
-                Value::I64(bits.cast_signed())
+                Scalar::I64(bits.cast_signed())
             }
-            (Kind::Uint32, Self::Varint(bits)) => Value::U32(bits as u32),
+            (Kind::Uint32, Self::Varint(bits)) => Scalar::U32(bits as u32),
             (Kind::Uint64, Self::Varint(bits)) | (Kind::Fixed64, Self::Fixed64(bits)) => {
-                Value::U64(bits)
+                Scalar::U64(bits)
             }
             (Kind::Sint32, Self::Varint(bits)) => {
-                Value::I32(from_zigzag(u64::from(bits as u32)) as i32)
+                Scalar::I32(from_zigzag(u64::from(bits as u32)) as i32)
             }
-            (Kind::Sint64, Self::Varint(bits)) => Value::I64(from_zigzag(bits)),
-            (Kind::Fixed32, Self::Fixed32(bits)) => Value::U32(bits),
-            (Kind::Sfixed32, Self::Fixed32(bits)) => Value::I32(bits.cast_signed()),
-            (Kind::Float, Self::Fixed32(bits)) => Value::F32(f32::from_bits(bits)),
-            (Kind::Double, Self::Fixed64(bits)) => Value::F64(f64::from_bits(bits)),
+            (Kind::Sint64, Self::Varint(bits)) => Scalar::I64(from_zigzag(bits)),
+            (Kind::Fixed32, Self::Fixed32(bits)) => Scalar::U32(bits),
+            (Kind::Sfixed32, Self::Fixed32(bits)) => Scalar::I32(bits.cast_signed()),
+            (Kind::Float, Self::Fixed32(bits)) => Scalar::F32(f32::from_bits(bits)),
+            (Kind::Double, Self::Fixed64(bits)) => Scalar::F64(f64::from_bits(bits)),
             (Kind::String, Self::Delimited(bytes)) => {
-                Value::String(str::from_utf8(bytes).map_err(|_| Malformed)?.to_owned())
+                Scalar::String(str::from_utf8(bytes).map_err(|_| Malformed)?)
             }
-            (Kind::Bytes, Self::Delimited(bytes)) => Value::Bytes(bytes.to_vec().into()),
+            (Kind::Bytes, Self::Delimited(bytes)) => Scalar::Bytes(bytes),
             _ => return Err(Malformed),
         })
     }
 
-    /// The inverse of [`scalar`](Self::scalar); `None` for a message, a list or a map.
-    pub(crate) fn of(value: &'w Value, kind: &Kind) -> Option<Self> {
-        Some(match (value, kind) {
-            (Value::Bool(value), _) => Self::Varint(u64::from(*value)),
-            (Value::I32(value), Kind::Sint32) => Self::Varint(to_zigzag(i64::from(*value))),
-            (Value::I32(value), Kind::Sfixed32) => Self::Fixed32(value.cast_unsigned()),
-            (Value::I32(value) | Value::EnumNumber(value), _) => {
-                Self::Varint(i64::from(*value).cast_unsigned())
-            }
-            (Value::I64(value), Kind::Sint64) => Self::Varint(to_zigzag(*value)),
-            (Value::I64(value), Kind::Sfixed64) => Self::Fixed64(value.cast_unsigned()),
-            (Value::I64(value), _) => Self::Varint(value.cast_unsigned()),
-            (Value::U32(value), Kind::Fixed32) => Self::Fixed32(*value),
-            (Value::U32(value), _) => Self::Varint(u64::from(*value)),
-            (Value::U64(value), Kind::Fixed64) => Self::Fixed64(*value),
-            (Value::U64(value), _) => Self::Varint(*value),
-            (Value::F32(value), _) => Self::Fixed32(value.to_bits()),
-            (Value::F64(value), _) => Self::Fixed64(value.to_bits()),
-            (Value::String(text), _) => Self::Delimited(text.as_bytes()),
-            (Value::Bytes(bytes), _) => Self::Delimited(bytes),
-            (Value::Message(_) | Value::List(_) | Value::Map(_), _) => return None,
-        })
+    /// Returns true if this is the zero or empty value of a kind, which needs no record.
+    #[inline]
+    pub(crate) fn is_default(self, kind: &Kind) -> bool {
+        match (kind, self) {
+            (Kind::String | Kind::Bytes, Self::Delimited(bytes)) => bytes.is_empty(),
+            // Only an enum can have another default, and only longer varints are truncated.
+            (_, Self::Varint(1..=0xffff_ffff)) if !matches!(kind, Kind::Enum(_)) => false,
+            _ => self.decodes_to_default(kind),
+        }
+    }
+
+    #[inline(never)]
+    fn decodes_to_default(self, kind: &Kind) -> bool {
+        self.scalar(kind)
+            .is_ok_and(|value| Some(value) == Scalar::from_value(&Value::default_value(kind)))
+    }
+
+    /// Encodes an integer of a signed kind or an enum.
+    #[expect(clippy::cast_possible_truncation, reason = "the value fits its kind")]
+    pub(crate) fn signed(value: impl Into<i64>, kind: &Kind) -> Self {
+        let value = value.into();
+        match kind {
+            Kind::Sint32 | Kind::Sint64 => Self::Varint(to_zigzag(value)),
+            Kind::Sfixed32 => Self::Fixed32(value.cast_unsigned() as u32),
+            Kind::Sfixed64 => Self::Fixed64(value.cast_unsigned()),
+            _ => Self::Varint(value.cast_unsigned()),
+        }
+    }
+
+    /// Encodes an integer of an unsigned kind, or a boolean.
+    #[expect(clippy::cast_possible_truncation, reason = "the value fits its kind")]
+    pub(crate) fn unsigned(value: impl Into<u64>, kind: &Kind) -> Self {
+        let value = value.into();
+        match kind {
+            Kind::Fixed32 => Self::Fixed32(value as u32),
+            Kind::Fixed64 => Self::Fixed64(value),
+            _ => Self::Varint(value),
+        }
     }
 
     /// Appends a record.
+    #[inline]
     pub(crate) fn push(self, number: u32, out: &mut Vec<u8>) {
+        // Most records are short strings, whose key and length take one byte each.
+        if let Self::Delimited(bytes) = self
+            && let Ok(number @ ..16) = u8::try_from(number)
+            && let Ok(length @ ..0x80) = u8::try_from(bytes.len())
+        {
+            out.extend_from_slice(&[number << 3 | DELIMITED, length]);
+            out.extend_from_slice(bytes);
+        } else {
+            self.push_any(number, out);
+        }
+    }
+
+    fn push_any(self, number: u32, out: &mut Vec<u8>) {
         let wire_type = match self {
             Self::Varint(_) => WireType::Varint,
             Self::Fixed32(_) => WireType::ThirtyTwoBit,
@@ -196,21 +244,22 @@ impl<'w> Content<'w> {
             Self::Delimited(_) => WireType::LengthDelimited,
             Self::Group(_) => WireType::StartGroup,
         };
-        encode_key(number, wire_type, out);
+        push_key(number, wire_type, out);
         self.push_bare(out);
         if wire_type == WireType::StartGroup {
-            encode_key(number, WireType::EndGroup, out);
+            push_key(number, WireType::EndGroup, out);
         }
     }
 
     /// Appends the content without a number, as an item of a packed list.
+    #[inline]
     pub(crate) fn push_bare(self, out: &mut Vec<u8>) {
         match self {
-            Self::Varint(bits) => encode_varint(bits, out),
+            Self::Varint(bits) => push_varint(bits, out),
             Self::Fixed32(bits) => out.extend_from_slice(&bits.to_le_bytes()),
             Self::Fixed64(bits) => out.extend_from_slice(&bits.to_le_bytes()),
             Self::Delimited(bytes) => {
-                encode_varint(bytes.len() as u64, out);
+                push_varint(bytes.len() as u64, out);
                 out.extend_from_slice(bytes);
             }
             Self::Group(bytes) => out.extend_from_slice(bytes),
@@ -226,25 +275,29 @@ pub(crate) enum OpenRecord {
 }
 
 impl OpenRecord {
+    #[inline]
     pub(crate) fn delimited(number: u32, out: &mut Vec<u8>) -> Self {
-        encode_key(number, WireType::LengthDelimited, out);
+        push_key(number, WireType::LengthDelimited, out);
         // Most lengths take one byte, and then nothing has to be moved.
         out.push(0);
         Self::Delimited { start: out.len() }
     }
 
+    pub(crate) fn group(number: u32, out: &mut Vec<u8>) -> Self {
+        push_key(number, WireType::StartGroup, out);
+        Self::Group { number }
+    }
+
     /// The record for a message in this field.
-    pub(crate) fn of(field: &Field, out: &mut Vec<u8>) -> Self {
-        if !field.is_group {
-            return Self::delimited(field.number, out);
-        }
-        encode_key(field.number, WireType::StartGroup, out);
-        Self::Group { number: field.number }
+    #[cfg(feature = "rest")]
+    pub(crate) fn of(field: &prost_reflect::FieldDescriptor, out: &mut Vec<u8>) -> Self {
+        let open = if field.is_group() { Self::group } else { Self::delimited };
+        open(field.number(), out)
     }
 
     pub(crate) fn close(self, out: &mut Vec<u8>) {
         match self {
-            Self::Group { number } => encode_key(number, WireType::EndGroup, out),
+            Self::Group { number } => push_key(number, WireType::EndGroup, out),
             Self::Delimited { start } => {
                 let length = out.len() - start;
                 if let (Ok(short @ ..0x80), Some(place)) =
@@ -253,9 +306,11 @@ impl OpenRecord {
                     *place = short;
                     return;
                 }
-                let mut prefix = Vec::new();
-                encode_varint(length as u64, &mut prefix);
-                out.splice(start - 1..start, prefix);
+                let end = out.len();
+                let added = encoded_len_varint(length as u64) - 1;
+                out.resize(end + added, 0);
+                out.copy_within(start..end, start + added);
+                encode_varint(length as u64, &mut &mut out[start - 1..]);
             }
         }
     }
@@ -268,6 +323,20 @@ pub(crate) fn packed_wire_type(kind: &Kind) -> Option<WireType> {
         Kind::Float | Kind::Fixed32 | Kind::Sfixed32 => Some(WireType::ThirtyTwoBit),
         Kind::Double | Kind::Fixed64 | Kind::Sfixed64 => Some(WireType::SixtyFourBit),
         _ => Some(WireType::Varint),
+    }
+}
+
+#[inline]
+fn push_key(number: u32, wire_type: WireType, out: &mut Vec<u8>) {
+    push_varint(u64::from(number) << 3 | wire_type as u64, out);
+}
+
+/// Appends a varint. Most take one byte, which `push` appends faster than prost's `BufMut`.
+#[inline]
+fn push_varint(value: u64, out: &mut Vec<u8>) {
+    match u8::try_from(value) {
+        Ok(short @ ..0x80) => out.push(short),
+        _ => encode_varint(value, out),
     }
 }
 

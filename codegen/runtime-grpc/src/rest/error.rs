@@ -7,7 +7,6 @@ use base64::engine::general_purpose::STANDARD;
 use bytes::Bytes;
 use http_body_util::Full;
 use prost::Message as _;
-use prost_reflect::DescriptorPool;
 use prost_types::Any;
 use serde_json::{Value as Json, json};
 use tonic::body::Body;
@@ -15,6 +14,7 @@ use tonic::codegen::http::{HeaderValue, Response, StatusCode, header};
 use tonic::{Code, Status};
 
 use super::connect::ConnectCall;
+use super::routes::Route;
 use crate::bindings::Defaults;
 use crate::json::{EncodedJson, Spelling, Unset};
 
@@ -71,9 +71,9 @@ pub(super) fn head(status: &Status) -> Response<()> {
     response
 }
 
-pub(super) fn to_json(status: &Status, pool: &DescriptorPool, spelling: Spelling) -> Json {
+pub(super) fn to_json(status: &Status, route: &Route, spelling: Spelling) -> Json {
     let details = details(status);
-    status_json(status, details.iter().map(|detail| detail_json(detail, pool, spelling)).collect())
+    status_json(status, details.iter().map(|detail| detail_json(detail, route, spelling)).collect())
 }
 
 /// The details of a status. Those that are no `google.rpc.Status` have no form in JSON.
@@ -95,10 +95,12 @@ fn status_json(status: &Status, details: Vec<Json>) -> Json {
 
 /// A detail of a type that the protos do not have stays encoded, so that the error itself still
 /// arrives.
-fn detail_json(detail: &Any, pool: &DescriptorPool, spelling: Spelling) -> Json {
+fn detail_json(detail: &Any, route: &Route, spelling: Spelling) -> Json {
+    let pool = route.method.parent_pool();
     let readable = pool.get_message_by_name("google.protobuf.Any").and_then(|any| {
         let encoded = detail.encode_to_vec();
-        let json = EncodedJson::new(&any, &encoded, Unset::Write).with_spelling(spelling);
+        let json =
+            EncodedJson::new(&route.tables, &any, &encoded, Unset::Write).with_spelling(spelling);
         serde_json::to_value(json).ok()
     });
     readable.unwrap_or_else(

@@ -25,7 +25,7 @@ pub(super) fn check_query(route: &Route, query: &str, ignored: &[String]) -> Res
             Some(fields) if is_in_path(route, &fields) => "the path sets this field",
             Some(fields) if is_in_body(route, &fields) => "this field belongs in the body",
             Some(fields) => {
-                fields.last().map_or(Ok(()), |field| check_value(field, &parameter))?;
+                fields.last().map_or(Ok(()), |field| check_value(route, field, &parameter))?;
                 by_numbers.insert(fields.iter().map(FieldDescriptor::number).collect(), parameter);
                 continue;
             }
@@ -46,7 +46,11 @@ pub(super) fn check_query(route: &Route, query: &str, ignored: &[String]) -> Res
 
 /// The value of a `Struct` is JSON, which can repeat a name. That of a mask is checked as a whole,
 /// so it cannot be given path by path.
-fn check_value(field: &FieldDescriptor, parameter: &Parameter<'_>) -> Result<(), Status> {
+fn check_value(
+    route: &Route,
+    field: &FieldDescriptor,
+    parameter: &Parameter<'_>,
+) -> Result<(), Status> {
     if field.parent_message().full_name() == "google.protobuf.FieldMask" {
         return Err(parameter.refusal("a mask is one parameter, with commas between its paths"));
     }
@@ -61,7 +65,7 @@ fn check_value(field: &FieldDescriptor, parameter: &Parameter<'_>) -> Result<(),
     }
     let document = serde_json::from_str::<Document>(&parameter.value()?);
     let document = document.map_err(|error| parameter.refusal(error))?;
-    let checked = Encoder::lossless(0).message(&message, &document.root());
+    let checked = Encoder::lossless(&route.tables, 0).encode_message(&message, &document.root());
     checked.map_err(|error| parameter.refusal(error))
 }
 

@@ -152,7 +152,7 @@ impl OwnSyntax for MaskReader {
         out: &mut Vec<u8>,
     ) -> Option<Result<(), String>> {
         let mut paths = self.read(field, text)?;
-        let record = OpenRecord::of(&field.into(), out);
+        let record = OpenRecord::of(field, out);
         let result = paths.try_for_each(|path| {
             Content::Delimited(path?.as_bytes()).push(PATHS, out);
             Ok(())

@@ -29,7 +29,7 @@ pub(super) fn merge(
         let has_inner_variables = inner.iter().all(|fields| !fields.is_empty());
         match (through(record.number).next(), record.content.message()) {
             (Some((field, _)), Ok(nested)) if has_inner_variables => {
-                let open = OpenRecord::of(&field.into(), out);
+                let open = OpenRecord::of(field, out);
                 merge(nested_message(body, field), nested, &inner, out);
                 open.close(out);
             }

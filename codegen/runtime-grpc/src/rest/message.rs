@@ -85,15 +85,16 @@ impl Source<'_> {
         Some(MaskReader { masks: Arc::clone(masks), is_strict: self.is_strict() })
     }
 
-    fn encoder(&self) -> Encoder {
+    fn encoder(&self) -> Encoder<'_> {
+        let tables = &self.matched.route.tables;
         if self.is_strict() {
-            Encoder::lossless(self.limit)
+            Encoder::lossless(tables, self.limit)
         } else {
-            Encoder::new(Unknown::Ignore, self.limit)
+            Encoder::new(tables, Unknown::Ignore, self.limit)
         }
     }
 
-    fn read_raw(&self, part: &Part, body: Vec<u8>) -> Encoder {
+    fn read_raw(&self, part: &Part, body: Vec<u8>) -> Encoder<'_> {
         let mut message = DynamicMessage::new(self.matched.route.method.input());
         let content = match part {
             Part::Whole => Some(&mut message),
@@ -121,8 +122,8 @@ impl Source<'_> {
             body.own_syntax = Some(Box::new(reader));
         }
         let read = match part {
-            Part::Whole => body.message(&self.matched.route.method.input(), &json),
-            Part::Field(field) => body.field(&field.into(), &json),
+            Part::Whole => body.encode_message(&self.matched.route.method.input(), &json),
+            Part::Field(field) => body.encode_field(field, &json),
         };
         read.map_err(invalid_body)?;
         self.append(&body, Some(&json), frames)
@@ -132,7 +133,7 @@ impl Source<'_> {
     /// values of the body, so that a check of the URL also holds for the message.
     fn append(
         &self,
-        body: &Encoder,
+        body: &Encoder<'_>,
         json: Option<&Json<'_>>,
         frames: &mut Vec<u8>,
     ) -> Result<(), Status> {
@@ -195,7 +196,7 @@ impl Source<'_> {
         let Some(json) = json else { return Ok(Vec::new()) };
         parameters.clear_field(mask);
         let keys = if self.settings.keeps_keys(route) { Keys::Quoted } else { Keys::Bare };
-        update_mask::derive(mask, body, json, keys, self.limit)
+        update_mask::derive(&route.tables, mask, body, json, keys, self.limit)
     }
 }
 

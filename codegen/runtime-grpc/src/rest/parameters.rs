@@ -17,7 +17,7 @@ use super::masks::{MaskReader, PATHS};
 use super::merge::occupied_oneof;
 use super::message::{invalid, nested_too_deeply};
 use super::routes::{Matched, Part, Route, fields_along, single_message};
-use crate::json::{MAX_DEPTH, Unknown, read_field};
+use crate::json::{MAX_DEPTH, Tables, Unknown, read_cached_field};
 
 const REPEATED: &str = "it is given more than once";
 
@@ -42,6 +42,7 @@ struct Input<'t> {
     /// The key, if the field is a map.
     key: Option<&'t str>,
     masks: Option<&'t MaskReader>,
+    tables: &'t Tables,
 }
 
 /// A name and a value in a query.
@@ -84,7 +85,7 @@ pub(super) fn apply_path(
     body: &[u8],
     message: &mut DynamicMessage,
 ) -> Result<(), Status> {
-    let Route { template, path_fields, .. } = &*matched.route;
+    let Route { template, path_fields, tables, .. } = &*matched.route;
     for ((variable, fields), text) in
         template.variables.iter().zip(path_fields).zip(&matched.variables)
     {
@@ -92,7 +93,7 @@ pub(super) fn apply_path(
             if template.has_several_segments(variable) { Place::Segments } else { Place::Segment };
         let result = decode(text, place).and_then(|text| {
             check_oneofs(body, fields)?;
-            set(message, fields, &Input { text: &text, key: None, masks: None })
+            set(message, fields, &Input { text: &text, key: None, masks: None, tables })
         });
         result.map_err(|reason| {
             invalid(format!("invalid path parameter `{}`: {reason}", variable.field))
@@ -133,7 +134,7 @@ pub(super) fn apply_query(
         }
         let text = parameter.value()?;
         check_oneofs(body, &fields).map_err(refusal)?;
-        let input = Input { text: &text, key, masks: query.masks.as_ref() };
+        let input = Input { text: &text, key, masks: query.masks.as_ref(), tables: &route.tables };
         set(message, &fields, &input).map_err(refusal)?;
     }
     Ok(())
@@ -211,7 +212,8 @@ fn parse(field: &FieldDescriptor, input: &Input<'_>) -> Result<Option<Value>, St
         (kind, ..) if field.is_list() => Json::Array(vec![to_json(&kind, text)?]),
         (kind, ..) => to_json(&kind, text)?,
     };
-    read_field(field, &json, Unknown::Reject).map_err(|error| error.to_string())
+    read_cached_field(input.tables, field, &json, Unknown::Reject)
+        .map_err(|error| error.to_string())
 }
 
 /// Most values have the text that they have as a string in ProtoJSON.

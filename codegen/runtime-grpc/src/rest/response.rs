@@ -262,11 +262,12 @@ fn content(reply: &Reply, encoded: Bytes) -> Result<Content, Status> {
     let mut bytes = Vec::with_capacity(512);
     bytes.extend_from_slice(before.as_bytes());
     let spelling = reply.settings.spelling(route);
-    let json = EncodedJson::new(&descriptor, &encoded, Unset::Write).with_spelling(spelling);
+    let json = EncodedJson::new(&route.tables, &descriptor, &encoded, Unset::Write)
+        .with_spelling(spelling);
     let mut serializer = serde_json::Serializer::new(&mut bytes);
     let written = match &route.response_body {
         Part::Whole => json.serialize(&mut serializer),
-        Part::Field(field) => json.serialize_field(field, &mut serializer),
+        Part::Field(field) => json.serialize_field(field.number(), &mut serializer),
     };
     written.map_err(internal)?;
     bytes.extend_from_slice(after.as_bytes());
@@ -290,7 +291,7 @@ fn error_bytes(reply: &Reply, status: &Status) -> Bytes {
     let json = if reply.is_connect {
         connect::error_json(status)
     } else {
-        error::to_json(status, route.method.parent_pool(), reply.settings.spelling(route))
+        error::to_json(status, route, reply.settings.spelling(route))
     };
     if route.method.is_server_streaming() {
         format!("{}\n", json!({ "error": json })).into()

@@ -9,6 +9,7 @@ use tonic::codegen::http::{Method, Uri};
 
 use super::masks::{Clues, Masks, is_read_mask, mask_fields};
 use crate::bindings::{Binding, Defaults, RestBindings};
+use crate::json::Tables;
 
 /// The `kind` of a custom rule that accepts every HTTP method.
 const ANY_METHOD: &str = "*";
@@ -24,6 +25,8 @@ pub(super) struct Route {
     pub(super) template: PathTemplate,
     pub(super) grpc_uri: Uri,
     pub(super) method: MethodDescriptor,
+    /// The field tables of the method's contract.
+    pub(super) tables: Arc<Tables>,
     /// For each variable of the template, the fields that lead from the request to its value.
     pub(super) path_fields: Vec<Vec<FieldDescriptor>>,
     /// The part of the request that is in the body, if there is one.
@@ -58,8 +61,9 @@ impl Routes {
     pub(super) fn add(&mut self, contract: RestBindings) {
         let pool = crate::json::pool(contract.file_descriptor_set)
             .expect("the generator has compiled the protos");
+        let tables = Arc::new(Tables::new(&pool));
         let route = |binding| {
-            let route = Route::new(binding, &pool, contract.defaults);
+            let route = Route::new(binding, &pool, Arc::clone(&tables), contract.defaults);
             Arc::new(route.expect("the generator has checked the rule"))
         };
         self.0.extend(contract.bindings.iter().map(route));
@@ -95,7 +99,12 @@ impl Routes {
 }
 
 impl Route {
-    fn new(binding: &Binding, pool: &DescriptorPool, defaults: Defaults) -> Option<Self> {
+    fn new(
+        binding: &Binding,
+        pool: &DescriptorPool,
+        tables: Arc<Tables>,
+        defaults: Defaults,
+    ) -> Option<Self> {
         let (service, name) = binding.grpc_path.strip_prefix('/')?.split_once('/')?;
         let service = pool.get_service_by_name(service)?;
         let method = service.methods().find(|method| method.name() == name)?;
@@ -124,6 +133,7 @@ impl Route {
             template,
             grpc_uri,
             method,
+            tables,
             path_fields,
             body,
             response_body,

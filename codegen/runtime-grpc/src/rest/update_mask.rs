@@ -13,7 +13,7 @@ use super::request::too_large;
 use super::routes::find_field;
 use crate::json::document::Json;
 use crate::json::wire::{Content, OpenRecord};
-use crate::json::{Encoder, Unknown};
+use crate::json::{Encoder, Tables, Unknown};
 
 /// How the keys of a `Struct` are written in a path.
 #[derive(Clone, Copy)]
@@ -45,20 +45,21 @@ pub(super) fn check_derivable(
 
 /// The record of the field `mask`, with the innermost properties of `json`.
 pub(super) fn derive(
+    tables: &Tables,
     mask: &FieldDescriptor,
     body: &FieldDescriptor,
     json: &Json<'_>,
     keys: Keys,
     limit: usize,
 ) -> Result<Vec<u8>, Status> {
-    let mut paths = Paths { text: String::new(), found: Vec::new(), size: 0, limit, keys };
+    let mut paths = Paths { tables, text: String::new(), found: Vec::new(), size: 0, limit, keys };
     paths.visit("", &Scope::of_field(body), json)?;
     let Paths { text, mut found, .. } = paths;
     let path = |range: &Range<usize>| text.as_bytes().get(range.clone()).unwrap_or_default();
     found.sort_unstable_by_key(path);
 
     let mut encoded = Vec::new();
-    let record = OpenRecord::of(&mask.into(), &mut encoded);
+    let record = OpenRecord::of(mask, &mut encoded);
     for range in &found {
         Content::Delimited(path(range)).push(PATHS, &mut encoded);
     }
@@ -71,7 +72,8 @@ fn has_inner_paths(scope: &Scope) -> bool {
     matches!(scope, Scope::Fields(_) | Scope::Free)
 }
 
-struct Paths {
+struct Paths<'t> {
+    tables: &'t Tables,
     /// All paths, one after the other.
     text: String,
     found: Vec<Range<usize>>,
@@ -81,7 +83,7 @@ struct Paths {
     keys: Keys,
 }
 
-impl Paths {
+impl Paths<'_> {
     fn visit(&mut self, path: &str, scope: &Scope, json: &Json<'_>) -> Result<(), Status> {
         self.size += path.len();
         if self.size > self.limit {
@@ -109,7 +111,8 @@ impl Paths {
                 // The reader skips a misspelled value of an enum, so its path in the mask would
                 // erase the field.
                 if field.kind().as_enum().is_some() {
-                    let checked = Encoder::new(Unknown::Reject, 0).field(&(&field).into(), &value);
+                    let mut encoder = Encoder::new(self.tables, Unknown::Reject, 0);
+                    let checked = encoder.encode_field(&field, &value);
                     checked.map_err(|error| invalid_body(format!("{}: {error}", inside(name))))?;
                 }
                 self.visit(&inside(field.name()), &Scope::of_field(&field), &value)?;

@@ -1,9 +1,8 @@
 //! Converts JSON to the encoding of a message. The recursion is as deep as the JSON, whose parser
 //! limits it.
 //!
-//! Properties are read in the order of their names, which decides the error that is reported. The
-//! records are in the order of their numbers, as prost writes them, so that an `Any` has the bytes
-//! that a handler would pack.
+//! Of several errors, the first by property name is reported. The records are in the order of their
+//! numbers, as prost writes them, so that an `Any` has the bytes that a handler would pack.
 
 mod scalar;
 mod well_known;
@@ -12,15 +11,15 @@ use std::collections::HashSet;
 use std::fmt;
 use std::ops::Range;
 
-use prost_reflect::{DynamicMessage, FieldDescriptor, Kind, MapKey, MessageDescriptor, Value};
+use prost_reflect::{DynamicMessage, FieldDescriptor, Kind, MessageDescriptor, Value};
 use serde::Deserialize as _;
 
 pub(super) use self::scalar::enum_number;
 use self::scalar::{map_key, read_scalar};
 use self::well_known::outline;
-use super::Form;
 use super::document::{Document, Json, Object, Properties};
-use super::wire::{Content, Field, OpenRecord, Shape};
+use super::table::{Field, Form, Shape, Table, Tables};
+use super::wire::{Content, OpenRecord};
 
 /// The treatment of properties and names of enum values that the protos do not have.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -67,8 +66,11 @@ pub fn read_message(
     json: &serde_json::Value,
     unknown: Unknown,
 ) -> Result<DynamicMessage, ReadError> {
-    let encoded = encode_message(descriptor, json, unknown)?;
-    DynamicMessage::decode(descriptor.clone(), encoded.as_slice()).map_err(ReadError::new)
+    let tables = Tables::new(descriptor.parent_pool());
+    let document = Document::deserialize(json).map_err(ReadError::new)?;
+    let mut encoder = Encoder::new(&tables, unknown, usize::MAX);
+    encoder.encode_message(descriptor, &document.root())?;
+    DynamicMessage::decode(descriptor.clone(), encoder.bytes.as_slice()).map_err(ReadError::new)
 }
 
 /// Reads the value of a field. Returns `None` if the field stays unset.
@@ -77,20 +79,20 @@ pub fn read_field(
     json: &serde_json::Value,
     unknown: Unknown,
 ) -> Result<Option<Value>, ReadError> {
-    let mut encoder = Encoder::new(unknown, usize::MAX);
-    encoder.field(&field.into(), &Document::deserialize(json).map_err(ReadError::new)?.root())?;
-    let message = DynamicMessage::decode(field.parent_message().clone(), encoder.bytes.as_slice());
-    Ok(message.map_err(ReadError::new)?.take_field(field))
+    read_cached_field(&Tables::new(field.parent_pool()), field, json, unknown)
 }
 
-pub(super) fn encode_message(
-    descriptor: &MessageDescriptor,
+/// Like [`read_field`], with tables that outlive the call.
+pub(crate) fn read_cached_field(
+    tables: &Tables,
+    field: &FieldDescriptor,
     json: &serde_json::Value,
     unknown: Unknown,
-) -> Result<Vec<u8>, ReadError> {
-    let mut encoder = Encoder::new(unknown, usize::MAX);
-    encoder.message(descriptor, &Document::deserialize(json).map_err(ReadError::new)?.root())?;
-    Ok(encoder.bytes)
+) -> Result<Option<Value>, ReadError> {
+    let mut encoder = Encoder::new(tables, unknown, usize::MAX);
+    encoder.encode_field(field, &Document::deserialize(json).map_err(ReadError::new)?.root())?;
+    let message = DynamicMessage::decode(field.parent_message().clone(), encoder.bytes.as_slice());
+    Ok(message.map_err(ReadError::new)?.take_field(field))
 }
 
 /// Reads the strings of some fields in another way than ProtoJSON does.
@@ -105,7 +107,7 @@ pub(crate) trait OwnSyntax {
 }
 
 /// The encoding of a message, while it is appended.
-pub(crate) struct Encoder {
+pub(crate) struct Encoder<'t> {
     pub(crate) bytes: Vec<u8>,
     /// Whether items were dropped because of the limit. They are still checked.
     #[cfg_attr(not(feature = "rest"), allow(dead_code, reason = "only REST has a limit"))]
@@ -113,11 +115,22 @@ pub(crate) struct Encoder {
     /// The greatest number of nested messages that prost will meet, which counts map entries.
     pub(crate) deepest: usize,
     pub(crate) own_syntax: Option<Box<dyn OwnSyntax>>,
+    tables: &'t Tables,
+    order: Order,
     depth: usize,
     unknown: Unknown,
     /// Whether repeated names and extensions are errors too. A handler would not receive them.
     is_lossless: bool,
     limit: usize,
+}
+
+/// The order in which a message's properties are read.
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum Order {
+    /// A repeated name is an error.
+    AsWritten,
+    /// The last of several properties with one name counts.
+    ByName,
 }
 
 /// The place of a field's records in [`Encoder::bytes`]. It is empty if the field stays unset.
@@ -126,13 +139,15 @@ struct Placed {
     range: Range<usize>,
 }
 
-impl Encoder {
-    pub(crate) fn new(unknown: Unknown, limit: usize) -> Self {
+impl<'t> Encoder<'t> {
+    pub(crate) fn new(tables: &'t Tables, unknown: Unknown, limit: usize) -> Self {
         Self {
             bytes: Vec::new(),
             is_cut: false,
             deepest: 0,
             own_syntax: None,
+            tables,
+            order: Order::AsWritten,
             depth: 0,
             unknown,
             is_lossless: false,
@@ -142,21 +157,63 @@ impl Encoder {
 
     /// An encoder that refuses all that it would have to drop.
     #[cfg(feature = "rest")]
-    pub(crate) fn lossless(limit: usize) -> Self {
-        Self { is_lossless: true, ..Self::new(Unknown::Reject, limit) }
+    pub(crate) fn lossless(tables: &'t Tables, limit: usize) -> Self {
+        Self { is_lossless: true, ..Self::new(tables, Unknown::Reject, limit) }
+    }
+
+    /// Replaces `bytes` with the encoding of a message.
+    pub(crate) fn encode_message(
+        &mut self,
+        message: &MessageDescriptor,
+        json: &Json<'_>,
+    ) -> Result<(), ReadError> {
+        let table = self.tables.message(message);
+        self.encode(|encoder| encoder.message(table, json))
+    }
+
+    /// Replaces `bytes` with the records of one field.
+    pub(crate) fn encode_field(
+        &mut self,
+        field: &FieldDescriptor,
+        json: &Json<'_>,
+    ) -> Result<(), ReadError> {
+        let field = self.tables.field(field);
+        self.encode(|encoder| encoder.field(field, json))
+    }
+
+    /// Reads properties as they're written, and starts over by name if the order matters: after an
+    /// error, a repeated name, or past the limit. So ordinary input is never sorted.
+    fn encode(
+        &mut self,
+        append: impl Fn(&mut Self) -> Result<(), ReadError>,
+    ) -> Result<(), ReadError> {
+        self.restart(Order::AsWritten);
+        if append(self).is_ok() && !self.is_cut && self.bytes.len() <= self.limit {
+            return Ok(());
+        }
+        self.restart(Order::ByName);
+        append(self)
+    }
+
+    fn restart(&mut self, order: Order) {
+        self.bytes.clear();
+        self.is_cut = false;
+        self.deepest = 0;
+        self.depth = 0;
+        self.order = order;
     }
 
     /// Appends the fields of a message.
-    pub(crate) fn message(
-        &mut self,
-        descriptor: &MessageDescriptor,
-        json: &Json<'_>,
-    ) -> Result<(), ReadError> {
-        match (Form::of(descriptor), json) {
-            (Form::Fields, _) => self.fields(descriptor, self.properties(object(json)?)?),
-            (Form::Any, _) => self.any(descriptor, object(json)?),
-            (Form::Wrapper, _) => match descriptor.get_field(1) {
-                Some(field) => self.single(&Field::from(&field), json),
+    fn message(&mut self, table: &Table, json: &Json<'_>) -> Result<(), ReadError> {
+        let descriptor = &table.descriptor;
+        match (table.form, json) {
+            (Form::Fields, _) => match self.order {
+                Order::AsWritten => self.fields(table, object(json)?.unsorted()),
+                Order::ByName => self.fields(table, self.properties(object(json)?)?),
+            },
+            (Form::Any, _) => self.any(object(json)?),
+            (Form::Wrapper, _) => match table.numbered(1) {
+                Some(field) => self.single(field, json),
                 None => Ok(()),
             },
             (Form::Value, _) => self.untyped_value(json, 0),
@@ -171,14 +228,15 @@ impl Encoder {
     }
 
     /// Appends the records of one field.
-    pub(crate) fn field(&mut self, field: &Field, json: &Json<'_>) -> Result<(), ReadError> {
-        match (field.shape, &field.kind, json) {
-            (Shape::Implicit | Shape::Optional, kind, Json::Null) if has_null(kind) => {
+    #[inline]
+    fn field(&mut self, field: &Field, json: &Json<'_>) -> Result<(), ReadError> {
+        match (field.shape, json) {
+            (Shape::Implicit | Shape::Optional, Json::Null) if has_null(&field.kind) => {
                 self.single(field, json)
             }
-            (_, _, Json::Null) => Ok(()),
-            (Shape::Map, Kind::Message(entry), _) => self.map(field.number, entry, object(json)?),
-            (Shape::List | Shape::Packed, ..) => self.list(field, json),
+            (_, Json::Null) => Ok(()),
+            (Shape::Map, _) => self.map(field, object(json)?),
+            (Shape::List | Shape::Packed, _) => self.list(field, json),
             _ => self.single(field, json),
         }
     }
@@ -193,17 +251,23 @@ impl Encoder {
 
     fn fields<'d>(
         &mut self,
-        descriptor: &MessageDescriptor,
-        properties: impl Iterator<Item = (&'d str, Json<'d>)>,
+        table: &Table,
+        properties: impl Iterator<Item = (impl AsRef<[u8]>, Json<'d>)>,
     ) -> Result<(), ReadError> {
         let start = self.bytes.len();
-        let mut placed = Vec::new();
+        let mut placed = Vec::with_capacity(table.fields.len());
+        let mut expected = 0;
         for (name, json) in properties {
-            let property = self.property(descriptor, name, &json, &placed);
-            placed.extend(property.map_err(|error| error.inside(name))?);
+            let name = name.as_ref();
+            let found = table.named(name, &mut expected).or_else(|| self.extension(table, name));
+            let result = match (found, self.unknown) {
+                (Some(field), _) => self.property(table, field, &json, &placed),
+                (None, Unknown::Ignore) => continue,
+                (None, Unknown::Reject) => Err(ReadError::new("unknown field")),
+            };
+            placed.push(result.map_err(|error| error.inside(String::from_utf8_lossy(name)))?);
         }
 
-        placed.retain(|field| !field.range.is_empty());
         if !placed.is_sorted_by_key(|field| field.number) {
             placed.sort_unstable_by_key(|field| field.number);
             let unsorted = self.bytes.split_off(start);
@@ -215,59 +279,66 @@ impl Encoder {
         Ok(())
     }
 
-    /// Returns `None` if the property is ignored.
+    fn extension<'f>(&self, table: &'f Table, name: &[u8]) -> Option<&'f Field> {
+        let found = table.extensions.iter().find(|field| field.json_name.as_bytes() == name);
+        found.filter(|_| !self.is_lossless)
+    }
+
+    /// Appends a field, unless it conflicts with an earlier one.
     fn property(
         &mut self,
-        descriptor: &MessageDescriptor,
-        name: &str,
+        table: &Table,
+        field: &Field,
         json: &Json<'_>,
         earlier: &[Placed],
-    ) -> Result<Option<Placed>, ReadError> {
-        let declared =
-            descriptor.get_field_by_json_name(name).or_else(|| descriptor.get_field_by_name(name));
-        let extension = || {
-            let found = descriptor.get_extension_by_json_name(name);
-            found.as_ref().filter(|_| !self.is_lossless).map(Field::from)
-        };
-        let Some(field) = declared.as_ref().map(Field::from).or_else(extension) else {
-            return match self.unknown {
-                Unknown::Ignore => Ok(None),
-                Unknown::Reject => Err(ReadError::new("unknown field")),
-            };
-        };
+    ) -> Result<Placed, ReadError> {
         if earlier.iter().any(|other| other.number == field.number) {
             return Err(ReadError::new("the field is given under both of its names"));
         }
 
         let start = self.bytes.len();
-        let own = self.own_syntax.as_ref().zip(declared.as_ref()).zip(json.as_str());
-        match own.and_then(|((own, field), text)| own.append(field, text, &mut self.bytes)) {
+        match self.append_own_syntax(table, field, json) {
             Some(result) => result.map_err(ReadError::new)?,
-            None => self.field(&field, json)?,
+            None => self.field(field, json)?,
         }
         let range = start..self.bytes.len();
 
-        let is_set = |member: FieldDescriptor| {
-            earlier.iter().any(|other| other.number == member.number() && !other.range.is_empty())
-        };
-        if let Some(oneof) = declared.and_then(|field| field.containing_oneof())
+        let mut set = earlier.iter().filter(|other| !other.range.is_empty());
+        if let Some(oneof) = &field.oneof
             && !range.is_empty()
-            && oneof.fields().any(is_set)
+            && set.any(|other| field.alternatives.contains(&other.number))
         {
             let name = oneof.name();
             return Err(ReadError::new(format_args!("another field of `{name}` is set already")));
         }
-        Ok(Some(Placed { number: field.number, range }))
+        Ok(Placed { number: field.number, range })
+    }
+
+    /// Offers a string to `own_syntax`, if it stands for a message such as a `FieldMask`.
+    fn append_own_syntax(
+        &mut self,
+        table: &Table,
+        field: &Field,
+        json: &Json<'_>,
+    ) -> Option<Result<(), String>> {
+        let (Some(own), Kind::Message(_), Json::String(text)) =
+            (&self.own_syntax, &field.kind, json)
+        else {
+            return None;
+        };
+        own.append(&table.descriptor.get_field(field.number)?, text, &mut self.bytes)
     }
 
     /// Appends one record, or none for a default or for the name of an enum value that is ignored.
     fn single(&mut self, field: &Field, json: &Json<'_>) -> Result<(), ReadError> {
-        if let Kind::Message(message) = &field.kind {
-            let record = OpenRecord::of(field, &mut self.bytes);
-            return self.nested(record, |encoder| encoder.message(message, json));
+        if let Some(table) = self.tables.nested(field) {
+            let open = if field.is_group { OpenRecord::group } else { OpenRecord::delimited };
+            let record = open(field.number, &mut self.bytes);
+            return self.nested(record, |encoder| encoder.message(table, json));
         }
-        match (read_scalar(&field.kind, json, self.unknown), &field.kind, json) {
-            (Ok(Some(value)), ..) => self.scalar(field, &value),
+        let mut buffer = Vec::new();
+        match (read_scalar(&field.kind, json, self.unknown, &mut buffer), &field.kind, json) {
+            (Ok(Some(content)), ..) => self.content(field, content),
             (Ok(None), ..) => {}
             (Err(_), Kind::Enum(enumeration), Json::String(name)) if self.is_lossless => {
                 let enumeration = enumeration.name();
@@ -280,15 +351,16 @@ impl Encoder {
         Ok(())
     }
 
-    fn scalar(&mut self, field: &Field, value: &Value) {
-        let Some(content) = Content::of(value, &field.kind) else { return };
+    #[inline]
+    fn content(&mut self, field: &Field, content: Content<'_>) {
         match field.shape {
-            Shape::Implicit if value.is_default(&field.kind) => {}
+            Shape::Implicit if content.is_default(&field.kind) => {}
             Shape::Packed => content.push_bare(&mut self.bytes),
             _ => content.push(field.number, &mut self.bytes),
         }
     }
 
+    #[inline(never)]
     fn list(&mut self, field: &Field, json: &Json<'_>) -> Result<(), ReadError> {
         let Json::Array(array) = json else { return Err(ReadError::new("expected an array")) };
         let start = self.bytes.len();
@@ -309,30 +381,26 @@ impl Encoder {
         Ok(())
     }
 
-    fn map(
-        &mut self,
-        number: u32,
-        entry: &MessageDescriptor,
-        object: Object<'_>,
-    ) -> Result<(), ReadError> {
-        let key_field = Field::from(&entry.map_entry_key_field());
-        let value_field = Field::from(&entry.map_entry_value_field());
+    #[inline(never)]
+    fn map(&mut self, field: &Field, object: Object<'_>) -> Result<(), ReadError> {
+        let (key_field, value_field) = self.tables.key_and_value(field);
         let mut numbers = HashSet::new();
         for (name, json) in self.properties(object)? {
             let refusal = |reason| ReadError::new(reason).inside(name);
             let key = map_key(&key_field.kind, name).ok_or_else(|| refusal("invalid key"))?;
-            let is_ignored =
-                || matches!(read_scalar(&value_field.kind, &json, self.unknown), Ok(None));
-            if value_field.kind.as_enum().is_some() && is_ignored() {
+            if let (Kind::Enum(enumeration), Json::String(_)) = (&value_field.kind, &json)
+                && self.unknown == Unknown::Ignore
+                && enum_number(enumeration, &json).is_none()
+            {
                 continue;
             }
 
             // Names differ, but `1` and `01` are the same number.
-            let is_repeated = key_number(&key).is_some_and(|number| !numbers.insert(number));
+            let is_repeated = !matches!(key_field.kind, Kind::String) && !numbers.insert(key);
             let appended = self.item(|encoder| {
-                encoder.child(number, |encoder| {
-                    encoder.scalar(&key_field, &key.into());
-                    encoder.single(&value_field, &json)
+                encoder.child(field.number, |encoder| {
+                    encoder.content(key_field, key);
+                    encoder.single(value_field, &json)
                 })
             });
             appended.map_err(|error| error.inside(name))?;
@@ -392,15 +460,5 @@ fn has_null(kind: &Kind) -> bool {
         Kind::Message(message) => message.full_name() == "google.protobuf.Value",
         Kind::Enum(enumeration) => enumeration.full_name() == "google.protobuf.NullValue",
         _ => false,
-    }
-}
-
-fn key_number(key: &MapKey) -> Option<u64> {
-    match key {
-        MapKey::I32(key) => Some(i64::from(*key).cast_unsigned()),
-        MapKey::I64(key) => Some(key.cast_unsigned()),
-        MapKey::U32(key) => Some(u64::from(*key)),
-        MapKey::U64(key) => Some(*key),
-        MapKey::Bool(_) | MapKey::String(_) => None,
     }
 }

@@ -5,48 +5,55 @@ use std::str::FromStr;
 use base64::Engine as _;
 use base64::engine::{DecodePaddingMode, GeneralPurpose, GeneralPurposeConfig};
 use counterpart_formats::decimal::Decimal;
-use prost_reflect::{EnumDescriptor, Kind, MapKey, Value};
+use prost_reflect::{EnumDescriptor, Kind, MapKey};
 use serde_json::Number;
 
 use super::{ReadError, Unknown};
 use crate::json::document::{IMPRECISE, Json};
+use crate::json::wire::Content;
 
-/// Returns `None` for the name of an enum value that is ignored.
-pub(super) fn read_scalar(
+/// Returns `None` for the name of an enum value that is ignored. Bytes are decoded into `buffer`.
+#[inline]
+pub(super) fn read_scalar<'d>(
     kind: &Kind,
-    json: &Json<'_>,
+    json: &Json<'d>,
     unknown: Unknown,
-) -> Result<Option<Value>, ReadError> {
+    buffer: &'d mut Vec<u8>,
+) -> Result<Option<Content<'d>>, ReadError> {
     let (value, expected) = match kind {
         Kind::Message(_) => (None, "a message"),
         Kind::Enum(enumeration) => match enum_number(enumeration, json) {
             None if json.as_str().is_some() && unknown == Unknown::Ignore => return Ok(None),
-            number => (number.map(Value::EnumNumber), "a value of the enum"),
+            number => (number.map(|number| Content::signed(number, kind)), "a value of the enum"),
         },
         Kind::Double => {
-            (float(json, f64::is_finite).map(Value::F64), "a 64-bit floating-point number")
+            let bits = double(json).map(f64::to_bits);
+            (bits.map(Content::Fixed64), "a 64-bit floating-point number")
         }
         Kind::Float => {
-            (float(json, f32::is_finite).map(Value::F32), "a 32-bit floating-point number")
+            let bits = float(json, f32::is_finite).map(f32::to_bits);
+            (bits.map(Content::Fixed32), "a 32-bit floating-point number")
         }
         Kind::Int32 | Kind::Sint32 | Kind::Sfixed32 => {
-            (integer(json).map(Value::I32), "a 32-bit integer")
+            (integer::<i32>(json).map(|value| Content::signed(value, kind)), "a 32-bit integer")
         }
         Kind::Int64 | Kind::Sint64 | Kind::Sfixed64 => {
-            (integer(json).map(Value::I64), "a 64-bit integer")
+            (integer::<i64>(json).map(|value| Content::signed(value, kind)), "a 64-bit integer")
         }
-        Kind::Uint32 | Kind::Fixed32 => {
-            (integer(json).map(Value::U32), "an unsigned 32-bit integer")
-        }
-        Kind::Uint64 | Kind::Fixed64 => {
-            (integer(json).map(Value::U64), "an unsigned 64-bit integer")
-        }
-        Kind::Bool => (boolean(json).map(Value::Bool), "a boolean"),
-        Kind::String => (json.as_str().map(|text| Value::String(text.to_owned())), "a string"),
-        Kind::Bytes => (
-            json.as_str().and_then(decode_base64).map(|bytes| Value::Bytes(bytes.into())),
-            "Base64",
+        Kind::Uint32 | Kind::Fixed32 => (
+            integer::<u32>(json).map(|value| Content::unsigned(value, kind)),
+            "an unsigned 32-bit integer",
         ),
+        Kind::Uint64 | Kind::Fixed64 => (
+            integer::<u64>(json).map(|value| Content::unsigned(value, kind)),
+            "an unsigned 64-bit integer",
+        ),
+        Kind::Bool => (boolean(json).map(|value| Content::unsigned(value, kind)), "a boolean"),
+        Kind::String => (json.as_str().map(|text| Content::Delimited(text.as_bytes())), "a string"),
+        Kind::Bytes => {
+            let bytes = json.as_str().and_then(|text| decode_base64(text, buffer));
+            (bytes.map(Content::Delimited), "Base64")
+        }
     };
     value.map(Some).ok_or_else(|| ReadError::new(format_args!("expected {expected}")))
 }
@@ -60,14 +67,14 @@ pub(crate) fn enum_number(descriptor: &EnumDescriptor, json: &Json<'_>) -> Optio
     }
 }
 
-pub(super) fn map_key(kind: &Kind, text: &str) -> Option<MapKey> {
+pub(super) fn map_key<'d>(kind: &Kind, text: &'d str) -> Option<Content<'d>> {
     Some(match MapKey::default_value(kind) {
-        MapKey::Bool(_) => MapKey::Bool(text.parse().ok()?),
-        MapKey::I32(_) => MapKey::I32(text.parse().ok()?),
-        MapKey::I64(_) => MapKey::I64(text.parse().ok()?),
-        MapKey::U32(_) => MapKey::U32(text.parse().ok()?),
-        MapKey::U64(_) => MapKey::U64(text.parse().ok()?),
-        MapKey::String(_) => MapKey::String(text.to_owned()),
+        MapKey::Bool(_) => Content::unsigned(text.parse::<bool>().ok()?, kind),
+        MapKey::I32(_) => Content::signed(text.parse::<i32>().ok()?, kind),
+        MapKey::I64(_) => Content::signed(text.parse::<i64>().ok()?, kind),
+        MapKey::U32(_) => Content::unsigned(text.parse::<u32>().ok()?, kind),
+        MapKey::U64(_) => Content::unsigned(text.parse::<u64>().ok()?, kind),
+        MapKey::String(_) => Content::Delimited(text.as_bytes()),
     })
 }
 
@@ -80,9 +87,15 @@ fn number(json: &Json<'_>) -> Option<Number> {
     match json {
         Json::Number(number) => Some(number.clone()),
         Json::Rounded(double) => Number::from_f64(*double),
-        Json::String(text) => text.parse().ok(),
+        Json::String(text) => positive_integer(text).or_else(|| text.parse().ok()),
         _ => None,
     }
+}
+
+/// Parses the usual text of a 64-bit integer, without starting a JSON parser.
+fn positive_integer(text: &str) -> Option<Number> {
+    let integer: u64 = text.parse().ok()?;
+    matches!(text.as_bytes(), [b'1'..=b'9', ..]).then(|| integer.into())
 }
 
 /// `1e3` and `1.0` are integers too.
@@ -103,6 +116,10 @@ fn integer<T: TryFrom<i128>>(json: &Json<'_>) -> Option<T> {
     T::try_from(exact?).ok()
 }
 
+fn double(json: &Json<'_>) -> Option<f64> {
+    if let Json::Number(number) = json { number.as_f64() } else { float(json, f64::is_finite) }
+}
+
 /// Parses the digits, because a conversion of `f64` to `f32` would round twice.
 fn float<T: FromStr + Copy>(json: &Json<'_>, is_finite: fn(T) -> bool) -> Option<T> {
     match json.as_str() {
@@ -112,13 +129,14 @@ fn float<T: FromStr + Copy>(json: &Json<'_>, is_finite: fn(T) -> bool) -> Option
 }
 
 /// Accepts both alphabets, with or without padding.
-fn decode_base64(text: &str) -> Option<Vec<u8>> {
+fn decode_base64<'b>(text: &str, buffer: &'b mut Vec<u8>) -> Option<&'b [u8]> {
     const LENIENT: GeneralPurposeConfig = GeneralPurposeConfig::new()
         .with_decode_allow_trailing_bits(true)
         .with_decode_padding_mode(DecodePaddingMode::Indifferent);
     const STANDARD: GeneralPurpose = GeneralPurpose::new(&base64::alphabet::STANDARD, LENIENT);
     const URL_SAFE: GeneralPurpose = GeneralPurpose::new(&base64::alphabet::URL_SAFE, LENIENT);
-    STANDARD.decode(text).or_else(|_| URL_SAFE.decode(text)).ok()
+    *buffer = STANDARD.decode(text).or_else(|_| URL_SAFE.decode(text)).ok()?;
+    Some(buffer)
 }
 
 #[cfg(test)]
@@ -147,7 +165,7 @@ mod tests {
             let last = array.items().last().unwrap();
 
             assert_eq!(integer::<i64>(&last), expected, "{number}");
-            assert_eq!(float(&last, f64::is_finite), number.parse().ok(), "{number}");
+            assert_eq!(double(&last), number.parse().ok(), "{number}");
         }
     }
 }

@@ -5,21 +5,20 @@ use prost_reflect::{DynamicMessage, MessageDescriptor};
 
 use super::{Encoder, ReadError, Unknown};
 use crate::json::document::{Json, Object};
+use crate::json::table::{Form, Table};
 use crate::json::wire::{Content, OpenRecord};
-use crate::json::{Form, MAX_DEPTH, packed_type};
+use crate::json::{MAX_DEPTH, timestamp};
 
-impl Encoder {
-    pub(super) fn any(
-        &mut self,
-        descriptor: &MessageDescriptor,
-        object: Object<'_>,
-    ) -> Result<(), ReadError> {
+impl Encoder<'_> {
+    pub(super) fn any(&mut self, object: Object<'_>) -> Result<(), ReadError> {
         let type_url = match object.get("@type") {
             Some(Json::String(type_url)) => type_url,
             None if object.is_empty() || self.unknown == Unknown::Ignore => return Ok(()),
             _ => return Err(ReadError::new("expected a string").inside("@type")),
         };
-        let packed = packed_type(descriptor, type_url)
+        let packed = self
+            .tables
+            .packed_type(type_url)
             .ok_or_else(|| ReadError::new("unknown type").inside("@type"))?;
         Content::Delimited(type_url.as_bytes()).push(1, &mut self.bytes);
 
@@ -28,7 +27,7 @@ impl Encoder {
         let content = self.bytes.len();
         // For prost, the packed message is only bytes.
         let deepest = self.deepest;
-        self.packed(&packed, object)?;
+        self.packed(packed, object)?;
         self.deepest = deepest;
 
         if self.bytes.len() == content {
@@ -40,12 +39,12 @@ impl Encoder {
     }
 
     /// Appends the fields of the message in an `Any`.
-    fn packed(&mut self, packed: &MessageDescriptor, any: Object<'_>) -> Result<(), ReadError> {
+    fn packed(&mut self, packed: &Table, any: Object<'_>) -> Result<(), ReadError> {
         // Go writes `Empty` in the property `value`, and other languages write no property.
         let is_empty_in_value =
-            packed.full_name() == "google.protobuf.Empty" && any.get("value").is_some();
+            packed.descriptor.full_name() == "google.protobuf.Empty" && any.get("value").is_some();
         let mut others = self.properties(any)?.filter(|(name, _)| *name != "@type");
-        if Form::of(packed) == Form::Fields && !is_empty_in_value {
+        if packed.form == Form::Fields && !is_empty_in_value {
             return self.fields(packed, others);
         }
 
@@ -117,6 +116,12 @@ impl Encoder {
     ) -> Result<(), ReadError> {
         /// prost-reflect needs 70 times the length of short paths, so it gets them in portions.
         const PORTION: usize = 256;
+
+        if descriptor.name() == "Timestamp"
+            && let Some(time) = timestamp::parse(text)
+        {
+            return time.encode(&mut self.bytes).map_err(ReadError::new);
+        }
 
         while descriptor.name() == "FieldMask"
             && let Some(comma) = text.bytes().skip(PORTION).position(|byte| byte == b',')

@@ -1,22 +1,20 @@
 //! Converts the encoding of a message to JSON.
 
+mod scalar;
+
 use std::collections::BTreeMap;
 
-use base64::display::Base64Display;
-use base64::engine::general_purpose::STANDARD;
 use prost::Message as _;
-use prost_reflect::{
-    DynamicMessage, EnumDescriptor, FieldDescriptor, Kind, MapKey, MessageDescriptor,
-    ReflectMessage as _, Value,
-};
+use prost_reflect::{DynamicMessage, Kind, MessageDescriptor, ReflectMessage as _, Value};
 use serde::ser::{Error, SerializeMap, SerializeSeq as _};
 use serde::{Serialize, Serializer};
 
-use super::fields::{FieldRecords, Fields};
-use super::wire::{Content, Field, Malformed, Records, Shape};
-use super::{Form, MAX_DEPTH, packed_type};
-
-const NANOS_PER_SECOND: i32 = 1_000_000_000;
+use self::scalar::{Key, write_content, write_default, write_untyped_number};
+use super::MAX_DEPTH;
+use super::fields::{FieldRecords, Fields, last_content};
+use super::table::{Field, Form, Shape, Table, Tables};
+use super::timestamp;
+use super::wire::{Content, Malformed, Records};
 
 /// The treatment of fields that are not set.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -49,7 +47,8 @@ pub(crate) struct Spelling {
 }
 
 #[derive(Debug, Clone, Copy)]
-struct Style {
+struct Style<'a> {
+    tables: &'a Tables,
     unset: Unset,
     spelling: Spelling,
     depth: usize,
@@ -72,20 +71,28 @@ impl<'a> MessageJson<'a> {
 impl Serialize for MessageJson<'_> {
     fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
         let encoded = self.message.encode_to_vec();
-        EncodedJson::new(&self.message.descriptor(), &encoded, self.unset).serialize(serializer)
+        let descriptor = self.message.descriptor();
+        let tables = Tables::new(descriptor.parent_pool());
+        EncodedJson::new(&tables, &descriptor, &encoded, self.unset).serialize(serializer)
     }
 }
 
 /// The JSON of an encoded message.
 pub(crate) struct EncodedJson<'a> {
-    descriptor: &'a MessageDescriptor,
+    table: &'a Table,
     bytes: &'a [u8],
-    style: Style,
+    style: Style<'a>,
 }
 
 impl<'a> EncodedJson<'a> {
-    pub(crate) fn new(descriptor: &'a MessageDescriptor, bytes: &'a [u8], unset: Unset) -> Self {
-        Self { descriptor, bytes, style: Style { unset, spelling: Spelling::default(), depth: 0 } }
+    pub(crate) fn new(
+        tables: &'a Tables,
+        message: &MessageDescriptor,
+        bytes: &'a [u8],
+        unset: Unset,
+    ) -> Self {
+        let style = Style { tables, unset, spelling: Spelling::default(), depth: 0 };
+        Self { table: tables.message(message), bytes, style }
     }
 
     #[cfg(feature = "rest")]
@@ -93,23 +100,23 @@ impl<'a> EncodedJson<'a> {
         Self { style: Style { spelling, ..self.style }, ..self }
     }
 
-    /// Writes only one field. If it is not set, it has its default value.
+    /// Writes only the field with this number. If it is not set, it has its default value.
     pub(crate) fn serialize_field<S: Serializer>(
         &self,
-        field: &FieldDescriptor,
+        number: u32,
         serializer: S,
     ) -> Result<S::Ok, S::Error> {
+        let field = self.table.numbered(number).ok_or_else(|| Error::custom(Malformed))?;
         let fields = Fields::new(self.bytes).map_err(Error::custom)?;
         let json = FieldJson::new(&fields, field, self.style);
-        let is_scalar =
-            json.field.shape == Shape::Optional && json.field.kind.as_message().is_none();
-        if is_scalar && json.records.is_empty() {
+        let is_scalar = field.shape == Shape::Optional && field.kind.as_message().is_none();
+        if is_scalar
+            && json.records.is_empty()
+            && let Some(declared) = self.table.descriptor.get_field(number)
+        {
             // In proto2, the field can specify its default.
-            return write_scalar(
-                &Value::default_value_for_field(field),
-                &json.field.kind,
-                serializer,
-            );
+            let default = Value::default_value_for_field(&declared);
+            return write_default(&default, &field.kind, serializer);
         }
         json.serialize(serializer)
     }
@@ -121,12 +128,12 @@ impl<'a> EncodedJson<'a> {
 
     fn write_fields<M: SerializeMap>(&self, map: &mut M) -> Result<(), M::Error> {
         let fields = Fields::new(self.bytes).map_err(Error::custom)?;
-        for field in self.descriptor.fields() {
-            let json = FieldJson::new(&fields, &field, self.style);
-            let is_wanted = self.style.unset == Unset::Write && field.containing_oneof().is_none();
+        for (field, records) in fields.of_each(&self.table.fields) {
+            let json = FieldJson { field, records, style: self.style };
+            let is_wanted = self.style.unset == Unset::Write && field.oneof.is_none();
             let name = match self.style.spelling.names {
-                Names::Json => field.json_name(),
-                Names::Proto => field.name(),
+                Names::Json => &field.json_name,
+                Names::Proto => &field.name,
             };
             if (is_wanted && json.field.shape != Shape::Optional) || json.is_set() {
                 map.serialize_entry(name, &json)?;
@@ -135,12 +142,10 @@ impl<'a> EncodedJson<'a> {
             }
         }
 
-        for extension in fields.numbers().filter_map(|number| self.descriptor.get_extension(number))
-        {
-            let records = fields.numbered(extension.number());
-            let json = FieldJson { field: Field::from(&extension), records, style: self.style };
+        for extension in &self.table.extensions {
+            let json = FieldJson::new(&fields, extension, self.style);
             if json.is_set() {
-                map.serialize_entry(extension.json_name(), &json)?;
+                map.serialize_entry(&extension.json_name, &json)?;
             }
         }
         Ok(())
@@ -157,12 +162,12 @@ impl<'a> EncodedJson<'a> {
             return Ok(());
         }
 
-        let descriptor = packed_type(self.descriptor, type_url).ok_or_else(|| {
+        let table = self.style.tables.packed_type(type_url).ok_or_else(|| {
             M::Error::custom(format_args!("the type `{type_url}` of an `Any` is unknown"))
         })?;
-        let packed = EncodedJson { descriptor: &descriptor, bytes, style: self.style };
+        let packed = EncodedJson { table, bytes, style: self.style };
         map.serialize_entry("@type", type_url)?;
-        if Form::of(&descriptor) == Form::Fields {
+        if table.form == Form::Fields {
             packed.write_fields(map)
         } else {
             map.serialize_entry("value", &packed)
@@ -172,9 +177,9 @@ impl<'a> EncodedJson<'a> {
     /// Writes a `google.protobuf.Value`.
     fn write_untyped<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
         let fields = Fields::new(self.bytes).map_err(Error::custom)?;
-        let mut members = fields.numbers().filter_map(|number| self.descriptor.get_field(number));
+        let mut members = fields.numbers().filter_map(|number| self.table.numbered(number));
         let set = members.find_map(|member| {
-            Some(FieldJson::new(&fields, &member, self.style)).filter(FieldJson::is_set)
+            Some(FieldJson::new(&fields, member, self.style)).filter(FieldJson::is_set)
         });
         let Some(json) = set.filter(|json| json.field.kind.as_enum().is_none()) else {
             return serializer.serialize_none();
@@ -189,11 +194,16 @@ impl<'a> EncodedJson<'a> {
 
     /// Lets prost-reflect write a `Timestamp`, a `Duration` or a `FieldMask`.
     fn write_text<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
-        if self.descriptor.name() == "FieldMask" {
+        if self.table.descriptor.name() == "FieldMask" {
             return serializer.serialize_str(&self.mask_text()?);
         }
-        let message =
-            DynamicMessage::decode(self.descriptor.clone(), self.bytes).map_err(Error::custom)?;
+        if self.table.descriptor.name() == "Timestamp"
+            && let Some(time) = timestamp::decode(self.bytes)
+        {
+            return serializer.serialize_str(&timestamp::format(time));
+        }
+        let message = DynamicMessage::decode(self.table.descriptor.clone(), self.bytes)
+            .map_err(Error::custom)?;
         if has_invalid_nanos(&message) {
             return Err(Error::custom("`nanos` is out of range"));
         }
@@ -205,7 +215,7 @@ impl<'a> EncodedJson<'a> {
         let mut text = String::new();
         for record in Records(self.bytes) {
             let record = record.map_err(E::custom)?;
-            let mask = DynamicMessage::decode(self.descriptor.clone(), record.bytes);
+            let mask = DynamicMessage::decode(self.table.descriptor.clone(), record.bytes);
             let mask = mask.map_err(E::custom)?;
             // Any other record is an unknown field.
             let paths = mask.get_field_by_name("paths");
@@ -229,7 +239,7 @@ impl<'a> EncodedJson<'a> {
 
 impl Serialize for EncodedJson<'_> {
     fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
-        let form = Form::of(self.descriptor);
+        let form = self.table.form;
         // prost's limit starts anew inside each `Any`, so the writer has to count too. Untyped JSON
         // contains no `Any`, and may be as deep as prost allows in the innermost one.
         let is_untyped = matches!(form, Form::Value | Form::Struct | Form::List);
@@ -238,12 +248,10 @@ impl Serialize for EncodedJson<'_> {
         }
 
         let message = self.entered();
-        match (form, self.descriptor.get_field(1)) {
-            (Form::Wrapper | Form::Struct | Form::List, Some(field)) => {
-                message.serialize_field(&field, serializer)
-            }
-            (Form::Value, _) => message.write_untyped(serializer),
-            (Form::Text, _) => message.write_text(serializer),
+        match form {
+            Form::Wrapper | Form::Struct | Form::List => message.serialize_field(1, serializer),
+            Form::Value => message.write_untyped(serializer),
+            Form::Text => message.write_text(serializer),
             _ => {
                 let mut map = serializer.serialize_map(None)?;
                 if form == Form::Any {
@@ -259,144 +267,110 @@ impl Serialize for EncodedJson<'_> {
 
 /// The JSON of one field. Without records, it has the default of its kind.
 struct FieldJson<'a, 'w> {
-    field: Field,
+    field: &'a Field,
     records: FieldRecords<'a, 'w>,
-    style: Style,
+    style: Style<'a>,
 }
 
 impl<'a, 'w> FieldJson<'a, 'w> {
-    fn new(fields: &'a Fields<'w>, field: &FieldDescriptor, style: Style) -> Self {
-        Self { field: field.into(), records: fields.of(field), style }
+    fn new(fields: &'a Fields<'w>, field: &'a Field, style: Style<'a>) -> Self {
+        Self { field, records: fields.of(field), style }
     }
 
     /// A malformed value counts as set, so that writing it reports the error.
+    #[inline]
     fn is_set(&self) -> bool {
         let kind = &self.field.kind;
         match self.field.shape {
             Shape::Optional | Shape::Map => !self.records.is_empty(),
-            Shape::List | Shape::Packed => self.records.items(kind).next().is_some(),
-            Shape::Implicit => self
-                .records
-                .last()
-                .is_some_and(|last| !last.scalar(kind).is_ok_and(|value| value.is_default(kind))),
+            Shape::List | Shape::Packed => self.records.has_items(kind),
+            Shape::Implicit => self.records.last().is_some_and(|last| !last.is_default(kind)),
         }
     }
 
+    #[inline(never)]
+    fn write_message<S: Serializer>(
+        &self,
+        table: &Table,
+        serializer: S,
+    ) -> Result<S::Ok, S::Error> {
+        let bytes = self.records.merged().map_err(Error::custom)?;
+        EncodedJson { table, bytes: &bytes, style: self.style }.serialize(serializer)
+    }
+
+    #[inline(never)]
     fn write_list<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
         let kind = &self.field.kind;
-        let mut list = serializer.serialize_seq(Some(self.records.items(kind).count()))?;
+        let mut list = serializer.serialize_seq(Some(self.records.count_items(kind)))?;
         for item in self.records.items(kind) {
             let content = item.map_err(Error::custom)?;
-            list.serialize_element(&ValueJson { content, kind, style: self.style })?;
+            list.serialize_element(&ItemJson { content, field: self.field, style: self.style })?;
         }
         list.end()
     }
 
-    fn write_map<S: Serializer>(
-        &self,
-        entry: &MessageDescriptor,
-        serializer: S,
-    ) -> Result<S::Ok, S::Error> {
+    #[inline(never)]
+    fn write_map<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
+        let style = self.style;
+        let (key, field) = style.tables.key_and_value(self.field);
         // The keys are sorted, so that the same message always has the same text.
-        let entries = self.entries(&entry.map_entry_key_field().kind()).map_err(Error::custom)?;
-        let value = entry.map_entry_value_field();
+        let entries = self.entries(&key.kind).map_err(Error::custom)?;
         let mut map = serializer.serialize_map(Some(entries.len()))?;
-        for (key, bytes) in entries {
-            let fields = Fields::new(bytes).map_err(Error::custom)?;
-            map.serialize_entry(&key_text(key), &FieldJson::new(&fields, &value, self.style))?;
+        for (key, &entry) in &entries {
+            // A message can be spread over several records, and a default needs none.
+            let last = last_content(entry, field.number).map_err(Error::custom)?;
+            if let Some(content) = last.filter(|_| field.kind.as_message().is_none()) {
+                map.serialize_entry(key, &ItemJson { content, field, style })?;
+            } else {
+                let fields = Fields::new(entry).map_err(Error::custom)?;
+                map.serialize_entry(key, &FieldJson::new(&fields, field, style))?;
+            }
         }
         map.end()
     }
 
     /// The last entry for each key.
-    fn entries(&self, key_kind: &Kind) -> Result<BTreeMap<MapKey, &'w [u8]>, Malformed> {
+    fn entries(&self, key_kind: &Kind) -> Result<BTreeMap<Key<'w>, &'w [u8]>, Malformed> {
         let mut entries = BTreeMap::new();
         for content in self.records.contents() {
-            let bytes = content.message()?;
-            let key = match Fields::new(bytes)?.numbered(1).last() {
-                Some(key) => key.scalar(key_kind)?.into_map_key().ok_or(Malformed)?,
-                None => MapKey::default_value(key_kind),
-            };
-            entries.insert(key, bytes);
+            let entry = content.message()?;
+            entries.insert(Key::new(last_content(entry, 1)?, key_kind)?, entry);
         }
         Ok(entries)
     }
 }
 
 impl Serialize for FieldJson<'_, '_> {
+    #[inline]
     fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
-        let style = self.style;
-        match (self.field.shape, &self.field.kind) {
-            (Shape::Map, Kind::Message(entry)) => self.write_map(entry, serializer),
+        let Self { field, records, style } = *self;
+        match (field.shape, style.tables.nested(field)) {
+            (Shape::Map, _) => self.write_map(serializer),
             (Shape::List | Shape::Packed, _) => self.write_list(serializer),
-            (_, Kind::Message(descriptor)) => {
-                let bytes = self.records.merged().map_err(Error::custom)?;
-                EncodedJson { descriptor, bytes: &bytes, style }.serialize(serializer)
-            }
-            (_, kind) => match self.records.last() {
-                Some(content) => ValueJson { content, kind, style }.serialize(serializer),
-                None => write_scalar(&Value::default_value(kind), kind, serializer),
+            (_, Some(table)) => self.write_message(table, serializer),
+            (_, None) => match records.last() {
+                Some(content) => write_content(content, &field.kind, serializer),
+                None => write_default(&Value::default_value(&field.kind), &field.kind, serializer),
             },
         }
     }
 }
 
-/// The JSON of one record, or of an item in a packed list.
-struct ValueJson<'a> {
+/// The JSON of an item in a list, or of a scalar in a map.
+struct ItemJson<'a> {
     content: Content<'a>,
-    kind: &'a Kind,
-    style: Style,
+    field: &'a Field,
+    style: Style<'a>,
 }
 
-impl Serialize for ValueJson<'_> {
+impl Serialize for ItemJson<'_> {
     fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
-        let Self { content, kind, style } = *self;
-        if let Kind::Message(descriptor) = kind {
+        let Self { content, field, style } = *self;
+        if let Some(table) = style.tables.nested(field) {
             let bytes = content.message().map_err(Error::custom)?;
-            return EncodedJson { descriptor, bytes, style }.serialize(serializer);
+            return EncodedJson { table, bytes, style }.serialize(serializer);
         }
-        write_scalar(&content.scalar(kind).map_err(Error::custom)?, kind, serializer)
-    }
-}
-
-fn write_scalar<S: Serializer>(
-    value: &Value,
-    kind: &Kind,
-    serializer: S,
-) -> Result<S::Ok, S::Error> {
-    match value {
-        Value::Bool(value) => serializer.serialize_bool(*value),
-        Value::I32(value) => serializer.serialize_i32(*value),
-        Value::U32(value) => serializer.serialize_u32(*value),
-        Value::I64(value) => serializer.collect_str(value),
-        Value::U64(value) => serializer.collect_str(value),
-        Value::F32(value) if value.is_finite() => serializer.serialize_f32(*value),
-        Value::F64(value) if value.is_finite() => serializer.serialize_f64(*value),
-        Value::F32(value) => serializer.serialize_str(non_finite_name(f64::from(*value))),
-        Value::F64(value) => serializer.serialize_str(non_finite_name(*value)),
-        Value::String(text) => serializer.serialize_str(text),
-        Value::Bytes(bytes) => serializer.collect_str(&Base64Display::new(bytes, &STANDARD)),
-        Value::EnumNumber(number) => write_enum(kind.as_enum(), *number, serializer),
-        Value::Message(_) | Value::List(_) | Value::Map(_) => Err(Error::custom(Malformed)),
-    }
-}
-
-/// Writes a whole number without `.0`, as Go does, since typed readers refuse that for an integer.
-fn write_untyped_number<S: Serializer>(number: f64, serializer: S) -> Result<S::Ok, S::Error> {
-    if !number.is_finite() {
-        return Err(Error::custom("cannot serialize non-finite double in google.protobuf.Value"));
-    }
-    // As an integer, `-0.0` would lose its sign.
-    if number.fract() != 0.0 || (number == 0.0 && number.is_sign_negative()) {
-        return serializer.serialize_f64(number);
-    }
-
-    // Like Go, `to_string` fills up the shortest digits with zeros.
-    let digits = number.to_string();
-    match (digits.parse(), digits.parse()) {
-        (Ok(unsigned), _) => serializer.serialize_u64(unsigned),
-        (_, Ok(signed)) => serializer.serialize_i64(signed),
-        _ => serializer.serialize_f64(number),
+        write_content(content, &field.kind, serializer)
     }
 }
 
@@ -406,44 +380,8 @@ fn has_invalid_nanos(message: &DynamicMessage) -> bool {
     let nanos = message.get_field_by_name("nanos").and_then(|value| value.as_i32());
     let Some((seconds, nanos)) = seconds.zip(nanos) else { return false };
     if message.descriptor().name() == "Timestamp" {
-        !(0..NANOS_PER_SECOND).contains(&nanos)
+        !timestamp::NANOS.contains(&nanos)
     } else {
         seconds.signum() * i64::from(nanos) < 0
-    }
-}
-
-fn write_enum<S: Serializer>(
-    descriptor: Option<&EnumDescriptor>,
-    number: i32,
-    serializer: S,
-) -> Result<S::Ok, S::Error> {
-    if descriptor.is_some_and(|descriptor| descriptor.full_name() == "google.protobuf.NullValue") {
-        return serializer.serialize_unit();
-    }
-    // Of several aliases, the one that is declared first is written.
-    let mut values =
-        descriptor.into_iter().flat_map(|descriptor| &descriptor.enum_descriptor_proto().value);
-    match values.find(|value| value.number() == number) {
-        Some(value) => serializer.serialize_str(value.name()),
-        None => serializer.serialize_i32(number),
-    }
-}
-
-fn non_finite_name(value: f64) -> &'static str {
-    match value {
-        _ if value.is_nan() => "NaN",
-        _ if value.is_sign_negative() => "-Infinity",
-        _ => "Infinity",
-    }
-}
-
-fn key_text(key: MapKey) -> String {
-    match key {
-        MapKey::Bool(key) => key.to_string(),
-        MapKey::I32(key) => key.to_string(),
-        MapKey::I64(key) => key.to_string(),
-        MapKey::U32(key) => key.to_string(),
-        MapKey::U64(key) => key.to_string(),
-        MapKey::String(key) => key,
     }
 }

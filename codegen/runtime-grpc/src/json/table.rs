@@ -1,0 +1,205 @@
+//! Caches what reading and writing need to know about each message and its fields.
+//!
+//! Asking prost-reflect for every value would hash a name and clone several `Arc`s each time.
+
+use std::collections::HashMap;
+use std::sync::OnceLock;
+
+use prost_reflect::{DescriptorPool, FieldDescriptor, Kind, MessageDescriptor, OneofDescriptor};
+
+/// The table of each message in a pool, sorted by full name and built on first use.
+#[derive(Debug)]
+pub(crate) struct Tables(Vec<(MessageDescriptor, OnceLock<Table>)>);
+
+/// The fields of one message.
+#[derive(Debug)]
+pub(super) struct Table {
+    pub(super) descriptor: MessageDescriptor,
+    pub(super) form: Form,
+    /// The declared fields, sorted by number.
+    pub(super) fields: Vec<Field>,
+    /// The extensions, sorted by number.
+    pub(super) extensions: Vec<Field>,
+    /// The index in `fields` for each JSON name and proto name.
+    names: HashMap<Vec<u8>, usize>,
+}
+
+/// A declared field or an extension.
+#[derive(Debug)]
+pub(super) struct Field {
+    pub(super) number: u32,
+    pub(super) json_name: String,
+    pub(super) name: String,
+    pub(super) kind: Kind,
+    pub(super) shape: Shape,
+    pub(super) is_group: bool,
+    pub(super) oneof: Option<OneofDescriptor>,
+    /// The numbers of the other fields in `oneof`.
+    pub(super) alternatives: Vec<u32>,
+    /// The index of the field's message in [`Tables`], unless it's a scalar.
+    message: Option<usize>,
+}
+
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub(super) enum Shape {
+    /// One value, which has no record if it is the default.
+    Implicit,
+    /// One value or none.
+    Optional,
+    /// A record for each item.
+    List,
+    /// One record for all items.
+    Packed,
+    /// A record for each entry. The kind of the field is the message of an entry.
+    Map,
+}
+
+/// How a message appears in JSON.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub(super) enum Form {
+    /// An object with a property for each field.
+    Fields,
+    Any,
+    /// The value of its only field.
+    Wrapper,
+    /// Any JSON value.
+    Value,
+    /// Any JSON object.
+    Struct,
+    /// Any JSON array.
+    List,
+    /// A string with a syntax of its own, which prost-reflect implements.
+    Text,
+}
+
+/// Builds a [`Field`] outside any `oneof`. The descriptors of fields and extensions have the same
+/// methods, but no common trait.
+macro_rules! new_field {
+    ($field:ident, $tables:ident) => {
+        Field {
+            number: $field.number(),
+            json_name: $field.json_name().to_owned(),
+            name: $field.name().to_owned(),
+            kind: $field.kind(),
+            shape: match $field {
+                _ if $field.is_map() => Shape::Map,
+                _ if $field.is_list() && $field.is_packed() => Shape::Packed,
+                _ if $field.is_list() => Shape::List,
+                _ if $field.supports_presence() => Shape::Optional,
+                _ => Shape::Implicit,
+            },
+            is_group: $field.is_group(),
+            oneof: None,
+            alternatives: Vec::new(),
+            message: $field.kind().as_message().and_then(|inner| $tables.index(inner.full_name())),
+        }
+    };
+}
+
+impl Tables {
+    pub(crate) fn new(pool: &DescriptorPool) -> Self {
+        let mut messages: Vec<_> = pool.all_messages().collect();
+        messages.sort_unstable_by(|left, right| left.full_name().cmp(right.full_name()));
+        Self(messages.into_iter().map(|message| (message, OnceLock::new())).collect())
+    }
+
+    pub(super) fn message(&self, message: &MessageDescriptor) -> &Table {
+        self.named(message.full_name()).expect("the message is from the same pool")
+    }
+
+    pub(super) fn field(&self, field: &FieldDescriptor) -> &Field {
+        let table = self.message(field.parent_message());
+        table.numbered(field.number()).expect("the field is from the same pool")
+    }
+
+    /// Finds the message that the URL of an `Any` names.
+    pub(super) fn packed_type(&self, type_url: &str) -> Option<&Table> {
+        let name = type_url.rsplit('/').next()?;
+        self.named(name.strip_prefix('.').unwrap_or(name))
+    }
+
+    /// Returns the table of a field's message or map entry, or `None` for a scalar.
+    #[inline]
+    pub(super) fn nested(&self, field: &Field) -> Option<&Table> {
+        self.at(field.message?)
+    }
+
+    /// Returns the two fields of a map's entries.
+    pub(super) fn key_and_value(&self, map: &Field) -> (&Field, &Field) {
+        let fields = self.nested(map).and_then(|entry| entry.fields.first_chunk());
+        let [key, value] = fields.expect("a map entry has a key and a value");
+        (key, value)
+    }
+
+    fn named(&self, full_name: &str) -> Option<&Table> {
+        self.at(self.index(full_name)?)
+    }
+
+    fn index(&self, full_name: &str) -> Option<usize> {
+        self.0.binary_search_by_key(&full_name, |(message, _)| message.full_name()).ok()
+    }
+
+    #[inline]
+    fn at(&self, index: usize) -> Option<&Table> {
+        let (message, table) = self.0.get(index)?;
+        Some(table.get_or_init(|| Table::new(message, self)))
+    }
+}
+
+impl Table {
+    fn new(message: &MessageDescriptor, tables: &Tables) -> Self {
+        let fields: Vec<_> = message.fields().map(|field| declared_field(&field, tables)).collect();
+        let mut extensions: Vec<_> =
+            message.extensions().map(|field| new_field!(field, tables)).collect();
+        extensions.sort_by_key(|field| field.number);
+
+        // One field's JSON name takes precedence over another's proto name.
+        let proto_names = fields.iter().map(|field| field.name.clone().into_bytes()).zip(0..);
+        let json_names = fields.iter().map(|field| field.json_name.clone().into_bytes()).zip(0..);
+        let names = proto_names.chain(json_names).collect();
+
+        Self { descriptor: message.clone(), form: Form::of(message), fields, extensions, names }
+    }
+
+    pub(super) fn numbered(&self, number: u32) -> Option<&Field> {
+        self.fields.get(self.fields.binary_search_by_key(&number, |field| field.number).ok()?)
+    }
+
+    /// Finds a declared field by its JSON name or its proto name.
+    ///
+    /// Most writers follow the order of the fields, so this tries the index `expected` before it
+    /// hashes the name, and then moves `expected` past the result.
+    #[inline]
+    pub(super) fn named(&self, name: &[u8], expected: &mut usize) -> Option<&Field> {
+        let index = match self.fields.get(*expected) {
+            Some(field) if field.json_name.as_bytes() == name => *expected,
+            _ => *self.names.get(name)?,
+        };
+        *expected = index + 1;
+        self.fields.get(index)
+    }
+}
+
+impl Form {
+    fn of(message: &MessageDescriptor) -> Self {
+        match message.full_name().strip_prefix("google.protobuf.") {
+            Some("Any") => Self::Any,
+            Some("Value") => Self::Value,
+            Some("Struct") => Self::Struct,
+            Some("ListValue") => Self::List,
+            Some("Duration" | "FieldMask" | "Timestamp") => Self::Text,
+            Some(
+                "BoolValue" | "BytesValue" | "DoubleValue" | "FloatValue" | "Int32Value"
+                | "Int64Value" | "StringValue" | "UInt32Value" | "UInt64Value",
+            ) => Self::Wrapper,
+            _ => Self::Fields,
+        }
+    }
+}
+
+fn declared_field(field: &FieldDescriptor, tables: &Tables) -> Field {
+    let oneof = field.containing_oneof();
+    let others = oneof.iter().flat_map(OneofDescriptor::fields).filter(|other| other != field);
+    let alternatives = others.map(|other| other.number()).collect();
+    Field { oneof, alternatives, ..new_field!(field, tables) }
+}

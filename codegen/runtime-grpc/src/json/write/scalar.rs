@@ -1,0 +1,134 @@
+//! Writes the values that aren't messages: numbers, booleans, strings, bytes, enums and map keys.
+
+use base64::display::Base64Display;
+use base64::engine::general_purpose::STANDARD;
+use prost_reflect::{EnumDescriptor, Kind, Value};
+use serde::ser::Error;
+use serde::{Serialize, Serializer};
+
+use crate::json::wire::{Content, Malformed, Scalar};
+
+/// A map key. Numbers sort by value, and are written as strings.
+#[derive(PartialEq, Eq, PartialOrd, Ord)]
+pub(super) enum Key<'w> {
+    Text(&'w str),
+    Number(i128),
+}
+
+impl<'w> Key<'w> {
+    /// Decodes a key, which has its default value if there's no record.
+    pub(super) fn new(content: Option<Content<'w>>, kind: &Kind) -> Result<Self, Malformed> {
+        let Some(content) = content else {
+            return Ok(match kind {
+                Kind::String => Self::Text(""),
+                Kind::Bool => Self::Text("false"),
+                _ => Self::Number(0),
+            });
+        };
+        match content.scalar(kind)? {
+            Scalar::String(key) => Ok(Self::Text(key)),
+            Scalar::Bool(key) => Ok(Self::Text(if key { "true" } else { "false" })),
+            Scalar::I32(key) => Ok(Self::Number(key.into())),
+            Scalar::I64(key) => Ok(Self::Number(key.into())),
+            Scalar::U32(key) => Ok(Self::Number(key.into())),
+            Scalar::U64(key) => Ok(Self::Number(key.into())),
+            _ => Err(Malformed),
+        }
+    }
+}
+
+impl Serialize for Key<'_> {
+    fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
+        match self {
+            Self::Text(text) => serializer.serialize_str(text),
+            Self::Number(number) => serializer.collect_str(number),
+        }
+    }
+}
+
+pub(super) fn write_content<S: Serializer>(
+    content: Content<'_>,
+    kind: &Kind,
+    serializer: S,
+) -> Result<S::Ok, S::Error> {
+    write_scalar(content.scalar(kind).map_err(Error::custom)?, kind, serializer)
+}
+
+pub(super) fn write_default<S: Serializer>(
+    default: &Value,
+    kind: &Kind,
+    serializer: S,
+) -> Result<S::Ok, S::Error> {
+    let value = Scalar::from_value(default).ok_or_else(|| Error::custom(Malformed))?;
+    write_scalar(value, kind, serializer)
+}
+
+/// Writes a whole number without `.0`, as Go does, since typed readers refuse that for an integer.
+pub(super) fn write_untyped_number<S: Serializer>(
+    number: f64,
+    serializer: S,
+) -> Result<S::Ok, S::Error> {
+    if !number.is_finite() {
+        return Err(Error::custom("cannot serialize non-finite double in google.protobuf.Value"));
+    }
+    // As an integer, `-0.0` would lose its sign.
+    if number.fract() != 0.0 || (number == 0.0 && number.is_sign_negative()) {
+        return serializer.serialize_f64(number);
+    }
+
+    // Like Go, `to_string` fills up the shortest digits with zeros.
+    let digits = number.to_string();
+    match (digits.parse(), digits.parse()) {
+        (Ok(unsigned), _) => serializer.serialize_u64(unsigned),
+        (_, Ok(signed)) => serializer.serialize_i64(signed),
+        _ => serializer.serialize_f64(number),
+    }
+}
+
+#[inline(always)]
+#[expect(clippy::inline_always, reason = "the match then merges with that of `Content::scalar`")]
+fn write_scalar<S: Serializer>(
+    value: Scalar<'_>,
+    kind: &Kind,
+    serializer: S,
+) -> Result<S::Ok, S::Error> {
+    match value {
+        Scalar::Bool(value) => serializer.serialize_bool(value),
+        Scalar::I32(value) => serializer.serialize_i32(value),
+        Scalar::U32(value) => serializer.serialize_u32(value),
+        Scalar::I64(value) => serializer.serialize_str(itoa::Buffer::new().format(value)),
+        Scalar::U64(value) => serializer.serialize_str(itoa::Buffer::new().format(value)),
+        Scalar::F32(value) if value.is_finite() => serializer.serialize_f32(value),
+        Scalar::F64(value) if value.is_finite() => serializer.serialize_f64(value),
+        Scalar::F32(value) => serializer.serialize_str(non_finite_name(f64::from(value))),
+        Scalar::F64(value) => serializer.serialize_str(non_finite_name(value)),
+        Scalar::String(text) => serializer.serialize_str(text),
+        Scalar::Bytes(bytes) => serializer.collect_str(&Base64Display::new(bytes, &STANDARD)),
+        Scalar::EnumNumber(number) => write_enum(kind.as_enum(), number, serializer),
+    }
+}
+
+fn write_enum<S: Serializer>(
+    descriptor: Option<&EnumDescriptor>,
+    number: i32,
+    serializer: S,
+) -> Result<S::Ok, S::Error> {
+    if descriptor.is_some_and(|descriptor| descriptor.full_name() == "google.protobuf.NullValue") {
+        return serializer.serialize_unit();
+    }
+    // Of several aliases, the one that is declared first is written.
+    let mut values =
+        descriptor.into_iter().flat_map(|descriptor| &descriptor.enum_descriptor_proto().value);
+    match values.find(|value| value.number() == number) {
+        Some(value) => serializer.serialize_str(value.name()),
+        None => serializer.serialize_i32(number),
+    }
+}
+
+fn non_finite_name(value: f64) -> &'static str {
+    match value {
+        _ if value.is_nan() => "NaN",
+        _ if value.is_sign_negative() => "-Infinity",
+        _ => "Infinity",
+    }
+}

@@ -1,6 +1,7 @@
-//! Today's generator writes crates that compile against the runtimes of earlier releases.
+//! Today's generator writes crates that compile against the runtimes of earlier releases, and
+//! today's ProtoJSON agrees with theirs.
 //!
-//! A failure usually means that an emitter uses a new runtime item without asking for its
+//! A compile error usually means that an emitter uses a new runtime item without asking for its
 //! `Capability`. `CONTRIBUTING.md` has the steps.
 
 use std::fs;
@@ -45,6 +46,47 @@ fn generated_crates_compile_against_0_1_5() {
     if soak_tests() {
         compile_against("b3994ddc");
     }
+}
+
+/// Runs `proto_json/main.rs`, which links both runtimes.
+#[test]
+fn proto_json_gives_the_same_results_as_0_1_8() {
+    if !soak_tests() {
+        return;
+    }
+    let folder = Path::new(env!("CARGO_TARGET_TMPDIR")).join("older-runtimes/proto-json");
+    let released =
+        export_runtime("7e8d2eb9", &folder.join("release")).with_file_name("runtime-grpc");
+    let sources = root().join("tests/compatibility/tests/compatibility/older_runtimes/proto_json");
+
+    let manifest = format!(
+        "[workspace]
+        [package]
+        name = 'proto-json'
+        edition = '2024'
+        [[bin]]
+        name = 'proto-json'
+        path = {main:?}
+        [dependencies]
+        current = {{ package = 'counterpart-grpc', path = {current:?}, features = ['rest'] }}
+        released = {{ package = 'counterpart-grpc', path = {released:?}, features = ['rest'] }}
+        fastrand = '*'
+        http-body-util = '*'
+        prost = '*'
+        protox = '*'
+        serde_json = '*'
+        tokio = {{ version = '*', features = ['macros'] }}
+        tonic = {{ version = '*', default-features = false }}
+        tower = {{ version = '*', features = ['util'] }}
+        {shared}",
+        main = sources.join("main.rs"),
+        current = root().join("codegen/runtime-grpc"),
+        shared = manifest_table_with(Runtimes::Own),
+    );
+    let project = folder.join("project");
+    write_if_changed(&project.join("Cargo.toml"), &manifest);
+    fs::copy(root().join("Cargo.lock"), project.join("Cargo.lock")).unwrap();
+    output(reusing_cargo(&project).args(["run", "--"]).arg(sources));
 }
 
 fn compile_against(commit: &str) {

@@ -101,6 +101,7 @@ pub struct Build {
     pub(crate) shown: Option<String>,
     pub(crate) published: Option<Vec<PathBuf>>,
     pub(crate) is_judged: bool,
+    pub(crate) omits_code: bool,
     pub(crate) lint: Option<Lint>,
     pub(crate) advice: Vec<&'static counterpart_diagnostic::Code>,
     /// The folder that references cannot leave.
@@ -183,6 +184,7 @@ impl Build {
             shown: None,
             published: None,
             is_judged: false,
+            omits_code: false,
             lint: None,
             advice: Vec::new(),
             root: None,
@@ -358,6 +360,14 @@ impl Build {
         self
     }
 
+    /// Skips the emitters that can't report anything, so the product may have no files.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn without_code(mut self) -> Self {
+        self.omits_code = true;
+        self
+    }
+
     /// Adds a check of an OpenAPI document that needs crates which build scripts do without.
     #[doc(hidden)]
     #[must_use]
@@ -439,7 +449,26 @@ impl Build {
     /// can judge: shared types, and the settings of progenitor.
     pub(crate) fn check_options(&self) -> Result<(), UsageError> {
         let language = self.language()?;
-        self.run_checked(language, |build| language.load(build)).map(drop)
+        let load = |build: &Self| {
+            if build.refers_to_contract() {
+                language.load(build)
+            } else {
+                Generation::new(language)
+            }
+        };
+        self.run_checked(language, load).map(drop)
+    }
+
+    /// Returns true if there's an option that [`run_checked`](Self::run_checked) compares with the
+    /// contract.
+    fn refers_to_contract(&self) -> bool {
+        !self.selection.is_empty()
+            || self.naming.keep_repeated_ids.is_some()
+            || !self.pages.rules.is_empty()
+            || !self.extern_packages.is_empty()
+            || self.prost != Prost::default()
+            || !self.idempotent.is_empty()
+            || self.own.first_key().is_some()
     }
 
     /// Checks the options, runs the stages, and checks the options against their contract.
@@ -460,6 +489,8 @@ impl Build {
         #[cfg(feature = "progenitor")]
         crate::progenitor::check_options(self)?;
         let mut generation = stages(&Self { inputs: self.inputs(), ..self.clone() });
+
+        // Each option that's checked below must be in `refers_to_contract`.
         if !generation.unknown_selections.is_empty() {
             return Err(UsageError(generation.unknown_selections.join("\n")));
         }

@@ -33,7 +33,7 @@ pub(crate) fn run(check: &Check) -> Result<ExitStatus, String> {
 fn inspect(source: &Source, check: &Check) -> Result<ExitStatus, String> {
     source::print_note(&[source]);
     let build = source.build_to_inspect()?.judged().with_lint(counterpart_mock::invalid_examples);
-    let build = check.accept.iter().fold(build, Build::accept);
+    let build = check.accept.iter().fold(build.without_code(), Build::accept);
     let mut generation = report::with_progress(&build)?;
     let note = if source.owner.is_none() { as_for_init(&mut generation, build) } else { None };
     let product = generation.product();

@@ -76,7 +76,8 @@ impl Owner {
         let Some(files) = Contract::of_owner(Inputs::default(), self) else { return Ok(()) };
         let name = self.options.name.clone().unwrap_or_else(|| package_name(&self.folder));
         let package = Package { name, runtime: own_version(), membership: Membership::Plain };
-        Ok(for_crate(with_options(files.build(), &self.options)?, package)?.check_options()?)
+        let build = for_crate(with_options(files.build(), &self.options)?, package)?;
+        Ok(build.without_code().check_options()?)
     }
 
     fn paths(&self, saved: &Paths) -> Vec<PathBuf> {

@@ -7,8 +7,8 @@ use counterpart_check::evolution::Versioned as _;
 use counterpart_check::verdict::{Report, Rule};
 use counterpart_crd::{Model, Settings, definitions_at, definitions_in, holds_definitions};
 use counterpart_diagnostic::{Diagnostic, codes};
-use counterpart_emit::Options;
 use counterpart_emit::outline::Outline;
+use counterpart_emit::{Layout, Options};
 use counterpart_proto::Role;
 
 use super::{UNVERSIONED, count};
@@ -92,6 +92,11 @@ impl Stages for Definitions {
     }
 
     fn emit(&mut self, build: &Build, options: &Options, product: &mut Product) -> Outline {
+        // The emitter only reports on the `v1` types, which only crates have.
+        if build.omits_code && options.layout == Layout::Modules {
+            return Outline::default();
+        }
+
         let version = build.kubernetes_version.unwrap_or_default();
         self.0.runtime = build.target_runtime();
         product.files = counterpart_crd::emit_for_version(

@@ -211,16 +211,6 @@ impl Stages for OpenApi {
         product
             .diagnostics
             .extend(counterpart_emit::secret_aliases(&self.model.contract, &settings));
-        let (files, outline) =
-            counterpart_emit::emit_with_outline(&self.model.contract, options, &settings);
-        product.files = files;
-        if build.only_types {
-            shared_types::remove_default_features(&mut product.files);
-        }
-        product.files.extend(
-            self.expanded.take().map(|text| File { path: "openapi.json".to_owned(), text }),
-        );
-        product.page = Some(counterpart_emit::page(&self.model.contract));
 
         let contract = &self.model.contract;
         if build.sides != Sides::Client {
@@ -229,6 +219,19 @@ impl Stages for OpenApi {
         if build.is_judged {
             self.notes.extend(discriminator::suggestion(contract));
         }
+        if build.omits_code {
+            return Outline::default();
+        }
+
+        let (files, outline) = counterpart_emit::emit_with_outline(contract, options, &settings);
+        product.files = files;
+        if build.only_types {
+            shared_types::remove_default_features(&mut product.files);
+        }
+        product.files.extend(
+            self.expanded.take().map(|text| File { path: "openapi.json".to_owned(), text }),
+        );
+        product.page = Some(counterpart_emit::page(contract));
         outline
     }
 
@@ -336,8 +339,8 @@ fn lower(
         product.diagnostics.extend(lint(&lowered.contract, resolver));
     }
     // A crate contains its document, and progenitor reads one.
-    let expands = subject == Subject::Present
-        && (matches!(build.layout, Layout::Crate(_)) || build.is_for_progenitor());
+    let writes_crate = matches!(build.layout, Layout::Crate(_)) && !build.omits_code;
+    let expands = subject == Subject::Present && (writes_crate || build.is_for_progenitor());
     let expanded = (expands && !build.only_types).then(|| counterpart_openapi::expand(&lowered));
     let is_judged = build.is_judged || matches!(subject, Subject::Compared | Subject::Copy(_));
     let remainder =

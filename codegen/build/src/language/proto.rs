@@ -124,7 +124,7 @@ impl Stages for Protos {
                 .files
                 .extend(document.map(|text| File { path: "openapi.json".to_owned(), text }));
         }
-        product.page = Some(rpc::page(contract));
+        product.page = (!build.omits_code).then(|| rpc::page(contract));
         outline
     }
 

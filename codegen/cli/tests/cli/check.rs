@@ -170,3 +170,16 @@ fn the_last_note_points_to_no_diagnostics_that_were_accepted() {
     let (_, printed) = check("unenforced-accepted", &operation, "", &["--accept=CP1105"]);
     assert!(printed.contains("note: 1 check is not enforced\n"), "{printed}");
 }
+
+#[test]
+fn documents_and_definitions_are_checked_without_generating_code() {
+    let document = folder("check-without-code").join("openapi.yaml");
+    let definitions = concat!(env!("CARGO_MANIFEST_DIR"), "/templates/provider/crds");
+    for build in [document, definitions.into()].map(counterpart_build::Build::new) {
+        let [whole, checked] =
+            [build.clone(), build.without_code()].map(|build| build.generate(&mut |_| ()).unwrap());
+        assert!(!whole.product().files.is_empty() && checked.product().files.is_empty());
+        assert_eq!((checked.summary(), checked.notes()), (whole.summary(), whole.notes()));
+        assert_eq!(checked.product().diagnostics.len(), whole.product().diagnostics.len());
+    }
+}

@@ -76,6 +76,7 @@ fn check_names_the_options_that_generate_refuses() {
         ("tag = 'c'", "no operation has the tag `c`"),
         ("operation = 'c'", "no operation has the name `c`"),
         ("idempotent = 'c'", "`c`"),
+        ("formats.decimal = 'money::Decimal'", "not a dependency"),
         ("only = 'server'\ntolerant = true", "`--tolerant` has no effect on servers"),
     ] {
         let root = project("selection-refused", &keys, options);

@@ -47,7 +47,7 @@ pub use self::path::{relative, shell_word};
 pub use self::pins::{PinChange, mixed_runtimes_warning};
 pub use self::runtime::{RuntimeSource, git_repository, is_runtime};
 pub use self::saved_crate::SavedCrate;
-pub use self::search::{Workspace, is_boundary, saved_crates, search_crates};
+pub use self::search::{Workspace, is_boundary, root_around, saved_crates, search_crates};
 pub use self::unreadable::Unreadable;
 use crate::{Build, Include, Interface, KubernetesVersion, PageRule, Prost, Sides};
 

@@ -13,7 +13,7 @@ use super::RuntimeSource;
 use super::lock_file::Locked;
 use super::pairing::{OWN_VERSION, is_older, table};
 use super::path::resolve;
-use super::pins::{canonical_url, capping_requirement, cargo_source, dependency_source, shortened};
+use super::pins::{VersionCaps, canonical_url, cargo_source, dependency_source, shortened};
 use super::runtime::named_release;
 use super::saved_crate::RUNTIMES;
 use super::search::root_around;
@@ -44,22 +44,22 @@ pub(crate) struct OlderRuntime {
 
 /// Makes a build generate code for the runtime that its crate will get in `folder`.
 pub fn with_pinned_runtime(mut build: Build, folder: &Path) -> Build {
-    build.older_runtime = OlderRuntime::find(&build, folder);
+    build.older_runtime = OlderRuntime::find(&build, folder, &VersionCaps::default());
     build
 }
 
 /// Returns true if the workspace may stop resolving once the crate in `folder` requires the
 /// generator's version from the registry.
-pub(super) fn is_held_back(folder: &Path, language: Language) -> bool {
+pub(super) fn is_held_back(folder: &Path, language: Language, caps: &VersionCaps) -> bool {
     let packages = runtime_packages(language);
     match Patch::find(folder, &RuntimeSource::of_this_version(), packages) {
         Some(patch) => version_at(&patch.source, folder, packages).as_ref().is_none_or(is_older),
-        None => capping_requirement(folder, packages).is_some(),
+        None => caps.find(folder, packages).is_some(),
     }
 }
 
 impl OlderRuntime {
-    fn find(build: &Build, folder: &Path) -> Option<Self> {
+    pub(super) fn find(build: &Build, folder: &Path, caps: &VersionCaps) -> Option<Self> {
         let Layout::Crate(package) = &build.layout else { return None };
         let source = match &package.runtime {
             _ if build.is_for_progenitor() => return None,
@@ -73,7 +73,7 @@ impl OlderRuntime {
         };
 
         let packages = runtime_packages(build.language().ok()?);
-        let (version, first_step) = resolved_version(&source, folder, packages)?;
+        let (version, first_step) = resolved_version(&source, folder, packages, caps)?;
         let release = Release(version.major, version.minor, version.patch);
         is_older(&version).then_some(Self { release, source, first_step })
     }
@@ -85,6 +85,7 @@ fn resolved_version(
     source: &RuntimeSource,
     folder: &Path,
     packages: &[&str],
+    caps: &VersionCaps,
 ) -> Option<(Version, Option<String>)> {
     let requirement = match source {
         RuntimeSource::Version(requirement) => Some(requirement),
@@ -101,10 +102,10 @@ fn resolved_version(
     }
 
     let version = version_at(source, folder, packages);
-    let Some((cap, file)) = requirement.and_then(|_| capping_requirement(folder, packages)) else {
+    let Some((cap, file)) = requirement.and_then(|_| caps.find(folder, packages)) else {
         return Some((version?, None));
     };
-    let version = version.or_else(|| named_release(&cap).parse().ok())?;
+    let version = version.or_else(|| named_release(cap).parse().ok())?;
     Some((version, Some(format!("raise the requirement `{cap}` in `{file}` to {OWN_VERSION}"))))
 }
 

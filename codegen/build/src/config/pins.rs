@@ -4,6 +4,7 @@
 //! are distinct, so crates with different pins can't exchange errors or timestamps.
 
 use std::path::{Path, PathBuf};
+use std::sync::{Arc, OnceLock};
 
 use semver::VersionReq;
 use toml::{Table, Value};
@@ -93,19 +94,31 @@ pub fn mixed_runtimes_warning(
     Some(warning)
 }
 
-/// Finds a handwritten requirement on one of `packages` that excludes the generator's version, such
-/// as `=0.1.6`, and returns it with its file. Cargo selects one version for the whole workspace.
-pub(super) fn capping_requirement(
-    folder: &Path,
-    packages: &[&str],
-) -> Option<(VersionReq, String)> {
-    let own = OWN_VERSION.parse().ok()?;
-    let mut pins = workspace_pins(folder)?;
-    pins.retain(|pin| pin.origin != Origin::Generator && packages.contains(&pin.package.as_str()));
-    pins.iter().find_map(|pin| match &pin.source {
-        RuntimeSource::Version(cap) if !cap.matches(&own) => Some((cap.clone(), pin.file())),
-        _ => None,
-    })
+/// One workspace's handwritten requirements that exclude the generator's version, such as `=0.1.6`.
+/// Cargo selects one version for the whole workspace.
+///
+/// Finding them reads every manifest, so clones share the result.
+#[derive(Debug, Clone, Default)]
+pub(super) struct VersionCaps(Arc<OnceLock<Vec<(String, VersionReq, String)>>>);
+
+impl VersionCaps {
+    /// Returns a requirement on one of `packages` and its file, for the workspace around `folder`.
+    pub(super) fn find(&self, folder: &Path, packages: &[&str]) -> Option<(&VersionReq, &str)> {
+        let own = OWN_VERSION.parse().ok()?;
+        let as_cap = |pin: &Pin| match &pin.source {
+            RuntimeSource::Version(cap)
+                if pin.origin != Origin::Generator && !cap.matches(&own) =>
+            {
+                Some((pin.package.clone(), cap.clone(), pin.file()))
+            }
+            _ => None,
+        };
+        let read = || workspace_pins(folder).iter().flatten().filter_map(as_cap).collect();
+
+        let mut caps = self.0.get_or_init(read).iter();
+        let (_, cap, file) = caps.find(|(package, ..)| packages.contains(&package.as_str()))?;
+        Some((cap, file))
+    }
 }
 
 /// The source of a manifest entry. A tag or branch becomes the URL's query, as in `Cargo.lock`.

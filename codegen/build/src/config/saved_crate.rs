@@ -2,11 +2,13 @@
 
 use std::path::{Path, PathBuf};
 
-use super::older_runtime::{is_held_back, with_pinned_runtime};
+use super::older_runtime::{OlderRuntime, is_held_back};
+use super::pins::VersionCaps;
 use super::{
     ClientInterface, Config, Contract, FILE, Inputs, for_crate, package_name, relative,
     with_options,
 };
+use crate::write::path_below;
 use crate::{Build, Language, Membership, Package, Runtime};
 
 /// The packages of the runtime, with what their folders add to that of `counterpart`. That one is
@@ -28,13 +30,17 @@ pub struct SavedCrate {
     pub(crate) place: String,
     /// The name of the package, unless the file has one.
     default_name: String,
+    /// The workspace in which the crate was found.
+    root: PathBuf,
+    caps: VersionCaps,
 }
 
 impl SavedCrate {
-    pub(super) fn new(absolute: &Path, place: String) -> Self {
+    pub(super) fn new(absolute: &Path, root: &Path, caps: VersionCaps) -> Self {
         let folder =
             relative(absolute, Path::new(".")).map_or_else(|_| absolute.to_owned(), PathBuf::from);
-        Self { folder, place, default_name: package_name(absolute) }
+        let place = path_below(absolute, root);
+        Self { folder, place, default_name: package_name(absolute), root: root.to_owned(), caps }
     }
 
     /// Reads the options. The result does not depend on the program that calls this.
@@ -45,14 +51,19 @@ impl SavedCrate {
         let mut build =
             contract.ok_or_else(|| format!("`{FILE}` is missing the `document` key"))?.build();
         build.regenerated_workspace = super::search::root_around(folder);
+        let is_nested = build.regenerated_workspace.as_ref() != Some(&self.root);
+        let caps = if is_nested { &VersionCaps::default() } else { &self.caps };
+
         let language = build.language()?;
         let runtime = match saved.runtime.clone() {
             Some(source) => source.in_folder(folder).dependency(folder, language)?,
-            None => present_runtime(folder, &saved, language)?,
+            None => present_runtime(folder, &saved, language, caps)?,
         };
         let name = saved.name.as_ref().unwrap_or(&self.default_name).clone();
         let package = Package { name, runtime, membership: Membership::Plain };
-        Ok(with_pinned_runtime(for_crate(with_options(build, &saved)?, package)?, folder))
+        let mut build = for_crate(with_options(build, &saved)?, package)?;
+        build.older_runtime = OlderRuntime::find(&build, folder, caps);
+        Ok(build)
     }
 }
 
@@ -61,10 +72,15 @@ impl SavedCrate {
 /// The default of `counterpart generate` is the source that the command was installed from. The
 /// library has no such source, and it differs between the members of a team, so every run would
 /// change the manifest.
-fn present_runtime(folder: &Path, saved: &Config, language: Language) -> Result<Runtime, String> {
+fn present_runtime(
+    folder: &Path,
+    saved: &Config,
+    language: Language,
+    caps: &VersionCaps,
+) -> Result<Runtime, String> {
     let manifest = std::fs::read_to_string(folder.join("Cargo.toml")).unwrap_or_default();
     match runtime_in(&manifest) {
-        Some(Runtime::Version(_)) if !is_held_back(folder, language) => Ok(own_version()),
+        Some(Runtime::Version(_)) if !is_held_back(folder, language, caps) => Ok(own_version()),
         Some(runtime) => Ok(runtime),
         // A client of progenitor does not depend on the runtime.
         None if saved.client.is_some_and(|client| client != ClientInterface::Counterpart) => {

@@ -7,8 +7,8 @@ use std::{fs, io};
 use serde::Deserialize;
 
 use super::git::{git_command, parse_our_side};
+use super::pins::VersionCaps;
 use super::{FILE, SavedCrate};
-use crate::write::path_below;
 
 /// A folder with one of these is build output, another repository or a vendored crate.
 const BOUNDARIES: [&str; 3] = ["CACHEDIR.TAG", ".git", ".cargo-checksum.json"];
@@ -39,10 +39,11 @@ pub fn saved_crates(start: &Path) -> Result<Vec<SavedCrate>, String> {
 /// Like [`saved_crates`], for a workspace that may have none.
 pub fn search_crates(start: &Path) -> Result<Vec<SavedCrate>, String> {
     let Workspace { root, folders } = Workspace::around(start)?;
+    let caps = VersionCaps::default();
     let mut found = Vec::new();
     for folder in &folders {
         if folder.join(FILE).is_file() {
-            found.push(SavedCrate::new(folder, path_below(folder, &root)));
+            found.push(SavedCrate::new(folder, &root, caps.clone()));
         } else if let Some(file) = misnamed_file(folder) {
             return Err(format!(
                 "`{}` is ignored because of its name; rename it to `{FILE}`",
@@ -92,7 +93,7 @@ impl Workspace {
 }
 
 /// The root of the workspace around a directory, which doesn't have to exist yet.
-pub(super) fn root_around(folder: &Path) -> Option<PathBuf> {
+pub fn root_around(folder: &Path) -> Option<PathBuf> {
     let folder = super::path::resolve(folder).ok()?;
     workspace_root(&folder).ok().map(|(root, _)| root.to_owned())
 }

@@ -9,6 +9,7 @@ use counterpart_build::write::{self, File};
 
 use crate::arguments::{CrateOptions, Format, Generate};
 use crate::exit_status::ExitStatus;
+use crate::handlers::Surveys;
 use crate::target::Target;
 use crate::{handlers, installation, project, report, shell};
 
@@ -44,7 +45,7 @@ fn generate_selected(arguments: &Generate) -> Result<ExitStatus, String> {
     )?;
     let target = Target::new(&arguments.options)?;
     let is_earlier = !target.config.is_present() && target.has_own_client();
-    generate_crate(&target, arguments, &|| {
+    generate_crate(&target, arguments, &mut Surveys::default(), &|| {
         anstream::eprintln!(
             "use it in your crate with `cargo add --path {}`",
             shell::quoted(&target.folder.to_string_lossy())
@@ -67,9 +68,11 @@ pub(crate) fn note_earlier_interface(format: Format) {
 
 fn generate_all(crates: &[SavedCrate], arguments: &Generate) -> Result<ExitStatus, String> {
     config::check_saved_runtimes(crates, &installation::generator())?;
+    let mut surveys = Surveys::default();
     project::for_each_crate(crates, "generating", |saved| {
         let config = project::owner_in(&saved.folder, arguments.format)?.map(|owner| owner.options);
-        generate_crate(&Target::of_saved(saved, config.unwrap_or_default())?, arguments, &|| ())
+        let target = Target::of_saved(saved, config.unwrap_or_default())?;
+        generate_crate(&target, arguments, &mut surveys, &|| ())
     })
 }
 
@@ -77,6 +80,7 @@ fn generate_all(crates: &[SavedCrate], arguments: &Generate) -> Result<ExitStatu
 pub(crate) fn generate_crate(
     target: &Target,
     arguments: &Generate,
+    surveys: &mut Surveys,
     after_creation: &dyn Fn(),
 ) -> Result<ExitStatus, String> {
     let Some(generation) = target.generate(arguments.format)? else {
@@ -94,16 +98,16 @@ pub(crate) fn generate_crate(
     if target.is_new && !arguments.check && !arguments.dry_run {
         after_creation();
     }
-    target.print_notes(&generation, arguments.format);
+    target.print_notes(&generation, surveys, arguments.format);
 
     if arguments.handlers {
         let mode = if arguments.dry_run { handlers::Mode::Print } else { handlers::Mode::Write };
-        handlers::add_missing(target, &generation, mode)?;
+        handlers::add_missing(target, &generation, surveys, mode)?;
     } else if target.config.is_present() && !arguments.check {
-        handlers::note_missing(target, &generation);
+        handlers::note_missing(target, &generation, surveys);
     }
     // This comes after `add_missing`, so that it sees the handlers that were just added.
-    handlers::warn_of_unserved(target, &generation, arguments.format);
+    handlers::warn_of_unserved(target, &generation, surveys, arguments.format);
 
     report::print_failure(generation.product());
     let fails = generation.product().is_faulty() || (arguments.check && !is_current);

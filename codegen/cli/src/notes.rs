@@ -4,18 +4,24 @@ use counterpart_build::Generation;
 use counterpart_build::config::{self, RuntimeSource};
 
 use crate::arguments::Format;
+use crate::handlers::Surveys;
 use crate::target::Target;
-use crate::{handlers, installation, report};
+use crate::{installation, report};
 
 impl Target {
     /// Prints what the user should know about the generated crate.
-    pub(crate) fn print_notes(&self, generation: &Generation, format: Format) {
+    pub(crate) fn print_notes(
+        &self,
+        generation: &Generation,
+        surveys: &mut Surveys,
+        format: Format,
+    ) {
         generation.publishing_notes().iter().for_each(|note| anstream::eprintln!("note: {note}"));
         report::print_notes(generation);
         // Finding the dependents reads the whole workspace, so only do it when necessary.
         if generation.root_attributes().recursion_limit.is_some()
             && let Some(note) =
-                generation.recursion_limit_note(&handlers::dependent_folders(&self.folder))
+                generation.recursion_limit_note(&surveys.dependent_folders(&self.folder))
         {
             anstream::eprintln!("note: {note}");
         }

@@ -59,7 +59,7 @@ pub(crate) fn several_documents<'p>(documents: impl Iterator<Item = &'p PathBuf>
 pub(crate) fn for_each_crate(
     crates: &[SavedCrate],
     activity: &str,
-    run: impl Fn(&SavedCrate) -> Result<ExitStatus, String>,
+    mut run: impl FnMut(&SavedCrate) -> Result<ExitStatus, String>,
 ) -> Result<ExitStatus, String> {
     let mut failed = Vec::new();
     let mut has_wrong_usage = false;

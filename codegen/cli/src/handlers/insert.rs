@@ -4,7 +4,25 @@ use std::io::Write as _;
 use std::path::Path;
 use std::process::{Command, Stdio};
 
-use super::sources::Implementation;
+use super::outline::{FileOutline, Implementation};
+
+/// Like [`into_implementation`], but only parses that block, so that filling every block of a long
+/// file doesn't take quadratic time. Returns `None` unless the text clearly has just one such block.
+pub(super) fn into_only_implementation(
+    text: &str,
+    target: &Implementation,
+    code: &str,
+    count: usize,
+) -> Option<String> {
+    let header = format!(" {} for ", target.path);
+    if !target.is_plain || text.matches(&header).count() != 1 {
+        return None;
+    }
+
+    let (head, rest) = text.split_at_checked(text.find(&format!("\nimpl{header}"))?)?;
+    let (block, tail) = rest.split_at_checked(rest.find("\n}")? + 2)?;
+    Some(format!("{head}{}{tail}", into_implementation(block, 0, code, count)?))
+}
 
 /// Adds `code`, which has `count` methods, at the end of the implementation with this index.
 ///
@@ -17,14 +35,13 @@ pub(super) fn into_implementation(
     code: &str,
     count: usize,
 ) -> Option<String> {
-    let before = Implementation::all_in(text)?;
+    let before = FileOutline::parse(text)?.implementations;
     let target = before.get(index)?;
     let name = target.path.rsplit("::").next()?;
     let is_right = |changed: &String| {
-        Implementation::all_in(changed).is_some_and(|after| {
-            let has_them =
-                |found: &Implementation| found.methods.len() == target.methods.len() + count;
-            after.len() == before.len() && after.get(index).is_some_and(has_them)
+        FileOutline::parse(changed).is_some_and(|FileOutline { implementations: after, .. }| {
+            let methods = after.get(index).map(|found| found.methods.len());
+            after.len() == before.len() && methods == Some(target.methods.len() + count)
         })
     };
     let mut candidates = text.match_indices(name).filter_map(|(at, _)| with_code(text, at, code));

@@ -2,6 +2,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::path::{Path, PathBuf};
+use std::rc::Rc;
 
 use counterpart_build::Generation;
 use counterpart_build::config::relative;
@@ -10,8 +11,10 @@ use syn::TraitItemFn;
 
 use super::declared::{Api, Place, Trait};
 use super::files::{self, APP};
+use super::outline::{Implementation, Outlines};
 use super::scope::Scope;
-use super::sources::{Implementation, Package, dependents};
+use super::sources::{Package, Surveys};
+use super::trait_index::TraitIndex;
 use super::{insert, patterns, stub};
 use crate::changes::Changes;
 use crate::project::{exists, library_name};
@@ -27,8 +30,8 @@ pub(crate) enum Mode {
 }
 
 /// Names the handlers that are missing, if the project has any others.
-pub(crate) fn note_missing(target: &Target, generation: &Generation) {
-    let Some(users) = User::all(target, generation) else { return };
+pub(crate) fn note_missing(target: &Target, generation: &Generation, surveys: &mut Surveys) {
+    let Some(users) = User::all(target, generation, surveys) else { return };
     let gaps = gaps(&users);
     if !gaps.is_empty() {
         anstream::eprintln!(
@@ -42,9 +45,10 @@ pub(crate) fn note_missing(target: &Target, generation: &Generation) {
 pub(crate) fn add_missing(
     target: &Target,
     generation: &Generation,
+    surveys: &mut Surveys,
     mode: Mode,
 ) -> Result<(), String> {
-    let Some(users) = User::all(target, generation) else { return Ok(()) };
+    let Some(users) = User::all(target, generation, surveys) else { return Ok(()) };
     for path in users.iter().flat_map(|user| &user.broken) {
         anstream::eprintln!("warning: skipping `{}` because it isn't valid Rust", shown(path));
     }
@@ -73,6 +77,7 @@ pub(crate) fn add_missing(
             anstream::println!("{}", patterns::explained(&gap.code(), ""));
         }
     }
+    edits.0.keys().filter_map(|file| file.parent()).for_each(|folder| surveys.add_folder(folder));
     edits.changes().apply()?;
     messages.iter().for_each(|message| anstream::eprintln!("{message}"));
     Ok(())
@@ -107,39 +112,46 @@ struct Found {
     file: PathBuf,
     /// Its position among the implementations in that file.
     index: usize,
-    implementation: Implementation,
+    implementation: Rc<Implementation>,
     /// The position of the trait in the crate.
     of_trait: usize,
 }
 
 impl<'g> User<'g> {
     /// It is `None` if the crate has no server.
-    fn all(target: &Target, generation: &'g Generation) -> Option<Vec<Self>> {
+    fn all(
+        target: &Target,
+        generation: &'g Generation,
+        surveys: &mut Surveys,
+    ) -> Option<Vec<Self>> {
         generation.outline().modules.values().find(|module| !module.traits.is_empty())?;
-        let packages = dependents(&target.folder).into_iter();
-        Some(packages.map(|package| Self::new(package, target, generation)).collect())
+        let Some((survey, packages)) = surveys.dependents(&target.folder) else {
+            return Some(Vec::new());
+        };
+        let user = |package| Self::new(package, target, generation, &survey.outlines);
+        Some(packages.into_iter().map(user).collect())
     }
 
-    fn new(package: Package, target: &Target, generation: &'g Generation) -> Self {
+    fn new(
+        package: Package,
+        target: &Target,
+        generation: &'g Generation,
+        outlines: &Outlines,
+    ) -> Self {
         let api = Api::new(generation, &package.api).in_folders(&target.folder, &package.folder);
+        let traits = TraitIndex::new(&api);
         let mut found = Vec::new();
         let mut broken = Vec::new();
         // Parsing takes its time, and most files name no trait.
-        let may_have_one = |text: &str| api.traits.iter().any(|own| text.contains(&own.name));
-        for (file, text) in package.files.iter().filter(|(_, text)| may_have_one(text)) {
-            let Some(all) = Implementation::all_in(text) else {
+        for (file, text) in package.files.iter().filter(|(_, text)| traits.is_named_in(text)) {
+            let Some(outline) = outlines.get(text) else {
                 broken.push(file.clone());
                 continue;
             };
-            for (index, implementation) in all.into_iter().enumerate() {
-                let position = api.traits.iter().position(|own| implementation.is_of(&api, own));
-                let file = file.clone();
-                found.extend(position.map(|of_trait| Found {
-                    file,
-                    index,
-                    implementation,
-                    of_trait,
-                }));
+            for (index, implementation) in outline.implementations.iter().cloned().enumerate() {
+                if let Some(of_trait) = traits.position(&implementation) {
+                    found.push(Found { file: file.clone(), index, implementation, of_trait });
+                }
             }
         }
         Self { package, api, found, broken }
@@ -171,16 +183,15 @@ fn gaps<'u>(users: &'u [User<'u>]) -> Vec<Gap<'u>> {
 
     // A trait without an implementation is given to the type that has the others.
     let is_real = |(user, found): &(&User<'_>, &Found)| {
-        found.implementation.owner.is_some()
-            && found.file.starts_with(user.package.folder.join("src"))
+        found.implementation.is_plain && found.file.starts_with(user.package.folder.join("src"))
     };
     let Some((user, next_to)) = all_found().find(is_real) else { return gaps };
     if users.iter().any(|user| !user.broken.is_empty()) {
         return gaps;
     }
+    let implemented: BTreeSet<usize> = all_found().map(|(_, found)| found.of_trait).collect();
     for (position, declared) in user.api.traits.iter().enumerate() {
-        if all_found().all(|(_, found)| found.of_trait != position) && !is_declined(user, declared)
-        {
+        if !implemented.contains(&position) && !is_declined(user, declared) {
             let methods = declared.methods.iter().collect();
             gaps.push(Gap { user, declared, methods, next_to, is_whole_trait: true });
         }
@@ -211,7 +222,7 @@ impl Gap<'_> {
         let spell = &mut |module: &str, name: &str| scope.spell(module, name);
         let folder = &self.user.package.folder;
         if self.is_whole_trait {
-            let owner = neighbour.owner.as_deref().unwrap_or(APP);
+            let owner = &neighbour.type_name;
             insert::formatted(&stub::implementation(api, self.declared, owner, spell), folder)
         } else {
             insert::formatted_methods(
@@ -234,13 +245,15 @@ impl Edits {
         {
             return Some(path);
         }
-        let Found { file, index, .. } = gap.next_to;
+        let Found { file, index, implementation, .. } = gap.next_to;
         self.change(&gap.user.package, file, |text| {
             let code = patterns::explained(&gap.code(), text);
             if gap.is_whole_trait {
                 Some(insert::at_end(text, &code))
             } else {
-                insert::into_implementation(text, *index, &code, gap.methods.len())
+                let count = gap.methods.len();
+                insert::into_only_implementation(text, implementation, &code, count)
+                    .or_else(|| insert::into_implementation(text, *index, &code, count))
             }
         })?;
         Some(file.clone())
@@ -252,7 +265,7 @@ impl Edits {
         let folder = package.folder.join("src/handlers");
         let neighbour = &gap.next_to.implementation;
         let has_app = neighbour.scope.meanings(APP) == [format!("crate::{APP}")];
-        if !has_app || neighbour.owner.as_deref() != Some(APP) {
+        if !has_app || neighbour.type_name != APP {
             return None;
         }
 

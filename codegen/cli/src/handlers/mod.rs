@@ -12,7 +12,9 @@
 //! | `patterns` | destructures a stub's input |
 //! | `oidc` | tells the author of an authenticator how to verify tokens |
 //! | `files` | lays out the handlers of a new service |
-//! | `sources` | finds the user's implementations |
+//! | `sources` | finds the user's packages and files |
+//! | `outline` | finds the implementations in those files |
+//! | `trait_index` | tells which trait each of them is for |
 //! | `missing` | compares them with the traits |
 //! | `insert` | adds code to a file of the user |
 //! | `unserved` | warns about gRPC handlers that no server uses |
@@ -22,16 +24,18 @@ mod files;
 mod insert;
 mod missing;
 mod oidc;
+mod outline;
 mod patterns;
 mod router;
 mod scope;
 mod sources;
 mod structs;
 mod stub;
+mod trait_index;
 mod unserved;
 
 pub(crate) use self::files::{new_files, new_grpc_files};
 pub(crate) use self::missing::{Mode, add_missing, note_missing};
 pub(crate) use self::router::router;
-pub(crate) use self::sources::dependent_folders;
+pub(crate) use self::sources::Surveys;
 pub(crate) use self::unserved::warn_of_unserved;

@@ -24,6 +24,7 @@ use self::place::{Place, Project};
 use crate::arguments::{CrateOptions, Format, Init};
 use crate::changes::Changes;
 use crate::exit_status::ExitStatus;
+use crate::handlers::Surveys;
 use crate::project::{exists, shared_root};
 use crate::target::Target;
 use crate::{installation, pages, report, service};
@@ -96,7 +97,7 @@ pub(crate) fn run(arguments: &Init) -> Result<ExitStatus, String> {
     changes.apply()?;
 
     import_notes.iter().for_each(|note| anstream::eprintln!("{note}"));
-    target.print_notes(&generation, arguments.format);
+    target.print_notes(&generation, &mut Surveys::default(), arguments.format);
     installation::warn_of_mixed_runtimes(&target.folder);
     if let Project::New(_) = place.project {
         service::format(Path::new("."));

@@ -15,6 +15,7 @@ use counterpart_build::write::File;
 
 use crate::arguments::{CrateOptions, Format, Generate, Input};
 use crate::exit_status::ExitStatus;
+use crate::handlers::Surveys;
 use crate::installation::Installation;
 use crate::service::folder::{check_absent, link, name_of_package, write_project};
 use crate::target::Target;
@@ -207,5 +208,5 @@ fn generate_kinds(
         dry_run: false,
         format,
     };
-    generate::generate_crate(&target, &generate, &|| ())
+    generate::generate_crate(&target, &generate, &mut Surveys::default(), &|| ())
 }

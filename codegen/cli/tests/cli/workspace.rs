@@ -130,6 +130,46 @@ fn a_broken_crate_hides_no_other() {
     assert!(library.exists());
 }
 
+/// Each search asks git for the ignored files, and git's trace records that.
+#[test]
+fn more_crates_need_no_more_searches() {
+    let root = crate::init::package("workspace-searches");
+    let searches = |flag: &str| {
+        let mut command = Command::new(env!("CARGO_BIN_EXE_counterpart"));
+        let trace = tempfile::NamedTempFile::new().unwrap();
+        command.args(["generate", flag]).current_dir(&root).env("GIT_TRACE", trace.path());
+        assert!(command.output().unwrap().status.success());
+        fs::read_to_string(trace).unwrap().matches("git ls-files").count()
+    };
+    let mut git = Command::new("git");
+    assert!(git.args(["init", "--quiet"]).current_dir(&root).status().unwrap().success());
+
+    let [one, two] = ["stock", "store"].map(|name| {
+        write_if_changed(&root.join(format!("{name}.proto")), PROTO);
+        run(&root, &format!("init {name}.proto --runtime 0.1"), 0);
+        ["--workspace", "--check", "--handlers"].map(searches)
+    });
+    assert!(!one.contains(&0));
+    assert_eq!(one, two);
+}
+
+#[test]
+fn one_run_adds_the_handlers_of_two_crates_to_one_file() {
+    let root = crate::init::package("workspace-one-file");
+    for name in ["stock", "store"] {
+        write_if_changed(&root.join(format!("{name}.proto")), PROTO);
+        run(&root, &format!("init {name}.proto --name {name} --output {name}"), 0);
+    }
+    let comment = "/*\nimpl stock::stock::Handlers for App {\n}\n*/\n";
+    let blocks =
+        "impl stock::stock::Handlers for App {}\nimpl store::stock::Handlers for App {\n}\n";
+    write_if_changed(&root.join("src/main.rs"), &format!("{comment}{blocks}"));
+
+    assert_eq!(run(&root, "generate --handlers", 0).matches("added a handler").count(), 2);
+    assert!(crate::init::read(&root, "src/main.rs").starts_with(comment));
+    assert!(!run(&root, "generate", 0).contains("is missing"));
+}
+
 #[test]
 fn wrong_usage_is_explained() {
     let root = folder("workspace-empty");

@@ -3,17 +3,13 @@
 //! The search follows `mod` declarations from the crate roots in `src` and skips anything with a
 //! `cfg` attribute. That leaves out tests, feature-gated mocks, and files that no module declares.
 
+use std::collections::BTreeMap;
 use std::path::{Path, PathBuf};
-
-use counterpart_build::config::Workspace;
-use quote::ToTokens;
-use syn::ext::IdentExt;
-use syn::{Attribute, Item, ItemImpl};
 
 use super::Service;
 use super::references::is_test_path;
-use crate::handlers::scope::{Scope, path_text};
-use crate::handlers::sources::Package;
+use crate::handlers::outline::{Declaration, Outlines};
+use crate::handlers::sources::{Package, Survey};
 
 /// A type that implements a service's trait.
 pub(super) struct Implementor<'a> {
@@ -30,23 +26,33 @@ impl Implementor<'_> {
 }
 
 pub(super) fn implementors<'a>(
-    workspace: &Workspace,
+    survey: &'a Survey,
     packages: &'a [Package],
     services: &'a [Service<'a>],
 ) -> Vec<Implementor<'a>> {
     let mut found = Vec::new();
     for package in packages {
-        let mut search = Search { package, services, found: &mut found };
-        for file @ (path, _) in &package.files {
+        let traits = services.iter().flat_map(|service| {
+            let path = |name| format!("{}::{}::{name}", package.api, service.module);
+            service.traits.iter().map(move |name| (path(name), service))
+        });
+        let mut search = Search {
+            package,
+            files: package.files.iter().map(|(path, text)| (path, text)).collect(),
+            traits: traits.collect(),
+            outlines: &survey.outlines,
+            found: &mut found,
+        };
+        for (path, text) in &package.files {
             let Some(directory) = path.parent() else { continue };
             let is_root = path.ends_with("src/lib.rs")
                 || path.ends_with("main.rs")
                 || directory.ends_with("src/bin");
             if is_root
                 && path.starts_with(package.folder.join("src"))
-                && !is_test_path(workspace, path)
+                && !is_test_path(&survey.workspace, path)
             {
-                search.visit_file(file, directory);
+                search.visit_file(path, text, directory);
             }
         }
     }
@@ -56,62 +62,37 @@ pub(super) fn implementors<'a>(
 /// A walk over one package's modules.
 struct Search<'a, 'f> {
     package: &'a Package,
-    services: &'a [Service<'a>],
+    files: BTreeMap<&'a PathBuf, &'a String>,
+    /// The service for each trait's full path. Method names can't tell two versions of a service
+    /// apart, so the search doesn't guess at traits that the user re-exports.
+    traits: BTreeMap<String, &'a Service<'a>>,
+    outlines: &'a Outlines,
     found: &'f mut Vec<Implementor<'a>>,
 }
 
 impl<'a> Search<'a, '_> {
     /// Searches a file whose submodules are in `directory`.
-    fn visit_file(&mut self, (path, text): &'a (PathBuf, String), directory: &Path) {
-        if let Ok(file) = syn::parse_file(text)
-            && is_followed(&file.attrs)
-        {
-            self.visit_module(&file.items, path, directory);
-        }
-    }
-
-    fn visit_module(&mut self, items: &[Item], file: &'a Path, directory: &Path) {
+    fn visit_file(&mut self, file: &'a Path, text: &str, directory: &Path) {
         let package = self.package;
-        let scope = Scope::of_module(items);
-        for item in items {
-            match item {
-                Item::Impl(item) if is_followed(&item.attrs) => {
-                    if let Some(service) = self.implemented_service(item, &scope) {
-                        let type_name = item.self_ty.to_token_stream().to_string();
+        let Some(outline) = self.outlines.get(text) else { return };
+        for declaration in &outline.unconditional {
+            match declaration {
+                Declaration::Implementation(item) => {
+                    let meanings = item.scope.meanings(&item.path);
+                    if let Some(service) = meanings.iter().find_map(|path| self.traits.get(path)) {
+                        let type_name = item.type_name.clone();
                         self.found.push(Implementor { service, package, file, type_name });
                     }
                 }
-                Item::Mod(module) if is_followed(&module.attrs) => {
-                    let directory = directory.join(module.ident.unraw().to_string());
+                Declaration::Module(module) => {
+                    let directory = directory.join(module);
                     let paths = [directory.with_extension("rs"), directory.join("mod.rs")];
-                    let own_file = package.files.iter().find(|(path, _)| paths.contains(path));
-                    if let Some((_, items)) = &module.content {
-                        self.visit_module(items, file, &directory);
-                    } else if let Some(own_file) = own_file {
-                        self.visit_file(own_file, &directory);
+                    let own_file = paths.iter().find_map(|path| self.files.get_key_value(path));
+                    if let Some((&path, &text)) = own_file {
+                        self.visit_file(path, text, &directory);
                     }
                 }
-                _ => {}
             }
         }
     }
-
-    /// Resolves the trait's path. Method names can't tell two versions of a service apart, so this
-    /// doesn't guess at traits that the user re-exports.
-    fn implemented_service(&self, item: &ItemImpl, scope: &Scope) -> Option<&'a Service<'a>> {
-        let (path, _) = item.trait_.as_ref()?;
-        let meanings = scope.meanings(&path_text(path));
-        self.services.iter().find(|service| {
-            let path = |name| format!("{}::{}::{name}", self.package.api, service.module);
-            service.traits.iter().any(|name| meanings.contains(&path(name)))
-        })
-    }
-}
-
-/// Returns false for an item that's compiled conditionally, or loaded from a custom path.
-fn is_followed(attributes: &[Attribute]) -> bool {
-    !attributes
-        .iter()
-        .map(Attribute::path)
-        .any(|name| name.is_ident("cfg") || name.is_ident("path"))
 }

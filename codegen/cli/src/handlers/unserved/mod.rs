@@ -9,9 +9,10 @@
 mod implemented;
 mod references;
 
+use std::collections::BTreeMap;
 use std::path::Path;
 
-use counterpart_build::config::{FILE, Workspace};
+use counterpart_build::config::FILE;
 use counterpart_build::{Generation, Interface};
 use counterpart_diagnostic::{Diagnostic, Diagnostics, Span, codes};
 use counterpart_model::interface::Difference;
@@ -19,9 +20,10 @@ use counterpart_model::rpc::{Contract, StandardMethod};
 use syn::{Expr, Item};
 
 use self::implemented::{Implementor, implementors};
+pub(super) use self::references::HandwrittenCode;
 use self::references::{References, Usage};
 use super::missing::shown;
-use super::sources::{Package, workspace_with_dependents};
+use super::sources::{Package, Survey, Surveys};
 use crate::arguments::Format;
 use crate::diagnostics::print_diagnostics;
 use crate::project::{dependencies, library_name};
@@ -29,35 +31,45 @@ use crate::service::has_explicit_route;
 use crate::target::Target;
 
 /// Prints the warnings. They aren't added to the generation, so they can't affect an exit code.
-pub(crate) fn warn_of_unserved(target: &Target, generation: &Generation, format: Format) {
+pub(crate) fn warn_of_unserved(
+    target: &Target,
+    generation: &Generation,
+    surveys: &mut Surveys,
+    format: Format,
+) {
     let services = Service::all(generation);
     if services.is_empty() {
         return;
     }
-    let Some((workspace, packages)) = workspace_with_dependents(&target.folder) else { return };
-    let implementors = implementors(&workspace, &packages, &services);
+    let Some((survey, packages)) = surveys.dependents(&target.folder) else { return };
+    let implementors = implementors(survey, &packages, &services);
     if implementors.is_empty() {
         return;
     }
 
     let mut warnings = Vec::new();
-    if let Some(references) = References::find(&workspace, &packages, &services) {
+    let mut lists = BTreeMap::new();
+    if let Some(references) = References::find(survey, &packages, &services) {
         for service in &services {
             // The file that registers the service, or that should. It may have a `SERVICES` list.
             let mut file = references.registration(service);
-            if let Some(implementor) = find_unregistered(service, &implementors, &references)
+            if file.is_none()
+                && let Some(implementor) = find_unregistered(service, &implementors, &references)
                 && !target.config.accepts(codes::proto::UNSERVED_SERVICE)
             {
                 let mut files = services.iter().filter_map(|other| references.registration(other));
                 file = files.find(|file| file.starts_with(&implementor.package.folder));
                 warnings.push(unserved_service(implementor, file, target.config.interface()));
             }
-            warnings.extend(file.and_then(|file| unlisted_service(service, &services, file)));
+            if let Some(file) = file
+                && let Some(list) = lists.entry(file).or_insert_with(|| ServiceList::read(file))
+            {
+                warnings.extend(unlisted_service(service, &services, list));
+            }
         }
     }
-    if !may_serve_rest(&workspace, &packages) {
-        warnings.extend(implementors.iter().find_map(unserved_routes));
-    }
+    let routes = implementors.iter().find_map(unserved_routes);
+    warnings.extend(routes.filter(|_| !may_serve_rest(survey, &packages)));
 
     let mut diagnostics = Diagnostics::default();
     for warning in warnings.into_iter().filter(|warning| !target.config.accepts(warning.code)) {
@@ -119,7 +131,7 @@ impl<'c> Service<'c> {
 fn find_unregistered<'a>(
     service: &Service<'_>,
     implementors: &'a [Implementor<'a>],
-    references: &References,
+    references: &References<'_>,
 ) -> Option<&'a Implementor<'a>> {
     let serves_another = |own: &Implementor<'_>| {
         let mut siblings = implementors.iter().filter(|other| other.is_same_type(own));
@@ -159,20 +171,36 @@ fn unserved_service(
     ))
 }
 
-/// Reports a service that's missing from `SERVICES`. Projects scaffolded by 0.1.6 and earlier use
-/// that list for health checks and reflection.
+/// A file with the `SERVICES` list that projects scaffolded by 0.1.6 and earlier use for health
+/// checks and reflection.
+struct ServiceList<'f> {
+    file: &'f Path,
+    text: String,
+    entries: Vec<String>,
+}
+
+impl<'f> ServiceList<'f> {
+    fn read(file: &'f Path) -> Option<Self> {
+        let text = std::fs::read_to_string(file).ok()?;
+        Some(Self { file, entries: listed_services(&text)?, text })
+    }
+}
+
+/// Reports a service that's missing from `SERVICES`.
 fn unlisted_service(
     service: &Service<'_>,
     services: &[Service<'_>],
-    file: &Path,
+    list: &ServiceList<'_>,
 ) -> Option<Diagnostic> {
+    let ServiceList { file, text, entries } = list;
     let name = service.name;
     let literal = format!("{name:?}");
-    let text = std::fs::read_to_string(file).ok().filter(|text| !text.contains(&literal))?;
-    let listed = listed_services(&text)?;
+    if text.contains(&literal) {
+        return None;
+    }
 
     let mut help = format!("add `{literal}` to `SERVICES` in `{}`", shown(file));
-    for stale in listed.iter().filter(|name| services.iter().all(|own| own.name != *name)) {
+    for stale in entries.iter().filter(|name| services.iter().all(|own| own.name != *name)) {
         help += &format!("\nremove `{stale:?}`, unless it comes from another contract");
     }
     let message = format!("`{name}` is missing from health checks and reflection");
@@ -199,7 +227,7 @@ fn listed_services(text: &str) -> Option<Vec<String>> {
 }
 
 /// Returns true if a manifest can enable the `rest` feature, or the code already uses the routes.
-fn may_serve_rest(workspace: &Workspace, packages: &[Package]) -> bool {
+fn may_serve_rest(survey: &Survey, packages: &[Package]) -> bool {
     let is_api = |key: &str| packages.iter().any(|package| package.api == library_name(key));
     let enables_rest = |manifest: &toml::Table| {
         let shared = manifest.get("workspace").and_then(toml::Value::as_table);
@@ -215,7 +243,7 @@ fn may_serve_rest(workspace: &Workspace, packages: &[Package]) -> bool {
 
     let mut files = packages.iter().flat_map(|package| &package.files);
     files.any(|(_, text)| text.contains("REST_BINDINGS"))
-        || workspace.manifests().any(|(_, own)| enables_rest(&own) || forwards_rest(&own))
+        || survey.manifests.values().any(|own| enables_rest(own) || forwards_rest(own))
 }
 
 /// Reports a service's first explicit route, given that REST is off.

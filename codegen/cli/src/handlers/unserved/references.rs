@@ -7,6 +7,8 @@
 //! - `stock` as a macro argument
 //! - Any other `service` that isn't accounted for, if `stock` is renamed or glob-imported somewhere
 
+use std::cell::OnceCell;
+use std::collections::{BTreeMap, BTreeSet};
 use std::path::{Path, PathBuf};
 
 use counterpart_build::config::{self, Workspace};
@@ -16,7 +18,7 @@ use syn::visit::{self, Visit};
 
 use super::Service;
 use crate::handlers::scope::{Import, path_text};
-use crate::handlers::sources::{Package, rust_files};
+use crate::handlers::sources::{Package, Survey, rust_files};
 use crate::project::library_name;
 
 /// Common macros whose arguments are values, so `stock` is a variable and not a module.
@@ -40,65 +42,88 @@ pub(super) enum Usage {
     Production,
 }
 
-pub(super) struct References {
-    files: Vec<FileNames>,
-    /// The modules of all the contract's services.
-    modules: Vec<String>,
+/// A workspace's Rust files, except those of generated crates.
+pub(in crate::handlers) struct HandwrittenCode {
+    /// Each file's path and text. It's parsed for the first contract that it may refer to.
+    files: Vec<(PathBuf, String, OnceCell<Option<FileNames>>)>,
+    generated_crates: BTreeSet<String>,
 }
 
-impl References {
+impl HandwrittenCode {
+    fn read(survey: &Survey) -> Self {
+        let mut generated_code = BTreeSet::new();
+        let mut generated_crates = BTreeSet::new();
+        for (folder, manifest) in &survey.manifests {
+            if folder.join(config::FILE).exists() {
+                generated_code.insert(folder.join("src"));
+                let name = manifest.get("package").and_then(|table| table.get("name")?.as_str());
+                generated_crates.extend(name.map(library_name));
+            }
+        }
+
+        let is_handwritten =
+            |folder: &&PathBuf| !folder.ancestors().any(|above| generated_code.contains(above));
+        let folders = survey.workspace.folders.iter().filter(is_handwritten);
+        let files = folders.flat_map(|folder| rust_files(folder));
+        let files = files.map(|(path, text)| (path, text, OnceCell::new())).collect();
+        Self { files, generated_crates }
+    }
+}
+
+pub(super) struct References<'s> {
+    files: Vec<&'s FileNames>,
+    /// The modules of all the contract's services.
+    modules: BTreeSet<&'s str>,
+    /// Another contract can have a service with the same name.
+    other_crates: BTreeSet<&'s str>,
+    /// The first production file that spells out each module and constructor.
+    registrations: BTreeMap<(&'s str, &'s str), &'s Path>,
+}
+
+impl<'s> References<'s> {
     /// Returns `None` if a reference could be in code that can't be read.
     pub(super) fn find(
-        workspace: &Workspace,
+        survey: &'s Survey,
         packages: &[Package],
-        services: &[Service<'_>],
+        services: &'s [Service<'_>],
     ) -> Option<Self> {
         let mut own_files = packages.iter().flat_map(|package| &package.files);
         if own_files.any(|(_, text)| text.contains("include!")) {
             return None;
         }
 
-        let mut generated_code = Vec::new();
-        let mut other_crates = Vec::new();
-        for (folder, manifest) in workspace.manifests() {
-            if folder.join(config::FILE).exists() {
-                generated_code.push(folder.join("src"));
-                let name = manifest.get("package").and_then(|table| table.get("name")?.as_str());
-                other_crates.extend(name.map(library_name));
+        let code = survey.handwritten.get_or_init(|| HandwrittenCode::read(survey));
+        let is_other = |name: &&str| packages.iter().all(|package| package.api != *name);
+        let other_crates =
+            code.generated_crates.iter().map(String::as_str).filter(is_other).collect();
+        let modules: BTreeSet<&str> = services.iter().map(|own| own.module.as_str()).collect();
+        let constructors: BTreeSet<&str> = services.iter().map(|own| own.constructor).collect();
+        let words: Vec<&str> =
+            constructors.iter().chain(&modules).copied().map(last_name).collect();
+
+        let mut files = Vec::new();
+        for (path, text, names) in &code.files {
+            if words.iter().any(|word| text.contains(word)) {
+                let names = names.get_or_init(|| FileNames::parse(&survey.workspace, path, text));
+                files.push(names.as_ref()?);
             }
         }
-        other_crates.retain(|name| packages.iter().all(|package| package.api != *name));
+        let references = Self { files, modules, other_crates, registrations: BTreeMap::new() };
 
-        let is_handwritten =
-            |folder: &&PathBuf| !generated_code.iter().any(|code| folder.starts_with(code));
-        let is_relevant = |text: &str| {
-            let mut names =
-                services.iter().flat_map(|own| [last_name(&own.module), own.constructor]);
-            names.any(|name| text.contains(name))
-        };
-        let sources =
-            workspace.folders.iter().filter(is_handwritten).flat_map(|folder| rust_files(folder));
-        let mut files = Vec::new();
-        for (path, text) in sources.filter(|(_, text)| is_relevant(text)) {
-            let usage =
-                if is_test_path(workspace, &path) { Usage::Test } else { Usage::Production };
-            let mut file = FileNames { path, usage, mentions: Vec::new(), imports: Vec::new() };
-            file.visit_file(&syn::parse_file(&text).ok()?);
-            // Another contract can have a service with the same name.
-            file.mentions.retain(|mention| {
-                let root = mention.path.rsplitn(3, "::").nth(2);
-                other_crates.iter().all(|name| root != Some(name))
-            });
-            files.push(file);
+        let mut registrations = BTreeMap::new();
+        for (file, mention) in constructors.iter().flat_map(|name| references.mentions(name)) {
+            if mention.usage == Usage::Production {
+                registrations.entry(mention.last_names()).or_insert(file.path.as_path());
+            }
         }
-        Some(Self { files, modules: services.iter().map(|own| own.module.clone()).collect() })
+        Some(Self { registrations, ..references })
     }
 
     /// Returns where the service might be constructed. Production code takes precedence.
     pub(super) fn usage(&self, service: &Service<'_>) -> Option<Usage> {
         let module = last_name(&service.module);
         let imports = || self.files.iter().flat_map(|file| &file.imports);
-        let renames = imports().filter(|import| import.name == module && import.alias != module);
+        let renames = imports().filter(|import| import.name == module);
         let aliases: Vec<&str> = renames.map(|import| import.alias.as_str()).collect();
         let has_other_paths = !aliases.is_empty()
             || imports().any(|import| import.is_glob() && last_name(&import.module) == module);
@@ -112,23 +137,28 @@ impl References {
             (_, name) if name != service.constructor => false,
             (parent, _) if parent == module || aliases.contains(&parent) => true,
             ("", _) => has_other_paths && file.imports.iter().any(Import::is_glob),
-            (parent, _) => has_other_paths && self.modules.iter().all(|other| other != parent),
+            (parent, _) => has_other_paths && !self.modules.contains(parent),
         };
-        let matches = self.mentions().filter(|(file, mention)| may_match(file, mention));
+        let names = aliases.iter().copied().chain([module, service.constructor]);
+        let mentions = names.flat_map(|name| self.mentions(name));
+        let matches = mentions.filter(|(file, mention)| may_match(file, mention));
         matches.map(|(_, mention)| mention.usage).max()
     }
 
     /// Returns a production file that spells out the service's constructor.
     pub(super) fn registration(&self, service: &Service<'_>) -> Option<&Path> {
-        let names = (last_name(&service.module), service.constructor);
-        let (file, _) = self.mentions().find(|(_, mention)| {
-            mention.usage == Usage::Production && mention.last_names() == names
-        })?;
-        Some(&file.path)
+        self.registrations.get(&(last_name(&service.module), service.constructor)).copied()
     }
 
-    fn mentions(&self) -> impl Iterator<Item = (&FileNames, &Mention)> {
-        self.files.iter().flat_map(|file| file.mentions.iter().map(move |mention| (file, mention)))
+    /// Returns the paths that end in `name`, unless they're in another generated crate.
+    fn mentions(&self, name: &str) -> impl Iterator<Item = (&'s FileNames, &'s Mention)> {
+        let lists =
+            self.files.iter().filter_map(move |&file| Some((file, file.mentions.get(name)?)));
+        let all = lists.flat_map(|(file, list)| list.iter().map(move |mention| (file, mention)));
+        all.filter(|(_, mention)| {
+            let root = mention.path.rsplitn(3, "::").nth(2);
+            root.is_none_or(|root| !self.other_crates.contains(root))
+        })
     }
 }
 
@@ -158,19 +188,33 @@ struct FileNames {
     path: PathBuf,
     /// The kind of code being visited.
     usage: Usage,
-    mentions: Vec<Mention>,
+    /// Keyed by their last segment.
+    mentions: BTreeMap<String, Vec<Mention>>,
+    /// Only globs and renaming imports.
     imports: Vec<Import>,
 }
 
 impl FileNames {
+    fn parse(workspace: &Workspace, path: &Path, text: &str) -> Option<Self> {
+        let usage = if is_test_path(workspace, path) { Usage::Test } else { Usage::Production };
+        let mut file =
+            Self { path: path.to_owned(), usage, mentions: BTreeMap::new(), imports: Vec::new() };
+        file.visit_file(&syn::parse_file(text).ok()?);
+        Some(file)
+    }
+
     fn add(&mut self, path: String) {
-        self.mentions.push(Mention { path, usage: self.usage, is_macro_argument: false });
+        self.insert(Mention { path, usage: self.usage, is_macro_argument: false });
+    }
+
+    fn insert(&mut self, mention: Mention) {
+        self.mentions.entry(last_name(&mention.path).to_owned()).or_default().push(mention);
     }
 
     fn add_macro_arguments(&mut self, name: &syn::Path, tokens: &TokenBuffer) {
         let is_macro_argument = !VALUE_MACROS.contains(&last_name(&path_text(name)));
         for path in paths_in_tokens(tokens.begin()) {
-            self.mentions.push(Mention { path, usage: self.usage, is_macro_argument });
+            self.insert(Mention { path, usage: self.usage, is_macro_argument });
         }
     }
 }
@@ -183,7 +227,9 @@ impl Visit<'_> for FileNames {
     fn visit_item_use(&mut self, item: &syn::ItemUse) {
         for import in Import::all_of(item) {
             self.add(import.path());
-            self.imports.push(import);
+            if import.is_glob() || import.alias != import.name {
+                self.imports.push(import);
+            }
         }
     }
 

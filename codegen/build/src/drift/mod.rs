@@ -85,10 +85,10 @@ impl Crate<'_> {
         path.is_file().then(|| std::fs::read_to_string(path).ok())?
     }
 
-    /// Returns true if any struct in the new files has a field with this name.
-    fn has_field(&self, name: &str) -> bool {
-        let declaration = format!("pub {name}: ");
-        self.files.iter().any(|file| file.text.contains(&declaration))
+    /// Returns each word that follows `prefix` in the new files, with any trailing punctuation.
+    fn words_after(&self, prefix: &str) -> BTreeSet<&str> {
+        let rests = self.files.iter().flat_map(|file| file.text.split(prefix).skip(1));
+        rests.filter_map(|rest| rest.split_whitespace().next()).collect()
     }
 }
 

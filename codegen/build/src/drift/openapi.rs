@@ -1,5 +1,6 @@
 //! Finds the changes between two versions of a crate's `openapi.json`.
 
+use std::cell::LazyCell;
 use std::collections::{BTreeMap, HashSet};
 
 use counterpart_check::lint::missing_statuses;
@@ -32,6 +33,7 @@ pub(super) fn changes(build: &Build, generated: &Crate<'_>) -> Option<Vec<Change
     let mut changes = new.judge_since(&old).changes;
     let (old, new) = (&old.contract, &new.contract);
 
+    let versions = [old, new].map(|contract| (contract, by_name(contract)));
     let error_properties = error_properties(new);
     for change in &mut changes {
         let span = change.position.map(|position| position.span);
@@ -39,7 +41,7 @@ pub(super) fn changes(build: &Build, generated: &Crate<'_>) -> Option<Vec<Change
             (change.sentence, change.edit_key) = ((*summary).to_owned(), None);
         }
         match change.rule.id {
-            "security-tightened" => change.rust_name = Some(new_credentials(change, old, new)),
+            "security-tightened" => change.rust_name = Some(new_credentials(change, &versions)),
             "response-required-property-added"
                 if span.is_some_and(|span| error_properties.contains(&span)) =>
             {
@@ -74,14 +76,18 @@ pub(super) fn load(build: &Build, generated: &Crate<'_>) -> Option<[DocumentMode
     Some([old, DocumentModel::of_copy(build, &file.text, &mut product)?])
 }
 
-fn find<'c>(contract: &'c Contract, name: &str) -> Option<&'c Operation> {
-    contract.operations.iter().find(|operation| operation.names.wire == name)
+/// A contract's operations, by their name in the document.
+type Operations<'c> = BTreeMap<&'c String, &'c Operation>;
+
+/// If several operations share a name, the first one counts.
+fn by_name(contract: &Contract) -> Operations<'_> {
+    contract.operations.iter().rev().map(|operation| (&operation.names.wire, operation)).collect()
 }
 
 /// Names the fields of `Credentials` that a change's operations now use.
-fn new_credentials(change: &Change, old: &Contract, new: &Contract) -> String {
-    let [old, new] = [old, new].map(|contract| {
-        let operation = change.operations.first().and_then(|name| find(contract, name));
+fn new_credentials(change: &Change, versions: &[(&Contract, Operations<'_>); 2]) -> String {
+    let [old, new] = versions.each_ref().map(|(contract, operations)| {
+        let operation = change.operations.first().and_then(|name| operations.get(name));
         let alternatives = operation.into_iter().flat_map(|one| &one.security.alternatives);
         let ids = alternatives.flat_map(|one| &one.schemes).map(|(id, _)| id.0 as usize);
         let schemes = ids.filter_map(|id| contract.schemes.get(id));
@@ -120,6 +126,7 @@ fn error_properties(contract: &Contract) -> HashSet<Span> {
 /// Finds the functions whose positional arguments changed, but whose number didn't.
 fn changed_arguments(old: &Contract, new: &Contract, generated: &Crate<'_>) -> Vec<Change> {
     let old = signatures(old);
+    let structs = LazyCell::new(|| generated.words_after("into "));
     let mut changes = Vec::new();
     for ((function, owner), after) in signatures(new) {
         let Some(before) = old.get(&(function.clone(), owner)) else { continue };
@@ -127,8 +134,8 @@ fn changed_arguments(old: &Contract, new: &Contract, generated: &Crate<'_>) -> V
             continue;
         };
         // Arguments that could be confused are passed by name, in such a struct.
-        let named = format!("into {owner}Fields");
-        if before.len() != after.len() || generated.files.iter().any(|f| f.text.contains(&named)) {
+        let named = format!("{owner}Fields;");
+        if before.len() != after.len() || structs.contains(named.as_str()) {
             continue;
         }
 
@@ -172,12 +179,13 @@ fn signatures(contract: &Contract) -> BTreeMap<(String, &str), Vec<&str>> {
 
 /// Finds the statuses that handlers now need but can't send. Warnings already report 400 and 401.
 fn new_gaps(old: &Contract, new: &Contract) -> Vec<Change> {
+    let known = by_name(old);
     let mut changes = Vec::new();
     for operation in new.operations.iter().filter(|operation| operation.is_served()) {
         let name = &operation.names.wire;
         for gap @ (status, _) in missing_statuses(new, operation) {
             let is_known =
-                find(old, name).is_some_and(|one| missing_statuses(old, one).contains(&gap));
+                known.get(name).is_some_and(|one| missing_statuses(old, one).contains(&gap));
             if !is_known && ![400, 401].contains(&status) {
                 let cause = if status == 404 { "path parameter" } else { "conditional header" };
                 let sentence = format!("there's a {cause}, but no {status} response");

@@ -4,7 +4,7 @@
 //! `openapi.json` has the validation rules and routes. The error enums have the declared errors,
 //! which `openapi.json` can't tell from the statuses that any method may return.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 use counterpart_check::verdict::Change;
 use counterpart_diagnostic::Sources;
@@ -23,7 +23,7 @@ const STRUCTURAL: [&str; 7] =
 pub(super) fn changes(generated: &Crate<'_>) -> Option<Vec<Change>> {
     let mut changes = descriptor_changes(generated)?;
     let mut rest = rest_changes(generated).unwrap_or_default();
-    rest.retain(|change| !follows_from(change, &changes));
+    remove_restatements(&mut rest, &changes);
     changes.extend(rest);
     for file in generated.files.iter().filter(|file| file.text.contains("counterpart_grpc::")) {
         if let Some(old) = generated.old_text(file).filter(|old| *old != file.text) {
@@ -44,9 +44,11 @@ fn descriptor_changes(generated: &Crate<'_>) -> Option<Vec<Change>> {
     let [old, new] = [&old, &file.text]
         .map(|text| Model::of_descriptor_set(descriptors::read(text)?, &mut sources));
     let mut changes = counterpart_proto::judge(&old?, &new?).changes;
+    let declared = generated.words_after("pub ");
+    let is_field = |name: &&str| declared.contains(format!("{name}:").as_str());
     for change in &mut changes {
         // A keyword, a name in camel case or a `oneof` member is spelled differently in Rust.
-        let field = change.place.rsplit('.').next().filter(|field| generated.has_field(field));
+        let field = change.place.rsplit('.').next().filter(is_field);
         change.rust_name = field.map(|field| format!("`{field}`"));
         // The sentence about a method already names it.
         change.operations.retain(|method| *method != change.place);
@@ -73,18 +75,25 @@ fn rest_changes(generated: &Crate<'_>) -> Option<Vec<Change>> {
     Some(changes)
 }
 
-/// Returns true if a change to `openapi.json` probably just restates a changed field: its new type,
+/// Removes the changes to `openapi.json` that probably just restate a changed field: its new type,
 /// or its message's `oneof`, which that document describes with `not`.
-fn follows_from(change: &Change, descriptor_changes: &[Change]) -> bool {
-    let place = change.place.replacen("-Input", "", 1);
-    descriptor_changes.iter().any(|cause| {
+fn remove_restatements(rest: &mut Vec<Change>, descriptor_changes: &[Change]) {
+    let mut places = BTreeSet::new();
+    for cause in descriptor_changes {
         let mut path = cause.place.rsplit('.');
-        let Some((field, message)) = path.next().zip(path.next()) else { return false };
-        let property = place.strip_prefix(&format!("property {message}."));
-        let is_retyped = cause.rule.id.starts_with("field-type-")
-            && property.is_some_and(|name| snake(name) == snake(field));
-        is_retyped || place == format!("schema {message}, condition not")
-    })
+        let Some((field, message)) = path.next().zip(path.next()) else { continue };
+        places.insert(format!("schema {message}, condition not"));
+        if cause.rule.id.starts_with("field-type-") {
+            places.insert(format!("property {message}.{}", snake(field)));
+        }
+    }
+
+    rest.retain(|change| {
+        let place = change.place.replacen("-Input", "", 1);
+        let property =
+            place.split_once('.').map(|(owner, name)| format!("{owner}.{}", snake(name)));
+        !places.contains(&property.unwrap_or(place))
+    });
 }
 
 /// Compares the errors that two versions of a generated file declare.

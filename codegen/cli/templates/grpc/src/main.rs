@@ -13,7 +13,7 @@ use tracing_subscriber::prelude::*;
 #[tokio::main]
 async fn main() -> Result<(), Box<dyn Error>> {
     start_log()?;
-    let address = listen_address();
+    let address = listen_address()?;
     let delay = seconds("SHUTDOWN_DELAY_SECONDS", 0)?;
     let grace = seconds("SHUTDOWN_SECONDS", 10)?;
 
@@ -39,15 +39,16 @@ fn start_log() -> Result<(), String> {
 }
 
 /// Returns the address to listen on. `PORT` applies unless `ADDRESS` has a port.
-fn listen_address() -> String {
+fn listen_address() -> Result<String, String> {
     let address = std::env::var("ADDRESS").unwrap_or_else(|_| "127.0.0.1".to_owned());
-    let port = std::env::var("PORT").unwrap_or_else(|_| "50051".to_owned());
+    let port = std::env::var("PORT").map_or(Ok(50051), |text| text.parse::<u16>());
+    let port = port.map_err(|error| format!("PORT must be a number from 0 to 65535: {error}"));
     if address.parse::<Ipv6Addr>().is_ok() {
-        format!("[{address}]:{port}")
+        Ok(format!("[{address}]:{}", port?))
     } else if address.contains(':') && !address.ends_with(']') {
-        address
+        Ok(address)
     } else {
-        format!("{address}:{port}")
+        Ok(format!("{address}:{}", port?))
     }
 }
 

@@ -10,7 +10,7 @@ use tokio::net::TcpListener;
 #[tokio::main]
 async fn main() -> Result<(), Box<dyn Error>> {
     tracing_subscriber::fmt::init();
-    let address = listen_address();
+    let address = listen_address()?;
     let mut limits = ConnectionLimits::default();
     limits.idle_timeout = seconds("IDLE_TIMEOUT_SECONDS", 30)?;
     limits.shutdown_delay = seconds("SHUTDOWN_DELAY_SECONDS", 0)?;
@@ -34,15 +34,16 @@ async fn main() -> Result<(), Box<dyn Error>> {
 }
 
 /// Returns the address to listen on. `PORT` applies unless `ADDRESS` has a port.
-fn listen_address() -> String {
+fn listen_address() -> Result<String, String> {
     let address = std::env::var("ADDRESS").unwrap_or_else(|_| "127.0.0.1".to_owned());
-    let port = std::env::var("PORT").unwrap_or_else(|_| "8080".to_owned());
+    let port = std::env::var("PORT").map_or(Ok(8080), |text| text.parse::<u16>());
+    let port = port.map_err(|error| format!("PORT must be a number from 0 to 65535: {error}"));
     if address.parse::<Ipv6Addr>().is_ok() {
-        format!("[{address}]:{port}")
+        Ok(format!("[{address}]:{}", port?))
     } else if address.contains(':') && !address.ends_with(']') {
-        address
+        Ok(address)
     } else {
-        format!("{address}:{port}")
+        Ok(format!("{address}:{}", port?))
     }
 }
 

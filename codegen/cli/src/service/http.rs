@@ -104,7 +104,17 @@ pub(super) fn code(project: &Service, generation: &Generation) -> Result<Code, S
     if is_present {
         templates.extend(SERVER_FILES);
         parts.extend(server_parts(&path));
-        if !can_add_readiness(generation, contract, &path) {
+        let is_supported = generation.target_runtime().has(Capability::Readiness);
+        let is_taken = uses_readiness_path(contract, &path);
+        if is_supported && is_taken {
+            anstream::eprintln!(
+                "note: the service has no built-in readiness endpoint, because the contract uses \
+                 `{READINESS_PATH}`\n  \
+                 help: to fail a load balancer's checks during shutdown, add `.with_readiness(PATH)` \
+                 with an unused path in `src/main.rs`"
+            );
+        }
+        if is_taken || !is_supported {
             parts.extend(READINESS_LINES.map(|line| (line, String::new())));
         }
     } else {
@@ -176,11 +186,9 @@ fn features(project: &Service) -> &'static str {
     }
 }
 
-/// Returns false if the runtime is too old for a readiness endpoint, or an operation has its path.
-fn can_add_readiness(generation: &Generation, contract: &Contract, base_path: &str) -> bool {
+fn uses_readiness_path(contract: &Contract, base_path: &str) -> bool {
     let mut paths = contract.operations.iter().map(|operation| &operation.path.text);
-    generation.target_runtime().has(Capability::Readiness)
-        && !paths.any(|path| format!("{base_path}{path}") == READINESS_PATH)
+    paths.any(|path| format!("{base_path}{path}") == READINESS_PATH)
 }
 
 /// The replacements that fit [`SERVER_FILES`] to a base path.

@@ -35,6 +35,10 @@ const RUNTIME: &str = "my-runtime";
 /// The installation of this command in templates.
 const INSTALLATION: &str = "cargo install counterpart-cli";
 
+/// The workflow's first Cargo step, and the steps that the current interface adds before it.
+const FIRST_STEP: &str = "      - run: cargo fmt --check\n";
+const BUILD_CACHE: &str = include_str!("../../templates/service/build_cache.yml");
+
 /// The command in the README that follows a change of the contract.
 const REGENERATION: &str = "counterpart generate --handlers";
 
@@ -102,7 +106,9 @@ impl Service {
             let command = format!("counterpart generate -o {}", shell::quoted(folder));
             format!("{command:0$}", REGENERATION.len())
         };
+        let cache = if self.has_present_interface() { BUILD_CACHE } else { "" };
         let names = [
+            (FIRST_STEP, cache.replace("\r\n", "\n") + FIRST_STEP),
             (INSTALLATION, self.installation.clone()),
             (REGENERATION, regeneration),
             ("my_service_api", self.library()),

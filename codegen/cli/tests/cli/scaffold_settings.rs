@@ -50,6 +50,31 @@ fn readiness_needs_a_free_path_and_a_recent_runtime() {
 }
 
 #[test]
+fn init_says_when_the_contract_displaces_the_readiness_endpoint() {
+    for (path, expected) in [("/readyz", true), ("/orders", false)] {
+        let root = empty("scaffold-displaced");
+        write_if_changed(&root.join("shop.yaml"), &DOCUMENT.replace("/orders", path));
+        let printed = run(&root, "init shop.yaml", 0);
+        assert_eq!(printed.contains("no built-in readiness endpoint"), expected, "{printed}");
+    }
+}
+
+#[test]
+fn only_workflows_for_the_current_interface_cache_the_build() {
+    for (file, contract) in [("shop.yaml", DOCUMENT), ("stock.proto", PROTO)] {
+        for (command, project, expected) in [("init", "", true), ("new old --from", "old", false)] {
+            let root = empty("scaffold-cache");
+            write_if_changed(&root.join(file), contract);
+            run(&root, &format!("{command} {file}"), 0);
+
+            let workflow = read(&root.join(project), ".github/workflows/ci.yml");
+            let (setup, _) = workflow.split_once("run: cargo").unwrap();
+            assert_eq!(setup.contains(" target\n"), expected, "{workflow}");
+        }
+    }
+}
+
+#[test]
 fn images_set_one_variable_per_line() {
     let root = init("scaffold-images", DOCUMENT, URL);
     assert_eq!(

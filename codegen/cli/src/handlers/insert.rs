@@ -7,7 +7,7 @@ use std::process::{Command, Stdio};
 use super::outline::{FileOutline, Implementation};
 
 /// Like [`into_implementation`], but only parses that block, so that filling every block of a long
-/// file doesn't take quadratic time. Returns `None` unless the text clearly has just one such block.
+/// file doesn't take quadratic time. Returns `None` unless its header is unique in the text.
 pub(super) fn into_only_implementation(
     text: &str,
     target: &Implementation,

@@ -110,8 +110,8 @@ pub(super) fn code(project: &Service, generation: &Generation) -> Result<Code, S
             anstream::eprintln!(
                 "note: the service has no built-in readiness endpoint, because the contract uses \
                  `{READINESS_PATH}`\n  \
-                 help: to fail a load balancer's checks during shutdown, add `.with_readiness(PATH)` \
-                 with an unused path in `src/main.rs`"
+                 help: to fail a load balancer's checks during shutdown, add \
+                 `.with_readiness(PATH)` with an unused path in `src/main.rs`"
             );
         }
         if is_taken || !is_supported {

@@ -99,6 +99,41 @@ fn queries_and_nested_lists_are_read_before_the_first_write() {
     }
 }
 
+/// Runs against a server whose `GET /notes` shows `before` until the first `POST /import`, and then
+/// `after`. Each note stays readable at its own path, if `paths` declares that.
+fn replace_notes(mut paths: Value, before: Value, after: Value) -> Report {
+    let mut notes = before;
+    let url = listen(move |request| match request.segments()[..] {
+        ["import"] if request.method == "POST" => {
+            notes.clone_from(&after);
+            Reply::json(200, &json!({}))
+        }
+        ["notes", "4"] => Reply::json(200, &json!({ "id": 4 })),
+        ["notes", ..] => Reply::json(200, &notes),
+        _ => Reply::json(404, &json!({})),
+    });
+    paths["/import"]["post"] = writing_operation(200, &json!({ "type": "object" }));
+    paths.sort_all_objects();
+    run(&url, &document(&paths), &[], plan(Calls::All).fail_on_changes())
+}
+
+/// `GET /notes` with a query parameter.
+fn notes_with(name: &str) -> Value {
+    let parameter = json!({ "name": name, "in": "query", "schema": { "type": "integer" } });
+    json!({ "/notes": { "parameters": [parameter], "get": operation(200) } })
+}
+
+#[test]
+fn the_loss_of_one_of_two_equal_items_is_reported() {
+    for note in [json!("a"), json!({ "text": "a" }), json!({ "id": 4 })] {
+        for (after, expected) in [(1, &["/notes, item 2: gone"][..]), (2, &[]), (3, &[])] {
+            let after = json!(vec![&note; after]);
+            let report = replace_notes(notes_with("limit"), json!([note, note]), after);
+            assert_eq!(changes(&report), expected, "{note}");
+        }
+    }
+}
+
 #[test]
 fn the_total_of_a_list_is_no_singleton() {
     let page = |items: &[Value]| json!({ "items": items, "total": items.len() });

@@ -9,7 +9,7 @@
 
 pub(crate) mod snapshot;
 
-use std::collections::HashSet;
+use std::collections::{HashMap, HashSet};
 
 use counterpart_model::Method;
 use counterpart_values::json::scalar;
@@ -72,6 +72,7 @@ pub(crate) enum Form {
 }
 
 /// An existing resource, as a response has shown it.
+#[derive(Default)]
 pub(crate) struct Seen {
     /// `/notes/1`, or ``/notes, the item whose `id` is 1`` if it has no path.
     pub(crate) label: String,
@@ -79,6 +80,8 @@ pub(crate) struct Seen {
     /// The properties by which the resource is recognised in its list, the most reliable first.
     pub(crate) keys: Vec<String>,
     pub(crate) value: Value,
+    /// The number of equal items before it in its response.
+    pub(crate) duplicates: usize,
 }
 
 impl ExistingData {
@@ -229,8 +232,8 @@ impl Seen {
         Self {
             label: address.path(),
             address: Some(address),
-            keys: Vec::new(),
             value: value.clone(),
+            ..Self::default()
         }
     }
 }
@@ -276,6 +279,8 @@ fn items(
     let kind = resources.kinds.collected_by(known.operation(at));
 
     let mut all = Vec::new();
+    let mut counts = HashMap::new();
+    let mut used_keys = HashSet::new();
     for list in lists_in(body) {
         let distinct = distinct_properties(&list.iter().collect::<Vec<_>>());
         for item in list {
@@ -293,10 +298,15 @@ fn items(
 
             let label = match (&address, keys.first()) {
                 (Some(address), _) => address.path(),
-                (None, Some(key)) => format!("{path}, the item whose `{key}` is {}", item[key]),
-                (None, None) => format!("{path}, item {}", all.len() + 1),
+                // An ID may repeat, as in `{"users": [{"id": 1}], "teams": [{"id": 1}]}`.
+                (None, Some(key)) if used_keys.insert(&item[key]) => {
+                    format!("{path}, the item whose `{key}` is {}", item[key])
+                }
+                _ => format!("{path}, item {}", all.len() + 1),
             };
-            all.push(Seen { label, address, keys, value: item.clone() });
+            let count = counts.entry(item).or_default();
+            all.push(Seen { label, address, keys, value: item.clone(), duplicates: *count });
+            *count += 1;
         }
     }
     all

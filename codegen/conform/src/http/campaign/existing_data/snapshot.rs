@@ -43,7 +43,7 @@ impl Snapshot {
             } else {
                 let label = first.request.path().to_owned();
                 let value = first.body.clone();
-                (Form::Singleton, vec![Seen { label, address: None, keys: Vec::new(), value }])
+                (Form::Singleton, vec![Seen { label, value, ..Seen::default() }])
             };
             resources.retain(|seen| is_kept(&seen.address));
             Read { request: first.request.clone(), form, follows_write: false, resources }

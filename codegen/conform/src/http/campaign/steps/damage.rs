@@ -46,7 +46,8 @@ enum Repetition {
 struct Index<'b> {
     /// The body, if it is one resource.
     single: Option<&'b Value>,
-    items: HashSet<&'b Value>,
+    /// How often each item occurs.
+    items: HashMap<&'b Value, usize>,
     /// By the name and the value of a key.
     by_key: HashMap<(&'b str, &'b Value), &'b Value>,
     length: usize,
@@ -268,7 +269,7 @@ impl<'b> Index<'b> {
         let mut index = Self::default();
         for item in items_in(body) {
             index.length += 1;
-            index.items.insert(item);
+            *index.items.entry(item).or_default() += 1;
             for key in &keys {
                 if let Some(value) = item.get(key) {
                     index.by_key.entry((key, value)).or_insert(item);
@@ -281,8 +282,10 @@ impl<'b> Index<'b> {
     fn find(&self, seen: &'b Seen) -> Option<&'b Value> {
         let with_key =
             |key: &'b String| self.by_key.get(&(key.as_str(), seen.value.get(key)?)).copied();
-        let by_key = || seen.keys.iter().find_map(with_key);
-        self.single.or_else(|| self.items.get(&seen.value).copied()).or_else(by_key)
+        match self.items.get(&seen.value) {
+            Some(count) => (*count > seen.duplicates).then_some(&seen.value),
+            None => self.single.or_else(|| seen.keys.iter().find_map(with_key)),
+        }
     }
 }
 
@@ -293,7 +296,7 @@ fn is_on_other_page(read: &Read, seen: &Seen, reads: &[Read], repetitions: &[Rep
         let Repetition::Body(body) = repetition else { return false };
         !std::ptr::eq(read, other)
             && other.request.path() == path
-            && items_in(body).any(|item| *item == seen.value)
+            && items_in(body).filter(|item| **item == seen.value).count() > seen.duplicates
     })
 }
 

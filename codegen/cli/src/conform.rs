@@ -212,8 +212,8 @@ pub(crate) struct Conform {
     pub(crate) fail_on_untested: bool,
     /// Fail if existing data is gone or changed after the run.
     ///
-    /// Use this if no other client writes to the server. Data that couldn't be checked still only
-    /// causes a warning.
+    /// Use this if no other client writes to the server. Data that couldn't be rechecked also
+    /// fails the run.
     #[arg(long, conflicts_with = "pages")]
     pub(crate) fail_on_changes: bool,
     /// Maximum time to wait for a response, in seconds.

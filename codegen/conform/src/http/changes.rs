@@ -27,7 +27,7 @@ pub(super) enum Obstacle {
     Unreadable,
     /// The run had reached its limit of recorded resources.
     Unrecorded,
-    /// It's gone, but nothing shows that it existed before the run's first write.
+    /// It's missing, but nothing shows that it existed before the run's first write.
     MayBeOwn,
 }
 
@@ -64,6 +64,11 @@ impl Changes {
             Some(_) => {}
             None => self.entries.push((resource, change)),
         }
+    }
+
+    /// Whether all recorded data that's known to predate the run was found as it was.
+    pub(super) fn is_intact(&self) -> bool {
+        self.entries.iter().all(|(_, change)| *change == Change::Unknown(Obstacle::MayBeOwn))
     }
 
     /// The message about the resources that are gone or changed, if there are any.
@@ -141,7 +146,7 @@ fn predicate(change: &Change) -> String {
             "is no longer listed (deleted, or moved to another page)"
         }
         Change::Unknown(Obstacle::Unreadable) => "couldn't be fetched again",
-        Change::Unknown(Obstacle::MayBeOwn) => "is gone, but may have been test data",
+        Change::Unknown(Obstacle::MayBeOwn) => "is missing, but may have been test data",
         Change::Unknown(Obstacle::Unrecorded) => {
             "wasn't recorded because the tracking limit was reached"
         }

@@ -135,6 +135,27 @@ fn the_loss_of_one_of_two_equal_items_is_reported() {
 }
 
 #[test]
+fn replaced_items_fail_the_run_even_if_they_may_be_on_another_page() {
+    for (parameter, state, failure) in [
+        ("tag", "gone", "fail run: existing data was modified"),
+        ("limit", "unknown", "fail run: some existing data couldn't be checked"),
+    ] {
+        let report =
+            replace_notes(notes_with(parameter), json!([{ "id": 4 }]), json!([{ "id": 5 }]));
+        assert_eq!(changes(&report), [format!("/notes, the item whose `id` is 4: {state}")]);
+        assert!(complaints(&report).contains(failure), "{}", complaints(&report));
+    }
+}
+
+#[test]
+fn an_item_that_leaves_its_list_but_stays_readable_has_changed() {
+    let mut paths = notes_with("tag");
+    paths["/notes/{id}"] = item("id", "integer");
+    let report = replace_notes(paths, json!([{ "id": 4 }]), json!([]));
+    assert_eq!(changes(&report), ["/notes/4: changed"]);
+}
+
+#[test]
 fn the_total_of_a_list_is_no_singleton() {
     let page = |items: &[Value]| json!({ "items": items, "total": items.len() });
     let items = [json!({ "id": 4 }), json!({ "id": 5 })];

@@ -77,7 +77,7 @@ impl Lists {
         }
 
         let first = Page { request: request.clone(), length: old.len() };
-        let is_whole = body.is_array() && !has_pages(draft.layout.operation) && !known.has_written;
+        let is_whole = is_unpaged(draft.layout.operation, body) && !known.has_written;
         let mut list = List { at, first, large: Vec::new(), keys, is_whole };
         for (request, body) in read_large_pages(known, sender, (at, draft), &LARGE_SIZES) {
             let length = list.count_old(known, &body);
@@ -156,6 +156,11 @@ pub(super) fn read_large_pages<'c>(
 
 fn read_json(sender: &mut Sender, request: &Cleared) -> Option<Value> {
     sender.read(request).filter(|response| response.status == 200)?.json()
+}
+
+/// Whether nothing suggests that a list has other pages: no parameter, request body or envelope.
+pub(super) fn is_unpaged(operation: &Operation, response: &Value) -> bool {
+    response.is_array() && operation.body.is_none() && !has_pages(operation)
 }
 
 pub(super) fn has_pages(operation: &Operation) -> bool {

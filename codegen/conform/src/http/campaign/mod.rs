@@ -161,11 +161,15 @@ impl Plan {
         unfinished.count_unfinished(session);
         Conclusion::run(session, outside, report);
         // Other people may use the server too, so a change is no failure by default.
-        let outcome = if self.fails_on_changes { Outcome::Fail } else { Outcome::Warn };
-        if let Some(message) = changes.modified() {
+        let outcome = if self.fails_on_changes && !changes.is_intact() {
+            Outcome::Fail
+        } else {
+            Outcome::Warn
+        };
+        for message in changes.modified().into_iter().chain(changes.unchecked()) {
             report.add(check("run", outcome, message));
         }
-        for message in changes.unchecked().into_iter().chain(leftover_accounts(session)) {
+        if let Some(message) = leftover_accounts(session) {
             report.add(check("run", Outcome::Warn, message));
         }
         report.set_changes(changes);

@@ -159,8 +159,8 @@ impl Plan {
         Self { fails_untested: true, ..self }
     }
 
-    /// Adds a failed check if existing data is gone or changed after the run. Otherwise that's a
-    /// warning, since another client may have made the change.
+    /// Adds a failed check if existing data is gone, changed or can't be checked after the run.
+    /// Otherwise that's a warning, since another client may have made the change.
     #[must_use]
     pub fn fail_on_changes(self) -> Self {
         Self { fails_on_changes: true, ..self }

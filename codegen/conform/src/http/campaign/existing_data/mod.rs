@@ -19,7 +19,7 @@ use serde_json::Value;
 use self::snapshot::Snapshot;
 use super::knowledge::Knowledge;
 use super::knowledge::keys::{Listing, distinct_properties};
-use super::lists::{Lists, has_pages};
+use super::lists::{Lists, is_unpaged};
 use super::options::Calls;
 use super::safety::gate::Cleared;
 use super::sender::Sender;
@@ -222,7 +222,7 @@ impl ExistingData {
 
 impl Seen {
     /// The value of its `id` property, which may be in an envelope.
-    fn id(&self) -> Option<String> {
+    pub(crate) fn id(&self) -> Option<String> {
         let wrapped = ENVELOPES.iter().filter_map(|name| self.value.get(name));
         [&self.value].into_iter().chain(wrapped).find_map(id_of)
     }
@@ -332,7 +332,7 @@ fn note_keys(
             noun: kind.map(|kind| kind.noun.clone()),
             items: &items,
             existing: &old,
-            may_have_pages: has_pages(operation) || !success.body.is_array(),
+            may_have_pages: !is_unpaged(operation, &success.body),
         });
     }
 }

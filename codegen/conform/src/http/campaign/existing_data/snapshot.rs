@@ -9,7 +9,7 @@ use serde_json::Value;
 
 use super::{Form, Read, Seen, id_of, items};
 use crate::http::campaign::knowledge::Knowledge;
-use crate::http::campaign::lists::has_pages;
+use crate::http::campaign::lists::{has_pages, is_unpaged};
 use crate::http::campaign::safety::gate::Cleared;
 use crate::http::client::Response;
 use crate::http::operation_index::OperationIndex;
@@ -69,8 +69,8 @@ impl Snapshot {
             self.responses.iter().filter(|first| first.is_list && first.request.path() == path);
         lists.any(|first| {
             let operation = known.operation(first.at);
-            let is_whole = (first.body.is_array() && !has_pages(operation))
-                || items_in(&first.body).next().is_none();
+            let is_whole =
+                is_unpaged(operation, &first.body) || items_in(&first.body).next().is_none();
             // A filter's default may hide items, but a counter only assigns higher numbers.
             let mut numbers = items_in(&first.body).filter_map(|item| serial_number(&id_of(item)?));
             is_whole

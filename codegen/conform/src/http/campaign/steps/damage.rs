@@ -6,9 +6,8 @@
 //! says that it could not be checked, in these cases:
 //!
 //! - The request for it fails, or the time is up.
-//! - It's gone, but was first seen after a write, so it may have been test data.
-//! - It has no `GET` of its own, and is missing from a list that is no shorter than before. It may
-//!   be gone, or on the next page.
+//! - It's missing, but was first seen after a write, so it may have been test data.
+//! - It has no `GET` of its own, and is missing from a list that may have moved it to another page.
 //! - The run had already recorded 500 requests or 10,000 resources.
 
 use std::collections::{HashMap, HashSet};
@@ -24,6 +23,7 @@ use crate::http::campaign::existing_data::snapshot::content;
 use crate::http::campaign::existing_data::{ExistingData, Form, Read, Seen};
 use crate::http::campaign::findings::Record;
 use crate::http::campaign::knowledge::Knowledge;
+use crate::http::campaign::lists::is_unpaged;
 use crate::http::campaign::peek::peek;
 use crate::http::campaign::sender::Sender;
 use crate::http::campaign::session::Session;
@@ -50,7 +50,6 @@ struct Index<'b> {
     items: HashMap<&'b Value, usize>,
     /// By the name and the value of a key.
     by_key: HashMap<(&'b str, &'b Value), &'b Value>,
-    length: usize,
 }
 
 /// A part of a resource that has another value than before.
@@ -112,7 +111,8 @@ impl<'s, 'c> DamageCheck<'s, 'c> {
             for (seen, mut change) in found {
                 let is_older = older.contains(&seen.label)
                     || seen.address.iter().any(|one| self.known.resources.precedes_run(one));
-                if change == Change::Gone && !is_older {
+                if matches!(change, Change::Gone | Change::Unknown(Obstacle::Unlisted)) && !is_older
+                {
                     change = Change::Unknown(Obstacle::MayBeOwn);
                 }
                 let change = change.map_names(|name| self.sender.redact(name));
@@ -142,6 +142,15 @@ impl<'s, 'c> DamageCheck<'s, 'c> {
     /// The resources of a read that the new response does not show as they were.
     fn compare<'r>(&mut self, read: &'r Read, repetition: &Repetition) -> Vec<(&'r Seen, Change)> {
         let index = Index::new(read, repetition);
+        // A page with fewer items than before is the last one.
+        let is_shorter =
+            matches!(read.form, Form::List(before) if before > index.items.values().sum());
+        let unlisted = if is_shorter || self.is_replaced(read, repetition, &index) {
+            Change::Gone
+        } else {
+            Change::Unknown(Obstacle::Unlisted)
+        };
+
         let mut found = Vec::new();
 
         for seen in &read.resources {
@@ -149,7 +158,13 @@ impl<'s, 'c> DamageCheck<'s, 'c> {
                 (Repetition::Absent, _) => Some(Change::Gone),
                 (Repetition::Failed, _) => Some(Change::Unknown(Obstacle::Unreadable)),
                 (Repetition::Body(_), Some(now)) => self.change_of(read, seen, now),
-                (Repetition::Body(_), None) => self.look_up_unlisted(read, seen, index.length),
+                (Repetition::Body(_), None) => {
+                    self.look_up_unlisted(seen, unlisted.clone()).or_else(|| {
+                        // Its own path still has it, so it may have been archived.
+                        (is_shorter && !read.follows_write)
+                            .then(|| Change::Changed(vec![String::new()]))
+                    })
+                }
             };
             found.extend(change.map(|change| (seen, change)));
         }
@@ -206,22 +221,23 @@ impl<'s, 'c> DamageCheck<'s, 'c> {
         })
     }
 
-    /// A resource that its list no longer shows may just have moved to the next page. `length` is
-    /// the number of items that the list has now.
-    fn look_up_unlisted(&mut self, read: &Read, seen: &Seen, length: usize) -> Option<Change> {
+    /// Whether a list has no pages, and none of its former IDs. If some remain, an undeclared limit
+    /// may hide the others. Without an ID, an item that has a clock would look replaced.
+    fn is_replaced(&self, read: &Read, repetition: &Repetition, index: &Index<'_>) -> bool {
+        let Repetition::Body(body) = repetition else { return false };
+        read.request.operation().is_some_and(|at| is_unpaged(self.known.operation(at), body))
+            && read.resources.iter().all(|seen| seen.id().is_some() && index.find(seen).is_none())
+    }
+
+    /// Reads a resource that its list no longer shows. Returns `fallback` if it has no usable `GET`.
+    fn look_up_unlisted(&mut self, seen: &Seen, fallback: Change) -> Option<Change> {
         // A `GET` that has never succeeded may take other ids than the run assumes.
         let is_readable = |address: &&Address| {
             let reader = self.known.reader_of(address);
             reader.is_some_and(|at| self.records[at].reach.has_succeeded)
         };
         let Some(address) = seen.address.as_ref().filter(is_readable) else {
-            // A page with fewer items than before is the last one.
-            let is_shorter = matches!(read.form, Form::List(before) if length < before);
-            return Some(if is_shorter {
-                Change::Gone
-            } else {
-                Change::Unknown(Obstacle::Unlisted)
-            });
+            return Some(fallback);
         };
 
         match peek(self.known, self.builder, self.sender, address).map(|response| response.status) {
@@ -268,7 +284,6 @@ impl<'b> Index<'b> {
             read.resources.iter().flat_map(|seen| &seen.keys).map(String::as_str).collect();
         let mut index = Self::default();
         for item in items_in(body) {
-            index.length += 1;
             *index.items.entry(item).or_default() += 1;
             for key in &keys {
                 if let Some(value) = item.get(key) {

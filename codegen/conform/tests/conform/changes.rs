@@ -155,6 +155,42 @@ fn an_item_that_leaves_its_list_but_stays_readable_has_changed() {
     assert_eq!(changes(&report), ["/notes/4: changed"]);
 }
 
+fn returning(mut operation: Value, schema: &Value) -> Value {
+    operation["responses"]["200"]["content"]["application/json"]["schema"] = schema.clone();
+    operation
+}
+
+#[test]
+fn a_list_is_read_before_a_get_that_empties_it() {
+    let list = returning(operation(200), &json!({ "type": "array" }));
+    for (path, method, emptier) in [
+        ("/my/inbox", "get", "/process"),
+        ("/my/inbox", "get", "/my/inbox"),
+        ("/inbox/search", "post", "/process"),
+    ] {
+        // Without a base path in the URL, the run searches for it.
+        for base in ["", "/api"] {
+            let mut inbox = json!([{ "id": 4 }]);
+            let url = listen(move |request| {
+                let Some(target) = request.target.strip_prefix("/api") else {
+                    return Reply::empty(404);
+                };
+                let body = if target == path { inbox.clone() } else { json!({}) };
+                if target == emptier {
+                    inbox = json!([]);
+                }
+                Reply::json(200, &body)
+            });
+
+            let paths = json!({ "/process": { "get": operation(200) }, path: { method: list } });
+            let mut text: Value = document(&paths).parse().unwrap();
+            text["servers"] = json!([{ "url": "/api" }]);
+            let report = run(&(url + base), &text.to_string(), &[], plan(Calls::All));
+            assert_eq!(changes(&report), [format!("{path}, the item whose `id` is 4: gone")]);
+        }
+    }
+}
+
 #[test]
 fn the_total_of_a_list_is_no_singleton() {
     let page = |items: &[Value]| json!({ "items": items, "total": items.len() });

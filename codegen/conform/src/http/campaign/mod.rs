@@ -117,9 +117,9 @@ use steps::baseline::BaselineSearch;
 use steps::clean_up::{CleanUp, leftover_accounts};
 use steps::conclusion::Conclusion;
 use steps::damage::DamageCheck;
-use steps::first_reads::FirstReads;
+use steps::first_reads::{BasePath, FirstReads};
 use steps::life_cycle::LifeCycle;
-use steps::outside::OutsideCheck;
+use steps::outside::{OutsideCheck, find_base_path};
 use steps::security::SecurityCheck;
 use steps::trials::Trials;
 
@@ -137,9 +137,9 @@ impl Plan {
     ) -> Result<(), SendError> {
         let client = hiding_keys(client, &document.contract, &self.options.values);
         let session = &mut Session::new(self, client, &document.contract);
-        OutsideCheck::new(session).find_base_path()?;
         report.progress("recording existing data …");
-        FirstReads::run(session);
+        find_base_path(session)?;
+        FirstReads::run(session, BasePath::Chosen);
         let mut outside = Vec::from_iter(OutsideCheck::new(session).undeclared_path()?);
 
         let unfinished = check_operations(session, &mut outside, report);

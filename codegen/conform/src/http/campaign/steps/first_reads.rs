@@ -2,9 +2,14 @@
 //!
 //! The reads have their own random numbers and their own time, and the run learns nothing else
 //! from them. So the tests are the same with and without them.
+//!
+//! Even a `GET` may change data, so the reads also precede the samples that find the base path.
+//! Each candidate gets its own snapshot, and the chosen one is completed afterward.
 
-use counterpart_model::{Content, Method};
-use counterpart_values::resources::{Address, item_paths, items_in, last_segment, title};
+use counterpart_model::{Content, Method, Operation, Type};
+use counterpart_values::resources::{
+    Address, item_paths, items_in, json_response, last_segment, title,
+};
 
 use crate::http::campaign::builder::RequestBuilder;
 use crate::http::campaign::existing_data::{
@@ -24,37 +29,54 @@ use crate::http::values::{Fill, Recipe};
 
 /// The page size for a second look at a list. Most servers allow it.
 const PAGE_SIZE: i128 = 100;
+/// A candidate for the base path gets no more reads if this many fail before any succeeds.
+const MAX_MISSES: usize = 4;
+
+#[derive(Clone, Copy, PartialEq)]
+pub(crate) enum BasePath {
+    Candidate,
+    Chosen,
+}
 
 pub(crate) struct FirstReads<'s, 'c> {
     known: &'s Knowledge<'c>,
     builder: RequestBuilder<'c>,
     sender: &'s mut Sender,
     snapshot: &'s mut Snapshot,
-    /// The items of the lists so far, below which there may be other lists.
-    listed: Vec<Address>,
 }
 
 impl<'s, 'c> FirstReads<'s, 'c> {
-    pub(crate) fn run(Session { known, builder, sender, existing, .. }: &'s mut Session<'c>) {
+    pub(crate) fn run(
+        Session { known, builder, sender, existing, .. }: &'s mut Session<'c>,
+        base: BasePath,
+    ) {
         let mut order: Vec<OperationIndex> = known.operations.indices().collect();
         order.retain(|at| is_list_or_singleton(known, *at));
         // Lists come first, in case a request like `GET /queue/next` removes one of their items.
         order.sort_by_cached_key(|at| {
             let operation = known.operation(*at);
+            let kind = known.resources.kinds.collected_by(operation);
             let is_plural = last_segment(operation).ends_with('s');
             (
-                item_paths(operation).len(),
-                operation.method == Method::Post,
-                !is_plural,
+                // These lists provide the parents for deeper paths.
+                kind.map_or(usize::MAX, |_| item_paths(operation).len()),
+                !declares_list(known, operation),
+                operation.method == Method::Get && !is_plural,
                 operation.path.segments.len(),
             )
         });
 
         let start = sender.now();
         let builder = builder.separate(known);
-        let mut reads =
-            Self { known, builder, sender, snapshot: &mut existing.snapshot, listed: Vec::new() };
-        for at in order {
+        let mut reads = Self { known, builder, sender, snapshot: &mut existing.snapshot };
+        for at in order.into_iter().skip(reads.snapshot.progress) {
+            let is_futile =
+                reads.snapshot.responses.is_empty() && reads.snapshot.unread.len() >= MAX_MISSES;
+            if base == BasePath::Candidate && is_futile {
+                break;
+            }
+
+            reads.snapshot.progress += 1;
             for parent in reads.parents(at) {
                 if reads.read(at, parent.as_ref()).is_none() && parent.is_none() {
                     reads.snapshot.unread.insert(title(reads.known.operation(at)));
@@ -71,7 +93,7 @@ impl<'s, 'c> FirstReads<'s, 'c> {
             paths.iter().map(|path| self.known.plan.value(&path.parameter)).collect();
         let Some(path) = paths.last().filter(|_| named.contains(&None)) else { return vec![None] };
 
-        let parents = self.listed.iter().filter(|parent| {
+        let parents = self.snapshot.listed.iter().filter(|parent| {
             let mut ids = parent.ids.iter().zip(&named);
             parent.template == path.template
                 && ids.all(|(id, named)| named.is_none_or(|named| named == id))
@@ -133,8 +155,8 @@ impl<'s, 'c> FirstReads<'s, 'c> {
 
         let addresses = first.items(self.known).into_iter().filter_map(|seen| seen.address);
         for address in addresses.take(MAX_TARGETS) {
-            if !self.listed.contains(&address) {
-                self.listed.push(address);
+            if !self.snapshot.listed.contains(&address) {
+                self.snapshot.listed.push(address);
             }
         }
 
@@ -153,6 +175,15 @@ impl<'s, 'c> FirstReads<'s, 'c> {
         }
         self.snapshot.responses.push(first);
     }
+}
+
+/// Whether the document says that a response is an array, or has one within two levels.
+fn declares_list(known: &Knowledge<'_>, operation: &Operation) -> bool {
+    let types = &known.contract.types;
+    let is_array = |ty| matches!(types.behind(ty), Type::Array(_));
+    let has_array = |ty| is_array(ty) || types.properties_of(ty).any(|one| is_array(&one.ty));
+    json_response(operation)
+        .is_some_and(|ty| is_array(ty) || types.properties_of(ty).any(|one| has_array(&one.ty)))
 }
 
 fn is_list_or_singleton(known: &Knowledge<'_>, at: OperationIndex) -> bool {

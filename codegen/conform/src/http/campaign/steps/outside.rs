@@ -6,6 +6,7 @@ use std::collections::HashSet;
 use counterpart_model::{Method, Outside, Server};
 use counterpart_values::resources::item_paths;
 
+use super::first_reads::{BasePath, FirstReads};
 use crate::http::campaign::builder::RequestBuilder;
 use crate::http::campaign::findings::check;
 use crate::http::campaign::knowledge::Knowledge;
@@ -24,6 +25,54 @@ use crate::http::values::Recipe;
 /// The number of paths that are requested below each possible base path.
 const SAMPLES: usize = 4;
 
+/// Adds the path of an entry of `servers` to a URL that has none, if more paths are found
+/// there. Hosts are ignored.
+pub(crate) fn find_base_path(session: &mut Session<'_>) -> Result<(), SendError> {
+    let Session { known, builder, sender, .. } = session;
+    let mut prefixes: Vec<String> = known.contract.servers.iter().filter_map(base_path).collect();
+    prefixes.dedup();
+    if prefixes.is_empty() || sender.base().matches('/').count() > 2 {
+        return Ok(());
+    }
+
+    let mut order: Vec<OperationIndex> = known.operations.indices().collect();
+    // Without any sample, the first entry of `servers` is used.
+    order.retain(|at| known.may_sample(*at));
+    order.sort_by_key(|at| {
+        let operation = known.operation(*at);
+        (operation.method != Method::Get, item_paths(operation).len())
+    });
+
+    let mut samples = Vec::new();
+    for at in order.into_iter().take(SAMPLES) {
+        let layout = known.operations[at].layouts.first();
+        let draft = layout.and_then(|layout| builder.draft(known, at, layout, Recipe::default()));
+        let sample = draft.and_then(|draft| known.clear_sample(at, &draft));
+        samples.extend(sample.map(|sample| (at, sample)));
+    }
+
+    let mut try_prefix = |prefix| {
+        session.sender.set_base_path(prefix);
+        FirstReads::run(session, BasePath::Candidate);
+        let count = OutsideCheck::new(session).count_found(&samples)?;
+        Ok((count, std::mem::take(&mut session.existing.snapshot)))
+    };
+    let mut chosen = "";
+    let (mut best, mut snapshot) = try_prefix(chosen)?;
+    for prefix in prefixes.iter().take(SAMPLES) {
+        let (count, candidate) = try_prefix(prefix)?;
+        // If no path is found anywhere, the first entry of `servers` is used.
+        if count > best || (count == 0 && best == 0 && chosen.is_empty()) {
+            best = count;
+            chosen = prefix;
+            snapshot = candidate;
+        }
+    }
+    session.sender.set_base_path(chosen);
+    session.existing.snapshot = snapshot;
+    Ok(())
+}
+
 /// A wrong response to a request that belongs to no operation.
 struct Judgement {
     outcome: Outcome,
@@ -41,48 +90,6 @@ pub(crate) struct OutsideCheck<'s, 'c> {
 impl<'s, 'c> OutsideCheck<'s, 'c> {
     pub(crate) fn new(Session { known, builder, sender, .. }: &'s mut Session<'c>) -> Self {
         Self { known, builder, sender }
-    }
-
-    /// Adds the path of an entry of `servers` to a URL that has none, if more paths are found
-    /// there. Hosts are ignored.
-    pub(crate) fn find_base_path(&mut self) -> Result<(), SendError> {
-        let mut prefixes: Vec<String> =
-            self.known.contract.servers.iter().filter_map(base_path).collect();
-        prefixes.dedup();
-        if prefixes.is_empty() || self.sender.base().matches('/').count() > 2 {
-            return Ok(());
-        }
-
-        let mut order: Vec<OperationIndex> = self.known.operations.indices().collect();
-        // Without any sample, the first entry of `servers` is used.
-        order.retain(|at| self.known.may_sample(*at));
-        order.sort_by_key(|at| {
-            let operation = self.known.operation(*at);
-            (operation.method != Method::Get, item_paths(operation).len())
-        });
-
-        let mut samples = Vec::new();
-        for at in order.into_iter().take(SAMPLES) {
-            let layout = self.known.operations[at].layouts.first();
-            let draft = layout
-                .and_then(|layout| self.builder.draft(self.known, at, layout, Recipe::default()));
-            let sample = draft.and_then(|draft| self.known.clear_sample(at, &draft));
-            samples.extend(sample.map(|sample| (at, sample)));
-        }
-
-        let mut best = self.count_found(&samples)?;
-        let mut chosen = "";
-        for prefix in prefixes.iter().take(SAMPLES) {
-            self.sender.set_base_path(prefix);
-            let count = self.count_found(&samples)?;
-            // If no path is found anywhere, the first entry of `servers` is used.
-            if count > best || (count == 0 && best == 0 && chosen.is_empty()) {
-                best = count;
-                chosen = prefix;
-            }
-        }
-        self.sender.set_base_path(chosen);
-        Ok(())
     }
 
     /// A score for the responses that come from the operations, rather than from a router or a page

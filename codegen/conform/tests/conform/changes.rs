@@ -192,6 +192,38 @@ fn a_list_is_read_before_a_get_that_empties_it() {
 }
 
 #[test]
+fn a_post_that_only_lists_items_is_compared_whatever_its_name() {
+    let page =
+        writing_operation(200, &object(&json!({ "page": { "type": "integer" } }), &["page"]));
+    let envelope = object(&json!({ "rows": { "type": "array" } }), &[]);
+    for (path, post) in
+        [("/notes/page", page.clone()), ("/notes/browse", returning(page, &envelope))]
+    {
+        let before = json!({ "rows": [{ "id": 4 }], "total": 1 });
+        let after = json!({ "rows": [], "total": 0 });
+        let report = replace_notes(json!({ path: { "post": post } }), before, after);
+        assert_eq!(changes(&report), [format!("{path}, the item whose `id` is 4: gone")]);
+    }
+}
+
+#[test]
+fn a_post_that_takes_data_or_returns_new_items_is_reported_as_unread() {
+    for (property, step) in [("seat", 0), ("count", 1)] {
+        let mut id = 1;
+        let url = listen(move |_| {
+            id += step;
+            Reply::json(200, &json!([{ "id": id }]))
+        });
+        let body = object(&json!({ property: { "type": "integer" } }), &[property]);
+        let post = returning(writing_operation(200, &body), &json!({ "type": "array" }));
+        let report =
+            run(&url, &document(&json!({ "/book": { "post": post } })), &[], plan(Calls::All));
+        assert_eq!(changes(&report), [""; 0]);
+        assert_eq!(json_of(&report)["compared"]["unread"], json!(["POST /book"]));
+    }
+}
+
+#[test]
 fn the_total_of_a_list_is_no_singleton() {
     let page = |items: &[Value]| json!({ "items": items, "total": items.len() });
     let items = [json!({ "id": 4 }), json!({ "id": 5 })];

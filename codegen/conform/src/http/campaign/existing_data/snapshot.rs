@@ -2,7 +2,7 @@
 
 use std::collections::BTreeSet;
 
-use counterpart_model::{Operation, Place};
+use counterpart_model::{Method, Operation, Place};
 use counterpart_values::names::stem;
 use counterpart_values::resources::{Address, items_in, last_segment, lists_in, serial_number};
 use serde_json::Value;
@@ -111,7 +111,7 @@ pub(crate) fn is_list(known: &Knowledge<'_>, operation: &Operation, body: &Value
         return known.resources.kinds.collected_by(operation).is_some();
     }
 
-    let is_paged = has_pages(operation) || known.is_query(operation);
+    let is_paged = has_pages(operation) || operation.method == Method::Post;
     (is_paged && !lists_in(body).is_empty()) || has_items(body, &stem(last_segment(operation)))
 }
 

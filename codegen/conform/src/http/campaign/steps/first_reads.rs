@@ -5,11 +5,16 @@
 //!
 //! Even a `GET` may change data, so the reads also precede the samples that find the base path.
 //! Each candidate gets its own snapshot, and the chosen one is completed afterward.
+//!
+//! A `POST` like `/notes/page` may be a query without being named like one. If the tests would send
+//! it anyway, it's read last, with nothing but paging values, and has to list the same items twice.
 
 use counterpart_model::{Content, Method, Operation, Type};
+use counterpart_values::names::has_word;
 use counterpart_values::resources::{
     Address, item_paths, items_in, json_response, last_segment, title,
 };
+use serde_json::Value;
 
 use crate::http::campaign::builder::RequestBuilder;
 use crate::http::campaign::existing_data::{
@@ -17,7 +22,7 @@ use crate::http::campaign::existing_data::{
     snapshot::{FirstResponse, Snapshot, content, is_list},
 };
 use crate::http::campaign::knowledge::Knowledge;
-use crate::http::campaign::lists::read_large_pages;
+use crate::http::campaign::lists::{PAGING, read_large_pages};
 use crate::http::campaign::probe::{Probe, USUAL};
 use crate::http::campaign::sender::Sender;
 use crate::http::campaign::session::Session;
@@ -58,10 +63,12 @@ impl<'s, 'c> FirstReads<'s, 'c> {
             let kind = known.resources.kinds.collected_by(operation);
             let is_plural = last_segment(operation).ends_with('s');
             (
+                is_doubtful(known, operation),
                 // These lists provide the parents for deeper paths.
                 kind.map_or(usize::MAX, |_| item_paths(operation).len()),
                 !declares_list(known, operation),
                 operation.method == Method::Get && !is_plural,
+                !has_word(last_segment(operation), &PAGING),
                 operation.path.segments.len(),
             )
         });
@@ -72,7 +79,8 @@ impl<'s, 'c> FirstReads<'s, 'c> {
         for at in order.into_iter().skip(reads.snapshot.progress) {
             let is_futile =
                 reads.snapshot.responses.is_empty() && reads.snapshot.unread.len() >= MAX_MISSES;
-            if base == BasePath::Candidate && is_futile {
+            if base == BasePath::Candidate && (is_futile || is_doubtful(known, known.operation(at)))
+            {
                 break;
             }
 
@@ -109,6 +117,11 @@ impl<'s, 'c> FirstReads<'s, 'c> {
             }
 
             let draft = self.draft(at, parent, Recipe { fill, uses_examples, choice: 0 })?;
+            let needs_proof = is_doubtful(self.known, draft.layout.operation);
+            if needs_proof && !draft.present().all(|(input, value)| is_paging(input.name, value)) {
+                break;
+            }
+
             let request = self.known.clear(at, &Probe::valid(draft.clone(), USUAL)).ok()?;
             let response = self.sender.read(&request)?;
             if matches!(response.status, 400 | 422) {
@@ -117,13 +130,21 @@ impl<'s, 'c> FirstReads<'s, 'c> {
 
             let body = content(&response)?;
             let is_list = is_list(self.known, draft.layout.operation, &body);
-            self.keep(
-                &draft,
-                FirstResponse { at, request, parent: draft.last_address(), body, is_list },
-            );
+            let first = FirstResponse { at, request, parent: draft.last_address(), body, is_list };
+            if needs_proof && !(is_list && self.lists_same_items_again(&first)?) {
+                break;
+            }
+            self.keep(&draft, first);
             return Some(());
         }
         None
+    }
+
+    /// Compares IDs where there are any, since an item may have a clock.
+    fn lists_same_items_again(&mut self, first: &FirstResponse) -> Option<bool> {
+        let again = content(&self.sender.read(&first.request)?)?;
+        let ids = |body| items_in(body).map(|item| item.get("id").unwrap_or(item));
+        Some(ids(&first.body).eq(ids(&again)))
     }
 
     fn draft(
@@ -177,6 +198,20 @@ impl<'s, 'c> FirstReads<'s, 'c> {
     }
 }
 
+/// Whether an operation is a `POST` whose path doesn't show that it's a query.
+fn is_doubtful(known: &Knowledge<'_>, operation: &Operation) -> bool {
+    operation.method == Method::Post
+        && !(known.is_query(operation) && is_query(last_segment(operation)))
+}
+
+/// Whether a value at most selects a page. The guard can't judge others before it knows the keys.
+fn is_paging(name: &str, value: &Value) -> bool {
+    match value {
+        Value::Object(properties) => properties.iter().all(|(name, value)| is_paging(name, value)),
+        _ => has_word(name, &PAGING),
+    }
+}
+
 /// Whether the document says that a response is an array, or has one within two levels.
 fn declares_list(known: &Knowledge<'_>, operation: &Operation) -> bool {
     let types = &known.contract.types;
@@ -190,12 +225,13 @@ fn is_list_or_singleton(known: &Knowledge<'_>, at: OperationIndex) -> bool {
     let operation = known.operation(at);
     let is_read = match operation.method {
         Method::Get => known.is_plain_read(at),
-        // An operation ID alone is too little evidence to send a `POST` during the snapshot.
-        _ => {
-            known.operations[at].skip.is_none()
-                && known.is_query(operation)
-                && is_query(last_segment(operation))
+        Method::Post if known.is_query(operation) => known.operations[at].skip.is_none(),
+        Method::Post => {
+            known.may_sample(at)
+                && !known.is_addition(operation)
+                && (declares_list(known, operation) || has_word(last_segment(operation), &PAGING))
         }
+        _ => false,
     };
     let mut media = operation.responses.iter().flat_map(|response| &response.media);
     is_read

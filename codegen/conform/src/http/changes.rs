@@ -5,6 +5,8 @@ use std::collections::{BTreeSet, HashSet};
 use counterpart_diagnostic::render::escape;
 use serde_json::{Value, json};
 
+use super::listing::abridged;
+
 /// Maximum number of resources that a warning lists.
 const LISTED: usize = 20;
 /// Maximum number of requests that a line of the text report names.
@@ -84,18 +86,10 @@ impl Changes {
     }
 
     fn message(&self, heading: &str, is_listed: fn(&Change) -> bool) -> Option<String> {
-        let entries: Vec<_> = self.entries.iter().filter(|(_, change)| is_listed(change)).collect();
-        let mut lines = vec![heading.to_owned()];
-        for (resource, change) in entries.iter().take(LISTED) {
-            lines.push(format!("- {resource} {}", predicate(change)));
-        }
-        if entries.len() > LISTED {
-            lines.push(format!(
-                "and {} more (use `--format json` to list all)",
-                entries.len() - LISTED
-            ));
-        }
-        (!entries.is_empty()).then(|| lines.join("\n"))
+        let entries = self.entries.iter().filter(|(_, change)| is_listed(change));
+        let lines = entries.map(|(resource, change)| format!("- {resource} {}", predicate(change)));
+        let list = abridged(lines, LISTED).join("\n");
+        (!list.is_empty()).then(|| format!("{heading}\n{list}"))
     }
 
     /// What was compared, as lines of the text report.
@@ -103,10 +97,7 @@ impl Changes {
         let mut text =
             format!("\nexisting resources checked for changes: {}\n", self.resources.len());
         for (label, requests) in [("compared", &self.requests), ("couldn't read", &self.unread)] {
-            let mut named: Vec<&str> = requests.iter().take(NAMED).map(String::as_str).collect();
-            if requests.len() > NAMED {
-                named.push("and more (use `--format json` to list all)");
-            }
+            let named = abridged(requests.iter().cloned(), NAMED);
             if !named.is_empty() {
                 text += &format!("        {label} {}\n", escape(&named.join(", ")));
             }

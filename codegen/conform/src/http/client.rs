@@ -11,7 +11,7 @@ use std::time::{Duration, Instant};
 use counterpart_formats::ip_address::is_loopback;
 use counterpart_formats::media_type::lowercase_essence;
 use counterpart_formats::redaction::{redact, secret_forms};
-use counterpart_model::{Contract, SchemeKind};
+use counterpart_model::{Contract, SchemeKind, Server};
 use counterpart_values::names::is_secret;
 use reqwest::blocking;
 use reqwest::header::{CONTENT_TYPE, HeaderName, HeaderValue};
@@ -541,6 +541,17 @@ pub(super) fn hiding_keys(
         client.hide(value);
     }
     client
+}
+
+/// The paths in `servers` that may be added to a URL: none if it has a path already. A path with a
+/// variable that has no default can't be requested.
+pub(super) fn base_paths(url: &str, contract: &Contract) -> Vec<String> {
+    let has_path = url.matches('/').count() > 2;
+    let mut paths: Vec<String> = contract.servers.iter().filter_map(Server::base_path).collect();
+    paths
+        .retain(|path| !has_path && !path.contains(['{', '}']) && !path.contains(char::is_control));
+    paths.dedup();
+    paths
 }
 
 #[cfg(test)]

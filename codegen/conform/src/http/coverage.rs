@@ -7,6 +7,7 @@ use counterpart_model::{Contract, ErrorKind, Operation, Status};
 use counterpart_values::resources::title;
 use serde_json::{Value, json};
 
+use super::listing::abridged;
 use super::trial_count::TrialCount;
 
 /// Maximum number of operations that the text lists.
@@ -124,18 +125,10 @@ impl Coverage {
         let mut gaps: Vec<&Reach> =
             self.operations.iter().filter(|reach| !reach.responses.is_empty()).collect();
         gaps.retain(|reach| !reach.missed().is_empty());
-        for reach in gaps.iter().take(LISTED) {
-            text += &format!(
-                "        {}: not reached: {}\n",
-                escape(&reach.id),
-                escape(&reach.missed())
-            );
-        }
-        if gaps.len() > LISTED {
-            text += &format!(
-                "        and {} more (use `--format json` to list all)\n",
-                gaps.len() - LISTED
-            );
+        let lines =
+            gaps.iter().map(|reach| format!("{}: not reached: {}", reach.id, reach.missed()));
+        for line in abridged(lines, LISTED) {
+            text += &format!("        {}\n", escape(&line));
         }
         text
     }

@@ -5,6 +5,8 @@ use std::collections::BTreeMap;
 use counterpart_diagnostic::render::escape;
 use serde_json::{Value, json};
 
+use super::listing::abridged;
+
 /// Maximum number of resources that the text lists for one reason.
 const LISTED: usize = 20;
 
@@ -39,12 +41,8 @@ impl Leftovers {
         };
         for (reason, paths) in &self.paths {
             text += &format!("        {}:\n", escape(reason));
-            for path in paths.iter().take(LISTED) {
-                text += &format!("        - {}\n", escape(path));
-            }
-            if paths.len() > LISTED {
-                let count = paths.len() - LISTED;
-                text += &format!("        and {count} more (use `--format json` to list all)\n");
+            for line in abridged(paths.iter().map(|path| format!("- {}", escape(path))), LISTED) {
+                text += &format!("        {line}\n");
             }
         }
         for (reason, descriptions) in &self.descriptions {

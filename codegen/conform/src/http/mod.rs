@@ -12,6 +12,7 @@ mod hints;
 mod id;
 mod leftovers;
 mod legacy;
+mod listing;
 mod names;
 mod operation_index;
 mod overlay;

@@ -406,3 +406,8 @@ fn xml_text(text: &str) -> String {
     };
     text.chars().map(escape).collect()
 }
+
+pub(super) fn check(id: &str, outcome: Outcome, message: String) -> Check {
+    let level = if outcome == Outcome::Warn { Level::Should } else { Level::Must };
+    Check { id: id.to_owned(), rule: String::new(), level, outcome, message, curl: None }
+}

@@ -11,6 +11,7 @@ use counterpart_values::fault::{Fault, Rule};
 use super::client::Response;
 use super::content_coding::is_undecodable;
 use super::id::Key;
+use super::listing::listed;
 use super::symptom;
 use super::wire::is_valid_text;
 use crate::Validator;
@@ -206,11 +207,7 @@ fn statuses(declared: &[Declared<'_>]) -> String {
             names.push(name);
         }
     }
-    match names.split_last() {
-        None => "no responses".to_owned(),
-        Some((last, [])) => last.clone(),
-        Some((last, others)) => format!("{} and {last}", others.join(", ")),
-    }
+    if names.is_empty() { "no responses".to_owned() } else { listed(&names) }
 }
 
 fn check_headers(declared: &Declared<'_>, response: &Response) -> Result<(), KindedMismatch> {

@@ -8,6 +8,7 @@ use serde_json::{Value, json};
 
 use super::excerpt::Excerpt;
 use super::id::is_of_operation;
+use super::listing::abridged;
 use super::report::{Check, Outcome};
 use super::symptom::{Kind, Symptom};
 
@@ -197,11 +198,7 @@ impl<'r> Entry<'r> {
             }
         }
         if check.outcome != Outcome::Pass {
-            lines.extend(others.iter().take(LISTED_OPERATIONS).map(|id| self.line_for(id)));
-            if others.len() > LISTED_OPERATIONS {
-                let count = others.len() - LISTED_OPERATIONS;
-                lines.push(format!("and {count} more (use `--format json` to list all)"));
-            }
+            lines.extend(abridged(others.iter().map(|id| self.line_for(id)), LISTED_OPERATIONS));
         }
         (check, lines)
     }

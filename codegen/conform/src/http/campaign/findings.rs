@@ -13,7 +13,7 @@ use crate::http::coverage::Reach;
 use crate::http::excerpt::Excerpt;
 use crate::http::id::Gist;
 use crate::http::operation_index::OperationIndex;
-use crate::http::report::{Check, Level, Outcome};
+use crate::http::report::Outcome;
 use crate::http::symptom::{Heading, Kind};
 
 /// The results of the requests to an operation.
@@ -133,9 +133,4 @@ impl Findings {
             other.cause == finding.cause && other.case == finding.case && other.gist == finding.gist
         })
     }
-}
-
-pub(super) fn check(id: &str, outcome: Outcome, message: String) -> Check {
-    let level = if outcome == Outcome::Warn { Level::Should } else { Level::Must };
-    Check { id: id.to_owned(), rule: String::new(), level, outcome, message, curl: None }
 }

@@ -101,14 +101,13 @@ mod steps;
 use counterpart_diagnostic::render::escape;
 use counterpart_model::{Method, Presence};
 use counterpart_values::names::is_id;
-use counterpart_values::resources::{item_paths, title};
+use counterpart_values::resources::item_paths;
 
 use super::client::{Client, SendError, hiding_keys};
 use super::document::Document;
 use super::operation_index::OperationIndex;
-use super::report::{Outcome, Report};
+use super::report::{Outcome, Report, check};
 use super::symptom::Symptom;
-use findings::check;
 use knowledge::Knowledge;
 pub use options::{Calls, Options, Plan, Topic};
 pub use safety::forecast::Treatment;
@@ -203,8 +202,7 @@ impl Plan {
     /// finds no resource to update.
     pub fn dry_run(&self, document: &Document) -> Vec<(String, Treatment)> {
         let known = Knowledge::new(self, &document.contract);
-        let loaded =
-            known.operations.indices().map(|at| (title(known.operation(at)), known.forecast(at)));
+        let loaded = known.operations.indices().map(|at| (known.title(at), known.forecast(at)));
         let unread = self.hints.unread.iter().map(|operation| {
             let reason = format!("failed to load the operation: {}", operation.reason());
             (operation.title.clone(), Treatment::Withheld(reason))

@@ -57,15 +57,6 @@ pub(super) fn text(text: &str) -> Literal {
     Literal::String(text.to_owned())
 }
 
-/// `a, b and c`
-pub(super) fn listed<'n>(names: impl IntoIterator<Item = &'n String>) -> String {
-    let names: Vec<&str> = names.into_iter().map(String::as_str).collect();
-    match names.split_last() {
-        Some((last, others)) if !others.is_empty() => format!("{} and {last}", others.join(", ")),
-        _ => names.concat(),
-    }
-}
-
 /// `$.paths['/pets'].get.parameters[0]`
 pub(super) fn json_path(node: Node<'_>) -> String {
     let Some(parent) = node.parent() else { return "$".to_owned() };

@@ -14,11 +14,12 @@ use counterpart_openapi::literal;
 use counterpart_values::resources::title;
 
 use super::Observation;
-use super::action::{Actions, json_path, listed, object, text};
+use super::action::{Actions, json_path, object, text};
 use super::error_schemas::{ErrorSchemas, Occurrence, reason_phrase};
 use super::shape::Shape;
 use super::source::{Dialect, Source, items, response, swagger_schema};
 use crate::http::client::Response;
+use crate::http::listing::listed;
 use crate::http::response::{compare, declares_media_type, has_body};
 
 const MAX_MEDIA_TYPES: usize = 4;

@@ -12,9 +12,10 @@ use counterpart_values::resources::title;
 use serde_json::{Map, Value};
 
 use super::Observation;
-use super::action::{Actions, json_path, listed, object, path_string, text};
+use super::action::{Actions, json_path, object, path_string, text};
 use super::shape::type_name;
 use super::source::{Dialect, Source, items};
+use crate::http::listing::listed;
 
 /// More new values than these, or longer ones, are likely to be data and not constants.
 const MAX_VALUES: usize = 16;

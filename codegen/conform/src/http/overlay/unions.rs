@@ -12,12 +12,13 @@ use counterpart_values::resources::title;
 use serde_json::Value;
 
 use super::Observation;
-use super::action::{Actions, json_path, listed, object};
+use super::action::{Actions, json_path, object};
 use super::error_schemas::{ErrorSchemas, Occurrence};
 use super::responses::used_for_success;
 use super::schemas::{Deviations, refuses_type_of};
 use super::shape::{Shape, type_name};
 use super::source::Source;
+use crate::http::listing::listed;
 
 /// By the declared schema.
 #[derive(Debug, Default)]

@@ -27,13 +27,13 @@ mod walk;
 use std::time::Instant;
 
 use counterpart::client::Tolerance;
-use counterpart_model::{Contract, Method, Operation, Paging, Server};
+use counterpart_model::{Contract, Method, Operation, Paging};
 use counterpart_values::resources::title;
 
-use super::client::{Client, SendError, hiding_keys};
+use super::client::{Client, SendError, base_paths, hiding_keys};
 use super::document::Document;
 use super::hints::Hints;
-use super::report::{Check, Level, Outcome, Report};
+use super::report::{self, Check, Level, Outcome, Report};
 use super::selection::Selection;
 use super::{Calls, Options};
 use examination::{Verdict, examine};
@@ -120,14 +120,8 @@ impl PageCheck {
         };
         skipped.into_iter().for_each(|check| report.add(check));
         if !has_compared {
-            report.add(Check {
-                id: "run".to_owned(),
-                rule: String::new(),
-                level: Level::Must,
-                outcome: Outcome::Fail,
-                message: format!("no pagination rules were checked: {reason}"),
-                curl: None,
-            });
+            let message = format!("no pagination rules were checked: {reason}");
+            report.add(report::check("run", Outcome::Fail, message));
         }
         Ok(())
     }
@@ -154,12 +148,7 @@ impl PageCheck {
 
 /// The clients for the base paths that a list may have. A URL with a path is taken as it is.
 fn candidates(given: &Client, contract: &Contract) -> Vec<Client> {
-    let has_path = given.base().matches('/').count() > 2;
-    let is_usable =
-        |path: &String| !has_path && !path.contains(|c: char| "{}".contains(c) || c.is_control());
-    let mut paths: Vec<String> =
-        contract.servers.iter().filter_map(Server::base_path).filter(is_usable).collect();
-    paths.dedup();
+    let paths = base_paths(given.base(), contract);
     paths.iter().map(|path| given.below(path)).chain([given.clone()]).collect()
 }
 

@@ -6,14 +6,13 @@ pub(super) mod fields;
 pub(super) mod keys;
 
 use std::collections::{HashMap, HashSet};
-use std::hash::Hash;
 use std::rc::Rc;
 
 use counterpart_build::UnreadOperation;
 use counterpart_model::{Alternative, Contract, Method, Operation, Scheme, Type};
 use counterpart_values::names::has_word;
 use counterpart_values::resources::{
-    Address, ItemPath, declares_created, is_reading, item_paths, match_path, template,
+    Address, ItemPath, declares_created, is_reading, item_paths, match_path, template, title,
 };
 use serde_json::Value;
 
@@ -163,6 +162,11 @@ impl<'c> Knowledge<'c> {
 
     pub(super) fn operation(&self, at: OperationIndex) -> &'c Operation {
         self.operations[at].operation
+    }
+
+    /// `GET /pets/{petId}`
+    pub(super) fn title(&self, at: OperationIndex) -> String {
+        title(self.operation(at))
     }
 
     pub(super) fn baseline(&self, at: OperationIndex) -> Option<&Baseline<'c>> {

@@ -11,7 +11,7 @@ use crate::http::campaign::safety::gate::Cleared;
 use crate::http::campaign::safety::guard::{Objection, Risk};
 use crate::http::campaign::sender::{Delivery, is_postponement};
 use crate::http::client::{Failure, Response};
-use crate::http::id::{Case, Key};
+use crate::http::id::Case;
 use crate::http::operation_index::OperationIndex;
 use crate::http::overlay::Observation;
 use crate::http::report::Outcome;
@@ -224,11 +224,10 @@ impl<'c> Session<'c> {
             && !self.is_expected_server_error(at, probe, &exchange.response, &comparison)
         {
             let description = format!("{} (status {status})", probe.description);
-            let key = Key::ServerError { case: Case::without_id(&probe.description), status };
             return self.report_case(
                 at,
                 (Outcome::Fail, Heading::ServerError),
-                (&description, key),
+                (&description, Case::without_id(&probe.description)),
                 exchange,
             );
         }

@@ -1,14 +1,13 @@
 //! Adds findings to the record of an operation, with the user's secrets redacted.
 
 use counterpart_values::bodies::WrongPart;
-use counterpart_values::resources::title;
 
 use super::Session;
-use crate::http::campaign::findings::{Cause, Finding, check};
+use crate::http::campaign::findings::{Cause, Finding};
 use crate::http::campaign::probe::{Exchange, Sent};
 use crate::http::id::{Case, Gist, Key};
 use crate::http::operation_index::OperationIndex;
-use crate::http::report::Outcome;
+use crate::http::report::{Outcome, check};
 use crate::http::response::KindedMismatch;
 use crate::http::symptom::{Heading, Kind};
 
@@ -17,11 +16,11 @@ impl Session<'_> {
     pub(crate) fn report(
         &mut self,
         at: OperationIndex,
-        (cause, key): (Cause, Key),
-        (outcome, message): (Outcome, &str),
+        cause: (Cause, Key),
+        verdict: (Outcome, &str),
         exchange: &Exchange,
     ) {
-        let finding = self.finding((cause, key), (outcome, message), &exchange.sent);
+        let finding = self.finding(cause, verdict, &exchange.sent);
         self.add_finding(at, finding, Some(exchange), None);
     }
 
@@ -53,9 +52,13 @@ impl Session<'_> {
         &mut self,
         at: OperationIndex,
         (outcome, heading): (Outcome, Heading),
-        (description, key): (&str, Key),
+        (description, case): (&str, Case),
         exchange: &Exchange,
     ) {
+        let key = match heading {
+            Heading::ServerError => Key::ServerError { case, status: exchange.response.status },
+            _ => Key::List(heading, case),
+        };
         let mut finding = self.finding((Cause::List(heading), key), (outcome, ""), &exchange.sent);
         heading.text().clone_into(&mut finding.message);
         finding.case = Some(self.one_line(description));
@@ -117,7 +120,7 @@ impl Session<'_> {
     }
 
     fn id(&self, at: OperationIndex, kind: Kind, outcome: Outcome, gist: &Gist) -> String {
-        let check = check(&title(self.known.operation(at)), outcome, String::new());
+        let check = check(&self.known.title(at), outcome, String::new());
         gist.id(kind, &check, self.records[at].reach.has_succeeded)
     }
 

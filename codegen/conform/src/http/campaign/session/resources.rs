@@ -3,7 +3,7 @@
 use std::time::Duration;
 
 use counterpart_model::Method;
-use counterpart_values::resources::{Address, is_reading, title};
+use counterpart_values::resources::{Address, is_reading};
 
 use super::Session;
 use crate::http::campaign::findings::Cause;
@@ -59,7 +59,7 @@ impl<'c> Session<'c> {
         } else {
             format!(
                 "a resource is fetched after a {} request where {}",
-                title(operation),
+                self.known.title(at),
                 probe.description
             )
         };

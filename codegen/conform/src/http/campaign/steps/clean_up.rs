@@ -3,7 +3,7 @@
 use std::collections::HashMap;
 
 use counterpart_model::Method;
-use counterpart_values::resources::{Address, title};
+use counterpart_values::resources::Address;
 
 use crate::http::campaign::session::Session;
 use crate::http::leftovers::Leftovers;
@@ -60,7 +60,7 @@ impl<'s, 'c> CleanUp<'s, 'c> {
         let Some(at) = self.session.known.find(Method::Delete, &address.template) else {
             return "the document has no usable `DELETE` operation for their URLs".to_owned();
         };
-        let removal = title(self.session.known.operation(at));
+        let removal = self.session.known.title(at);
         match status {
             Some(status) => format!("{removal} returned {status}"),
             None => format!("{removal} got no response, or was skipped for safety or lack of time"),
@@ -70,7 +70,7 @@ impl<'s, 'c> CleanUp<'s, 'c> {
     /// Adds what an operation may have created, and the run could not take for its own.
     fn list_untouched(&mut self, at: OperationIndex) {
         let session = &mut *self.session;
-        let creator = title(session.known.operation(at));
+        let creator = session.known.title(at);
         let creations = std::mem::take(&mut session.creations[at]);
 
         for address in creations.unconfirmed() {
@@ -106,7 +106,7 @@ pub(crate) fn leftover_accounts(Session { known, records, .. }: &Session<'_>) ->
         })
     };
     let creators = records.indices().filter(|at| records[*at].accounts.iter().any(stays));
-    let creators: Vec<String> = creators.map(|at| title(known.operation(at))).collect();
+    let creators: Vec<String> = creators.map(|at| known.title(at)).collect();
     (!creators.is_empty()).then(|| {
         format!(
             "test data from `{}` may remain as working accounts; delete them, because anyone who \

@@ -5,10 +5,9 @@ use std::collections::{BTreeMap, HashMap};
 use counterpart_build::UnreadOperation;
 use counterpart_diagnostic::render::escape;
 use counterpart_model::{Method, Operation};
-use counterpart_values::resources::title;
 
 use super::security::refused_credentials;
-use crate::http::campaign::findings::{Finding, Record, check};
+use crate::http::campaign::findings::{Finding, Record};
 use crate::http::campaign::knowledge::Knowledge;
 use crate::http::campaign::options::Calls;
 use crate::http::campaign::probe::Sent;
@@ -17,7 +16,7 @@ use crate::http::campaign::sender::Sender;
 use crate::http::campaign::session::Session;
 use crate::http::coverage::{Coverage, Reach};
 use crate::http::operation_index::{OperationIndex, PerOperation};
-use crate::http::report::{Check, Level, Outcome, Report};
+use crate::http::report::{Check, Level, Outcome, Report, check};
 use crate::http::results::Results;
 use crate::http::shell::{is_plain, quoted};
 use crate::http::symptom::{Kind, Symptom};
@@ -77,7 +76,7 @@ impl<'s, 'c> Conclusion<'s, 'c> {
     /// The warning that counts the [withheld actions](Self::is_withheld_action).
     fn withheld_actions(&self, selected: &[OperationIndex]) -> Option<Check> {
         let mut withheld = selected.iter().filter(|at| self.is_withheld_action(**at));
-        let example = quoted(&title(self.known.operation(*withheld.next()?)));
+        let example = quoted(&self.known.title(*withheld.next()?));
         let subject = match withheld.count() {
             0 => "1 operation was withheld because it".to_owned(),
             others => format!("{} operations were withheld because they", others + 1),
@@ -101,7 +100,7 @@ impl<'s, 'c> Conclusion<'s, 'c> {
             let record = &self.records[at];
             results.untested.extend(record.untested.iter().cloned());
             if self.sender.counted(at) == 0 || record.reach.trials.missing() > 0 {
-                results.incomplete.push(title(self.known.operation(at)));
+                results.incomplete.push(self.known.title(at));
             }
         }
 
@@ -133,7 +132,7 @@ impl<'s, 'c> Conclusion<'s, 'c> {
         let mut lines = HashMap::new();
         for finding in &record.findings.0 {
             let Finding { cause, gist, outcome, message, case, sent, response, .. } = finding;
-            let check = check(&title(self.known.operation(at)), *outcome, message.clone());
+            let check = check(&self.known.title(at), *outcome, message.clone());
             let mut symptom =
                 Symptom::difference(cause.kind(), check, case.clone(), gist, has_succeeded);
             if self.is_accepted(&symptom) {
@@ -258,7 +257,7 @@ impl<'s, 'c> Conclusion<'s, 'c> {
         let record = &self.records[at];
         let facts = &self.known.operations[at];
         let responses = counted(&record.reach.responses);
-        let id = title(facts.operation);
+        let id = self.known.title(at);
         let note = |outcome, message: String, cause: &str| {
             Symptom::note(check(&id, outcome, message), cause)
         };
@@ -331,7 +330,7 @@ impl<'s, 'c> Conclusion<'s, 'c> {
     fn shortfall(&self, at: OperationIndex) -> Symptom {
         let trials = &self.records[at].reach.trials;
         let message = format!("{} {}", trials.shortfall(), trials.reasons());
-        let check = check(&title(self.known.operation(at)), Outcome::Warn, message);
+        let check = check(&self.known.title(at), Outcome::Warn, message);
         Symptom {
             kind: Kind::Untested,
             remark: Some(trials.shortfall()),

@@ -11,9 +11,7 @@
 
 use counterpart_model::{Content, Method, Operation, Type};
 use counterpart_values::names::has_word;
-use counterpart_values::resources::{
-    Address, item_paths, items_in, json_response, last_segment, title,
-};
+use counterpart_values::resources::{Address, item_paths, items_in, json_response, last_segment};
 use serde_json::Value;
 
 use crate::http::campaign::builder::RequestBuilder;
@@ -87,7 +85,7 @@ impl<'s, 'c> FirstReads<'s, 'c> {
             reads.snapshot.progress += 1;
             for parent in reads.parents(at) {
                 if reads.read(at, parent.as_ref()).is_none() && parent.is_none() {
-                    reads.snapshot.unread.insert(title(reads.known.operation(at)));
+                    reads.snapshot.unread.insert(reads.known.title(at));
                 }
             }
         }

@@ -5,7 +5,7 @@
 //! the resource. If the check is cut short, that operation and the `DELETE` each lack a trial.
 
 use counterpart_model::Method;
-use counterpart_values::resources::{Address, ItemPath, is_reading, item_paths, title};
+use counterpart_values::resources::{Address, ItemPath, is_reading, item_paths};
 
 use crate::http::campaign::findings::Cause;
 use crate::http::campaign::knowledge::Baseline;
@@ -183,7 +183,7 @@ impl LifeCycle<'_, '_> {
                 _ => (Outcome::Fail, Survivor::Unchanged, ""),
             };
 
-            let finder = title(self.session.known.operation(at));
+            let finder = self.session.known.title(at);
             let message = format!("{finder} still succeeds for a deleted resource{remark}");
             let key = Key::DeletedIsFound(finder, survivor);
             self.session.report(remover, (cause, key), (outcome, &message), &exchange);

@@ -3,20 +3,19 @@
 
 use std::collections::HashSet;
 
-use counterpart_model::{Method, Outside, Server};
+use counterpart_model::{Method, Outside};
 use counterpart_values::resources::item_paths;
 
 use super::first_reads::{BasePath, FirstReads};
 use crate::http::campaign::builder::RequestBuilder;
-use crate::http::campaign::findings::check;
 use crate::http::campaign::knowledge::Knowledge;
 use crate::http::campaign::safety::gate::Cleared;
 use crate::http::campaign::sender::{Sender, is_postponement};
 use crate::http::campaign::session::Session;
-use crate::http::client::{Failure, Response, SendError};
+use crate::http::client::{Failure, Response, SendError, base_paths};
 use crate::http::id::Key;
 use crate::http::operation_index::OperationIndex;
-use crate::http::report::{Check, Outcome};
+use crate::http::report::{Check, Outcome, check};
 use crate::http::response::compare;
 use crate::http::symptom::{Kind, Symptom};
 use crate::http::trial_count::Hindrance;
@@ -29,9 +28,8 @@ const SAMPLES: usize = 4;
 /// there. Hosts are ignored.
 pub(crate) fn find_base_path(session: &mut Session<'_>) -> Result<(), SendError> {
     let Session { known, builder, sender, .. } = session;
-    let mut prefixes: Vec<String> = known.contract.servers.iter().filter_map(base_path).collect();
-    prefixes.dedup();
-    if prefixes.is_empty() || sender.base().matches('/').count() > 2 {
+    let prefixes = base_paths(sender.base(), known.contract);
+    if prefixes.is_empty() {
         return Ok(());
     }
 
@@ -269,9 +267,4 @@ impl<'s, 'c> OutsideCheck<'s, 'c> {
             ),
         }
     }
-}
-
-/// A path with a variable that has no default cannot be requested.
-fn base_path(server: &Server) -> Option<String> {
-    server.base_path().filter(|path| !path.contains(['{', '}']) && !path.contains(char::is_control))
 }

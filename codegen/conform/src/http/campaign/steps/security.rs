@@ -3,13 +3,13 @@
 
 use counterpart_model::{Alternative, ApiKeyPlace, Scheme, SchemeKind};
 
-use crate::http::campaign::findings::{Cause, check};
+use crate::http::campaign::findings::Cause;
 use crate::http::campaign::options::Topic;
 use crate::http::campaign::probe::{Edit, Exchange, Probe, Purpose, WRONG};
 use crate::http::campaign::session::Session;
 use crate::http::id::{Case, Key};
 use crate::http::operation_index::OperationIndex;
-use crate::http::report::{Check, Outcome};
+use crate::http::report::{Check, Outcome, check};
 use crate::http::symptom::Heading;
 
 const ANONYMOUS: &str = "no credentials are sent";
@@ -99,8 +99,7 @@ impl<'s, 'c> SecurityCheck<'s, 'c> {
         };
 
         let heading = Heading::AcceptedWithoutCredentials;
-        let key = Key::List(heading, case);
-        self.session.report_case(self.at, (Outcome::Fail, heading), (description, key), &exchange);
+        self.session.report_case(self.at, (Outcome::Fail, heading), (description, case), &exchange);
         true
     }
 
@@ -120,11 +119,10 @@ impl<'s, 'c> SecurityCheck<'s, 'c> {
             let exchange = self.send_with(&description, self.keeping_only(schemes));
             if let Some(exchange) = exchange.filter(|exchange| exchange.response.status == 401) {
                 let heading = Heading::CredentialsRefused;
-                let key = Key::List(heading, Case::only_credentials(&names));
                 self.session.report_case(
                     self.at,
                     (Outcome::Fail, heading),
-                    (&description, key),
+                    (&description, Case::only_credentials(&names)),
                     &exchange,
                 );
             }

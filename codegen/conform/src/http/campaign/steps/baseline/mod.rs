@@ -7,7 +7,7 @@ use std::rc::Rc;
 
 use counterpart_model::Method;
 use counterpart_values::names::is_id;
-use counterpart_values::resources::{Address, is_reading, item_paths, title};
+use counterpart_values::resources::{Address, is_reading, item_paths};
 
 use crate::http::campaign::findings::Cause;
 use crate::http::campaign::knowledge::fields::Role;
@@ -62,7 +62,7 @@ impl<'s, 'c> BaselineSearch<'s, 'c> {
             for &at in self.operations {
                 let Session { known, sender, .. } = &self.session;
                 if !known.is_established(at) && !sender.have_tests_ended() {
-                    let activity = format!("calling {}", title(known.operation(at)));
+                    let activity = format!("calling {}", known.title(at));
                     report.progress(&sender.progress(&activity));
                     self.establish(at);
                     has_succeeded |= self.session.known.is_established(at);

@@ -19,7 +19,7 @@ use std::hash::Hash;
 use std::rc::Rc;
 use std::time::Duration;
 
-use counterpart_values::resources::{is_reading, title};
+use counterpart_values::resources::is_reading;
 use serde_json::Value;
 
 use crate::http::campaign::findings::Record;
@@ -132,7 +132,7 @@ impl<'c> Trials<'c> {
             for (done, agenda) in agendas.iter_mut().enumerate() {
                 let sender = &session.sender;
                 if !sender.have_tests_ended() && (must_wait || !sender.is_paused(agenda.at)) {
-                    let operation = title(session.known.operation(agenda.at));
+                    let operation = session.known.title(agenda.at);
                     let activity = format!("checking {operation} ({} of {count})", done + 1);
                     report.progress(&sender.progress(&activity));
                     let end_of_turn = end_of_shares(sender, end, 1, count - done);

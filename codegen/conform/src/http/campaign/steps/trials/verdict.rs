@@ -19,7 +19,7 @@ use crate::http::campaign::options::Topic;
 use crate::http::campaign::probe::{Exchange, Probe, Purpose, USUAL};
 use crate::http::campaign::session::Session;
 use crate::http::draft::{Draft, Layout, Spot};
-use crate::http::id::{Case, Key};
+use crate::http::id::Case;
 use crate::http::operation_index::OperationIndex;
 use crate::http::report::Outcome;
 use crate::http::symptom::Heading;
@@ -192,11 +192,10 @@ impl<'c> Tester<'_, 'c> {
         match trial.expectation {
             Expectation::Refused(outcome) if exchange.is_success => {
                 let heading = acceptance_heading(outcome);
-                let key = Key::List(heading, trial.case.clone());
                 self.session.report_case(
                     self.at,
                     (outcome, heading),
-                    (description, key),
+                    (description, trial.case.clone()),
                     &exchange,
                 );
             }
@@ -230,8 +229,12 @@ impl<'c> Tester<'_, 'c> {
         };
 
         let case = format!("{} (status {})", trial.probe.description, exchange.response.status);
-        let key = Key::List(heading, trial.case.clone());
-        self.session.report_case(self.at, (outcome, heading), (&case, key), exchange);
+        self.session.report_case(
+            self.at,
+            (outcome, heading),
+            (&case, trial.case.clone()),
+            exchange,
+        );
     }
 
     /// The differences that a trial without a result could have shown may still exist.

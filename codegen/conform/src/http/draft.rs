@@ -242,24 +242,22 @@ impl<'c> Draft<'c> {
             *old = value;
             return true;
         }
-        let Some((parent, name)) = spot.pointer.rsplit_once('/') else {
+        let Some((_, name)) = spot.pointer.rsplit_once('/') else {
             self.set(spot.input, Some(value));
             return true;
         };
-        let parent = self.at_mut(&Spot { input: spot.input, pointer: parent.to_owned() });
+        let parent = spot.parent().and_then(|parent| self.at_mut(&parent));
         let name = json_pointer::unescape(name);
         parent.and_then(Value::as_object_mut).map(|members| members.insert(name, value)).is_some()
     }
 
     /// The request without an input or a property.
     pub(super) fn without(&self, spot: &Spot) -> Option<Self> {
-        let Some((parent, name)) = spot.pointer.rsplit_once('/') else {
+        let Some((_, name)) = spot.pointer.rsplit_once('/') else {
             return Some(self.with(spot.input, None));
         };
         let mut draft = self.clone();
-        let members = draft
-            .at_mut(&Spot { input: spot.input, pointer: parent.to_owned() })?
-            .as_object_mut()?;
+        let members = draft.at_mut(&spot.parent()?)?.as_object_mut()?;
         members.remove(&json_pointer::unescape(name))?;
         Some(draft)
     }

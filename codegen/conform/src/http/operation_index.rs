@@ -24,6 +24,10 @@ impl<T> PerOperation<T> {
         (0..self.0.len()).map(OperationIndex)
     }
 
+    pub(super) fn select(&self, is_wanted: impl Fn(OperationIndex) -> bool) -> Vec<OperationIndex> {
+        self.indices().filter(|at| is_wanted(*at)).collect()
+    }
+
     pub(super) fn iter(&self) -> impl Iterator<Item = &T> {
         self.0.iter()
     }

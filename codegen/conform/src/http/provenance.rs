@@ -167,3 +167,7 @@ pub(super) fn visit_scalars(name: &str, value: &Value, visit: &mut dyn FnMut(&st
         Value::Null | Value::Bool(_) => {}
     }
 }
+
+pub(super) fn is_integer(id: &str) -> bool {
+    id.parse::<i128>().is_ok()
+}

@@ -13,7 +13,7 @@ use serde_json::Value;
 
 use super::client::Response;
 use super::hints::Link;
-use super::provenance::{is_unguessable, visit_scalars};
+use super::provenance::{is_integer, is_unguessable, visit_scalars};
 use super::success::Success;
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -137,6 +137,10 @@ impl Resources {
         self.states.get(address).copied()
     }
 
+    pub(super) fn is_gone(&self, address: &Address) -> bool {
+        self.state(address) == Some(State::Gone)
+    }
+
     /// The resources in a state, oldest first.
     pub(super) fn in_state(&self, state: State) -> impl Iterator<Item = &Address> {
         self.addresses.iter().filter(move |address| self.state(address) == Some(state))
@@ -175,9 +179,8 @@ impl Resources {
         let texts = self.texts.get(&subject(operation));
         let Some(text) = texts.and_then(|texts| texts.get(name)) else { return false };
 
-        let is_number = |text: &str| text.parse::<i128>().is_ok();
         let has_other_form = |id: &String| {
-            (is_number(id) && !is_number(text))
+            (is_integer(id) && !is_integer(text))
                 || (is_unguessable(id) && id.len() != text.len())
                 || (text.contains(' ') && !id.contains(' '))
         };

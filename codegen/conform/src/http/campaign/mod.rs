@@ -266,8 +266,7 @@ fn vary<'c>(
 /// The operations to call. Lists come first, since they show the existing resources; parents
 /// precede children.
 fn schedule(known: &Knowledge<'_>) -> Vec<OperationIndex> {
-    let mut order: Vec<OperationIndex> =
-        known.operations.indices().filter(|at| known.operations[*at].skip.is_none()).collect();
+    let mut order = known.operations.select(|at| known.operations[at].skip.is_none());
     order.sort_by_cached_key(|at| {
         let operation = known.operation(*at);
         let needs_values =

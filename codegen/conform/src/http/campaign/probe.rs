@@ -135,10 +135,10 @@ impl Exchange {
     }
 }
 
-pub(crate) fn has_string(value: &Value, text: &str) -> bool {
+pub(crate) fn any_string(value: &Value, is_match: &dyn Fn(&str) -> bool) -> bool {
     match value {
-        Value::Array(items) => items.iter().any(|item| has_string(item, text)),
-        Value::Object(members) => members.values().any(|member| has_string(member, text)),
-        other => other.as_str() == Some(text),
+        Value::Array(items) => items.iter().any(|item| any_string(item, is_match)),
+        Value::Object(members) => members.values().any(|member| any_string(member, is_match)),
+        other => other.as_str().is_some_and(is_match),
     }
 }

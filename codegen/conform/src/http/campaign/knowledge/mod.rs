@@ -19,6 +19,7 @@ use serde_json::Value;
 use self::fields::{Role, Target};
 use self::keys::Keys;
 use super::options::Plan;
+use super::probe::any_string;
 use crate::http::client::Request;
 use crate::http::draft::{Draft, Input, Layout, Spot};
 use crate::http::names::{counts_as_read, is_account, is_destructive_read};
@@ -230,9 +231,14 @@ impl<'c> Knowledge<'c> {
         }
 
         // Naming issue 7 of project 5 gives no permission for issue 7 of project 1.
-        let mut levels = item_paths(draft.layout.operation).into_iter().zip(&address.ids);
-        levels.all(|(level, id)| self.plan.value(&level.parameter).is_none_or(|named| named == id))
+        self.fits_named_ids(&item_paths(draft.layout.operation), &address)
             || self.has_own_ancestor(&address)
+    }
+
+    /// Whether an address has the IDs that the user passed for the parameters of these paths.
+    pub(super) fn fits_named_ids(&self, paths: &[ItemPath], address: &Address) -> bool {
+        let mut levels = paths.iter().zip(&address.ids);
+        levels.all(|(level, id)| self.plan.value(&level.parameter).is_none_or(|named| named == id))
     }
 
     pub(super) fn is_own_or_named_item(&self, path: &ItemPath, draft: &Draft<'c>) -> bool {
@@ -338,12 +344,7 @@ impl<'c> Knowledge<'c> {
     }
 
     pub(super) fn has_made_up_text(&self, value: &Value) -> bool {
-        match value {
-            Value::String(text) => self.is_made_up(text),
-            Value::Array(items) => items.iter().any(|item| self.has_made_up_text(item)),
-            Value::Object(properties) => properties.values().any(|one| self.has_made_up_text(one)),
-            _ => false,
-        }
+        any_string(value, &|text| self.is_made_up(text))
     }
 
     /// Whether a request may create an account, judging by its path or by a password in it.

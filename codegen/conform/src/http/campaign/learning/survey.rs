@@ -15,7 +15,7 @@ use serde_json::Value;
 use super::distant::says_it_creates;
 use super::{Learner, last_id};
 use crate::http::campaign::knowledge::keys::Listing;
-use crate::http::campaign::probe::has_string;
+use crate::http::campaign::probe::any_string;
 use crate::http::draft::Draft;
 use crate::http::operation_index::OperationIndex;
 
@@ -166,7 +166,8 @@ impl<'c> Learner<'_, 'c> {
         parents: &[String],
     ) -> bool {
         // The list may not use the path parameter's name for the ID.
-        let has_opaque_id = number_of(address).is_none() && has_string(item, last_id(address));
+        let has_opaque_id =
+            number_of(address).is_none() && any_string(item, &|other| other == last_id(address));
         has_opaque_id || self.known.resources.listed(kind, item, parents).as_ref() == Some(address)
     }
 

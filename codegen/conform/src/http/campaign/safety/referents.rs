@@ -27,7 +27,7 @@ use super::rules::reference::{AnyKind, Form, Owner, Paths, judge, judge_any_kind
 use crate::http::campaign::knowledge::{Knowledge, Lookup};
 use crate::http::draft::Draft;
 use crate::http::operation_index::OperationIndex;
-use crate::http::provenance::is_unguessable;
+use crate::http::provenance::{is_integer, is_unguessable};
 use crate::http::resources::State;
 use crate::http::wire::is_valid_text;
 
@@ -260,8 +260,4 @@ fn address_below(kind: &ItemPath, parents: &Address, id: &str) -> Option<Address
     let end_of_parents = kind.collection().rfind("{}").map_or(0, |start| start + "{}".len());
     let has_parents = parents.template.starts_with(kind.template.get(..end_of_parents)?);
     has_parents.then(|| Address::below(kind, &parents.ids, id.to_owned()))
-}
-
-fn is_integer(id: &str) -> bool {
-    id.parse::<i128>().is_ok()
 }

@@ -57,7 +57,7 @@ impl<'c> Session<'c> {
             let Some((kind, address)) = own else { continue };
 
             self.forget_if_deleted(&address);
-            if self.known.resources.state(&address) == Some(State::Gone)
+            if self.known.resources.is_gone(&address)
                 && let Some(other) = self.survivor_or_new(&kind)
                 && let Some(value) = self.values_for(&reference, &other).into_iter().next()
                 && let Some(renewed) = self.with_value(at, &draft, &reference, value)
@@ -92,9 +92,8 @@ impl<'c> Session<'c> {
 
     /// Reads a resource of the run, once after each removal.
     fn forget_if_deleted(&mut self, address: &Address) {
-        let resources = &self.known.resources;
-        let can_tell = resources.state(address) == Some(State::Own)
-            && resources.has_reached(&address.template);
+        let can_tell =
+            self.known.is_own(address) && self.known.resources.has_reached(&address.template);
         if !can_tell || !self.survivors.as_mut().is_some_and(|read| read.insert(address.clone())) {
             return;
         }

@@ -6,7 +6,7 @@ use counterpart_model::{Fault, Method, Operation, Problem, Status};
 use counterpart_values::resources::{is_reading, resource_in};
 
 use super::Session;
-use crate::http::campaign::probe::{Exchange, Probe, Purpose, has_string};
+use crate::http::campaign::probe::{Exchange, Probe, Purpose, any_string};
 use crate::http::campaign::safety::gate::Cleared;
 use crate::http::campaign::safety::guard::{Objection, Risk};
 use crate::http::campaign::sender::{Delivery, is_postponement};
@@ -242,8 +242,9 @@ impl<'c> Session<'c> {
         // The response to an accepted fault may repeat it.
         let is_echo = probe.purpose == Purpose::Invalid && exchange.is_success;
         if let Some(overlay) = self.plan.overlay.as_ref().filter(|_| !is_echo) {
-            let is_sent =
-                |text: &str| probe.draft.present().any(|(_, value)| has_string(value, text));
+            let is_sent = |text: &str| {
+                probe.draft.present().any(|(_, value)| any_string(value, &|other| other == text))
+            };
             overlay.observe(&Observation {
                 contract: self.known.contract,
                 validator: &self.known.responses,

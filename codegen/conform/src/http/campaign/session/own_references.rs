@@ -19,6 +19,7 @@ use crate::http::campaign::safety::guard::{Objection, Risk};
 use crate::http::campaign::safety::references::{Reference, Referent};
 use crate::http::draft::{Draft, Spot};
 use crate::http::operation_index::OperationIndex;
+use crate::http::provenance::is_integer;
 use crate::http::resources::State;
 use crate::http::values::Recipe;
 use crate::http::wire::{self, typed};
@@ -292,8 +293,7 @@ impl<'c> Session<'c> {
         if reference.referent != Referent::Any {
             texts.extend(aliases);
         }
-        let is_number = |text: &str| text.parse::<i128>().is_ok();
-        texts.sort_by_key(|text| is_number(text) != is_number(&old));
+        texts.sort_by_key(|text| is_integer(text) != is_integer(&old));
 
         let value = |text: &str| match &reference.ty {
             Some(ty) => typed(&self.known.validator, ty, text),

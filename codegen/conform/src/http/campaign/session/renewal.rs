@@ -14,7 +14,6 @@ use crate::http::campaign::knowledge::Renewal;
 use crate::http::campaign::probe::{Exchange, Probe, USUAL};
 use crate::http::draft::{Draft, Spot};
 use crate::http::operation_index::OperationIndex;
-use crate::http::resources::State;
 use crate::http::values::Recipe;
 use crate::http::wire::typed;
 
@@ -89,9 +88,7 @@ impl<'c> Session<'c> {
         }
 
         let ids = baseline.draft.ids();
-        let is_gone = |path: &ItemPath| {
-            self.known.resources.state(&Address::new(path, &ids)) == Some(State::Gone)
-        };
+        let is_gone = |path: &ItemPath| self.known.resources.is_gone(&Address::new(path, &ids));
         let is_used_up = baseline.renewal == Renewal::Resources && baseline.was_used;
         if !is_used_up && !paths.iter().any(is_gone) {
             return;

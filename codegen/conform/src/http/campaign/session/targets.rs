@@ -51,10 +51,9 @@ impl<'c> Session<'c> {
     fn known_targets(&self, draft: &Draft<'c>, path: &ItemPath, states: &[State]) -> Vec<Address> {
         let operation = draft.layout.operation;
         let resources = &self.known.resources;
-        let named: Vec<_> =
-            item_paths(operation).iter().map(|path| self.plan.value(&path.parameter)).collect();
+        let paths = item_paths(operation);
         let fits = |address: &Address| {
-            address.ids.iter().zip(&named).all(|(id, named)| named.is_none_or(|named| named == id))
+            self.known.fits_named_ids(&paths, address)
                 && draft.allows_ids(&self.known.validator, &address.ids)
         };
 

@@ -76,7 +76,7 @@ impl<'s, 'c> CleanUp<'s, 'c> {
         for address in creations.unconfirmed() {
             // The removal of another resource may have taken this one with it.
             let resources = &session.known.resources;
-            let is_gone = resources.state(address) == Some(State::Gone)
+            let is_gone = resources.is_gone(address)
                 || (resources.has_reached(&address.template) && session.is_absent(address));
             if !is_gone {
                 let reason =
@@ -101,8 +101,7 @@ pub(crate) fn leftover_accounts(Session { known, records, .. }: &Session<'_>) ->
         account.as_ref().is_none_or(|address| {
             // A renamed account is gone from its first address.
             let mut own = known.resources.in_state(State::Own);
-            known.resources.state(address) != Some(State::Gone)
-                || own.any(|own| own.template == address.template)
+            !known.resources.is_gone(address) || own.any(|own| own.template == address.template)
         })
     };
     let creators = records.indices().filter(|at| records[*at].accounts.iter().any(stays));

@@ -31,9 +31,8 @@ impl<'s, 'c> Conclusion<'s, 'c> {
     /// `outside` has the findings for undeclared paths and methods.
     pub(crate) fn run(session: &'s Session<'c>, outside: Vec<Symptom>, report: &mut Report) {
         let Session { known, sender, records, plan, .. } = session;
-        let mut selected: Vec<OperationIndex> = records.indices().collect();
-        selected.retain(|at| {
-            let operation = known.operation(*at);
+        let mut selected = records.select(|at| {
+            let operation = known.operation(at);
             operation.is_served() && plan.selection.contains(operation)
         });
         selected.sort_by_key(|at| report_order(known.operation(*at)));

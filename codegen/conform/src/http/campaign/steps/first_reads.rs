@@ -53,8 +53,7 @@ impl<'s, 'c> FirstReads<'s, 'c> {
         Session { known, builder, sender, existing, .. }: &'s mut Session<'c>,
         base: BasePath,
     ) {
-        let mut order: Vec<OperationIndex> = known.operations.indices().collect();
-        order.retain(|at| is_list_or_singleton(known, *at));
+        let mut order = known.operations.select(|at| is_list_or_singleton(known, at));
         // Lists come first, in case a request like `GET /queue/next` removes one of their items.
         order.sort_by_cached_key(|at| {
             let operation = known.operation(*at);
@@ -95,14 +94,11 @@ impl<'s, 'c> FirstReads<'s, 'c> {
     /// The existing resources to read an operation for, or one `None` if its path needs none.
     fn parents(&self, at: OperationIndex) -> Vec<Option<Address>> {
         let paths = item_paths(self.known.operation(at));
-        let named: Vec<_> =
-            paths.iter().map(|path| self.known.plan.value(&path.parameter)).collect();
-        let Some(path) = paths.last().filter(|_| named.contains(&None)) else { return vec![None] };
+        let has_unnamed = paths.iter().any(|path| self.known.plan.value(&path.parameter).is_none());
+        let Some(path) = paths.last().filter(|_| has_unnamed) else { return vec![None] };
 
         let parents = self.snapshot.listed.iter().filter(|parent| {
-            let mut ids = parent.ids.iter().zip(&named);
-            parent.template == path.template
-                && ids.all(|(id, named)| named.is_none_or(|named| named == id))
+            parent.template == path.template && self.known.fits_named_ids(&paths, parent)
         });
         parents.take(MAX_TARGETS).cloned().map(Some).collect()
     }

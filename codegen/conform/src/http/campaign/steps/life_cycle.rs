@@ -16,7 +16,6 @@ use crate::http::campaign::session::resources::SETTLING;
 use crate::http::id::{Key, Survivor};
 use crate::http::operation_index::OperationIndex;
 use crate::http::report::Outcome;
-use crate::http::resources::State;
 use crate::http::wire::typed;
 
 const USED: &str = "the resource was previously used by other operations";
@@ -72,14 +71,12 @@ impl LifeCycle<'_, '_> {
     /// operations again.
     fn follow_resources(&mut self) {
         let known = &self.session.known;
-        let is_on_path = |at: &OperationIndex| {
-            let last = item_paths(known.operation(*at)).pop();
-            Some(*at) != self.remover
-                && known.baseline(*at).is_some()
+        let forward = known.operations.select(|at| {
+            let last = item_paths(known.operation(at)).pop();
+            Some(at) != self.remover
+                && known.baseline(at).is_some()
                 && last.is_some_and(|last| last.template == self.kind.template)
-        };
-
-        let forward: Vec<OperationIndex> = known.operations.indices().filter(is_on_path).collect();
+        });
         let backward: Vec<OperationIndex> = forward.iter().rev().copied().collect();
         for steps in [&[], forward.as_slice(), &backward] {
             let Some(address) = self.session.create(self.kind) else { break };
@@ -102,9 +99,9 @@ impl LifeCycle<'_, '_> {
     /// come first.
     fn refer_to(&mut self, address: &Address) {
         let known = &self.session.known;
-        let mut order: Vec<OperationIndex> =
-            known.operations.indices().filter(|at| known.is_established(*at)).collect();
-        order.retain(|at| known.operation(*at).method != Method::Delete);
+        let mut order = known
+            .operations
+            .select(|at| known.is_established(at) && known.operation(at).method != Method::Delete);
         order.sort_by_key(|at| is_reading(known.operation(*at)));
 
         for at in order {
@@ -121,8 +118,7 @@ impl LifeCycle<'_, '_> {
             let Some((spot, id)) = reference else { continue };
             let mut draft = base.clone();
             draft.insert(&spot, id);
-            let state =
-                if known.resources.state(address) == Some(State::Gone) { "deleted" } else { "new" };
+            let state = if known.resources.is_gone(address) { "deleted" } else { "new" };
 
             self.session.send_renewed(
                 at,

@@ -33,9 +33,8 @@ pub(crate) fn find_base_path(session: &mut Session<'_>) -> Result<(), SendError>
         return Ok(());
     }
 
-    let mut order: Vec<OperationIndex> = known.operations.indices().collect();
     // Without any sample, the first entry of `servers` is used.
-    order.retain(|at| known.may_sample(*at));
+    let mut order = known.operations.select(|at| known.may_sample(at));
     order.sort_by_key(|at| {
         let operation = known.operation(*at);
         (operation.method != Method::Get, item_paths(operation).len())

@@ -182,9 +182,7 @@ impl<'s, 'c> BaselineSearch<'s, 'c> {
         let parents = known.resources.at(&parent, State::Found).take(MAX_TARGETS);
         let parents: Vec<Address> = parents.cloned().collect();
         for address in parents {
-            if let Some(draft) = self.session.valid_draft_for(at, &address) {
-                self.session.send(at, &Probe::valid(draft, "an existing resource is fetched"));
-            }
+            self.session.call(at, &address, "an existing resource is fetched");
         }
     }
 

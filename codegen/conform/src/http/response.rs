@@ -12,7 +12,6 @@ use super::client::Response;
 use super::content_coding::is_undecodable;
 use super::id::Key;
 use super::listing::listed;
-use super::symptom;
 use super::wire::is_valid_text;
 use crate::Validator;
 
@@ -29,18 +28,17 @@ pub struct Mismatch {
 }
 
 /// A mismatch with its kind and its key, for which the public type has no fields.
-pub(super) struct KindedMismatch {
-    pub(super) kind: symptom::Kind,
+pub(super) struct KeyedMismatch {
     pub(super) key: Box<Key>,
     pub(super) mismatch: Mismatch,
     /// `None` unless the mismatch is in a part of a JSON body.
     pub(super) part: Option<Box<WrongPart>>,
 }
 
-impl KindedMismatch {
-    fn new(kind: symptom::Kind, key: Key, cause: String, message: String) -> Self {
+impl KeyedMismatch {
+    fn new(key: Key, cause: String, message: String) -> Self {
         let mismatch = Mismatch { cause, message, is_forbidden: true };
-        Self { kind, key: Box::new(key), mismatch, part: None }
+        Self { key: Box::new(key), mismatch, part: None }
     }
 }
 
@@ -85,7 +83,7 @@ pub(super) struct Comparison<'c> {
     pub(super) status: Option<Status>,
     /// The declared error whose code the response has.
     pub(super) problem: Option<&'c Problem>,
-    pub(super) mismatches: Vec<KindedMismatch>,
+    pub(super) mismatches: Vec<KeyedMismatch>,
 }
 
 /// Like [`check_response`], but also checks the values of header fields and of text bodies, and
@@ -153,7 +151,7 @@ fn candidates<'c>(
     contract: &'c Contract,
     operation: &'c Operation,
     response: &Response,
-) -> Result<Vec<Declared<'c>>, KindedMismatch> {
+) -> Result<Vec<Declared<'c>>, KeyedMismatch> {
     let mut declared = declared(contract, operation);
     let status = response.status;
     let range = Status::Range(u8::try_from(status / 100).unwrap_or_default());
@@ -165,8 +163,7 @@ fn candidates<'c>(
             "status {status} is not declared; the document declares {}",
             statuses(&declared)
         );
-        return Err(KindedMismatch::new(
-            symptom::Kind::Status,
+        return Err(KeyedMismatch::new(
             Key::UndeclaredStatus(status),
             format!("status {status}"),
             message,
@@ -210,7 +207,7 @@ fn statuses(declared: &[Declared<'_>]) -> String {
     if names.is_empty() { "no responses".to_owned() } else { listed(&names) }
 }
 
-fn check_headers(declared: &Declared<'_>, response: &Response) -> Result<(), KindedMismatch> {
+fn check_headers(declared: &Declared<'_>, response: &Response) -> Result<(), KeyedMismatch> {
     let status = response.status;
     let missing = declared.headers.iter().find(|field| {
         field.presence == Presence::Required
@@ -218,8 +215,7 @@ fn check_headers(declared: &Declared<'_>, response: &Response) -> Result<(), Kin
     });
     if let Some(field) = missing {
         let message = format!("the {status} response is missing the `{}` header", field.name.wire);
-        return Err(KindedMismatch::new(
-            symptom::Kind::Header,
+        return Err(KeyedMismatch::new(
             Key::MissingHeader { status, name: field.name.wire.clone() },
             format!("header {status} {}", field.name.wire),
             message,
@@ -232,7 +228,7 @@ fn check_header_value(
     validator: &Validator<'_>,
     field: &HeaderField,
     response: &Response,
-) -> Result<(), KindedMismatch> {
+) -> Result<(), KeyedMismatch> {
     let name = &field.name.wire;
     let status = response.status;
     let Some(text) = response.header(&name.to_lowercase()) else { return Ok(()) };
@@ -243,8 +239,7 @@ fn check_header_value(
     }
     // The value is not shown, because it may be a session cookie.
     let message = format!("in the {status} response, the `{name}` header doesn't match its schema");
-    Err(KindedMismatch::new(
-        symptom::Kind::Header,
+    Err(KeyedMismatch::new(
         Key::InvalidHeader { status, name: name.clone() },
         format!("header value {status} {name}"),
         message,
@@ -256,7 +251,7 @@ fn check_text(
     operation: &Operation,
     declared: &Declared<'_>,
     response: &Response,
-) -> Result<(), KindedMismatch> {
+) -> Result<(), KeyedMismatch> {
     let is_readable = has_body(operation, response) && !is_undecodable(response);
     let (Body::Media(media), true) = (&declared.body, is_readable) else { return Ok(()) };
     let media_type = response.header("content-type").unwrap_or_default();
@@ -268,8 +263,7 @@ fn check_text(
     }
     let message =
         format!("in the {} response, the text body doesn't match its schema", response.status);
-    Err(KindedMismatch::new(
-        symptom::Kind::Body,
+    Err(KeyedMismatch::new(
         Key::InvalidText(response.status),
         format!("body {} ", response.status),
         message,
@@ -285,7 +279,7 @@ fn check_body(
     operation: &Operation,
     declared: &Declared<'_>,
     response: &Response,
-) -> Vec<KindedMismatch> {
+) -> Vec<KeyedMismatch> {
     let status = response.status;
     if !has_body(operation, response) || is_undecodable(response) {
         return Vec::new();
@@ -306,7 +300,7 @@ fn check_body(
             let cause = format!("no body {status}");
             let mismatch = Mismatch { cause, message, is_forbidden: false };
             let key = Box::new(Key::UndeclaredBody(status));
-            return vec![KindedMismatch { kind: symptom::Kind::Body, key, mismatch, part: None }];
+            return vec![KeyedMismatch { key, mismatch, part: None }];
         }
         Body::Media(media) => {
             let Some(found) = media.iter().find(|media| is_in_range(media_type, &media.media_type))
@@ -325,18 +319,17 @@ fn check_body(
     let mismatch = |(fault, part): (Fault, Option<WrongPart>)| {
         let violation = fault.violation();
         let place = violation.pointer.replace(|c: char| c.is_ascii_digit(), "");
-        let mismatch = KindedMismatch::new(
-            symptom::Kind::Body,
+        let mismatch = KeyedMismatch::new(
             Key::InvalidBody(status, fault),
             format!("body {status} {place}"),
             format!("in the {status} response, {violation}"),
         );
-        KindedMismatch { part: part.map(Box::new), ..mismatch }
+        KeyedMismatch { part: part.map(Box::new), ..mismatch }
     };
     faults.into_iter().map(mismatch).collect()
 }
 
-fn other_media_type(status: u16, found: &str, known: &str) -> KindedMismatch {
+fn other_media_type(status: u16, found: &str, known: &str) -> KeyedMismatch {
     let key = Key::MediaType { status, found: found.to_owned() };
     let found = if found.is_empty() {
         "no Content-Type".to_owned()
@@ -344,7 +337,7 @@ fn other_media_type(status: u16, found: &str, known: &str) -> KindedMismatch {
         format!("media type `{found}`")
     };
     let message = format!("the {status} response has {found}; the document declares `{known}`");
-    KindedMismatch::new(symptom::Kind::MediaType, key, format!("media type {status}"), message)
+    KeyedMismatch::new(key, format!("media type {status}"), message)
 }
 
 /// Whether a media type is covered by one of the document, which may be a range such as `image/*`.

@@ -11,10 +11,8 @@ use super::probe::Sent;
 use super::safety::guard::Risk;
 use crate::http::coverage::Reach;
 use crate::http::excerpt::Excerpt;
-use crate::http::id::Gist;
-use crate::http::operation_index::OperationIndex;
+use crate::http::id::{Gist, Key};
 use crate::http::report::Outcome;
-use crate::http::symptom::{Heading, Kind};
 
 /// The results of the requests to an operation.
 #[derive(Default)]
@@ -38,7 +36,9 @@ pub(super) struct Record {
 pub(super) struct Findings(pub(super) Vec<Finding>);
 
 pub(super) struct Finding {
-    pub(super) cause: Cause,
+    pub(super) key: Key,
+    /// The [`cause`](crate::http::Mismatch::cause) of a mismatch in a response.
+    pub(super) cause: Option<String>,
     pub(super) gist: Gist,
     pub(super) outcome: Outcome,
     pub(super) message: String,
@@ -49,22 +49,6 @@ pub(super) struct Finding {
     /// Set if each body with this mistake begins with another one that the user has accepted. It
     /// is only a warning then, since a file of accepted differences need only have the first.
     pub(super) follows_accepted: bool,
-}
-
-/// The rule that the server has broken.
-#[derive(Debug, Clone, PartialEq, Eq)]
-pub(super) enum Cause {
-    /// The report lists the requests that break it.
-    List(Heading),
-    NoResponse,
-    /// With the [`cause`](crate::http::Mismatch::cause) of the mismatch.
-    Response(Kind, String),
-    NeedsCredentials,
-    NewIsUnreadable,
-    LocationIsUnreadable,
-    NewIsNotFound,
-    /// With the operation that finds the deleted resource.
-    DeletedIsFound(OperationIndex),
 }
 
 impl Record {
@@ -91,29 +75,9 @@ impl Record {
     }
 }
 
-impl Cause {
-    pub(super) fn kind(&self) -> Kind {
-        match self {
-            Self::List(Heading::ServerError) => Kind::ServerError,
-            Self::List(Heading::InvalidAccepted | Heading::InvalidConverted) => {
-                Kind::InvalidAccepted
-            }
-            Self::List(Heading::ValidRefused | Heading::RefusedByHiddenRule) => Kind::ValidRefused,
-            Self::List(Heading::AcceptedWithoutCredentials | Heading::CredentialsRefused)
-            | Self::NeedsCredentials => Kind::Credentials,
-            Self::NoResponse => Kind::NoResponse,
-            Self::Response(kind, _) => *kind,
-            Self::NewIsUnreadable
-            | Self::LocationIsUnreadable
-            | Self::NewIsNotFound
-            | Self::DeletedIsFound(_) => Kind::LifeCycle,
-        }
-    }
-}
-
 impl Findings {
-    pub(super) fn has(&self, cause: &Cause) -> bool {
-        self.0.iter().any(|finding| finding.cause == *cause)
+    pub(super) fn has(&self, is_match: impl Fn(&Key) -> bool) -> bool {
+        self.0.iter().any(|finding| is_match(&finding.key))
     }
 
     /// The position of the next finding.
@@ -124,7 +88,7 @@ impl Findings {
     /// Removes the server errors at these positions, because another request explains them with
     /// fewer values.
     pub(super) fn retract_server_errors(&mut self, positions: Range<usize>) {
-        let is_server_error = |one: &mut Finding| one.cause == Cause::List(Heading::ServerError);
+        let is_server_error = |one: &mut Finding| matches!(one.key, Key::ServerError { .. });
         self.0.extract_if(positions, is_server_error).for_each(drop);
     }
 

@@ -82,6 +82,35 @@ pub(super) struct Gist {
 }
 
 impl Key {
+    pub(super) fn kind(&self) -> Kind {
+        match self {
+            Self::ServerError { .. }
+            | Self::List(Heading::ServerError, _)
+            | Self::OutsideServerError => Kind::ServerError,
+            Self::List(Heading::InvalidAccepted | Heading::InvalidConverted, _) => {
+                Kind::InvalidAccepted
+            }
+            Self::List(Heading::ValidRefused | Heading::RefusedByHiddenRule, _) => {
+                Kind::ValidRefused
+            }
+            Self::List(Heading::AcceptedWithoutCredentials | Heading::CredentialsRefused, _)
+            | Self::NeedsCredentials => Kind::Credentials,
+            Self::NoResponse => Kind::NoResponse,
+            Self::UndeclaredStatus(_) => Kind::Status,
+            Self::MissingHeader { .. } | Self::InvalidHeader { .. } => Kind::Header,
+            Self::MediaType { .. } => Kind::MediaType,
+            Self::UndeclaredBody(_) | Self::InvalidText(_) | Self::InvalidBody(..) => Kind::Body,
+            Self::NewIsUnreadable
+            | Self::LocationIsUnreadable
+            | Self::NewIsNotFound
+            | Self::DeletedIsFound(..) => Kind::LifeCycle,
+            Self::OutsideBreakdown(_)
+            | Self::OutsideOtherStatus(_)
+            | Self::OutsideAccepted(_)
+            | Self::OutsideWithoutAllow => Kind::Outside,
+        }
+    }
+
     /// `clean` removes secrets and line breaks.
     pub(super) fn gist(&self, clean: &dyn Fn(&str) -> String) -> Gist {
         let text = clean(&self.text());

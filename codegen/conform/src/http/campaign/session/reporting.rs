@@ -3,12 +3,12 @@
 use counterpart_values::bodies::WrongPart;
 
 use super::Session;
-use crate::http::campaign::findings::{Cause, Finding};
+use crate::http::campaign::findings::Finding;
 use crate::http::campaign::probe::{Exchange, Sent};
 use crate::http::id::{Case, Gist, Key};
 use crate::http::operation_index::OperationIndex;
 use crate::http::report::{Outcome, check};
-use crate::http::response::KindedMismatch;
+use crate::http::response::KeyedMismatch;
 use crate::http::symptom::{Heading, Kind};
 
 impl Session<'_> {
@@ -16,11 +16,11 @@ impl Session<'_> {
     pub(crate) fn report(
         &mut self,
         at: OperationIndex,
-        cause: (Cause, Key),
+        key: Key,
         verdict: (Outcome, &str),
         exchange: &Exchange,
     ) {
-        let finding = self.finding(cause, verdict, &exchange.sent);
+        let finding = self.finding(key, verdict, &exchange.sent);
         self.add_finding(at, finding, Some(exchange), None);
     }
 
@@ -28,19 +28,19 @@ impl Session<'_> {
     pub(crate) fn report_response(
         &mut self,
         at: OperationIndex,
-        mismatches: Vec<KindedMismatch>,
+        mismatches: Vec<KeyedMismatch>,
         exchange: &Exchange,
     ) {
         let mut is_first_accepted = None;
-        for KindedMismatch { kind, key, mismatch, part } in mismatches {
+        for KeyedMismatch { key, mismatch, part } in mismatches {
             let outcome = if mismatch.is_forbidden { Outcome::Fail } else { Outcome::Warn };
-            let cause = (Cause::Response(kind, mismatch.cause), *key);
-            let mut finding = self.finding(cause, (outcome, &mismatch.message), &exchange.sent);
+            let mut finding = self.finding(*key, (outcome, &mismatch.message), &exchange.sent);
+            finding.cause = Some(mismatch.cause);
 
-            if kind == Kind::Body {
+            if finding.key.kind() == Kind::Body {
                 finding.follows_accepted = is_first_accepted == Some(true);
                 is_first_accepted.get_or_insert_with(|| {
-                    self.plan.accepted.contains(&self.id(at, kind, outcome, &finding.gist))
+                    self.plan.accepted.contains(&self.id(at, &finding.key, outcome))
                 });
             }
             self.add_finding(at, finding, Some(exchange), part.as_deref());
@@ -59,28 +59,23 @@ impl Session<'_> {
             Heading::ServerError => Key::ServerError { case, status: exchange.response.status },
             _ => Key::List(heading, case),
         };
-        let mut finding = self.finding((Cause::List(heading), key), (outcome, ""), &exchange.sent);
+        let mut finding = self.finding(key, (outcome, ""), &exchange.sent);
         heading.text().clone_into(&mut finding.message);
         finding.case = Some(self.one_line(description));
         self.add_finding(at, finding, Some(exchange), None);
     }
 
     pub(crate) fn report_no_response(&mut self, at: OperationIndex, message: &str, sent: &Sent) {
-        let cause = (Cause::NoResponse, Key::NoResponse);
-        let finding = self.finding(cause, (Outcome::Fail, message), sent);
+        let finding = self.finding(Key::NoResponse, (Outcome::Fail, message), sent);
         self.add_finding(at, finding, None, None);
     }
 
-    fn finding(
-        &self,
-        (cause, key): (Cause, Key),
-        (outcome, message): (Outcome, &str),
-        sent: &Sent,
-    ) -> Finding {
+    fn finding(&self, key: Key, (outcome, message): (Outcome, &str), sent: &Sent) -> Finding {
         let gist = self.gist(&key);
         let message = self.one_line(message);
         Finding {
-            cause,
+            key,
+            cause: None,
             gist,
             outcome,
             message,
@@ -114,14 +109,13 @@ impl Session<'_> {
         (outcome, heading): (Outcome, Heading),
         case: &Case,
     ) {
-        let gist = self.gist(&Key::List(heading, case.clone()));
-        let id = self.id(at, Cause::List(heading).kind(), outcome, &gist);
+        let id = self.id(at, &Key::List(heading, case.clone()), outcome);
         self.records[at].untested.insert(id);
     }
 
-    fn id(&self, at: OperationIndex, kind: Kind, outcome: Outcome, gist: &Gist) -> String {
+    fn id(&self, at: OperationIndex, key: &Key, outcome: Outcome) -> String {
         let check = check(&self.known.title(at), outcome, String::new());
-        gist.id(kind, &check, self.records[at].reach.has_succeeded)
+        self.gist(key).id(key.kind(), &check, self.records[at].reach.has_succeeded)
     }
 
     fn gist(&self, key: &Key) -> Gist {

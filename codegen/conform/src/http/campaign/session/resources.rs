@@ -1,12 +1,12 @@
 //! Calls the operations of one resource: it is read after each write, and deleted if it is spoilt.
 
+use std::mem::discriminant;
 use std::time::Duration;
 
 use counterpart_model::Method;
 use counterpart_values::resources::{Address, is_reading};
 
 use super::Session;
-use crate::http::campaign::findings::Cause;
 use crate::http::campaign::options::Topic;
 use crate::http::campaign::probe::{Exchange, Probe, Purpose, READ_BY_ID, USUAL};
 use crate::http::id::Key;
@@ -79,8 +79,7 @@ impl<'c> Session<'c> {
 
         let fault = "failed to fetch a newly created resource";
         if read.is_some_and(|read| read.is_absent()) {
-            let cause = (Cause::NewIsUnreadable, Key::NewIsUnreadable);
-            self.confirm_absence(at, &address, cause, (outcome, fault));
+            self.confirm_absence(at, &address, Key::NewIsUnreadable, (outcome, fault));
         }
 
         let fault = "failed to fetch the resource at the `Location` URL";
@@ -88,8 +87,7 @@ impl<'c> Session<'c> {
             && located != address
             && self.read(&located).is_some_and(|read| read.is_absent())
         {
-            let cause = (Cause::LocationIsUnreadable, Key::LocationIsUnreadable);
-            self.confirm_absence(at, &located, cause, (outcome, fault));
+            self.confirm_absence(at, &located, Key::LocationIsUnreadable, (outcome, fault));
         }
     }
 
@@ -98,17 +96,19 @@ impl<'c> Session<'c> {
         &mut self,
         at: OperationIndex,
         address: &Address,
-        (cause, key): (Cause, Key),
+        key: Key,
         (outcome, fault): (Outcome, &str),
     ) {
-        if !self.plan.checks(Topic::LifeCycle) || self.records[at].findings.has(&cause) {
+        if !self.plan.checks(Topic::LifeCycle)
+            || self.records[at].findings.has(|other| discriminant(other) == discriminant(&key))
+        {
             return;
         }
 
         std::thread::sleep(SETTLING);
         if let Some(read) = self.read(address).filter(Exchange::is_absent) {
             let message = format!("{fault} (status {})", read.response.status);
-            self.report(at, (cause, key), (outcome, &message), &read);
+            self.report(at, key, (outcome, &message), &read);
         }
     }
 

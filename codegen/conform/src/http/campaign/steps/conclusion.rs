@@ -130,10 +130,10 @@ impl<'s, 'c> Conclusion<'s, 'c> {
         // A command line may write a file, so there is only one for each heading and cause.
         let mut lines = HashMap::new();
         for finding in &record.findings.0 {
-            let Finding { cause, gist, outcome, message, case, sent, response, .. } = finding;
+            let Finding { key, gist, outcome, message, case, sent, response, .. } = finding;
             let check = check(&self.known.title(at), *outcome, message.clone());
             let mut symptom =
-                Symptom::difference(cause.kind(), check, case.clone(), gist, has_succeeded);
+                Symptom::difference(key.kind(), check, case.clone(), gist, has_succeeded);
             if self.is_accepted(&symptom) {
                 results.accepted.push(symptom);
                 continue;

@@ -7,7 +7,6 @@
 use counterpart_model::Method;
 use counterpart_values::resources::{Address, ItemPath, is_reading, item_paths};
 
-use crate::http::campaign::findings::Cause;
 use crate::http::campaign::knowledge::Baseline;
 use crate::http::campaign::options::Topic;
 use crate::http::campaign::probe::{Exchange, Probe};
@@ -150,7 +149,7 @@ impl LifeCycle<'_, '_> {
         ordered.sort_by_key(|at| Some(*at) != self.reader);
 
         for at in ordered {
-            let cause = Cause::DeletedIsFound(at);
+            let finder = self.session.known.title(at);
             let has_reported_absence = self.session.records[at].has_reported_absence;
             let is_found = |exchange: &Exchange| exchange.response.status < 300;
             let is_suspect =
@@ -162,7 +161,9 @@ impl LifeCycle<'_, '_> {
                 continue;
             }
 
-            if !self.session.records[remover].findings.has(&cause) {
+            let is_same =
+                |key: &Key| matches!(key, Key::DeletedIsFound(title, _) if *title == finder);
+            if !self.session.records[remover].findings.has(is_same) {
                 std::thread::sleep(SETTLING);
             }
 
@@ -179,10 +180,9 @@ impl LifeCycle<'_, '_> {
                 _ => (Outcome::Fail, Survivor::Unchanged, ""),
             };
 
-            let finder = self.session.known.title(at);
             let message = format!("{finder} still succeeds for a deleted resource{remark}");
             let key = Key::DeletedIsFound(finder, survivor);
-            self.session.report(remover, (cause, key), (outcome, &message), &exchange);
+            self.session.report(remover, key, (outcome, &message), &exchange);
             // The other operations would only repeat this finding.
             break;
         }

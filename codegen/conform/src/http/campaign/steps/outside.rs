@@ -17,7 +17,7 @@ use crate::http::id::Key;
 use crate::http::operation_index::OperationIndex;
 use crate::http::report::{Check, Outcome, check};
 use crate::http::response::compare;
-use crate::http::symptom::{Kind, Symptom};
+use crate::http::symptom::Symptom;
 use crate::http::trial_count::Hindrance;
 use crate::http::values::Recipe;
 
@@ -73,7 +73,6 @@ pub(crate) fn find_base_path(session: &mut Session<'_>) -> Result<(), SendError>
 /// A wrong response to a request that belongs to no operation.
 struct Judgement {
     outcome: Outcome,
-    kind: Kind,
     key: Key,
     message: String,
 }
@@ -196,8 +195,7 @@ impl<'s, 'c> OutsideCheck<'s, 'c> {
         kind: Outside,
         response: &Result<Response, Failure>,
     ) -> Option<Judgement> {
-        let judgement =
-            |outcome, key, message| Some(Judgement { outcome, kind: Kind::Outside, key, message });
+        let judgement = |outcome, key, message| Some(Judgement { outcome, key, message });
         let response = match response {
             Ok(response) => response,
             Err(Failure { breakdown, error }) => {
@@ -218,12 +216,11 @@ impl<'s, 'c> OutsideCheck<'s, 'c> {
                     declared.status
                 ),
             ),
-            (500, None) => Some(Judgement {
-                outcome: Outcome::Fail,
-                kind: Kind::ServerError,
-                key: Key::OutsideServerError,
-                message: "the request caused a server error (status 500)".to_owned(),
-            }),
+            (500, None) => judgement(
+                Outcome::Fail,
+                Key::OutsideServerError,
+                "the request caused a server error (status 500)".to_owned(),
+            ),
             (status @ (0..=399 | 502..), None) => judgement(
                 Outcome::Warn,
                 Key::OutsideAccepted(status),
@@ -251,14 +248,14 @@ impl<'s, 'c> OutsideCheck<'s, 'c> {
         let check =
             |outcome, message| Check { rule: rule.to_owned(), ..check(id, outcome, message) };
         match judgement {
-            Some(Judgement { outcome, kind, key, message }) => {
+            Some(Judgement { outcome, key, message }) => {
                 let check = Check {
                     curl: Some(self.sender.curl(request.sent())),
                     ..check(outcome, message)
                 };
                 let response = response.as_ref().ok().map(|one| self.sender.excerpt(one, None));
                 let gist = key.gist(&str::to_owned);
-                Symptom { response, ..Symptom::difference(kind, check, None, &gist, true) }
+                Symptom { response, ..Symptom::difference(key.kind(), check, None, &gist, true) }
             }
             None => Symptom::note(
                 check(Outcome::Pass, String::new()),

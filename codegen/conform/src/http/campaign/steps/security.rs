@@ -3,7 +3,6 @@
 
 use counterpart_model::{Alternative, ApiKeyPlace, Scheme, SchemeKind};
 
-use crate::http::campaign::findings::Cause;
 use crate::http::campaign::options::Topic;
 use crate::http::campaign::probe::{Edit, Exchange, Probe, Purpose, WRONG};
 use crate::http::campaign::session::Session;
@@ -158,7 +157,7 @@ impl<'s, 'c> SecurityCheck<'s, 'c> {
                            require credentials";
             self.session.report(
                 self.at,
-                (Cause::NeedsCredentials, Key::NeedsCredentials),
+                Key::NeedsCredentials,
                 (if is_stated { Outcome::Fail } else { Outcome::Warn }, message),
                 &exchange,
             );

@@ -9,7 +9,6 @@ use counterpart_model::Method;
 use counterpart_values::names::is_id;
 use counterpart_values::resources::{Address, is_reading, item_paths};
 
-use crate::http::campaign::findings::Cause;
 use crate::http::campaign::knowledge::fields::Role;
 use crate::http::campaign::knowledge::{Baseline, Renewal};
 use crate::http::campaign::options::Topic;
@@ -260,8 +259,7 @@ impl<'s, 'c> BaselineSearch<'s, 'c> {
                 "a newly created resource wasn't found (status {})",
                 exchange.response.status
             );
-            let cause = (Cause::NewIsNotFound, Key::NewIsNotFound);
-            self.session.report(at, cause, (Outcome::Fail, &message), exchange);
+            self.session.report(at, Key::NewIsNotFound, (Outcome::Fail, &message), exchange);
         }
     }
 }

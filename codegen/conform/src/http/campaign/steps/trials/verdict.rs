@@ -13,13 +13,13 @@ use serde_json::Value;
 use super::Tester;
 use super::duplicates::says_value_is_taken;
 use super::variants::{Expectation, Trial};
-use crate::http::campaign::findings::{Cause, Findings};
+use crate::http::campaign::findings::Findings;
 use crate::http::campaign::knowledge::Baseline;
 use crate::http::campaign::options::Topic;
 use crate::http::campaign::probe::{Exchange, Probe, Purpose, USUAL};
 use crate::http::campaign::session::Session;
 use crate::http::draft::{Draft, Layout, Spot};
-use crate::http::id::Case;
+use crate::http::id::{Case, Key};
 use crate::http::operation_index::OperationIndex;
 use crate::http::report::Outcome;
 use crate::http::symptom::Heading;
@@ -63,7 +63,7 @@ impl<'c> Control<'c> {
     pub(super) fn from_baseline(baseline: &Baseline<'c>, findings: &Findings) -> Self {
         let reply = if baseline.has_succeeded {
             Reply::Success
-        } else if findings.has(&Cause::List(Heading::ServerError)) {
+        } else if findings.has(|key| matches!(key, Key::ServerError { .. })) {
             Reply::ServerError
         } else {
             Reply::Other

@@ -190,7 +190,7 @@ impl Plan {
             "not called: pass-through operations can return any response"
         } else if operation.path_with_patterns() != operation.path.text {
             "not called: multi-segment path parameters aren't supported"
-        } else if self.options.calls == Calls::Reading && !is_reading(operation) {
+        } else if !self.allows_writes() && !is_reading(operation) {
             "not called: it may modify data"
         } else if self.withholds_read(operation) {
             "not called: its name suggests that it deletes data; allow it with `--overwrite`"
@@ -213,6 +213,10 @@ impl Plan {
 
     pub(super) fn may_overwrite(&self, operation: &Operation) -> bool {
         self.overwritten.contains(&title(operation))
+    }
+
+    pub(super) fn allows_writes(&self) -> bool {
+        self.options.calls == Calls::All
     }
 
     pub(super) fn checks(&self, topic: Topic) -> bool {

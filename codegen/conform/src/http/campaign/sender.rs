@@ -15,7 +15,7 @@ use std::time::{Duration, Instant, SystemTime};
 
 use counterpart_values::bodies::WrongPart;
 
-use super::options::{Calls, Plan};
+use super::options::Plan;
 use super::probe::Sent;
 use super::safety::gate::Cleared;
 use crate::http::client::{Client, Failure, Response, SendError};
@@ -79,7 +79,7 @@ impl Sender {
         let options = &plan.options;
         // The last fifth is for removing the test data.
         let end = options.time;
-        let end_of_tests = if options.calls == Calls::All { end / 5 * 4 } else { end };
+        let end_of_tests = if plan.allows_writes() { end / 5 * 4 } else { end };
         let client = client.accepting_only_decodable();
         Self {
             given: client.clone(),

@@ -20,7 +20,6 @@ use self::snapshot::Snapshot;
 use super::knowledge::Knowledge;
 use super::knowledge::keys::{Listing, distinct_properties};
 use super::lists::{Lists, is_unpaged};
-use super::options::Calls;
 use super::safety::gate::Cleared;
 use super::sender::Sender;
 use crate::http::operation_index::OperationIndex;
@@ -120,7 +119,7 @@ impl ExistingData {
             resources.retain(|seen| !self.note_side_effect(known, seen));
         }
 
-        if form != Form::Resource && known.plan.options.calls == Calls::All {
+        if form != Form::Resource && known.plan.allows_writes() {
             note_keys(known, at, success, &resources);
             self.lists.note(known, sender, (at, request), success);
         }
@@ -250,7 +249,7 @@ impl Knowledge<'_> {
 
     /// Whether the user has let the run change a resource, by naming it or an ancestor.
     fn is_given_up(&self, address: &Address) -> bool {
-        self.plan.options.calls == Calls::All
+        self.plan.allows_writes()
             && self.resources.kinds.paths.iter().any(|kind| {
                 let id = address.ids.get(kind.depth - 1).map(String::as_str);
                 address.template.starts_with(&kind.template)

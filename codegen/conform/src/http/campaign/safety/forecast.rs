@@ -1,12 +1,10 @@
 //! Predicts from the document alone which requests to an operation the guard will allow.
 
-use counterpart_model::{Method, Operation, Place};
-use counterpart_values::names::{is_id, stem};
+use counterpart_model::{Operation, Place};
 use counterpart_values::resources::item_paths;
 
 use super::rules::scope::{self, Action, Ids, Scope};
 use crate::http::campaign::knowledge::{Facts, Knowledge};
-use crate::http::campaign::options::Calls;
 use crate::http::names::counts_as_read;
 use crate::http::operation_index::OperationIndex;
 
@@ -37,7 +35,7 @@ impl Knowledge<'_> {
         if self.plan.may_overwrite(operation) || counts_as_read(operation) {
             return Treatment::Called;
         }
-        if self.plan.options.calls != Calls::All {
+        if !self.plan.allows_writes() {
             return withheld();
         }
 
@@ -64,13 +62,9 @@ impl Knowledge<'_> {
 
     /// Whether some request to a collection could pass `is_selected_by_id`.
     fn may_select_by_id(&self, at: OperationIndex, operation: &Operation) -> bool {
-        let own_keys = self.key_names(self.operations[at].target.path.as_ref());
-        let is_update = matches!(operation.method, Method::Put | Method::Patch);
         let has_id = operation.parameters.iter().any(|parameter| {
             let name = &parameter.name.wire;
-            let is_id =
-                own_keys.contains(&stem(name)) || stem(name) == "id" || (!is_update && is_id(name));
-            parameter.place != Place::Header && is_id && self.is_selector(name)
+            parameter.place != Place::Header && self.may_select(at, name) && self.is_selector(name)
         });
         has_id || (operation.body.is_some() && self.is_selected_by_body(operation))
     }

@@ -25,7 +25,6 @@ use counterpart_values::resources::item_paths;
 use super::readings::drafts_as_read;
 use super::rules::Verdict;
 use crate::http::campaign::knowledge::{Existence, Knowledge, Lookup};
-use crate::http::campaign::options::Calls;
 use crate::http::campaign::probe::Probe;
 use crate::http::draft::Draft;
 use crate::http::names::{counts_as_read, is_destructive_option, is_removal};
@@ -76,7 +75,7 @@ impl<'c> Knowledge<'c> {
         if counts_as_read(operation) {
             return require(!self.has_verb_in_path(draft), Risk::Action);
         }
-        require(self.plan.options.calls == Calls::All, Risk::Target)?;
+        require(self.plan.allows_writes(), Risk::Target)?;
 
         require(!self.is_bulk_for_others(draft), Risk::Target)?;
         require(!self.may_select_others(at, probe), Risk::Name)?;
@@ -117,9 +116,7 @@ impl<'c> Knowledge<'c> {
 
     /// Whether undeclared methods that may write, such as `DELETE`, can be sent to a draft's path.
     pub(super) fn allows_undeclared_writes(&self, draft: &Draft<'c>) -> bool {
-        self.plan.options.calls == Calls::All
-            && self.has_own_parent(draft)
-            && !self.may_misread_any_id(draft)
+        self.plan.allows_writes() && self.has_own_parent(draft) && !self.may_misread_any_id(draft)
     }
 
     /// Whether `--overwrite` or `--value` may have let a request replace an existing resource.

@@ -126,22 +126,26 @@ impl<'c> Knowledge<'c> {
         at: OperationIndex,
         draft: &'d Draft<'c>,
     ) -> Vec<(&'d str, String)> {
-        let keys = self.key_names(self.operations[at].target.path.as_ref());
-        let is_update = matches!(draft.layout.operation.method, Method::Put | Method::Patch);
-        let any_id_selects = !is_update && draft.layout.path.is_empty();
-
         let mut ids = Vec::new();
         for (name, value) in draft.fields() {
             if draft.present().any(|(input, _)| input.is_in(Place::Header) && input.name == name) {
                 continue;
             }
-            let is_key = keys.contains(&stem(name)) || stem(name) == "id";
-            if is_key || (any_id_selects && is_id(name)) {
+            if self.may_select(at, name) {
                 let items = value.as_array().map_or(std::slice::from_ref(value), Vec::as_slice);
                 ids.extend(items.iter().filter_map(scalar).map(|id| (name, id)));
             }
         }
         ids
+    }
+
+    /// Whether a field's name is that of an ID by which an operation could select resources.
+    pub(super) fn may_select(&self, at: OperationIndex, name: &str) -> bool {
+        let operation = self.operation(at);
+        let is_update = matches!(operation.method, Method::Put | Method::Patch);
+        self.key_names(self.operations[at].target.path.as_ref()).contains(&stem(name))
+            || stem(name) == "id"
+            || (!is_update && is_id(name) && item_paths(operation).is_empty())
     }
 
     /// Whether an ID restricts a request to a collection to that one item.

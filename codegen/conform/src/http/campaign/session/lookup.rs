@@ -114,7 +114,7 @@ impl<'c> Session<'c> {
         self.peek(address).is_some_and(|response| matches!(response.status, 404 | 410))
     }
 
-    pub(super) fn peek(&mut self, address: &Address) -> Option<Response> {
+    pub(crate) fn peek(&mut self, address: &Address) -> Option<Response> {
         peek(&self.known, &mut self.builder, &mut self.sender, address)
     }
 }

@@ -9,7 +9,6 @@ use counterpart_model::{Method, Operation};
 use super::security::refused_credentials;
 use crate::http::campaign::findings::{Finding, Record};
 use crate::http::campaign::knowledge::Knowledge;
-use crate::http::campaign::options::Calls;
 use crate::http::campaign::probe::Sent;
 use crate::http::campaign::safety::guard::Risk;
 use crate::http::campaign::sender::Sender;
@@ -178,7 +177,7 @@ impl<'s, 'c> Conclusion<'s, 'c> {
             was_to_be_called && (!reach.has_succeeded || reach.trials.missing() > 0)
         };
         // The user can correct a broken reference, but cannot add a missing feature.
-        let calls_all = self.known.plan.options.calls == Calls::All;
+        let calls_all = self.known.plan.allows_writes();
         let broken = self.unread().filter(|one| {
             let is_reading =
                 ["GET", "HEAD", "OPTIONS", "TRACE"].iter().any(|safe| one.may_have_method(safe));
@@ -237,7 +236,7 @@ impl<'s, 'c> Conclusion<'s, 'c> {
                         .to_owned()
                 }
                 None if has_called => "the server did not respond".to_owned(),
-                None if self.known.plan.options.calls == Calls::Reading => {
+                None if !self.known.plan.allows_writes() => {
                     "no operations were called; pass `--all` to include those that may modify data"
                         .to_owned()
                 }

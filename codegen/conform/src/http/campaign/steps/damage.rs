@@ -18,18 +18,12 @@ use counterpart_values::names::{has_word, is_id};
 use counterpart_values::resources::{Address, items_in};
 use serde_json::Value;
 
-use crate::http::campaign::builder::RequestBuilder;
 use crate::http::campaign::existing_data::snapshot::content;
 use crate::http::campaign::existing_data::{ExistingData, Form, Read, Seen};
-use crate::http::campaign::findings::Record;
-use crate::http::campaign::knowledge::Knowledge;
 use crate::http::campaign::lists::is_unpaged;
-use crate::http::campaign::peek::peek;
-use crate::http::campaign::sender::Sender;
 use crate::http::campaign::session::Session;
 use crate::http::changes::{Change, Changes, Obstacle};
 use crate::http::draft::step;
-use crate::http::operation_index::PerOperation;
 
 /// A clock that counts seconds shows another value after this time.
 const TICK: Duration = Duration::from_millis(1_050);
@@ -62,21 +56,17 @@ struct ChangedPart<'v> {
 }
 
 pub(crate) struct DamageCheck<'s, 'c> {
-    known: &'s Knowledge<'c>,
-    builder: &'s mut RequestBuilder<'c>,
-    sender: &'s mut Sender,
-    records: &'s PerOperation<Record>,
+    session: &'s mut Session<'c>,
 }
 
 impl<'s, 'c> DamageCheck<'s, 'c> {
     /// It follows the clean-up, whose removals can cascade.
     pub(crate) fn run(session: &'s mut Session<'c>) -> Changes {
-        let Session { known, builder, sender, records, existing, .. } = session;
-        sender.begin_comparison(2 * TICK);
+        session.sender.begin_comparison(2 * TICK);
 
-        let compared = existing.take_comparable(known);
-        let changes = Self { known, builder, sender, records }.find_changes(&compared);
-        Changes { unread: existing.snapshot.unread.clone(), ..changes }
+        let unread = session.existing.snapshot.unread.clone();
+        let compared = session.existing.take_comparable(&session.known);
+        Changes { unread, ..Self { session }.find_changes(&compared) }
     }
 
     fn find_changes(&mut self, existing: &ExistingData) -> Changes {
@@ -105,31 +95,37 @@ impl<'s, 'c> DamageCheck<'s, 'c> {
 
             if !matches!(repetition, Repetition::Failed) {
                 let request = format!("{} {}", read.request.request().method, read.request.path());
-                changes.requests.insert(self.sender.redact(&request));
+                changes.requests.insert(self.session.sender.redact(&request));
                 changes.resources.extend(read.resources.iter().map(|seen| seen.label.clone()));
             }
             for (seen, mut change) in found {
                 let is_older = older.contains(&seen.label)
-                    || seen.address.iter().any(|one| self.known.resources.precedes_run(one));
+                    || seen
+                        .address
+                        .iter()
+                        .any(|one| self.session.known.resources.precedes_run(one));
                 if matches!(change, Change::Gone | Change::Unknown(Obstacle::Unlisted)) && !is_older
                 {
                     change = Change::Unknown(Obstacle::MayBeOwn);
                 }
-                let change = change.map_names(|name| self.sender.redact(name));
-                changes.add(self.sender.redact(&seen.label), change);
+                let change = change.map_names(|name| self.session.sender.redact(name));
+                changes.add(self.session.sender.redact(&seen.label), change);
             }
         }
 
         for seen in &existing.unrecorded {
-            changes
-                .entries
-                .push((self.sender.redact(&seen.label), Change::Unknown(Obstacle::Unrecorded)));
+            changes.entries.push((
+                self.session.sender.redact(&seen.label),
+                Change::Unknown(Obstacle::Unrecorded),
+            ));
         }
         changes
     }
 
     fn repeat(&mut self, read: &Read) -> Repetition {
-        let Some(response) = self.sender.read(&read.request) else { return Repetition::Failed };
+        let Some(response) = self.session.sender.read(&read.request) else {
+            return Repetition::Failed;
+        };
         match content(&response) {
             // A maintenance page would otherwise look like a list without any item.
             Some(Value::String(_)) if read.form != Form::Singleton => Repetition::Failed,
@@ -210,7 +206,7 @@ impl<'s, 'c> DamageCheck<'s, 'c> {
         let Some(text) = scalar(value.get("id").unwrap_or(value)) else { return false };
         let id = text.trim_end_matches('/').rsplit('/').next();
 
-        let resources = &self.known.resources;
+        let resources = &self.session.known.resources;
         let kinds: Vec<&String> =
             resources.kinds.referred_by(name).map(|kind| &kind.template).collect();
         let mut own = resources.created_by_run();
@@ -225,7 +221,9 @@ impl<'s, 'c> DamageCheck<'s, 'c> {
     /// may hide the others. Without an ID, an item that has a clock would look replaced.
     fn is_replaced(&self, read: &Read, repetition: &Repetition, index: &Index<'_>) -> bool {
         let Repetition::Body(body) = repetition else { return false };
-        read.request.operation().is_some_and(|at| is_unpaged(self.known.operation(at), body))
+        read.request
+            .operation()
+            .is_some_and(|at| is_unpaged(self.session.known.operation(at), body))
             && read.resources.iter().all(|seen| seen.id().is_some() && index.find(seen).is_none())
     }
 
@@ -233,14 +231,14 @@ impl<'s, 'c> DamageCheck<'s, 'c> {
     fn look_up_unlisted(&mut self, seen: &Seen, fallback: Change) -> Option<Change> {
         // A `GET` that has never succeeded may take other ids than the run assumes.
         let is_readable = |address: &&Address| {
-            let reader = self.known.reader_of(address);
-            reader.is_some_and(|at| self.records[at].reach.has_succeeded)
+            let reader = self.session.known.reader_of(address);
+            reader.is_some_and(|at| self.session.records[at].reach.has_succeeded)
         };
         let Some(address) = seen.address.as_ref().filter(is_readable) else {
             return Some(fallback);
         };
 
-        match peek(self.known, self.builder, self.sender, address).map(|response| response.status) {
+        match self.session.peek(address).map(|response| response.status) {
             Some(200..300) => None,
             Some(404 | 410) => Some(Change::Gone),
             _ => Some(Change::Unknown(Obstacle::Unreadable)),

@@ -125,7 +125,7 @@ impl<'s, 'c> FirstReads<'s, 'c> {
             let body = content(&response)?;
             let is_list = is_list(self.known, draft.layout.operation, &body);
             let first = FirstResponse { at, request, parent: draft.last_address(), body, is_list };
-            if needs_proof && !(is_list && self.lists_same_items_again(&first)?) {
+            if needs_proof && !self.lists_same_items_again(&first)? {
                 break;
             }
             self.keep(&draft, first);
@@ -136,6 +136,9 @@ impl<'s, 'c> FirstReads<'s, 'c> {
 
     /// Compares IDs where there are any, since an item may have a clock.
     fn lists_same_items_again(&mut self, first: &FirstResponse) -> Option<bool> {
+        // An action may respond with `{"errors": []}`.
+        items_in(&first.body).next()?;
+
         let again = content(&self.sender.read(&first.request)?)?;
         let ids = |body| items_in(body).map(|item| item.get("id").unwrap_or(item));
         Some(ids(&first.body).eq(ids(&again)))

@@ -46,13 +46,6 @@ pub(super) struct Changes {
 }
 
 impl Change {
-    pub(super) fn map_names(self, map: impl Fn(&str) -> String) -> Self {
-        match self {
-            Self::Changed(pointers) => Self::Changed(pointers.iter().map(|one| map(one)).collect()),
-            other => other,
-        }
-    }
-
     fn pointers(&self) -> &[String] {
         if let Self::Changed(pointers) = self { pointers } else { &[] }
     }
@@ -73,23 +66,22 @@ impl Changes {
         self.entries.iter().all(|(_, change)| *change == Change::Unknown(Obstacle::MayBeOwn))
     }
 
-    /// The message about the resources that are gone or changed, if there are any.
-    pub(super) fn modified(&self) -> Option<String> {
-        let heading = "existing data was modified, either by this run or by another client:";
-        self.message(heading, |change| !matches!(change, Change::Unknown(_)))
-    }
-
-    /// The message about the resources that couldn't be checked, if there are any.
-    pub(super) fn unchecked(&self) -> Option<String> {
-        let heading = "some existing data couldn't be checked for changes:";
-        self.message(heading, |change| matches!(change, Change::Unknown(_)))
-    }
-
-    fn message(&self, heading: &str, is_listed: fn(&Change) -> bool) -> Option<String> {
-        let entries = self.entries.iter().filter(|(_, change)| is_listed(change));
-        let lines = entries.map(|(resource, change)| format!("- {resource} {}", predicate(change)));
-        let list = abridged(lines, LISTED).join("\n");
-        (!list.is_empty()).then(|| format!("{heading}\n{list}"))
+    /// A message for the resources that are gone or changed, and one for the unchecked ones.
+    pub(super) fn messages(&self) -> impl Iterator<Item = String> {
+        let groups = [
+            ("existing data was modified, either by this run or by another client:", false),
+            ("some existing data couldn't be checked for changes:", true),
+        ];
+        groups.into_iter().filter_map(|(heading, is_unknown)| {
+            let entries = self
+                .entries
+                .iter()
+                .filter(|(_, change)| matches!(change, Change::Unknown(_)) == is_unknown);
+            let lines =
+                entries.map(|(resource, change)| format!("- {resource} {}", predicate(change)));
+            let list = abridged(lines, LISTED).join("\n");
+            (!list.is_empty()).then(|| format!("{heading}\n{list}"))
+        })
     }
 
     /// What was compared, as lines of the text report.

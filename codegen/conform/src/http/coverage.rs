@@ -122,11 +122,11 @@ impl Coverage {
         }
 
         // The checks already name the operations that were not called.
-        let mut gaps: Vec<&Reach> =
-            self.operations.iter().filter(|reach| !reach.responses.is_empty()).collect();
-        gaps.retain(|reach| !reach.missed().is_empty());
-        let lines =
-            gaps.iter().map(|reach| format!("{}: not reached: {}", reach.id, reach.missed()));
+        let gaps = self
+            .operations
+            .iter()
+            .filter(|reach| !reach.responses.is_empty() && !reach.missed().is_empty());
+        let lines = gaps.map(|reach| format!("{}: not reached: {}", reach.id, reach.missed()));
         for line in abridged(lines, LISTED) {
             text += &format!("        {}\n", escape(&line));
         }

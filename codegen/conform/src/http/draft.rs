@@ -305,6 +305,12 @@ impl<'c> Draft<'c> {
             .filter_map(|(input, value)| Some((input, value.as_ref()?)))
     }
 
+    /// `None` if the body is omitted or has parts.
+    pub(super) fn body(&self) -> Option<&Value> {
+        self.present()
+            .find_map(|(input, value)| matches!(input.carrier, Carrier::Body(_)).then_some(value))
+    }
+
     /// The values of the path parameters, from left to right.
     pub(super) fn ids(&self) -> Vec<String> {
         let text = |value: &Value| scalar(value).unwrap_or_else(|| value.to_string());

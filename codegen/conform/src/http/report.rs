@@ -125,9 +125,9 @@ pub struct Report {
     /// By the index of a check, whose public type has no field for it.
     responses: HashMap<usize, Excerpt>,
     results: Option<Results>,
-    coverage: Option<Coverage>,
-    leftovers: Option<Leftovers>,
-    changes: Option<Changes>,
+    pub(super) coverage: Option<Coverage>,
+    pub(super) leftovers: Option<Leftovers>,
+    pub(super) changes: Option<Changes>,
     /// The number of characters of the progress line, which is only shown in a terminal.
     progress: usize,
 }
@@ -206,18 +206,6 @@ impl Report {
             self.checks.push(check);
         }
         self.results = Some(results);
-    }
-
-    pub(super) fn set_coverage(&mut self, coverage: Coverage) {
-        self.coverage = Some(coverage);
-    }
-
-    pub(super) fn set_leftovers(&mut self, leftovers: Leftovers) {
-        self.leftovers = Some(leftovers);
-    }
-
-    pub(super) fn set_changes(&mut self, changes: Changes) {
-        self.changes = Some(changes);
     }
 
     /// Returns true if no request of [`Plan::check_server`](super::Plan::check_server) has

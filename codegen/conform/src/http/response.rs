@@ -27,7 +27,7 @@ pub struct Mismatch {
     pub is_forbidden: bool,
 }
 
-/// A mismatch with its kind and its key, for which the public type has no fields.
+/// A mismatch with its key, for which the public type has no field.
 pub(super) struct KeyedMismatch {
     pub(super) key: Box<Key>,
     pub(super) mismatch: Mismatch,

@@ -9,7 +9,7 @@ use counterpart_values::resources::{
 use serde_json::Value;
 
 use super::client::Response;
-use super::draft::{Carrier, Draft};
+use super::draft::Draft;
 use super::hints::Link;
 
 /// Maximum number of items that are taken from an array in a response.
@@ -106,11 +106,7 @@ impl Success<'_, '_> {
             return self.response.header(&name.to_lowercase()).map(str::to_owned);
         }
         if let Some(pointer) = expression.strip_prefix("$request.body") {
-            let (_, body) = self
-                .draft
-                .present()
-                .find(|(input, _)| matches!(input.carrier, Carrier::Body(_)))?;
-            return scalar(body.pointer(pointer.trim_start_matches('#'))?);
+            return scalar(self.draft.body()?.pointer(pointer.trim_start_matches('#'))?);
         }
         let (place, name) = expression.strip_prefix("$request.")?.split_once('.')?;
         let places = [("path", Place::Path), ("query", Place::Query), ("header", Place::Header)];

@@ -106,14 +106,13 @@ impl Symptom {
 
     /// `has_succeeded` is true if any request to the operation has.
     pub(super) fn difference(
-        kind: Kind,
         check: Check,
         case: Option<String>,
         gist: &Gist,
         has_succeeded: bool,
     ) -> Self {
-        let id = gist.id(kind, &check, has_succeeded);
-        Self { kind, case, id: Some(id), ..Self::note(check, &gist.cause(kind)) }
+        let id = gist.id(&check, has_succeeded);
+        Self { kind: gist.kind, case, id: Some(id), ..Self::note(check, &gist.cause()) }
     }
 
     /// The message with the case.

@@ -155,7 +155,7 @@ impl Plan {
             let Session { existing, known, sender, .. } = session;
             existing.lists.count_new_items(known, sender, &mut leftovers);
         }
-        report.set_leftovers(leftovers);
+        report.leftovers = Some(leftovers);
 
         unfinished.count_unfinished(session);
         Conclusion::run(session, outside, report);
@@ -165,13 +165,13 @@ impl Plan {
         } else {
             Outcome::Warn
         };
-        for message in changes.modified().into_iter().chain(changes.unchecked()) {
+        for message in changes.messages() {
             report.add(check("run", outcome, message));
         }
         if let Some(message) = leftover_accounts(session) {
             report.add(check("run", Outcome::Warn, message));
         }
-        report.set_changes(changes);
+        report.changes = Some(changes);
         if session.sender.is_interrupted() {
             let message = "the run was interrupted, so the report may be incomplete";
             report.add(check("run", Outcome::Fail, message.to_owned()));

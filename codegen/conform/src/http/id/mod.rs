@@ -76,13 +76,14 @@ pub(super) enum Survivor {
 /// A key as text, without indices and without the secrets of the run.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub(super) struct Gist {
+    pub(super) kind: Kind,
     rule: String,
     /// The status of a server error.
     status: Option<u16>,
 }
 
 impl Key {
-    pub(super) fn kind(&self) -> Kind {
+    fn kind(&self) -> Kind {
         match self {
             Self::ServerError { .. }
             | Self::List(Heading::ServerError, _)
@@ -124,7 +125,7 @@ impl Key {
         if let Some(case) = case {
             rule = format!("{rule} {}", case.gist(clean));
         }
-        Gist { rule, status }
+        Gist { kind: self.kind(), rule, status }
     }
 
     fn text(&self) -> String {
@@ -190,8 +191,8 @@ impl Key {
 
 impl Gist {
     /// `has_succeeded` is true if any request to the operation has.
-    pub(super) fn id(&self, kind: Kind, check: &Check, has_succeeded: bool) -> String {
-        let rule = if matches!(kind, Kind::ServerError | Kind::NoResponse) {
+    pub(super) fn id(&self, check: &Check, has_succeeded: bool) -> String {
+        let rule = if matches!(self.kind, Kind::ServerError | Kind::NoResponse) {
             // An accepted one must not hide that all requests fail.
             let extent = if has_succeeded { "some" } else { "all" };
             let status = self.status.map(|status| status.to_string()).unwrap_or_default();
@@ -200,15 +201,20 @@ impl Gist {
             self.rule.clone()
         };
         let weight = if check.outcome == Outcome::Fail { "must" } else { "should" };
-        format!("{}:{}{}", kind.as_str(), digest(&check.id), digest(&format!("{weight} {rule}")))
+        format!(
+            "{}:{}{}",
+            self.kind.as_str(),
+            digest(&check.id),
+            digest(&format!("{weight} {rule}"))
+        )
     }
 
     /// The same for the differences that one change of the server or the document is likely to fix.
-    pub(super) fn cause(&self, kind: Kind) -> String {
+    pub(super) fn cause(&self) -> String {
         // A framework that takes 1.5 for an integer does so under every name.
         let expected = self.rule.rsplit_once("` must be ").map(|(_, expected)| expected);
         if let Some(ty) =
-            expected.filter(|text| kind == Kind::InvalidAccepted && TYPES.contains(text))
+            expected.filter(|text| self.kind == Kind::InvalidAccepted && TYPES.contains(text))
         {
             return format!("a value must be {ty}");
         }
@@ -216,7 +222,7 @@ impl Gist {
         // A schema is at different places in different responses, such as `/assignee` and
         // `/items/*/assignee`.
         match self.rule.split_once("`/") {
-            Some((start, rest)) if kind == Kind::Body => {
+            Some((start, rest)) if self.kind == Kind::Body => {
                 let (pointer, end) = rest.split_once('`').unwrap_or((rest, ""));
                 format!("{start}`{}`{end}", pointer.rsplit('/').next().unwrap_or_default())
             }

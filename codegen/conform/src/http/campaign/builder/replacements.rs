@@ -151,14 +151,12 @@ impl<'c> RequestBuilder<'c> {
         let Some(field) = equal.first() else { return false };
         let layout = std::rc::Rc::clone(&draft.layout);
         let Some(input) = layout.inputs.get(field.spot.input) else { return false };
-        let validator = &known.validator;
         let is_valid = |draft: &Draft<'c>| {
-            draft.value(field.spot.input).is_none_or(|all| validator.check(&input.ty, all).is_ok())
+            draft.value(field.spot.input).is_none_or(|all| known.is_valid(&input.ty, all))
         };
         let was_valid = is_valid(draft);
-        let fits = |value: &Value| {
-            field.ty.as_ref().map_or(was_valid, |ty| validator.check(ty, value).is_ok())
-        };
+        let fits =
+            |value: &Value| field.ty.as_ref().map_or(was_valid, |ty| known.is_valid(ty, value));
 
         if !fits(&field.value) {
             return false;

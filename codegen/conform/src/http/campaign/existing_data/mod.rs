@@ -97,7 +97,13 @@ impl ExistingData {
         }
 
         let (form, mut resources) = if let Some(address) = success.draft.target() {
-            (Form::Resource, vec![Seen::at(address, &success.body)])
+            let seen = Seen {
+                label: address.path(),
+                address: Some(address),
+                value: success.body.clone(),
+                ..Seen::default()
+            };
+            (Form::Resource, vec![seen])
         } else {
             let path = request.path();
             let is_first = self.paths.insert(path.to_owned()) || !known.has_written;
@@ -224,16 +230,6 @@ impl Seen {
     pub(crate) fn id(&self) -> Option<String> {
         let wrapped = ENVELOPES.iter().filter_map(|name| self.value.get(name));
         [&self.value].into_iter().chain(wrapped).find_map(id_of)
-    }
-
-    /// A resource that was read at its own path.
-    fn at(address: Address, value: &Value) -> Self {
-        Self {
-            label: address.path(),
-            address: Some(address),
-            value: value.clone(),
-            ..Self::default()
-        }
     }
 }
 

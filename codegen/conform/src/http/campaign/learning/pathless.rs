@@ -92,8 +92,7 @@ impl<'c> Learner<'_, 'c> {
         keys.retain(|field| self.known.keys.highest(&field.name).is_some());
         fields.extend(keys);
 
-        let body = success.draft.present().find(|(input, _)| input.name.is_empty());
-        match body.and_then(|(_, body)| body.as_array()) {
+        match success.draft.body().and_then(Value::as_array) {
             Some(items) if items.iter().all(Value::is_object) => {
                 (0..items.len()).map(|index| mark_below(&fields, &format!("/{index}/"))).collect()
             }

@@ -8,6 +8,7 @@ use counterpart_values::names::{is_id, stem};
 use counterpart_values::resources::{
     Address, ItemPath, item_paths, last_segment, serial_number, template,
 };
+use serde_json::Value;
 
 use super::guard::Step;
 use super::readings::{has_unreadable_body, readings, without_body};
@@ -69,8 +70,7 @@ impl<'c> Knowledge<'c> {
             return false;
         }
         // The IDs inside a single new resource are references, which have a separate check.
-        let is_list =
-            draft.present().any(|(input, value)| input.name.is_empty() && value.is_array());
+        let is_list = draft.body().is_some_and(Value::is_array);
         if !is_list && self.resources.kinds.is_creator(operation) {
             return false;
         }

@@ -37,7 +37,7 @@ impl Session<'_> {
             let mut finding = self.finding(*key, (outcome, &mismatch.message), &exchange.sent);
             finding.cause = Some(mismatch.cause);
 
-            if finding.key.kind() == Kind::Body {
+            if finding.gist.kind == Kind::Body {
                 finding.follows_accepted = is_first_accepted == Some(true);
                 is_first_accepted.get_or_insert_with(|| {
                     self.plan.accepted.contains(&self.id(at, &finding.key, outcome))
@@ -115,7 +115,7 @@ impl Session<'_> {
 
     fn id(&self, at: OperationIndex, key: &Key, outcome: Outcome) -> String {
         let check = check(&self.known.title(at), outcome, String::new());
-        self.gist(key).id(key.kind(), &check, self.records[at].reach.has_succeeded)
+        self.gist(key).id(&check, self.records[at].reach.has_succeeded)
     }
 
     fn gist(&self, key: &Key) -> Gist {

@@ -46,7 +46,7 @@ impl<'s, 'c> Conclusion<'s, 'c> {
 
         let read = selected.iter().map(|at| records[*at].reach.clone());
         let unread = conclusion.unread().map(|one| Reach::titled(one.title.clone()));
-        report.set_coverage(Coverage { operations: read.chain(unread).collect() });
+        report.coverage = Some(Coverage { operations: read.chain(unread).collect() });
         report.add_results(results);
         if let Some(warning) = conclusion.withheld_actions(&selected) {
             report.add(warning);
@@ -129,10 +129,9 @@ impl<'s, 'c> Conclusion<'s, 'c> {
         // A command line may write a file, so there is only one for each heading and cause.
         let mut lines = HashMap::new();
         for finding in &record.findings.0 {
-            let Finding { key, gist, outcome, message, case, sent, response, .. } = finding;
+            let Finding { gist, outcome, message, case, sent, response, .. } = finding;
             let check = check(&self.known.title(at), *outcome, message.clone());
-            let mut symptom =
-                Symptom::difference(key.kind(), check, case.clone(), gist, has_succeeded);
+            let mut symptom = Symptom::difference(check, case.clone(), gist, has_succeeded);
             if self.is_accepted(&symptom) {
                 results.accepted.push(symptom);
                 continue;

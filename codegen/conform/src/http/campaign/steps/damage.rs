@@ -108,7 +108,11 @@ impl<'s, 'c> DamageCheck<'s, 'c> {
                 {
                     change = Change::Unknown(Obstacle::MayBeOwn);
                 }
-                let change = change.map_names(|name| self.session.sender.redact(name));
+                if let Change::Changed(pointers) = &mut change {
+                    for pointer in pointers {
+                        *pointer = self.session.sender.redact(pointer);
+                    }
+                }
                 changes.add(self.session.sender.redact(&seen.label), change);
             }
         }

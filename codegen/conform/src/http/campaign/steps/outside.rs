@@ -255,7 +255,7 @@ impl<'s, 'c> OutsideCheck<'s, 'c> {
                 };
                 let response = response.as_ref().ok().map(|one| self.sender.excerpt(one, None));
                 let gist = key.gist(&str::to_owned);
-                Symptom { response, ..Symptom::difference(key.kind(), check, None, &gist, true) }
+                Symptom { response, ..Symptom::difference(check, None, &gist, true) }
             }
             None => Symptom::note(
                 check(Outcome::Pass, String::new()),

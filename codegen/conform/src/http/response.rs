@@ -298,9 +298,9 @@ fn check_body(
             let message =
                 format!("the {status} response has a body, but the document doesn't declare one");
             let cause = format!("no body {status}");
-            let mismatch = Mismatch { cause, message, is_forbidden: false };
-            let key = Box::new(Key::UndeclaredBody(status));
-            return vec![KeyedMismatch { key, mismatch, part: None }];
+            let mut warning = KeyedMismatch::new(Key::UndeclaredBody(status), cause, message);
+            warning.mismatch.is_forbidden = false;
+            return vec![warning];
         }
         Body::Media(media) => {
             let Some(found) = media.iter().find(|media| is_in_range(media_type, &media.media_type))

@@ -150,12 +150,10 @@ impl<'c> Learner<'_, 'c> {
         let Some(after) = self.read_items(reader, &parents) else { return false };
         let Some(before) = &self.creations.survey.list else { return false };
 
+        let is_it = |item| self.is_item_at(address, item, &before.kind, &parents);
         after.len() > before.items.len()
-            && after.iter().any(|item| self.is_item_at(address, item, &before.kind, &parents))
-            && !before
-                .items
-                .iter()
-                .any(|item| self.is_item_at(address, item, &before.kind, &parents))
+            && after.iter().any(is_it)
+            && !before.items.iter().any(is_it)
     }
 
     fn is_item_at(

@@ -231,7 +231,7 @@ impl<'s, 'c> DamageCheck<'s, 'c> {
             && read.resources.iter().all(|seen| seen.id().is_some() && index.find(seen).is_none())
     }
 
-    /// Reads a resource that its list no longer shows. Returns `fallback` if it has no usable `GET`.
+    /// Reads a resource that its list no longer shows. Returns `fallback` without a usable `GET`.
     fn look_up_unlisted(&mut self, seen: &Seen, fallback: Change) -> Option<Change> {
         // A `GET` that has never succeeded may take other ids than the run assumes.
         let is_readable = |address: &&Address| {

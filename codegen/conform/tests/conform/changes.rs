@@ -196,9 +196,10 @@ fn a_post_that_only_lists_items_is_compared_whatever_its_name() {
     let page =
         writing_operation(200, &object(&json!({ "page": { "type": "integer" } }), &["page"]));
     let envelope = object(&json!({ "rows": { "type": "array" } }), &[]);
-    for (path, post) in
-        [("/notes/page", page.clone()), ("/notes/browse", returning(page, &envelope))]
-    {
+    for (path, post) in [
+        ("/notes/page", writing_operation(200, &json!({ "type": "object" }))),
+        ("/notes/browse", returning(page, &envelope)),
+    ] {
         let before = json!({ "rows": [{ "id": 4 }], "total": 1 });
         let after = json!({ "rows": [], "total": 0 });
         let report = replace_notes(json!({ path: { "post": post } }), before, after);

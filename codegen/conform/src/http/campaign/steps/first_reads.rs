@@ -12,7 +12,7 @@
 use counterpart_model::{Content, Method, Operation, Type};
 use counterpart_values::names::has_word;
 use counterpart_values::resources::{Address, item_paths, items_in, json_response, last_segment};
-use serde_json::Value;
+use serde_json::{Value, json};
 
 use crate::http::campaign::builder::RequestBuilder;
 use crate::http::campaign::existing_data::{
@@ -154,6 +154,14 @@ impl<'s, 'c> FirstReads<'s, 'c> {
         let mut draft = self.builder.draft(self.known, at, layout, recipe)?;
         if let Some(parent) = parent {
             draft.aim(&self.known.validator, &parent.ids);
+        }
+
+        // A free-form body gets a made-up entry, which the server may take for a filter.
+        let body = layout.operation.parameters.len();
+        let allows_empty =
+            layout.inputs.get(body).is_some_and(|input| self.known.is_valid(&input.ty, &json!({})));
+        if recipe.fill == Fill::Nothing && allows_empty {
+            draft.set(body, Some(json!({})));
         }
 
         // Even if the user passed `clear=true`, the data is recorded first.

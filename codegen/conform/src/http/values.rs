@@ -126,10 +126,6 @@ impl<'c> Builder<'_, 'c> {
         Part { name, depth, variation: self.recipe.choice, ..Part::default() }
     }
 
-    fn chosen<'l, T>(&self, list: &'l [T]) -> Option<&'l T> {
-        list.get(self.recipe.choice.checked_rem(list.len())?)
-    }
-
     /// A new value without regard to the server's data.
     pub(super) fn invented(&mut self, name: &str, ty: &Type) -> Option<Value> {
         let number = self.sampler.random().below(100_000_000);
@@ -258,7 +254,7 @@ impl<'c> Builder<'_, 'c> {
                 .take_while(|_| may_be_any)
                 .filter_map(|path| first(path, 0))
                 .collect();
-            self.chosen(&any).cloned()
+            any.get(self.recipe.choice.checked_rem(any.len())?).cloned()
         })
     }
 }

@@ -99,7 +99,8 @@ impl PageCheck {
             }
         }
 
-        let mut clients = candidates(&self.prepare(client, contract), contract);
+        let client = hiding_keys(client, contract, &self.options.values).accepting_only_decodable();
+        let mut clients = candidates(&client, contract);
         let mut has_compared = false;
         for (done, list) in lists.iter().enumerate() {
             report.progress(&format!("reading {} …", title(list.operation)));
@@ -138,11 +139,6 @@ impl PageCheck {
             return Err("not called: it may modify data (pass `--all` to include it)".to_owned());
         }
         List::new(self, client, contract, (operation, paging))
-    }
-
-    /// A client that hides the secrets among the values, and can read all that it asks for.
-    fn prepare(&self, client: &Client, contract: &Contract) -> Client {
-        hiding_keys(client, contract, &self.options.values).accepting_only_decodable()
     }
 }
 

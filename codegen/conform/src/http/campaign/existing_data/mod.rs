@@ -184,9 +184,8 @@ impl ExistingData {
         let has_test_data = known.has_made_up_text(&seen.value);
         let Some(address) = &seen.address else { return has_test_data };
 
-        let ExistingData { listed, read_singly, side_effects, .. } = &*self;
-        let is_below = side_effects.iter().any(|other| other.contains(address));
-        let was_seen = listed.contains(&seen.label) || read_singly.contains(&seen.label);
+        let is_below = self.side_effects.iter().any(|other| other.contains(address));
+        let was_seen = self.listed.contains(&seen.label) || self.read_singly.contains(&seen.label);
         if has_test_data && !is_below && !was_seen {
             self.add_side_effect(address);
         }

@@ -238,10 +238,9 @@ impl<'c> Knowledge<'c> {
     /// Whether the schema of a kind's path parameter allows an ID.
     fn fits_path(&self, kind: &ItemPath, id: &str) -> bool {
         let on_path = self.operations.iter().filter(|facts| facts.template == kind.template);
-        let mut parameters = on_path
+        let parameter = on_path
             .flat_map(|facts| &facts.operation.parameters)
-            .filter(|parameter| parameter.name.wire == kind.parameter);
-        let parameter = parameters.next();
+            .find(|parameter| parameter.name.wire == kind.parameter);
         fits_in_path(id) && parameter.is_none_or(|one| is_valid_text(&self.validator, &one.ty, id))
     }
 

@@ -100,7 +100,7 @@ fn queries_and_nested_lists_are_read_before_the_first_write() {
 }
 
 /// Runs against a server whose `GET /notes` shows `before` until the first `POST /import`, and then
-/// `after`. Each note stays readable at its own path, if `paths` declares that.
+/// `after`.
 fn replace_notes(mut paths: Value, before: Value, after: Value) -> Report {
     let mut notes = before;
     let url = listen(move |request| match request.segments()[..] {
@@ -108,7 +108,6 @@ fn replace_notes(mut paths: Value, before: Value, after: Value) -> Report {
             notes.clone_from(&after);
             Reply::json(200, &json!({}))
         }
-        ["notes", "4"] => Reply::json(200, &json!({ "id": 4 })),
         ["notes", ..] => Reply::json(200, &notes),
         _ => Reply::json(404, &json!({})),
     });
@@ -145,14 +144,6 @@ fn replaced_items_fail_the_run_even_if_they_may_be_on_another_page() {
         assert_eq!(changes(&report), [format!("/notes, the item whose `id` is 4: {state}")]);
         assert!(complaints(&report).contains(failure), "{}", complaints(&report));
     }
-}
-
-#[test]
-fn an_item_that_leaves_its_list_but_stays_readable_has_changed() {
-    let mut paths = notes_with("tag");
-    paths["/notes/{id}"] = item("id", "integer");
-    let report = replace_notes(paths, json!([{ "id": 4 }]), json!([]));
-    assert_eq!(changes(&report), ["/notes/4: changed"]);
 }
 
 fn returning(mut operation: Value, schema: &Value) -> Value {

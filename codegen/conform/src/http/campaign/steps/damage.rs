@@ -158,13 +158,7 @@ impl<'s, 'c> DamageCheck<'s, 'c> {
                 (Repetition::Absent, _) => Some(Change::Gone),
                 (Repetition::Failed, _) => Some(Change::Unknown(Obstacle::Unreadable)),
                 (Repetition::Body(_), Some(now)) => self.change_of(read, seen, now),
-                (Repetition::Body(_), None) => {
-                    self.look_up_unlisted(seen, unlisted.clone()).or_else(|| {
-                        // Its own path still has it, so it may have been archived.
-                        (is_shorter && !read.follows_write)
-                            .then(|| Change::Changed(vec![String::new()]))
-                    })
-                }
+                (Repetition::Body(_), None) => self.look_up_unlisted(seen, unlisted.clone()),
             };
             found.extend(change.map(|change| (seen, change)));
         }

@@ -98,7 +98,7 @@ async fn verify(
     heads: Option<&Path>,
 ) -> Result<String, Unsound> {
     let mut logged = heads.map(LoggedHeads::read).transpose()?.unwrap_or_default();
-    let matched = heads.map(|_| format!("\nlogged heads: {} checked", logged.count()));
+    let matched = heads.map(|_| format!("\nlogged heads: {}", logged.summary()));
     let extent = archive_file::verify_all(archives, &mut logged)?;
     let store = Database::open_to_read(location).await.map_err(Failure::from)?;
     let head = verified_head(&store).await?;

@@ -9,7 +9,7 @@ use counterpart_process::Failure;
 use counterpart_store::{AuditHead, AuditLog, Database};
 use std::collections::{BTreeMap, BTreeSet};
 use std::fs::File;
-use std::io::{self, BufRead, BufReader};
+use std::io::{self, BufRead, BufReader, Write as _};
 use std::path::Path;
 
 /// What [`format_head`](super::audit::format_head) puts between the sequence number and the hash.
@@ -25,9 +25,17 @@ impl LoggedHeads {
     pub(super) fn read(path: &Path) -> Result<Self, Failure> {
         let unreadable = |error: io::Error| Failure::in_file(path, &error);
         let mut heads = Self::default();
-        for line in BufReader::new(File::open(path).map_err(unreadable)?).split(b'\n') {
-            for (sequence, hash) in find_heads(&String::from_utf8_lossy(&line.map_err(unreadable)?))
-            {
+        let lines = BufReader::new(File::open(path).map_err(unreadable)?).split(b'\n');
+        for (line, number) in lines.zip(1_u64..) {
+            for head in find_heads(&String::from_utf8_lossy(&line.map_err(unreadable)?)) {
+                let Some((sequence, hash)) = head else {
+                    let path = path.display();
+                    _ = writeln!(
+                        io::stderr(),
+                        "warning: skipping a damaged head at `{path}:{number}`"
+                    );
+                    continue;
+                };
                 heads.0.entry(sequence).or_default().insert(hash.to_owned());
             }
         }
@@ -36,13 +44,17 @@ impl LoggedHeads {
         heads.0.remove(&AuditHead::EMPTY.sequence);
         if heads.0.is_empty() {
             let path = path.display();
-            return Err(Failure::new(format!("no heads found in `{path}`; expected a server log")));
+            return Err(Failure::new(format!(
+                "no heads found in `{path}`; expected a server log with a head after row 0"
+            )));
         }
         Ok(heads)
     }
 
-    pub(super) fn count(&self) -> usize {
-        self.0.len()
+    /// Says how much of the chain the heads cover.
+    pub(super) fn summary(&self) -> String {
+        let latest = self.0.keys().next_back().unwrap_or(&0);
+        format!("{} checked, up to row {latest}", self.0.len())
     }
 
     /// Checks the heads that were logged at one position of the chain.
@@ -96,8 +108,9 @@ impl LoggedHeads {
     }
 }
 
-fn find_heads(line: &str) -> impl Iterator<Item = (i64, &str)> {
-    line.match_indices(SEPARATOR).filter_map(|(at, _)| {
+/// Yields `None` for a head that's cut off or garbled.
+fn find_heads(line: &str) -> impl Iterator<Item = Option<(i64, &str)>> {
+    line.match_indices(SEPARATOR).map(|(at, _)| {
         let (before, rest) = line.split_at(at);
         let sequence = before.rsplit(|c: char| !c.is_ascii_digit()).next()?.parse().ok()?;
         let hash = rest.strip_prefix(SEPARATOR)?.get(..HASH_DIGITS)?;

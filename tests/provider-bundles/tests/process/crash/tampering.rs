@@ -94,6 +94,8 @@ async fn logged_heads_reveal_a_chain_that_was_shortened_or_rewritten() {
     };
     world.write("log", "no heads");
     check(&[], 2, "no heads found");
+    world.write("log", "4 rows, head a33b");
+    check(&[], 2, "damaged head at `log:1`");
 
     let server = world.serve();
     let ada = world.caller(&server, "ada");

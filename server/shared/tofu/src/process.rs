@@ -7,10 +7,12 @@
 
 use std::fs::File;
 use std::io::{self, Read};
+use std::os::unix::process::ExitStatusExt as _;
 use std::path::Path;
 use std::process::{ExitStatus, Stdio};
 use std::time::Duration;
 
+use tokio::io::AsyncWriteExt as _;
 use tokio::process::{Child, ChildStdin, Command};
 use tokio::sync::watch;
 
@@ -91,7 +93,7 @@ pub(crate) struct Lifeline {
 impl Lifeline {
     /// Sends SIGINT only to the leader of a process group. OpenTofu stops its providers itself.
     fn interrupting(leader: u32) -> Result<Self, Error> {
-        Self::start(leader, r#"read -r line; kill -s INT "$1""#)
+        Self::start(leader, r#"if read -r line; then kill -s TERM 0; else kill -s INT "$1"; fi"#)
     }
 
     /// Sends SIGTERM to the whole group.
@@ -103,6 +105,15 @@ impl Lifeline {
     /// Ends the shell without a signal to the others.
     pub(crate) async fn release(mut self) {
         _ = self.shell.kill().await;
+    }
+
+    /// Sends SIGTERM to the rest of a killed leader's group. Its providers would otherwise keep
+    /// creating resources, even after an operator has declared them absent.
+    async fn terminate_orphans(mut self) {
+        if let Some(mut input) = self.input.take() {
+            _ = input.write_all(b"\n").await;
+        }
+        _ = self.shell.wait().await;
     }
 
     fn start(leader: u32, script: &str) -> Result<Self, Error> {
@@ -139,7 +150,11 @@ pub(crate) async fn follow(
         report(&pending[..complete]);
         pending.drain(..complete);
         if let Some(status) = status {
-            lifeline.release().await;
+            if status.as_ref().is_ok_and(|status| status.signal().is_some()) {
+                lifeline.terminate_orphans().await;
+            } else {
+                lifeline.release().await;
+            }
             return status;
         }
         if canceller.check().is_err() {

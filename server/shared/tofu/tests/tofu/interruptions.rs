@@ -100,6 +100,18 @@ fn a_runtime_shuts_down_only_after_tofu_has_saved_its_state() {
 }
 
 #[tokio::test]
+async fn the_children_of_a_killed_tofu_are_stopped() {
+    let Some(fixture) = Fixture::new(MODULE) else { return };
+    let script = format!(
+        "exec 2>/dev/null; cd '{}'; trap 'touch stopped; exit' TERM; kill -s KILL $PPID; \
+         while [ -e module ]; do sleep 0.1; done",
+        fixture.scratch.path().display()
+    );
+    apply(&mut fixture.open().await, &script).await.unwrap_err();
+    eventually("the script gets SIGTERM", async || fixture.path("stopped").exists()).await;
+}
+
+#[tokio::test]
 async fn a_provider_error_allows_a_plain_retry() {
     let module = "variable \"script\" {}\n\
                   resource \"local_file\" \"a\" {\nfilename = var.script\ncontent = \"a\"\n}";

@@ -66,6 +66,13 @@ pub enum Resolution {
         /// The ID of the existing object.
         id: String,
     },
+    /// Like `Import`, even if another stack records an object with the same ID.
+    ImportDuplicate {
+        /// The resource's name, as listed by `Status`.
+        resource: String,
+        /// The ID of the existing object.
+        id: String,
+    },
     /// The resource doesn't exist.
     Absent {
         /// The resource's name, as listed by `Status`.
@@ -74,12 +81,15 @@ pub enum Resolution {
 }
 
 impl Resolution {
-    /// Returns `import RESOURCE ID` or `absent RESOURCE`. The arguments are in padded Base64, since
-    /// metadata values must be ASCII.
+    /// Returns `import RESOURCE ID`, `import-duplicate RESOURCE ID` or `absent RESOURCE`. The
+    /// arguments are in padded Base64, since metadata values must be ASCII.
     pub fn to_value(&self) -> String {
         match self {
             Self::Import { resource, id } => {
                 format!("import {} {}", STANDARD.encode(resource), STANDARD.encode(id))
+            }
+            Self::ImportDuplicate { resource, id } => {
+                format!("import-duplicate {} {}", STANDARD.encode(resource), STANDARD.encode(id))
             }
             Self::Absent { resource } => format!("absent {}", STANDARD.encode(resource)),
         }
@@ -91,6 +101,9 @@ impl Resolution {
         match value.split(' ').collect::<Vec<_>>()[..] {
             ["import", resource, id] => {
                 Some(Self::Import { resource: decode(resource)?, id: decode(id)? })
+            }
+            ["import-duplicate", resource, id] => {
+                Some(Self::ImportDuplicate { resource: decode(resource)?, id: decode(id)? })
             }
             ["absent", resource] => Some(Self::Absent { resource: decode(resource)? }),
             _ => None,

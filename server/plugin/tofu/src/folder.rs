@@ -17,6 +17,7 @@ use crate::failure::machine;
 pub(crate) const WORK: &str = "work";
 pub(crate) const MODULE: &str = "module";
 pub(crate) const BACKUPS: &str = "backups";
+const STACKS: &str = "stacks";
 const MARK: &str = "ahead-of-host";
 const KEY: &str = "fingerprint.key";
 
@@ -49,7 +50,15 @@ impl Folder {
     }
 
     pub(crate) fn path_of(name: &str) -> io::Result<PathBuf> {
-        Ok(root()?.join("stacks").join(name))
+        Ok(root()?.join(STACKS).join(name))
+    }
+
+    /// Returns the directories of the other stacks that were used on this machine.
+    pub(crate) fn other_stacks(&self) -> io::Result<Vec<PathBuf>> {
+        let entries = fs::read_dir(root()?.join(STACKS))?;
+        let mut paths = entries.map(|entry| Ok(entry?.path())).collect::<io::Result<Vec<_>>>()?;
+        paths.retain(|path| *path != self.path && path.is_dir());
+        Ok(paths)
     }
 
     /// Call it before OpenTofu changes resources.

@@ -7,11 +7,11 @@ use counterpart_plugin_sdk::operations::{RefreshError, StatusError};
 use counterpart_plugin_sdk::problem::Invalid;
 use counterpart_plugin_sdk::types::{Check, Health, StackResult, StatusResponse};
 use counterpart_plugin_sdk::{Call, Checkpoint, Outcome, State, checkpoint};
-use counterpart_tofu::{RecoveryCommand, Unrecorded};
+use counterpart_tofu::{Error, ImportedObject, RecoveryCommand, Unrecorded};
 
 use crate::ephemeral::Supplied;
 use crate::failure::{failure, unchanged};
-use crate::folder::Folder;
+use crate::folder::{Folder, WORK};
 use crate::stack::Stack;
 
 /// A stack's name needs no quoting, and hosts accept it in place of an environment.
@@ -40,11 +40,18 @@ pub(crate) async fn resolve(
 ) -> Result<StackResult, RefreshError> {
     let failed = unchanged::<RefreshError>;
     let unknown = |error| failure::<RefreshError>(Outcome::Unknown, error);
-    match Requests::from_call(call).resolution {
-        Some(Resolution::Import { resource, id }) => {
+    let resolution = Requests::from_call(call).resolution;
+    let allows_duplicate = matches!(resolution, Some(Resolution::ImportDuplicate { .. }));
+    match resolution {
+        Some(
+            Resolution::Import { resource, id } | Resolution::ImportDuplicate { resource, id },
+        ) => {
             let variables = stack.variables(supplied).map_err(failed)?;
             let draft = stack.workspace.draft_import(&variables, &resource, &id).await;
             let draft = draft.map_err(failed)?;
+            if !allows_duplicate {
+                check_unmanaged(&stack.folder, draft.object()).map_err(failed)?;
+            }
             // Until the host has stored the import, its older state mustn't replace this one.
             stack.folder.mark()?;
             stack.workspace.finish_import(&draft).map_err(unknown)?;
@@ -60,4 +67,24 @@ pub(crate) async fn resolve(
         stack.folder.unmark();
     }
     Ok(StackResult { state: Some(stack.state.store()?), ..StackResult::default() })
+}
+
+/// Fails if another stack on this machine records the object. Either stack could then delete it.
+fn check_unmanaged(importer: &Folder, object: &ImportedObject) -> Result<(), Error> {
+    let address = object.address();
+    let others = importer.other_stacks();
+    let others =
+        others.map_err(|error| Error::Io(format!("failed to list the stacks: {error}")))?;
+    for other in others {
+        let state = counterpart_tofu::State::read(&other.join(WORK))?;
+        if let Some(recorded) = state.as_ref().and_then(|state| object.find_in(state)) {
+            return Err(Error::State(format!(
+                "refusing to import `{address}`, because `{}` already manages an object with the \
+                 same type and ID, as `{recorded}`; if it's a different object, add \
+                 `--allow-duplicate-id='{address}'`",
+                other.file_name().unwrap_or_default().display()
+            )));
+        }
+    }
+    Ok(())
 }

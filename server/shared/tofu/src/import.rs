@@ -66,6 +66,8 @@ impl DraftImport {
 
 impl Workspace {
     /// Looks up an [unrecorded](Self::unrecorded) resource by its import ID. Changes nothing.
+    /// An address that the state doesn't record needn't be listed, so that an operator can correct
+    /// a mistaken [`declare_absent`](Self::declare_absent).
     ///
     /// If the resource is a replacement, and the old object wasn't deleted yet, that object stays
     /// in the state as a deposed object, so the next plan deletes it.
@@ -75,7 +77,7 @@ impl Workspace {
         address: &str,
         id: &str,
     ) -> Result<DraftImport, Error> {
-        self.require_unrecorded(address).await?;
+        self.settle().await?;
         self.prepare(variables).await?;
 
         // OpenTofu only imports to an address that's empty.
@@ -84,6 +86,9 @@ impl Workspace {
         if let Some(state) = self.state()? {
             let mut file = parse(state.as_bytes())?;
             replaced = take_objects(&mut file, address);
+            if !replaced.is_empty() {
+                self.require_unrecorded(address).await?;
+            }
             self.folder.write(DRAFT, file.to_string().as_bytes())?;
         }
 

@@ -100,6 +100,10 @@ pub(crate) struct Recover {
     /// Declare that these listed resources don't exist, so the next `apply` creates them
     #[arg(long, num_args = 1.., value_name = "ADDRESS")]
     pub(crate) absent: Vec<String>,
+    /// Allow an import to this address even though another stack on this machine records the same
+    /// type and ID, for example because that object is on another server
+    #[arg(long, value_name = "ADDRESS", requires = "import")]
+    pub(crate) allow_duplicate_id: Vec<String>,
     #[command(flatten)]
     pub(crate) limit: Limit,
 }

@@ -48,12 +48,14 @@ async fn list(session: &Session<'_>, record: &Record, limit: Limit) -> Result<Ve
     Ok(session.read(|| client.status(request.clone())).await?.checks)
 }
 
-/// Collects the operator's decisions, and rejects mistyped and repeated addresses.
+/// Collects the operator's decisions, and rejects repeated addresses and mistyped absent ones. The
+/// provider checks an import's address.
 fn resolutions(arguments: &Recover, unrecorded: &[Check]) -> Result<Vec<Resolution>, Failure> {
     let imports = arguments.import.as_chunks().0;
     let mut seen = BTreeSet::new();
     for address in imports.iter().map(|[address, _]| address).chain(&arguments.absent) {
-        let problem = if unrecorded.iter().all(|check| check.id != *address) {
+        let is_listed = unrecorded.iter().any(|check| check.id == *address);
+        let problem = if !is_listed && arguments.absent.contains(address) {
             "isn't listed as unrecorded on this machine"
         } else if !seen.insert(address) {
             "was given more than once"
@@ -63,7 +65,13 @@ fn resolutions(arguments: &Recover, unrecorded: &[Check]) -> Result<Vec<Resoluti
         return Err(Failure::usage(format!("`{address}` {problem}; nothing was changed")));
     }
 
-    let imports = imports.iter().cloned().map(|[resource, id]| Resolution::Import { resource, id });
+    let imports = imports.iter().cloned().map(|[resource, id]| {
+        if arguments.allow_duplicate_id.contains(&resource) {
+            Resolution::ImportDuplicate { resource, id }
+        } else {
+            Resolution::Import { resource, id }
+        }
+    });
     let absent = arguments.absent.iter().cloned().map(|resource| Resolution::Absent { resource });
     Ok(imports.chain(absent).collect())
 }

@@ -48,9 +48,9 @@ impl Module {
         // A resource whose `import` block was refused may never have been applied.
         if !instance.has_folder().await? && for_blocks.is_empty() {
             return Err(Failure::new(format!(
-                "no state found for {}; check these names, and use the same `--module-states` as \
-                 for `serve`",
-                self.describe(target)
+                "no state found for {} in `{}`; check these names, and run the command {LIKE_SERVE}",
+                self.describe(target),
+                instance.workspace().display()
             )));
         }
 
@@ -133,11 +133,12 @@ impl Resolutions<'_> {
         addresses
     }
 
-    /// Finds mistyped and repeated addresses before anything changes.
+    /// Finds repeated addresses, and mistyped absent ones. OpenTofu checks an import's address.
     fn check(&self, unrecorded: &[Unrecorded]) -> Result<(), Failure> {
         let mut seen = BTreeSet::new();
         for address in self.imports.iter().map(|[address, _]| address).chain(self.absent) {
-            let problem = if unrecorded.iter().all(|entry| entry.address() != address) {
+            let is_listed = unrecorded.iter().any(|entry| entry.address() == address);
+            let problem = if !is_listed && self.absent.contains(address) {
                 "isn't listed as unrecorded"
             } else if !seen.insert(address) {
                 "was given more than once"

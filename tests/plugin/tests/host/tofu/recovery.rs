@@ -55,6 +55,30 @@ fn a_database_is_recovered_after_its_provider_is_killed() {
 }
 
 #[test]
+fn another_stacks_id_is_only_imported_if_it_is_allowed() {
+    const MODULE: &str = r#"
+        resource "terraform_data" "main" {
+          provisioner "local-exec" { command = "kill -s KILL $PPID" }
+        }"#;
+    let Some(project) = Project::new() else { return };
+    project.write("main.tf", MODULE);
+    project.configure("{}\n  demo: {}", &serde_json::json!({ "module": "module" }));
+    for stack in ["staging", "demo"] {
+        project.refuse(&["apply", stack], &["SIGKILL"]);
+    }
+
+    // An import corrects a mistaken `--absent`, but never replaces a recorded object.
+    let import = |stack| ["recover", stack, "--import", "terraform_data.main", "one"];
+    project.world.succeed(&["recover", "staging", "--absent", "terraform_data.main"]);
+    project.world.succeed(&import("staging"));
+    project.refuse(&import("staging"), &["isn't listed"]);
+
+    project.refuse(&import("demo"), &["`shop.staging` already manages"]);
+    let allowed = [&import("demo")[..], &["--allow-duplicate-id=terraform_data.main"]].concat();
+    assert!(project.world.succeed(&allowed).contains("no unrecorded resources"));
+}
+
+#[test]
 fn recovery_needs_the_capability() {
     let world = World::new();
     world.succeed(&["apply", "staging", "--yes"]);

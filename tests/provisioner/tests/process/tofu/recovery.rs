@@ -116,6 +116,8 @@ fn recovery_only_imports_another_resources_id_if_it_is_allowed() {
     assert_contains(&follow(&scene, &refusal, &import, false), "`test/one`");
     assert_contains(&follow(&scene, &refusal, &[], true), "terraform_data.main\t");
 
+    // An import also corrects a mistaken `--absent`.
+    follow(&scene, &refusal, &["--absent", import[1]], true);
     let allowed = [&import[..], &["--allow-duplicate-id", import[1]]].concat();
     assert_contains(&follow(&scene, &refusal, &allowed, true), "nothing is unrecorded");
 }

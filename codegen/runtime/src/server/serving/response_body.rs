@@ -21,6 +21,7 @@ use std::panic::{AssertUnwindSafe, catch_unwind};
 use std::pin::Pin;
 use std::sync::Arc;
 use std::task::{Context, Poll, ready};
+use std::time::Duration;
 use tokio::sync::oneshot;
 
 /// A stream of HTTP/2 can only be reset until hyper has its last chunk, so chunks are small.
@@ -28,6 +29,8 @@ const MAX_CHUNK: usize = 64 << 10;
 /// The default window for a stream of HTTP/2 (RFC 9113, 6.9.2). A shorter response needs no reading
 /// to be sent.
 const DEFAULT_WINDOW: usize = 65_535;
+/// How often a failed event stream checks whether hyper has written its earlier events.
+const FLUSH_INTERVAL: Duration = Duration::from_millis(10);
 
 pub(super) struct ResponseBody {
     body: Body,
@@ -43,6 +46,9 @@ pub(super) struct ResponseBody {
     written: Option<oneshot::Receiver<()>>,
     /// Cuts an event stream when the shutdown begins, if its caller can safely ask for it again.
     closing: Option<Boxed<()>>,
+    is_event_stream: bool,
+    /// The error of an event stream, while it waits for the earlier events to be written.
+    failure: Option<Boxed<io::Error>>,
     request: OpenRequest,
 }
 
@@ -57,9 +63,9 @@ impl ResponseBody {
         request: OpenRequest,
         summary: &Summary,
     ) -> Response<Self> {
-        let is_cut = summary.method.is_safe()
-            && response.body().size_hint().exact().is_none()
-            && has_events(&response);
+        let is_event_stream =
+            response.body().size_hint().exact().is_none() && has_events(&response);
+        let is_cut = is_event_stream && summary.method.is_safe();
         let closing =
             is_cut.then(|| Box::pin(request.shutdown.reached(Phase::Closing)) as Boxed<()>);
         response.map(|body| Self {
@@ -71,6 +77,8 @@ impl ResponseBody {
             length: 0,
             written: None,
             closing,
+            is_event_stream,
+            failure: None,
             request,
         })
     }
@@ -80,7 +88,18 @@ impl ResponseBody {
             self.closing = None;
             return Poll::Ready(Some(Err(io::Error::other("the server is shutting down"))));
         }
+        if let Some(failure) = &mut self.failure {
+            let error = ready!(failure.as_mut().poll(context));
+            self.failure = None;
+            return Poll::Ready(Some(Err(error)));
+        }
+
         match catch_unwind(AssertUnwindSafe(|| Pin::new(&mut self.body).poll_frame(context))) {
+            Ok(Poll::Ready(Some(Err(error)))) if self.is_event_stream && self.length > 0 => {
+                self.failure = Some(self.after_flush(io::Error::other(error.to_string())));
+                context.waker().wake_by_ref();
+                Poll::Pending
+            }
             // hyper would copy the code of a reset among the causes, and `NO_ERROR` means that a
             // response is complete.
             Ok(polled) => polled.map_err(|error| io::Error::other(error.to_string())),
@@ -89,6 +108,21 @@ impl ResponseBody {
                 Poll::Ready(Some(Err(io::Error::other("the response body has panicked"))))
             }
         }
+    }
+
+    /// Delays an error, since hyper would discard the events that it hasn't written yet. If the
+    /// caller stops reading, the watchdog ends the connection.
+    fn after_flush(&self, error: io::Error) -> Boxed<io::Error> {
+        // With HTTP/2, other streams could keep the socket blocked.
+        let socket = (!self.is_multiplexed).then(|| self.request.socket.clone());
+        Box::pin(async move {
+            loop {
+                tokio::time::sleep(FLUSH_INTERVAL).await;
+                if socket.as_ref().is_none_or(|socket| socket.blocked_write().is_none()) {
+                    return error;
+                }
+            }
+        })
     }
 
     fn begin_frame(&mut self, data: Bytes) {
@@ -158,7 +192,10 @@ impl http_body::Body for ResponseBody {
     }
 
     fn is_end_stream(&self) -> bool {
-        self.rest.is_empty() && self.written.is_none() && self.body.is_end_stream()
+        self.rest.is_empty()
+            && self.written.is_none()
+            && self.failure.is_none()
+            && self.body.is_end_stream()
     }
 
     fn size_hint(&self) -> SizeHint {

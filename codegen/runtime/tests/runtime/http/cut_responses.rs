@@ -191,3 +191,27 @@ async fn a_long_response_of_http_2_ends_when_it_is_read() {
     let body = Body::new(client.send_request(request).await.unwrap().into_body());
     assert_eq!(soon(to_bytes(body, usize::MAX)).await.unwrap().len(), 400_000);
 }
+
+/// Has all of its items ready at once.
+struct Burst(std::vec::IntoIter<io::Result<String>>);
+
+impl futures_core::Stream for Burst {
+    type Item = io::Result<String>;
+
+    fn poll_next(mut self: Pin<&mut Self>, _: &mut Context<'_>) -> Poll<Option<Self::Item>> {
+        Poll::Ready(self.0.next())
+    }
+}
+
+#[tokio::test]
+async fn the_events_just_before_an_error_still_arrive() {
+    // The longer event doesn't fit into the socket's buffer.
+    for length in [1, 8 << 20] {
+        let first = format!("data: {}\n\n", "a".repeat(length));
+        let items = vec![Ok(first), Ok("data: last\n\n".to_owned()), Err(ErrorKind::Other.into())];
+        let app = events(Body::from_stream(Burst(items.into_iter())));
+
+        let response = Running::new(app, |_| ()).await.get("/").await;
+        assert!(response.ends_with("data: last\n\n\r\n"), "{length}");
+    }
+}

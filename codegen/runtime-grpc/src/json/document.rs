@@ -219,7 +219,7 @@ impl<'j> Spellings<'j> {
     }
 }
 
-/// Appends the record of one value. It accepts what `serde_json::Value` does, from any format.
+/// Appends the record of one value. Like `serde_json::Value`, it also reads other formats.
 struct Append<'r, 'j>(&'r mut Vec<u8>, &'r mut Spellings<'j>);
 
 impl Append<'_, '_> {
@@ -321,7 +321,8 @@ impl<'de> Visitor<'de> for Append<'_, '_> {
         let start = self.0.len();
         let object = OpenRecord::delimited(OBJECT, self.0);
         let first_name = self.0.len();
-        let mut has_name = properties.next_key_seed(AppendName(self.0))?.is_some();
+        let name = AppendName { records: self.0, expected: "a string key" };
+        let mut has_name = properties.next_key_seed(name)?.is_some();
         if self.0.get(first_name..).is_some_and(is_name_of_number) {
             let digits = properties.next_value::<String>()?;
             self.0.truncate(start);
@@ -330,15 +331,20 @@ impl<'de> Visitor<'de> for Append<'_, '_> {
 
         while has_name {
             properties.next_value_seed(Append(self.0, self.1))?;
-            has_name = properties.next_key_seed(AppendName(self.0))?.is_some();
+            let name = AppendName { records: self.0, expected: "a string" };
+            has_name = properties.next_key_seed(name)?.is_some();
         }
         object.close(self.0);
         Ok(())
     }
 }
 
-/// Appends the record of a property's name. It asks for a string, so YAML's `1: a` has the name `1`.
-struct AppendName<'r>(&'r mut Vec<u8>);
+/// Appends the record of a property's name. It asks for a string, so YAML's `1: a` is named `1`.
+struct AppendName<'r> {
+    records: &'r mut Vec<u8>,
+    /// What an error says was expected, in the words of `serde_json::Value`.
+    expected: &'static str,
+}
 
 impl<'de> DeserializeSeed<'de> for AppendName<'_> {
     type Value = ();
@@ -352,11 +358,11 @@ impl Visitor<'_> for AppendName<'_> {
     type Value = ();
 
     fn expecting(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        f.write_str("a string key")
+        f.write_str(self.expected)
     }
 
     fn visit_str<E: de::Error>(self, name: &str) -> Result<(), E> {
-        Content::Delimited(name.as_bytes()).push(STRING, self.0);
+        Content::Delimited(name.as_bytes()).push(STRING, self.records);
         Ok(())
     }
 }

@@ -40,7 +40,7 @@ pub use serde;
 use self::document::Document;
 pub(crate) use self::read::Encoder;
 #[cfg(feature = "rest")]
-pub(crate) use self::read::{OwnSyntax, read_cached_field};
+pub(crate) use self::read::{OwnSyntax, read_field_with};
 pub use self::read::{ReadError, Unknown, read_field, read_message};
 pub(crate) use self::table::Tables;
 pub(crate) use self::write::EncodedJson;

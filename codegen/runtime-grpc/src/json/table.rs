@@ -68,7 +68,7 @@ pub(super) enum Form {
     Struct,
     /// Any JSON array.
     List,
-    /// A string with a syntax of its own, which prost-reflect implements.
+    /// A string with a syntax of its own: a `Timestamp`, `Duration` or `FieldMask`.
     Text,
 }
 

@@ -1,6 +1,6 @@
 //! Converts ordinary timestamps without a dynamic message.
 //!
-//! `parse` and `decode` return `None` for anything else, which prost-reflect then converts or reports.
+//! `parse` and `decode` return `None` for anything else, which is left to prost-reflect.
 
 use std::ops::{Range, RangeInclusive};
 

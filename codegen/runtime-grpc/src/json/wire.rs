@@ -87,7 +87,7 @@ impl<'w> Records<'w> {
 
     /// Takes a record of any kind and length.
     #[inline(never)]
-    fn take_any(&mut self) -> Option<Record<'w>> {
+    fn take_general(&mut self) -> Option<Record<'w>> {
         let all = std::mem::take(&mut self.0);
         let mut rest = all;
         let (number, wire_type) = decode_key(&mut rest).ok()?;
@@ -121,7 +121,7 @@ impl<'w> Iterator for Records<'w> {
         if self.0.is_empty() {
             return None;
         }
-        Some(self.take_short().or_else(|| self.take_any()).ok_or(Malformed))
+        Some(self.take_short().or_else(|| self.take_general()).ok_or(Malformed))
     }
 }
 
@@ -232,11 +232,11 @@ impl<'w> Content<'w> {
             out.extend_from_slice(&[number << 3 | DELIMITED, length]);
             out.extend_from_slice(bytes);
         } else {
-            self.push_any(number, out);
+            self.push_general(number, out);
         }
     }
 
-    fn push_any(self, number: u32, out: &mut Vec<u8>) {
+    fn push_general(self, number: u32, out: &mut Vec<u8>) {
         let wire_type = match self {
             Self::Varint(_) => WireType::Varint,
             Self::Fixed32(_) => WireType::ThirtyTwoBit,

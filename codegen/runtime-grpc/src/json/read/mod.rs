@@ -60,7 +60,7 @@ impl fmt::Display for ReadError {
 
 impl std::error::Error for ReadError {}
 
-/// Reads a message.
+/// Reads a message. Each call indexes the pool, unlike [`Descriptors`](super::Descriptors).
 pub fn read_message(
     descriptor: &MessageDescriptor,
     json: &serde_json::Value,
@@ -79,11 +79,11 @@ pub fn read_field(
     json: &serde_json::Value,
     unknown: Unknown,
 ) -> Result<Option<Value>, ReadError> {
-    read_cached_field(&Tables::new(field.parent_pool()), field, json, unknown)
+    read_field_with(&Tables::new(field.parent_pool()), field, json, unknown)
 }
 
 /// Like [`read_field`], with tables that outlive the call.
-pub(crate) fn read_cached_field(
+pub(crate) fn read_field_with(
     tables: &Tables,
     field: &FieldDescriptor,
     json: &serde_json::Value,
@@ -182,7 +182,7 @@ impl<'t> Encoder<'t> {
     }
 
     /// Reads properties as they're written, and starts over by name if the order matters: after an
-    /// error, a repeated name, or past the limit. So ordinary input is never sorted.
+    /// error, a repeated name, or past the limit. That saves sorting each message's properties.
     fn encode(
         &mut self,
         append: impl Fn(&mut Self) -> Result<(), ReadError>,

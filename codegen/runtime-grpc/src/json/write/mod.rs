@@ -192,7 +192,7 @@ impl<'a> EncodedJson<'a> {
         }
     }
 
-    /// Lets prost-reflect write a `Timestamp`, a `Duration` or a `FieldMask`.
+    /// Writes a `Timestamp`, a `Duration` or a `FieldMask`.
     fn write_text<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
         if self.table.descriptor.name() == "FieldMask" {
             return serializer.serialize_str(&self.mask_text()?);

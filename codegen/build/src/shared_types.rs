@@ -187,7 +187,11 @@ pub(crate) fn find(
 }
 
 fn unreferenced(file: &Path) -> String {
-    format!("the contract does not refer to `{}`; remove it from `{KEY}`", file.display())
+    format!(
+        "the contract does not refer to `{}`; point its `$ref`s at that file, or remove it from \
+         `{KEY}`",
+        file.display()
+    )
 }
 
 /// A crate of types enables no side of the runtime, so that a client that uses it does not compile
@@ -251,6 +255,14 @@ impl<'b> SchemaFile<'b> {
     /// Explains the compile error that follows if the crate turns out to be a client or a server.
     fn note_on_unknown_crate(&self, build: &Build) -> Option<String> {
         let is_unknown = match build.extern_crates.get(self.module) {
+            Some(ExternCrate::Directory(path)) if self.has_operations && !path.exists() => {
+                return Some(format!(
+                    "there's no crate for `{}` at `{}`; a dependency's `path` is relative to \
+                     `counterpart.toml`",
+                    self.module,
+                    path.display()
+                ));
+            }
             Some(ExternCrate::Directory(path)) => !path.join(crate::config::FILE).exists(),
             Some(ExternCrate::Build(_)) => false,
             None => build.layout != Layout::Modules,

@@ -196,6 +196,8 @@ fn the_upstream_has_to_be_found_and_use_the_same_file() {
 
     write_options(&root, "api", &BORROWING.replace("path = '../upstream'", "version = '1'"));
     assert!(generate(&root, 0).contains("make it a `path` dependency"));
+    write_options(&root, "api", &BORROWING.replace("path = '../upstream'", "path = 'upstream'"));
+    assert!(generate(&root, 0).contains("there's no crate for `::upstream`"));
 
     fs::copy(root.join("upstream.yaml"), root.join("copy.yaml")).unwrap();
     write_if_changed(&root.join("api.yaml"), &document(&["takes Pet"], "copy.yaml"));

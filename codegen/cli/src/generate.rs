@@ -89,6 +89,10 @@ pub(crate) fn generate_crate(
     let pin_change = PinChange::find(&target.folder, &generation.product().files);
     // Writing replaces the crate's copy of the old contract.
     let changes = target.build.changes_since_generated(&target.folder, generation.product());
+    // A search from before the crate existed doesn't know its manifest.
+    if !target.folder.join("Cargo.toml").exists() {
+        *surveys = Surveys::default();
+    }
     let is_current = update(target, &generation, arguments)
         .map_err(|error| format!("`{}`: {error}", target.folder.display()))?;
     anstream::eprint!("{changes}");

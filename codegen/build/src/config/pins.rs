@@ -99,25 +99,38 @@ pub fn mixed_runtimes_warning(
 ///
 /// Finding them reads every manifest, so clones share the result.
 #[derive(Debug, Clone, Default)]
-pub(super) struct VersionCaps(Arc<OnceLock<Vec<(String, VersionReq, String)>>>);
+pub(super) struct VersionCaps(Arc<OnceLock<Vec<Cap>>>);
+
+#[derive(Debug)]
+struct Cap {
+    package: String,
+    requirement: VersionReq,
+    file: String,
+}
 
 impl VersionCaps {
-    /// Returns a requirement on one of `packages` and its file, for the workspace around `folder`.
+    /// Returns a requirement on one of `packages` and its file. Every call's `folder` must be in
+    /// the same workspace.
     pub(super) fn find(&self, folder: &Path, packages: &[&str]) -> Option<(&VersionReq, &str)> {
-        let own = OWN_VERSION.parse().ok()?;
-        let as_cap = |pin: &Pin| match &pin.source {
-            RuntimeSource::Version(cap)
-                if pin.origin != Origin::Generator && !cap.matches(&own) =>
-            {
-                Some((pin.package.clone(), cap.clone(), pin.file()))
-            }
-            _ => None,
-        };
-        let read = || workspace_pins(folder).iter().flatten().filter_map(as_cap).collect();
+        let caps = self.0.get_or_init(|| {
+            workspace_pins(folder).iter().flatten().filter_map(Cap::of_pin).collect()
+        });
+        let cap = caps.iter().find(|cap| packages.contains(&cap.package.as_str()))?;
+        Some((&cap.requirement, &cap.file))
+    }
+}
 
-        let mut caps = self.0.get_or_init(read).iter();
-        let (_, cap, file) = caps.find(|(package, ..)| packages.contains(&package.as_str()))?;
-        Some((cap, file))
+impl Cap {
+    fn of_pin(pin: &Pin) -> Option<Self> {
+        let RuntimeSource::Version(requirement) = &pin.source else { return None };
+        if pin.origin == Origin::Generator || requirement.matches(&OWN_VERSION.parse().ok()?) {
+            return None;
+        }
+        Some(Self {
+            package: pin.package.clone(),
+            requirement: requirement.clone(),
+            file: pin.file(),
+        })
     }
 }
 

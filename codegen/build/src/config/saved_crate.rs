@@ -51,6 +51,7 @@ impl SavedCrate {
         let mut build =
             contract.ok_or_else(|| format!("`{FILE}` is missing the `document` key"))?.build();
         build.regenerated_workspace = super::search::root_around(folder);
+        // A nested workspace resolves its own versions.
         let is_nested = build.regenerated_workspace.as_ref() != Some(&self.root);
         let caps = if is_nested { &VersionCaps::default() } else { &self.caps };
 

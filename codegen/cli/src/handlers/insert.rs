@@ -15,12 +15,19 @@ pub(super) fn into_only_implementation(
     count: usize,
 ) -> Option<String> {
     let header = format!(" {} for ", target.path);
-    if !target.is_plain || text.matches(&header).count() != 1 {
+    // rustfmt wraps a long header before `for`, so any whitespace can separate the words.
+    let headers =
+        text.split(&target.path).skip(1).filter(|rest| rest.trim_start().starts_with("for"));
+    if !target.is_plain || headers.count() != 1 {
         return None;
     }
 
     let (head, rest) = text.split_at_checked(text.find(&format!("\nimpl{header}"))?)?;
     let (block, tail) = rest.split_at_checked(rest.find("\n}")? + 2)?;
+    let found = FileOutline::parse(block)?.implementations.into_iter().next()?;
+    if found.type_name != target.type_name || found.methods != target.methods {
+        return None;
+    }
     Some(format!("{head}{}{tail}", into_implementation(block, 0, code, count)?))
 }
 

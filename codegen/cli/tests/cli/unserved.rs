@@ -160,6 +160,20 @@ fn a_service_of_the_same_name_in_another_crate_does_not_count() {
 }
 
 #[test]
+fn crates_that_the_run_restores_are_told_apart() {
+    let root = init(package("unserved-restored"), SHOP);
+    for name in ["next", "other"] {
+        write_if_changed(&root.join(format!("{name}.proto")), SHOP);
+        run(&root, &format!("init {name}.proto --name {name} --output {name}"), 0);
+    }
+    let code = "impl other::shop::Handlers for App {} fn f() { next::shop::service(App); }";
+    write_if_changed(&root.join("src/main.rs"), &format!("{SERVED_SHOP}{code}"));
+    std::fs::remove_file(root.join("next/Cargo.toml")).unwrap();
+
+    assert_eq!(warnings(&root), "CP5080");
+}
+
+#[test]
 fn a_strict_service_has_its_own_constructor() {
     let proto = include_str!("../../../proto/tests/fixtures/whole.proto");
     let root = init(package("unserved-strict"), proto);

@@ -171,6 +171,21 @@ fn one_run_adds_the_handlers_of_two_crates_to_one_file() {
 }
 
 #[test]
+fn a_block_with_a_wrapped_header_gets_its_own_handlers() {
+    let root = crate::init::package("workspace-wrapped-header");
+    write_if_changed(&root.join("stock.proto"), PROTO);
+    run(&root, "init stock.proto --name stock --output stock", 0);
+    let blocks = "\nimpl stock::stock::Handlers for App {\n}\n\
+                  impl stock::stock::Handlers\n    for Cache\n{\n}\n";
+    write_if_changed(&root.join("src/main.rs"), blocks);
+
+    run(&root, "generate --handlers", 0);
+    let text = crate::init::read(&root, "src/main.rs");
+    let (app, cache) = text.split_once("for Cache").unwrap();
+    assert_eq!([app, cache].map(|block| block.matches("async fn").count()), [1, 1], "{text}");
+}
+
+#[test]
 fn wrong_usage_is_explained() {
     let root = folder("workspace-empty");
     write_if_changed(&root.join("Cargo.toml"), "[workspace]\n");

@@ -135,15 +135,9 @@ fn the_loss_of_one_of_two_equal_items_is_reported() {
 
 #[test]
 fn replaced_items_fail_the_run_even_if_they_may_be_on_another_page() {
-    for (parameter, state, failure) in [
-        ("tag", "gone", "fail run: existing data was modified"),
-        ("limit", "unknown", "fail run: some existing data couldn't be checked"),
-    ] {
-        let report =
-            replace_notes(notes_with(parameter), json!([{ "id": 4 }]), json!([{ "id": 5 }]));
-        assert_eq!(changes(&report), [format!("/notes, the item whose `id` is 4: {state}")]);
-        assert!(complaints(&report).contains(failure), "{}", complaints(&report));
-    }
+    let report = replace_notes(notes_with("tag"), json!([{ "id": 4 }]), json!([{ "id": 5 }]));
+    assert_eq!(changes(&report), ["/notes, the item whose `id` is 4: unknown"]);
+    assert!(complaints(&report).contains("fail run: some existing data couldn't be checked"));
 }
 
 fn returning(mut operation: Value, schema: &Value) -> Value {

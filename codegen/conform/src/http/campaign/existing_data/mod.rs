@@ -226,7 +226,7 @@ impl ExistingData {
 
 impl Seen {
     /// The value of its `id` property, which may be in an envelope.
-    pub(crate) fn id(&self) -> Option<String> {
+    fn id(&self) -> Option<String> {
         let wrapped = ENVELOPES.iter().filter_map(|name| self.value.get(name));
         [&self.value].into_iter().chain(wrapped).find_map(id_of)
     }

@@ -20,7 +20,6 @@ use serde_json::Value;
 
 use crate::http::campaign::existing_data::snapshot::content;
 use crate::http::campaign::existing_data::{ExistingData, Form, Read, Seen};
-use crate::http::campaign::lists::is_unpaged;
 use crate::http::campaign::session::Session;
 use crate::http::changes::{Change, Changes, Obstacle};
 use crate::http::draft::step;
@@ -85,7 +84,10 @@ impl<'s, 'c> DamageCheck<'s, 'c> {
                 !(is_missing && is_on_other_page(read, seen, reads, &repetitions))
             });
 
-            if found.iter().any(|(_, change)| matches!(change, Change::Changed(_))) {
+            if found
+                .iter()
+                .any(|(seen, change)| matches!(change, Change::Changed(_)) || seen.value.is_f64())
+            {
                 if !has_waited {
                     std::thread::sleep(TICK);
                     has_waited = true;
@@ -145,11 +147,7 @@ impl<'s, 'c> DamageCheck<'s, 'c> {
         // A page with fewer items than before is the last one.
         let is_shorter =
             matches!(read.form, Form::List(before) if before > index.items.values().sum());
-        let unlisted = if is_shorter || self.is_replaced(read, repetition, &index) {
-            Change::Gone
-        } else {
-            Change::Unknown(Obstacle::Unlisted)
-        };
+        let unlisted = if is_shorter { Change::Gone } else { Change::Unknown(Obstacle::Unlisted) };
 
         let mut found = Vec::new();
 
@@ -157,27 +155,14 @@ impl<'s, 'c> DamageCheck<'s, 'c> {
             let change = match (repetition, index.find(seen)) {
                 (Repetition::Absent, _) => Some(Change::Gone),
                 (Repetition::Failed, _) => Some(Change::Unknown(Obstacle::Unreadable)),
-                (Repetition::Body(_), Some(now)) => self.change_of(read, seen, now),
+                (Repetition::Body(_), Some(now)) => change_of(seen, now, |part| {
+                    read.follows_write && self.has_only_lost_test_data(part)
+                }),
                 (Repetition::Body(_), None) => self.look_up_unlisted(seen, unlisted.clone()),
             };
             found.extend(change.map(|change| (seen, change)));
         }
         found
-    }
-
-    fn change_of(&self, read: &Read, seen: &Seen, now: &Value) -> Option<Change> {
-        let whole = ChangedPart {
-            pointer: String::new(),
-            name: "",
-            before: Some(&seen.value),
-            now: Some(now),
-        };
-        let mut parts = Vec::new();
-        collect_changed_parts(whole, &mut parts);
-        parts.retain(|part| !(read.follows_write && self.has_only_lost_test_data(part)));
-
-        let pointers: Vec<String> = parts.into_iter().map(|part| part.pointer).collect();
-        (!pointers.is_empty()).then_some(Change::Changed(pointers))
     }
 
     /// Whether the clean-up explains a change. If the run has added task 4 to an existing project
@@ -215,16 +200,6 @@ impl<'s, 'c> DamageCheck<'s, 'c> {
         })
     }
 
-    /// Whether a list has no pages, and none of its former IDs. If some remain, an undeclared limit
-    /// may hide the others. Without an ID, an item that has a clock would look replaced.
-    fn is_replaced(&self, read: &Read, repetition: &Repetition, index: &Index<'_>) -> bool {
-        let Repetition::Body(body) = repetition else { return false };
-        read.request
-            .operation()
-            .is_some_and(|at| is_unpaged(self.session.known.operation(at), body))
-            && read.resources.iter().all(|seen| seen.id().is_some() && index.find(seen).is_none())
-    }
-
     /// Reads a resource that its list no longer shows. Returns `fallback` without a usable `GET`.
     fn look_up_unlisted(&mut self, seen: &Seen, fallback: Change) -> Option<Change> {
         // A `GET` that has never succeeded may take other ids than the run assumes.
@@ -236,8 +211,13 @@ impl<'s, 'c> DamageCheck<'s, 'c> {
             return Some(fallback);
         };
 
-        match self.session.peek(address).map(|response| response.status) {
-            Some(200..300) => None,
+        let response = self.session.peek(address);
+        match response.as_ref().map(|response| response.status) {
+            Some(200..300) => {
+                // A list may show other properties than the resource's own path.
+                let now = response?.json()?;
+                change_of(seen, &now, |part| part.before.is_none() || part.now.is_none())
+            }
             Some(404 | 410) => Some(Change::Gone),
             _ => Some(Change::Unknown(Obstacle::Unreadable)),
         }
@@ -256,6 +236,11 @@ impl<'s, 'c> DamageCheck<'s, 'c> {
         let second = Index::new(read, &second);
 
         found.retain_mut(|(seen, change)| {
+            // A fraction in a list that's no shorter may be a measurement, such as a load average.
+            if seen.value.is_f64() && *change == Change::Unknown(Obstacle::Unlisted) {
+                return second.items.is_empty() || first.items == second.items;
+            }
+
             let Change::Changed(pointers) = change else { return true };
             if let Some((now, again)) = first.find(seen).zip(second.find(seen)) {
                 pointers.retain(|pointer| {
@@ -317,6 +302,21 @@ fn has_lost_items(before: Option<&Value>, now: Option<&Value>) -> bool {
     let now = now.and_then(Value::as_array).map_or(&[][..], Vec::as_slice);
     let mut ids = before.iter().filter_map(|item| item.get("id"));
     now.len() < before.len() || ids.any(|id| now.iter().all(|item| item.get("id") != Some(id)))
+}
+
+fn change_of(
+    seen: &Seen,
+    now: &Value,
+    is_ignored: impl Fn(&ChangedPart<'_>) -> bool,
+) -> Option<Change> {
+    let whole =
+        ChangedPart { pointer: String::new(), name: "", before: Some(&seen.value), now: Some(now) };
+    let mut parts = Vec::new();
+    collect_changed_parts(whole, &mut parts);
+    parts.retain(|part| !is_ignored(part));
+
+    let pointers: Vec<String> = parts.into_iter().map(|part| part.pointer).collect();
+    (!pointers.is_empty()).then_some(Change::Changed(pointers))
 }
 
 fn collect_changed_parts<'v>(part: ChangedPart<'v>, parts: &mut Vec<ChangedPart<'v>>) {

@@ -185,6 +185,21 @@ impl<'c> Builder<'_, 'c> {
         typed(self.sampler.validator(), ty, text)
     }
 
+    /// Sets each property that the user has a value for, in an object and the objects within it.
+    pub(super) fn insert_named(&self, ty: &Type, value: &mut Value) {
+        let validator = self.sampler.validator();
+        let ty = actual_type(validator, ty, value);
+        let Value::Object(properties) = value else { return };
+
+        for Member { name, ty, .. } in validator.types().members_of(ty) {
+            if let Some(named) = self.named(&name.wire, ty) {
+                properties.insert(name.wire.clone(), named);
+            } else if let Some(inner) = properties.get_mut(&name.wire) {
+                self.insert_named(ty, inner);
+            }
+        }
+    }
+
     /// The user's value, or one from an earlier response, for a parameter or property that refers
     /// to the server's data.
     pub(super) fn reference(&self, name: &str, ty: &Type) -> Option<Value> {

@@ -148,11 +148,8 @@ fn returning(mut operation: Value, schema: &Value) -> Value {
 #[test]
 fn a_list_is_read_before_a_get_that_empties_it() {
     let list = returning(operation(200), &json!({ "type": "array" }));
-    for (path, method, emptier) in [
-        ("/my/inbox", "get", "/process"),
-        ("/my/inbox", "get", "/my/inbox"),
-        ("/inbox/search", "post", "/process"),
-    ] {
+    let path = "/my/inbox";
+    for emptier in ["/process", path] {
         // Without a base path in the URL, the run searches for it.
         for base in ["", "/api"] {
             let mut inbox = json!([{ "id": 4 }]);
@@ -167,7 +164,7 @@ fn a_list_is_read_before_a_get_that_empties_it() {
                 Reply::json(200, &body)
             });
 
-            let paths = json!({ "/process": { "get": operation(200) }, path: { method: list } });
+            let paths = json!({ "/process": { "get": operation(200) }, path: { "get": list } });
             let mut text: Value = document(&paths).parse().unwrap();
             text["servers"] = json!([{ "url": "/api" }]);
             let report = run(&(url + base), &text.to_string(), &[], plan(Calls::All));
@@ -177,12 +174,12 @@ fn a_list_is_read_before_a_get_that_empties_it() {
 }
 
 #[test]
-fn a_post_that_only_lists_items_is_compared_whatever_its_name() {
+fn a_post_that_returns_a_page_is_compared() {
     let page =
         writing_operation(200, &object(&json!({ "page": { "type": "integer" } }), &["page"]));
     let envelope = object(&json!({ "rows": { "type": "array" } }), &[]);
     for (path, post) in [
-        ("/notes/page", writing_operation(200, &json!({ "type": "object" }))),
+        ("/notes/page", returning(page.clone(), &envelope)),
         ("/notes/browse", returning(page, &envelope)),
     ] {
         let before = json!({ "rows": [{ "id": 4 }], "total": 1 });
@@ -192,20 +189,53 @@ fn a_post_that_only_lists_items_is_compared_whatever_its_name() {
     }
 }
 
+/// The targets and bodies of the requests that precede the first test.
+fn early_requests(document: &str, values: &[(&str, &str)]) -> Vec<String> {
+    let (sender, requests) = std::sync::mpsc::channel();
+    let url = listen(move |request| {
+        sender
+            .send(format!("{}{}", request.target, String::from_utf8_lossy(&request.body)))
+            .unwrap();
+        Reply::json(200, &json!([]))
+    });
+    let values = values.iter().map(|&(name, value)| (name.into(), value.into())).collect();
+    run(&url, document, &[], Plan::new(Options { values, requests: 1, ..all() }));
+    requests.try_iter().take_while(|request| !request.starts_with("/undeclared")).collect()
+}
+
 #[test]
-fn a_post_that_takes_data_or_returns_new_items_is_reported_as_unread() {
-    for (property, step) in [("seat", 0), ("count", 1)] {
-        let mut id = 1;
-        let url = listen(move |_| {
-            id += step;
-            Reply::json(200, &json!([{ "id": id }]))
-        });
-        let body = object(&json!({ property: { "type": "integer" } }), &[property]);
-        let post = returning(writing_operation(200, &body), &json!({ "type": "array" }));
-        let report =
-            run(&url, &document(&json!({ "/book": { "post": post } })), &[], plan(Calls::All));
-        assert_eq!(changes(&report), [""; 0]);
-        assert_eq!(json_of(&report)["compared"]["unread"], json!(["POST /book"]));
+fn an_unchosen_base_path_only_gets_the_samples() {
+    let paths = json!({ "/next": { "get": operation(200) } });
+    let mut text: Value = document(&paths).parse().unwrap();
+    text["servers"] = json!([{ "url": "/live" }]);
+    assert_eq!(early_requests(&text.to_string(), &[]), ["/next", "/live/next"]);
+}
+
+#[test]
+fn an_ordinary_post_is_not_sent_early() {
+    let list = json!({ "type": "array" });
+    let resource = object(&json!({ "id": {}, "tags": list }), &[]);
+    for (path, id, status, schema) in [
+        ("/jobs/claim", "getJobs", 200, &list),
+        ("/page", "createPage", 200, &list),
+        ("/page", "page", 201, &list),
+        ("/page", "page", 200, &resource),
+    ] {
+        let mut post = returning(writing_operation(status, &json!({ "type": "object" })), schema);
+        post["operationId"] = json!(id);
+        let text = document(&json!({ path: { "post": post } }));
+        assert_eq!(early_requests(&text, &[]), [""; 0], "{id}");
+    }
+}
+
+#[test]
+fn a_first_read_includes_the_users_values() {
+    for (ty, sent) in
+        [("boolean", json!({ "scope": true })), ("string", json!({ "scope": "true" }))]
+    {
+        let post = writing_operation(200, &object(&json!({ "scope": { "type": ty } }), &[]));
+        let text = document(&json!({ "/search": { "post": post } }));
+        assert_eq!(early_requests(&text, &[("scope", "true")]), [format!("/search{sent}")]);
     }
 }
 

@@ -27,7 +27,7 @@ const MAX_LISTS: usize = 500;
 /// The page sizes that are tried, since a server may have a maximum that its document lacks.
 const LARGE_SIZES: [i128; 2] = [1_000, 100];
 /// Words in the name of a parameter by which a list shows only a part of its items.
-pub(super) const PAGING: [&str; 9] =
+const PAGING: [&str; 9] =
     ["page", "limit", "offset", "cursor", "size", "top", "after", "max", "count"];
 
 /// By their paths, without the query.

@@ -116,9 +116,9 @@ use steps::baseline::BaselineSearch;
 use steps::clean_up::{CleanUp, leftover_accounts};
 use steps::conclusion::Conclusion;
 use steps::damage::DamageCheck;
-use steps::first_reads::{BasePath, FirstReads};
+use steps::first_reads::FirstReads;
 use steps::life_cycle::LifeCycle;
-use steps::outside::{OutsideCheck, find_base_path};
+use steps::outside::OutsideCheck;
 use steps::security::SecurityCheck;
 use steps::trials::Trials;
 
@@ -136,9 +136,9 @@ impl Plan {
     ) -> Result<(), SendError> {
         let client = hiding_keys(client, &document.contract, &self.options.values);
         let session = &mut Session::new(self, client, &document.contract);
+        let samples = OutsideCheck::new(session).find_base_path()?;
         report.progress("recording existing data …");
-        find_base_path(session)?;
-        FirstReads::run(session, BasePath::Chosen);
+        FirstReads::run(session, &samples);
         let mut outside = Vec::from_iter(OutsideCheck::new(session).undeclared_path()?);
 
         let unfinished = check_operations(session, &mut outside, report);

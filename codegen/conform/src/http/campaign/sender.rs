@@ -143,14 +143,13 @@ impl Sender {
     /// nothing from the tests. A pause that the server asked for still holds, unless it would
     /// keep an operation from getting the one response that the report needs to explain it.
     pub(crate) fn discount_since(&mut self, start: Duration) {
-        let elapsed = self.now().saturating_sub(start);
-        self.discounted += elapsed;
-        self.started += elapsed;
+        self.discounted = self.now().saturating_sub(start);
+        self.started += self.discounted;
         self.sent = 0;
         self.stop = None;
         self.states.retain(|_, state| state.resumes <= self.end);
         for state in self.states.values_mut() {
-            let resumes = state.resumes.saturating_sub(elapsed);
+            let resumes = state.resumes.saturating_sub(self.discounted);
             *state = OperationState { resumes, ..OperationState::default() };
         }
     }

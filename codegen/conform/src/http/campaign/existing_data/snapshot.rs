@@ -22,10 +22,6 @@ pub(crate) struct Snapshot {
     pub(crate) responses: Vec<FirstResponse>,
     /// The lists and singletons that couldn't be read, like `GET /notes`.
     pub(crate) unread: BTreeSet<String>,
-    /// The number of operations that have been tried.
-    pub(crate) progress: usize,
-    /// The items of the lists so far, below which there may be other lists.
-    pub(crate) listed: Vec<Address>,
 }
 
 pub(crate) struct FirstResponse {

@@ -49,7 +49,7 @@ impl Knowledge<'_> {
 
     /// Whether a `POST` adds to a collection. Status 201 isn't enough, because some frameworks
     /// declare it for every `POST`.
-    pub(crate) fn is_addition(&self, operation: &Operation) -> bool {
+    fn is_addition(&self, operation: &Operation) -> bool {
         self.resources.kinds.adds_to_collection(operation)
             || (declares_created(operation) && self.is_list(&template(operation)))
     }

@@ -69,8 +69,10 @@ impl<'c> Knowledge<'c> {
         self.check_request(at, probe).break_value().map_or(Ok(cleared), Err)
     }
 
-    /// Whether an operation's path may get a `GET` in the search for the base path. A handler may
+    /// Whether an operation's path may get a request before the run knows whose resources are
+    /// whose: a `GET` in the search for the base path, or the first read of a page. A handler may
     /// ignore the method, so a `POST` only qualifies if the run would send it to any resource.
+    /// That doesn't make it a read.
     pub(crate) fn may_sample(&self, at: OperationIndex) -> bool {
         let operation = self.operation(at);
         self.is_plain_read(at)

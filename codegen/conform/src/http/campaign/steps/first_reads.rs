@@ -3,11 +3,8 @@
 //! The reads have their own random numbers and their own time, and the run learns nothing else
 //! from them. So the tests are the same with and without them.
 //!
-//! Even a `GET` may change data, so the reads also precede the samples that find the base path.
-//! Each candidate gets its own snapshot, and the chosen one is completed afterward.
-//!
-//! A `POST` like `/notes/page` may be a query without being named like one. If the tests would send
-//! it anyway, it's read last, with nothing but paging values, and has to list the same items twice.
+//! They follow the search for the base path, so they never reach another candidate. Even a `GET`
+//! may change data, so if the search has already sent the same request, its response is used.
 
 use counterpart_model::{Content, Method, Operation, Type};
 use counterpart_values::names::has_word;
@@ -20,8 +17,9 @@ use crate::http::campaign::existing_data::{
     snapshot::{FirstResponse, Snapshot, content, is_list},
 };
 use crate::http::campaign::knowledge::Knowledge;
-use crate::http::campaign::lists::{PAGING, read_large_pages};
+use crate::http::campaign::lists::read_large_pages;
 use crate::http::campaign::probe::{Probe, USUAL};
+use crate::http::campaign::safety::gate::Cleared;
 use crate::http::campaign::sender::Sender;
 use crate::http::campaign::session::Session;
 use crate::http::campaign::session::targets::MAX_TARGETS;
@@ -32,56 +30,43 @@ use crate::http::values::{Fill, Recipe};
 
 /// The page size for a second look at a list. Most servers allow it.
 const PAGE_SIZE: i128 = 100;
-/// A candidate for the base path gets no more reads if this many fail before any succeeds.
-const MAX_MISSES: usize = 4;
+/// The last segments of a `POST` that may return a page. `pages` is usually a collection.
+const PAGING_SEGMENTS: [&str; 5] = ["page", "paged", "paging", "pagination", "browse"];
 
-#[derive(Clone, Copy, PartialEq)]
-pub(crate) enum BasePath {
-    Candidate,
-    Chosen,
-}
+/// The successful requests from the search for the base path, and what each showed.
+pub(crate) type Samples = Vec<(Cleared, Value)>;
 
 pub(crate) struct FirstReads<'s, 'c> {
     known: &'s Knowledge<'c>,
     builder: RequestBuilder<'c>,
     sender: &'s mut Sender,
     snapshot: &'s mut Snapshot,
+    samples: &'s Samples,
+    /// The items of the lists so far, below which there may be other lists.
+    listed: Vec<Address>,
 }
 
 impl<'s, 'c> FirstReads<'s, 'c> {
     pub(crate) fn run(
         Session { known, builder, sender, existing, .. }: &'s mut Session<'c>,
-        base: BasePath,
+        samples: &'s Samples,
     ) {
         let mut order = known.operations.select(|at| is_list_or_singleton(known, at));
         // Lists come first, in case a request like `GET /queue/next` removes one of their items.
+        // Outer lists provide the parents for nested ones.
         order.sort_by_cached_key(|at| {
             let operation = known.operation(*at);
-            let kind = known.resources.kinds.collected_by(operation);
+            let is_list = known.resources.kinds.collected_by(operation).is_some()
+                || declares_list(known, operation);
             let is_plural = last_segment(operation).ends_with('s');
-            (
-                is_doubtful(known, operation),
-                // These lists provide the parents for deeper paths.
-                kind.map_or(usize::MAX, |_| item_paths(operation).len()),
-                !declares_list(known, operation),
-                operation.method == Method::Get && !is_plural,
-                !has_word(last_segment(operation), &PAGING),
-                operation.path.segments.len(),
-            )
+            (!is_list, item_paths(operation).len(), !is_plural, operation.path.segments.len())
         });
 
         let start = sender.now();
         let builder = builder.separate(known);
-        let mut reads = Self { known, builder, sender, snapshot: &mut existing.snapshot };
-        for at in order.into_iter().skip(reads.snapshot.progress) {
-            let is_futile =
-                reads.snapshot.responses.is_empty() && reads.snapshot.unread.len() >= MAX_MISSES;
-            if base == BasePath::Candidate && (is_futile || is_doubtful(known, known.operation(at)))
-            {
-                break;
-            }
-
-            reads.snapshot.progress += 1;
+        let snapshot = &mut existing.snapshot;
+        let mut reads = Self { known, builder, sender, snapshot, samples, listed: Vec::new() };
+        for at in order {
             for parent in reads.parents(at) {
                 if reads.read(at, parent.as_ref()).is_none() && parent.is_none() {
                     reads.snapshot.unread.insert(reads.known.title(at));
@@ -97,13 +82,13 @@ impl<'s, 'c> FirstReads<'s, 'c> {
         let has_unnamed = paths.iter().any(|path| self.known.plan.value(&path.parameter).is_none());
         let Some(path) = paths.last().filter(|_| has_unnamed) else { return vec![None] };
 
-        let parents = self.snapshot.listed.iter().filter(|parent| {
+        let parents = self.listed.iter().filter(|parent| {
             parent.template == path.template && self.known.fits_named_ids(&paths, parent)
         });
         parents.take(MAX_TARGETS).cloned().map(Some).collect()
     }
 
-    /// Tries the request without any filter first, since it shows the most.
+    /// Tries the request with only the user's filters first, since it shows the most.
     fn read(&mut self, at: OperationIndex, parent: Option<&Address>) -> Option<()> {
         for (fill, uses_examples) in [(Fill::Nothing, false), (Fill::Least, true)] {
             if self.snapshot.responses.len() >= MAX_READS || self.sender.is_interrupted() {
@@ -111,37 +96,24 @@ impl<'s, 'c> FirstReads<'s, 'c> {
             }
 
             let draft = self.draft(at, parent, Recipe { fill, uses_examples, choice: 0 })?;
-            let needs_proof = is_doubtful(self.known, draft.layout.operation);
-            if needs_proof && !draft.present().all(|(input, value)| is_paging(input.name, value)) {
-                break;
-            }
-
             let request = self.known.clear(at, &Probe::valid(draft.clone(), USUAL)).ok()?;
-            let response = self.sender.read(&request)?;
-            if matches!(response.status, 400 | 422) {
-                continue;
-            }
+            let sample = self.samples.iter().find(|(sent, _)| sent.request() == request.request());
+            let body = if let Some((_, body)) = sample {
+                body.clone()
+            } else {
+                let response = self.sender.read(&request)?;
+                if matches!(response.status, 400 | 422) {
+                    continue;
+                }
+                content(&response)?
+            };
 
-            let body = content(&response)?;
             let is_list = is_list(self.known, draft.layout.operation, &body);
             let first = FirstResponse { at, request, parent: draft.last_address(), body, is_list };
-            if needs_proof && !self.lists_same_items_again(&first)? {
-                break;
-            }
             self.keep(&draft, first);
             return Some(());
         }
         None
-    }
-
-    /// Compares IDs where there are any, since an item may have a clock.
-    fn lists_same_items_again(&mut self, first: &FirstResponse) -> Option<bool> {
-        // An action may respond with `{"errors": []}`.
-        items_in(&first.body).next()?;
-
-        let again = content(&self.sender.read(&first.request)?)?;
-        let ids = |body| items_in(body).map(|item| item.get("id").unwrap_or(item));
-        Some(ids(&first.body).eq(ids(&again)))
     }
 
     fn draft(
@@ -164,6 +136,13 @@ impl<'s, 'c> FirstReads<'s, 'c> {
             draft.set(body, Some(json!({})));
         }
 
+        let values = self.builder.values(self.known, at, recipe);
+        for (input, value) in layout.inputs.iter().zip(&mut draft.values) {
+            if let Some(value) = value {
+                values.insert_named(&input.ty, value);
+            }
+        }
+
         // Even if the user passed `clear=true`, the data is recorded first.
         draft.omit(is_destructive_option);
         Some(draft)
@@ -181,8 +160,8 @@ impl<'s, 'c> FirstReads<'s, 'c> {
 
         let addresses = first.items(self.known).into_iter().filter_map(|seen| seen.address);
         for address in addresses.take(MAX_TARGETS) {
-            if !self.snapshot.listed.contains(&address) {
-                self.snapshot.listed.push(address);
+            if !self.listed.contains(&address) {
+                self.listed.push(address);
             }
         }
 
@@ -203,26 +182,26 @@ impl<'s, 'c> FirstReads<'s, 'c> {
     }
 }
 
-/// Whether an operation is a `POST` whose path doesn't show that it's a query.
-fn is_doubtful(known: &Knowledge<'_>, operation: &Operation) -> bool {
-    operation.method == Method::Post
-        && !(known.is_query(operation) && is_query(last_segment(operation)))
+/// Whether both the path and the document say that a `POST` returns a page, like `/notes/page`.
+fn is_page(known: &Knowledge<'_>, operation: &Operation) -> bool {
+    let summary = operation.docs.summary.as_deref().unwrap_or_default();
+    let says_create = |text| has_word(text, &["create", "creates", "add", "adds", "new", "save"]);
+    PAGING_SEGMENTS.contains(&last_segment(operation))
+        && declares_list(known, operation)
+        && !known.resources.kinds.is_creator(operation)
+        && !says_create(&operation.names.wire)
+        && !says_create(summary)
 }
 
-/// Whether a value at most selects a page. The guard can't judge others before it knows the keys.
-fn is_paging(name: &str, value: &Value) -> bool {
-    match value {
-        Value::Object(properties) => properties.iter().all(|(name, value)| is_paging(name, value)),
-        _ => has_word(name, &PAGING),
-    }
-}
-
-/// Whether the document says that a response is an array, or has one within two levels.
-fn declares_list(known: &Knowledge<'_>, operation: &Operation) -> bool {
+/// Whether the document says that a response is an array, or has one within two levels. An
+/// object with an `id` is a single resource.
+pub(super) fn declares_list(known: &Knowledge<'_>, operation: &Operation) -> bool {
     let types = &known.contract.types;
     let is_array = |ty| matches!(types.behind(ty), Type::Array(_));
     let has_array = |ty| is_array(ty) || types.properties_of(ty).any(|one| is_array(&one.ty));
+    let has_id = |ty| types.properties_of(ty).any(|one| one.name.wire == "id");
     json_response(operation)
+        .filter(|ty| !has_id(*ty))
         .is_some_and(|ty| is_array(ty) || types.properties_of(ty).any(|one| has_array(&one.ty)))
 }
 
@@ -230,12 +209,11 @@ fn is_list_or_singleton(known: &Knowledge<'_>, at: OperationIndex) -> bool {
     let operation = known.operation(at);
     let is_read = match operation.method {
         Method::Get => known.is_plain_read(at),
-        Method::Post if known.is_query(operation) => known.operations[at].skip.is_none(),
-        Method::Post => {
-            known.may_sample(at)
-                && !known.is_addition(operation)
-                && (declares_list(known, operation) || has_word(last_segment(operation), &PAGING))
+        // An operation ID alone is too little evidence to send a `POST` ahead of the tests.
+        Method::Post if is_query(last_segment(operation)) => {
+            known.is_query(operation) && known.operations[at].skip.is_none()
         }
+        Method::Post => is_page(known, operation) && known.may_sample(at),
         _ => false,
     };
     let mut media = operation.responses.iter().flat_map(|response| &response.media);

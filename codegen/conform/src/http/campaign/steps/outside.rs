@@ -6,8 +6,9 @@ use std::collections::HashSet;
 use counterpart_model::{Method, Outside};
 use counterpart_values::resources::item_paths;
 
-use super::first_reads::{BasePath, FirstReads};
+use super::first_reads::{Samples, declares_list};
 use crate::http::campaign::builder::RequestBuilder;
+use crate::http::campaign::existing_data::snapshot::content;
 use crate::http::campaign::knowledge::Knowledge;
 use crate::http::campaign::safety::gate::Cleared;
 use crate::http::campaign::sender::{Sender, is_postponement};
@@ -23,52 +24,6 @@ use crate::http::values::Recipe;
 
 /// The number of paths that are requested below each possible base path.
 const SAMPLES: usize = 4;
-
-/// Adds the path of an entry of `servers` to a URL that has none, if more paths are found
-/// there. Hosts are ignored.
-pub(crate) fn find_base_path(session: &mut Session<'_>) -> Result<(), SendError> {
-    let Session { known, builder, sender, .. } = session;
-    let prefixes = base_paths(sender.base(), known.contract);
-    if prefixes.is_empty() {
-        return Ok(());
-    }
-
-    // Without any sample, the first entry of `servers` is used.
-    let mut order = known.operations.select(|at| known.may_sample(at));
-    order.sort_by_key(|at| {
-        let operation = known.operation(*at);
-        (operation.method != Method::Get, item_paths(operation).len())
-    });
-
-    let mut samples = Vec::new();
-    for at in order.into_iter().take(SAMPLES) {
-        let layout = known.operations[at].layouts.first();
-        let draft = layout.and_then(|layout| builder.draft(known, at, layout, Recipe::default()));
-        let sample = draft.and_then(|draft| known.clear_sample(at, &draft));
-        samples.extend(sample.map(|sample| (at, sample)));
-    }
-
-    let mut try_prefix = |prefix| {
-        session.sender.set_base_path(prefix);
-        FirstReads::run(session, BasePath::Candidate);
-        let count = OutsideCheck::new(session).count_found(&samples)?;
-        Ok((count, std::mem::take(&mut session.existing.snapshot)))
-    };
-    let mut chosen = "";
-    let (mut best, mut snapshot) = try_prefix(chosen)?;
-    for prefix in prefixes.iter().take(SAMPLES) {
-        let (count, candidate) = try_prefix(prefix)?;
-        // If no path is found anywhere, the first entry of `servers` is used.
-        if count > best || (count == 0 && best == 0 && chosen.is_empty()) {
-            best = count;
-            chosen = prefix;
-            snapshot = candidate;
-        }
-    }
-    session.sender.set_base_path(chosen);
-    session.existing.snapshot = snapshot;
-    Ok(())
-}
 
 /// A wrong response to a request that belongs to no operation.
 struct Judgement {
@@ -88,9 +43,57 @@ impl<'s, 'c> OutsideCheck<'s, 'c> {
         Self { known, builder, sender }
     }
 
+    /// Adds the path of an entry of `servers` to a URL that has none, if more paths are found
+    /// there. Hosts are ignored. Returns the samples from the chosen base path.
+    pub(crate) fn find_base_path(&mut self) -> Result<Samples, SendError> {
+        let Self { known, builder, sender } = self;
+        let prefixes = base_paths(sender.base(), known.contract);
+        if prefixes.is_empty() {
+            return Ok(Vec::new());
+        }
+
+        // Without any sample, the first entry of `servers` is used.
+        let mut order = known.operations.select(|at| known.may_sample(at));
+        order.sort_by_key(|at| {
+            let operation = known.operation(*at);
+            (operation.method != Method::Get, item_paths(operation).len())
+        });
+
+        let mut samples = Vec::new();
+        for at in order.into_iter().take(SAMPLES) {
+            let layout = known.operations[at].layouts.first();
+            let draft =
+                layout.and_then(|layout| builder.draft(known, at, layout, Recipe::default()));
+            let sample = draft.and_then(|draft| known.clear_sample(at, &draft));
+            samples.extend(sample.map(|sample| (at, sample)));
+        }
+
+        // Another sample, like `GET /queue/next`, may remove a list's items.
+        samples.sort_by_key(|(at, _)| !declares_list(known, known.operation(*at)));
+
+        let mut chosen = "";
+        let (mut best, mut kept) = self.count_found(&samples)?;
+        for prefix in prefixes.iter().take(SAMPLES) {
+            self.sender.set_base_path(prefix);
+            let (count, successes) = self.count_found(&samples)?;
+            // If no path is found anywhere, the first entry of `servers` is used.
+            if count > best || (count == 0 && best == 0 && chosen.is_empty()) {
+                best = count;
+                chosen = prefix;
+                kept = successes;
+            }
+        }
+        self.sender.set_base_path(chosen);
+        Ok(kept)
+    }
+
     /// A score for the responses that come from the operations, rather than from a router or a page
     /// for all paths.
-    fn count_found(&mut self, samples: &[(OperationIndex, Cleared)]) -> Result<usize, SendError> {
+    fn count_found(
+        &mut self,
+        samples: &[(OperationIndex, Cleared)],
+    ) -> Result<(usize, Samples), SendError> {
+        let mut successes = Vec::new();
         let mut count = 0;
         for (at, request) in samples {
             let response = match self.send_outside(request) {
@@ -112,8 +115,9 @@ impl<'s, 'c> OutsideCheck<'s, 'c> {
                 404 => usize::from(is_declared),
                 _ => 2 + usize::from(is_declared),
             };
+            successes.extend(content(&response).map(|body| (request.clone(), body)));
         }
-        Ok(count)
+        Ok((count, successes))
     }
 
     /// Requests a path that the document does not declare.

@@ -48,7 +48,7 @@ impl Module {
         // A resource whose `import` block was refused may never have been applied.
         if !instance.has_folder().await? && for_blocks.is_empty() {
             return Err(Failure::new(format!(
-                "no state found for {} in `{}`; check these names, and run the command {LIKE_SERVE}",
+                "no state found for {} in `{}`; check these names, and run this {LIKE_SERVE}",
                 self.describe(target),
                 instance.workspace().display()
             )));

@@ -57,9 +57,11 @@ pub(super) fn is_destructive_read(operation: &Operation) -> bool {
 
 /// Whether an input is an optional parameter like `clear` or `deleteAfterReading`.
 pub(super) fn is_destructive_option(input: &Input<'_>) -> bool {
-    input.is_parameter()
-        && !input.is_required
-        && (is_removal(input.name) || starts_with_word(input.name, &DELETIONS))
+    input.is_parameter() && !input.is_required && is_destructive_name(input.name)
+}
+
+pub(super) fn is_destructive_name(name: &str) -> bool {
+    is_removal(name) || starts_with_word(name, &DELETIONS)
 }
 
 /// Whether a path segment or an operation ID names a query: `search`, `getNotes` or `notes:count`,

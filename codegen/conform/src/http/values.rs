@@ -21,7 +21,7 @@ use serde_json::{Value, json};
 
 use super::draft::{Draft, Input, Layout, step};
 use super::hints::Hints;
-use super::names::{is_destructive_option, is_opaque};
+use super::names::{is_destructive_name, is_destructive_option, is_opaque};
 use super::resources::{Resources, State};
 use super::wire::typed;
 use crate::{Sampler, Validator};
@@ -186,12 +186,16 @@ impl<'c> Builder<'_, 'c> {
     }
 
     /// Sets each property that the user has a value for, in an object and the objects within it.
+    /// Read-only properties and options like `clear` stay unset.
     pub(super) fn insert_named(&self, ty: &Type, value: &mut Value) {
         let validator = self.sampler.validator();
         let ty = actual_type(validator, ty, value);
         let Value::Object(properties) = value else { return };
 
-        for Member { name, ty, .. } in validator.types().members_of(ty) {
+        for member @ Member { name, ty, .. } in validator.types().members_of(ty) {
+            if is_destructive_name(&name.wire) || !validator.is_sent(member) {
+                continue;
+            }
             if let Some(named) = self.named(&name.wire, ty) {
                 properties.insert(name.wire.clone(), named);
             } else if let Some(inner) = properties.get_mut(&name.wire) {
@@ -384,7 +388,10 @@ pub(super) fn collect_leaves<'t>(
             }
         }
         _ => {
-            for Member { name, ty, .. } in validator.types().members_of(ty) {
+            for member @ Member { name, ty, .. } in validator.types().members_of(ty) {
+                if is_destructive_name(&name.wire) || !validator.is_sent(member) {
+                    continue;
+                }
                 let Some(value) = value.get(&name.wire) else { continue };
                 let leaf =
                     Leaf { pointer: at.pointer.clone() + &step(&name.wire), name: &name.wire, ty };

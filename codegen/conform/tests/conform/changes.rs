@@ -331,3 +331,12 @@ fn leftovers_that_may_be_accounts_cause_a_warning() {
         assert_eq!(complaints.contains("working accounts"), expected, "{path}: {complaints}");
     }
 }
+
+#[test]
+fn a_first_read_omits_destructive_and_read_only_properties() {
+    let properties =
+        json!({ "clear": { "type": "boolean" }, "id": { "type": "integer", "readOnly": true } });
+    let post = writing_operation(200, &object(&properties, &[]));
+    let text = document(&json!({ "/search": { "post": post } }));
+    assert_eq!(early_requests(&text, &[("clear", "true"), ("id", "7")]), ["/search{}"]);
+}

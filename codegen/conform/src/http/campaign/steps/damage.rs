@@ -84,10 +84,7 @@ impl<'s, 'c> DamageCheck<'s, 'c> {
                 !(is_missing && is_on_other_page(read, seen, reads, &repetitions))
             });
 
-            if found
-                .iter()
-                .any(|(seen, change)| matches!(change, Change::Changed(_)) || seen.value.is_f64())
-            {
+            if found.iter().any(|(_, change)| matches!(change, Change::Changed(_))) {
                 if !has_waited {
                     std::thread::sleep(TICK);
                     has_waited = true;
@@ -236,11 +233,6 @@ impl<'s, 'c> DamageCheck<'s, 'c> {
         let second = Index::new(read, &second);
 
         found.retain_mut(|(seen, change)| {
-            // A fraction in a list that's no shorter may be a measurement, such as a load average.
-            if seen.value.is_f64() && *change == Change::Unknown(Obstacle::Unlisted) {
-                return second.items.is_empty() || first.items == second.items;
-            }
-
             let Change::Changed(pointers) = change else { return true };
             if let Some((now, again)) = first.find(seen).zip(second.find(seen)) {
                 pointers.retain(|pointer| {

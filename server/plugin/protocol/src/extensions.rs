@@ -46,7 +46,8 @@ pub const NATIVE_STATE: &str = "x-native-state";
 ///
 /// On `Status`, the response has one check for each such resource instead, with its name in `id`
 /// and what's known about it in `detail`. On `Refresh`, the value is a [`Resolution`], which the
-/// provider applies to its state instead of refreshing.
+/// provider applies to its state instead of refreshing. An import can name a resource that's no
+/// longer listed, so the provider has to check that name.
 pub const RECOVERY: &str = "x-recovery";
 
 /// On `Backup`: other machines use the same state, and will list this backup.

@@ -76,12 +76,14 @@ fn check_unmanaged(importer: &Folder, object: &ImportedObject) -> Result<(), Err
     let others =
         others.map_err(|error| Error::Io(format!("failed to list the stacks: {error}")))?;
     for other in others {
-        let state = counterpart_tofu::State::read(&other.join(WORK))?;
+        let state = counterpart_tofu::State::read(&other.join(WORK)).map_err(|error| {
+            Error::State(format!("failed to check who manages `{address}`: {error}"))
+        })?;
         if let Some(recorded) = state.as_ref().and_then(|state| object.find_in(state)) {
             return Err(Error::State(format!(
                 "refusing to import `{address}`, because `{}` already manages an object with the \
                  same type and ID, as `{recorded}`; if it's a different object, add \
-                 `--allow-duplicate-id='{address}'`",
+                 `--allow-duplicate-id` with the address",
                 other.file_name().unwrap_or_default().display()
             )));
         }

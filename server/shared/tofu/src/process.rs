@@ -12,7 +12,6 @@ use std::path::Path;
 use std::process::{ExitStatus, Stdio};
 use std::time::Duration;
 
-use tokio::io::AsyncWriteExt as _;
 use tokio::process::{Child, ChildStdin, Command};
 use tokio::sync::watch;
 
@@ -86,6 +85,7 @@ impl Process {
 /// A shell that sends a signal when its input closes: when this value is dropped, or when our
 /// process ends in any way.
 pub(crate) struct Lifeline {
+    leader: u32,
     shell: Child,
     input: Option<ChildStdin>,
 }
@@ -93,7 +93,7 @@ pub(crate) struct Lifeline {
 impl Lifeline {
     /// Sends SIGINT only to the leader of a process group. OpenTofu stops its providers itself.
     fn interrupting(leader: u32) -> Result<Self, Error> {
-        Self::start(leader, r#"if read -r line; then kill -s TERM 0; else kill -s INT "$1"; fi"#)
+        Self::start(leader, r#"read -r line; kill -s INT "$1""#)
     }
 
     /// Sends SIGTERM to the whole group.
@@ -109,11 +109,11 @@ impl Lifeline {
 
     /// Sends SIGTERM to the rest of a killed leader's group. Its providers would otherwise keep
     /// creating resources, even after an operator has declared them absent.
-    async fn terminate_orphans(mut self) {
-        if let Some(mut input) = self.input.take() {
-            _ = input.write_all(b"\n").await;
+    async fn terminate_orphans(&self) {
+        // Joining the group fails if none of its processes is left.
+        if let Ok(mut sender) = Self::start(self.leader, "kill -s TERM 0") {
+            _ = sender.shell.wait().await;
         }
-        _ = self.shell.wait().await;
     }
 
     fn start(leader: u32, script: &str) -> Result<Self, Error> {
@@ -129,7 +129,7 @@ impl Lifeline {
             .stderr(Stdio::null())
             .spawn()
             .at(program)?;
-        Ok(Self { input: shell.stdin.take(), shell })
+        Ok(Self { leader, input: shell.stdin.take(), shell })
     }
 }
 
@@ -152,9 +152,8 @@ pub(crate) async fn follow(
         if let Some(status) = status {
             if status.as_ref().is_ok_and(|status| status.signal().is_some()) {
                 lifeline.terminate_orphans().await;
-            } else {
-                lifeline.release().await;
             }
+            lifeline.release().await;
             return status;
         }
         if canceller.check().is_err() {

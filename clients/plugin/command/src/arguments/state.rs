@@ -93,8 +93,7 @@ pub(crate) struct ExportState {
 pub(crate) struct Recover {
     #[command(flatten)]
     pub(crate) stack: Stack,
-    /// Record an existing object, given its listed address and its ID for `tofu import`. Can be
-    /// repeated
+    /// Record an existing object, given its address and its ID for `tofu import`. Can be repeated
     #[arg(long, num_args = 2, value_names = ["ADDRESS", "ID"], allow_hyphen_values = true)]
     pub(crate) import: Vec<String>,
     /// Declare that these listed resources don't exist, so the next `apply` creates them

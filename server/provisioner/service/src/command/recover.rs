@@ -13,8 +13,7 @@ use crate::tofu::Resolutions;
 pub(super) struct Flags {
     #[command(flatten)]
     resource: ResourceFlags,
-    /// Record an existing object, given its listed address and its ID for `tofu import`. Can be
-    /// repeated
+    /// Record an existing object, given its address and its ID for `tofu import`. Can be repeated
     #[arg(long, num_args = 2, value_names = ["ADDRESS", "ID"], allow_hyphen_values = true)]
     import: Vec<String>,
     /// Declare that these listed objects don't exist, so the next apply creates them

@@ -193,7 +193,7 @@ impl<'c> Builder<'_, 'c> {
         let Value::Object(properties) = value else { return };
 
         for member @ Member { name, ty, .. } in validator.types().members_of(ty) {
-            if is_destructive_name(&name.wire) || !validator.is_sent(member) {
+            if is_destructive_name(&name.wire) || !self.is_sent(member) {
                 continue;
             }
             if let Some(named) = self.named(&name.wire, ty) {
@@ -389,7 +389,7 @@ pub(super) fn collect_leaves<'t>(
         }
         _ => {
             for member @ Member { name, ty, .. } in validator.types().members_of(ty) {
-                if is_destructive_name(&name.wire) || !validator.is_sent(member) {
+                if is_destructive_name(&name.wire) || !self.is_sent(member) {
                     continue;
                 }
                 let Some(value) = value.get(&name.wire) else { continue };

@@ -388,10 +388,7 @@ pub(super) fn collect_leaves<'t>(
             }
         }
         _ => {
-            for member @ Member { name, ty, .. } in validator.types().members_of(ty) {
-                if is_destructive_name(&name.wire) || !self.is_sent(member) {
-                    continue;
-                }
+            for Member { name, ty, .. } in validator.types().members_of(ty) {
                 let Some(value) = value.get(&name.wire) else { continue };
                 let leaf =
                     Leaf { pointer: at.pointer.clone() + &step(&name.wire), name: &name.wire, ty };

@@ -54,8 +54,9 @@ fn the_plugin_host_recovers_and_applies_a_saved_plan() {
 
     for environment in ["demo", "power"] {
         check_list(&sample.run(&format!("{PLUGIN_HOST} recover {environment}")));
-        sample.run(&format!("{PLUGIN_HOST} recover {environment} {RESOLUTIONS}"));
+        let resolutions = RESOLUTIONS.replace("disk-1", environment);
+        sample.run(&format!("{PLUGIN_HOST} recover {environment} {resolutions}"));
         sample.run(&format!("{PLUGIN_HOST} apply {environment}"));
     }
-    assert_eq!(stack_outputs(&sample)["disk"], "disk-1");
+    assert_eq!(stack_outputs(&sample)["disk"], "demo");
 }

@@ -32,7 +32,7 @@ const MAX_SHOWN_BODY: usize = 2_000;
 const MIN_SECRET: usize = 3;
 
 /// A request to a path below the address of the server.
-#[derive(Debug, Clone, Default, PartialEq, Eq)]
+#[derive(Debug, Clone, Default, PartialEq, Eq, Hash)]
 pub struct Request {
     /// For example `POST`.
     pub method: String,

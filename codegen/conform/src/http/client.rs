@@ -14,7 +14,7 @@ use counterpart_formats::redaction::{redact, secret_forms};
 use counterpart_model::{Contract, SchemeKind, Server};
 use counterpart_values::names::is_secret;
 use reqwest::blocking;
-use reqwest::header::{CONTENT_TYPE, HeaderName, HeaderValue};
+use reqwest::header::{CONTENT_TYPE, HeaderMap, HeaderName, HeaderValue};
 use reqwest::{Method, Url, redirect, retry};
 use serde_json::Value;
 
@@ -302,12 +302,7 @@ impl Client {
         }
         builder = request.body.iter().fold(builder, |builder, body| builder.body(body.clone()));
         let response = builder.send().map_err(|error| self.describe(&error))?;
-        let fields = response.headers().iter();
-        let headers = fields
-            .map(|(name, value)| {
-                (name.as_str().to_owned(), String::from_utf8_lossy(value.as_bytes()).into_owned())
-            })
-            .collect();
+        let headers = header_pairs(response.headers());
         let status = response.status().as_u16();
         let body = self.read_body(response);
         let body = body.map_err(|error| {
@@ -497,6 +492,15 @@ fn is_cookie(name: &str) -> bool {
     name.eq_ignore_ascii_case("cookie")
 }
 
+pub(super) fn header_pairs(headers: &HeaderMap) -> Vec<(String, String)> {
+    headers
+        .iter()
+        .map(|(name, value)| {
+            (name.to_string(), String::from_utf8_lossy(value.as_bytes()).into_owned())
+        })
+        .collect()
+}
+
 fn build(base: &Url, timeout: Duration) -> reqwest::Result<blocking::Client> {
     let once = retry::never().max_retries_per_request(0);
     let agent = concat!("counterpart-conform/", env!("CARGO_PKG_VERSION"));
@@ -515,8 +519,7 @@ fn build(base: &Url, timeout: Duration) -> reqwest::Result<blocking::Client> {
 }
 
 /// The cause that the operating system or the HTTP library reports.
-fn innermost(error: &dyn Error) -> String {
-    let mut error = error;
+fn innermost(mut error: &dyn Error) -> String {
     while let Some(cause) = error.source() {
         error = cause;
     }

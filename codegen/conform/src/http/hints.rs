@@ -60,7 +60,8 @@ impl Hints {
         for (source, operation) in indexed(contract) {
             let parameters = operation.parameters.iter().map(|parameter| &parameter.origin);
             for origin in parameters.chain(operation.body.as_ref().map(|body| &body.origin)) {
-                let Some(node) = reader.node(origin).and_then(|node| reader.follow(node)) else {
+                let Some(node) = node_at(resolver, origin).and_then(|node| reader.follow(node))
+                else {
                     continue;
                 };
                 let media = node
@@ -87,7 +88,7 @@ impl Hints {
                 }
             }
             hints.links.extend(reader.links(source, operation));
-            let tags = reader.node(&operation.origin).and_then(|node| node.get("tags"));
+            let tags = node_at(resolver, &operation.origin).and_then(|node| node.get("tags"));
             hints.tags.push(
                 tags.into_iter()
                     .flat_map(Node::items)
@@ -103,7 +104,7 @@ impl Hints {
         {
             let Shape::Object(object) = &definition.shape else { continue };
             for Member { name, origin, .. } in &object.members {
-                let node = reader.node(origin);
+                let node = node_at(resolver, origin);
                 if node.is_some_and(|node| reader.is_numeral(node)) {
                     numerals.entry(id).or_default().push(&name.wire);
                 }
@@ -165,10 +166,6 @@ struct Reader<'r, 'w> {
 }
 
 impl<'w> Reader<'_, 'w> {
-    fn node(&self, origin: &Origin) -> Option<Node<'w>> {
-        self.resolver.workspace().document(origin.span.source)?.root().at(&origin.pointer)
-    }
-
     /// Broken references were reported when the contract was read.
     fn follow(&self, node: Node<'w>) -> Option<Node<'w>> {
         Some(self.resolver.follow(node, Position::Object, &mut Diagnostics::default())?.node)
@@ -221,7 +218,8 @@ impl<'w> Reader<'_, 'w> {
     /// The parts of the multipart bodies of an operation, with their schemas.
     fn parts(&self, operation: &Operation) -> Vec<(PartKey, Node<'w>)> {
         let Some(body) = &operation.body else { return Vec::new() };
-        let content = self.node(&body.origin).and_then(|node| self.follow(node)?.get("content"));
+        let content =
+            node_at(self.resolver, &body.origin).and_then(|node| self.follow(node)?.get("content"));
 
         let mut parts = Vec::new();
         for media in content.into_iter().flat_map(Node::members) {
@@ -251,7 +249,7 @@ impl<'w> Reader<'_, 'w> {
         let responses = operation
             .responses
             .iter()
-            .filter_map(|response| self.follow(self.node(&response.origin)?));
+            .filter_map(|response| self.follow(node_at(self.resolver, &response.origin)?));
         let links = responses.filter_map(|response| response.get("links")).flat_map(Node::members);
         links.filter_map(|link| self.link(source, self.follow(link.value)?)).collect()
     }
@@ -280,12 +278,12 @@ impl<'w> Reader<'_, 'w> {
     }
 }
 
+pub(super) fn node_at<'w>(resolver: &Resolver<'w>, origin: &Origin) -> Option<Node<'w>> {
+    resolver.workspace().document(origin.span.source)?.root().at(&origin.pointer)
+}
+
 fn schema_examples(schema: Node<'_>) -> Vec<Value> {
-    let listed = schema
-        .get("examples")
-        .filter(|examples| examples.is_array())
-        .into_iter()
-        .flat_map(Node::items);
+    let listed = schema.get("examples").into_iter().flat_map(Node::items);
     schema.get("example").into_iter().chain(listed).map(json).collect()
 }
 

@@ -82,9 +82,9 @@ impl Resources {
     }
 
     pub(super) fn is_addressed_by_name(&self, path: &ItemPath) -> bool {
-        let mut places =
-            self.keys.get(&path.template).into_iter().flatten().filter_map(|key| key.last());
-        self.has_key(path) && places.all(|place| !place.ends_with("id"))
+        self.keys.get(&path.template).is_some_and(|keys| {
+            keys.iter().filter_map(|key| key.last()).all(|place| !place.ends_with("id"))
+        })
     }
 
     pub(super) fn set_keys(&mut self, path: &ItemPath, keys: Vec<Key>) {
@@ -332,8 +332,7 @@ impl Resources {
             Some(path) => path.template == address.template,
             None => link.values.iter().any(|(_, expression)| expression == "$response.body#/id"),
         };
-        let mut links = links.iter();
-        links.find_map(|(link, target)| {
+        links.iter().find_map(|(link, target)| {
             success.linked_address(link, target).filter(|address| is_new(link, address))
         })
     }

@@ -50,7 +50,7 @@ struct Declared<'c> {
 }
 
 enum Body<'c> {
-    None,
+    /// Empty if the document declares no body.
     Media(&'c [Media]),
     Problem(&'c Problem),
 }
@@ -67,7 +67,6 @@ pub fn check_response(
     let mut first = None;
     for candidate in candidates(contract, operation, response).map_err(|one| one.mismatch)? {
         let mut mismatches = check_headers(&candidate, response)
-            .err()
             .into_iter()
             .chain(check_body(validator, operation, &candidate, response));
         let Some(one) = mismatches.next() else { return Ok(()) };
@@ -106,18 +105,14 @@ pub(super) fn compare<'c>(
     let comparisons = candidates.iter().map(|candidate| {
         let mut body = check_body(validator, operation, candidate, response);
         if body.is_empty() {
-            body.extend(check_text(validator, operation, candidate, response).err());
+            body.extend(check_text(validator, operation, candidate, response));
         }
         let values = candidate
             .headers
             .iter()
-            .filter_map(|field| check_header_value(validator, field, response).err());
-        let mismatches = check_headers(candidate, response)
-            .err()
-            .into_iter()
-            .chain(values)
-            .chain(body)
-            .collect();
+            .filter_map(|field| check_header_value(validator, field, response));
+        let mismatches =
+            check_headers(candidate, response).into_iter().chain(values).chain(body).collect();
         let problem = if let Body::Problem(problem) = candidate.body {
             Some(problem).filter(has_code)
         } else {
@@ -139,7 +134,6 @@ pub(super) fn declares_media_type(
     let found = response.header("content-type").unwrap_or_default();
     candidates(contract, operation, response).unwrap_or_default().iter().any(|declared| {
         match declared.body {
-            Body::None => false,
             Body::Media(media) => media.iter().any(|media| is_in_range(found, &media.media_type)),
             Body::Problem(problem) => is_in_range(found, &problem.media_type),
         }
@@ -174,12 +168,11 @@ fn candidates<'c>(
 }
 
 fn declared<'c>(contract: &'c Contract, operation: &'c Operation) -> Vec<Declared<'c>> {
-    let body = |media: &'c [Media]| if media.is_empty() { Body::None } else { Body::Media(media) };
     let responses = operation.responses.iter();
     let responses = responses.map(|one| Declared {
         status: one.status,
         headers: &one.headers,
-        body: body(&one.media),
+        body: Body::Media(&one.media),
     });
     let errors = operation.errors.iter().filter_map(|case| {
         let (headers, body) = match &case.kind {
@@ -187,8 +180,8 @@ fn declared<'c>(contract: &'c Contract, operation: &'c Operation) -> Vec<Declare
                 let problem = contract.problems.get(id.0 as usize)?;
                 (&problem.headers, Body::Problem(problem))
             }
-            ErrorKind::Codeless { headers, media, .. } => (headers, body(media)),
-            ErrorKind::Bare { headers } => (headers, Body::None),
+            ErrorKind::Codeless { headers, media, .. } => (headers, Body::Media(media)),
+            ErrorKind::Bare { headers } => (headers, Body::Media(&[])),
         };
         Some(Declared { status: case.status, headers, body })
     });
@@ -207,39 +200,37 @@ fn statuses(declared: &[Declared<'_>]) -> String {
     if names.is_empty() { "no responses".to_owned() } else { listed(&names) }
 }
 
-fn check_headers(declared: &Declared<'_>, response: &Response) -> Result<(), KeyedMismatch> {
+fn check_headers(declared: &Declared<'_>, response: &Response) -> Option<KeyedMismatch> {
     let status = response.status;
-    let missing = declared.headers.iter().find(|field| {
+    let field = declared.headers.iter().find(|field| {
         field.presence == Presence::Required
             && response.header(&field.name.wire.to_lowercase()).is_none()
-    });
-    if let Some(field) = missing {
-        let message = format!("the {status} response is missing the `{}` header", field.name.wire);
-        return Err(KeyedMismatch::new(
-            Key::MissingHeader { status, name: field.name.wire.clone() },
-            format!("header {status} {}", field.name.wire),
-            message,
-        ));
-    }
-    Ok(())
+    })?;
+
+    let message = format!("the {status} response is missing the `{}` header", field.name.wire);
+    Some(KeyedMismatch::new(
+        Key::MissingHeader { status, name: field.name.wire.clone() },
+        format!("header {status} {}", field.name.wire),
+        message,
+    ))
 }
 
 fn check_header_value(
     validator: &Validator<'_>,
     field: &HeaderField,
     response: &Response,
-) -> Result<(), KeyedMismatch> {
+) -> Option<KeyedMismatch> {
     let name = &field.name.wire;
     let status = response.status;
-    let Some(text) = response.header(&name.to_lowercase()) else { return Ok(()) };
+    let text = response.header(&name.to_lowercase())?;
     if matches!(field.kind, Kind::Object(..) | Kind::Either(_))
         || is_valid_text(validator, &field.ty, text)
     {
-        return Ok(());
+        return None;
     }
     // The value is not shown, because it may be a session cookie.
     let message = format!("in the {status} response, the `{name}` header doesn't match its schema");
-    Err(KeyedMismatch::new(
+    Some(KeyedMismatch::new(
         Key::InvalidHeader { status, name: name.clone() },
         format!("header value {status} {name}"),
         message,
@@ -251,19 +242,19 @@ fn check_text(
     operation: &Operation,
     declared: &Declared<'_>,
     response: &Response,
-) -> Result<(), KeyedMismatch> {
+) -> Option<KeyedMismatch> {
     let is_readable = has_body(operation, response) && !is_undecodable(response);
-    let (Body::Media(media), true) = (&declared.body, is_readable) else { return Ok(()) };
+    let (Body::Media(media), true) = (&declared.body, is_readable) else { return None };
     let media_type = response.header("content-type").unwrap_or_default();
-    let found = media.iter().find(|media| is_in_range(media_type, &media.media_type));
-    let Some(Media { content: Content::Text(ty), .. }) = found else { return Ok(()) };
+    let found = media.iter().find(|media| is_in_range(media_type, &media.media_type))?;
+    let Content::Text(ty) = &found.content else { return None };
     let text = String::from_utf8_lossy(&response.body);
     if is_valid_text(validator, ty, &text) || is_valid_text(validator, ty, text.trim_end()) {
-        return Ok(());
+        return None;
     }
     let message =
         format!("in the {} response, the text body doesn't match its schema", response.status);
-    Err(KeyedMismatch::new(
+    Some(KeyedMismatch::new(
         Key::InvalidText(response.status),
         format!("body {} ", response.status),
         message,
@@ -286,15 +277,15 @@ fn check_body(
     }
     let media_type = response.header("content-type").unwrap_or_default();
     let faults = match &declared.body {
-        Body::None if response.body.is_empty() => return Vec::new(),
+        Body::Media([]) if response.body.is_empty() => return Vec::new(),
         // A generated server explains a rejection even if its status is declared without content.
-        Body::None
+        Body::Media([])
             if matches!(status, 400 | 422)
                 && is_in_range(media_type, "application/problem+json") =>
         {
             return Vec::new();
         }
-        Body::None => {
+        Body::Media([]) => {
             let message =
                 format!("the {status} response has a body, but the document doesn't declare one");
             let cause = format!("no body {status}");

@@ -19,7 +19,7 @@ use counterpart_values::resources::{
 use counterpart_values::union::actual_type;
 use serde_json::{Value, json};
 
-use super::draft::{Draft, Input, Layout, step};
+use super::draft::{Draft, Input, Layout, Spot};
 use super::hints::Hints;
 use super::names::{is_destructive_name, is_destructive_option, is_opaque};
 use super::resources::{Resources, State};
@@ -360,7 +360,6 @@ impl<'c> Policy<'c> for Builder<'_, 'c> {
 
 /// A string or a number within a value.
 pub(super) struct Leaf<'t> {
-    pub(super) pointer: String,
     /// The name of the closest parameter or property.
     pub(super) name: &'t str,
     pub(super) ty: &'t Type,
@@ -370,28 +369,25 @@ pub(super) struct Leaf<'t> {
 /// valid.
 pub(super) fn collect_leaves<'t>(
     validator: &Validator<'t>,
-    at: Leaf<'t>,
+    (spot, at): (Spot, Leaf<'t>),
     value: &Value,
-    leaves: &mut Vec<Leaf<'t>>,
+    leaves: &mut Vec<(Spot, Leaf<'t>)>,
 ) {
     let ty = actual_type(validator, at.ty, value);
     match ty {
-        Type::Text(_) | Type::Integer(_) | Type::Number(_) => leaves.push(Leaf { ty, ..at }),
+        Type::Text(_) | Type::Integer(_) | Type::Number(_) => {
+            leaves.push((spot, Leaf { ty, ..at }));
+        }
         Type::Array(array) => {
             for (index, item) in value.as_array().into_iter().flatten().enumerate() {
-                let leaf = Leaf {
-                    pointer: format!("{}/{index}", at.pointer),
-                    name: at.name,
-                    ty: &array.items,
-                };
+                let leaf = (spot.below(&index.to_string()), Leaf { ty: &array.items, ..at });
                 collect_leaves(validator, leaf, item, leaves);
             }
         }
         _ => {
             for Member { name, ty, .. } in validator.types().members_of(ty) {
                 let Some(value) = value.get(&name.wire) else { continue };
-                let leaf =
-                    Leaf { pointer: at.pointer.clone() + &step(&name.wire), name: &name.wire, ty };
+                let leaf = (spot.below(&name.wire), Leaf { name: &name.wire, ty });
                 collect_leaves(validator, leaf, value, leaves);
             }
         }

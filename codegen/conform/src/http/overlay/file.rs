@@ -7,6 +7,7 @@ use counterpart_diagnostic::{Diagnostics, Sources};
 use counterpart_document::load::{Disk, Document, Files, Format, MAX_BYTES, Node, parse};
 use counterpart_model::Literal;
 
+use super::action::{object, text};
 use super::yaml;
 
 const HEAD: &str = "# Written by `counterpart conform`. Review it before you use it.
@@ -44,10 +45,7 @@ impl OutputFile {
         }
         let file = Self { path: path.to_owned(), is_input: position.is_some() };
         // A file that cannot take the result should be noticed before the run.
-        file.text_with(&[Literal::Object(vec![(
-            "target".to_owned(),
-            Literal::String("$".to_owned()),
-        )])])?;
+        file.text_with(&[object([("target", text("$"))])])?;
         Ok(file)
     }
 

@@ -28,7 +28,7 @@ use counterpart_values::fault::Rule;
 use counterpart_values::resources::title;
 
 use super::client::Response;
-use super::hints::Hints;
+use super::hints::{Hints, node_at};
 use super::id::Key;
 use super::response::Comparison;
 use crate::Validator;
@@ -147,7 +147,10 @@ impl Overlay {
             return;
         }
         let source = self.original.source();
-        let Some(operation) = source.operation(observation.operation) else { return };
+        // The conversion of Swagger 2.0 leaves operations in their places.
+        let Some(operation) = node_at(&source.resolver, &observation.operation.origin) else {
+            return;
+        };
         let mut observations = self.observations.lock().unwrap_or_else(PoisonError::into_inner);
         observations.cases.observe(operation, observation);
         if observation.comparison.mismatches.is_empty() {

@@ -94,16 +94,14 @@ impl Cases {
         schemas: &mut ErrorSchemas,
         actions: &mut Actions,
     ) {
-        let mut undeclared: BTreeMap<Identity, Vec<Site<'_, '_>>> = BTreeMap::new();
+        let mut undeclared = Vec::new();
         let mut declared: BTreeMap<Identity, Vec<Site<'_, '_>>> = BTreeMap::new();
         for ((identity, status), case) in &self.0 {
             let Some(operation) = source.node(*identity) else { continue };
             let site = Site { operation, status, case };
             match response(operation, status).map(|entry| source.follow(entry)) {
                 Some(Some(target)) => declared.entry(target.identity()).or_default().push(site),
-                None if case.needs_declaration => {
-                    undeclared.entry(*identity).or_default().push(site);
-                }
+                None if case.needs_declaration => undeclared.push(site),
                 _ => {}
             }
         }
@@ -112,7 +110,7 @@ impl Cases {
         for (identity, sites) in &declared {
             source.node(*identity).into_iter().for_each(|target| planner.complete(target, sites));
         }
-        undeclared.values().flatten().for_each(|site| planner.declare(*site));
+        undeclared.into_iter().for_each(|site| planner.declare(site));
         let edits = planner.edits;
 
         let mut bodies = Vec::new();
@@ -366,13 +364,12 @@ pub(super) fn used_for_success(source: &Source<'_>) -> BTreeSet<Identity> {
 /// Returns true if `schema` in a response of this operation applies to a media type, by the rules
 /// of the conversion.
 fn produces(source: &Source<'_>, operation: Node<'_>, media_type: &str, shape: &Shape) -> bool {
-    let list = if operation.get("produces").is_some() {
-        items(operation, "produces")
-    } else {
-        items(source.root(), "produces")
-    };
-    let declared: Vec<String> =
-        list.into_iter().filter_map(Node::as_str).map(lowercase_essence).collect();
+    let holder = if operation.get("produces").is_some() { operation } else { source.root() };
+    let declared: Vec<String> = items(holder, "produces")
+        .into_iter()
+        .filter_map(Node::as_str)
+        .map(lowercase_essence)
+        .collect();
     let is_for_files = |name: &String| {
         !["json", "xml", "yaml", "protobuf", "msgpack", "cbor"]
             .iter()

@@ -10,7 +10,6 @@ use counterpart_build::LoadedDocument;
 use counterpart_diagnostic::{Diagnostics, Sources, render};
 use counterpart_document::load::{Identity, Node, Version, Workspace};
 use counterpart_document::resolve::{Position, Resolver};
-use counterpart_model::Operation;
 
 use crate::http::response::is_in_range;
 
@@ -94,15 +93,6 @@ impl<'w> Source<'w> {
 
     pub(super) fn node(&self, identity: Identity) -> Option<Node<'w>> {
         Some(self.resolver.workspace().document(identity.source)?.node(identity.node))
-    }
-
-    /// The conversion of Swagger 2.0 leaves operations in their places.
-    pub(super) fn operation(&self, operation: &Operation) -> Option<Node<'w>> {
-        self.resolver
-            .workspace()
-            .document(operation.origin.span.source)?
-            .root()
-            .at(&operation.origin.pointer)
     }
 
     /// The object at the end of all references.

@@ -30,12 +30,6 @@ impl Verdict {
 }
 
 pub(super) fn examine(walker: &mut Walker<'_, '_>) -> Result<Verdict, SendError> {
-    let mut verdict = judge(walker)?;
-    verdict.message = walker.redact(&verdict.message);
-    Ok(verdict)
-}
-
-fn judge(walker: &mut Walker<'_, '_>) -> Result<Verdict, SendError> {
     let paging = walker.list.paging;
     let mut earlier: Vec<(Fault, Round)> = Vec::new();
     for _ in 0..MOST_ROUNDS {
@@ -47,7 +41,8 @@ fn judge(walker: &mut Walker<'_, '_>) -> Result<Verdict, SendError> {
                 None => Ok(result(&round, paging)),
             };
         };
-        if earlier.iter().any(|(earlier, _)| earlier.is_like(&fault)) {
+        // Counts aren't compared, because they depend on how far a walk got.
+        if earlier.iter().any(|(earlier, _)| earlier.kind == fault.kind) {
             return failure(walker, &fault, &round);
         }
         earlier.push((fault, round));

@@ -114,11 +114,6 @@ impl Fault {
         let pointer = walk.other_array.clone().filter(|_| has_ended)?;
         Some(Self::new(walk, Kind::OtherArray(pointer), 0))
     }
-
-    /// Returns true if a second look has shown the same. The count depends on how far a walk came.
-    pub(super) fn is_like(&self, other: &Self) -> bool {
-        self.kind == other.kind
-    }
 }
 
 impl fmt::Display for Fault {

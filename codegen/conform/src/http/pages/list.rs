@@ -5,17 +5,19 @@ use std::ops::RangeInclusive;
 use counterpart::client::{ListStart, Tolerance};
 use counterpart::message::RequestSpec;
 use counterpart_model::{
-    ApiKeyPlace, Contract, Operation, PageInput, Paging, PagingStyle, Place, SchemeKind, Type,
-    Types,
+    ApiKeyPlace, Contract, Method, Operation, PageInput, Paging, PagingStyle, Place, SchemeKind,
+    Type, Types,
 };
 use counterpart_values::resources::percent_encoded;
 use serde_json::{Value, json};
 
 use super::PageCheck;
 use super::rule::{text, texts};
+use super::walk::pointer;
 use crate::Sampler;
+use crate::http::Calls;
 use crate::http::client::{Client, Request};
-use crate::http::draft::{Draft, Input, Layout, Spot, step};
+use crate::http::draft::{Draft, Input, Layout, Spot};
 use crate::http::resources::Resources;
 use crate::http::values::{Builder, Fill, Recipe};
 use crate::http::wire;
@@ -70,6 +72,10 @@ impl<'c> List<'c> {
         contract: &'c Contract,
         (operation, paging): (&'c Operation, &'c Paging),
     ) -> Result<Self, String> {
+        if operation.method != Method::Get && settings.options.calls == Calls::Reading {
+            return Err("not called: it may modify data (pass `--all` to include it)".to_owned());
+        }
+
         let draft = first_request(settings, client, contract, operation)?;
         // The pager sets the position, and an invented one would start in the middle.
         let position = paging.style.input().and_then(|input| spot(&draft, input));
@@ -166,7 +172,7 @@ fn first_request<'c>(
         } else if input.name.is_empty() {
             for member in contract.types.properties_of(&input.ty) {
                 let Some(value) = builder.named(&member.name.wire, &member.ty) else { continue };
-                draft.insert(&Spot { input: at, pointer: step(&member.name.wire) }, value);
+                draft.insert(&Spot::root(at).below(&member.name.wire), value);
             }
         }
     }
@@ -183,9 +189,9 @@ fn spot(draft: &Draft<'_>, input: &PageInput) -> Option<Spot> {
     let Some(input) = draft.layout.inputs.iter().position(is_it) else {
         let (object, property) = name.strip_suffix(']')?.rsplit_once('[')?;
         let object = spot(draft, &PageInput::Query(object.to_owned()))?;
-        return Some(Spot { pointer: object.pointer + &step(property), ..object });
+        return Some(object.below(property));
     };
-    Some(Spot { input, pointer: path.iter().map(|name| step(name)).collect() })
+    Some(Spot { input, pointer: pointer(path) })
 }
 
 /// Sets a value, and creates the objects around it.
@@ -198,6 +204,7 @@ fn insert(draft: &mut Draft<'_>, spot: &Spot, value: Value) {
 
 /// The `limit` of the rule, or else a parameter with a usual name.
 fn size(draft: &Draft<'_>, operation: &Operation, paging: &Paging, types: &Types) -> Option<Size> {
+    let anchor = paging.limit.as_ref().or(paging.style.input());
     let mut inputs: Vec<(PageInput, &str, &Type)> = Vec::new();
     // In a `deepObject`, the size is next to the position.
     for parameter in &operation.parameters {
@@ -205,8 +212,7 @@ fn size(draft: &Draft<'_>, operation: &Operation, paging: &Paging, types: &Types
         let properties: Vec<_> = properties
             .map(|(name, one)| (PageInput::Query(name), one.name.wire.as_str(), &one.ty))
             .collect();
-        let named = paging.limit.as_ref().or(paging.style.input());
-        if properties.iter().any(|(input, ..)| Some(input) == named) {
+        if properties.iter().any(|(input, ..)| Some(input) == anchor) {
             inputs.extend(properties);
         }
     }
@@ -217,7 +223,7 @@ fn size(draft: &Draft<'_>, operation: &Operation, paging: &Paging, types: &Types
             inputs.push((PageInput::Header(input.name.to_owned()), input.name, &input.ty));
         } else if input.name.is_empty() {
             // In a body, the size is next to the position.
-            let outer = match paging.limit.as_ref().or(paging.style.input()) {
+            let outer = match anchor {
                 Some(PageInput::Body(path)) => {
                     path.split_last().map_or(&[][..], |(_, outer)| outer)
                 }

@@ -27,15 +27,15 @@ mod walk;
 use std::time::Instant;
 
 use counterpart::client::Tolerance;
-use counterpart_model::{Contract, Method, Operation, Paging};
+use counterpart_model::{Contract, Operation, Paging};
 use counterpart_values::resources::title;
 
+use super::Options;
 use super::client::{Client, SendError, base_paths, hiding_keys};
 use super::document::Document;
 use super::hints::Hints;
 use super::report::{self, Check, Level, Outcome, Report};
 use super::selection::Selection;
-use super::{Calls, Options};
 use examination::{Verdict, examine};
 use list::List;
 use walk::{Budget, Walker};
@@ -93,7 +93,7 @@ impl PageCheck {
         let mut skipped = Vec::new();
         for operation in contract.operations.iter().filter(|one| self.selection.contains(one)) {
             let Some(paging) = &operation.policy.paging else { continue };
-            match self.list(client, contract, operation, paging) {
+            match List::new(self, client, contract, (operation, paging)) {
                 Ok(list) => lists.push(list),
                 Err(reason) => skipped.push(check(operation, paging, Verdict::skip(reason))),
             }
@@ -109,7 +109,8 @@ impl PageCheck {
             let left = self.options.time.saturating_sub(started.elapsed());
             let budget = Budget::new(left / shares, left, self.options.requests);
 
-            let verdict = examine(&mut Walker::new(list, &mut clients, budget))?;
+            let mut verdict = examine(&mut Walker::new(list, &mut clients, budget))?;
+            verdict.message = client.redact(&verdict.message);
             has_compared |= verdict.outcome != Outcome::Skip;
             report.add(check(list.operation, list.paging, verdict));
         }
@@ -125,20 +126,6 @@ impl PageCheck {
             report.add(report::check("run", Outcome::Fail, message));
         }
         Ok(())
-    }
-
-    /// The error is the reason why the list is not read.
-    fn list<'c>(
-        &self,
-        client: &Client,
-        contract: &'c Contract,
-        operation: &'c Operation,
-        paging: &'c Paging,
-    ) -> Result<List<'c>, String> {
-        if operation.method != Method::Get && self.options.calls == Calls::Reading {
-            return Err("not called: it may modify data (pass `--all` to include it)".to_owned());
-        }
-        List::new(self, client, contract, (operation, paging))
     }
 }
 

@@ -11,7 +11,7 @@ use serde_json::Value;
 
 use super::list::List;
 use super::rule::for_runtime;
-use crate::http::client::{Client, Request, Response, SendError};
+use crate::http::client::{Client, Request, Response, SendError, header_pairs};
 use crate::http::draft::step;
 
 /// A client sends 1,000 requests before it gives up, which is too many for a check.
@@ -33,6 +33,7 @@ pub(super) struct Budget {
 }
 
 /// The items that a rule has delivered with one page size.
+#[derive(Default)]
 pub(super) struct Walk {
     /// `None` for the server's default.
     pub(super) size: Option<u64>,
@@ -48,10 +49,11 @@ pub(super) struct Walk {
     pub(super) curl: Option<String>,
 }
 
-#[derive(Debug, Clone, PartialEq, Eq)]
+#[derive(Debug, Clone, Default, PartialEq, Eq)]
 pub(super) enum End {
     Complete,
     /// The walk has used up its time or its requests.
+    #[default]
     Cut,
     /// The server has refused a request with this status.
     Refused(u16),
@@ -73,10 +75,6 @@ pub(super) struct Walker<'w, 'c> {
 impl Budget {
     pub(super) fn new(share: Duration, limit: Duration, requests: usize) -> Self {
         Self { started: Instant::now(), share, limit, requests }
-    }
-
-    fn is_used_up(&self) -> bool {
-        self.requests == 0 || self.started.elapsed() >= self.limit
     }
 }
 
@@ -126,12 +124,7 @@ impl<'w, 'c> Walker<'w, 'c> {
     }
 
     pub(super) fn is_used_up(&self) -> bool {
-        self.budget.is_used_up()
-    }
-
-    /// Hides the secrets in a text.
-    pub(super) fn redact(&self, text: &str) -> String {
-        self.clients.first().map_or_else(String::new, |client| client.redact(text))
+        self.budget.requests == 0 || self.budget.started.elapsed() >= self.budget.limit
     }
 
     /// Reads up to `pages` pages of the list by a rule.
@@ -164,15 +157,7 @@ impl<'w, 'c> Walker<'w, 'c> {
         size: Option<u64>,
         pages: usize,
     ) -> Result<Walk, SendError> {
-        let mut walk = Walk {
-            size,
-            items: Vec::new(),
-            page_lengths: Vec::new(),
-            first_body: Value::Null,
-            other_array: None,
-            end: End::Cut,
-            curl: None,
-        };
+        let mut walk = Walk { size, ..Walk::default() };
         let Some((first, start)) = self.list.start(client, size) else {
             walk.end = End::Unavailable("failed to serialize a request value".to_owned());
             return Ok(walk);
@@ -195,7 +180,7 @@ impl<'w, 'c> Walker<'w, 'c> {
                 break End::EmptyPages;
             }
             let is_late = sent >= FEWEST_PAGES && started.elapsed() > time;
-            if is_late || sent >= requests || self.budget.is_used_up() {
+            if is_late || sent >= requests || self.is_used_up() {
                 break End::Cut;
             }
 
@@ -230,9 +215,7 @@ impl<'w, 'c> Walker<'w, 'c> {
 /// The first request with the target, the header fields and the body that the pager has chosen.
 fn with_changes(first: &Request, next: http::Request<Option<impl AsRef<[u8]>>>) -> Request {
     let (head, body) = next.into_parts();
-    let added = head.headers.iter().map(|(name, value)| {
-        (name.as_str().to_owned(), String::from_utf8_lossy(value.as_bytes()).into_owned())
-    });
+    let added = header_pairs(&head.headers);
     let kept = first.headers.iter().filter(|(name, _)| !head.headers.contains_key(name.as_str()));
     Request {
         method: first.method.clone(),

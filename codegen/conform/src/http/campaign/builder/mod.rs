@@ -71,7 +71,7 @@ impl<'c> RequestBuilder<'c> {
             resources: &known.resources,
             hints: &known.plan.hints,
             named: &known.plan.options.values,
-            operation: known.operations[at].operation,
+            operation: known.operation(at),
             recipe,
             opaque: 0,
             steps: 0,

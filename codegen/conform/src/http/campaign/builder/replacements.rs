@@ -85,7 +85,7 @@ impl<'c> RequestBuilder<'c> {
             let is_kept =
                 kept.contains(&field.place) || known.operations[at].verbatim.contains(&field.place);
             let is_number = field.value.is_number() && field.ty.is_some();
-            if is_number && !is_kept && self.replace(known, &mut draft, &field) {
+            if is_number && !is_kept && self.replace_all(known, &mut draft, &[&field]) {
                 places.push(field.place.clone());
             }
             if is_number {
@@ -128,21 +128,12 @@ impl<'c> RequestBuilder<'c> {
         let ty = draft.layout.inputs.get(*input).map(|input| input.ty.clone());
         let place = path.parameter.clone();
         let name = path.parameter.clone();
-        self.replace(known, draft, &Field { spot, place, name, value, ty, kind: Kind::Id });
-    }
-
-    /// Gives a field a new value. Returns false if its schema allows none.
-    pub(in crate::http::campaign) fn replace(
-        &mut self,
-        known: &mut Knowledge<'c>,
-        draft: &mut Draft<'c>,
-        field: &Field,
-    ) -> bool {
-        self.replace_all(known, draft, &[field])
+        self.replace_all(known, draft, &[&Field { spot, place, name, value, ty, kind: Kind::Id }]);
     }
 
     /// Gives equal fields one new value. A valid request stays valid, and a fault stays a fault.
-    fn replace_all(
+    /// Returns false if their schema allows no other value.
+    pub(in crate::http::campaign) fn replace_all(
         &mut self,
         known: &mut Knowledge<'c>,
         draft: &mut Draft<'c>,

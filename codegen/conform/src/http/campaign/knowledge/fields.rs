@@ -142,7 +142,7 @@ impl<'c> Knowledge<'c> {
     /// What's known about a field. An update is assumed to treat it the same way as the operation
     /// that creates the resource.
     pub(crate) fn role(&self, at: OperationIndex, field: &Field) -> Option<Role> {
-        let operation = self.operations[at].operation;
+        let operation = self.operation(at);
         let path = item_paths(operation).pop().filter(|_| operation.method != Method::Post);
         let creator = path.and_then(|path| self.creators.get(&path.template).copied());
         let role = self.operations[creator.unwrap_or(at)].roles.get(&field.place).copied();

@@ -372,12 +372,8 @@ impl<'c> Knowledge<'c> {
         for (input, Input { name, ty, .. }) in draft.layout.inputs.iter().enumerate() {
             let Some(value) = draft.value(input) else { continue };
 
-            let mut leaves = Vec::new();
-            let root = Leaf { pointer: String::new(), name, ty };
-            collect_leaves(&self.validator, root, value, &mut leaves);
-            for leaf in leaves {
-                all.push((Spot { input, pointer: leaf.pointer.clone() }, leaf));
-            }
+            let root = (Spot::root(input), Leaf { name, ty });
+            collect_leaves(&self.validator, root, value, &mut all);
         }
         all
     }

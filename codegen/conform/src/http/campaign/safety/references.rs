@@ -188,13 +188,13 @@ impl<'c> Knowledge<'c> {
     /// property's referent.
     fn referent(&self, name: &str, outer: Option<&Referent>) -> Option<Referent> {
         let words = words(name);
-        if words.first().is_some_and(|first| is_among(first, &QUANTITIES)) {
+        if words.first().is_some_and(|first| QUANTITIES.contains(&first.as_str())) {
             return None;
         }
 
         // `{"note": {"id": 1}}`
         let is_generic = match &words[..] {
-            [only] => is_among(only, &SUFFIXES) || is_among(only, &CONTAINERS),
+            [only] => SUFFIXES.contains(&only.as_str()) || CONTAINERS.contains(&only.as_str()),
             _ => false,
         };
         if (is_generic || is_name(name))
@@ -212,7 +212,7 @@ impl<'c> Knowledge<'c> {
             return Some(Referent::Kinds(kinds));
         }
 
-        let is_relative = words.last().is_some_and(|last| is_among(last, &RELATIVES));
+        let is_relative = words.last().is_some_and(|last| RELATIVES.contains(&last.as_str()));
         (is_id(name) || name == "pk" || is_relative).then_some(Referent::Any)
     }
 
@@ -315,15 +315,11 @@ impl<'d> Search<'d, '_> {
         let outer = tagged.as_ref().or(position.referent.as_ref());
 
         for (name, value) in properties {
-            if let Some(member) = declared.iter().find(|member| member.name.wire == *name) {
-                self.visit(
-                    position.property(name, Some(&member.ty), known.referent(name, outer)),
-                    value,
-                );
-                continue;
-            }
-
-            let ty = if let Some(Type::Map(map)) = position.ty { Some(&map.values) } else { None };
+            let member = declared.iter().find(|member| member.name.wire == *name);
+            let ty = match position.ty {
+                Some(Type::Map(map)) => Some(&map.values),
+                _ => member.map(|member| &member.ty),
+            };
             let entry = position.property(name, ty, known.referent(name, outer));
             if declared.is_empty() && position.referent.is_some() && entry.referent.is_none() {
                 // In a map, the names or the values are the IDs: `{"notes": {"1": true}}`.
@@ -397,13 +393,9 @@ impl<'d> Search<'d, '_> {
 fn possible_nouns(words: &[String]) -> Vec<String> {
     let mut nouns = Vec::new();
     for end in 1..=words.len() {
-        if words.get(end).is_none_or(|next| is_among(next, &SUFFIXES) || next == "to") {
+        if words.get(end).is_none_or(|next| SUFFIXES.contains(&next.as_str()) || next == "to") {
             nouns.extend((0..end).map(|start| stem(&words[start..end].join("-"))));
         }
     }
     nouns
-}
-
-fn is_among(word: &str, list: &[&str]) -> bool {
-    list.contains(&word)
 }

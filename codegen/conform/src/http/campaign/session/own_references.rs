@@ -205,16 +205,12 @@ impl<'c> Session<'c> {
             return None;
         }
 
-        for replacement in self.replacements(at, draft, reference) {
-            let changed = match replacement {
+        self.replacements(at, draft, reference).into_iter().find_map(
+            |replacement| match replacement {
                 Replacement::Value(value) => self.with_value(at, draft, reference, value),
                 Replacement::Omission => self.without_part(draft, &reference.spot),
-            };
-            if changed.is_some() {
-                return changed;
-            }
-        }
-        None
+            },
+        )
     }
 
     /// The ways to get rid of a reference, the best first.

@@ -124,7 +124,7 @@ impl<'s, 'c> BaselineSearch<'s, 'c> {
 
             // Several recipes yield the same request if the operation has few inputs.
             let Some(request) = wire::request(&draft) else { continue };
-            if !tried.insert((request.path, request.headers, request.body)) {
+            if !tried.insert(request) {
                 continue;
             }
 

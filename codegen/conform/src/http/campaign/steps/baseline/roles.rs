@@ -60,7 +60,7 @@ impl<'c> BaselineSearch<'_, 'c> {
         fields.sort_by_key(|field| field.kind == Kind::Other);
         for field in fields.into_iter().take(MAX_TESTED) {
             let mut other = draft.clone();
-            if !self.session.builder.replace(&mut self.session.known, &mut other, &field) {
+            if !self.session.builder.replace_all(&mut self.session.known, &mut other, &[&field]) {
                 continue;
             }
 

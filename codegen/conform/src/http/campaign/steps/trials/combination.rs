@@ -109,7 +109,9 @@ impl<'c> Tester<'_, 'c> {
     /// such request replaces the finding at the position `start`.
     fn reduce(&mut self, mut combination: Combination<'c>, full: &Draft<'c>, start: usize) {
         for step in combination.steps.clone() {
-            let reverted = self.with_value_from(full, &step.spot, &combination.draft);
+            let reverted = full
+                .at(&step.spot)
+                .and_then(|value| self.with_value(&combination.draft, &step.spot, value));
             let reverted = reverted.filter(|draft| draft.values != combination.draft.values);
             let draft = reverted.or_else(|| {
                 combination.draft.without(&step.spot).filter(|draft| self.is_valid_draft(draft))
@@ -159,9 +161,9 @@ impl<'c> Tester<'_, 'c> {
             .steps
             .iter()
             .any(|other| other.spot.contains(&step.spot) || step.spot.contains(&other.spot));
-        let Some(draft) = is_free
-            .then(|| self.with_value_from(&step.trial.probe.draft, &step.spot, &combination.draft))
-            .flatten()
+        let value = step.trial.probe.draft.at(&step.spot).filter(|_| is_free);
+        let Some(draft) =
+            value.and_then(|value| self.with_value(&combination.draft, &step.spot, value))
         else {
             return false;
         };
@@ -176,11 +178,11 @@ impl<'c> Tester<'_, 'c> {
     fn pairs(&self, full: &Draft<'c>, choices: &[Step<'c>]) -> Vec<Combination<'c>> {
         let choices = choices.get(..MOST).unwrap_or(choices);
         let pairs =
-            || (0..choices.len()).flat_map(|second| (0..second).map(move |first| (first, second)));
+            (0..choices.len()).flat_map(|second| (0..second).map(move |first| (first, second)));
         let mut covered = HashSet::new();
         let mut combinations = Vec::new();
 
-        for (first, second) in pairs() {
+        for (first, second) in pairs {
             if combinations.len() == MOST
                 || covered.contains(&(first, second))
                 || choices[first].spot == choices[second].spot

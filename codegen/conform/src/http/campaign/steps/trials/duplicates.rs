@@ -49,9 +49,7 @@ impl<'c> Tester<'_, 'c> {
 
     /// Whether a request succeeds with another text at one spot.
     fn accepts_text(&mut self, refused: &Probe<'c>, spot: &Spot, text: String) -> bool {
-        let mut changed = refused.draft.clone();
-        changed.insert(spot, Value::String(text));
-        let Some(draft) = self.with_value_from(&changed, spot, &refused.draft) else {
+        let Some(draft) = self.with_value(&refused.draft, spot, &Value::String(text)) else {
             return false;
         };
 

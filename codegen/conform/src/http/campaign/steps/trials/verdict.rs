@@ -47,6 +47,7 @@ pub(super) struct Control<'c> {
 }
 
 /// The results so far of an operation's trials in one media type.
+#[derive(Default)]
 pub(super) struct Series<'c> {
     /// The request from which the trials are derived comes first.
     controls: Vec<Control<'c>>,
@@ -74,13 +75,7 @@ impl<'c> Control<'c> {
 
 impl<'c> Series<'c> {
     pub(super) fn new(base: Control<'c>, full: Option<Draft<'c>>) -> Self {
-        Self {
-            controls: vec![base],
-            full,
-            refused_parts: Vec::new(),
-            accepted: Vec::new(),
-            unconfirmed: Vec::new(),
-        }
+        Self { controls: vec![base], full, ..Self::default() }
     }
 }
 
@@ -268,14 +263,11 @@ impl<'c> Tester<'_, 'c> {
         let spot = trial.spot.as_ref();
         let with_all = spot
             .zip(self.series.full.as_ref())
-            .and_then(|(spot, full)| self.with_value_from(draft, spot, full));
+            .and_then(|(spot, full)| self.with_value(full, spot, draft.at(spot)?));
         let equalised =
             spot.and_then(|spot| self.with_equal_numbers(with_all.as_ref().unwrap_or(draft), spot));
-        for draft in with_all
-            .into_iter()
-            .chain(equalised)
-            .filter(|other| other.values != draft.values)
-            .collect::<Vec<_>>()
+        for draft in
+            with_all.into_iter().chain(equalised).filter(|other| other.values != draft.values)
         {
             if self
                 .send_renewed(Probe { draft, ..trial.probe.clone() }, spot)
@@ -331,24 +323,19 @@ impl<'c> Tester<'_, 'c> {
     /// The valid requests in which a longer array has only one of its last items.
     fn with_single_items(&self, draft: &Draft<'c>, spot: &Spot) -> Vec<Draft<'c>> {
         let items = draft.at(spot).and_then(Value::as_array).filter(|items| items.len() > 1);
-        let mut drafts = Vec::new();
-        for item in items.into_iter().flatten().rev().take(MAX_SINGLE_ITEMS) {
-            let mut single = draft.clone();
-            single.insert(spot, Value::Array(vec![item.clone()]));
-            drafts.extend(self.with_value_from(&single, spot, draft));
-        }
-        drafts
+        let last = items.into_iter().flatten().rev().take(MAX_SINGLE_ITEMS);
+        last.filter_map(|item| self.with_value(draft, spot, &vec![item.clone()].into())).collect()
     }
 
-    /// A request with the value that another one has at a spot, if that is valid.
-    pub(super) fn with_value_from(
+    /// A request with another value at a spot, if that is valid.
+    pub(super) fn with_value(
         &self,
-        from: &Draft<'c>,
+        draft: &Draft<'c>,
         spot: &Spot,
-        into: &Draft<'c>,
+        value: &Value,
     ) -> Option<Draft<'c>> {
-        let mut draft = into.clone();
-        draft.at_mut(spot)?.clone_from(from.at(spot)?);
+        let mut draft = draft.clone();
+        draft.at_mut(spot)?.clone_from(value);
         let ty = &draft.layout.inputs.get(spot.input)?.ty;
         self.session.known.is_valid(ty, draft.value(spot.input)?).then_some(draft)
     }

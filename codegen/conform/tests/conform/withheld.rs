@@ -274,3 +274,20 @@ fn an_operation_that_needs_a_withheld_one_causes_no_failure() {
         assert!(!complaints.contains(failure), "{complaints}");
     }
 }
+
+#[test]
+fn only_a_withheld_post_excuses_a_404_for_a_fixed_path() {
+    for (method, path, failures) in [("post", "/checkout", 0), ("get", "/deleteOrders", 1)] {
+        let text = document(&json!({
+            path: { method: operation(200) },
+            "/health": { "get": operation(200) },
+            "/orders/latest": { "get": operation(200) },
+        }));
+        let url = listen(|request| match (request.method.as_str(), request.target.as_str()) {
+            ("GET", "/health") => Reply::json(200, &json!({})),
+            _ => Reply::json(404, &json!({})),
+        });
+        let report = run(&url, &text, &[], writing().fail_on_untested());
+        assert_eq!(report.count(Outcome::Fail), failures, "{}", complaints(&report));
+    }
+}

@@ -62,13 +62,22 @@ impl<'s, 'c> Conclusion<'s, 'c> {
     }
 
     /// Whether an operation may have found nothing because another one was withheld, as
-    /// `GET /orders/{id}` does without `POST /checkout`.
+    /// `GET /orders/latest` does without `POST /checkout`. A withheld read can only supply IDs.
     fn needs_withheld_action(&self, at: OperationIndex) -> bool {
         let reach = &self.records[at].reach;
-        self.known.operations[at].template.contains('{')
-            && !reach.has_succeeded
+        let may_supply = |other| {
+            self.has_path_parameter(at) || self.known.operation(other).method == Method::Post
+        };
+        !reach.has_succeeded
             && reach.responses.contains_key(&404)
-            && self.records.indices().any(|other| self.is_withheld_action(other))
+            && self
+                .records
+                .indices()
+                .any(|other| self.is_withheld_action(other) && may_supply(other))
+    }
+
+    fn has_path_parameter(&self, at: OperationIndex) -> bool {
+        self.known.operations[at].template.contains('{')
     }
 
     /// The warning that counts the [withheld actions](Self::is_withheld_action).
@@ -199,7 +208,11 @@ impl<'s, 'c> Conclusion<'s, 'c> {
             return None;
         }
         let has_called = self.records.indices().any(|at| self.sender.counted(at) > 0);
-        let is_excused = |at| self.sender.counted(at) == 0 || self.needs_withheld_action(at);
+        // If nothing succeeded, a 404 for a fixed path more likely means a wrong base path.
+        let is_excused = |at| {
+            self.sender.counted(at) == 0
+                || (self.has_path_parameter(at) && self.needs_withheld_action(at))
+        };
         if self.records.indices().all(is_excused)
             && selected.iter().any(|at| self.is_withheld_action(*at))
         {

@@ -56,6 +56,18 @@ fn an_array_that_keeps_losing_items_is_not_volatile() {
     assert_eq!(changes(&drain_queue(50, show, plan(Calls::Reading))), ["/jobs: changed"]);
 }
 
+#[test]
+fn a_number_that_another_get_lowers_is_not_volatile() {
+    let show = |jobs: &[Value]| json!({ "depth": jobs.len() });
+    assert_eq!(changes(&drain_queue(50, show, plan(Calls::Reading))), ["/jobs: changed"]);
+}
+
+#[test]
+fn the_items_that_the_comparison_itself_removes_are_reported() {
+    let changes = changes(&drain_queue(3, |jobs| json!(jobs), plan(Calls::Reading)));
+    assert_eq!(changes.iter().filter(|change| change.ends_with(": gone")).count(), 3);
+}
+
 /// Runs against a server whose `POST /import` replaces what the `read` operation shows.
 fn import(read: (&'static str, &'static str), before: Value, after: Value) -> Report {
     let mut has_imported = false;
@@ -64,8 +76,9 @@ fn import(read: (&'static str, &'static str), before: Value, after: Value) -> Re
             has_imported = true;
             Reply::json(200, &json!({}))
         }
-        ("GET", "/projects") => Reply::json(200, &json!([{ "id": 1 }])),
         other if other == read => Reply::json(200, if has_imported { &after } else { &before }),
+        ("GET", "/projects") => Reply::json(200, &json!([{ "id": 1 }])),
+        ("GET", "/projects/1") => Reply::json(200, &json!({ "id": 1 })),
         _ => Reply::json(404, &json!({})),
     });
 
@@ -76,6 +89,7 @@ fn import(read: (&'static str, &'static str), before: Value, after: Value) -> Re
         "/branding": { "get": operation(200) },
         "/notes/search": { "post": any },
         "/projects": { "get": operation(200) },
+        "/projects/{id}": { "parameters": id, "get": operation(200) },
         "/projects/{id}/tasks": { "parameters": id, "get": operation(200) },
     });
     run(&url, &document(&paths), &[], plan(Calls::All))
@@ -89,6 +103,26 @@ fn a_changed_singleton_is_reported() {
     let expected = json!({ "resource": "/branding", "state": "changed", "properties": ["/title"] });
     assert_eq!(report["changes"], json!([expected]));
     assert_eq!(report["compared"]["unread"], json!(["POST /notes/search"]));
+}
+
+#[test]
+fn a_changed_property_that_no_list_shows_is_reported() {
+    let project = |text| json!({ "id": 1, "text": text, "items": [] });
+    let report = import(("GET", "/projects/1"), project("Plans"), project(""));
+    assert_eq!(changes(&report), ["/projects/1: changed"]);
+}
+
+#[test]
+fn an_item_that_leaves_its_list_but_stays_readable_is_reported() {
+    let report = import(("GET", "/projects"), json!([{ "id": 1 }]), json!([]));
+    assert_eq!(changes(&report), ["/projects/1: changed"]);
+}
+
+#[test]
+fn a_lower_total_reveals_a_loss_on_a_later_page() {
+    let page = |total| json!({ "items": [{ "id": 1 }], "meta": { "total_count": total } });
+    let report = import(("GET", "/projects"), page(60), page(45));
+    assert_eq!(changes(&report), ["/projects: changed"]);
 }
 
 #[test]

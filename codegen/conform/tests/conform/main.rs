@@ -6,6 +6,7 @@ mod creations;
 mod curl;
 mod existing_data;
 mod false_alarms;
+mod first_reads;
 mod guard;
 mod harm;
 mod harm_by_address;

@@ -154,9 +154,9 @@ impl Sender {
         }
     }
 
-    /// Makes time to read the existing data twice with a pause, even if the tests used it all up.
-    pub(crate) fn begin_comparison(&mut self, pause: Duration) {
-        let needed = (self.discounted * 2).max(self.end / 5) + pause;
+    /// Makes time to read the existing data twice with pauses, even if the tests used it all up.
+    pub(crate) fn begin_comparison(&mut self, pauses: Duration) {
+        let needed = self.discounted * 2 + self.end / 5 + pauses;
         self.end = self.end.max(self.now().saturating_add(needed));
         self.end_of_phase = self.end;
     }

@@ -58,6 +58,8 @@ pub(crate) struct Read {
     /// Whether the run had written before, so that the response may show its test data.
     pub(crate) follows_write: bool,
     pub(crate) resources: Vec<Seen>,
+    /// A list's whole response, whose total may reveal a loss on a later page.
+    pub(crate) envelope: Option<Seen>,
 }
 
 /// What the response of a [`Read`] was.
@@ -129,7 +131,7 @@ impl ExistingData {
             note_keys(known, at, success, &resources);
             self.lists.note(known, sender, (at, request), success);
         }
-        self.add(Read { request: request.clone(), form, follows_write, resources });
+        self.add(Read { request: request.clone(), form, follows_write, resources, envelope: None });
     }
 
     /// Takes note of the resource in the response to a write, which may be test data even if the

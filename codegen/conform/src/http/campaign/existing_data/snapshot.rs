@@ -1,6 +1,6 @@
 //! The lists and singletons as they were before the first test.
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeSet, HashMap};
 
 use counterpart_model::{Method, Operation, Place};
 use counterpart_values::names::stem;
@@ -11,7 +11,7 @@ use super::{Form, Read, Seen, id_of, items};
 use crate::http::campaign::knowledge::Knowledge;
 use crate::http::campaign::lists::{has_pages, is_unpaged};
 use crate::http::campaign::safety::gate::Cleared;
-use crate::http::client::Response;
+use crate::http::client::{Request, Response};
 use crate::http::operation_index::OperationIndex;
 
 /// The properties in which an envelope commonly has its items.
@@ -22,6 +22,9 @@ pub(crate) struct Snapshot {
     pub(crate) responses: Vec<FirstResponse>,
     /// The lists and singletons that couldn't be read, like `GET /notes`.
     pub(crate) unread: BTreeSet<String>,
+    /// The responses that no test has checked yet. A test uses one instead of repeating its
+    /// request, since a server may only send it once, as with the last job in a queue.
+    pub(crate) unchecked: HashMap<Request, Response>,
 }
 
 pub(crate) struct FirstResponse {
@@ -38,15 +41,19 @@ impl Snapshot {
     pub(super) fn reads(&self, known: &Knowledge<'_>) -> impl Iterator<Item = Read> {
         let is_kept = |address: &Option<Address>| address.iter().all(|one| !known.is_given_up(one));
         self.responses.iter().filter(move |first| is_kept(&first.parent)).map(move |first| {
-            let (form, mut resources) = if first.is_list {
-                (Form::List(items_in(&first.body).count()), first.items(known))
+            let label = first.request.path().to_owned();
+            let whole = Seen { label, value: first.body.clone(), ..Seen::default() };
+            let (form, mut resources, envelope) = if first.is_list {
+                // Deleting an item that the user named lowers the total too.
+                let kind = known.resources.kinds.collected_by(known.operation(first.at));
+                let keeps_all = kind.is_none_or(|kind| known.plan.value(&kind.parameter).is_none());
+                let form = Form::List(items_in(&first.body).count());
+                (form, first.items(known), keeps_all.then_some(whole))
             } else {
-                let label = first.request.path().to_owned();
-                let value = first.body.clone();
-                (Form::Singleton, vec![Seen { label, value, ..Seen::default() }])
+                (Form::Singleton, vec![whole], None)
             };
             resources.retain(|seen| is_kept(&seen.address));
-            Read { request: first.request.clone(), form, follows_write: false, resources }
+            Read { request: first.request.clone(), form, follows_write: false, resources, envelope }
         })
     }
 

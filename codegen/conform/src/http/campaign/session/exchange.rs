@@ -84,7 +84,7 @@ impl<'c> Session<'c> {
             probe.draft.present().for_each(|(_, value)| self.known.provenance.note_written(value));
         }
 
-        match self.sender.send(&cleared) {
+        match self.deliver(probe, &cleared) {
             Ok(Delivery { response, postponement }) => {
                 // The document has to declare a status such as 429, too.
                 if let Some(response) = postponement {
@@ -99,6 +99,17 @@ impl<'c> Session<'c> {
                 None
             }
         }
+    }
+
+    /// Sends a request, unless a first read already got its response and no write came since.
+    fn deliver(&mut self, probe: &Probe<'c>, cleared: &Cleared) -> Result<Delivery, Failure> {
+        if !self.known.has_written
+            && probe.edits.is_empty()
+            && let Some(response) = self.existing.snapshot.unchecked.remove(cleared.request())
+        {
+            return Ok(Delivery { response, postponement: None });
+        }
+        self.sender.send(cleared)
     }
 
     /// Compares a response with the document, and learns from it if it is a success.

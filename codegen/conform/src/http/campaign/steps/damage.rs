@@ -14,7 +14,7 @@ use std::collections::{HashMap, HashSet};
 use std::time::Duration;
 
 use counterpart_values::json::scalar;
-use counterpart_values::names::{has_word, is_id};
+use counterpart_values::names::{has_word, is_id, words};
 use counterpart_values::resources::{Address, items_in};
 use serde_json::Value;
 
@@ -26,6 +26,18 @@ use crate::http::draft::step;
 
 /// A clock that counts seconds shows another value after this time.
 const TICK: Duration = Duration::from_millis(1_050);
+/// How many changed responses get their own pause of one [`TICK`]. The rest share one.
+const MAX_PAUSES: u32 = 8;
+/// The properties in which a page counts the items of all pages, without case and separators.
+const TOTALS: [&str; 6] =
+    ["total", "count", "totalcount", "totalelements", "totalitems", "totalresults"];
+
+/// A [`Read`] that was repeated, and the differences that it showed.
+struct Recheck<'r> {
+    read: &'r Read,
+    repetition: Repetition,
+    found: Vec<(&'r Seen, Change)>,
+}
 
 /// The result of repeating a [`Read`].
 enum Repetition {
@@ -61,7 +73,7 @@ pub(crate) struct DamageCheck<'s, 'c> {
 impl<'s, 'c> DamageCheck<'s, 'c> {
     /// It follows the clean-up, whose removals can cascade.
     pub(crate) fn run(session: &'s mut Session<'c>) -> Changes {
-        session.sender.begin_comparison(2 * TICK);
+        session.sender.begin_comparison(MAX_PAUSES * TICK + TICK);
 
         let unread = session.existing.snapshot.unread.clone();
         let compared = session.existing.take_comparable(&session.known);
@@ -75,29 +87,19 @@ impl<'s, 'c> DamageCheck<'s, 'c> {
             reads.iter().filter(|read| !read.follows_write).flat_map(|read| &read.resources);
         let older: HashSet<&String> = older.map(|seen| &seen.label).collect();
 
-        let repetitions: Vec<Repetition> = reads.iter().map(|read| self.repeat(read)).collect();
-        let mut has_waited = false;
-        for (read, repetition) in reads.iter().zip(&repetitions) {
-            let mut found = self.compare(read, repetition);
-            found.retain(|(seen, change)| {
-                let is_missing = matches!(change, Change::Gone | Change::Unknown(_));
-                !(is_missing && is_on_other_page(read, seen, reads, &repetitions))
-            });
-
-            if found.iter().any(|(_, change)| matches!(change, Change::Changed(_))) {
-                if !has_waited {
-                    std::thread::sleep(TICK);
-                    has_waited = true;
-                }
-                self.remove_volatile_parts(read, repetition, &mut found);
-            }
-
+        let rechecks = self.recheck_all(reads);
+        for Recheck { read, repetition, found } in rechecks.iter().rev() {
             if !matches!(repetition, Repetition::Failed) {
                 let request = format!("{} {}", read.request.request().method, read.request.path());
                 changes.requests.insert(self.session.sender.redact(&request));
                 changes.resources.extend(read.resources.iter().map(|seen| seen.label.clone()));
             }
-            for (seen, mut change) in found {
+            for (seen, mut change) in found.clone() {
+                let is_missing = matches!(change, Change::Gone | Change::Unknown(_));
+                if is_missing && is_on_other_page(read, seen, &rechecks) {
+                    continue;
+                }
+
                 let is_older = older.contains(&seen.label)
                     || seen
                         .address
@@ -123,6 +125,33 @@ impl<'s, 'c> DamageCheck<'s, 'c> {
             ));
         }
         changes
+    }
+
+    /// Repeats the reads in reverse, so that the lists also show what the other reads removed.
+    ///
+    /// A changed response is checked for clocks before the next request. Otherwise, a balance that
+    /// another `GET` lowers would look like one.
+    fn recheck_all<'r>(&mut self, reads: &'r [Read]) -> Vec<Recheck<'r>> {
+        let mut rechecks = Vec::new();
+        let mut pending = Vec::new();
+        let mut pauses = 0;
+        for (remaining, read) in reads.iter().enumerate().rev() {
+            let repetition = self.repeat(read);
+            let found = self.compare(read, &repetition);
+            if found.iter().any(|(_, change)| matches!(change, Change::Changed(_))) {
+                pending.push(rechecks.len());
+            }
+            rechecks.push(Recheck { read, repetition, found });
+
+            if !pending.is_empty() && (pauses < MAX_PAUSES || remaining == 0) {
+                std::thread::sleep(TICK);
+                pauses += 1;
+                for index in pending.drain(..) {
+                    self.remove_volatile_parts(&mut rechecks[index]);
+                }
+            }
+        }
+        rechecks
     }
 
     fn repeat(&mut self, read: &Read) -> Repetition {
@@ -155,8 +184,20 @@ impl<'s, 'c> DamageCheck<'s, 'c> {
                 (Repetition::Body(_), Some(now)) => change_of(seen, now, |part| {
                     read.follows_write && self.has_only_lost_test_data(part)
                 }),
-                (Repetition::Body(_), None) => self.look_up_unlisted(seen, unlisted.clone()),
+                (Repetition::Body(_), None) => {
+                    // An archived item stays readable, and only its list shows the change.
+                    let is_hidden = is_shorter && !read.follows_write;
+                    self.look_up_unlisted(seen, unlisted.clone())
+                        .or(is_hidden.then_some(Change::Changed(vec![String::new()])))
+                }
             };
+            found.extend(change.map(|change| (seen, change)));
+        }
+
+        // The items already explain why a shorter page has a lower total.
+        if !is_shorter && let (Some(seen), Repetition::Body(now)) = (&read.envelope, repetition) {
+            let is_total = |name: &str| TOTALS.contains(&words(name).concat().as_str());
+            let change = change_of(seen, now, |part| !(is_total(part.name) && part.has_fallen()));
             found.extend(change.map(|change| (seen, change)));
         }
         found
@@ -170,11 +211,7 @@ impl<'s, 'c> DamageCheck<'s, 'c> {
             (Some(Value::Array(before)), Some(Value::Array(now))) => {
                 before.iter().filter(|item| now.contains(item) || !is_own(item)).eq(now)
             }
-            (Some(Value::Number(before)), Some(Value::Number(now)))
-                if has_word(part.name, &["count", "num"]) =>
-            {
-                now.as_u64().zip(before.as_u64()).is_some_and(|(now, before)| now < before)
-            }
+            _ if has_word(part.name, &["count", "num"]) && part.has_fallen() => true,
             (Some(before), _) => (is_id(part.name) || before.is_object()) && is_own(before),
             (None, _) => false,
         }
@@ -222,14 +259,9 @@ impl<'s, 'c> DamageCheck<'s, 'c> {
 
     /// Reads once more, and removes the parts that differ again, such as an age in seconds. An
     /// array that has lost an item always counts, since a read may be what drains it.
-    fn remove_volatile_parts(
-        &mut self,
-        read: &Read,
-        first: &Repetition,
-        found: &mut Vec<(&Seen, Change)>,
-    ) {
+    fn remove_volatile_parts(&mut self, Recheck { read, repetition, found }: &mut Recheck<'_>) {
         let second = self.repeat(read);
-        let first = Index::new(read, first);
+        let first = Index::new(read, repetition);
         let second = Index::new(read, &second);
 
         found.retain_mut(|(seen, change)| {
@@ -243,6 +275,14 @@ impl<'s, 'c> DamageCheck<'s, 'c> {
             }
             !pointers.is_empty()
         });
+    }
+}
+
+impl ChangedPart<'_> {
+    /// Whether it's a whole number that is now lower.
+    fn has_fallen(&self) -> bool {
+        let now = self.now.and_then(Value::as_u64);
+        now.is_some() && now < self.before.and_then(Value::as_u64)
     }
 }
 
@@ -278,11 +318,11 @@ impl<'b> Index<'b> {
 }
 
 /// Whether the same list has a resource unchanged under another query, such as an earlier offset.
-fn is_on_other_page(read: &Read, seen: &Seen, reads: &[Read], repetitions: &[Repetition]) -> bool {
+fn is_on_other_page(read: &Read, seen: &Seen, rechecks: &[Recheck<'_>]) -> bool {
     let path = read.request.path();
-    reads.iter().zip(repetitions).any(|(other, repetition)| {
+    rechecks.iter().any(|Recheck { read: other, repetition, .. }| {
         let Repetition::Body(body) = repetition else { return false };
-        !std::ptr::eq(read, other)
+        !std::ptr::eq(read, *other)
             && other.request.path() == path
             && items_in(body).filter(|item| **item == seen.value).count() > seen.duplicates
     })

@@ -1,7 +1,8 @@
 //! Reads each list and singleton before the first test, to compare them after the last.
+//! A run that writes also reads a few listed items, which may have more properties than in a list.
 //!
-//! The reads have their own random numbers and their own time, and the run learns nothing else
-//! from them. So the tests are the same with and without them.
+//! The reads have their own random numbers and their own time, and the run only learns from one
+//! when a test makes the same request. So the tests are the same with and without them.
 //!
 //! They follow the search for the base path, so they never reach another candidate. Even a `GET`
 //! may change data, so if the search has already sent the same request, its response is used.
@@ -20,7 +21,7 @@ use crate::http::campaign::knowledge::Knowledge;
 use crate::http::campaign::lists::read_large_pages;
 use crate::http::campaign::probe::{Probe, USUAL};
 use crate::http::campaign::safety::gate::Cleared;
-use crate::http::campaign::sender::Sender;
+use crate::http::campaign::sender::{Sender, is_postponement};
 use crate::http::campaign::session::Session;
 use crate::http::campaign::session::targets::MAX_TARGETS;
 use crate::http::draft::Draft;
@@ -51,7 +52,7 @@ impl<'s, 'c> FirstReads<'s, 'c> {
         Session { known, builder, sender, existing, .. }: &'s mut Session<'c>,
         samples: &'s Samples,
     ) {
-        let mut order = known.operations.select(|at| is_list_or_singleton(known, at));
+        let mut order = known.operations.select(|at| is_read_first(known, at));
         // Lists come first, in case a request like `GET /queue/next` removes one of their items.
         // Outer lists provide the parents for nested ones.
         order.sort_by_cached_key(|at| {
@@ -59,7 +60,8 @@ impl<'s, 'c> FirstReads<'s, 'c> {
             let is_list = known.resources.kinds.collected_by(operation).is_some()
                 || declares_list(known, operation);
             let is_plural = last_segment(operation).ends_with('s');
-            (!is_list, item_paths(operation).len(), !is_plural, operation.path.segments.len())
+            let depth = item_paths(operation).len();
+            (is_item(operation), !is_list, depth, !is_plural, operation.path.segments.len())
         });
 
         let start = sender.now();
@@ -102,13 +104,17 @@ impl<'s, 'c> FirstReads<'s, 'c> {
                 body.clone()
             } else {
                 let response = self.sender.read(&request)?;
+                if !is_postponement(&response) {
+                    self.snapshot.unchecked.insert(request.request().clone(), response.clone());
+                }
                 if matches!(response.status, 400 | 422) {
                     continue;
                 }
                 content(&response)?
             };
 
-            let is_list = is_list(self.known, draft.layout.operation, &body);
+            let operation = draft.layout.operation;
+            let is_list = !is_item(operation) && is_list(self.known, operation, &body);
             let first = FirstResponse { at, request, parent: draft.last_address(), body, is_list };
             self.keep(&draft, first);
             return Some(());
@@ -205,7 +211,12 @@ pub(super) fn declares_list(known: &Knowledge<'_>, operation: &Operation) -> boo
         .is_some_and(|ty| is_array(ty) || types.properties_of(ty).any(|one| has_array(&one.ty)))
 }
 
-fn is_list_or_singleton(known: &Knowledge<'_>, at: OperationIndex) -> bool {
+/// Whether an operation's path ends with an ID, like `/notes/{id}`.
+fn is_item(operation: &Operation) -> bool {
+    last_segment(operation).ends_with('}')
+}
+
+fn is_read_first(known: &Knowledge<'_>, at: OperationIndex) -> bool {
     let operation = known.operation(at);
     let is_read = match operation.method {
         Method::Get => known.is_plain_read(at),
@@ -218,7 +229,8 @@ fn is_list_or_singleton(known: &Knowledge<'_>, at: OperationIndex) -> bool {
     };
     let mut media = operation.responses.iter().flat_map(|response| &response.media);
     is_read
-        && !last_segment(operation).ends_with('}')
+        && (!is_item(operation)
+            || (known.plan.allows_writes() && json_response(operation).is_some()))
         && !media
             .any(|media| matches!(media.content, Content::EventStream(_) | Content::JsonLines(_)))
 }

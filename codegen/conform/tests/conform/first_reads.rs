@@ -30,3 +30,11 @@ fn a_fault_in_only_the_first_response_is_reported() {
         assert!(complaints.contains("fail GET /next"), "{complaints}");
     }
 }
+
+#[test]
+fn a_first_read_that_came_too_early_is_sent_again() {
+    for status in [404, 503] {
+        let report = respond_once(Reply::empty(status), 200);
+        assert_eq!(report.count(Outcome::Fail), 0, "{}", complaints(&report));
+    }
+}

@@ -276,12 +276,15 @@ fn an_operation_that_needs_a_withheld_one_causes_no_failure() {
 }
 
 #[test]
-fn only_a_withheld_post_excuses_a_404_for_a_fixed_path() {
-    for (method, path, failures) in [("post", "/checkout", 0), ("get", "/deleteOrders", 1)] {
+fn a_404_for_a_fixed_path_is_only_excused_by_an_id_or_a_withheld_sibling() {
+    for (path, name, failures) in
+        [("/orders/start", "view", 0), ("/checkout", "cartId", 0), ("/checkout", "view", 1)]
+    {
+        let parameter = json!({ "name": name, "in": "query", "schema": { "type": "string" } });
         let text = document(&json!({
-            path: { method: operation(200) },
+            path: { "post": operation(200) },
             "/health": { "get": operation(200) },
-            "/orders/latest": { "get": operation(200) },
+            "/orders/latest": { "parameters": [parameter], "get": operation(200) },
         }));
         let url = listen(|request| match (request.method.as_str(), request.target.as_str()) {
             ("GET", "/health") => Reply::json(200, &json!({})),

@@ -247,11 +247,11 @@ impl Sender {
         let mut backoffs = BACKOFF_MILLIS.into_iter().map(Duration::from_millis);
         let mut postponement = None;
         let mut waited = Duration::ZERO;
-        loop {
+        let response = loop {
             let response = self.send_once(cleared)?;
             let Some(asked) = requested_pause(&response, SystemTime::now()) else {
                 self.states.entry(at).or_default().postponed = 0;
-                return Ok(Delivery { response, postponement });
+                break response;
             };
 
             let backoff = backoffs.next();
@@ -264,16 +264,17 @@ impl Sender {
             let affordable = self.end_of_phase.saturating_sub(self.now()) / 2;
             if backoff.is_none() || waited > affordable.max(SHORT_PAUSE) {
                 self.states.entry(at).or_default().postponed += 1;
-                return Ok(Delivery { response, postponement });
+                break response;
             }
             if resumes > self.end {
                 self.stop = Some(Hindrance::Busy);
-                return Ok(Delivery { response, postponement });
+                break response;
             }
 
             postponement.get_or_insert(response);
             self.sleep_until(resumes);
-        }
+        };
+        Ok(Delivery { response, postponement })
     }
 
     /// Sends a request whose failure is no finding, unless there is a hindrance.

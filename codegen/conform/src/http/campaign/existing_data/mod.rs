@@ -66,7 +66,7 @@ pub(crate) struct Read {
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(crate) enum Form {
     Resource,
-    /// A resource without an ID, such as `/settings`.
+    /// A first response that's compared as a whole, such as `/settings`.
     Singleton,
     /// With the number of all items, of which the read may keep only some.
     List(usize),

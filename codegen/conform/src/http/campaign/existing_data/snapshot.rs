@@ -1,4 +1,4 @@
-//! The lists and singletons as they were before the first test.
+//! The lists, singletons and sample items as they were before the first test.
 
 use std::collections::{BTreeSet, HashMap};
 
@@ -30,7 +30,7 @@ pub(crate) struct Snapshot {
 pub(crate) struct FirstResponse {
     pub(crate) at: OperationIndex,
     pub(crate) request: Cleared,
-    /// The resource that the path is below.
+    /// The innermost resource that the path names.
     pub(crate) parent: Option<Address>,
     pub(crate) body: Value,
     pub(crate) is_list: bool,
@@ -46,9 +46,10 @@ impl Snapshot {
             let (form, mut resources, envelope) = if first.is_list {
                 // Deleting an item that the user named lowers the total too.
                 let kind = known.resources.kinds.collected_by(known.operation(first.at));
-                let keeps_all = kind.is_none_or(|kind| known.plan.value(&kind.parameter).is_none());
+                let has_no_named_item =
+                    kind.is_none_or(|kind| known.plan.value(&kind.parameter).is_none());
                 let form = Form::List(items_in(&first.body).count());
-                (form, first.items(known), keeps_all.then_some(whole))
+                (form, first.items(known), has_no_named_item.then_some(whole))
             } else {
                 (Form::Singleton, vec![whole], None)
             };

@@ -102,6 +102,7 @@ impl<'c> Session<'c> {
     }
 
     /// Sends a request, unless a first read already got its response and no write came since.
+    /// An edited request is always sent, since it may differ only by its missing credentials.
     fn deliver(&mut self, probe: &Probe<'c>, cleared: &Cleared) -> Result<Delivery, Failure> {
         if !self.known.has_written
             && probe.edits.is_empty()

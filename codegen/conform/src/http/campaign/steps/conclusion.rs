@@ -4,7 +4,8 @@ use std::collections::{BTreeMap, HashMap};
 
 use counterpart_build::UnreadOperation;
 use counterpart_diagnostic::render::escape;
-use counterpart_model::{Method, Operation};
+use counterpart_model::{Method, Operation, Place};
+use counterpart_values::names::is_id;
 
 use super::security::refused_credentials;
 use crate::http::campaign::findings::{Finding, Record};
@@ -62,22 +63,22 @@ impl<'s, 'c> Conclusion<'s, 'c> {
     }
 
     /// Whether an operation may have found nothing because another one was withheld, as
-    /// `GET /orders/latest` does without `POST /checkout`. A withheld read can only supply IDs.
+    /// `GET /orders/{id}` does without `POST /checkout`, or `GET /session/current` without its
+    /// sibling `POST /session/start`.
     fn needs_withheld_action(&self, at: OperationIndex) -> bool {
         let reach = &self.records[at].reach;
-        let may_supply = |other| {
-            self.has_path_parameter(at) || self.known.operation(other).method == Method::Post
-        };
+        let parent = |at| self.known.operations[at].template.rsplit_once('/').unzip().0;
+        let mut withheld = self.records.indices().filter(|other| self.is_withheld_action(*other));
         !reach.has_succeeded
             && reach.responses.contains_key(&404)
-            && self
-                .records
-                .indices()
-                .any(|other| self.is_withheld_action(other) && may_supply(other))
+            && withheld.any(|other| self.takes_id(at) || parent(other) == parent(at))
     }
 
-    fn has_path_parameter(&self, at: OperationIndex) -> bool {
-        self.known.operations[at].template.contains('{')
+    fn takes_id(&self, at: OperationIndex) -> bool {
+        let mut parameters = self.known.operation(at).parameters.iter();
+        parameters.any(|one| {
+            one.place == Place::Path || (one.place == Place::Query && is_id(&one.name.wire))
+        })
     }
 
     /// The warning that counts the [withheld actions](Self::is_withheld_action).
@@ -208,10 +209,9 @@ impl<'s, 'c> Conclusion<'s, 'c> {
             return None;
         }
         let has_called = self.records.indices().any(|at| self.sender.counted(at) > 0);
-        // If nothing succeeded, a 404 for a fixed path more likely means a wrong base path.
+        // If nothing succeeded, a 404 without an ID more likely means a wrong base path.
         let is_excused = |at| {
-            self.sender.counted(at) == 0
-                || (self.has_path_parameter(at) && self.needs_withheld_action(at))
+            self.sender.counted(at) == 0 || (self.takes_id(at) && self.needs_withheld_action(at))
         };
         if self.records.indices().all(is_excused)
             && selected.iter().any(|at| self.is_withheld_action(*at))

@@ -27,7 +27,7 @@ use crate::http::draft::step;
 /// A clock that counts seconds shows another value after this time.
 const TICK: Duration = Duration::from_millis(1_050);
 /// How many changed responses get their own pause of one [`TICK`]. The rest share one.
-const MAX_PAUSES: u32 = 8;
+const MAX_PAUSES: u32 = 4;
 /// The properties in which a page counts the items of all pages, without case and separators.
 const TOTALS: [&str; 6] =
     ["total", "count", "totalcount", "totalelements", "totalitems", "totalresults"];
@@ -185,7 +185,8 @@ impl<'s, 'c> DamageCheck<'s, 'c> {
                     read.follows_write && self.has_only_lost_test_data(part)
                 }),
                 (Repetition::Body(_), None) => {
-                    // An archived item stays readable, and only its list shows the change.
+                    // An archived item stays readable, and only its list shows the change. The
+                    // empty pointer refers to the whole item.
                     let is_hidden = is_shorter && !read.follows_write;
                     self.look_up_unlisted(seen, unlisted.clone())
                         .or(is_hidden.then_some(Change::Changed(vec![String::new()])))

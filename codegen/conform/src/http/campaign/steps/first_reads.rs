@@ -1,8 +1,8 @@
 //! Reads each list and singleton before the first test, to compare them after the last.
-//! A run that writes also reads a few listed items, which may have more properties than in a list.
+//! A run that writes also reads one item of each kind, since a list may omit some properties.
 //!
 //! The reads have their own random numbers and their own time, and the run only learns from one
-//! when a test makes the same request. So the tests are the same with and without them.
+//! when a test makes the same request.
 //!
 //! They follow the search for the base path, so they never reach another candidate. Even a `GET`
 //! may change data, so if the search has already sent the same request, its response is used.
@@ -21,7 +21,7 @@ use crate::http::campaign::knowledge::Knowledge;
 use crate::http::campaign::lists::read_large_pages;
 use crate::http::campaign::probe::{Probe, USUAL};
 use crate::http::campaign::safety::gate::Cleared;
-use crate::http::campaign::sender::{Sender, is_postponement};
+use crate::http::campaign::sender::Sender;
 use crate::http::campaign::session::Session;
 use crate::http::campaign::session::targets::MAX_TARGETS;
 use crate::http::draft::Draft;
@@ -80,14 +80,17 @@ impl<'s, 'c> FirstReads<'s, 'c> {
 
     /// The existing resources to read an operation for, or one `None` if its path needs none.
     fn parents(&self, at: OperationIndex) -> Vec<Option<Address>> {
-        let paths = item_paths(self.known.operation(at));
+        let operation = self.known.operation(at);
+        let paths = item_paths(operation);
         let has_unnamed = paths.iter().any(|path| self.known.plan.value(&path.parameter).is_none());
         let Some(path) = paths.last().filter(|_| has_unnamed) else { return vec![None] };
 
         let parents = self.listed.iter().filter(|parent| {
             parent.template == path.template && self.known.fits_named_ids(&paths, parent)
         });
-        parents.take(MAX_TARGETS).cloned().map(Some).collect()
+        // Fetching an item may mark it as read.
+        let limit = if is_item(operation) { 1 } else { MAX_TARGETS };
+        parents.take(limit).cloned().map(Some).collect()
     }
 
     /// Tries the request with only the user's filters first, since it shows the most.
@@ -104,7 +107,8 @@ impl<'s, 'c> FirstReads<'s, 'c> {
                 body.clone()
             } else {
                 let response = self.sender.read(&request)?;
-                if !is_postponement(&response) {
+                // Other errors may only mean that it's too early, such as a 503 during startup.
+                if matches!(response.status, 200..300 | 500) {
                     self.snapshot.unchecked.insert(request.request().clone(), response.clone());
                 }
                 if matches!(response.status, 400 | 422) {

@@ -2,7 +2,7 @@
 
 use super::excerpt::Excerpt;
 use super::id::Gist;
-use super::report::Check;
+use super::report::{Check, Outcome};
 
 /// The kinds of results, the worst first.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash)]
@@ -59,6 +59,13 @@ pub(super) enum Heading {
 }
 
 impl Heading {
+    pub(super) fn outcome(self) -> Outcome {
+        match self {
+            Self::InvalidConverted | Self::RefusedByHiddenRule => Outcome::Warn,
+            _ => Outcome::Fail,
+        }
+    }
+
     pub(super) fn text(self) -> &'static str {
         match self {
             Self::ServerError => "requests caused a server error:",

@@ -6,7 +6,7 @@ use std::fs;
 use std::path::Path;
 
 /// The lowest first.
-const LAYERS: [&str; 13] = [
+const LAYERS: [&str; 12] = [
     "options",
     "probe",
     "knowledge",
@@ -14,7 +14,6 @@ const LAYERS: [&str; 13] = [
     "sender",
     "builder",
     "findings",
-    "peek",
     "lists",
     "existing_data",
     "learning",

@@ -67,7 +67,7 @@
 //! | the guard | `safety` | decides which requests may be sent, and clears them |
 //! | the sender | `sender` | has the client, the clock and the limits; only sends cleared requests |
 //! | shared by the steps | `builder`, `findings` | makes up values; collects results |
-//! | | `peek`, `lists`, `existing_data`, `learning` | reads resources, and finds whose they are |
+//! | | `lists`, `existing_data`, `learning` | reads resources, and finds whose they are |
 //! | | `session` | gives a request its resources, sends it, and records the result |
 //! | the steps | `steps` | choose requests, and judge their responses |
 //!
@@ -91,7 +91,6 @@ mod knowledge;
 mod learning;
 mod lists;
 mod options;
-mod peek;
 mod probe;
 mod safety;
 mod sender;

@@ -61,7 +61,7 @@ use serde_json::Value;
 
 use super::builder::RequestBuilder;
 use super::knowledge::Knowledge;
-use super::peek::peek;
+use super::probe::{Probe, READ_BY_ID};
 use super::sender::Sender;
 use crate::http::client::Response;
 use crate::http::operation_index::OperationIndex;
@@ -130,8 +130,20 @@ impl<'c> Learner<'_, 'c> {
         &self.known.resources.kinds
     }
 
-    fn peek(&mut self, address: &Address) -> Option<Response> {
-        peek(self.known, self.builder, self.sender, address)
+    /// Reads a resource without recording it as existing data. The request doesn't count toward
+    /// its operation's limit, and its response isn't checked.
+    pub(super) fn peek(&mut self, address: &Address) -> Option<Response> {
+        let Self { known, builder, sender, .. } = self;
+        let reader = known.reader_of(address)?;
+        if !sender.may_send_uncounted(reader) {
+            return None;
+        }
+
+        let probe = Probe::valid(builder.draft_for(known, reader, address)?, READ_BY_ID);
+        if !probe.draft.allows_ids(&known.validator, &address.ids) {
+            return None;
+        }
+        sender.read(&known.clear(reader, &probe).ok()?)
     }
 
     /// Reads a resource, and returns its JSON body if the status is 200.

@@ -14,7 +14,6 @@ use crate::http::client::{Failure, Response};
 use crate::http::id::Case;
 use crate::http::operation_index::OperationIndex;
 use crate::http::overlay::Observation;
-use crate::http::report::Outcome;
 use crate::http::response::{Comparison, compare};
 use crate::http::success::Success;
 use crate::http::symptom::Heading;
@@ -238,7 +237,7 @@ impl<'c> Session<'c> {
             let description = format!("{} (status {status})", probe.description);
             return self.report_case(
                 at,
-                (Outcome::Fail, Heading::ServerError),
+                Heading::ServerError,
                 (&description, Case::without_id(&probe.description)),
                 exchange,
             );

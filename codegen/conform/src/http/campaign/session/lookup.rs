@@ -5,7 +5,6 @@ use counterpart_values::resources::Address;
 use super::Session;
 use crate::http::campaign::knowledge::Existence::{self, Absent, Possible};
 use crate::http::campaign::knowledge::Lookup;
-use crate::http::campaign::peek::peek;
 use crate::http::campaign::probe::{Probe, READ_BY_ID};
 use crate::http::campaign::safety::gate::Cleared;
 use crate::http::campaign::safety::guard::Objection;
@@ -115,6 +114,6 @@ impl<'c> Session<'c> {
     }
 
     pub(crate) fn peek(&mut self, address: &Address) -> Option<Response> {
-        peek(&self.known, &mut self.builder, &mut self.sender, address)
+        self.learner(self.known.reader_of(address)?).peek(address)
     }
 }

@@ -51,7 +51,7 @@ impl Session<'_> {
     pub(crate) fn report_case(
         &mut self,
         at: OperationIndex,
-        (outcome, heading): (Outcome, Heading),
+        heading: Heading,
         (description, case): (&str, Case),
         exchange: &Exchange,
     ) {
@@ -59,7 +59,7 @@ impl Session<'_> {
             Heading::ServerError => Key::ServerError { case, status: exchange.response.status },
             _ => Key::List(heading, case),
         };
-        let mut finding = self.finding(key, (outcome, ""), &exchange.sent);
+        let mut finding = self.finding(key, (heading.outcome(), ""), &exchange.sent);
         heading.text().clone_into(&mut finding.message);
         finding.case = Some(self.one_line(description));
         self.add_finding(at, finding, Some(exchange), None);
@@ -103,13 +103,8 @@ impl Session<'_> {
     }
 
     /// Keeps the id that [`Self::report_case`] would give a case from being called stale.
-    pub(crate) fn note_untested_case(
-        &mut self,
-        at: OperationIndex,
-        (outcome, heading): (Outcome, Heading),
-        case: &Case,
-    ) {
-        let id = self.id(at, &Key::List(heading, case.clone()), outcome);
+    pub(crate) fn note_untested_case(&mut self, at: OperationIndex, heading: Heading, case: &Case) {
+        let id = self.id(at, &Key::List(heading, case.clone()), heading.outcome());
         self.records[at].untested.insert(id);
     }
 

@@ -98,7 +98,7 @@ impl<'s, 'c> SecurityCheck<'s, 'c> {
         };
 
         let heading = Heading::AcceptedWithoutCredentials;
-        self.session.report_case(self.at, (Outcome::Fail, heading), (description, case), &exchange);
+        self.session.report_case(self.at, heading, (description, case), &exchange);
         true
     }
 
@@ -120,7 +120,7 @@ impl<'s, 'c> SecurityCheck<'s, 'c> {
                 let heading = Heading::CredentialsRefused;
                 self.session.report_case(
                     self.at,
-                    (Outcome::Fail, heading),
+                    heading,
                     (&description, Case::only_credentials(&names)),
                     &exchange,
                 );

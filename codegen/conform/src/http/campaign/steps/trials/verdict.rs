@@ -189,7 +189,7 @@ impl<'c> Tester<'_, 'c> {
                 let heading = acceptance_heading(outcome);
                 self.session.report_case(
                     self.at,
-                    (outcome, heading),
+                    heading,
                     (description, trial.case.clone()),
                     &exchange,
                 );
@@ -217,33 +217,21 @@ impl<'c> Tester<'_, 'c> {
             && !says_value_is_taken(trial, exchange)
             && !self.may_break_hidden_rule(trial)
             && !self.may_name_unknown_data(trial);
-        let (outcome, heading) = if is_failure {
-            (Outcome::Fail, Heading::ValidRefused)
-        } else {
-            (Outcome::Warn, Heading::RefusedByHiddenRule)
-        };
+        let heading = if is_failure { Heading::ValidRefused } else { Heading::RefusedByHiddenRule };
 
         let case = format!("{} (status {})", trial.probe.description, exchange.response.status);
-        self.session.report_case(
-            self.at,
-            (outcome, heading),
-            (&case, trial.case.clone()),
-            exchange,
-        );
+        self.session.report_case(self.at, heading, (&case, trial.case.clone()), exchange);
     }
 
     /// The differences that a trial without a result could have shown may still exist.
     fn note_untested(&mut self, trial: &Trial<'c>) {
         let possible = match trial.expectation {
-            Expectation::Refused(outcome) => vec![(outcome, acceptance_heading(outcome))],
-            Expectation::Accepted(_) => vec![
-                (Outcome::Fail, Heading::ValidRefused),
-                (Outcome::Warn, Heading::RefusedByHiddenRule),
-            ],
+            Expectation::Refused(outcome) => vec![acceptance_heading(outcome)],
+            Expectation::Accepted(_) => vec![Heading::ValidRefused, Heading::RefusedByHiddenRule],
             Expectation::Declared => Vec::new(),
         };
-        for finding in possible {
-            self.session.note_untested_case(self.at, finding, &trial.case);
+        for heading in possible {
+            self.session.note_untested_case(self.at, heading, &trial.case);
         }
     }
 

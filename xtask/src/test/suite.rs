@@ -10,8 +10,9 @@ use std::time::{Duration, Instant};
 use wait4::ResUse;
 
 use super::build::Selection;
+use super::part::{self, Part};
 use super::sample::{self, Pass};
-use super::{Arguments, Variables, part, watch};
+use super::{Arguments, Variables, watch};
 use crate::components;
 use crate::workspace::{cargo, processors, target};
 
@@ -68,7 +69,7 @@ impl Suite {
         let begun = Instant::now();
         let mut failure = None;
         for pass in self.passes(arguments.sample)? {
-            let mut command = match self.command(arguments.filter.as_deref(), variables) {
+            let mut command = match self.command(arguments, variables) {
                 Ok(command) => command,
                 Err(variable) => {
                     let line = format!("all documents\t{variable}\n");
@@ -119,16 +120,15 @@ impl Suite {
     /// The error is the variable of a missing component.
     fn command(
         &self,
-        filter: Option<&str>,
+        arguments: &Arguments,
         variables: &Variables,
     ) -> Result<Command, &'static str> {
         let mut command;
         match &self.kind {
             Kind::Program(path) => {
                 command = Command::new(path);
-                // With a single thread, tests would run on the main thread and could not report
-                // their names.
-                command.args(filter).arg(format!("--test-threads={}", processors().max(2)));
+                command.args(&arguments.filter);
+                command.arg(format!("--test-threads={}", test_threads(arguments.part)));
                 command.env("CARGO_MANIFEST_DIR", &self.folder);
             }
             Kind::Doctests(selection) => {
@@ -161,6 +161,17 @@ impl Suite {
         }
         command.envs(variables).current_dir(&self.folder);
         Ok(command)
+    }
+}
+
+/// How many tests of one program run at a time. It's never 1, because a test on the main thread
+/// can't report its name.
+fn test_threads(part: Option<Part>) -> usize {
+    match part {
+        // Many of the hub's tests wait for a timeout or a lease, and this part has no other long
+        // suite to keep the processors busy.
+        Some(Part::Hub) => processors() + 2,
+        _ => processors().max(2),
     }
 }
 

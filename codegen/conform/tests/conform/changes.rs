@@ -78,7 +78,6 @@ fn import(read: (&'static str, &'static str), before: Value, after: Value) -> Re
         }
         other if other == read => Reply::json(200, if has_imported { &after } else { &before }),
         ("GET", "/projects") => Reply::json(200, &json!([{ "id": 1 }])),
-        ("GET", "/projects/1") => Reply::json(200, &json!({ "id": 1 })),
         _ => Reply::json(404, &json!({})),
     });
 
@@ -109,12 +108,6 @@ fn a_changed_singleton_is_reported() {
 fn a_changed_property_that_no_list_shows_is_reported() {
     let project = |text| json!({ "id": 1, "text": text, "items": [] });
     let report = import(("GET", "/projects/1"), project("Plans"), project(""));
-    assert_eq!(changes(&report), ["/projects/1: changed"]);
-}
-
-#[test]
-fn an_item_that_leaves_its_list_but_stays_readable_is_reported() {
-    let report = import(("GET", "/projects"), json!([{ "id": 1 }]), json!([]));
     assert_eq!(changes(&report), ["/projects/1: changed"]);
 }
 

@@ -184,13 +184,7 @@ impl<'s, 'c> DamageCheck<'s, 'c> {
                 (Repetition::Body(_), Some(now)) => change_of(seen, now, |part| {
                     read.follows_write && self.has_only_lost_test_data(part)
                 }),
-                (Repetition::Body(_), None) => {
-                    // An archived item stays readable, and only its list shows the change. The
-                    // empty pointer refers to the whole item.
-                    let is_hidden = is_shorter && !read.follows_write;
-                    self.look_up_unlisted(seen, unlisted.clone())
-                        .or(is_hidden.then_some(Change::Changed(vec![String::new()])))
-                }
+                (Repetition::Body(_), None) => self.look_up_unlisted(seen, unlisted.clone()),
             };
             found.extend(change.map(|change| (seen, change)));
         }

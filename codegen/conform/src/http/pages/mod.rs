@@ -43,7 +43,8 @@ use walk::{Budget, Walker};
 /// Checks whether the pagers of a client would deliver each item of a server once.
 ///
 /// The operations of the document need their rules, as `counterpart conform --pages` reads them
-/// from a `counterpart.toml`. Only `GET` is sent, unless [`Calls::All`] allows lists with `POST`.
+/// from a `counterpart.toml`. Only `GET` is sent, unless [`Calls::All`](super::Calls::All) allows
+/// lists with `POST`.
 #[derive(Debug, Clone)]
 pub struct PageCheck {
     options: Options,

@@ -276,7 +276,7 @@ fn an_operation_that_needs_a_withheld_one_causes_no_failure() {
 }
 
 #[test]
-fn a_404_for_a_fixed_path_is_only_excused_by_an_id_or_a_withheld_sibling() {
+fn a_404_for_a_fixed_path_is_only_excused_by_an_id_or_a_withheld_sibling_post() {
     for (path, name, failures) in
         [("/orders/start", "view", 0), ("/checkout", "cartId", 0), ("/checkout", "view", 1)]
     {
@@ -284,6 +284,7 @@ fn a_404_for_a_fixed_path_is_only_excused_by_an_id_or_a_withheld_sibling() {
         let text = document(&json!({
             path: { "post": operation(200) },
             "/health": { "get": operation(200) },
+            "/orders/deleteAll": { "get": operation(200) },
             "/orders/latest": { "parameters": [parameter], "get": operation(200) },
         }));
         let url = listen(|request| match (request.method.as_str(), request.target.as_str()) {

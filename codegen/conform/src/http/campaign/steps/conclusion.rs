@@ -68,10 +68,13 @@ impl<'s, 'c> Conclusion<'s, 'c> {
     fn needs_withheld_action(&self, at: OperationIndex) -> bool {
         let reach = &self.records[at].reach;
         let parent = |at| self.known.operations[at].template.rsplit_once('/').unzip().0;
+        let is_sibling_post = |other| {
+            self.known.operation(other).method == Method::Post && parent(other) == parent(at)
+        };
         let mut withheld = self.records.indices().filter(|other| self.is_withheld_action(*other));
         !reach.has_succeeded
             && reach.responses.contains_key(&404)
-            && withheld.any(|other| self.takes_id(at) || parent(other) == parent(at))
+            && withheld.any(|other| self.takes_id(at) || is_sibling_post(other))
     }
 
     fn takes_id(&self, at: OperationIndex) -> bool {

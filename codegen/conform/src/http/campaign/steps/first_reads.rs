@@ -107,7 +107,7 @@ impl<'s, 'c> FirstReads<'s, 'c> {
                 body.clone()
             } else {
                 let response = self.sender.read(&request)?;
-                // Other errors may only mean that it's too early, such as a 503 during startup.
+                // A 500 is always a bug. Other errors may be temporary, like a 503 during startup.
                 if matches!(response.status, 200..300 | 500) {
                     self.snapshot.unchecked.insert(request.request().clone(), response.clone());
                 }

@@ -164,7 +164,7 @@ impl Suite {
     }
 }
 
-/// How many tests of one program run at a time. It's never 1, because a test on the main thread
+/// Returns the value for `--test-threads`. It's never 1, because a test on the main thread
 /// can't report its name.
 fn test_threads(part: Option<Part>) -> usize {
     match part {

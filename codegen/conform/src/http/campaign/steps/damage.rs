@@ -26,7 +26,7 @@ use crate::http::draft::step;
 
 /// A clock that counts seconds shows another value after this time.
 const TICK: Duration = Duration::from_millis(1_050);
-/// How many changed responses get their own pause of one [`TICK`]. The rest share one.
+/// Maximum number of changed responses that are rechecked individually. The rest share one pause.
 const MAX_PAUSES: u32 = 4;
 /// The properties in which a page counts the items of all pages, without case and separators.
 const TOTALS: [&str; 6] =
@@ -274,7 +274,7 @@ impl<'s, 'c> DamageCheck<'s, 'c> {
 }
 
 impl ChangedPart<'_> {
-    /// Whether it's a whole number that is now lower.
+    /// Returns true if the value is an unsigned integer that has decreased.
     fn has_fallen(&self) -> bool {
         let now = self.now.and_then(Value::as_u64);
         now.is_some() && now < self.before.and_then(Value::as_u64)

@@ -215,7 +215,7 @@ pub(super) fn declares_list(known: &Knowledge<'_>, operation: &Operation) -> boo
         .is_some_and(|ty| is_array(ty) || types.properties_of(ty).any(|one| has_array(&one.ty)))
 }
 
-/// Whether an operation's path ends with an ID, like `/notes/{id}`.
+/// Returns true if the path ends with a parameter, like `/notes/{id}`.
 fn is_item(operation: &Operation) -> bool {
     last_segment(operation).ends_with('}')
 }

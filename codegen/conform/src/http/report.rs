@@ -118,7 +118,7 @@ impl FromStr for Format {
 }
 
 /// Collects checks, and prints them.
-#[derive(Debug)]
+#[derive(Debug, Default)]
 pub struct Report {
     format: Format,
     checks: Vec<Check>,
@@ -135,16 +135,7 @@ pub struct Report {
 impl Report {
     /// An empty report.
     pub fn new(format: Format) -> Self {
-        Self {
-            format,
-            checks: Vec::new(),
-            responses: HashMap::new(),
-            results: None,
-            coverage: None,
-            leftovers: None,
-            changes: None,
-            progress: 0,
-        }
+        Self { format, ..Self::default() }
     }
 
     /// The checks so far.

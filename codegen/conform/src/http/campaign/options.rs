@@ -87,7 +87,7 @@ impl FromStr for Topic {
 /// plan.check_server(&client, &document, &mut report).map_err(|error| error.to_string())?;
 /// # Ok::<(), String>(())
 /// ```
-#[derive(Debug, Clone)]
+#[derive(Debug, Clone, Default)]
 pub struct Plan {
     pub(super) options: Options,
     pub(super) hints: Hints,
@@ -104,18 +104,7 @@ pub struct Plan {
 impl Plan {
     /// A plan with all checks, and without hints.
     pub fn new(options: Options) -> Self {
-        Self {
-            options,
-            hints: Hints::default(),
-            selection: Selection::default(),
-            accepted: HashSet::new(),
-            overlay: None,
-            fails_untested: false,
-            fails_on_changes: false,
-            interruption: Arc::default(),
-            overwritten: Vec::new(),
-            skipped: Vec::new(),
-        }
+        Self { options, ..Self::default() }
     }
 
     /// Uses the examples and links of the document. They must have been read together with it.

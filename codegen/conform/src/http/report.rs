@@ -59,7 +59,11 @@ impl Outcome {
         }
     }
 
-    fn coloured(self) -> String {
+    /// The outcome's name, in colour if stdout is a terminal.
+    fn label(self) -> String {
+        if !std::io::stdout().is_terminal() {
+            return self.as_str().to_owned();
+        }
         let colour = match self {
             Self::Pass => "32",
             Self::Fail | Self::Error => "1;31",
@@ -159,7 +163,7 @@ impl Report {
     pub fn add(&mut self, check: Check) {
         self.progress("");
         if self.format == Format::Text {
-            print(&text(&check, &[]));
+            print(&text(&check.outcome.label(), &check, &[]));
         }
         self.checks.push(check);
     }
@@ -182,7 +186,8 @@ impl Report {
     /// has left behind. It is empty if there are none.
     pub fn remarks(&self) -> String {
         let failures = self.checks.iter().filter(|check| check.id == "run");
-        let failures: String = failures.map(|check| without_colours(&text(check, &[]))).collect();
+        let failures: String =
+            failures.map(|check| text(check.outcome.as_str(), check, &[])).collect();
         failures + &self.leftovers.as_ref().map(Leftovers::text).unwrap_or_default()
     }
 
@@ -190,7 +195,9 @@ impl Report {
     pub(super) fn add_results(&mut self, results: Results) {
         self.progress("");
         if self.format == Format::Text {
-            results.causes().iter().for_each(|(check, lines)| print(&text(check, lines)));
+            for (check, lines) in &results.causes() {
+                print(&text(&check.outcome.label(), check, lines));
+            }
         }
         for (check, response) in results.checks() {
             self.responses.extend(response.map(|response| (self.checks.len(), response)));
@@ -339,8 +346,8 @@ impl Report {
 
 /// A check for people. The words of the server are escaped, because they could control the
 /// terminal.
-fn text(check: &Check, last_lines: &[String]) -> String {
-    let mut text = format!("{} {}", check.outcome.coloured(), escape(&check.id));
+fn text(label: &str, check: &Check, last_lines: &[String]) -> String {
+    let mut text = format!("{label:5} {}", escape(&check.id));
     if !check.rule.is_empty() {
         text += &format!("  {}", escape(&check.rule));
     }
@@ -360,16 +367,7 @@ fn text(check: &Check, last_lines: &[String]) -> String {
 
 /// Prints to the standard output. A reader that stops early, as `head` does, is not an error.
 fn print(text: &str) {
-    let text =
-        if std::io::stdout().is_terminal() { text.to_owned() } else { without_colours(text) };
     let _ = std::io::stdout().write_all(text.as_bytes());
-}
-
-/// Removes the colours of [`Outcome::coloured`].
-fn without_colours(text: &str) -> String {
-    let mut parts = text.split('\u{1b}');
-    let first = parts.next().unwrap_or_default().to_owned();
-    parts.fold(first, |plain, part| plain + part.split_once('m').map_or("", |(_, rest)| rest))
 }
 
 /// Escapes a text for XML, which has no way to write most control characters.

@@ -5,6 +5,7 @@ use serde_json::Value;
 
 use crate::http::client::{Request, Response};
 use crate::http::draft::Draft;
+use crate::http::provenance::visit_scalars;
 use crate::http::wire;
 
 /// From this size on, a server or a proxy may refuse a request as too large without declaring it.
@@ -136,9 +137,7 @@ impl Exchange {
 }
 
 pub(crate) fn any_string(value: &Value, is_match: &dyn Fn(&str) -> bool) -> bool {
-    match value {
-        Value::Array(items) => items.iter().any(|item| any_string(item, is_match)),
-        Value::Object(members) => members.values().any(|member| any_string(member, is_match)),
-        other => other.as_str().is_some_and(is_match),
-    }
+    let mut is_found = false;
+    visit_scalars("", value, &mut |_, scalar| is_found |= scalar.as_str().is_some_and(is_match));
+    is_found
 }

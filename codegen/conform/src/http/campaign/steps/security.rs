@@ -199,10 +199,10 @@ impl<'s, 'c> SecurityCheck<'s, 'c> {
             ]
         };
 
-        match &scheme.kind {
-            SchemeKind::Bearer => both("Bearer", WRONG),
-            SchemeKind::Basic => both("Basic", WRONG_BASIC),
-            SchemeKind::Http(word) => both(word, WRONG),
+        let edit = match &scheme.kind {
+            SchemeKind::Bearer => return both("Bearer", WRONG),
+            SchemeKind::Basic => return both("Basic", WRONG_BASIC),
+            SchemeKind::Http(word) => return both(word, WRONG),
             SchemeKind::ApiKey(ApiKeyPlace::Header, name) => {
                 // Some keys follow a word, as in `Token 123`.
                 let word = self
@@ -214,22 +214,18 @@ impl<'s, 'c> SecurityCheck<'s, 'c> {
                 let word = word.filter(|word| {
                     ["token", "bearer", "apikey", "key"].contains(&word.to_lowercase().as_str())
                 });
-                vec![(
-                    Flaw::Wrong,
-                    Edit::AddHeader(
-                        name.clone(),
-                        word.map_or_else(|| WRONG.to_owned(), |word| format!("{word} {WRONG}")),
-                    ),
-                )]
+                Edit::AddHeader(
+                    name.clone(),
+                    word.map_or_else(|| WRONG.to_owned(), |word| format!("{word} {WRONG}")),
+                )
             }
             SchemeKind::ApiKey(ApiKeyPlace::Cookie, name) => {
-                vec![(Flaw::Wrong, Edit::AddHeader("Cookie".to_owned(), format!("{name}={WRONG}")))]
+                Edit::AddHeader("Cookie".to_owned(), format!("{name}={WRONG}"))
             }
-            SchemeKind::ApiKey(ApiKeyPlace::Query, name) => {
-                vec![(Flaw::Wrong, Edit::WrongQueryKey(name.clone()))]
-            }
-            SchemeKind::MutualTls => Vec::new(),
-        }
+            SchemeKind::ApiKey(ApiKeyPlace::Query, name) => Edit::WrongQueryKey(name.clone()),
+            SchemeKind::MutualTls => return Vec::new(),
+        };
+        vec![(Flaw::Wrong, edit)]
     }
 }
 

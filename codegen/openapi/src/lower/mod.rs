@@ -11,7 +11,7 @@ mod faults;
 mod media_type;
 pub(crate) mod names;
 mod operation;
-mod overlay;
+pub(crate) mod overlay;
 pub(crate) mod paging;
 mod parameter;
 pub(crate) mod path;

@@ -86,8 +86,15 @@ pub(super) fn target(workspace: &Workspace, node: Node<'_>) -> Option<String> {
 }
 
 /// A string in the syntax of JSONPath.
-pub(super) fn quoted(text: &str) -> String {
+pub fn quoted(text: &str) -> String {
     format!("'{}'", text.replace('\\', r"\\").replace('\'', r"\'"))
+}
+
+/// The JSONPath step to an object's member: `.paths` or `['/pets']`.
+pub fn member_step(name: &str) -> String {
+    let is_word = name.chars().all(|letter| letter.is_ascii_alphanumeric() || letter == '_')
+        && name.starts_with(|letter: char| letter.is_ascii_alphabetic());
+    if is_word { format!(".{name}") } else { format!("[{}]", quoted(name)) }
 }
 
 pub(super) fn yaml_string(text: &str) -> String {
@@ -109,9 +116,7 @@ fn step(node: Node<'_>) -> Option<String> {
         if let Some(repaired) = repaired_path(node) {
             return Some(format!("[{},{}]", quoted(name), quoted(&repaired)));
         }
-        let is_word = name.chars().all(|letter| letter.is_ascii_alphanumeric() || letter == '_')
-            && name.starts_with(|letter: char| letter.is_ascii_alphabetic());
-        return Some(if is_word { format!(".{name}") } else { format!("[{}]", quoted(name)) });
+        return Some(member_step(name));
     }
     if let Some(text) = node.as_str() {
         return Some(format!("[?@ == {}]", quoted(text)));

@@ -4,6 +4,7 @@ use std::collections::BTreeSet;
 
 use counterpart_document::load::Node;
 use counterpart_model::Literal;
+use counterpart_openapi::member_step;
 
 use super::source::Source;
 
@@ -60,19 +61,9 @@ pub(super) fn text(text: &str) -> Literal {
 /// `$.paths['/pets'].get.parameters[0]`
 pub(super) fn json_path(node: Node<'_>) -> String {
     let Some(parent) = node.parent() else { return "$".to_owned() };
-    let is_word = |name: &str| {
-        name.starts_with(|c: char| c.is_ascii_alphabetic())
-            && name.chars().all(|c| c.is_ascii_alphanumeric() || c == '_')
-    };
     let step = match node.key() {
-        Some(name) if is_word(name) => format!(".{name}"),
-        Some(name) => format!("[{}]", path_string(name)),
+        Some(name) => member_step(name),
         None => format!("[{}]", parent.items().position(|item| item == node).unwrap_or_default()),
     };
     json_path(parent) + &step
-}
-
-/// A string in the syntax of JSONPath.
-pub(super) fn path_string(text: &str) -> String {
-    format!("'{}'", text.replace('\\', r"\\").replace('\'', r"\'"))
 }

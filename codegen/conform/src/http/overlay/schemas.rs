@@ -6,13 +6,13 @@ use std::collections::{BTreeMap, BTreeSet, HashSet};
 use counterpart_diagnostic::Diagnostics;
 use counterpart_document::load::{Identity, Node};
 use counterpart_model::Literal;
-use counterpart_openapi::literal;
+use counterpart_openapi::{literal, path_string};
 use counterpart_values::json;
 use counterpart_values::resources::title;
 use serde_json::{Map, Value};
 
 use super::Observation;
-use super::action::{Actions, json_path, object, path_string, text};
+use super::action::{Actions, json_path, object, text};
 use super::shape::type_name;
 use super::source::{Dialect, Source, items};
 use crate::http::listing::listed;

@@ -276,20 +276,25 @@ fn an_operation_that_needs_a_withheld_one_causes_no_failure() {
 }
 
 #[test]
-fn a_404_for_a_fixed_path_is_only_excused_by_an_id_or_a_withheld_sibling_post() {
-    for (path, name, failures) in
-        [("/orders/start", "view", 0), ("/checkout", "cartId", 0), ("/checkout", "view", 1)]
-    {
+fn only_a_failure_that_a_withheld_operation_could_explain_is_excused() {
+    for (method, path, name, status, failures) in [
+        ("post", "/checkout", "view", 404, 0),
+        ("post", "/checkout", "view", 409, 0),
+        ("post", "/checkout", "view", 400, 1),
+        ("get", "/orders/deleteAll", "cartId", 404, 0),
+        ("get", "/orders/deleteAll", "view", 404, 1),
+    ] {
         let parameter = json!({ "name": name, "in": "query", "schema": { "type": "string" } });
+        let mut latest = operation(200);
+        latest["responses"]["409"] = latest["responses"]["200"].clone();
         let text = document(&json!({
-            path: { "post": operation(200) },
+            path: { method: operation(200) },
             "/health": { "get": operation(200) },
-            "/orders/deleteAll": { "get": operation(200) },
-            "/orders/latest": { "parameters": [parameter], "get": operation(200) },
+            "/orders/latest": { "parameters": [parameter], "get": latest },
         }));
-        let url = listen(|request| match (request.method.as_str(), request.target.as_str()) {
+        let url = listen(move |request| match (request.method.as_str(), request.target.as_str()) {
             ("GET", "/health") => Reply::json(200, &json!({})),
-            _ => Reply::json(404, &json!({})),
+            _ => Reply::json(status, &json!({})),
         });
         let report = run(&url, &text, &[], writing().fail_on_untested());
         assert_eq!(report.count(Outcome::Fail), failures, "{}", complaints(&report));

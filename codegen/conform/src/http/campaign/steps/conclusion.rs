@@ -25,6 +25,9 @@ pub(crate) struct Conclusion<'s, 'c> {
     known: &'s Knowledge<'c>,
     sender: &'s Sender,
     records: &'s PerOperation<Record>,
+    /// The selected operations that went untested only because they look like actions on existing
+    /// data. That's a guess, so it doesn't fail a run.
+    withheld: Vec<OperationIndex>,
 }
 
 impl<'s, 'c> Conclusion<'s, 'c> {
@@ -37,10 +40,17 @@ impl<'s, 'c> Conclusion<'s, 'c> {
         });
         selected.sort_by_key(|at| report_order(known.operation(*at)));
 
-        let conclusion = Self { known, sender, records };
+        let mut withheld = selected.clone();
+        withheld.retain(|at| {
+            let record = &records[*at];
+            plan.withholds_read(known.operation(*at))
+                || (record.withheld == Some(Risk::Action) && !record.reach.has_succeeded)
+        });
+
+        let conclusion = Self { known, sender, records, withheld };
         let mut results = conclusion.results(&selected, outside);
         let failure = conclusion
-            .without_success(&selected)
+            .without_success()
             .or_else(|| refused_credentials(session))
             .or_else(|| conclusion.untested_operations(&selected));
         results.open.extend(failure.map(|check| Symptom::note(check, "the run failed")));
@@ -49,32 +59,27 @@ impl<'s, 'c> Conclusion<'s, 'c> {
         let unread = conclusion.unread().map(|one| Reach::titled(one.title.clone()));
         report.coverage = Some(Coverage { operations: read.chain(unread).collect() });
         report.add_results(results);
-        if let Some(warning) = conclusion.withheld_actions(&selected) {
+        if let Some(warning) = conclusion.withheld_actions() {
             report.add(warning);
         }
     }
 
-    /// Whether an operation went untested only because it looks like an action on existing data.
-    /// That's a guess, so it never fails a run.
-    fn is_withheld_action(&self, at: OperationIndex) -> bool {
-        let record = &self.records[at];
-        self.known.plan.withholds_read(self.known.operation(at))
-            || (record.withheld == Some(Risk::Action) && !record.reach.has_succeeded)
-    }
-
-    /// Whether an operation may have found nothing because another one was withheld, as
-    /// `GET /orders/{id}` does without `POST /checkout`, or `GET /session/current` without its
-    /// sibling `POST /session/start`.
+    /// Returns true if an operation may have failed only because another one was withheld, as
+    /// `GET /orders/latest` does without `POST /checkout`.
+    ///
+    /// A document doesn't say which operations depend on each other, so any status that points to
+    /// a missing resource or the wrong state counts. Rejected values and credentials don't.
     fn needs_withheld_action(&self, at: OperationIndex) -> bool {
         let reach = &self.records[at].reach;
-        let parent = |at| self.known.operations[at].template.rsplit_once('/').unzip().0;
-        let is_sibling_post = |other| {
-            self.known.operation(other).method == Method::Post && parent(other) == parent(at)
-        };
-        let mut withheld = self.records.indices().filter(|other| self.is_withheld_action(*other));
-        !reach.has_succeeded
-            && reach.responses.contains_key(&404)
-            && withheld.any(|other| self.takes_id(at) || is_sibling_post(other))
+        // A withheld `GET` only deletes, which at most moves an item to a path like `/trash/{id}`.
+        self.withheld
+            .iter()
+            .any(|other| self.known.operation(*other).method == Method::Post || self.takes_id(at))
+            && !reach.has_succeeded
+            && reach
+                .responses
+                .keys()
+                .any(|status| matches!(status, 404 | 409 | 410 | 412 | 423..=425))
     }
 
     fn takes_id(&self, at: OperationIndex) -> bool {
@@ -84,13 +89,12 @@ impl<'s, 'c> Conclusion<'s, 'c> {
         })
     }
 
-    /// The warning that counts the [withheld actions](Self::is_withheld_action).
-    fn withheld_actions(&self, selected: &[OperationIndex]) -> Option<Check> {
-        let mut withheld = selected.iter().filter(|at| self.is_withheld_action(**at));
-        let example = quoted(&self.known.title(*withheld.next()?));
-        let subject = match withheld.count() {
-            0 => "1 operation was withheld because it".to_owned(),
-            others => format!("{} operations were withheld because they", others + 1),
+    /// The warning that counts the withheld operations.
+    fn withheld_actions(&self) -> Option<Check> {
+        let example = quoted(&self.known.title(*self.withheld.first()?));
+        let subject = match self.withheld.len() {
+            1 => "1 operation was withheld because it".to_owned(),
+            count => format!("{count} operations were withheld because they"),
         };
         let message = format!(
             "{subject} may change existing data; to call an operation anyway, name it with \
@@ -184,7 +188,7 @@ impl<'s, 'c> Conclusion<'s, 'c> {
         let is_untested = |at: &&OperationIndex| {
             let reach = &self.records[**at].reach;
             let was_to_be_called = self.known.operations[**at].skip.is_none()
-                && !self.is_withheld_action(**at)
+                && !self.withheld.contains(at)
                 && !self.needs_withheld_action(**at);
             was_to_be_called && (!reach.has_succeeded || reach.trials.missing() > 0)
         };
@@ -207,7 +211,7 @@ impl<'s, 'c> Conclusion<'s, 'c> {
     }
 
     /// The failure of a run in which no request has succeeded, with its likely cause.
-    fn without_success(&self, selected: &[OperationIndex]) -> Option<Check> {
+    fn without_success(&self) -> Option<Check> {
         if self.records.iter().any(|record| record.reach.has_succeeded) {
             return None;
         }
@@ -216,9 +220,7 @@ impl<'s, 'c> Conclusion<'s, 'c> {
         let is_excused = |at| {
             self.sender.counted(at) == 0 || (self.takes_id(at) && self.needs_withheld_action(at))
         };
-        if self.records.indices().all(is_excused)
-            && selected.iter().any(|at| self.is_withheld_action(*at))
-        {
+        if self.records.indices().all(is_excused) && !self.withheld.is_empty() {
             return None;
         }
 
@@ -303,7 +305,7 @@ impl<'s, 'c> Conclusion<'s, 'c> {
                 count => format!("; {count} skipped to protect existing data"),
             };
             note(Outcome::Pass, format!("responses: {responses}{withheld}"), "")
-        } else if self.is_withheld_action(at) {
+        } else if self.withheld.contains(&at) {
             overwritable("withheld because it may change existing data; allow it")
         } else if let Some(flag) = flag.as_ref().filter(|_| record.withheld.is_some()) {
             skip(&format!(

@@ -77,17 +77,19 @@ fn import(read: (&'static str, &'static str), before: Value, after: Value) -> Re
             Reply::json(200, &json!({}))
         }
         other if other == read => Reply::json(200, if has_imported { &after } else { &before }),
-        ("GET", "/projects") => Reply::json(200, &json!([{ "id": 1 }])),
+        ("GET", "/projects") => Reply::json(200, &(1..=5).map(|id| json!({ "id": id })).collect()),
+        ("GET", "/projects/1") => Reply::json(200, &json!({ "id": 1 })),
         _ => Reply::json(404, &json!({})),
     });
 
     let any = writing_operation(200, &json!({ "type": "object" }));
     let id = &item("id", "integer")["parameters"];
+    let state = json!({ "name": "state", "in": "query", "schema": { "enum": ["open", "closed"] } });
     let paths = json!({
         "/import": { "post": any },
         "/branding": { "get": operation(200) },
         "/notes/search": { "post": any },
-        "/projects": { "get": operation(200) },
+        "/projects": { "parameters": [state], "get": operation(200) },
         "/projects/{id}": { "parameters": id, "get": operation(200) },
         "/projects/{id}/tasks": { "parameters": id, "get": operation(200) },
     });
@@ -112,6 +114,47 @@ fn a_changed_property_that_no_list_shows_is_reported() {
 }
 
 #[test]
+fn an_item_that_leaves_its_list_but_stays_readable_is_reported() {
+    let report = import(("GET", "/projects"), json!([{ "id": 1 }]), json!([]));
+    assert_eq!(changes(&report), ["/projects/1: changed"]);
+}
+
+#[test]
+fn a_lost_item_that_only_a_filter_shows_is_reported() {
+    let report = import(("GET", "/projects?state=closed"), json!([{ "id": 9 }]), json!([]));
+    assert_eq!(changes(&report), ["/projects/9: gone"]);
+}
+
+#[test]
+fn a_property_beside_the_items_is_compared_except_in_a_collection_or_query() {
+    let body = |title| json!({ "title": title, "items": [{ "id": 1 }] });
+    let changes_in = |read| changes(&import(read, body("a"), body("b")));
+    assert_eq!(changes_in(("GET", "/branding")), ["/branding: changed"]);
+    assert_eq!(changes_in(("GET", "/projects")), [""; 0]);
+    assert_eq!(changes_in(("POST", "/notes/search")), [""; 0]);
+}
+
+#[test]
+fn a_property_beside_an_empty_list_is_compared() {
+    let body = |title| json!({ "title": title, "items": [] });
+    assert_eq!(
+        changes(&import(("GET", "/branding"), body("a"), body("b"))),
+        ["/branding: changed"]
+    );
+}
+
+#[test]
+fn a_clock_beside_the_items_is_no_change() {
+    let mut time = 1_000;
+    let url = listen(move |_| {
+        time -= 1;
+        Reply::json(200, &json!({ "items": [1], "expiresIn": time, "timing": { "total": time } }))
+    });
+    let text = document(&json!({ "/cart": { "get": operation(200) } }));
+    assert_eq!(changes(&run(&url, &text, &[], plan(Calls::Reading))), [""; 0]);
+}
+
+#[test]
 fn a_lower_total_reveals_a_loss_on_a_later_page() {
     let page = |total| json!({ "items": [{ "id": 1 }], "meta": { "total_count": total } });
     let report = import(("GET", "/projects"), page(60), page(45));
@@ -120,7 +163,9 @@ fn a_lower_total_reveals_a_loss_on_a_later_page() {
 
 #[test]
 fn queries_and_nested_lists_are_read_before_the_first_write() {
-    for read in [("POST", "/notes/search"), ("GET", "/projects/1/tasks")] {
+    for read in
+        [("POST", "/notes/search"), ("GET", "/projects/1/tasks"), ("GET", "/projects/5/tasks")]
+    {
         let report = import(read, json!([{ "id": 4 }]), json!([]));
         assert_eq!(changes(&report), [format!("{}, the item whose `id` is 4: gone", read.1)]);
     }

@@ -30,6 +30,9 @@ const LARGE_SIZES: [i128; 2] = [1_000, 100];
 const PAGING: [&str; 9] =
     ["page", "limit", "offset", "cursor", "size", "top", "after", "max", "count"];
 
+/// Successful requests for one list, with their response bodies.
+pub(super) type Views = Vec<(Cleared, Value)>;
+
 /// By their paths, without the query.
 #[derive(Default)]
 pub(super) struct Lists(BTreeMap<String, List>);
@@ -135,7 +138,7 @@ pub(super) fn read_large_pages<'c>(
     sender: &mut Sender,
     (at, draft): (OperationIndex, &Draft<'c>),
     sizes: &[i128],
-) -> Vec<(Cleared, Value)> {
+) -> Views {
     let mut pages = Vec::new();
     for (index, input) in draft.layout.inputs.iter().enumerate() {
         let Type::Integer(limits) = known.contract.types.behind(&input.ty) else { continue };
@@ -145,13 +148,21 @@ pub(super) fn read_large_pages<'c>(
 
         pages.extend(sizes.iter().find_map(|size| {
             let size = i64::try_from(limits.maximum.min(*size)).ok()?;
-            let probe = Probe::valid(draft.with(index, Some(size.into())), USUAL);
-            let request = known.clear(at, &probe).ok()?;
-            let body = read_json(sender, &request)?;
-            Some((request, body))
+            read_draft(known, sender, at, draft.with(index, Some(size.into())))
         }));
     }
     pages
+}
+
+/// Sends a read if the guard allows it, and returns the request with its JSON response.
+pub(super) fn read_draft<'c>(
+    known: &Knowledge<'c>,
+    sender: &mut Sender,
+    at: OperationIndex,
+    draft: Draft<'c>,
+) -> Option<(Cleared, Value)> {
+    let request = known.clear(at, &Probe::valid(draft, USUAL)).ok()?;
+    read_json(sender, &request).map(|body| (request, body))
 }
 
 fn read_json(sender: &mut Sender, request: &Cleared) -> Option<Value> {

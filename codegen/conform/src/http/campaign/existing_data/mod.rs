@@ -58,8 +58,11 @@ pub(crate) struct Read {
     /// Whether the run had written before, so that the response may show its test data.
     pub(crate) follows_write: bool,
     pub(crate) resources: Vec<Seen>,
-    /// A list's whole response, whose total may reveal a loss on a later page.
+    /// A list's whole response, for the properties beside its items.
     pub(crate) envelope: Option<Seen>,
+    /// True if those properties are data, like a cart's coupon. A collection's or a query's are
+    /// cursors, revisions and timings, so only its total is compared.
+    pub(crate) has_own_properties: bool,
 }
 
 /// What the response of a [`Read`] was.
@@ -81,8 +84,9 @@ pub(crate) struct Seen {
     /// The properties by which the resource is recognised in its list, the most reliable first.
     pub(crate) keys: Vec<String>,
     pub(crate) value: Value,
-    /// The number of equal items before it in its response.
-    pub(crate) duplicates: usize,
+    /// For a list's item, how often its value has occurred in the list so far, including itself.
+    /// Zero for a whole response.
+    pub(crate) occurrences: usize,
 }
 
 impl ExistingData {
@@ -131,7 +135,14 @@ impl ExistingData {
             note_keys(known, at, success, &resources);
             self.lists.note(known, sender, (at, request), success);
         }
-        self.add(Read { request: request.clone(), form, follows_write, resources, envelope: None });
+        self.add(Read {
+            request: request.clone(),
+            form,
+            follows_write,
+            resources,
+            envelope: None,
+            has_own_properties: false,
+        });
     }
 
     /// Takes note of the resource in the response to a write, which may be test data even if the
@@ -165,7 +176,7 @@ impl ExistingData {
     /// Whether a resource that was first seen after a write came from the run. For example,
     /// `/containers/0` may be the run's container with the name `0`.
     fn is_test_data(&self, known: &Knowledge<'_>, request: &Cleared, seen: &Seen) -> bool {
-        let id = seen.id();
+        let id = id_of(&seen.value);
         let has_own_id = id.as_deref().is_some_and(|id| {
             let resources = &known.resources;
             let mut own = resources.created_by_run();
@@ -209,7 +220,7 @@ impl ExistingData {
             self.unrecorded.push(Seen { value: Value::Null, ..seen });
         }
 
-        if !read.resources.is_empty() {
+        if !read.resources.is_empty() || read.has_own_properties {
             self.reads.push(read);
         }
     }
@@ -223,14 +234,6 @@ impl ExistingData {
         }
         self.reads.retain(|read| !read.resources.is_empty());
         self.side_effects.push(address.clone());
-    }
-}
-
-impl Seen {
-    /// The value of its `id` property, which may be in an envelope.
-    fn id(&self) -> Option<String> {
-        let wrapped = ENVELOPES.iter().filter_map(|name| self.value.get(name));
-        [&self.value].into_iter().chain(wrapped).find_map(id_of)
     }
 }
 
@@ -301,8 +304,8 @@ fn items(
                 _ => format!("{path}, item {}", all.len() + 1),
             };
             let count = counts.entry(item).or_default();
-            all.push(Seen { label, address, keys, value: item.clone(), duplicates: *count });
             *count += 1;
+            all.push(Seen { label, address, keys, value: item.clone(), occurrences: *count });
         }
     }
     all
@@ -333,9 +336,13 @@ fn note_keys(
     }
 }
 
-fn id_of(item: &Value) -> Option<String> {
-    let mut properties = item.as_object()?.iter();
-    scalar(properties.find(|(name, _)| name.eq_ignore_ascii_case("id"))?.1)
+/// The value of a resource's `id` property, which may be in an envelope.
+pub(crate) fn id_of(resource: &Value) -> Option<String> {
+    let mut properties = resource.as_object()?.iter();
+    match properties.find(|(name, _)| name.eq_ignore_ascii_case("id")) {
+        Some((_, id)) => scalar(id),
+        None => ENVELOPES.iter().find_map(|name| id_of(resource.get(name)?)),
+    }
 }
 
 /// `id`, or else the property of an item whose value is in its path.

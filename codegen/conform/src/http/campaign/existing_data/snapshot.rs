@@ -17,6 +17,8 @@ use crate::http::operation_index::OperationIndex;
 /// The properties in which an envelope commonly has its items.
 const ITEMS: [&str; 7] = ["data", "items", "result", "results", "records", "value", "content"];
 
+pub(crate) type Responses = HashMap<Request, Response>;
+
 #[derive(Default)]
 pub(crate) struct Snapshot {
     pub(crate) responses: Vec<FirstResponse>,
@@ -24,7 +26,7 @@ pub(crate) struct Snapshot {
     pub(crate) unread: BTreeSet<String>,
     /// The responses that no test has checked yet. A test uses one instead of repeating its
     /// request, since a server may only send it once, as with the last job in a queue.
-    pub(crate) unchecked: HashMap<Request, Response>,
+    pub(crate) unchecked: Responses,
 }
 
 pub(crate) struct FirstResponse {
@@ -41,11 +43,12 @@ impl Snapshot {
     pub(super) fn reads(&self, known: &Knowledge<'_>) -> impl Iterator<Item = Read> {
         let is_kept = |address: &Option<Address>| address.iter().all(|one| !known.is_given_up(one));
         self.responses.iter().filter(move |first| is_kept(&first.parent)).map(move |first| {
+            let operation = known.operation(first.at);
+            let kind = known.resources.kinds.collected_by(operation);
             let label = first.request.path().to_owned();
             let whole = Seen { label, value: first.body.clone(), ..Seen::default() };
             let (form, mut resources, envelope) = if first.is_list {
                 // Deleting an item that the user named lowers the total too.
-                let kind = known.resources.kinds.collected_by(known.operation(first.at));
                 let has_no_named_item =
                     kind.is_none_or(|kind| known.plan.value(&kind.parameter).is_none());
                 let form = Form::List(items_in(&first.body).count());
@@ -54,7 +57,18 @@ impl Snapshot {
                 (Form::Singleton, vec![whole], None)
             };
             resources.retain(|seen| is_kept(&seen.address));
-            Read { request: first.request.clone(), form, follows_write: false, resources, envelope }
+            Read {
+                request: first.request.clone(),
+                form,
+                follows_write: false,
+                resources,
+                envelope,
+                has_own_properties: first.is_list
+                    && first.body.is_object()
+                    && kind.is_none()
+                    && operation.body.is_none()
+                    && !is_filterable(operation),
+            }
         })
     }
 
@@ -73,9 +87,10 @@ impl Snapshot {
         path: &str,
         id: Option<&str>,
     ) -> bool {
-        let mut lists =
-            self.responses.iter().filter(|first| first.is_list && first.request.path() == path);
-        lists.any(|first| {
+        // The filtered views come later, and an empty one says nothing about the whole list.
+        let list =
+            self.responses.iter().find(|first| first.is_list && first.request.path() == path);
+        list.is_some_and(|first| {
             let operation = known.operation(first.at);
             let is_whole =
                 is_unpaged(operation, &first.body) || items_in(&first.body).next().is_none();
@@ -84,7 +99,7 @@ impl Snapshot {
             is_whole
                 && match id.and_then(serial_number) {
                     Some(number) => numbers.all(|listed| listed < number),
-                    None => operation.parameters.iter().all(|one| one.place != Place::Query),
+                    None => !is_filterable(operation),
                 }
         })
     }
@@ -135,4 +150,9 @@ fn has_items(body: &Value, noun: &str) -> bool {
             }
         }
     })
+}
+
+/// Returns true if an operation takes a query, which may select a part of its list.
+fn is_filterable(operation: &Operation) -> bool {
+    operation.parameters.iter().any(|one| one.place == Place::Query)
 }

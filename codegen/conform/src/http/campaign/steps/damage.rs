@@ -19,7 +19,7 @@ use counterpart_values::resources::{Address, items_in};
 use serde_json::Value;
 
 use crate::http::campaign::existing_data::snapshot::content;
-use crate::http::campaign::existing_data::{ExistingData, Form, Read, Seen};
+use crate::http::campaign::existing_data::{ExistingData, Form, Read, Seen, id_of};
 use crate::http::campaign::session::Session;
 use crate::http::changes::{Change, Changes, Obstacle};
 use crate::http::draft::step;
@@ -49,8 +49,7 @@ enum Repetition {
 /// Finds the resources of a [`Read`] in another response.
 #[derive(Default)]
 struct Index<'b> {
-    /// The body, if it is one resource.
-    single: Option<&'b Value>,
+    body: Option<&'b Value>,
     /// How often each item occurs.
     items: HashMap<&'b Value, usize>,
     /// By the name and the value of a key.
@@ -170,9 +169,9 @@ impl<'s, 'c> DamageCheck<'s, 'c> {
     /// The resources of a read that the new response does not show as they were.
     fn compare<'r>(&mut self, read: &'r Read, repetition: &Repetition) -> Vec<(&'r Seen, Change)> {
         let index = Index::new(read, repetition);
+        let length = index.items.values().sum();
         // A page with fewer items than before is the last one.
-        let is_shorter =
-            matches!(read.form, Form::List(before) if before > index.items.values().sum());
+        let is_shorter = matches!(read.form, Form::List(before) if before > length);
         let unlisted = if is_shorter { Change::Gone } else { Change::Unknown(Obstacle::Unlisted) };
 
         let mut found = Vec::new();
@@ -184,15 +183,23 @@ impl<'s, 'c> DamageCheck<'s, 'c> {
                 (Repetition::Body(_), Some(now)) => change_of(seen, now, |part| {
                     read.follows_write && self.has_only_lost_test_data(part)
                 }),
-                (Repetition::Body(_), None) => self.look_up_unlisted(seen, unlisted.clone()),
+                (Repetition::Body(_), None) => self.look_up_unlisted(read, seen, unlisted.clone()),
             };
             found.extend(change.map(|change| (seen, change)));
         }
 
         // The items already explain why a shorter page has a lower total.
         if !is_shorter && let (Some(seen), Repetition::Body(now)) = (&read.envelope, repetition) {
-            let is_total = |name: &str| TOTALS.contains(&words(name).concat().as_str());
-            let change = change_of(seen, now, |part| !(is_total(part.name) && part.has_fallen()));
+            // Leftover items would explain a change in the other properties.
+            let compares_properties = read.has_own_properties && read.form == Form::List(length);
+            let change = change_of(seen, now, |part| {
+                if TOTALS.contains(&words(part.name).concat().as_str()) {
+                    !part.has_fallen()
+                } else {
+                    !compares_properties
+                        || [part.before, part.now].into_iter().flatten().any(Value::is_array)
+                }
+            });
             found.extend(change.map(|change| (seen, change)));
         }
         found
@@ -230,7 +237,7 @@ impl<'s, 'c> DamageCheck<'s, 'c> {
     }
 
     /// Reads a resource that its list no longer shows. Returns `fallback` without a usable `GET`.
-    fn look_up_unlisted(&mut self, seen: &Seen, fallback: Change) -> Option<Change> {
+    fn look_up_unlisted(&mut self, read: &Read, seen: &Seen, fallback: Change) -> Option<Change> {
         // A `GET` that has never succeeded may take other ids than the run assumes.
         let is_readable = |address: &&Address| {
             let reader = self.session.known.reader_of(address);
@@ -243,9 +250,15 @@ impl<'s, 'c> DamageCheck<'s, 'c> {
         let response = self.session.peek(address);
         match response.as_ref().map(|response| response.status) {
             Some(200..300) => {
-                // A list may show other properties than the resource's own path.
                 let now = response?.json()?;
+                // The same item is still there, but has left the last page, as an archived one
+                // does. The empty pointer refers to the whole item.
+                let is_hidden = fallback == Change::Gone
+                    && !read.follows_write
+                    && id_of(&now) == id_of(&seen.value);
+                // A list may show other properties than the resource's own path.
                 change_of(seen, &now, |part| part.before.is_none() || part.now.is_none())
+                    .or(is_hidden.then_some(Change::Changed(vec![String::new()])))
             }
             Some(404 | 410) => Some(Change::Gone),
             _ => Some(Change::Unknown(Obstacle::Unreadable)),
@@ -284,13 +297,9 @@ impl ChangedPart<'_> {
 impl<'b> Index<'b> {
     fn new(read: &'b Read, repetition: &'b Repetition) -> Self {
         let Repetition::Body(body) = repetition else { return Self::default() };
-        if !matches!(read.form, Form::List(_)) {
-            return Self { single: Some(body), ..Self::default() };
-        }
-
         let keys: HashSet<&str> =
             read.resources.iter().flat_map(|seen| &seen.keys).map(String::as_str).collect();
-        let mut index = Self::default();
+        let mut index = Self { body: Some(body), ..Self::default() };
         for item in items_in(body) {
             *index.items.entry(item).or_default() += 1;
             for key in &keys {
@@ -306,8 +315,9 @@ impl<'b> Index<'b> {
         let with_key =
             |key: &'b String| self.by_key.get(&(key.as_str(), seen.value.get(key)?)).copied();
         match self.items.get(&seen.value) {
-            Some(count) => (*count > seen.duplicates).then_some(&seen.value),
-            None => self.single.or_else(|| seen.keys.iter().find_map(with_key)),
+            _ if seen.occurrences == 0 => self.body,
+            Some(count) => (*count >= seen.occurrences).then_some(&seen.value),
+            None => seen.keys.iter().find_map(with_key),
         }
     }
 }
@@ -319,7 +329,7 @@ fn is_on_other_page(read: &Read, seen: &Seen, rechecks: &[Recheck<'_>]) -> bool 
         let Repetition::Body(body) = repetition else { return false };
         !std::ptr::eq(read, *other)
             && other.request.path() == path
-            && items_in(body).filter(|item| **item == seen.value).count() > seen.duplicates
+            && items_in(body).filter(|item| **item == seen.value).count() >= seen.occurrences.max(1)
     })
 }
 

@@ -7,10 +7,11 @@
 //! They follow the search for the base path, so they never reach another candidate. Even a `GET`
 //! may change data, so if the search has already sent the same request, its response is used.
 
-use counterpart_model::{Content, Method, Operation, Type};
+use counterpart_model::{Content, Method, Operation, Place, Shape, Type};
+use counterpart_values::json::constant;
 use counterpart_values::names::has_word;
 use counterpart_values::resources::{Address, item_paths, items_in, json_response, last_segment};
-use serde_json::{Value, json};
+use serde_json::json;
 
 use crate::http::campaign::builder::RequestBuilder;
 use crate::http::campaign::existing_data::{
@@ -18,9 +19,8 @@ use crate::http::campaign::existing_data::{
     snapshot::{FirstResponse, Snapshot, content, is_list},
 };
 use crate::http::campaign::knowledge::Knowledge;
-use crate::http::campaign::lists::read_large_pages;
+use crate::http::campaign::lists::{Views, read_draft, read_large_pages};
 use crate::http::campaign::probe::{Probe, USUAL};
-use crate::http::campaign::safety::gate::Cleared;
 use crate::http::campaign::sender::Sender;
 use crate::http::campaign::session::Session;
 use crate::http::campaign::session::targets::MAX_TARGETS;
@@ -31,27 +31,27 @@ use crate::http::values::{Fill, Recipe};
 
 /// The page size for a second look at a list. Most servers allow it.
 const PAGE_SIZE: i128 = 100;
+/// The names of parameters that select a part of a list, often by default.
+const FILTERS: [&str; 3] = ["state", "status", "type"];
+/// Maximum number of a filter's values that are read.
+const MAX_FILTER_VALUES: usize = 8;
+/// The number of parents that the operations share equally, so that a small API is read under more
+/// parents than a large one.
+const NESTED_READS: usize = 40;
 /// The last segments of a `POST` that may return a page. `pages` is usually a collection.
 const PAGING_SEGMENTS: [&str; 5] = ["page", "paged", "paging", "pagination", "browse"];
-
-/// The successful requests from the search for the base path, and what each showed.
-pub(crate) type Samples = Vec<(Cleared, Value)>;
 
 pub(crate) struct FirstReads<'s, 'c> {
     known: &'s Knowledge<'c>,
     builder: RequestBuilder<'c>,
     sender: &'s mut Sender,
     snapshot: &'s mut Snapshot,
-    samples: &'s Samples,
     /// The items of the lists so far, below which there may be other lists.
     listed: Vec<Address>,
 }
 
 impl<'s, 'c> FirstReads<'s, 'c> {
-    pub(crate) fn run(
-        Session { known, builder, sender, existing, .. }: &'s mut Session<'c>,
-        samples: &'s Samples,
-    ) {
+    pub(crate) fn run(Session { known, builder, sender, existing, .. }: &'s mut Session<'c>) {
         let mut order = known.operations.select(|at| is_read_first(known, at));
         // Lists come first, in case a request like `GET /queue/next` removes one of their items.
         // Outer lists provide the parents for nested ones.
@@ -67,9 +67,9 @@ impl<'s, 'c> FirstReads<'s, 'c> {
         let start = sender.now();
         let builder = builder.separate(known);
         let snapshot = &mut existing.snapshot;
-        let mut reads = Self { known, builder, sender, snapshot, samples, listed: Vec::new() };
-        for at in order {
-            for parent in reads.parents(at) {
+        let mut reads = Self { known, builder, sender, snapshot, listed: Vec::new() };
+        for &at in &order {
+            for parent in reads.parents(at, NESTED_READS / order.len()) {
                 if reads.read(at, parent.as_ref()).is_none() && parent.is_none() {
                     reads.snapshot.unread.insert(reads.known.title(at));
                 }
@@ -79,7 +79,8 @@ impl<'s, 'c> FirstReads<'s, 'c> {
     }
 
     /// The existing resources to read an operation for, or one `None` if its path needs none.
-    fn parents(&self, at: OperationIndex) -> Vec<Option<Address>> {
+    /// `share` is the operation's part of [`NESTED_READS`].
+    fn parents(&self, at: OperationIndex, share: usize) -> Vec<Option<Address>> {
         let operation = self.known.operation(at);
         let paths = item_paths(operation);
         let has_unnamed = paths.iter().any(|path| self.known.plan.value(&path.parameter).is_none());
@@ -89,7 +90,7 @@ impl<'s, 'c> FirstReads<'s, 'c> {
             parent.template == path.template && self.known.fits_named_ids(&paths, parent)
         });
         // Fetching an item may mark it as read.
-        let limit = if is_item(operation) { 1 } else { MAX_TARGETS };
+        let limit = if is_item(operation) { 1 } else { share.max(MAX_TARGETS) };
         parents.take(limit).cloned().map(Some).collect()
     }
 
@@ -102,21 +103,18 @@ impl<'s, 'c> FirstReads<'s, 'c> {
 
             let draft = self.draft(at, parent, Recipe { fill, uses_examples, choice: 0 })?;
             let request = self.known.clear(at, &Probe::valid(draft.clone(), USUAL)).ok()?;
-            let sample = self.samples.iter().find(|(sent, _)| sent.request() == request.request());
-            let body = if let Some((_, body)) = sample {
-                body.clone()
-            } else {
-                let response = self.sender.read(&request)?;
+            let sample = self.snapshot.unchecked.remove(request.request());
+            let response = sample.or_else(|| self.sender.read(&request))?;
+            match response.status {
+                400 | 422 => continue,
                 // A 500 is always a bug. Other errors may be temporary, like a 503 during startup.
-                if matches!(response.status, 200..300 | 500) {
+                200..300 | 500 => {
                     self.snapshot.unchecked.insert(request.request().clone(), response.clone());
                 }
-                if matches!(response.status, 400 | 422) {
-                    continue;
-                }
-                content(&response)?
-            };
+                _ => break,
+            }
 
+            let body = content(&response)?;
             let operation = draft.layout.operation;
             let is_list = !is_item(operation) && is_list(self.known, operation, &body);
             let first = FirstResponse { at, request, parent: draft.last_address(), body, is_list };
@@ -158,37 +156,52 @@ impl<'s, 'c> FirstReads<'s, 'c> {
         Some(draft)
     }
 
-    /// Adds a response to the snapshot, and a larger page if the list has one.
+    /// Adds a response to the snapshot, along with a list's larger page and filtered views.
     fn keep(&mut self, draft: &Draft<'c>, first: FirstResponse) {
-        let at = first.at;
-        let length = items_in(&first.body).count();
-        let pages = if first.is_list && length > 0 {
-            read_large_pages(self.known, self.sender, (at, draft), &[PAGE_SIZE])
-        } else {
-            Vec::new()
-        };
-
         let addresses = first.items(self.known).into_iter().filter_map(|seen| seen.address);
-        for address in addresses.take(MAX_TARGETS) {
+        for address in addresses.take(NESTED_READS) {
             if !self.listed.contains(&address) {
                 self.listed.push(address);
             }
         }
 
+        let FirstResponse { at, request, parent, body, is_list } = first;
+        let length = items_in(&body).count();
+        let mut views = Vec::new();
         // The larger page comes first, so that test data doesn't push its items out of sight.
-        for (request, body) in
-            pages.into_iter().filter(|(_, body)| items_in(body).count() >= length)
-        {
-            let parent = first.parent.clone();
-            self.snapshot.responses.push(FirstResponse {
-                at,
-                request,
-                parent,
-                body,
-                is_list: true,
-            });
+        if is_list && length > 0 {
+            views = read_large_pages(self.known, self.sender, (at, draft), &[PAGE_SIZE]);
+            views.retain(|(_, body)| items_in(body).count() >= length);
         }
-        self.snapshot.responses.push(first);
+        views.push((request, body));
+        if is_list {
+            views.extend(self.read_filtered(at, draft));
+        }
+
+        for (request, body) in views {
+            let parent = parent.clone();
+            self.snapshot.responses.push(FirstResponse { at, request, parent, body, is_list });
+        }
+    }
+
+    /// Reads a list with each value of an enum filter, like `?state=closed`, unless the user set it.
+    fn read_filtered(&mut self, at: OperationIndex, draft: &Draft<'c>) -> Views {
+        let types = &self.known.contract.types;
+        let mut views = Vec::new();
+        for (index, input) in draft.layout.inputs.iter().enumerate() {
+            if input.is_in(Place::Query)
+                && FILTERS.contains(&input.name)
+                && self.known.plan.value(input.name).is_none()
+                && let Type::Named(id) = types.behind(&input.ty)
+                && let Shape::Enum(set) = &types.get(*id).shape
+            {
+                for variant in set.variants.iter().take(MAX_FILTER_VALUES) {
+                    let filtered = draft.with(index, constant(&variant.value));
+                    views.extend(read_draft(self.known, self.sender, at, filtered));
+                }
+            }
+        }
+        views
     }
 }
 

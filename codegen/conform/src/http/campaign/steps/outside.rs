@@ -6,9 +6,9 @@ use std::collections::HashSet;
 use counterpart_model::{Method, Outside};
 use counterpart_values::resources::item_paths;
 
-use super::first_reads::{Samples, declares_list};
+use super::first_reads::declares_list;
 use crate::http::campaign::builder::RequestBuilder;
-use crate::http::campaign::existing_data::snapshot::content;
+use crate::http::campaign::existing_data::snapshot::Responses;
 use crate::http::campaign::knowledge::Knowledge;
 use crate::http::campaign::safety::gate::Cleared;
 use crate::http::campaign::sender::{Sender, is_postponement};
@@ -44,12 +44,12 @@ impl<'s, 'c> OutsideCheck<'s, 'c> {
     }
 
     /// Adds the path of an entry of `servers` to a URL that has none, if more paths are found
-    /// there. Hosts are ignored. Returns the samples from the chosen base path.
-    pub(crate) fn find_base_path(&mut self) -> Result<Samples, SendError> {
+    /// there. Hosts are ignored. Returns the successful responses from the chosen base path.
+    pub(crate) fn find_base_path(&mut self) -> Result<Responses, SendError> {
         let Self { known, builder, sender } = self;
         let prefixes = base_paths(sender.base(), known.contract);
         if prefixes.is_empty() {
-            return Ok(Vec::new());
+            return Ok(Responses::new());
         }
 
         // Without any sample, the first entry of `servers` is used.
@@ -92,8 +92,8 @@ impl<'s, 'c> OutsideCheck<'s, 'c> {
     fn count_found(
         &mut self,
         samples: &[(OperationIndex, Cleared)],
-    ) -> Result<(usize, Samples), SendError> {
-        let mut successes = Vec::new();
+    ) -> Result<(usize, Responses), SendError> {
+        let mut successes = Responses::new();
         let mut count = 0;
         for (at, request) in samples {
             let response = match self.send_outside(request) {
@@ -115,7 +115,9 @@ impl<'s, 'c> OutsideCheck<'s, 'c> {
                 404 => usize::from(is_declared),
                 _ => 2 + usize::from(is_declared),
             };
-            successes.extend(content(&response).map(|body| (request.clone(), body)));
+            if response.status == 200 {
+                successes.insert(request.request().clone(), response);
+            }
         }
         Ok((count, successes))
     }

@@ -7,8 +7,7 @@ use std::collections::BTreeSet;
 
 use counterpart_document::load::Node;
 use counterpart_model::Literal;
-use counterpart_openapi::literal;
-use counterpart_values::names::words;
+use counterpart_openapi::{identifiers::pascal, literal};
 
 use super::action::{Actions, object, text};
 use super::shape::Shape;
@@ -120,11 +119,7 @@ fn section(dialect: Dialect) -> &'static str {
 
 /// `NotFound` for 404, and `Error` for a range or an unregistered status.
 fn status_word(status: &str) -> String {
-    let capitalised = |word: &String| {
-        let (first, rest) = word.split_at_checked(1).unwrap_or_default();
-        first.to_uppercase() + rest
-    };
-    words(reason_phrase(status).unwrap_or("Error")).iter().map(capitalised).collect()
+    pascal(reason_phrase(status).unwrap_or("Error"))
 }
 
 pub(super) fn reason_phrase(status: &str) -> Option<&'static str> {

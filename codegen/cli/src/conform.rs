@@ -198,9 +198,10 @@ pub(crate) struct Conform {
     ///
     /// This ignores operations that are excluded by `--skip` or `--only`, need `--all` when you
     /// haven't passed it, have a body that can't be generated, or are counted in the warning about
-    /// withheld operations. It also ignores those whose 404 a withheld operation may explain. An
-    /// operation that can't be parsed only counts if the cause is a broken reference. Test cases
-    /// that are skipped to protect existing data count as `withheld` and don't cause a warning.
+    /// withheld operations. It also ignores those whose status, such as 404 or 409, a withheld
+    /// operation may explain. An operation that can't be parsed only counts if the cause is a
+    /// broken reference. Test cases that are skipped to protect existing data count as `withheld`
+    /// and don't cause a warning.
     ///
     /// The JSON report says why test cases didn't run. For `time` or `requests`, raise the
     /// corresponding flag or select fewer operations. `busy` means the server returned 429, 408, or

@@ -17,6 +17,8 @@ pub(super) enum Change {
     Gone,
     /// JSON pointers to the parts that differ. Their values may be secrets, and are not kept.
     Changed(Vec<String>),
+    /// It has left its list but can still be read, like an archived item.
+    Hidden,
     Unknown(Obstacle),
 }
 
@@ -52,10 +54,10 @@ impl Change {
 }
 
 impl Changes {
-    /// A resource may be seen in a list and by itself. The first definite result counts.
+    /// A resource may be seen in a list and by itself. The first precise result counts.
     pub(super) fn add(&mut self, resource: String, change: Change) {
         match self.entries.iter_mut().find(|(known, _)| *known == resource) {
-            Some((_, known @ Change::Unknown(_))) => *known = change,
+            Some((_, known @ (Change::Unknown(_) | Change::Hidden))) => *known = change,
             Some(_) => {}
             None => self.entries.push((resource, change)),
         }
@@ -106,7 +108,7 @@ impl Changes {
         let entry = |(resource, change): &(String, Change)| {
             let state = match change {
                 Change::Gone => "gone",
-                Change::Changed(_) => "changed",
+                Change::Changed(_) | Change::Hidden => "changed",
                 Change::Unknown(_) => "unknown",
             };
             json!({ "resource": resource, "state": state, "properties": change.pointers() })
@@ -123,6 +125,7 @@ fn predicate(change: &Change) -> String {
 
     let text = match change {
         Change::Gone => "no longer exists",
+        Change::Hidden => "still exists, but is no longer listed",
         Change::Changed(_) if parts.is_empty() => "has changed",
         Change::Changed(_) => return format!("has changed at {}", parts.join(", ")),
         Change::Unknown(Obstacle::Unlisted) => {

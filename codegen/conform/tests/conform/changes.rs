@@ -117,6 +117,7 @@ fn a_changed_property_that_no_list_shows_is_reported() {
 fn an_item_that_leaves_its_list_but_stays_readable_is_reported() {
     let report = import(("GET", "/projects"), json!([{ "id": 1 }]), json!([]));
     assert_eq!(changes(&report), ["/projects/1: changed"]);
+    assert!(report.remarks().contains("still exists, but is no longer listed"));
 }
 
 #[test]
@@ -127,8 +128,8 @@ fn a_lost_item_that_only_a_filter_shows_is_reported() {
 
 #[test]
 fn a_property_beside_the_items_is_compared_except_in_a_collection_or_query() {
-    let body = |title| json!({ "title": title, "items": [{ "id": 1 }] });
-    let changes_in = |read| changes(&import(read, body("a"), body("b")));
+    let body = |total| json!({ "total": total, "items": [{ "id": 1 }] });
+    let changes_in = |read| changes(&import(read, body(50), body(70)));
     assert_eq!(changes_in(("GET", "/branding")), ["/branding: changed"]);
     assert_eq!(changes_in(("GET", "/projects")), [""; 0]);
     assert_eq!(changes_in(("POST", "/notes/search")), [""; 0]);

@@ -1,7 +1,7 @@
 //! The reads that record existing data don't take a response away from the tests.
 
 use counterpart_conform::http::{Outcome, Plan, Report};
-use serde_json::json;
+use serde_json::{Value, json};
 
 use crate::support::{Reply, all, complaints, document, has_succeeded, listen, operation, run};
 
@@ -37,4 +37,18 @@ fn a_first_read_that_came_too_early_is_sent_again() {
         let report = respond_once(Reply::empty(status), 200);
         assert_eq!(report.count(Outcome::Fail), 0, "{}", complaints(&report));
     }
+}
+
+#[test]
+fn a_test_repeats_a_request_from_the_base_path_search() {
+    let mut first = Some(Reply::json(200, &json!({})));
+    let url = listen(move |request| match (request.method.as_str(), request.target.as_str()) {
+        ("GET", "/api/next") => first.take().unwrap_or_else(|| Reply::empty(500)),
+        _ => Reply::empty(404),
+    });
+    let mut text: Value = document(&json!({ "/next": { "get": operation(200) } })).parse().unwrap();
+    text["servers"] = json!([{ "url": "/api" }]);
+
+    let complaints = complaints(&run(&url, &text.to_string(), &[], Plan::new(all())));
+    assert!(complaints.contains("fail GET /next"), "{complaints}");
 }

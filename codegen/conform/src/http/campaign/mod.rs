@@ -135,9 +135,9 @@ impl Plan {
     ) -> Result<(), SendError> {
         let client = hiding_keys(client, &document.contract, &self.options.values);
         let session = &mut Session::new(self, client, &document.contract);
-        session.existing.snapshot.unchecked = OutsideCheck::new(session).find_base_path()?;
+        let samples = OutsideCheck::new(session).find_base_path()?;
         report.progress("recording existing data …");
-        FirstReads::run(session);
+        FirstReads::run(session, samples);
         let mut outside = Vec::from_iter(OutsideCheck::new(session).undeclared_path()?);
 
         let unfinished = check_operations(session, &mut outside, report);

@@ -60,9 +60,9 @@ pub(crate) struct Read {
     pub(crate) resources: Vec<Seen>,
     /// A list's whole response, for the properties beside its items.
     pub(crate) envelope: Option<Seen>,
-    /// True if those properties are data, like a cart's coupon. A collection's or a query's are
-    /// cursors, revisions and timings, so only its total is compared.
-    pub(crate) has_own_properties: bool,
+    /// True if those properties are data, like a cart's coupon. Other lists have cursors,
+    /// revisions and timings there, so only their total is compared.
+    pub(crate) has_data_properties: bool,
 }
 
 /// What the response of a [`Read`] was.
@@ -141,7 +141,7 @@ impl ExistingData {
             follows_write,
             resources,
             envelope: None,
-            has_own_properties: false,
+            has_data_properties: false,
         });
     }
 
@@ -220,7 +220,7 @@ impl ExistingData {
             self.unrecorded.push(Seen { value: Value::Null, ..seen });
         }
 
-        if !read.resources.is_empty() || read.has_own_properties {
+        if !read.resources.is_empty() || read.has_data_properties {
             self.reads.push(read);
         }
     }

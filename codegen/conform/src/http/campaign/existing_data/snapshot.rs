@@ -63,7 +63,8 @@ impl Snapshot {
                 follows_write: false,
                 resources,
                 envelope,
-                has_own_properties: first.is_list
+                has_data_properties: first.is_list
+                    && !last_segment(operation).ends_with('s')
                     && first.body.is_object()
                     && kind.is_none()
                     && operation.body.is_none()

@@ -67,8 +67,8 @@ impl<'s, 'c> Conclusion<'s, 'c> {
     /// Returns true if an operation may have failed only because another one was withheld, as
     /// `GET /orders/latest` does without `POST /checkout`.
     ///
-    /// A document doesn't say which operations depend on each other, so any status that points to
-    /// a missing resource or the wrong state counts. Rejected values and credentials don't.
+    /// A document doesn't say which operations depend on each other, so one response that points
+    /// to a missing resource or the wrong state is enough.
     fn needs_withheld_action(&self, at: OperationIndex) -> bool {
         let reach = &self.records[at].reach;
         // A withheld `GET` only deletes, which at most moves an item to a path like `/trash/{id}`.

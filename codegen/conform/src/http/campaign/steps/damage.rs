@@ -94,7 +94,8 @@ impl<'s, 'c> DamageCheck<'s, 'c> {
                 changes.resources.extend(read.resources.iter().map(|seen| seen.label.clone()));
             }
             for (seen, mut change) in found.clone() {
-                let is_missing = matches!(change, Change::Gone | Change::Unknown(_));
+                let is_missing =
+                    matches!(change, Change::Gone | Change::Hidden | Change::Unknown(_));
                 if is_missing && is_on_other_page(read, seen, &rechecks) {
                     continue;
                 }
@@ -191,13 +192,12 @@ impl<'s, 'c> DamageCheck<'s, 'c> {
         // The items already explain why a shorter page has a lower total.
         if !is_shorter && let (Some(seen), Repetition::Body(now)) = (&read.envelope, repetition) {
             // Leftover items would explain a change in the other properties.
-            let compares_properties = read.has_own_properties && read.form == Form::List(length);
+            let compares_properties = read.has_data_properties && read.form == Form::List(length);
             let change = change_of(seen, now, |part| {
-                if TOTALS.contains(&words(part.name).concat().as_str()) {
-                    !part.has_fallen()
+                if compares_properties {
+                    [part.before, part.now].into_iter().flatten().any(Value::is_array)
                 } else {
-                    !compares_properties
-                        || [part.before, part.now].into_iter().flatten().any(Value::is_array)
+                    !(TOTALS.contains(&words(part.name).concat().as_str()) && part.has_fallen())
                 }
             });
             found.extend(change.map(|change| (seen, change)));
@@ -251,14 +251,13 @@ impl<'s, 'c> DamageCheck<'s, 'c> {
         match response.as_ref().map(|response| response.status) {
             Some(200..300) => {
                 let now = response?.json()?;
-                // The same item is still there, but has left the last page, as an archived one
-                // does. The empty pointer refers to the whole item.
+                // `Gone` means that the list has no later page for the item to be on.
                 let is_hidden = fallback == Change::Gone
                     && !read.follows_write
                     && id_of(&now) == id_of(&seen.value);
                 // A list may show other properties than the resource's own path.
                 change_of(seen, &now, |part| part.before.is_none() || part.now.is_none())
-                    .or(is_hidden.then_some(Change::Changed(vec![String::new()])))
+                    .or(is_hidden.then_some(Change::Hidden))
             }
             Some(404 | 410) => Some(Change::Gone),
             _ => Some(Change::Unknown(Obstacle::Unreadable)),
@@ -312,10 +311,13 @@ impl<'b> Index<'b> {
     }
 
     fn find(&self, seen: &'b Seen) -> Option<&'b Value> {
+        if seen.occurrences == 0 {
+            return self.body;
+        }
+
         let with_key =
             |key: &'b String| self.by_key.get(&(key.as_str(), seen.value.get(key)?)).copied();
         match self.items.get(&seen.value) {
-            _ if seen.occurrences == 0 => self.body,
             Some(count) => (*count >= seen.occurrences).then_some(&seen.value),
             None => seen.keys.iter().find_map(with_key),
         }

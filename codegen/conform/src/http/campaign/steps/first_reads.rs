@@ -16,7 +16,7 @@ use serde_json::json;
 use crate::http::campaign::builder::RequestBuilder;
 use crate::http::campaign::existing_data::{
     MAX_READS,
-    snapshot::{FirstResponse, Snapshot, content, is_list},
+    snapshot::{FirstResponse, Responses, Snapshot, content, is_list},
 };
 use crate::http::campaign::knowledge::Knowledge;
 use crate::http::campaign::lists::{Views, read_draft, read_large_pages};
@@ -31,12 +31,12 @@ use crate::http::values::{Fill, Recipe};
 
 /// The page size for a second look at a list. Most servers allow it.
 const PAGE_SIZE: i128 = 100;
-/// The names of parameters that select a part of a list, often by default.
+/// Words in the names of parameters that select a part of a list, often by default.
 const FILTERS: [&str; 3] = ["state", "status", "type"];
 /// Maximum number of a filter's values that are read.
 const MAX_FILTER_VALUES: usize = 8;
-/// The number of parents that the operations share equally, so that a small API is read under more
-/// parents than a large one.
+/// Divided by the number of operations to read, this gives each one's number of parents. It lets a
+/// small API be read under more than [`MAX_TARGETS`] parents.
 const NESTED_READS: usize = 40;
 /// The last segments of a `POST` that may return a page. `pages` is usually a collection.
 const PAGING_SEGMENTS: [&str; 5] = ["page", "paged", "paging", "pagination", "browse"];
@@ -46,12 +46,17 @@ pub(crate) struct FirstReads<'s, 'c> {
     builder: RequestBuilder<'c>,
     sender: &'s mut Sender,
     snapshot: &'s mut Snapshot,
+    /// The responses from the search for the base path. The tests repeat those requests.
+    samples: Responses,
     /// The items of the lists so far, below which there may be other lists.
     listed: Vec<Address>,
 }
 
 impl<'s, 'c> FirstReads<'s, 'c> {
-    pub(crate) fn run(Session { known, builder, sender, existing, .. }: &'s mut Session<'c>) {
+    pub(crate) fn run(
+        Session { known, builder, sender, existing, .. }: &'s mut Session<'c>,
+        samples: Responses,
+    ) {
         let mut order = known.operations.select(|at| is_read_first(known, at));
         // Lists come first, in case a request like `GET /queue/next` removes one of their items.
         // Outer lists provide the parents for nested ones.
@@ -67,9 +72,11 @@ impl<'s, 'c> FirstReads<'s, 'c> {
         let start = sender.now();
         let builder = builder.separate(known);
         let snapshot = &mut existing.snapshot;
-        let mut reads = Self { known, builder, sender, snapshot, listed: Vec::new() };
+        let mut reads = Self { known, builder, sender, snapshot, samples, listed: Vec::new() };
+        // A low `--requests` asks for a light run.
+        let budget = NESTED_READS.min(known.plan.options.requests);
         for &at in &order {
-            for parent in reads.parents(at, NESTED_READS / order.len()) {
+            for parent in reads.parents(at, budget / order.len()) {
                 if reads.read(at, parent.as_ref()).is_none() && parent.is_none() {
                     reads.snapshot.unread.insert(reads.known.title(at));
                 }
@@ -103,15 +110,18 @@ impl<'s, 'c> FirstReads<'s, 'c> {
 
             let draft = self.draft(at, parent, Recipe { fill, uses_examples, choice: 0 })?;
             let request = self.known.clear(at, &Probe::valid(draft.clone(), USUAL)).ok()?;
-            let sample = self.snapshot.unchecked.remove(request.request());
-            let response = sample.or_else(|| self.sender.read(&request))?;
-            match response.status {
-                400 | 422 => continue,
+            let response = if let Some(sample) = self.samples.remove(request.request()) {
+                sample
+            } else {
+                let response = self.sender.read(&request)?;
                 // A 500 is always a bug. Other errors may be temporary, like a 503 during startup.
-                200..300 | 500 => {
+                if matches!(response.status, 200..300 | 500) {
                     self.snapshot.unchecked.insert(request.request().clone(), response.clone());
                 }
-                _ => break,
+                response
+            };
+            if matches!(response.status, 400 | 422) {
+                continue;
             }
 
             let body = content(&response)?;
@@ -174,7 +184,8 @@ impl<'s, 'c> FirstReads<'s, 'c> {
             views.retain(|(_, body)| items_in(body).count() >= length);
         }
         views.push((request, body));
-        if is_list {
+        // Filtering under each parent would use up `MAX_READS` before the singletons.
+        if is_list && parent.is_none() {
             views.extend(self.read_filtered(at, draft));
         }
 
@@ -184,13 +195,14 @@ impl<'s, 'c> FirstReads<'s, 'c> {
         }
     }
 
-    /// Reads a list with each value of an enum filter, like `?state=closed`, unless the user set it.
+    /// Reads a list with each value of an enum filter, like `?state=closed`, unless the user
+    /// set that filter.
     fn read_filtered(&mut self, at: OperationIndex, draft: &Draft<'c>) -> Views {
         let types = &self.known.contract.types;
         let mut views = Vec::new();
         for (index, input) in draft.layout.inputs.iter().enumerate() {
             if input.is_in(Place::Query)
-                && FILTERS.contains(&input.name)
+                && has_word(input.name, &FILTERS)
                 && self.known.plan.value(input.name).is_none()
                 && let Type::Named(id) = types.behind(&input.ty)
                 && let Shape::Enum(set) = &types.get(*id).shape

@@ -44,7 +44,7 @@ impl<'s, 'c> OutsideCheck<'s, 'c> {
     }
 
     /// Adds the path of an entry of `servers` to a URL that has none, if more paths are found
-    /// there. Hosts are ignored. Returns the successful responses from the chosen base path.
+    /// there. Hosts are ignored. Returns the 200 responses from the chosen base path.
     pub(crate) fn find_base_path(&mut self) -> Result<Responses, SendError> {
         let Self { known, builder, sender } = self;
         let prefixes = base_paths(sender.base(), known.contract);

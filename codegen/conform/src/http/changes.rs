@@ -54,7 +54,7 @@ impl Change {
 }
 
 impl Changes {
-    /// A resource may be seen in a list and by itself. The first precise result counts.
+    /// A resource may be seen in a list and by itself. The first `Gone` or `Changed` counts.
     pub(super) fn add(&mut self, resource: String, change: Change) {
         match self.entries.iter_mut().find(|(known, _)| *known == resource) {
             Some((_, known @ (Change::Unknown(_) | Change::Hidden))) => *known = change,

@@ -128,7 +128,7 @@ fn a_lost_item_that_only_a_filter_shows_is_reported() {
 
 #[test]
 fn a_property_beside_the_items_is_compared_except_in_a_collection_or_query() {
-    let body = |total| json!({ "total": total, "items": [{ "id": 1 }] });
+    let body = |discount| json!({ "discount": discount, "items": [{ "id": 1 }] });
     let changes_in = |read| changes(&import(read, body(50), body(70)));
     assert_eq!(changes_in(("GET", "/branding")), ["/branding: changed"]);
     assert_eq!(changes_in(("GET", "/projects")), [""; 0]);
@@ -160,6 +160,7 @@ fn a_lower_total_reveals_a_loss_on_a_later_page() {
     let page = |total| json!({ "items": [{ "id": 1 }], "meta": { "total_count": total } });
     let report = import(("GET", "/projects"), page(60), page(45));
     assert_eq!(changes(&report), ["/projects: changed"]);
+    assert_eq!(changes(&import(("GET", "/branding"), page(45), page(60))), [""; 0]);
 }
 
 #[test]

@@ -194,11 +194,12 @@ impl<'s, 'c> DamageCheck<'s, 'c> {
             // Leftover items would explain a change in the other properties.
             let compares_properties = read.has_data_properties && read.form == Form::List(length);
             let change = change_of(seen, now, |part| {
-                if compares_properties {
-                    [part.before, part.now].into_iter().flatten().any(Value::is_array)
-                } else {
-                    !(TOTALS.contains(&words(part.name).concat().as_str()) && part.has_fallen())
+                // A total may rise because of test data on a later page.
+                if TOTALS.contains(&words(part.name).concat().as_str()) {
+                    return !part.has_fallen();
                 }
+                !compares_properties
+                    || [part.before, part.now].into_iter().flatten().any(Value::is_array)
             });
             found.extend(change.map(|change| (seen, change)));
         }

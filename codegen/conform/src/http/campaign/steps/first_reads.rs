@@ -35,8 +35,8 @@ const PAGE_SIZE: i128 = 100;
 const FILTERS: [&str; 3] = ["state", "status", "type"];
 /// Maximum number of a filter's values that are read.
 const MAX_FILTER_VALUES: usize = 8;
-/// Divided by the number of operations to read, this gives each one's number of parents. It lets a
-/// small API be read under more than [`MAX_TARGETS`] parents.
+/// Maximum number of parents that the operations share equally. It lets a small API be read under
+/// more than [`MAX_TARGETS`] parents.
 const NESTED_READS: usize = 40;
 /// The last segments of a `POST` that may return a page. `pages` is usually a collection.
 const PAGING_SEGMENTS: [&str; 5] = ["page", "paged", "paging", "pagination", "browse"];
@@ -86,7 +86,7 @@ impl<'s, 'c> FirstReads<'s, 'c> {
     }
 
     /// The existing resources to read an operation for, or one `None` if its path needs none.
-    /// `share` is the operation's part of [`NESTED_READS`].
+    /// `share` can raise the usual number of parents.
     fn parents(&self, at: OperationIndex, share: usize) -> Vec<Option<Address>> {
         let operation = self.known.operation(at);
         let paths = item_paths(operation);
@@ -184,8 +184,8 @@ impl<'s, 'c> FirstReads<'s, 'c> {
             views.retain(|(_, body)| items_in(body).count() >= length);
         }
         views.push((request, body));
-        // Filtering under each parent would use up `MAX_READS` before the singletons.
-        if is_list && parent.is_none() {
+        // In a large API, filters would use up the reads before the singletons get their turn.
+        if is_list && self.snapshot.responses.len() < MAX_READS / 10 {
             views.extend(self.read_filtered(at, draft));
         }
 

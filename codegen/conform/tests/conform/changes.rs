@@ -145,6 +145,13 @@ fn a_property_beside_an_empty_list_is_compared() {
 }
 
 #[test]
+fn a_lower_decimal_total_is_reported() {
+    let body = |total| json!({ "items": [{ "id": 1 }], "total": total });
+    let report = import(("GET", "/branding"), body(50.5), body(20.5));
+    assert_eq!(changes(&report), ["/branding: changed"]);
+}
+
+#[test]
 fn a_clock_beside_the_items_is_no_change() {
     let mut time = 1_000;
     let url = listen(move |_| {

@@ -287,10 +287,10 @@ impl<'s, 'c> DamageCheck<'s, 'c> {
 }
 
 impl ChangedPart<'_> {
-    /// Returns true if the value is an unsigned integer that has decreased.
+    /// Returns true if the value is a number that has decreased.
     fn has_fallen(&self) -> bool {
-        let now = self.now.and_then(Value::as_u64);
-        now.is_some() && now < self.before.and_then(Value::as_u64)
+        let now = self.now.and_then(Value::as_f64);
+        now.is_some() && now < self.before.and_then(Value::as_f64)
     }
 }
 

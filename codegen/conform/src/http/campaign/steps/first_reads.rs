@@ -35,8 +35,9 @@ const PAGE_SIZE: i128 = 100;
 const FILTERS: [&str; 3] = ["state", "status", "type"];
 /// Maximum number of a filter's values that are read.
 const MAX_FILTER_VALUES: usize = 8;
-/// Maximum number of parents that the operations share equally. It lets a small API be read under
-/// more than [`MAX_TARGETS`] parents.
+/// Filters are only tried while fewer responses are recorded, since they multiply the requests.
+const FILTER_BUDGET: usize = 20;
+/// Budget of nested reads, divided equally among the operations.
 const NESTED_READS: usize = 40;
 /// The last segments of a `POST` that may return a page. `pages` is usually a collection.
 const PAGING_SEGMENTS: [&str; 5] = ["page", "paged", "paging", "pagination", "browse"];
@@ -86,7 +87,7 @@ impl<'s, 'c> FirstReads<'s, 'c> {
     }
 
     /// The existing resources to read an operation for, or one `None` if its path needs none.
-    /// `share` can raise the usual number of parents.
+    /// Returns up to `share` or [`MAX_TARGETS`] parents, whichever is larger, but one for an item.
     fn parents(&self, at: OperationIndex, share: usize) -> Vec<Option<Address>> {
         let operation = self.known.operation(at);
         let paths = item_paths(operation);
@@ -184,8 +185,7 @@ impl<'s, 'c> FirstReads<'s, 'c> {
             views.retain(|(_, body)| items_in(body).count() >= length);
         }
         views.push((request, body));
-        // In a large API, filters would use up the reads before the singletons get their turn.
-        if is_list && self.snapshot.responses.len() < MAX_READS / 10 {
+        if is_list && self.snapshot.responses.len() < FILTER_BUDGET {
             views.extend(self.read_filtered(at, draft));
         }
 

@@ -71,15 +71,17 @@ impl<'s, 'c> Conclusion<'s, 'c> {
     /// to a missing resource or the wrong state is enough.
     fn needs_withheld_action(&self, at: OperationIndex) -> bool {
         let reach = &self.records[at].reach;
+        let suggests_wrong_state = reach
+            .responses
+            .keys()
+            .any(|status| matches!(status, 404 | 409 | 410 | 412 | 423..=425));
         // A withheld `GET` only deletes, which at most moves an item to a path like `/trash/{id}`.
-        self.withheld
+        let may_depend_on_withheld = self
+            .withheld
             .iter()
-            .any(|other| self.known.operation(*other).method == Method::Post || self.takes_id(at))
-            && !reach.has_succeeded
-            && reach
-                .responses
-                .keys()
-                .any(|status| matches!(status, 404 | 409 | 410 | 412 | 423..=425))
+            .any(|other| self.known.operation(*other).method == Method::Post || self.takes_id(at));
+
+        !reach.has_succeeded && suggests_wrong_state && may_depend_on_withheld
     }
 
     fn takes_id(&self, at: OperationIndex) -> bool {

@@ -48,7 +48,7 @@ pub use remainder::remainder;
 pub use {
     legacy::{load, lower, resolve},
     lower::lower_with_patterns,
-    lower::overlay::{member_step, quoted as path_string},
+    lower::overlay::{member_step, node_at, quoted as path_string},
     lower::paging::{
         CURSOR_PARAMETERS, LAST_ITEM_PARAMETERS, OFFSET_PARAMETERS, PAGE_PARAMETERS, is_remark,
     },

@@ -10,6 +10,7 @@ use counterpart_formats::media_type::lowercase_essence;
 use counterpart_model::{
     Contract, Media, Member, Node as ModelNode, Operation, Origin, Part, Shape, TypeId,
 };
+use counterpart_openapi::node_at;
 use counterpart_values::json::constant;
 use counterpart_values::numerals::is_number_format;
 use counterpart_values::resources::percent_decoded;
@@ -60,7 +61,8 @@ impl Hints {
         for (source, operation) in indexed(contract) {
             let parameters = operation.parameters.iter().map(|parameter| &parameter.origin);
             for origin in parameters.chain(operation.body.as_ref().map(|body| &body.origin)) {
-                let Some(node) = node_at(resolver, origin).and_then(|node| reader.follow(node))
+                let Some(node) =
+                    node_at(resolver.workspace(), origin).and_then(|node| reader.follow(node))
                 else {
                     continue;
                 };
@@ -88,7 +90,8 @@ impl Hints {
                 }
             }
             hints.links.extend(reader.links(source, operation));
-            let tags = node_at(resolver, &operation.origin).and_then(|node| node.get("tags"));
+            let tags =
+                node_at(resolver.workspace(), &operation.origin).and_then(|node| node.get("tags"));
             hints.tags.push(
                 tags.into_iter()
                     .flat_map(Node::items)
@@ -104,7 +107,7 @@ impl Hints {
         {
             let Shape::Object(object) = &definition.shape else { continue };
             for Member { name, origin, .. } in &object.members {
-                let node = node_at(resolver, origin);
+                let node = node_at(resolver.workspace(), origin);
                 if node.is_some_and(|node| reader.is_numeral(node)) {
                     numerals.entry(id).or_default().push(&name.wire);
                 }
@@ -218,8 +221,8 @@ impl<'w> Reader<'_, 'w> {
     /// The parts of the multipart bodies of an operation, with their schemas.
     fn parts(&self, operation: &Operation) -> Vec<(PartKey, Node<'w>)> {
         let Some(body) = &operation.body else { return Vec::new() };
-        let content =
-            node_at(self.resolver, &body.origin).and_then(|node| self.follow(node)?.get("content"));
+        let content = node_at(self.resolver.workspace(), &body.origin)
+            .and_then(|node| self.follow(node)?.get("content"));
 
         let mut parts = Vec::new();
         for media in content.into_iter().flat_map(Node::members) {
@@ -246,10 +249,9 @@ impl<'w> Reader<'_, 'w> {
     }
 
     fn links(&self, source: OperationIndex, operation: &Operation) -> Vec<Link> {
-        let responses = operation
-            .responses
-            .iter()
-            .filter_map(|response| self.follow(node_at(self.resolver, &response.origin)?));
+        let responses = operation.responses.iter().filter_map(|response| {
+            self.follow(node_at(self.resolver.workspace(), &response.origin)?)
+        });
         let links = responses.filter_map(|response| response.get("links")).flat_map(Node::members);
         links.filter_map(|link| self.link(source, self.follow(link.value)?)).collect()
     }
@@ -276,10 +278,6 @@ impl<'w> Reader<'_, 'w> {
         });
         Some(Link { source, target, values: values.collect() })
     }
-}
-
-pub(super) fn node_at<'w>(resolver: &Resolver<'w>, origin: &Origin) -> Option<Node<'w>> {
-    resolver.workspace().document(origin.span.source)?.root().at(&origin.pointer)
 }
 
 fn schema_examples(schema: Node<'_>) -> Vec<Value> {

@@ -66,7 +66,7 @@ pub(super) fn any_response(workspace: &Workspace) -> String {
 }
 
 /// The value of the document that a part of the model was made from.
-pub(super) fn node_at<'w>(workspace: &'w Workspace, origin: &Origin) -> Option<Node<'w>> {
+pub fn node_at<'w>(workspace: &'w Workspace, origin: &Origin) -> Option<Node<'w>> {
     workspace.document(origin.span.source)?.root().at(&origin.pointer)
 }
 

@@ -24,11 +24,12 @@ use std::sync::{Arc, Mutex, PoisonError};
 
 use counterpart_document::load::Node;
 use counterpart_model::{Contract, Operation};
+use counterpart_openapi::node_at;
 use counterpart_values::fault::Rule;
 use counterpart_values::resources::title;
 
 use super::client::Response;
-use super::hints::{Hints, node_at};
+use super::hints::Hints;
 use super::id::Key;
 use super::response::Comparison;
 use crate::Validator;
@@ -148,7 +149,8 @@ impl Overlay {
         }
         let source = self.original.source();
         // The conversion of Swagger 2.0 leaves operations in their places.
-        let Some(operation) = node_at(&source.resolver, &observation.operation.origin) else {
+        let Some(operation) = node_at(source.resolver.workspace(), &observation.operation.origin)
+        else {
             return;
         };
         let mut observations = self.observations.lock().unwrap_or_else(PoisonError::into_inner);

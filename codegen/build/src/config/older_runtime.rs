@@ -30,6 +30,7 @@ const RELEASED_COMMITS: &[(&str, &str)] = &[
     ("73bfd134fac742397f980916ad766da9c6f776cd", "0.1.6"),
     ("38fd86464696505ec4e9189bc1da358ef55c3408", "0.1.7"),
     ("7e8d2eb9a6f49633944c1987de0863d5991e9c25", "0.1.8"),
+    ("c0f3959743dcbe72f3f6986a1a29b98e0e2cba53", "0.1.9"),
 ];
 
 /// A runtime that is known to be older than the generator.

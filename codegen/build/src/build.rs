@@ -1,4 +1,5 @@
-//! The input and all options of a run.
+//! The input and all options of a run. Options with their own checks have their methods in
+//! `options/`.
 
 use std::collections::BTreeMap;
 use std::path::{Component, Path, PathBuf};
@@ -11,16 +12,13 @@ use counterpart_model::runtime::TargetRuntime;
 use counterpart_openapi::{Naming, PageOptions, Selection};
 use counterpart_proto::Include;
 
-use crate::config::OlderRuntime;
-use crate::language::Language;
-use crate::lender::ExternCrate;
-use crate::own_types::{self, OwnTypes};
-use crate::product::{Generation, Stage};
+use crate::options::custom_types::OwnTypes;
+use crate::options::extern_schemas::ExternCrate;
+use crate::options::prost::Prost;
 use crate::project::Project;
-use crate::prost::Prost;
-use crate::usage::{self, UsageError};
+use crate::runtime_pin::OlderRuntime;
 
-/// A builder that generates code from a contract in any [`Language`]. Finish with
+/// A builder that generates code from a contract in any [`Language`](crate::Language). Finish with
 /// [`compile`](Self::compile) in a build script, or [`generate`](Self::generate) in other tools.
 ///
 /// ```no_run
@@ -96,7 +94,7 @@ pub struct Build {
     pub(crate) interface: Interface,
     pub(crate) client: Client,
     #[cfg(feature = "progenitor")]
-    pub(crate) progenitor: crate::progenitor::Choices,
+    pub(crate) progenitor: crate::options::progenitor::Choices,
     pub(crate) command: String,
     pub(crate) shown: Option<String>,
     pub(crate) published: Option<Vec<PathBuf>>,
@@ -179,7 +177,7 @@ impl Build {
             interface: Interface::default(),
             client: Client::Counterpart,
             #[cfg(feature = "progenitor")]
-            progenitor: crate::progenitor::Choices::default(),
+            progenitor: crate::options::progenitor::Choices::default(),
             command: "counterpart-build".to_owned(),
             shown: None,
             published: None,
@@ -353,7 +351,8 @@ impl Build {
     }
 
     /// Classifies the changes since the last published version, and warns if the version number
-    /// doesn't reflect them. The result is available from [`Generation::verdict`].
+    /// doesn't reflect them. The result is available from
+    /// [`Generation::verdict`](crate::Generation::verdict).
     #[must_use]
     pub fn judged(mut self) -> Self {
         self.is_judged = true;
@@ -399,133 +398,10 @@ impl Build {
         self.inputs.iter().map(locate).collect()
     }
 
-    /// Detects the language of the inputs.
-    ///
-    /// # Errors
-    ///
-    /// Fails if an input is missing or doesn't contain a contract, or if the inputs can't be
-    /// combined into one contract.
-    pub fn language(&self) -> Result<Language, UsageError> {
-        usage::language(&self.inputs())
-    }
-
-    /// Generates code without writing it to disk. `progress` is called at the start of each stage.
-    ///
-    /// This doesn't need `OUT_DIR` or `counterpart.toml`. Each entry in the resulting product's
-    /// `files` has a `path` and a `text`, both of type `String`. If the contract has errors,
-    /// `files` is empty, `has_errors()` returns `true`, and `diagnostics` explains why.
-    ///
-    /// Even a single proto produces several files, with `mod.rs` as the root. They refer to each
-    /// other through `mod`, `include!` and `include_str!`, so a procedural macro should write them
-    /// all and expand to an `include!` of `mod.rs`. `generate` doesn't tell Cargo which files it
-    /// read, so the macro must also arrange for a rebuild when the contract changes.
-    ///
-    /// # Errors
-    ///
-    /// Fails if [`language`](Self::language) does, or if an option is invalid or doesn't apply to
-    /// the contract's language. Errors in the contract itself are returned as diagnostics instead.
-    pub fn generate(&self, progress: &mut dyn FnMut(Stage)) -> Result<Generation, UsageError> {
-        let language = self.language()?;
-        let accepted = crate::accepted::codes(self)?;
-        let mut generation = self.run_checked(language, |build| language.run(build, progress))?;
-        generation.target_runtime = self.target_runtime();
-        if let Layout::Crate(package) = &self.layout {
-            generation.runtime_source = Some(package.runtime.clone());
-        }
-        crate::dependencies::add(self, &mut generation.product.files)?;
-        crate::package::set_rust_version(self, &mut generation);
-        crate::package::complete_manifest(self, &mut generation);
-        generation.product.diagnostics.accept(&accepted);
-        Ok(generation)
-    }
-
     /// Returns the arguments passed to [`include`](Self::include).
     #[doc(hidden)]
     pub fn includes(&self) -> &[PathBuf] {
         &self.includes
-    }
-
-    /// Finds the options that [`generate`](Self::generate) refuses, except those that only emitting
-    /// can judge: shared types, and the settings of progenitor.
-    pub(crate) fn check_options(&self) -> Result<(), UsageError> {
-        let language = self.language()?;
-        let load = |build: &Self| {
-            if build.refers_to_contract() {
-                language.load(build)
-            } else {
-                Generation::new(language)
-            }
-        };
-        self.run_checked(language, load).map(drop)
-    }
-
-    /// Returns true if there's an option that [`run_checked`](Self::run_checked) compares with the
-    /// contract.
-    fn refers_to_contract(&self) -> bool {
-        !self.selection.is_empty()
-            || self.naming.keep_repeated_ids.is_some()
-            || !self.pages.rules.is_empty()
-            || !self.extern_packages.is_empty()
-            || self.prost != Prost::default()
-            || !self.idempotent.is_empty()
-            || self.own.first_key().is_some()
-    }
-
-    /// Checks the options, runs the stages, and checks the options against their contract.
-    fn run_checked(
-        &self,
-        language: Language,
-        stages: impl FnOnce(&Self) -> Generation,
-    ) -> Result<Generation, UsageError> {
-        crate::sdk::check_options(self, language)?;
-        crate::kubernetes::check_options(self, language)?;
-        crate::package::check_keys(self)?;
-        crate::shared_types::check_options(self, language)?;
-        crate::undeclared::check_options(self, language)?;
-        usage::check_options(self, language)?;
-        crate::naming::check_words(self)?;
-        crate::pages::check_options(self, language)?;
-        crate::prost::check_options(self, language)?;
-        #[cfg(feature = "progenitor")]
-        crate::progenitor::check_options(self)?;
-        let mut generation = stages(&Self { inputs: self.inputs(), ..self.clone() });
-
-        // Each option that's checked below must be in `refers_to_contract`.
-        if !generation.unknown_selections.is_empty() {
-            return Err(UsageError(generation.unknown_selections.join("\n")));
-        }
-        if let Some(refusal) = generation.refusal.take() {
-            return Err(refusal);
-        }
-        crate::pages::check_rules(&generation)?;
-        usage::check_extern_packages(self, &generation)?;
-        crate::prost::check_contract(&generation)?;
-        if let Some(contract) =
-            generation.product.contract.as_ref().filter(|_| !generation.product.has_errors())
-        {
-            crate::idempotent::check_options(self)?;
-            self.check_spelling(contract)?;
-            own_types::check_contract(self, contract)?;
-        }
-        Ok(generation)
-    }
-
-    /// Refuses options that name a format, a schema or an operation which the document lacks. It
-    /// is no mistake if only the selection lacks it.
-    fn check_spelling(&self, contract: &Contract) -> Result<(), UsageError> {
-        let mut unknown = own_types::unknown_names(self, contract);
-        unknown.extend(counterpart_emit::unknown_idempotent_operations(contract, &self.settings()));
-        if unknown.is_empty() {
-            return Ok(());
-        }
-
-        if !self.selection.is_empty() {
-            let whole = Self { selection: Selection::default(), ..self.clone() };
-            if let Some(contract) = Language::OpenApi.load(&whole).product.contract {
-                return whole.check_spelling(&contract);
-            }
-        }
-        Err(UsageError(unknown.join("\n")))
     }
 
     /// The file for a path that the reader of documents asks for.

@@ -9,10 +9,10 @@ use counterpart_emit::{Enums, Interface, Layout, Sides};
 use crate::build::Build;
 use crate::document::{DocumentInput, LoadedDocument};
 use crate::language::Language;
+use crate::output::reserved_names::{SUFFIX, module_name};
 use crate::product::{Product, Stage};
 use crate::project::Project;
-use crate::published::published_versions;
-use crate::reserved_names::{SUFFIX, module_name};
+use crate::versions::directory::published_versions;
 
 /// Input and options of [`generate`].
 #[derive(Debug, Clone)]

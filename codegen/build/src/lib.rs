@@ -56,48 +56,46 @@
 
 #![warn(missing_docs)]
 
-mod accepted;
+// How the files fit together, in the order in which a contract passes through them:
+//
+// - A run starts in `build_script.rs` (`Build::compile`), in `workspace.rs` (every crate in a
+//   workspace) or in the CLI. `config/` reads `counterpart.toml`, and `project.rs` `contract.toml`.
+// - `runtime_pin/` finds out which runtime release the generated crate will use.
+// - `build.rs` holds the resulting options. `options/` has their builder methods and checks.
+// - `run.rs` is the driver. It runs those checks and `pipeline.rs`, whose steps `language/`
+//   implements for OpenAPI, protos and CRDs.
+// - `document/` decides how an OpenAPI document is read, also for `mock` and `conform`.
+// - `versions/` compares the contract with its published versions, and publishes new ones.
+// - `extern_schemas/` finds the types that come from other crates, before `counterpart-emit`
+//   generates the rest. `progenitor/` generates a progenitor-style client instead.
+// - `product.rs` holds the result. `drift/` lists what has changed since the previous run.
+// - `output/` completes `Cargo.toml` and writes the files.
+//
+// `coverage/` is separate: it finds the declared errors that no test triggers. `legacy.rs` keeps
+// the superseded API working.
+
 mod build;
+mod build_script;
 #[doc(hidden)]
 pub mod config;
 pub mod coverage;
-mod declared;
-mod dependencies;
-mod dialect;
-mod diff;
 mod document;
 mod drift;
-mod idempotent;
-mod kubernetes;
+mod extern_schemas;
 mod language;
 mod legacy;
-mod lender;
-mod manifest_text;
-mod naming;
-mod own_types;
-mod ownership;
-mod package;
-mod pages;
+mod options;
+mod output;
 mod pipeline;
 mod product;
 #[cfg(feature = "progenitor")]
 mod progenitor;
 mod project;
-mod prost;
-mod publish;
-mod published;
-mod reserved_names;
-mod rest_document;
-mod rust_path;
-mod script;
-mod sdk;
-mod shared_types;
-mod snapshot;
-mod undeclared;
-mod usage;
-mod version_step;
+mod run;
+#[doc(hidden)]
+mod runtime_pin;
+mod versions;
 mod workspace;
-pub mod write;
 
 pub use build::Build;
 pub use counterpart_check::verdict;
@@ -112,19 +110,20 @@ pub use counterpart_progenitor::{
 };
 pub use counterpart_proto::{Include, Role};
 #[doc(hidden)]
-pub use declared::{DeclaredOperation, UnreadOperation};
-pub use diff::{Compared, Diff, Verdict};
+pub use document::operations::{DeclaredOperation, UnreadOperation};
 pub use document::{DocumentInput, LoadedDocument};
 pub use language::Language;
-pub use own_types::RustType;
+pub use options::UsageError;
+pub use options::custom_types::RustType;
+pub use options::prost::Prost;
+pub use output::reserved_names::is_reserved_file_name;
+pub use output::write;
 pub use product::{Changes, ContractFile, Generation, Product, Stage, triples};
 pub use project::{Project, ProjectKind, projects};
-pub use prost::Prost;
-pub use publish::{Publication, publish};
-pub use published::published_versions;
-pub use reserved_names::is_reserved_file_name;
-pub use usage::UsageError;
-pub use version_step::{Fit, VersionStep};
+pub use versions::diff::{Compared, Diff, Verdict};
+pub use versions::directory::published_versions;
+pub use versions::publish::{Publication, publish};
+pub use versions::version_step::{Fit, VersionStep};
 pub use workspace::{GeneratedWorkspace, WorkspaceError, generate_workspace};
 
 #[doc(hidden)]

@@ -10,9 +10,9 @@ use counterpart_emit::outline::Outline;
 use counterpart_emit::{Evolution, Layout, Options};
 
 use crate::build::Build;
-use crate::diff::Verdict;
+use crate::output::reserved_names;
 use crate::product::{Changes, Generation, Product, Stage};
-use crate::reserved_names;
+use crate::versions::diff::Verdict;
 
 /// The steps that differ between languages. A value is the present version of a contract.
 pub(crate) trait Stages: Sized {

@@ -13,10 +13,10 @@ use counterpart_model::runtime::TargetRuntime;
 use counterpart_model::{Contract, Version};
 use counterpart_openapi::PageReport;
 
-use crate::diff::Verdict;
 use crate::language::Language;
-use crate::publish::{Publication, Publisher};
-use crate::usage::UsageError;
+use crate::options::UsageError;
+use crate::versions::diff::Verdict;
+use crate::versions::publish::{Publication, Publisher};
 
 /// The result of [`Build::generate`](crate::Build::generate).
 #[derive(Debug)]
@@ -31,7 +31,7 @@ pub struct Generation {
     pub(crate) summary: Option<String>,
     pub(crate) version: Option<Version>,
     /// The version of OpenAPI in which the document was read.
-    pub(crate) dialect: Option<crate::dialect::Dialect>,
+    pub(crate) dialect: Option<crate::document::dialect::Dialect>,
     /// The place where the contract declares its version.
     pub(crate) version_place: Option<Span>,
     pub(crate) published_versions: Vec<PathBuf>,

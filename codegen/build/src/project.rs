@@ -9,7 +9,7 @@ use serde::Deserialize;
 use crate::Interface;
 use crate::build::Build;
 use crate::config::InterfaceName;
-use crate::published::{entries, published_versions};
+use crate::versions::directory::{entries, published_versions};
 
 pub(crate) const MANIFEST: &str = "contract.toml";
 

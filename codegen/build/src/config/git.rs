@@ -45,7 +45,7 @@ pub(crate) fn our_lines(text: &str) -> impl Iterator<Item = &str> {
 ///
 /// A generated manifest may be the only record of its crate's runtime, so it has to be read before
 /// it can be repaired.
-pub(super) fn parse_our_side(text: &str) -> Result<toml::Table, toml::de::Error> {
+pub(crate) fn parse_our_side(text: &str) -> Result<toml::Table, toml::de::Error> {
     text.parse().or_else(|error| {
         let lines: Vec<&str> = our_lines(text).collect();
         lines.join("\n").parse().or(Err(error))

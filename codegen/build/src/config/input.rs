@@ -10,10 +10,10 @@ use counterpart_proto::VendorDirectory;
 
 use super::path::with_stored_names;
 use super::{
-    ClientInterface, Config, FILE, IMPORTS, InterfaceName, Owner, Side, extern_crates, is_boundary,
-    own_types,
+    ClientInterface, Config, FILE, IMPORTS, InterfaceName, Owner, Side, custom_types,
+    extern_crates, is_boundary,
 };
-use crate::lender::ExternCrate;
+use crate::options::extern_schemas::ExternCrate;
 use crate::{Build, Enums};
 
 /// Paths from the command line. Each list that is not empty replaces the saved one.
@@ -123,7 +123,7 @@ pub fn for_inspection(build: Build, options: Option<&Config>) -> Result<Build, S
         return Ok(build.suggest_pages().interface(released.into()));
     };
     let interface = saved.interface();
-    let build = own_types::apply(saved.with_names(build), saved)?;
+    let build = custom_types::apply(saved.with_names(build), saved)?;
     let build = saved.accept.0.iter().fold(build, Build::accept);
     let build = saved.pages.iter().cloned().fold(build, Build::pages);
     let has_pagers = matches!(saved.client, None | Some(ClientInterface::Counterpart));
@@ -148,7 +148,7 @@ pub fn with_options(build: Build, options: &Config) -> Result<Build, String> {
         .iter()
         .fold(build, |build, (key, value)| build.package_key(key, value.to_string()));
     let build =
-        own_types::apply(build, options)?.sides(options.sides()).interface(options.interface());
+        custom_types::apply(build, options)?.sides(options.sides()).interface(options.interface());
     let build = options.enums.map(Enums::from).into_iter().fold(build, Build::enums);
     let build = if options.tolerant { build.tolerant() } else { build };
     let build =

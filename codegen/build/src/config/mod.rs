@@ -5,19 +5,14 @@
 //! in any release.
 
 mod choices;
+mod custom_types;
 mod extern_crates;
 mod git;
 mod input;
-mod lock_file;
-mod older_runtime;
-mod own_types;
 mod owner;
 mod package;
 mod pages;
-mod pairing;
 mod path;
-mod pins;
-mod runtime;
 mod saved_crate;
 mod search;
 mod unreadable;
@@ -30,25 +25,23 @@ use serde::{Deserialize, Serialize};
 use toml::de::DeTable;
 
 pub use self::choices::{ClientInterface, EnumKind, InterfaceName, Side};
+use self::custom_types::Choice;
 pub(crate) use self::extern_crates::build_in;
 pub use self::git::git_command;
-pub(crate) use self::git::our_lines;
+pub(crate) use self::git::{our_lines, parse_our_side};
 pub use self::input::{Contract, Inputs, for_inspection, with_options};
-pub(crate) use self::older_runtime::OlderRuntime;
-pub use self::older_runtime::with_pinned_runtime;
-use self::own_types::Choice;
 pub use self::owner::{Owner, owners, owners_in_workspace};
 pub use self::package::{for_crate, package_name};
 pub use self::pages::SavedPages;
-pub(crate) use self::pairing::source_of_this_library;
-pub use self::pairing::{check_runtime, check_saved_runtimes, names_version, runtime_warning};
-pub(crate) use self::path::with_stored_name;
+pub(crate) use self::path::{is_same_file, resolve, with_stored_name};
 pub use self::path::{relative, shell_word};
-pub use self::pins::{PinChange, mixed_runtimes_warning};
-pub use self::runtime::{RuntimeSource, git_repository, is_runtime};
 pub use self::saved_crate::SavedCrate;
 pub use self::search::{Workspace, is_boundary, root_around, saved_crates, search_crates};
 pub use self::unreadable::Unreadable;
+pub use crate::runtime_pin::{
+    PinChange, RuntimeSource, check_runtime, check_saved_runtimes, git_repository, is_runtime,
+    mixed_runtimes_warning, names_version, runtime_warning, with_pinned_runtime,
+};
 use crate::{Build, Include, Interface, KubernetesVersion, PageRule, Prost, Sides};
 
 pub const FILE: &str = "counterpart.toml";

@@ -81,14 +81,14 @@ fn relative_resolved(path: &Path, folder: &Path) -> Result<String, String> {
 }
 
 /// Returns true if both paths lead to the same place, at which nothing has to exist.
-pub(super) fn is_same_file(one: &Path, other: &Path) -> bool {
+pub(crate) fn is_same_file(one: &Path, other: &Path) -> bool {
     // The empty path is the current folder.
     let [one, other] = [one, other].map(|path| resolve(&Path::new(".").join(path)).ok());
     one.is_some() && one == other
 }
 
 /// The absolute path without `.`, `..` and, as far as the path exists, symbolic links.
-pub(super) fn resolve(path: &Path) -> io::Result<PathBuf> {
+pub(crate) fn resolve(path: &Path) -> io::Result<PathBuf> {
     let absolute = std::path::absolute(path)?;
     let existing =
         absolute.ancestors().find_map(|folder| Some((folder, folder.canonicalize().ok()?)));

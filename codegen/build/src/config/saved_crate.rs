@@ -2,23 +2,13 @@
 
 use std::path::{Path, PathBuf};
 
-use super::older_runtime::{OlderRuntime, is_held_back};
-use super::pins::VersionCaps;
 use super::{
     ClientInterface, Config, Contract, FILE, Inputs, for_crate, package_name, relative,
     with_options,
 };
+use crate::runtime_pin::{OlderRuntime, RUNTIMES, VersionCaps, is_held_back};
 use crate::write::path_below;
 use crate::{Build, Language, Membership, Package, Runtime};
-
-/// The packages of the runtime, with what their folders add to that of `counterpart`. That one is
-/// last, because the user can add it to a crate for protos.
-pub(super) const RUNTIMES: [(&str, &str); 4] = [
-    ("counterpart-grpc", "-grpc"),
-    ("counterpart-kube", "-kube"),
-    ("counterpart-kube-any-version", "-kube/any-version"),
-    ("counterpart", ""),
-];
 
 /// A folder with a `counterpart.toml`.
 #[derive(Debug, Clone)]

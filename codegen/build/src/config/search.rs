@@ -7,8 +7,8 @@ use std::{fs, io};
 use serde::Deserialize;
 
 use super::git::{git_command, parse_our_side};
-use super::pins::VersionCaps;
 use super::{FILE, SavedCrate};
+use crate::runtime_pin::VersionCaps;
 
 /// A folder with one of these is build output, another repository or a vendored crate.
 const BOUNDARIES: [&str; 3] = ["CACHEDIR.TAG", ".git", ".cargo-checksum.json"];

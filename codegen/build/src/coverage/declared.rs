@@ -6,7 +6,7 @@ use counterpart_model::{Contract, ErrorCase, ErrorKind, FaultAnswer, rpc};
 
 use crate::build::Build;
 use crate::language::Language;
-use crate::usage::UsageError;
+use crate::options::UsageError;
 
 #[derive(Debug, Clone)]
 pub(super) struct Declared {

@@ -15,9 +15,9 @@ use super::{UNVERSIONED, count};
 use crate::build::Build;
 use crate::pipeline::Stages;
 use crate::product::{ContractFile, Generation, Product, Stage};
-use crate::publish::Publisher;
-use crate::published::{snapshot_folder, snapshots, version_of};
-use crate::snapshot::Manifest;
+use crate::versions::directory::{snapshot_folder, snapshots, version_of};
+use crate::versions::publish::Publisher;
+use crate::versions::snapshot::Manifest;
 
 pub(super) struct Definitions(Model);
 

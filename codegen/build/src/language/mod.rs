@@ -6,15 +6,15 @@ mod proto;
 mod unrolled;
 
 use std::fmt;
-use std::path::Path;
+use std::path::{Path, PathBuf};
 
 use counterpart_check::verdict::Rule;
 
 use crate::build::Build;
-use crate::diff::{self, Diff};
+use crate::options::UsageError;
 use crate::pipeline::{self, Stages as _};
 use crate::product::{Generation, Stage};
-use crate::usage::UsageError;
+use crate::versions::diff::{self, Diff};
 
 pub(crate) use self::openapi::Model as DocumentModel;
 pub(crate) use self::proto::load_protos;
@@ -36,10 +36,34 @@ pub enum Language {
 }
 
 impl Language {
+    /// The language that all inputs have.
+    pub(crate) fn of_all(inputs: &[PathBuf]) -> Result<Self, UsageError> {
+        let (first, others) = inputs.split_first().expect("a build has an input");
+        let language = Self::of(first)?;
+        for other in others {
+            let found = Self::of(other)?;
+            let first = first.display();
+            let other = other.display();
+            if found != language {
+                return Err(UsageError(format!(
+                    "cannot combine `{first}` and `{other}` into one contract; generate {language} \
+                     and {found} separately"
+                )));
+            }
+            if language == Self::OpenApi {
+                return Err(UsageError(format!(
+                    "cannot combine `{first}` and `{other}` into one contract; pass only the root \
+                     document, which references the others"
+                )));
+            }
+        }
+        Ok(language)
+    }
+
     /// A file that is nothing else counts as an OpenAPI document, whose reader explains what it
     /// lacks. In a folder, definitions win: they have to be directly in it, while protos can be
     /// anywhere below.
-    pub(crate) fn of(input: &Path) -> Result<Self, UsageError> {
+    fn of(input: &Path) -> Result<Self, UsageError> {
         let shown = input.display();
         if input.to_string_lossy().ends_with(".counterpart.toml") {
             return Err(UsageError(format!(

@@ -17,13 +17,13 @@ use counterpart_openapi::{Lowered, PageReport, ServerGaps, lower_with_options};
 
 use super::unrolled;
 use crate::build::Build;
-use crate::dialect::Dialect;
+use crate::document::dialect::Dialect;
+use crate::options::UsageError;
 use crate::pipeline::Stages;
 use crate::product::{Generation, Product, Stage};
-use crate::publish::Publisher;
-use crate::published::published_versions;
-use crate::usage::UsageError;
-use crate::{drift, shared_types};
+use crate::versions::directory::published_versions;
+use crate::versions::publish::Publisher;
+use crate::{drift, extern_schemas};
 
 pub(super) struct OpenApi {
     model: Model,
@@ -199,7 +199,7 @@ impl Stages for OpenApi {
             return Outline::default();
         }
         let contract = (&self.model.contract, self.dialect);
-        let found = shared_types::find(build, contract, product, options.enums);
+        let found = extern_schemas::find(build, contract, product, options.enums);
         let (mut settings, notes) = found.unwrap_or_else(|message| {
             self.refusal = Some(UsageError(message));
             (build.settings(), Vec::new())
@@ -226,7 +226,7 @@ impl Stages for OpenApi {
         let (files, outline) = counterpart_emit::emit_with_outline(contract, options, &settings);
         product.files = files;
         if build.only_types {
-            shared_types::remove_default_features(&mut product.files);
+            extern_schemas::remove_default_features(&mut product.files);
         }
         product.files.extend(
             self.expanded.take().map(|text| File { path: "openapi.json".to_owned(), text }),
@@ -309,7 +309,7 @@ fn lower(
     progress(Stage::Lower);
     let is_bare = build.only_types && workspace.root().get("openapi").is_none();
     let version = if is_bare {
-        crate::dialect::of_schema_file(&workspace, build.interface)
+        crate::document::dialect::of_schema_file(&workspace, build.interface)
     } else {
         Version::of(workspace.root(), &mut product.diagnostics)?
     };
@@ -383,7 +383,7 @@ fn options_for(
 ) -> counterpart_openapi::Options {
     let mut options = crate::document::lowering_options(build);
     options.only_schemas = build.only_types;
-    options.schema_files = shared_types::schema_files(build, workspace);
+    options.schema_files = extern_schemas::schema_files(build, workspace);
     if subject == Subject::Compared {
         // Webhooks matter to callers even if the interface has no code for them.
         options.differences.insert(Difference::Webhooks);

@@ -16,9 +16,9 @@ use crate::build::Build;
 use crate::pipeline::Stages;
 use crate::product::{ContractFile, Generation, Product, Stage};
 use crate::project::{Project, ProjectKind};
-use crate::publish::Publisher;
-use crate::published::{snapshot_folder, snapshots, version_of};
-use crate::snapshot::Manifest;
+use crate::versions::directory::{snapshot_folder, snapshots, version_of};
+use crate::versions::publish::Publisher;
+use crate::versions::snapshot::Manifest;
 use crate::write::File;
 
 pub(super) struct Protos(Model);

@@ -4,7 +4,7 @@ use counterpart_emit::{File, Layout, Manifest, Options, header};
 use counterpart_progenitor::{Addition, Dependency, Output};
 
 use crate::build::Build;
-use crate::manifest_text::ManifestText;
+use crate::output::manifest_text::ManifestText;
 
 /// The first text of `src/extra.rs`. Once the file exists, it belongs to the owner of the crate.
 const EXTRA: &str = r"//! Handwritten additions to the generated client.

@@ -1,0 +1,221 @@
+//! Build scripts: from a contract to modules in `OUT_DIR`.
+
+use std::collections::BTreeSet;
+use std::path::{Path, PathBuf};
+
+use counterpart_diagnostic::Severity;
+use counterpart_diagnostic::codes;
+use counterpart_diagnostic::render::{self, Style};
+use counterpart_model::interface::Difference;
+
+use crate::build::Build;
+use crate::language::Language;
+use crate::product::{Generation, Product};
+use crate::versions::directory::{published_folder, snapshot_folder};
+use crate::write;
+
+impl Build {
+    /// Generates modules in a subdirectory of `OUT_DIR` named after the input, such as `openapi/`
+    /// for `openapi.yaml`. Cargo reruns the build script whenever one of the contract's files
+    /// changes.
+    ///
+    /// Always set the [interface](Self::interface). For OpenAPI, the default interface doesn't
+    /// support webhooks, and skips the scope check if the authenticator doesn't report a caller's
+    /// scopes.
+    ///
+    /// ```no_run
+    /// use counterpart_build::{Build, Interface};
+    ///
+    /// Build::new("openapi.yaml").interface(Interface::V4).compile();
+    /// ```
+    ///
+    /// rust-analyzer can find the code in `OUT_DIR` as long as `cargo.buildScripts.enable` is on.
+    /// To write to a different directory, call `compile_into` and update the path in `include!`.
+    ///
+    /// # Panics
+    ///
+    /// Panics if the contract has errors, an option doesn't apply to it, or `OUT_DIR` isn't
+    /// writable.
+    pub fn compile(&self) {
+        let out = std::env::var_os("OUT_DIR")
+            .map(PathBuf::from)
+            .expect("cargo sets `OUT_DIR` for build scripts");
+        if let Err(message) = self.compile_into(&out) {
+            #[expect(
+                clippy::panic,
+                reason = "a build script fails by a panic; cargo shows the message"
+            )]
+            {
+                panic!("{message}");
+            }
+        }
+    }
+
+    /// Generates modules in a subdirectory of `folder`, and tells Cargo which files to watch.
+    ///
+    /// # Errors
+    ///
+    /// Returns the formatted diagnostics, or a message about an invalid option or a file that
+    /// couldn't be written.
+    pub fn compile_into(&self, folder: &Path) -> Result<(), String> {
+        let generation = self.generate(&mut |_| ());
+        for path in self.watched(generation.as_ref().ok(), folder) {
+            println!("cargo::rerun-if-changed={}", path.display());
+        }
+        let generation = generation?;
+        let product = generation.product();
+        let input = self.first_input().display();
+        if product.has_errors() {
+            let text = render::text(&product.diagnostics, &product.sources, Style::Plain);
+            return Err(format!("{input} has errors\n{text}"));
+        }
+        let package = std::env::var_os("CARGO_MANIFEST_DIR").map(PathBuf::from);
+        let note = generation.recursion_limit_note(package.as_slice());
+        for warning in self.warnings(product).into_iter().chain(note) {
+            println!("cargo::warning={}", render::escape(&warning));
+        }
+        let written = write::write(&folder.join(self.contract_name()), &product.files);
+        written.map(drop).map_err(|error| format!("{}: {error}", folder.display()))
+    }
+
+    /// The lines that cargo shows. The other diagnostics would be too many, and are left to
+    /// `counterpart check`.
+    fn warnings(&self, product: &Product) -> Vec<String> {
+        let input = self.first_input().display();
+        let mut warnings = Vec::new();
+        let skipped = product.count(Severity::Skipped);
+        if skipped > 0 {
+            warnings.push(format!(
+                "{input}: skipped {skipped} unsupported parts; run `counterpart check` to list \
+                 them"
+            ));
+        }
+        let untyped = product.diagnostics.losses().types;
+        if untyped > 0 {
+            warnings.push(format!(
+                "{input}: {untyped} of the schemas fell back to `Json`; run `counterpart check` \
+                 to list them"
+            ));
+        }
+        // Nothing else would tell that a file of the user has no effect, or that data is lost.
+        let shown = [
+            codes::proto::STRAY_DECLARATIONS,
+            codes::proto::RULE_EXPRESSION,
+            codes::operation::FIRST_POSITION,
+        ];
+        let shown =
+            product.diagnostics.iter().filter(|diagnostic| shown.contains(&diagnostic.code));
+        warnings.extend(shown.map(|diagnostic| diagnostic.message.clone()));
+        let omitted = product
+            .diagnostics
+            .iter()
+            .filter(|diagnostic| diagnostic.code == codes::proto::IMPORTED_SERVICES);
+        for diagnostic in omitted.filter(|diagnostic| diagnostic.severity == Severity::Warning) {
+            warnings.push(format!("{}; add it with `.input(…)`", diagnostic.message));
+        }
+
+        if !self.is_for_progenitor() {
+            warnings.extend(self.interface_warnings(product));
+        }
+        warnings
+    }
+
+    /// A line for each kind of loss that the present interface avoids. A script that names no
+    /// interface gets `v1`, and its author may not know that there is another one.
+    fn interface_warnings(&self, product: &Product) -> Vec<String> {
+        let corrections = [
+            (codes::lint::UNCHECKED_SCOPES, Difference::RequiredScopes),
+            (codes::operation::WEBHOOKS, Difference::Webhooks),
+            (codes::operation::CALLBACKS, Difference::Webhooks),
+            (codes::lint::LOSSY_UNION, Difference::OverlappingVariants),
+            (codes::lint::RESPONSE_TYPE_IN_REQUEST, Difference::NestedRequestTypes),
+            (codes::lint::NULL_NOT_SENT, Difference::NullFromServers),
+            (codes::lint::TOLERANCE_LIMIT, Difference::LooseObjects),
+            (codes::lower::LOST_VALUE, Difference::AllValidValues),
+            (codes::lower::ROUNDED_DECIMAL, Difference::ExactDecimals),
+            (codes::lower::SCHEMA_HOLDER, Difference::SchemasOfComponents),
+            (codes::operation::STREAM_TYPE, Difference::GatewayStreams),
+        ];
+        let input = self.first_input().display();
+        let fix = "call `.interface(Interface::V4)` on `counterpart_build::Build`";
+
+        let lacking = corrections.into_iter().filter(|(_, needed)| !self.interface.has(*needed));
+        let lines = lacking.filter_map(|(code, _)| {
+            let first = product.diagnostics.iter().find(|diagnostic| diagnostic.code == code)?;
+            Some(format!("{input}: {} ({code}); {fix}", first.message))
+        });
+        lines.collect()
+    }
+
+    /// The files and folders on which the result depends. `output` is the folder that is written
+    /// to.
+    fn watched(&self, generation: Option<&Generation>, output: &Path) -> BTreeSet<PathBuf> {
+        let inputs = self.inputs();
+        let mut paths = BTreeSet::from_iter(inputs.clone());
+        paths.extend(self.overlays.iter().cloned());
+        if let Some(generation) = generation {
+            paths.extend(generation.product.documents.iter().chain(&generation.folders).cloned());
+            let published = match generation.language {
+                Language::OpenApi => published_folder(self.first_input()),
+                Language::Proto | Language::Crd => snapshot_folder(&inputs),
+            };
+            // Cargo runs the script in every build if a path does not exist.
+            paths.extend(Some(published).filter(|folder| folder.exists()));
+            paths.extend(self.published.iter().flatten().cloned());
+        }
+        // Cargo watches everything below a folder, and build output and git's own files change all
+        // the time.
+        let output = output.canonicalize().unwrap_or_else(|_| output.to_owned());
+        let is_restless = |path: &PathBuf| {
+            path.canonicalize().is_ok_and(|path| output.starts_with(path))
+                || [".git", "target/CACHEDIR.TAG"].iter().any(|name| path.join(name).exists())
+        };
+        paths.retain(|path| !is_restless(path));
+        paths
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use counterpart_emit::Sides;
+
+    use super::*;
+    use crate::Interface;
+
+    const DOCUMENT: &str = "
+        openapi: 3.1.0
+        info: { title: Shop, version: 1.0.0 }
+        paths:
+          /orders: { delete: { operationId: purge, security: [{ login: [staff] }], responses: &done { '204': { description: Done. } } } }
+        webhooks: { paid: { post: { responses: *done } }, sent: { post: { responses: *done } } }
+        components: { securitySchemes: { login: { type: http, scheme: bearer } } }";
+
+    #[test]
+    fn earlier_interfaces_warn_of_scopes_and_webhooks_without_failing() {
+        let path =
+            std::env::temp_dir().join(format!("counterpart-script-{}.yaml", std::process::id()));
+        std::fs::write(&path, DOCUMENT).unwrap();
+        let warnings = |build: Build| -> Vec<String> {
+            let product = build.generate(&mut |_| ()).unwrap().into_product();
+            assert!(!product.has_errors() && !product.files.is_empty());
+            build
+                .warnings(&product)
+                .iter()
+                .map(|line| line.replace(&format!("{}: ", path.display()), ""))
+                .collect()
+        };
+        let fix = "call `.interface(Interface::V4)` on `counterpart_build::Build`";
+        let scopes = format!(
+            "`purge` requires scopes, but callers are let through if the authenticator doesn't \
+             report any (CP2903); {fix}"
+        );
+        let webhooks = format!("webhook `paid` is not generated (CP1523); {fix}");
+
+        let build = || Build::new(&path).name("shop");
+        assert_eq!(warnings(build()), [&*scopes, &*webhooks]);
+        assert_eq!(warnings(build().interface(Interface::Legacy)), [&*scopes, &*webhooks]);
+        assert_eq!(warnings(build().sides(Sides::Client)), [&*webhooks]);
+        assert_eq!(warnings(build().interface(Interface::V2)), [""; 0]);
+        std::fs::remove_file(&path).unwrap();
+    }
+}

@@ -1,0 +1,261 @@
+//! Decides how an OpenAPI document is read: for generated code, for comparisons, and for tools that
+//! generate nothing.
+
+pub(crate) mod dialect;
+mod from_protos;
+pub(crate) mod operations;
+
+use std::io;
+use std::path::{Path, PathBuf};
+
+use counterpart_diagnostic::render::{self, Style};
+use counterpart_diagnostic::{Diagnostics, Severity, Sources};
+use counterpart_document::load::{Files, Version, Workspace};
+use counterpart_document::resolve::Resolver;
+use counterpart_emit::{Interface, Sides};
+use counterpart_model::Contract;
+use counterpart_model::interface::Difference;
+use counterpart_openapi::{Lowered, Options, Settings};
+use counterpart_proto::openapi::{Forms, MARKER};
+
+use crate::build::Build;
+
+/// The name that diagnostics give to the document of protos, which is in no file.
+const REST_DOCUMENT: &str = "openapi-of-protos.json";
+
+/// The interface of tools for a document of which no crate is known.
+const FOR_TOOLS: Interface = Interface::V2;
+
+/// The input files for a tool that reads a contract: a YAML or JSON OpenAPI document, or protos.
+///
+/// If you don't need any options, you can pass a path instead.
+///
+/// ```
+/// let input = counterpart_build::DocumentInput::new("openapi.yaml").overlays(["fixes.yaml"]);
+/// ```
+#[derive(Debug, Clone)]
+pub struct DocumentInput {
+    path: PathBuf,
+    includes: Vec<PathBuf>,
+    overlays: Vec<PathBuf>,
+    interface: Interface,
+}
+
+impl DocumentInput {
+    /// Creates an input from a root document, a proto or a directory of protos.
+    pub fn new(path: impl AsRef<Path>) -> Self {
+        Self {
+            path: path.as_ref().to_owned(),
+            includes: Vec::new(),
+            overlays: Vec::new(),
+            interface: FOR_TOOLS,
+        }
+    }
+
+    /// Adds directories to search for proto imports.
+    #[must_use]
+    pub fn includes(mut self, folders: impl IntoIterator<Item: AsRef<Path>>) -> Self {
+        self.includes.extend(folders.into_iter().map(|folder| folder.as_ref().to_owned()));
+        self
+    }
+
+    /// Adds OpenAPI Overlay files, which are applied in order.
+    #[must_use]
+    pub fn overlays(mut self, files: impl IntoIterator<Item: AsRef<Path>>) -> Self {
+        self.overlays.extend(files.into_iter().map(|file| file.as_ref().to_owned()));
+        self
+    }
+
+    /// Interprets the document the way the generator does for the given interface. The default is
+    /// [`Interface::V2`].
+    #[must_use]
+    pub fn interface(mut self, interface: Interface) -> Self {
+        self.interface = interface;
+        self
+    }
+}
+
+impl<P: AsRef<Path>> From<P> for DocumentInput {
+    fn from(path: P) -> Self {
+        Self::new(path)
+    }
+}
+
+/// An OpenAPI document and the model that a new crate would use, for tools that serve or call its
+/// operations.
+#[derive(Debug)]
+pub struct LoadedDocument {
+    workspace: Workspace,
+    version: Version,
+    interface: Interface,
+    /// The model, without webhooks.
+    pub contract: Contract,
+    /// The source files that positions and diagnostics refer to.
+    pub sources: Sources,
+    /// Warnings, parts omitted from the model, and errors that would prevent code generation.
+    pub diagnostics: Diagnostics,
+}
+
+impl LoadedDocument {
+    /// Reads a document and the files it references, and applies any overlays.
+    ///
+    /// Protos are read from disk, and converted to a document that describes their REST API,
+    /// including every JSON form that the server accepts.
+    ///
+    /// # Errors
+    ///
+    /// Returns the formatted errors if no model could be built.
+    pub fn open(input: impl Into<DocumentInput>, files: &dyn Files) -> Result<Self, String> {
+        let DocumentInput { path, includes, overlays, interface } = &input.into();
+        let is_proto = counterpart_proto::is_proto_file(path)
+            || (path.is_dir() && counterpart_proto::has_protos(path));
+        if !is_proto {
+            if !includes.is_empty() {
+                return Err("`-I` has no effect on OpenAPI documents; remove it".to_owned());
+            }
+            return Self::read_for(path, overlays, *interface, files);
+        }
+        let mut protos = Vec::new();
+        let text = includes
+            .iter()
+            .fold(Build::new(path), Build::include)
+            .rest_document_with(Forms::Accepted, &mut protos);
+        // A caller that watches the files learns of them by their being read.
+        protos.iter().for_each(|proto| drop(files.read(proto, 0)));
+        Self::read_for(
+            REST_DOCUMENT.as_ref(),
+            overlays,
+            *interface,
+            &WithRestDocument { text: text?, others: files },
+        )
+    }
+
+    /// Like [`open`](Self::open), but always treats the path as an OpenAPI document, so all reads
+    /// go through `files`.
+    ///
+    /// # Errors
+    ///
+    /// Returns the formatted errors if no model could be built.
+    pub fn read_openapi(
+        path: &Path,
+        overlays: &[PathBuf],
+        files: &dyn Files,
+    ) -> Result<Self, String> {
+        Self::read_for(path, overlays, FOR_TOOLS, files)
+    }
+
+    fn read_for(
+        path: &Path,
+        overlays: &[PathBuf],
+        interface: Interface,
+        files: &dyn Files,
+    ) -> Result<Self, String> {
+        let mut sources = Sources::default();
+        let mut diagnostics = Diagnostics::default();
+        let workspace =
+            Workspace::load_with_overlays(path, overlays, files, &mut sources, &mut diagnostics);
+        let version = workspace
+            .as_ref()
+            .and_then(|workspace| Version::of(workspace.root(), &mut diagnostics));
+        let Some((workspace, version)) = workspace.zip(version) else {
+            return Err(errors(&diagnostics, &sources));
+        };
+        let contract = {
+            let resolver = Resolver::new(&workspace, version);
+            let (lowered, found) = lower_for_tools(&resolver, interface);
+            diagnostics.extend(found);
+            lowered.ok_or_else(|| errors(&diagnostics, &sources))?.contract
+        };
+        Ok(Self { workspace, version, interface, contract, sources, diagnostics })
+    }
+
+    /// Returns the formatted error diagnostics, if there are any.
+    pub fn errors(&self) -> Option<String> {
+        self.diagnostics.has_errors().then(|| errors(&self.diagnostics, &self.sources))
+    }
+
+    /// Returns `true` if the document describes a REST API generated from protos, whose errors are
+    /// gRPC statuses.
+    pub fn is_from_protos(&self) -> bool {
+        self.workspace.root().get(MARKER).is_some()
+    }
+
+    /// Returns the parsed files with overlays applied. They include details that the model omits,
+    /// such as examples.
+    pub fn workspace(&self) -> &Workspace {
+        &self.workspace
+    }
+
+    /// Returns a resolver for references in the [`workspace`](Self::workspace).
+    pub fn resolver(&self) -> Resolver<'_> {
+        Resolver::new(&self.workspace, self.version)
+    }
+
+    /// Bundles the document and all the files it references into one JSON string. This lowers the
+    /// document again.
+    #[doc(alias = "bundle")]
+    pub fn expanded(&self) -> Option<String> {
+        lower_for_tools(&self.resolver(), self.interface)
+            .0
+            .as_ref()
+            .map(counterpart_openapi::expand)
+    }
+}
+
+/// The options with which the document of a build is lowered.
+pub(crate) fn lowering_options(build: &Build) -> Options {
+    let mut options = Options::default();
+    options.selection = build.selection.clone();
+    options.format_types = build.own.format_types();
+    options.naming = build.naming.clone();
+    options.advice.clone_from(&build.advice);
+    options.has_no_server = build.sides == Sides::Client || build.is_for_progenitor();
+    options.has_no_client = build.sides == Sides::Server;
+    options.is_tolerant_client = build.is_tolerant && build.sides == Sides::Client;
+    options.reconciles_properties = build.reconciles_properties;
+    // The clients of progenitor have its shapes and names, whichever interface is set.
+    let interface = if build.is_for_progenitor() { Interface::default() } else { build.interface };
+    options.differences = interface.differences().collect();
+    options
+}
+
+fn lower_for_tools<'w>(
+    resolver: &'w Resolver<'w>,
+    interface: Interface,
+) -> (Option<Lowered<'w>>, Diagnostics) {
+    let build = Build::new("api").interface(interface);
+    let mut options = lowering_options(&build);
+    options.has_no_server = true;
+    options.has_no_client = true;
+    // Webhooks are neither served nor called, so their faults must not be reported.
+    options.differences.remove(&Difference::Webhooks);
+    options.differences.extend(Options::WITHOUT_CODE);
+    counterpart_openapi::lower_with_options(
+        resolver,
+        &Settings { name: build.contract_name(), version: None },
+        &options,
+    )
+}
+
+/// Adds [`REST_DOCUMENT`] to other files, such as overlays.
+struct WithRestDocument<'f> {
+    text: String,
+    others: &'f dyn Files,
+}
+
+impl Files for WithRestDocument<'_> {
+    fn read(&self, path: &Path, limit: u64) -> io::Result<Vec<u8>> {
+        if path.ends_with(REST_DOCUMENT) {
+            Ok(self.text.clone().into_bytes())
+        } else {
+            self.others.read(path, limit)
+        }
+    }
+}
+
+pub(crate) fn errors(diagnostics: &Diagnostics, sources: &Sources) -> String {
+    let errors = diagnostics.iter().filter(|found| found.severity == Severity::Error);
+    let errors: Vec<String> =
+        errors.map(|error| render::text_of(error, sources, Style::Plain)).collect();
+    errors.join("\n").trim_end().to_owned()
+}

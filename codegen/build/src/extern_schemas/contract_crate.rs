@@ -1,0 +1,185 @@
+//! Crates of other contracts whose types a contract borrows, such as an upstream's client.
+//!
+//! Such a crate's types depend on all of its options, so it's generated again in memory, and the
+//! emitter compares the two models.
+
+use std::collections::BTreeMap;
+use std::fs;
+use std::path::Path;
+
+use counterpart_diagnostic::render::{self, Style};
+use counterpart_emit::{File, Settings, Sides};
+use counterpart_model::{Contract, Shape, TypeId};
+
+use super::{Place, named_schemas, real_path};
+use crate::build::Build;
+use crate::config;
+use crate::document::dialect::Dialect;
+use crate::language::Language;
+use crate::options::extern_schemas::{ExternCrate, KEY};
+use crate::options::undeclared_properties;
+
+/// Another contract's crate, as its options generate it.
+pub(super) struct Lender<'b> {
+    module: &'b str,
+    contract: Contract,
+    settings: Settings,
+    sides: Sides,
+    dialect: Option<Dialect>,
+    schemas: BTreeMap<Place, TypeId>,
+}
+
+impl<'b> Lender<'b> {
+    /// Reads the crate of an entry in `[extern-schemas]`. Returns `None` for a types-only crate,
+    /// and for one whose options are unknown.
+    pub(super) fn read(
+        borrower: &Build,
+        file: &Path,
+        module: &'b str,
+    ) -> Result<Option<Self>, String> {
+        let (build, directory) = match borrower.extern_crates.get(module) {
+            Some(ExternCrate::Build(build)) => (Some(Build::clone(build)), None),
+            Some(ExternCrate::Directory(path)) => (config::build_in(path)?, Some(real_path(path))),
+            None => (None, None),
+        };
+        let Some(mut build) = build.filter(|build| !build.only_types) else { return Ok(None) };
+        check_options(borrower, &build, module)?;
+        if directory.as_ref().is_some_and(|path| borrower.borrowers.contains(path)) {
+            return Err(format!("`{module}` borrows its own types through `{KEY}`"));
+        }
+        build.borrowers = borrower.borrowers.iter().chain(&directory).cloned().collect();
+        build.regenerated_workspace.clone_from(&borrower.regenerated_workspace);
+
+        let failure = |cause: &str| format!("failed to generate `{module}` in `{KEY}`\n{cause}");
+        let generation = build.generate(&mut |_| ()).map_err(|error| failure(&error.0))?;
+        let dialect = generation.dialect;
+        let mut product = generation.into_product();
+        let Some(contract) = product.contract.take().filter(|_| !product.has_errors()) else {
+            let text = render::text(&product.diagnostics, &product.sources, Style::Plain);
+            return Err(failure(text.trim_end()));
+        };
+        if !product.documents.iter().any(|document| real_path(document) == real_path(file)) {
+            return Err(format!(
+                "`{module}` is generated from `{}`, not from `{}`; use the same file in `{KEY}` \
+                 and in each `$ref`",
+                real_path(build.first_input()).display(),
+                real_path(file).display()
+            ));
+        }
+        if let Some(directory) = &directory {
+            check_current(borrower, directory, &product.files, module)?;
+        }
+
+        let enums = build.options(None).enums;
+        let own_dialect = dialect.ok_or_else(|| failure("the document has no version"))?;
+        let (settings, _) = super::find(&build, (&contract, own_dialect), &product, enums)?;
+        let schemas = named_schemas(&contract, &product.sources);
+        Ok(Some(Self { module, contract, settings, sides: build.sides, dialect, schemas }))
+    }
+
+    /// Adds the types for these schemas to `settings`. Returns a note about those that the borrower
+    /// declares itself.
+    pub(super) fn lend(
+        &self,
+        borrower: &Build,
+        (contract, dialect): (&Contract, Dialect),
+        places: &[(&Place, TypeId)],
+        settings: &mut Settings,
+    ) -> Result<Option<String>, String> {
+        let Self { module, sides, .. } = *self;
+        let mut schemas = BTreeMap::new();
+        let mut local = Vec::new();
+        for (place, id) in places {
+            let own = contract.types.get(*id);
+            match (self.schemas.get(place), &own.shape) {
+                (Some(other), _) => _ = schemas.insert(*id, *other),
+                // A cursor's schema, for example, has no type of its own in the other crate.
+                (None, Shape::Newtype(_) | Shape::Alias(_)) => {}
+                (None, _) => local.push(own.name.rust.clone()),
+            }
+        }
+
+        let lender = counterpart_emit::Lender {
+            module,
+            contract: &self.contract,
+            settings: &self.settings,
+            sides,
+            schemas,
+        };
+        let unfit = counterpart_emit::borrow_types(contract, borrower.sides, settings, &lender);
+        local.extend(unfit.map_err(|messages| messages.join("\n") + &self.help(dialect))?);
+        Ok((!local.is_empty()).then(|| {
+            format!(
+                "this crate declares its own `{}`, because `{module}` has no type that fits how \
+                 this contract uses the schema",
+                local.join("`, `")
+            )
+        }))
+    }
+
+    pub(super) fn has_schema(&self, place: &Place) -> bool {
+        self.schemas.contains_key(place)
+    }
+
+    fn help(&self, of_borrower: Dialect) -> String {
+        let module = self.module;
+        match self.dialect.filter(|own| *own != of_borrower) {
+            Some(own) => format!(
+                "\n  help: `{module}` reads its schemas as {own}, but this contract reads them as \
+                 {of_borrower}; use the same version in both documents"
+            ),
+            None => format!(
+                "\n  help: give both crates the same `formats` and `words`; if an overlay of \
+                 `{module}` changes the schema, make that change in the document instead"
+            ),
+        }
+    }
+}
+
+fn check_options(borrower: &Build, lender: &Build, module: &str) -> Result<(), String> {
+    const KEEP: &str = undeclared_properties::KEY;
+
+    if lender.language()? != Language::OpenApi || lender.is_for_progenitor() {
+        Err(format!(
+            "`{module}` in `{KEY}` has no types to reuse; only crates that are generated from \
+             OpenAPI without `client = \"progenitor\"` do"
+        ))
+    } else if lender.interface != borrower.interface {
+        Err(format!(
+            "`{module}` in `{KEY}` has another `interface`; use the same one in both crates"
+        ))
+    } else if lender.keeps_undeclared && borrower.sides != Sides::Client {
+        Err(format!(
+            "a server cannot use the types of `{module}`, because its callers could pass any \
+             property upstream; remove `{KEEP}` from that crate, or remove the crate from `{KEY}`"
+        ))
+    } else if lender.keeps_undeclared != borrower.keeps_undeclared {
+        Err(format!("only one of this crate and `{module}` sets `{KEEP}`; set it in both"))
+    } else {
+        Ok(())
+    }
+}
+
+/// The comparison is of no use if the compiler will see other types, with other checks.
+fn check_current(
+    borrower: &Build,
+    directory: &Path,
+    files: &[File],
+    module: &str,
+) -> Result<(), String> {
+    if borrower.regenerated_workspace.as_ref().is_some_and(|root| directory.starts_with(root)) {
+        return Ok(());
+    }
+
+    let is_current = |file: &File| {
+        let stored = fs::read_to_string(directory.join(&file.path));
+        stored.is_ok_and(|stored| stored.lines().eq(file.text.lines()))
+    };
+    if files.iter().filter(|file| file.path.starts_with("src/types")).all(is_current) {
+        return Ok(());
+    }
+    Err(format!(
+        "the types of `{module}` are out of date; run `counterpart generate` in `{}` first",
+        directory.display()
+    ))
+}

@@ -1,0 +1,127 @@
+//! Finds the types that a contract takes from other crates, through `[extern-schemas]`.
+//!
+//! Each entry names either a types-only crate (`types_crate.rs`), or another contract's client or
+//! server (`contract_crate.rs`).
+
+mod contract_crate;
+mod types_crate;
+
+use std::collections::BTreeMap;
+use std::path::{Path, PathBuf};
+
+use counterpart_diagnostic::{SourceId, Sources};
+use counterpart_document::load::Workspace;
+use counterpart_emit::{Enums, SchemaCrate, Settings};
+use counterpart_model::{Contract, Definition, TypeId};
+
+use self::contract_crate::Lender;
+use self::types_crate::SchemaFile;
+pub(crate) use self::types_crate::remove_default_features;
+use crate::build::Build;
+use crate::document::dialect::Dialect;
+use crate::options::extern_schemas::KEY;
+use crate::product::Product;
+
+/// The documents of a contract whose types come from other crates.
+pub(crate) fn schema_files(build: &Build, workspace: &Workspace) -> Vec<SourceId> {
+    let sources = workspace.documents().map(|document| document.root().source());
+    // Names are compared, because a published version has a copy of the file and has to be read in
+    // the same way.
+    let is_extern =
+        |path: &Path| build.extern_schemas.keys().any(|file| file.file_name() == path.file_name());
+    sources.filter(|source| workspace.path(*source).is_some_and(is_extern)).collect()
+}
+
+/// Returns the build's settings with the types that its contract takes from other crates, and notes
+/// for the user. `product` has the files of the contract.
+pub(crate) fn find(
+    build: &Build,
+    (contract, dialect): (&Contract, Dialect),
+    product: &Product,
+    enums: Enums,
+) -> Result<(Settings, Vec<String>), String> {
+    let mut settings = build.settings();
+    let mut notes = Vec::new();
+    if build.extern_schemas.is_empty() {
+        return Ok((settings, notes));
+    }
+
+    let mut files = Vec::new();
+    let mut lenders = Vec::new();
+    for (path, module) in &build.extern_schemas {
+        match Lender::read(build, path, module)? {
+            Some(lender) => lenders.push((real_path(path), lender)),
+            None => files.push(SchemaFile::read(build, path, module, product)?),
+        }
+    }
+    notes.extend(files.iter().filter_map(|file| file.note_on_unknown_crate(build)));
+
+    // A file that another one refers to can have a crate of its own.
+    let (lent, mut places): (BTreeMap<_, _>, BTreeMap<_, _>) =
+        named_schemas(contract, &product.sources)
+            .into_iter()
+            .partition(|(place, _)| lenders.iter().any(|(file, _)| *file == place.file));
+    let mut crates = Vec::new();
+    for file in &files {
+        let mut schemas = BTreeMap::new();
+        for (place, id) in &places {
+            let owner = files.iter().find(|other| other.path == place.file);
+            let owner =
+                owner.or_else(|| files.iter().find(|other| other.schemas.contains_key(place)));
+            if owner.is_some_and(|owner| std::ptr::eq(owner, file)) {
+                schemas.insert(*id, file.schema(place)?);
+            }
+        }
+        crates.push(SchemaCrate { module: file.module, contract: &file.contract, schemas });
+    }
+    settings.shared = counterpart_emit::shared_types(contract, &crates, &settings, enums).map_err(
+        |mut messages| {
+            messages.extend(files.iter().filter_map(|file| file.advice_on_dialect(dialect)));
+            messages.join("\n")
+        },
+    )?;
+
+    places.retain(|_, id| !crates.iter().any(|one| one.schemas.contains_key(id)));
+    for (path, lender) in &lenders {
+        let own = lent.iter().filter(|(place, _)| place.file == *path);
+        let referenced = places.iter().filter(|(place, _)| lender.has_schema(place));
+        let all: Vec<_> = own.chain(referenced).map(|(place, id)| (place, *id)).collect();
+        if all.is_empty() {
+            return Err(unreferenced(path));
+        }
+        notes.extend(lender.lend(build, (contract, dialect), &all, &mut settings)?);
+    }
+    Ok((settings, notes))
+}
+
+fn unreferenced(file: &Path) -> String {
+    format!(
+        "the contract does not refer to `{}`; point its `$ref`s at that file, or remove it from \
+         `{KEY}`",
+        file.display()
+    )
+}
+
+/// Identifies a schema across contracts.
+#[derive(PartialEq, Eq, PartialOrd, Ord)]
+struct Place {
+    file: PathBuf,
+    pointer: String,
+}
+
+fn named_schemas(contract: &Contract, sources: &Sources) -> BTreeMap<Place, TypeId> {
+    let place = |definition: &Definition| Place {
+        file: real_path(Path::new(sources.get(definition.origin.span.source).name())),
+        pointer: definition.origin.pointer.clone(),
+    };
+    let mut schemas = BTreeMap::new();
+    for (id, definition) in contract.types.iter().filter(|(_, definition)| definition.has_name()) {
+        // A part of a schema, such as one of its JSON types, has the same place and comes later.
+        schemas.entry(place(definition)).or_insert(id);
+    }
+    schemas
+}
+
+fn real_path(path: &Path) -> PathBuf {
+    path.canonicalize().unwrap_or_else(|_| path.to_owned())
+}

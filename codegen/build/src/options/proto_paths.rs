@@ -1,0 +1,79 @@
+//! Checks the paths in the options for protos: include directories and extern packages.
+
+use std::path::{Path, PathBuf};
+
+use counterpart_emit::Layout;
+use counterpart_proto::Include;
+
+use super::rust_path::is_identifier;
+use super::{UsageError, without_effect};
+use crate::build::Build;
+use crate::product::Generation;
+
+const WELL_KNOWN: &str = "google.protobuf";
+
+pub(super) fn check_options(build: &Build) -> Result<(), UsageError> {
+    let is_missing = |folder: &PathBuf| folder != Path::new("") && !folder.is_dir();
+    if let Some(folder) = build
+        .includes
+        .iter()
+        .map(|include| Include::new(include).folder().to_owned())
+        .find(is_missing)
+    {
+        return Err(UsageError(format!(
+            "include path `{}` does not exist or is not a directory",
+            folder.display()
+        )));
+    }
+    for (package, module) in build.extern_paths() {
+        if !package.split('.').all(is_identifier) {
+            return Err(UsageError(format!(
+                "`{package}` is not a valid package or type name, such as `google.type`"
+            )));
+        }
+        // Only modules are a part of the user's crate.
+        let own = module.strip_prefix("crate::").filter(|_| build.layout == Layout::Modules);
+        let path = module.strip_prefix("::").or(own);
+        if !path.is_some_and(|path| {
+            path.split("::").all(|name| is_identifier(name.trim_start_matches("r#")))
+        }) {
+            return Err(UsageError(format!(
+                "`{module}` is not an absolute path to a module or type in another crate, such as \
+                 `::google_types::r#type`"
+            )));
+        }
+    }
+    Ok(())
+}
+
+/// A misspelled package would be generated after all, and its types would differ from those of the
+/// other crate.
+pub(super) fn check_extern_packages(
+    build: &Build,
+    generation: &Generation,
+) -> Result<(), UsageError> {
+    let Some(contract) = generation.grpc.as_ref().filter(|_| !generation.product.has_errors())
+    else {
+        return Ok(());
+    };
+    // Many projects replace the well-known types before their protos import one.
+    let is_known = |outer: &str| {
+        let types = contract.extern_types.iter().map(|name| &name.wire);
+        outer == WELL_KNOWN
+            || generation.packages.iter().chain(types).any(|name| is_within(name, outer))
+    };
+    let Some((name, _)) = build.extern_paths().find(|(name, _)| !is_known(name)) else {
+        return Ok(());
+    };
+    let option =
+        if build.prost.has_extern_path(name) { "prost.extern-path" } else { "--extern-package" };
+    Err(without_effect(
+        &format!("{option} {name}"),
+        &"protos that don't define or import a package or type with this name",
+    ))
+}
+
+/// Whether a package is another one, or is below it.
+fn is_within(package: &str, outer: &str) -> bool {
+    package.strip_prefix(outer).is_some_and(|rest| rest.is_empty() || rest.starts_with('.'))
+}

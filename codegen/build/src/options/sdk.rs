@@ -1,0 +1,103 @@
+//! SDKs: crates with a client that can be published.
+
+use counterpart_emit::{Interface, Layout, Membership, Sides};
+use counterpart_model::Contract;
+use counterpart_model::interface::Difference;
+
+use super::UsageError;
+use crate::build::Build;
+use crate::language::Language;
+use crate::output::manifest_text::ManifestText;
+
+impl Build {
+    /// Generates an SDK from an OpenAPI document: a publishable [crate](Layout::Crate) with a
+    /// [tolerant](Self::tolerant) client. By default, it uses the [`V3`](Interface::V3) interface
+    /// and the reqwest transport. With [`V4`](Interface::V4), each tag gets its own Cargo feature.
+    ///
+    /// An SDK has two extra files that you can take over. [`write`](crate::write::write) never
+    /// overwrites `src/extra.rs`, which is for handwritten code, and stops updating `README.md`
+    /// once you delete its first line. `counterpart generate --check` ignores the contents of both.
+    /// The handwritten module can also live in `src/extra/mod.rs`, and progenitor clients with the
+    /// `extra` option have it too.
+    ///
+    /// ```no_run
+    /// use counterpart_build::{Build, Layout, Membership, Package, Runtime, write};
+    ///
+    /// let runtime = Runtime::Version("0.1".to_owned());
+    /// let package = Package { name: "pets".to_owned(), runtime, membership: Membership::Plain };
+    /// let build = Build::new("pets.yaml").layout(Layout::Crate(package)).sdk().package_key("license", r#""MIT""#);
+    /// write::write("pets".as_ref(), &build.generate(&mut |_| ())?.product().files)?;
+    /// # Ok::<(), Box<dyn std::error::Error>>(())
+    /// ```
+    #[must_use]
+    pub fn sdk(mut self) -> Self {
+        self.is_sdk = true;
+        // Other choices are kept, so that `generate` refuses them.
+        if self.sides == Sides::default() {
+            self.sides = Sides::Client;
+        }
+        if self.interface == Interface::default() {
+            self.interface = Interface::V3;
+        }
+        self.tolerant()
+    }
+}
+
+/// Refuses the options that contradict an SDK.
+pub(super) fn check_options(build: &Build, language: Language) -> Result<(), UsageError> {
+    if !build.is_sdk {
+        return Ok(());
+    }
+    let conflict = if language != Language::OpenApi {
+        format!(
+            "only supports OpenAPI documents; remove it, and set `publish = true` in `[package]` \
+             to publish {language}"
+        )
+    } else if build.layout == Layout::Modules {
+        "generates a whole crate, not modules; remove it, or use the crate layout".to_owned()
+    } else if build.is_for_progenitor() {
+        "generates Counterpart's native client, not a progenitor-style client; remove `--client` \
+         or the `client` key"
+            .to_owned()
+    } else if build.sides != Sides::Client {
+        "always generates a client without a server; remove `--only` or the `only` key".to_owned()
+    } else if !build.interface.has(Difference::OpenUnions) {
+        // Without them, a new variant in the API would break each published version of the SDK.
+        "requires interface `v3` or later; set `interface = \"v4\"`, or remove `--interface`"
+            .to_owned()
+    } else {
+        return Ok(());
+    };
+    Err(UsageError(format!("`--sdk` {conflict}")))
+}
+
+/// Makes the manifest that of an SDK. The user's keys of `[package]` replace these afterwards.
+pub(crate) fn set_defaults(build: &Build, contract: &Contract, manifest: &mut ManifestText) {
+    let title = contract.title.split_whitespace().collect::<Vec<_>>().join(" ");
+    manifest.set("package", "description", format!("Rust client for {title}"));
+    let inherits = matches!(
+        &build.layout,
+        Layout::Crate(package) if matches!(package.membership, Membership::Inheriting | Membership::Published)
+    );
+    if !inherits {
+        if semver::Version::parse(&contract.version.text).is_ok() {
+            manifest.set("package", "version", contract.version.text.as_str());
+        }
+        manifest.set("package", "publish", true);
+        if !build.interface.has(Difference::RustVersion) {
+            manifest.set("package", "rust-version", env!("CARGO_PKG_RUST_VERSION"));
+        }
+    }
+    let mut features = vec!["client", "reqwest"];
+    features.extend(build.interface.has(Difference::TagFeatures).then_some("full"));
+    manifest.set("features", "default", features);
+
+    // The README has an example, and handwritten code can have tests.
+    manifest.set("lib", "test", true);
+    manifest.set("lib", "doctest", true);
+    manifest.set_toml(
+        "dev-dependencies",
+        "tokio",
+        r#"{ version = "1", features = ["macros", "rt-multi-thread"] }"#,
+    );
+}

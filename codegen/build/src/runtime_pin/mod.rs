@@ -1,0 +1,31 @@
+//! A generated crate's dependency on the runtime, which can be pinned to an earlier release.
+//!
+//! - `source.rs` parses the pin: a version, a git revision or a path.
+//! - `older_runtime.rs` finds the release that Cargo will use, with the help of `lock_file.rs`.
+//! - `version_warnings.rs` reports a runtime that's older than the generator.
+//! - `workspace_pins.rs` reports a pin that changes, or that differs from the rest of the workspace.
+
+mod lock_file;
+mod older_runtime;
+mod source;
+mod version_warnings;
+mod workspace_pins;
+
+pub use self::older_runtime::with_pinned_runtime;
+pub(crate) use self::older_runtime::{OlderRuntime, is_held_back};
+pub use self::source::{RuntimeSource, git_repository, is_runtime};
+pub(crate) use self::version_warnings::source_of_this_library;
+pub use self::version_warnings::{
+    check_runtime, check_saved_runtimes, names_version, runtime_warning,
+};
+pub(crate) use self::workspace_pins::VersionCaps;
+pub use self::workspace_pins::{PinChange, mixed_runtimes_warning};
+
+/// The packages of the runtime, with what their folders add to that of `counterpart`. That one is
+/// last, because the user can add it to a crate for protos.
+pub(crate) const RUNTIMES: [(&str, &str); 4] = [
+    ("counterpart-grpc", "-grpc"),
+    ("counterpart-kube", "-kube"),
+    ("counterpart-kube-any-version", "-kube/any-version"),
+    ("counterpart", ""),
+];

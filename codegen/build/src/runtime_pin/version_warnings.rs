@@ -1,0 +1,269 @@
+//! Warns of a runtime that may be older than the generator, and refuses one that is too old.
+
+use std::path::Path;
+
+use counterpart_emit::required_runtime::{may_be_too_old, required_release};
+use semver::{Version, VersionReq};
+
+use super::lock_file::{Locked, locked_packages};
+use super::source::named_release;
+use super::{OlderRuntime, PinChange, RUNTIMES, RuntimeSource};
+use crate::config::{Config, FILE, SavedCrate, is_same_file, shell_word};
+use crate::write::File;
+use crate::{Build, Layout, Runtime};
+
+pub(super) const OWN_VERSION: &str = env!("CARGO_PKG_VERSION");
+
+/// The instruction that moves a runtime from the registry.
+const UPDATE: &str = "run `cargo update` and regenerate";
+
+/// The warning for a crate in `folder`, with its help in a second line. `generator` is the source
+/// of the program that generates the crate.
+pub fn runtime_warning(build: &Build, folder: &Path, generator: &RuntimeSource) -> Option<String> {
+    let Layout::Crate(package) = &build.layout else { return None };
+    if build.is_for_progenitor() {
+        return None;
+    }
+
+    let headline = format!("`{}` uses a different runtime than the generator", folder.display());
+    if let Some(older) = &build.older_runtime {
+        return Some(format!(
+            "{headline}: {}; the crate may be missing fixes, and features that need a newer \
+             runtime are omitted\n  \
+             help: {}",
+            older.description(),
+            older.remedies(folder, generator)
+        ));
+    }
+
+    let locked = Locked::find(folder, &RUNTIMES.map(|(name, _)| name));
+    let (found, help) = match &package.runtime {
+        Runtime::Workspace | Runtime::Path(_) => return None,
+        Runtime::Version(requirement) => {
+            let version = locked.filter(|locked| locked.repository().is_none())?.version;
+            // Otherwise cargo chooses a later version by itself.
+            let stays = VersionReq::parse(requirement).ok()?.matches(&version);
+            let found = format!("version {version} (from `Cargo.lock`)");
+            (stays && is_older(&version)).then(|| (found, UPDATE.to_owned()))?
+        }
+        Runtime::Git { url, revision: Some(revision) } => {
+            let locked =
+                locked.filter(|locked| locked.is_from_git(&format!("{url}?rev={revision}")));
+            if is_of_generator(revision, locked.as_ref(), generator) {
+                return None;
+            }
+            let pinned = RuntimeSource::Git { url: url.clone(), revision: Some(revision.clone()) };
+            (format!("revision `{revision}`"), remedies(folder, &pinned, generator))
+        }
+        Runtime::Git { url, revision: None } => {
+            let locked = locked.filter(|locked| locked.is_from_git(url))?;
+            let commit = locked.commit()?;
+            if is_of_generator(commit, Some(&locked), generator) {
+                return None;
+            }
+            let found = format!("revision `{commit}` (from `Cargo.lock`)");
+            let pinned = RuntimeSource::Git { url: url.clone(), revision: Some(commit.to_owned()) };
+            (found, remedies(folder, &pinned, generator))
+        }
+    };
+    Some(format!(
+        "{headline}: {found}; the crate may be missing fixes or fail to compile\n  help: {help}"
+    ))
+}
+
+/// Fails if writing `files` to `folder` would add code that the crate's runtime can't compile.
+pub fn check_runtime(
+    build: &Build,
+    folder: &Path,
+    files: &[File],
+    generator: &RuntimeSource,
+) -> Result<(), String> {
+    let Some(older) = doubtful_runtime(build) else { return Ok(()) };
+    // A project that already has such code may build without the feature that enables it.
+    let keeps_pin = PinChange::find(folder, files).is_none();
+    let added = files.iter().filter_map(|file| {
+        let required = required_release(file).filter(|required| *required > older.release)?;
+        let text = std::fs::read_to_string(folder.join(&file.path)).unwrap_or_default();
+        let before = required_release(&File { path: file.path.clone(), text });
+        (!keeps_pin || before < Some(required)).then_some(required)
+    });
+    let Some(required) = added.max() else { return Ok(()) };
+
+    Err(format!(
+        "the code for `{}` needs runtime {required} or later, but the crate uses {}; nothing was \
+         written\n  help: {}",
+        folder.display(),
+        older.description(),
+        older.remedies(folder, generator)
+    ))
+}
+
+/// Runs [`check_runtime`] for all crates. Call it before writing any, since crates that share types
+/// have to be regenerated together. Other errors are left for that run to report.
+pub fn check_saved_runtimes(
+    crates: &[SavedCrate],
+    generator: &RuntimeSource,
+) -> Result<(), String> {
+    let mut refusals = Vec::new();
+    for saved in crates {
+        if let Ok(build) = saved.build()
+            && doubtful_runtime(&build).is_some()
+            && let Ok(generation) = build.generate(&mut |_| ())
+        {
+            let files = &generation.product().files;
+            refusals.extend(check_runtime(&build, &saved.folder, files, generator).err());
+        }
+    }
+    if refusals.is_empty() { Ok(()) } else { Err(refusals.join("\n")) }
+}
+
+/// The build's runtime, if it's too old for some contracts.
+fn doubtful_runtime(build: &Build) -> Option<&OlderRuntime> {
+    build.older_runtime.as_ref().filter(|older| may_be_too_old(older.release))
+}
+
+impl OlderRuntime {
+    fn description(&self) -> String {
+        if self.first_step.is_some() || matches!(self.source, RuntimeSource::Version(_)) {
+            return format!("version {}", self.release);
+        }
+        format!("version {} in `{}`", self.release, String::from(self.source.clone()))
+    }
+
+    fn remedies(&self, folder: &Path, generator: &RuntimeSource) -> String {
+        match (&self.first_step, &self.source) {
+            (None, RuntimeSource::Version(_)) => UPDATE.to_owned(),
+            (Some(first), RuntimeSource::Version(_)) => format!("{first}, then {UPDATE}"),
+            (None, source) => remedies(folder, source, generator),
+            (Some(first), _) => format!("{first}, then {}", upgrade_step(folder, generator)),
+        }
+    }
+}
+
+/// Returns true if the crate of a build takes its runtime from the registry.
+pub fn names_version(build: &Build) -> bool {
+    let Layout::Crate(package) = &build.layout else { return false };
+    matches!(package.runtime, Runtime::Version(_)) && !build.is_for_progenitor()
+}
+
+/// The source of this library, for the workspace around a folder.
+pub(crate) fn source_of_this_library(folder: &Path) -> RuntimeSource {
+    // An xtask may have its own workspace and lock file. Cargo names the package that it runs.
+    let running = std::env::var_os("CARGO_MANIFEST_DIR");
+    let find = |folder: &Path| Locked::find(folder, &[env!("CARGO_PKG_NAME")]);
+    let locked = find(folder).or_else(|| find(running?.as_ref()));
+    let of_git = locked.as_ref().and_then(|locked| {
+        let url = locked.repository()?.split(['?', '#']).next()?.to_owned();
+        Some(RuntimeSource::Git { url, revision: locked.commit().map(str::to_owned) })
+    });
+    let checkout = Path::new(env!("CARGO_MANIFEST_DIR")).with_file_name("runtime");
+    of_git.unwrap_or_else(|| {
+        if super::is_runtime(&checkout) {
+            RuntimeSource::Folder(checkout)
+        } else {
+            RuntimeSource::of_this_version()
+        }
+    })
+}
+
+/// The instruction that moves the generated crate in `folder` to a runtime source.
+pub(super) fn regeneration_step(folder: &Path, source: &RuntimeSource) -> String {
+    let command =
+        format!("counterpart generate --output {}", shell_word(&folder.to_string_lossy()));
+    let relative_to = |folder| source.clone().relative_to(folder).unwrap_or(source.clone());
+    let wanted = relative_to(folder);
+
+    match Config::read(folder).ok().flatten().and_then(|saved| saved.runtime) {
+        None => {
+            let argument = shell_word(&String::from(relative_to(Path::new("."))));
+            format!("run `{command} --runtime {argument}`")
+        }
+        Some(saved) if saved == wanted => format!("run `{command}`"),
+        // The next run would undo the flag.
+        Some(_) => format!(
+            "set `runtime = {}` in `{}` and run `{command}`",
+            toml::Value::from(String::from(wanted)),
+            folder.join(FILE).display()
+        ),
+    }
+}
+
+/// Returns true if `source` is known to hold the generator's own runtime.
+pub(super) fn is_source_of_generator(source: &RuntimeSource, generator: &RuntimeSource) -> bool {
+    match source {
+        RuntimeSource::Version(requirement) => named_release(requirement) == OWN_VERSION,
+        RuntimeSource::Git { revision, .. } => {
+            revision.as_ref().is_some_and(|revision| is_of_generator(revision, None, generator))
+        }
+        RuntimeSource::Folder(path) => {
+            matches!(generator, RuntimeSource::Folder(own) if is_same_file(own, path))
+        }
+    }
+}
+
+/// Returns true if `Cargo.lock` shows that Cargo has found the package `name` in a registry.
+pub(super) fn is_locked_to_registry(folder: &Path, name: &str) -> bool {
+    // Only registry packages have a checksum.
+    locked_packages(folder).into_iter().flatten().any(|package| {
+        package.get("name") == Some(&name.into()) && package.get("checksum").is_some()
+    })
+}
+
+/// The instruction that moves the crate in `folder` to the generator's runtime.
+fn upgrade_step(folder: &Path, generator: &RuntimeSource) -> String {
+    match generator {
+        // A copy of the command knows only its version, which crates.io may not have.
+        RuntimeSource::Version(_) => {
+            let placeholder = RuntimeSource::Git { url: "URL#COMMIT".to_owned(), revision: None };
+            let step = regeneration_step(folder, &placeholder);
+            format!("{step}, filling in the git URL and commit of version {OWN_VERSION}")
+        }
+        _ => regeneration_step(folder, generator),
+    }
+}
+
+/// Both ways to make the runtime and the generator match: move one, or move the other.
+fn remedies(folder: &Path, pinned: &RuntimeSource, generator: &RuntimeSource) -> String {
+    let step = upgrade_step(folder, generator);
+    let mut help = format!("to move the crate to the generator's runtime, {step}");
+    if let Ok(install) = pinned.install_command(Path::new(".")) {
+        help += &format!("\n  help: to keep its runtime, run `{install}` and regenerate");
+    }
+    help
+}
+
+/// `revision` can be a tag or an abbreviation, which only `Cargo.lock` resolves.
+fn is_of_generator(revision: &str, locked: Option<&Locked>, generator: &RuntimeSource) -> bool {
+    if revision.strip_prefix('v') == Some(OWN_VERSION) {
+        return true;
+    }
+    let own = match generator {
+        RuntimeSource::Git { revision, .. } => revision.clone(),
+        RuntimeSource::Folder(folder) => checked_out_commit(folder),
+        RuntimeSource::Version(_) => None,
+    };
+    match own {
+        Some(own) => {
+            let commit = locked.and_then(Locked::commit).unwrap_or(revision);
+            own == revision || own.starts_with(commit) || commit.starts_with(&own)
+        }
+        None => locked.is_some_and(|locked| !is_older(&locked.version)),
+    }
+}
+
+fn checked_out_commit(folder: &Path) -> Option<String> {
+    let output = crate::config::git_command()
+        .args(["rev-parse", "HEAD"])
+        .current_dir(folder)
+        .output()
+        .ok()?;
+    output.status.success().then(|| String::from_utf8_lossy(&output.stdout).trim().to_owned())
+}
+
+pub(super) fn is_older(version: &Version) -> bool {
+    Version::parse(OWN_VERSION).is_ok_and(|own| *version < own)
+}
+
+pub(super) fn table(file: &Path) -> Option<toml::Table> {
+    crate::config::parse_our_side(&std::fs::read_to_string(file).ok()?).ok()
+}

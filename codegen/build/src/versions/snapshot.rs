@@ -1,0 +1,114 @@
+//! A published version that is a folder.
+//!
+//! For protos and CustomResourceDefinitions it has a `published.toml`, which lists what the command
+//! line said: the entry files and the declarations. All other files are imports. The file also
+//! tells the searches of input folders to pass over the version.
+
+use std::collections::BTreeMap;
+use std::path::{Path, PathBuf};
+use std::{fs, io};
+
+use counterpart_diagnostic::{Diagnostic, Diagnostics, codes};
+use counterpart_proto::Role;
+use serde::{Deserialize, Serialize};
+
+use super::publish::Publication;
+use crate::product::ContractFile;
+
+pub(crate) const MANIFEST: &str = "published.toml";
+
+/// Paths are relative to the folder of the version.
+#[derive(Debug, Serialize, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub(crate) struct Manifest {
+    pub(crate) entries: Vec<PathBuf>,
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub(crate) declarations: Vec<PathBuf>,
+}
+
+impl Manifest {
+    /// The manifest of a version, with paths that this process can open.
+    pub(crate) fn read(version: &Path, diagnostics: &mut Diagnostics) -> Option<Self> {
+        Self::parse(version)
+            .map_err(|message| diagnostics.push(Diagnostic::error(codes::load::FILE, message)))
+            .ok()
+    }
+
+    fn parse(version: &Path) -> Result<Self, String> {
+        let path = version.join(MANIFEST);
+        let fault =
+            |error: &dyn std::fmt::Display| format!("failed to read `{}`: {error}", path.display());
+        let text = fs::read_to_string(&path).map_err(|error| fault(&error))?;
+        let Self { entries, declarations } =
+            toml::from_str(&text).map_err(|error| fault(&error.message()))?;
+        if entries.is_empty() {
+            return Err(fault(&"`entries` is empty"));
+        }
+        let inside = |paths: Vec<PathBuf>| paths.iter().map(|path| version.join(path)).collect();
+        Ok(Self { entries: inside(entries), declarations: inside(declarations) })
+    }
+}
+
+/// The content of each file, by its path in the folder.
+pub(crate) struct Snapshot(BTreeMap<String, Vec<u8>>);
+
+impl FromIterator<(String, Vec<u8>)> for Snapshot {
+    fn from_iter<I: IntoIterator<Item = (String, Vec<u8>)>>(files: I) -> Self {
+        Self(files.into_iter().collect())
+    }
+}
+
+impl Snapshot {
+    pub(crate) fn with_manifest(files: &[ContractFile]) -> Self {
+        let paths = |role| {
+            files.iter().filter(|file| file.role == role).map(|file| (&file.path).into()).collect()
+        };
+        let manifest =
+            Manifest { entries: paths(Role::Entry), declarations: paths(Role::Declarations) };
+        let manifest =
+            toml::to_string_pretty(&manifest).expect("lists of strings are a valid table");
+        let manifest = format!(
+            "# A published version of a contract. Nothing in this folder may change.\n{manifest}"
+        );
+        let files = files.iter().map(|file| (file.path.clone(), file.bytes.clone()));
+        files.chain([(MANIFEST.to_owned(), manifest.into_bytes())]).collect()
+    }
+
+    /// Writes the folder, or compares with it if it exists.
+    pub(crate) fn publish(&self, target: PathBuf) -> io::Result<Publication> {
+        if target.exists() {
+            let is_same = target.is_dir() && self.equals(&target)?;
+            return Ok(if is_same {
+                Publication::Unchanged(target)
+            } else {
+                Publication::Rejected
+            });
+        }
+        // Half a version could never be completed, so it gets its name last.
+        let name = target.file_name().unwrap_or_default().display();
+        let temporary = target.with_file_name(format!(".{name}.{}.new", std::process::id()));
+        let written = self.write(&temporary).and_then(|()| fs::rename(&temporary, &target));
+        written.inspect_err(|_| drop(fs::remove_dir_all(&temporary)))?;
+        Ok(Publication::New(target))
+    }
+
+    fn write(&self, folder: &Path) -> io::Result<()> {
+        self.0.iter().try_for_each(|(path, bytes)| {
+            let path = folder.join(path);
+            fs::create_dir_all(path.parent().unwrap_or(folder))?;
+            fs::write(path, bytes)
+        })
+    }
+
+    /// Line ends do not count, because a checkout can change them.
+    fn equals(&self, folder: &Path) -> io::Result<bool> {
+        let lines =
+            |bytes: &[u8]| bytes.iter().copied().filter(|byte| *byte != b'\r').collect::<Vec<u8>>();
+        let is_same = |(path, bytes): (&String, &Vec<u8>)| {
+            fs::read(folder.join(path)).is_ok_and(|present| lines(&present) == lines(bytes))
+        };
+        let is_known =
+            |path: &PathBuf| self.0.contains_key(&crate::write::path_below(path, folder));
+        Ok(self.0.iter().all(is_same) && crate::write::files_below(folder)?.iter().all(is_known))
+    }
+}

@@ -22,8 +22,6 @@ enum Check {
         is_needed: fn(&Build) -> bool,
         run: fn(&Build, &Generation) -> Result<(), UsageError>,
     },
-    /// Reports what the emitter refused, so it only fails if code was generated.
-    Emitter(fn(&Generation) -> Result<(), UsageError>),
 }
 
 /// Every check, in the order it runs. Users only see the first failure.
@@ -43,7 +41,11 @@ const CHECKS: &[Check] = &[
         is_needed: |build| !build.selection.is_empty() || build.naming.keep_repeated_ids.is_some(),
         run: |_, generation| fail_with(&generation.unknown_selections),
     },
-    Check::Emitter(|generation| generation.refusal.clone().map_or(Ok(()), Err)),
+    Check::Contract {
+        // Only the emitter refuses shared types or progenitor's settings, so loading wouldn't help.
+        is_needed: |_| false,
+        run: |_, generation| generation.refusal.clone().map_or(Ok(()), Err),
+    },
     Check::Contract {
         is_needed: |build| !build.pages.rules.is_empty(),
         run: |_, generation| pagination::check_rules(generation),
@@ -57,31 +59,15 @@ const CHECKS: &[Check] = &[
         run: |_, generation| prost::check_contract(generation),
     },
     Check::Contract {
-        is_needed: |build| !build.idempotent.is_empty(),
-        run: |build, generation| {
-            with_valid_document(generation, |_| idempotent::check_options(build))
-        },
-    },
-    Check::Contract {
         is_needed: |build| !build.idempotent.is_empty() || build.own.first_key().is_some(),
-        run: |build, generation| {
-            with_valid_document(generation, |contract| check_spelling(build, contract))
-        },
-    },
-    Check::Contract {
-        is_needed: |build| build.own.first_key().is_some(),
-        run: |build, generation| {
-            with_valid_document(generation, |contract| {
-                custom_types::check_contract(build, contract)
-            })
-        },
+        run: check_named_items,
     },
 ];
 
 pub(crate) fn before_loading(build: &Build, language: Language) -> Result<(), UsageError> {
     CHECKS.iter().try_for_each(|check| match check {
         Check::Options(run) => run(build, language),
-        Check::Contract { .. } | Check::Emitter(_) => Ok(()),
+        Check::Contract { .. } => Ok(()),
     })
 }
 
@@ -89,7 +75,6 @@ pub(crate) fn after_loading(build: &Build, generation: &Generation) -> Result<()
     CHECKS.iter().try_for_each(|check| match check {
         Check::Options(_) => Ok(()),
         Check::Contract { run, .. } => run(build, generation),
-        Check::Emitter(run) => run(generation),
     })
 }
 
@@ -100,14 +85,16 @@ pub(crate) fn refers_to_contract(build: &Build) -> bool {
         .any(|check| matches!(check, Check::Contract { is_needed, .. } if is_needed(build)))
 }
 
-/// Runs a check on an OpenAPI document's model, unless the document has errors. Those are reported
-/// first, because they can be the reason why an option matches nothing.
-fn with_valid_document(
-    generation: &Generation,
-    check: impl FnOnce(&Contract) -> Result<(), UsageError>,
-) -> Result<(), UsageError> {
+/// Checks the options that name an OpenAPI document's operations, schemas or formats. Errors in the
+/// document come first, because they can be the reason why a name matches nothing.
+fn check_named_items(build: &Build, generation: &Generation) -> Result<(), UsageError> {
     let product = &generation.product;
-    product.contract.as_ref().filter(|_| !product.has_errors()).map_or(Ok(()), check)
+    if let Some(contract) = product.contract.as_ref().filter(|_| !product.has_errors()) {
+        idempotent::check_options(build)?;
+        check_spelling(build, contract)?;
+        custom_types::check_contract(build, contract)?;
+    }
+    Ok(())
 }
 
 /// Refuses options that name a format, schema or operation that isn't in the document. It's fine if

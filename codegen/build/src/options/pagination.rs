@@ -3,7 +3,7 @@
 use counterpart_emit::Sides;
 use counterpart_openapi::{PageRule, PageSuggestion, Suggestions};
 
-use super::{UsageError, without_effect};
+use super::{UsageError, fail_with, without_effect};
 use crate::build::Build;
 use crate::language::Language;
 use crate::product::Generation;
@@ -89,10 +89,5 @@ pub(super) fn check_options(build: &Build, language: Language) -> Result<(), Usa
 
 /// Errors in the document come first, because they can be the reason why a rule fits nothing.
 pub(super) fn check_rules(generation: &Generation) -> Result<(), UsageError> {
-    let errors = &generation.pages.errors;
-    if errors.is_empty() || generation.product.has_errors() {
-        Ok(())
-    } else {
-        Err(UsageError(errors.join("\n")))
-    }
+    if generation.product.has_errors() { Ok(()) } else { fail_with(&generation.pages.errors) }
 }

@@ -10,16 +10,6 @@ use crate::output::{dependencies, package};
 use crate::product::{Generation, Stage};
 
 impl Build {
-    /// Detects the language of the inputs.
-    ///
-    /// # Errors
-    ///
-    /// Fails if an input is missing or doesn't contain a contract, or if the inputs can't be
-    /// combined into one contract.
-    pub fn language(&self) -> Result<Language, UsageError> {
-        Language::of_all(&self.inputs())
-    }
-
     /// Generates code without writing it to disk. `progress` is called at the start of each stage.
     ///
     /// This doesn't need `OUT_DIR` or `counterpart.toml`. Each entry in the resulting product's

@@ -9,10 +9,9 @@ use counterpart_diagnostic::render::{self, Style};
 use crate::build::Build;
 use crate::config::{
     PinChange, SavedCrate, check_saved_runtimes, mixed_runtimes_warning, runtime_warning,
-    saved_crates,
+    saved_crates, source_of_this_library,
 };
 use crate::product::Product;
-use crate::runtime_pin::source_of_this_library;
 use crate::write::{self, File};
 
 /// Generates a crate for each `counterpart.toml` in the Cargo workspace containing `folder`,

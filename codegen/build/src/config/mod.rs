@@ -38,10 +38,7 @@ pub use self::path::{relative, shell_word};
 pub use self::saved_crate::SavedCrate;
 pub use self::search::{Workspace, is_boundary, root_around, saved_crates, search_crates};
 pub use self::unreadable::Unreadable;
-pub use crate::runtime_pin::{
-    PinChange, RuntimeSource, check_runtime, check_saved_runtimes, git_repository, is_runtime,
-    mixed_runtimes_warning, names_version, runtime_warning, with_pinned_runtime,
-};
+pub use crate::runtime_pin::*;
 use crate::{Build, Include, Interface, KubernetesVersion, PageRule, Prost, Sides};
 
 pub const FILE: &str = "counterpart.toml";

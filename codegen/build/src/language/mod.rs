@@ -6,7 +6,7 @@ mod proto;
 mod unrolled;
 
 use std::fmt;
-use std::path::{Path, PathBuf};
+use std::path::Path;
 
 use counterpart_check::verdict::Rule;
 
@@ -35,13 +35,19 @@ pub enum Language {
     Crd,
 }
 
-impl Language {
-    /// The language that all inputs have.
-    pub(crate) fn of_all(inputs: &[PathBuf]) -> Result<Self, UsageError> {
+impl Build {
+    /// Detects the language of the inputs.
+    ///
+    /// # Errors
+    ///
+    /// Fails if an input is missing or doesn't contain a contract, or if the inputs can't be
+    /// combined into one contract.
+    pub fn language(&self) -> Result<Language, UsageError> {
+        let inputs = self.inputs();
         let (first, others) = inputs.split_first().expect("a build has an input");
-        let language = Self::of(first)?;
+        let language = Language::of(first)?;
         for other in others {
-            let found = Self::of(other)?;
+            let found = Language::of(other)?;
             let first = first.display();
             let other = other.display();
             if found != language {
@@ -50,7 +56,7 @@ impl Language {
                      and {found} separately"
                 )));
             }
-            if language == Self::OpenApi {
+            if language == Language::OpenApi {
                 return Err(UsageError(format!(
                     "cannot combine `{first}` and `{other}` into one contract; pass only the root \
                      document, which references the others"
@@ -59,7 +65,9 @@ impl Language {
         }
         Ok(language)
     }
+}
 
+impl Language {
     /// A file that is nothing else counts as an OpenAPI document, whose reader explains what it
     /// lacks. In a folder, definitions win: they have to be directly in it, while protos can be
     /// anywhere below.

@@ -51,12 +51,13 @@ const CHECKS: &[Check] = &[
         run: |_, generation| pagination::check_rules(generation),
     },
     Check::Contract {
-        is_needed: |build| build.extern_paths().next().is_some(),
-        run: proto_paths::check_extern_packages,
-    },
-    Check::Contract {
-        is_needed: |build| build.prost != prost::Prost::default(),
-        run: |_, generation| prost::check_contract(generation),
+        is_needed: |build| {
+            !build.extern_packages.is_empty() || build.prost != prost::Prost::default()
+        },
+        run: |build, generation| {
+            proto_paths::check_extern_packages(build, generation)?;
+            prost::check_contract(generation)
+        },
     },
     Check::Contract {
         is_needed: |build| !build.idempotent.is_empty() || build.own.first_key().is_some(),

@@ -1,5 +1,4 @@
-//! The input and all options of a run. Options with their own checks have their methods in
-//! `options/`.
+//! The input and all options of a run. The larger features' builder methods are in `options/`.
 
 use std::collections::BTreeMap;
 use std::path::{Component, Path, PathBuf};

@@ -61,7 +61,9 @@
 // - A run starts in `build_script.rs` (`Build::compile`), in `workspace.rs` (every crate in a
 //   workspace) or in the CLI. `config/` reads `counterpart.toml`, and `project.rs` `contract.toml`.
 // - `runtime_pin/` finds out which runtime release the generated crate will use.
-// - `build.rs` holds the resulting options. `options/` has their builder methods and checks.
+// - `build.rs` holds the resulting options, and the simplest builder methods. `options/` has a file
+//   for each feature, with its methods and the checks that refuse it. `options/checks.rs` only
+//   lists those checks. `options/applicability.rs` says which languages each option applies to.
 // - `run.rs` is the driver. It runs those checks and `pipeline.rs`, whose steps `language/`
 //   implements for OpenAPI, protos and CRDs.
 // - `document/` decides how an OpenAPI document is read, also for `mock` and `conform`.
@@ -92,6 +94,7 @@ mod product;
 mod progenitor;
 mod project;
 mod run;
+// Its public items are only for the CLI, which reaches them through `config`.
 #[doc(hidden)]
 mod runtime_pin;
 mod versions;

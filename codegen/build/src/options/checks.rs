@@ -24,7 +24,8 @@ enum Check {
     },
 }
 
-/// Every check, in the order it runs. Users only see the first failure.
+/// The checks in the order they run, with those that need the contract last. Users only see the
+/// first failure. `accept` and `[dependencies]` are checked where `run.rs` applies them.
 const CHECKS: &[Check] = &[
     Check::Options(sdk::check_options),
     Check::Options(kubernetes::check_options),

@@ -1,8 +1,9 @@
 //! The builder methods and checks for [`Build`](crate::Build)'s options, with one file per feature.
 //!
-//! An option that would have no effect is refused rather than ignored. `checks.rs` lists every
-//! check in the order it runs. `applicability.rs` says which contract languages each simple option
-//! applies to, and `rust_path.rs` validates the Rust paths that options put into generated code.
+//! An option that would have no effect is refused rather than ignored. `checks.rs` lists the
+//! checks. `applicability.rs` says which contract languages each simple option applies to, and runs
+//! the language's checks on paths. `rust_path.rs` validates the Rust paths that options put into
+//! generated code.
 
 pub(crate) mod applicability;
 pub(crate) mod checks;

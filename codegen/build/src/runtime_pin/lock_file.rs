@@ -5,8 +5,8 @@ use std::path::Path;
 use semver::Version;
 use toml::Value;
 
+use super::source::canonical_url;
 use super::version_warnings::table;
-use super::workspace_pins::canonical_url;
 use crate::config::{resolve, root_around};
 
 /// A package in `Cargo.lock`.

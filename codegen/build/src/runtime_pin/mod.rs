@@ -1,9 +1,9 @@
 //! A generated crate's dependency on the runtime, which can be pinned to an earlier release.
 //!
-//! - `source.rs` parses the pin: a version, a git revision or a path.
+//! - `source.rs` parses and compares pins, each a version, a git revision or a path.
 //! - `older_runtime.rs` finds the release that Cargo will use, with the help of `lock_file.rs`.
 //! - `version_warnings.rs` reports a runtime that's older than the generator.
-//! - `workspace_pins.rs` reports a pin that changes, or that differs from the rest of the workspace.
+//! - `workspace_pins.rs` reports a pin that changes, or that differs from other crates' pins.
 
 mod lock_file;
 mod older_runtime;

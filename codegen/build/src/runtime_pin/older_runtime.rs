@@ -10,11 +10,9 @@ use semver::{Version, VersionReq};
 use toml::Value;
 
 use super::lock_file::Locked;
-use super::source::named_release;
+use super::source::{canonical_url, cargo_source, named_release};
 use super::version_warnings::{OWN_VERSION, is_older, table};
-use super::workspace_pins::{
-    VersionCaps, canonical_url, cargo_source, dependency_source, shortened,
-};
+use super::workspace_pins::{VersionCaps, dependency_source, shortened};
 use super::{RUNTIMES, RuntimeSource};
 use crate::config::{resolve, root_around};
 use crate::{Build, Language, Layout, Runtime};

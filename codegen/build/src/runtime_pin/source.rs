@@ -49,6 +49,19 @@ pub fn git_repository(text: &str) -> Option<(&str, Option<&str>)> {
     (text.contains("://") || text.starts_with("git@")).then_some(parts)
 }
 
+/// The location and revision by which Cargo tells sources apart.
+pub(super) fn cargo_source(source: &RuntimeSource) -> (&str, Option<&str>) {
+    match source {
+        RuntimeSource::Version(_) => ("crates-io", None),
+        RuntimeSource::Git { url, revision } => (canonical_url(url), revision.as_deref()),
+        RuntimeSource::Folder(path) => (path.to_str().unwrap_or_default(), None),
+    }
+}
+
+pub(super) fn canonical_url(url: &str) -> &str {
+    url.trim_end_matches('/').trim_end_matches(".git")
+}
+
 impl TryFrom<String> for RuntimeSource {
     type Error = String;
 

@@ -9,6 +9,7 @@ use std::sync::{Arc, OnceLock};
 use semver::VersionReq;
 use toml::{Table, Value};
 
+use super::source::{canonical_url, cargo_source};
 use super::version_warnings::{
     OWN_VERSION, is_locked_to_registry, is_source_of_generator, regeneration_step, table,
 };
@@ -385,19 +386,6 @@ fn path_suffixes(package: &str) -> Option<(&'static str, &'static str)> {
     ];
     let mut runtimes = RUNTIMES.into_iter().chain(optional);
     runtimes.find(|(name, _)| *name == package).map(|(_, suffix)| (suffix, ""))
-}
-
-/// The location and revision by which Cargo tells sources apart.
-pub(super) fn cargo_source(source: &RuntimeSource) -> (&str, Option<&str>) {
-    match source {
-        RuntimeSource::Version(_) => ("crates-io", None),
-        RuntimeSource::Git { url, revision } => (canonical_url(url), revision.as_deref()),
-        RuntimeSource::Folder(path) => (path.to_str().unwrap_or_default(), None),
-    }
-}
-
-pub(super) fn canonical_url(url: &str) -> &str {
-    url.trim_end_matches('/').trim_end_matches(".git")
 }
 
 pub(super) fn shortened(path: &Path) -> PathBuf {

@@ -63,7 +63,7 @@
 // - `runtime_pin/` finds out which runtime release the generated crate will use.
 // - `build.rs` holds the resulting options, and the simplest builder methods. `options/` has a file
 //   for each feature, with its methods and the checks that refuse it. `options/checks.rs` only
-//   lists those checks. `options/applicability.rs` says which languages each option applies to.
+//   lists those checks. `options/applicability.rs` refuses options that don't suit the language.
 // - `run.rs` is the driver. It runs those checks and `pipeline.rs`, whose steps `language/`
 //   implements for OpenAPI, protos and CRDs.
 // - `document/` decides how an OpenAPI document is read, also for `mock` and `conform`.

@@ -45,9 +45,14 @@ pub(crate) fn our_lines(text: &str) -> impl Iterator<Item = &str> {
 ///
 /// A generated manifest may be the only record of its crate's runtime, so it has to be read before
 /// it can be repaired.
-pub(crate) fn parse_our_side(text: &str) -> Result<toml::Table, toml::de::Error> {
+pub(super) fn parse_our_side(text: &str) -> Result<toml::Table, toml::de::Error> {
     text.parse().or_else(|error| {
         let lines: Vec<&str> = our_lines(text).collect();
         lines.join("\n").parse().or(Err(error))
     })
+}
+
+/// Reads a TOML file with [`parse_our_side`]. Returns `None` if it's missing or invalid.
+pub(crate) fn read_toml(file: &Path) -> Option<toml::Table> {
+    parse_our_side(&std::fs::read_to_string(file).ok()?).ok()
 }

@@ -28,7 +28,7 @@ pub use self::choices::{ClientInterface, EnumKind, InterfaceName, Side};
 use self::custom_types::Choice;
 pub(crate) use self::extern_crates::build_in;
 pub use self::git::git_command;
-pub(crate) use self::git::{our_lines, parse_our_side};
+pub(crate) use self::git::{our_lines, read_toml};
 pub use self::input::{Contract, Inputs, for_inspection, with_options};
 pub use self::owner::{Owner, owners, owners_in_workspace};
 pub use self::package::{for_crate, package_name};

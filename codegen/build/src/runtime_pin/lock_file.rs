@@ -6,8 +6,7 @@ use semver::Version;
 use toml::Value;
 
 use super::source::canonical_url;
-use super::version_warnings::table;
-use crate::config::{resolve, root_around};
+use crate::config::{read_toml, resolve, root_around};
 
 /// A package in `Cargo.lock`.
 pub(super) struct Locked {
@@ -62,7 +61,7 @@ pub(super) fn locked_packages(folder: &Path) -> Option<Vec<Value>> {
     let root = root_around(folder);
     let folder = resolve(folder).ok()?;
     let mut candidates = root.as_deref().into_iter().chain(folder.ancestors());
-    let lock = candidates.find_map(|above| table(&above.join("Cargo.lock")))?;
+    let lock = candidates.find_map(|above| read_toml(&above.join("Cargo.lock")))?;
     lock.get("package")?.as_array().cloned()
 }
 

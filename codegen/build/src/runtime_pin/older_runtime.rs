@@ -11,10 +11,10 @@ use toml::Value;
 
 use super::lock_file::Locked;
 use super::source::{canonical_url, cargo_source, named_release};
-use super::version_warnings::{OWN_VERSION, is_older, table};
+use super::version_warnings::{OWN_VERSION, is_older};
 use super::workspace_pins::{VersionCaps, dependency_source, shortened};
 use super::{RUNTIMES, RuntimeSource};
-use crate::config::{resolve, root_around};
+use crate::config::{read_toml, resolve, root_around};
 use crate::{Build, Language, Layout, Runtime};
 
 /// Each release's commit, and the version in its manifest.
@@ -145,7 +145,7 @@ fn released_version(revision: &str) -> Option<Version> {
 
 /// The `version` next to `source` in the current manifest, which publishable crates have.
 fn version_beside(source: &RuntimeSource, folder: &Path, packages: &[&str]) -> Option<Version> {
-    let dependencies = table(&folder.join("Cargo.toml"))?.remove("dependencies")?;
+    let dependencies = read_toml(&folder.join("Cargo.toml"))?.remove("dependencies")?;
     let mut entries = packages.iter().filter_map(|package| dependencies.get(*package));
     let entry = entries.find(|entry| dependency_source(entry).as_ref() == Some(source))?;
     entry.get("version")?.as_str()?.parse().ok()
@@ -159,13 +159,13 @@ fn registry_version(requirement: &VersionReq, folder: &Path, packages: &[&str]) 
 /// The version of the package in a directory, which can inherit it from its workspace.
 fn version_in(folder: &Path) -> Option<Version> {
     let folder = resolve(folder).ok()?.canonicalize().ok()?;
-    let manifest = table(&folder.join("Cargo.toml"))?;
+    let manifest = read_toml(&folder.join("Cargo.toml"))?;
     if let Some(version) = manifest.get("package")?.get("version")?.as_str() {
         return version.parse().ok();
     }
     let mut above = folder.ancestors();
     let workspace =
-        above.find_map(|above| table(&above.join("Cargo.toml"))?.remove("workspace"))?;
+        above.find_map(|above| read_toml(&above.join("Cargo.toml"))?.remove("workspace"))?;
     workspace.get("package")?.get("version")?.as_str()?.parse().ok()
 }
 
@@ -192,7 +192,7 @@ impl Patch {
         let configs = root.ancestors().map(|base| (base, ".cargo/config.toml"));
         configs.chain([(root.as_path(), "Cargo.toml")]).find_map(|(base, name)| {
             let file = base.join(name);
-            let patches = table(&file)?.remove("patch")?;
+            let patches = read_toml(&file)?.remove("patch")?;
             let entry = patch_entry(&patches, source, packages)?;
             Some(Self { file: shortened(&file), source: dependency_source(entry)?.in_folder(base) })
         })

@@ -263,7 +263,3 @@ fn checked_out_commit(folder: &Path) -> Option<String> {
 pub(super) fn is_older(version: &Version) -> bool {
     Version::parse(OWN_VERSION).is_ok_and(|own| *version < own)
 }
-
-pub(super) fn table(file: &Path) -> Option<toml::Table> {
-    crate::config::parse_our_side(&std::fs::read_to_string(file).ok()?).ok()
-}

@@ -11,10 +11,10 @@ use toml::{Table, Value};
 
 use super::source::{canonical_url, cargo_source};
 use super::version_warnings::{
-    OWN_VERSION, is_locked_to_registry, is_source_of_generator, regeneration_step, table,
+    OWN_VERSION, is_locked_to_registry, is_source_of_generator, regeneration_step,
 };
 use super::{RUNTIMES, RuntimeSource};
-use crate::config::{Config, FILE, Workspace, relative, resolve, shell_word};
+use crate::config::{Config, FILE, Workspace, read_toml, relative, resolve, shell_word};
 use crate::write::File;
 
 const MANIFEST: &str = "Cargo.toml";
@@ -39,7 +39,7 @@ impl PinChange {
     pub fn find(folder: &Path, files: &[File]) -> Option<Self> {
         let manifest = files.iter().find(|file| file.path == MANIFEST)?.text.parse().ok()?;
         let new = generated_pin(folder, &manifest)?.source;
-        let old = generated_pin(folder, &table(&folder.join(MANIFEST))?)?;
+        let old = generated_pin(folder, &read_toml(&folder.join(MANIFEST))?)?;
         (old.source != new).then_some(Self { old, new })
     }
 
@@ -299,7 +299,7 @@ fn steps<'p>(
 /// The pins in the workspace around a directory, except those that a `[patch]` overrides.
 fn workspace_pins(folder: &Path) -> Option<Vec<Pin>> {
     let workspace = Workspace::around(folder).ok()?;
-    let root = table(&workspace.root.join(MANIFEST))?;
+    let root = read_toml(&workspace.root.join(MANIFEST))?;
     let excluded = root.get("workspace").and_then(|table| table.get("exclude")?.as_array());
     let excluded = excluded.into_iter().flatten().filter_map(Value::as_str);
     let mut outside: Vec<PathBuf> = excluded.map(|path| workspace.root.join(path)).collect();
@@ -312,7 +312,7 @@ fn workspace_pins(folder: &Path) -> Option<Vec<Pin>> {
         if outside.iter().any(|other| folder.starts_with(other)) {
             continue;
         }
-        if let Some(config) = table(&folder.join(FILE)) {
+        if let Some(config) = read_toml(&folder.join(FILE)) {
             pins.extend(pins_in(folder, config.get("dependencies"), &Origin::Config));
             pins.extend(generated_pin(folder, &manifest));
         } else {

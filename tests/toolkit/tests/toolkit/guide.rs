@@ -91,6 +91,25 @@ fn readers_see_the_names_of_files() {
     }
 }
 
+/// A newcomer reads only these pages, so each has to create the crate that its code imports.
+#[test]
+fn the_quick_start_pages_create_their_projects() {
+    let read = |page: &str| std::fs::read_to_string(root().join("docs").join(page)).unwrap();
+    let overview = read("README.md");
+    let names: Vec<&str> = overview
+        .lines()
+        .filter(|line| line.starts_with(char::is_numeric))
+        .filter_map(|line| line.split_once("(guide/")?.1.strip_suffix(".md)"))
+        .collect();
+    assert_eq!(names.len(), 8);
+
+    for name in names {
+        let blocks = blocks(&read(&format!("guide/{name}.md")));
+        let expected = format!("cargo new --lib --name my-service {name} && cd {name}\n");
+        assert_eq!(blocks[0].text, expected);
+    }
+}
+
 /// What a reader of a page writes and sees.
 #[derive(Default)]
 struct Page {

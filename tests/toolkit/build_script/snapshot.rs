@@ -3,7 +3,9 @@
 
 fn main() -> Result<(), counterpart_build::WorkspaceError> {
     let workspace = counterpart_build::generate_workspace("..")?;
-    let files = workspace.files()?;
-    insta::assert_snapshot!("orders", files["apis/shop-orders/src/operations.rs"]);
+    let mut files = workspace.files()?;
+    files.retain(|path, _| path.contains("/src/operations") || path.contains("/src/types"));
+    let code: String = files.into_values().collect();
+    insta::assert_snapshot!("operations_and_types", code);
     workspace.check()
 }

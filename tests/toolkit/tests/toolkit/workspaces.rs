@@ -48,6 +48,7 @@ fn the_page_works() {
             .env_remove("INSTA_FORCE_PASS");
         run(program.current_dir(workspace.join("xtask")), code)
     };
+    snapshot("no", 101);
     snapshot("always", 0);
     snapshot("no", 0);
     let document = workspace.join("contracts/orders.yaml");
@@ -64,6 +65,10 @@ fn the_page_works() {
     assert!(run(&mut load, 0).contains("apis/shop-returns/src/lib.rs"));
     snapshot("no", 0);
     run_command(&workspace, "counterpart generate --workspace --check");
+
+    let schemas = workspace.join("contracts/common.yaml");
+    fs::write(&schemas, fs::read_to_string(&schemas).unwrap().replace("USD", "GBP")).unwrap();
+    assert!(snapshot("no", 101).contains("Gbp"));
 }
 
 fn save(workspace: &Path, file: &str, text: &str) {

@@ -33,6 +33,9 @@ mod release_38fd8646 {
 mod release_7e8d2eb9 {
     include!("fixtures/7e8d2eb9/programs/build.rs");
 }
+mod release_c0f39597 {
+    include!("fixtures/c0f39597/programs/build.rs");
+}
 
 fn main() -> Result<(), Box<dyn std::error::Error>> {
     release_58d03e5::main();
@@ -44,6 +47,7 @@ fn main() -> Result<(), Box<dyn std::error::Error>> {
     release_73bfd134::main();
     release_38fd8646::main();
     release_7e8d2eb9::main();
+    release_c0f39597::main();
 
     let out = PathBuf::from(std::env::var("OUT_DIR")?);
     let project = projects("fixtures/58d03e5/data/contracts".as_ref())?.remove(0);
@@ -62,9 +66,10 @@ fn main() -> Result<(), Box<dyn std::error::Error>> {
         )?;
     }
 
-    for release in
-        ["50d1d47", "29a69570", "6d36906d", "b3994ddc", "73bfd134", "38fd8646", "7e8d2eb9"]
-    {
+    for release in [
+        "50d1d47", "29a69570", "6d36906d", "b3994ddc", "73bfd134", "38fd8646", "7e8d2eb9",
+        "c0f39597",
+    ] {
         let crates = format!("fixtures/{release}/crates");
         println!("cargo::rerun-if-changed={crates}");
         crates_as_modules(crates.as_ref(), &format!("crates_{release}"), &out)?;
@@ -83,10 +88,11 @@ fn crates_as_modules(crates: &Path, parent: &str, out: &Path) -> io::Result<()> 
         let name = entry.file_name().display().to_string();
         let copy = out.join(parent).join(&name);
 
-        // `shop_types` is the only crate on which others depend.
+        // `shop_types` and `depot` are the only crates on which others depend.
         let move_paths = |code: &str| {
             code.replace("crate::", &format!("crate::{parent}::{name}::"))
                 .replace(" ::shop_types::", &format!(" crate::{parent}::shop_types::"))
+                .replace(" ::depot::", &format!(" crate::{parent}::depot::"))
         };
         copy_crate(&entry.path(), &copy, &move_paths)?;
         modules += &format!("#[path = {:?}]\npub mod {name};\n", copy.join("src/lib.rs"));

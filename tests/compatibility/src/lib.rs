@@ -156,3 +156,19 @@ pub mod release_7e8d2eb9 {
 pub mod crates_7e8d2eb9 {
     include!(concat!(env!("OUT_DIR"), "/crates_7e8d2eb9.rs"));
 }
+
+/// The code that the current generator writes for the build script of `c0f39597`.
+#[allow(rustdoc::all)]
+pub mod release_c0f39597 {
+    generated!(counter, "c0f39597/counter");
+    generated!(depot, "c0f39597/depot");
+    generated!(editor, "c0f39597/editor");
+    generated!(tracker, "c0f39597/tracker");
+}
+
+/// The crates that `c0f39597` generated.
+#[allow(rustdoc::all)]
+#[allow(unused_attributes, reason = "they allow lints that only apply to a whole crate")]
+pub mod crates_c0f39597 {
+    include!(concat!(env!("OUT_DIR"), "/crates_c0f39597.rs"));
+}

@@ -5,9 +5,9 @@ use std::process::Command;
 use counterpart::server::{Caller, Check, Failure, SecurityRequirement, Unauthenticated};
 use counterpart_compatibility::{
     crates_6d36906d, crates_7e8d2eb9, crates_29a69570, crates_38fd8646, crates_50d1d47,
-    crates_73bfd134, crates_b3994ddc, release_6d36906d, release_7e8d2eb9, release_29a69570,
-    release_38fd8646, release_50d1d47, release_58d03e5, release_73bfd134, release_b3994ddc,
-    release_f3c8d93,
+    crates_73bfd134, crates_b3994ddc, crates_c0f39597, release_6d36906d, release_7e8d2eb9,
+    release_29a69570, release_38fd8646, release_50d1d47, release_58d03e5, release_73bfd134,
+    release_b3994ddc, release_c0f39597, release_f3c8d93,
 };
 use tonic::transport::server::TcpIncoming;
 use tonic::transport::{Endpoint, Server};
@@ -152,6 +152,9 @@ frozen_tests!(service_on_released_crates, "38fd8646/programs/service.rs", crates
 
 frozen_tests!(desk, "7e8d2eb9/programs/service.rs", release_7e8d2eb9);
 frozen_tests!(desk_on_released_crates, "7e8d2eb9/programs/service.rs", crates_7e8d2eb9);
+
+frozen_tests!(counter, "c0f39597/programs/service.rs", release_c0f39597);
+frozen_tests!(counter_on_released_crates, "c0f39597/programs/service.rs", crates_c0f39597);
 
 mod xtask {
     include!("../../fixtures/29a69570/programs/xtask.rs");

@@ -8,6 +8,8 @@
 //! `_` neither moves a field nor leaves an unused variable, so accessors such as `request.limit()`
 //! still work afterward.
 
+use std::collections::BTreeSet;
+
 use super::declared::Api;
 use super::scope::joined;
 use super::structs::Field;
@@ -16,9 +18,10 @@ use super::stub::Spelling;
 /// A longer pattern would bury the handler.
 const MAX_FIELDS: usize = 12;
 
-const EXPLANATION: [&str; 2] = [
+const EXPLANATION: [&str; 3] = [
     "// These patterns have no `..`, so the build fails when the contract adds a field.",
     "// To use a field, replace `name: _` with `name`.",
+    "// That may move it, so call the request's accessors before destructuring.",
 ];
 
 /// Returns the statements for a parameter. `path` is its type's full path, and `ty` is how the
@@ -42,9 +45,9 @@ pub(super) fn destructuring(
     let body = path.strip_prefix("operations::").and_then(|request| {
         let name = api.body_field(request)?;
         let field = fields.iter().find(|field| field.name == name)?;
-        body_statement(api, field, parameter, spell)
+        Some(body_statements(api, field, parameter, spell))
     });
-    let statements = whole.into_iter().chain(body);
+    let statements = whole.into_iter().chain(body.into_iter().flatten());
     statements.map(|code| syn::parse_str(&code).expect("generated names are valid Rust")).collect()
 }
 
@@ -63,31 +66,54 @@ pub(super) fn explained(code: &str, file: &str) -> String {
     lines.concat()
 }
 
-/// Returns the statement for a request's body, if that's a struct or an optional one.
-fn body_statement(
+/// Returns the statements for a request's body, if that's a struct or an optional one. A body with
+/// several media types gets one for each distinct list of fields.
+fn body_statements(
     api: &Api<'_>,
     body: &Field,
     request: &str,
     spell: &mut Spelling<'_>,
-) -> Option<String> {
+) -> Vec<String> {
     let optional = body.ty.strip_prefix("Option<").and_then(|rest| rest.strip_suffix('>'));
     let written = optional.unwrap_or(&body.ty);
-    let is_schema = written.starts_with("types::");
-    let path = if is_schema { written.to_owned() } else { joined("operations", written) };
-    let fields = api.structs().fields(&path).filter(|fields| fields.len() <= MAX_FIELDS)?;
+    let variants = api.structs().variants(&crate_path(written)).iter();
+    let variants = variants.map(|(name, payload)| (Some(name), payload.as_str()));
 
-    let (module, name) = path.split_once("::")?;
-    let ty = if is_schema {
-        joined(&spell(&api.name, module), name)
-    } else {
-        spell(&joined(&api.name, module), name)
-    };
-    let (attribute, list) = pattern_parts(fields);
     let value = format!("{request}.{}", body.name);
-    Some(match optional {
-        Some(_) => format!("{attribute} if let Some({ty} {{ {list} }}) = {value} {{}}"),
-        None => format!("{attribute} let {ty} {{ {list} }} = {value};"),
-    })
+    let mut known = BTreeSet::new();
+    let mut statements = Vec::new();
+    for (variant, ty) in variants.chain([(None, written)]) {
+        let fields = api.structs().fields(&crate_path(ty));
+        let Some(fields) = fields.filter(|fields| fields.len() <= MAX_FIELDS) else { continue };
+        if !known.insert(fields.iter().map(|field| &field.name).collect::<BTreeSet<_>>()) {
+            continue;
+        }
+
+        let (attribute, list) = pattern_parts(fields);
+        let mut pattern = format!("{} {{ {list} }}", spell_type(api, ty, spell));
+        if let Some(variant) = variant {
+            pattern = format!("{}::{variant}({pattern})", spell_type(api, written, spell));
+        }
+        statements.push(match (optional, variant) {
+            (Some(_), _) => format!("{attribute} if let Some({pattern}) = {value} {{}}"),
+            (None, Some(_)) => format!("{attribute} if let {pattern} = {value} {{}}"),
+            (None, None) => format!("{attribute} let {pattern} = {value};"),
+        });
+    }
+    statements
+}
+
+/// Returns the path in the generated crate of a type as the `operations` module writes it.
+fn crate_path(ty: &str) -> String {
+    if ty.starts_with("types::") { ty.to_owned() } else { joined("operations", ty) }
+}
+
+/// Returns how the user's module writes such a type.
+fn spell_type(api: &Api<'_>, ty: &str, spell: &mut Spelling<'_>) -> String {
+    match ty.strip_prefix("types::") {
+        Some(name) => joined(&spell(&api.name, "types"), name),
+        None => spell(&joined(&api.name, "operations"), ty),
+    }
 }
 
 /// Returns the attribute that a pattern for these fields needs, and the list between its braces.

@@ -12,11 +12,13 @@ use counterpart_build::{Generation, Language};
 
 use super::scope::joined;
 
-/// Structs and aliases by their public path in the crate, such as `types::Entry`.
+/// Structs, aliases and enums by their public path in the crate, such as `types::Entry`.
 #[derive(Default)]
 pub(super) struct Structs {
     fields: BTreeMap<String, Vec<Field>>,
     aliases: BTreeMap<String, String>,
+    /// The name and payload of each tuple variant, for the enums in `operations`.
+    variants: BTreeMap<String, Vec<(String, String)>>,
 }
 
 pub(super) struct Field {
@@ -47,6 +49,11 @@ impl Structs {
             .map(Vec::as_slice)
     }
 
+    /// Returns the variants of a body with several media types, or nothing for any other type.
+    pub(super) fn variants(&self, path: &str) -> &[(String, String)] {
+        self.variants.get(path).map_or(&[], Vec::as_slice)
+    }
+
     /// Reads a module's items, up to the line that closes it or else the end of the file.
     fn read_module(&mut self, module: &str, lines: &mut Lines<'_>, closing: Option<&str>) {
         let mut is_exhaustive = true;
@@ -59,9 +66,18 @@ impl Structs {
                 let fields = read_fields(line, indent, lines).filter(|_| is_exhaustive);
                 self.fields.extend(fields.map(|fields| (path(rest), fields)));
             } else if let Some(rest) = code.strip_prefix("pub type ") {
-                let target = rest.strip_suffix(';').and_then(|rest| rest.split_once(" = "));
-                let target = target.map(|(_, target)| joined(module, target));
-                self.aliases.extend(target.map(|target| (path(rest), target)));
+                // A long alias has its target on the next line.
+                let target = match rest.split_once(" = ") {
+                    None if rest.ends_with('=') => lines.next().map(str::trim),
+                    parts => parts.map(|(_, target)| target),
+                };
+                let target = target.and_then(|target| target.strip_suffix(';'));
+                self.aliases.extend(target.map(|target| (path(rest), joined(module, target))));
+            } else if let Some(rest) = code.strip_prefix("pub enum ")
+                && module == "operations"
+                && code.ends_with('{')
+            {
+                self.variants.insert(path(rest), read_variants(indent, lines));
             } else if let Some(rest) = code.strip_prefix("pub mod ").filter(|_| code.ends_with('{'))
             {
                 self.read_module(&path(rest), lines, Some(&format!("{indent}}}")));
@@ -97,6 +113,16 @@ fn read_fields<'t>(head: &'t str, indent: &str, lines: &mut Lines<'t>) -> Option
         }
     }
     Some(fields)
+}
+
+/// Reads the variants of the form `Json(types::Note) = …` that follow an enum's head.
+fn read_variants(indent: &str, lines: &mut Lines<'_>) -> Vec<(String, String)> {
+    let closing = format!("{indent}}}");
+    let variants = lines.take_while(|line| *line != closing).filter_map(|line| {
+        let (name, payload) = line.trim().split_once(") =")?.0.split_once('(')?;
+        name.starts_with(char::is_uppercase).then(|| (name.to_owned(), payload.to_owned()))
+    });
+    variants.collect()
 }
 
 /// Returns the module that exports a file's items. Each proto package has its own module, while

@@ -40,6 +40,7 @@ fn generate_names_a_missing_handler_and_the_flag_adds_it() {
                      async fn ping(&self, _call: Call, request: PingRequest) -> PingResult {\n        \
                      // These patterns have no `..`, so the build fails when the contract adds a field.\n        \
                      // To use a field, replace `name: _` with `name`.\n        \
+                     // That may move it, so call the request's accessors before destructuring.\n        \
                      let PingRequest {} = request;\n        \
                      todo!()\n    }\n";
         assert_eq!(

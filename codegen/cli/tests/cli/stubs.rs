@@ -75,6 +75,44 @@ fn requests_bodies_and_credentials_are_destructured() {
 }
 
 #[test]
+fn a_body_with_several_media_types_is_destructured_once() {
+    let media = ["application/json", "application/x-www-form-urlencoded", "multipart/form-data"];
+    let media =
+        media.map(|name| format!("{name}: {{ schema: {{ $ref: '#/components/schemas/Note' }} }}"));
+    let content = format!("content: {{ {} }}", media.join(", "));
+    let paths = format!(
+        "  /notes:
+    post: {{ operationId: add, requestBody: {{ required: true, {content} }}, responses: *done }}
+    put: {{ operationId: save, requestBody: {{ {content} }}, responses: *done }}"
+    );
+    let (project, _) = service("openapi.yaml", &format!("{HEAD}{paths}"));
+    let code = code(project.path(), "src/handlers.rs");
+    for expected in [
+        "if let AddBody::Json(types::Note { title: _, r#type: _ }) = request.body {}",
+        "if let Some(SaveBody::Json(types::Note { title: _, r#type: _ })) = request.body {}",
+    ] {
+        assert!(code.contains(expected), "{expected}\n{code}");
+    }
+    assert_eq!(code.matches("title: _").count(), 2, "{code}");
+}
+
+#[test]
+fn a_body_behind_a_long_alias_is_destructured() {
+    let body = body("{ type: object, properties: { text: { type: string } } }");
+    let operations = ["post", "put"].map(|method| {
+        format!(
+            "    {method}: {{ operationId: {method}TheNoteThatBelongsToTheSelectedCustomerAccount, \
+             requestBody: {{ required: true, {body} }}, responses: *done }}\n"
+        )
+    });
+    let (project, _) =
+        service("openapi.yaml", &format!("{HEAD}  /notes:\n{}", operations.concat()));
+    assert!(read(project.path(), "api/src/types.rs").contains("=\n"));
+    let code = code(project.path(), "src/handlers.rs");
+    assert_eq!(code.matches("{ text: _ }").count(), 2, "{code}");
+}
+
+#[test]
 fn structs_with_more_than_a_dozen_fields_are_only_bound() {
     for (count, is_destructured) in [(12, true), (13, false)] {
         let list = |item: fn(usize) -> String| (0..count).map(item).collect::<Vec<_>>().join(", ");

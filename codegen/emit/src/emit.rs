@@ -118,7 +118,8 @@ pub fn emit_with_outline(
 }
 
 /// Returns the contract with the types that its generated code has.
-pub(crate) fn arranged(contract: &Contract, settings: &Settings, sides: Sides) -> Contract {
+#[doc(hidden)]
+pub fn arranged(contract: &Contract, settings: &Settings, sides: Sides) -> Contract {
     let interface = settings.interface;
     let shared = shared::with_shared(contract, settings);
     let mut chosen = crate::own::with_choices(&shared, settings);

@@ -61,6 +61,7 @@ mod scope;
 mod sdk;
 mod served;
 mod server;
+mod signatures;
 mod status;
 mod surface;
 mod taxonomy;
@@ -94,9 +95,10 @@ pub use sdk::HANDWRITTEN_MODULE;
 
 #[doc(hidden)]
 pub use {
-    emit::{emit_resource_types, emit_with_outline},
+    emit::{arranged, emit_resource_types, emit_with_outline},
     example::example_credentials,
     legacy::{emit, emit_types},
     print::identifier::identifier,
     server::{RouterOutline, router_outline},
+    signatures::signatures,
 };

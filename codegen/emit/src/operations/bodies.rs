@@ -17,7 +17,7 @@ use crate::types::named_arguments::{Kind, fields_struct};
 
 /// Declares the types that a body refers to. `choice` is the name of the enum, if there are several
 /// media types.
-pub(super) fn declare_body_types(
+pub(crate) fn declare_body_types(
     media: &[Media],
     choice: Option<&String>,
     stem: &str,
@@ -95,6 +95,7 @@ fn declare_multipart(name: &str, parts: &[Part], scope: &mut Scope<'_>) -> Decla
 
         let required = parts.iter().filter(|part| part.presence == Presence::Required);
         let fields = fields_struct(name, required.map(|part| kind(part, scope)), scope);
+        declaration.signature = fields.is_none().then(|| building::signature(name, &entries));
         declaration.clauses.extend(building::constructor(&entries, fields, |_| (), scope));
     }
     Declaration { entries: Some(entries), ..declaration }

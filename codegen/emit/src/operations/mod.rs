@@ -1,7 +1,7 @@
 //! The modules `operations` and `problem`: types of requests, responses and errors.
 
 mod any_problem;
-mod bodies;
+pub(crate) mod bodies;
 mod content;
 mod conversions;
 mod documented_error;

@@ -24,6 +24,8 @@ pub(crate) struct Declaration {
     pub clauses: Vec<String>,
     /// The block `setters`, which follows the clauses.
     pub setters: Vec<Entry>,
+    /// The path of a struct's `new` and its arguments, if they're passed by position. Not printed.
+    pub signature: Option<(String, Vec<String>)>,
 }
 
 /// A property, variant or parameter: `left = right`.

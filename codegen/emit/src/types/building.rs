@@ -89,12 +89,7 @@ pub(crate) fn constructor<K: Ord>(
     order: impl Fn(&str) -> K,
     scope: &Scope<'_>,
 ) -> Option<String> {
-    let mut required: Vec<(&str, &str)> =
-        entries.iter().filter(|entry| entry.required).filter_map(Entry::field).collect();
-    required.sort_by_cached_key(|(name, _)| {
-        let name = name.trim_start_matches("r#");
-        (order(name), name)
-    });
+    let required = arguments(entries, order);
     if !scope.interface.has(Difference::Setters) {
         return exact_constructor(entries, &required);
     }
@@ -111,6 +106,23 @@ pub(crate) fn constructor<K: Ord>(
     let converted = required.iter().filter(|(_, ty)| is_converted(ty));
     let converted = joined(converted.map(|(name, _)| (*name).to_owned()));
     Some(format!("new({}) into({converted});", joined(arguments)))
+}
+
+/// Returns the path and the argument names of a [`constructor`] that has no special order.
+pub(crate) fn signature(owner: &str, entries: &[Entry]) -> (String, Vec<String>) {
+    let names = arguments(entries, |_| ()).into_iter().map(|(name, _)| name.to_owned());
+    (format!("{owner}::new"), names.collect())
+}
+
+/// Returns the name and type of each required field, sorted by `order` and then by name.
+fn arguments<K: Ord>(entries: &[Entry], order: impl Fn(&str) -> K) -> Vec<(&str, &str)> {
+    let mut required: Vec<(&str, &str)> =
+        entries.iter().filter(|entry| entry.required).filter_map(Entry::field).collect();
+    required.sort_by_cached_key(|(name, _)| {
+        let name = name.trim_start_matches("r#");
+        (order(name), name)
+    });
+    required
 }
 
 /// The constructor of earlier interfaces. There is none if a field is called `new`, since its

@@ -54,6 +54,7 @@ pub(crate) fn declare_object(
     let required = object.members.iter().filter(|member| member.presence == Presence::Required);
     let kinds = required.map(|member| Kind::of(&member.ty, scope));
     let fields = fields_struct(&definition.name.rust, kinds, scope);
+    let signature = fields.is_none().then(|| building::signature(&definition.name.rust, &entries));
     let constructor =
         building::constructor(&entries, fields, |_| (), scope).filter(|_| has_constructor);
     Declaration {
@@ -64,6 +65,7 @@ pub(crate) fn declare_object(
         rules,
         clauses: constructor.into_iter().collect(),
         setters: setters(definition, object, &entries, scope),
+        signature,
         entries: Some(entries),
         ..Declaration::default()
     }

@@ -112,6 +112,12 @@ impl Topic {
     /// The fact that decides whether two schemas are compared part by part.
     pub(super) const TYPE: Self = Self::Keyword(Keyword::Type);
     pub(super) const ENUM: Self = Self::Keyword(Keyword::Enum);
+    pub(super) const RUST_VARIANT: Self = Self::Other(Cow::Borrowed("Rust variant"));
+
+    /// The remark with the Rust variant for an `enum` value, which is given as JSON.
+    pub(super) fn rust_name_of(value: &str) -> Self {
+        format!("Rust name of {value}").into()
+    }
 }
 
 impl From<Keyword> for Topic {

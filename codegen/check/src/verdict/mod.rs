@@ -110,6 +110,8 @@ pub struct Change {
     /// A key that OpenAPI changes share if they make the same edit to items of the same name.
     #[doc(hidden)]
     pub edit_key: Option<String>,
+    #[doc(hidden)]
+    pub context: Context,
     former_rules: &'static [&'static Rule],
 }
 
@@ -130,6 +132,7 @@ impl Change {
             uses: Vec::new(),
             rust_name: None,
             edit_key: None,
+            context: Context::default(),
             former_rules: &[],
         }
     }
@@ -192,6 +195,20 @@ impl Change {
         });
         format!("{}:{:012x}", rule.id, (hash ^ (hash >> 48)) & 0xFFFF_FFFF_FFFF)
     }
+}
+
+/// What `generate` needs to know to describe a change's effect on Rust code.
+#[doc(hidden)]
+#[derive(Debug, Clone, Default, PartialEq, Eq)]
+pub struct Context {
+    /// A key that changes share if they're made directly in the same operation, object or enum.
+    pub parent: String,
+    /// The Rust names of the fields or variants that were added or removed.
+    pub rust_names: Vec<String>,
+    /// True for a field of a multipart body, which is compared separately from its schema.
+    pub is_in_multipart: bool,
+    /// True if a schema that accepted any JSON value now has a type.
+    pub was_untyped: bool,
 }
 
 /// A part of an API that exemptions can match. The fields come from the old version, if the part

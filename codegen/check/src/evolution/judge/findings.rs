@@ -5,6 +5,7 @@ use std::collections::{HashMap, HashSet};
 use counterpart_diagnostic::Span;
 use counterpart_model::{Literal, Remainder};
 
+use super::super::data::Kind;
 use super::super::graph::{Fact, Graph, Node, Part};
 use super::super::meaning::Operation;
 use super::super::note::{Edit, Flow, Note, Sentence, Way};
@@ -14,7 +15,9 @@ use super::case::Ruling;
 use super::id::{self, WholeEdit};
 use super::listed::{self, ListedChange};
 use super::rules;
-use crate::verdict::{Change, Narrowing, NotCompared, Position, Report, Rule, Scope, Side};
+use crate::verdict::{
+    Change, Context, Narrowing, NotCompared, Position, Report, Rule, Scope, Side, Start,
+};
 
 /// An operation that a change reaches.
 pub(super) struct Subject<'s> {
@@ -212,6 +215,7 @@ impl Findings {
             let name = graph.node(node).remarks.get(&Topic::RustName);
             change.rust_name = name.map(|name| name.texts().concat());
         }
+        change.context = context(graph, note);
         if is_of_webhook {
             change.values = Some(format!("webhook\0{}", change.values.unwrap_or_default()));
         }
@@ -290,6 +294,40 @@ fn has_common_cause(note: &Note, rule: &Rule) -> bool {
     note.location.place.is_shared()
         || is_about_errors
         || rules.iter().any(|other| other.id == rule.id)
+}
+
+fn context(graph: &Graph, note: &Note) -> Context {
+    let [old, new] = note.nodes.map(|node| graph.node(node));
+    let names: Vec<&Fact> = match &note.edit {
+        Edit::Part { node, .. } => {
+            let remarks = &graph.node(*node).remarks;
+            remarks
+                .get(&Topic::RustName)
+                .or(remarks.get(&Topic::RUST_VARIANT))
+                .into_iter()
+                .collect()
+        }
+        Edit::Fact(fact) if fact.topic == Topic::ENUM => {
+            let (node, values) =
+                if fact.old.is_empty() { (new, &fact.new) } else { (old, &fact.old) };
+            values
+                .iter()
+                .filter_map(|value| node.remarks.get(&Topic::rust_name_of(value)))
+                .collect()
+        }
+        _ => Vec::new(),
+    };
+
+    Context {
+        parent: note.nodes[1].0.to_string(),
+        rust_names: names.iter().map(|name| name.texts().concat()).collect(),
+        is_in_multipart: matches!(
+            &note.location.start,
+            Some(Start::Body(media)) if media.starts_with("multipart/")
+        ),
+        was_untyped: matches!(note.edit, Edit::Replaced)
+            && old.texts(Topic::TYPE) == [Kind::Any.words()],
+    }
 }
 
 fn position(note: &Note, [old, new]: [Option<Span>; 2]) -> Option<Position> {

@@ -147,11 +147,12 @@ impl<'c> Builder<'c, '_> {
             repeated,
             presence,
             headers,
-            name: _,
+            name,
             docs: _,
             json_kind: _,
         } = part;
         let mut node = Node::default();
+        self.remark(&mut node, Topic::RustName, &name.rust);
         schema::presence(&mut node, presence);
         node.value(Topic::MediaType, Some(format!("`{}`", self.media_type(media_type))));
         node.data.media_type = Some(media_type.clone());

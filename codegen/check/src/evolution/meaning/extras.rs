@@ -30,10 +30,10 @@ impl<'c> Builder<'c, '_> {
     }
 
     /// Adds a remark that is only compared if both versions have it.
-    pub(super) fn dependent_remark(
+    pub(super) fn dependent_remark<T: Into<Topic>>(
         &self,
         node: &mut Node,
-        words: impl FnOnce() -> String,
+        words: impl FnOnce() -> T,
         code: &str,
     ) {
         if self.is_for_verdicts() {

@@ -115,7 +115,7 @@ impl<'c> Builder<'c, '_> {
                     for Variant { value, rust, docs: _ } in variants {
                         self.dependent_remark(
                             &mut node,
-                            || format!("Rust name of {}", json(value)),
+                            || Topic::rust_name_of(&json(value)),
                             rust,
                         );
                     }
@@ -210,7 +210,7 @@ impl<'c> Builder<'c, '_> {
     fn variant(&mut self, variant: &'c UnionVariant) -> NodeId {
         let UnionVariant { ty, rust, tags: _, docs: _, carries_tag: _, requires_tag: _ } = variant;
         let mut node = Node::default();
-        self.remark(&mut node, "Rust variant", rust);
+        self.remark(&mut node, Topic::RUST_VARIANT, rust);
         self.schema(&mut node, ty);
         self.graph.add(node)
     }

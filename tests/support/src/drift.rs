@@ -73,18 +73,22 @@ impl Row {
         self.server.iter().chain(self.client).any(|one| !matches!(one, Expected::Listed(_)))
     }
 
+    /// Returns true if the edit can't make any code wrong.
+    #[must_use]
+    pub fn is_harmless(&self) -> bool {
+        matches!((self.server, self.client), ([Expected::Nothing], [Expected::Nothing]))
+    }
+
     /// Checks what `generate` prints for the server and for the client. Returns a sentence for each
     /// deviation, and for each wrong side that only a published version would catch.
     #[must_use]
     pub fn check_notes(&self, [server, client]: [String; 2]) -> Vec<String> {
-        let is_harmless =
-            matches!((self.server, self.client), ([Expected::Nothing], [Expected::Nothing]));
         let mut wrong = Vec::new();
         for (side, expected, notes) in
             [("server", self.server, server), ("client", self.client, client)]
         {
             let mut is_covered = false;
-            let mut is_as_expected = !is_harmless || !notes.contains("may still compile");
+            let mut is_as_expected = !self.is_harmless() || !notes.contains("may still compile");
             for one in expected {
                 match one {
                     Expected::Listed(text) => is_as_expected &= notes.contains(text),

@@ -69,6 +69,7 @@ paths:
       operationId: CountKeys
       tags: [keys]
       summary: Counts keys.
+      security: [{ partner: [] }, { bearer: [] }]
       responses:
         '200': { description: How many., content: { application/json: { schema: { $ref: '#/components/schemas/Count' } } } }
         '410': { description: The keys are lost. }

@@ -91,8 +91,29 @@ pub(crate) const ROWS: &[Row] = &[
             "        weight: { type: integer, format: int32 }\n",
             "        weight: { type: string }\n",
         )],
-        server: &[Code("E0308", "mismatched", "fn fill_chest")],
+        server: &[Listed("takes either type"), Code("E0308", "mismatched", "fn fill_chest")],
         client: &[Code("E0308", "mismatched", "fn fill")],
+    },
+    Row {
+        name: "request enum widened to a string",
+        edits: &[("{ type: string, enum: [soft, hard, firm] }", "{ type: string }")],
+        server: &[
+            Listed("check code that takes either type"),
+            Code("E0599", "Soft", "fn fill_chest"),
+        ],
+        client: &[Code("E0599", "Soft", "fn fill")],
+    },
+    Row {
+        name: "request integer widened to a number",
+        edits: &[("pieces: { type: integer }", "pieces: { type: number }")],
+        server: &[Listed("check code that takes either type"), Version],
+        client: &[Code("E0308", "mismatched", "fn restock")],
+    },
+    Row {
+        name: "response enum widened to a string",
+        edits: &[("{ type: string, enum: [up, down, idle] }", "{ type: string }")],
+        server: &[Code("E0599", "Up", "fn get_chest"), Code("E0599", "Down", "fn fill_chest")],
+        client: &[Listed("check code that takes either type"), Code("E0599", "Up", "fn read")],
     },
     Row {
         name: "request property optional",
@@ -134,7 +155,7 @@ pub(crate) const ROWS: &[Row] = &[
             "      properties: { count: { type: string } }",
         )],
         server: &[Code("E0308", "mismatched", "fn count_keys")],
-        client: &[Code("E0308", "mismatched", "fn count")],
+        client: &[Listed("takes either type"), Code("E0308", "mismatched", "fn count")],
     },
     Row {
         name: "success status added to two",
@@ -388,6 +409,12 @@ pub(crate) const ROWS: &[Row] = &[
         client: &[Listed("credentials are now optional")],
     },
     Row {
+        name: "security alternative removed",
+        edits: &[("[{ partner: [] }, { bearer: [] }]", "[{ partner: [] }]")],
+        server: &[Listed("check that no caller relies on it")],
+        client: &[Listed("check that no caller relies on it")],
+    },
+    Row {
         name: "scope required",
         edits: &[("[{ bearer: [] }]", "[{ bearer: [admin] }]")],
         server: &[Listed("with scopes admin")],
@@ -408,6 +435,12 @@ pub(crate) const ROWS: &[Row] = &[
         edits: &[("name: site", "name: zone")],
         server: &[Code("E0026", "site", "fn set_stock")],
         client: &[Listed("`set_stock` now takes `zone` instead of `site`")],
+    },
+    Row {
+        name: "required parameter respelled",
+        edits: &[("name: site", "name: .site")],
+        server: &[Listed("its Rust name may be the same")],
+        client: &[Listed("its Rust name may be the same")],
     },
     Row {
         name: "required property replaced",
@@ -608,6 +641,10 @@ pub(crate) const ROWS: &[Row] = &[
         client: &[Nothing],
     },
 ];
+
+/// The rows that `generate` lists, but that don't need a new version. The FAQ names them.
+pub(crate) const UNVERSIONED_ROWS: &[&str] =
+    &["optional property read-only", "operation deprecated", "base path changed"];
 
 /// A sample for the code in `v1/`.
 pub(crate) const V1_ROWS: &[Row] = &[

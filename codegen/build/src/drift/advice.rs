@@ -14,7 +14,13 @@ counterpart_check::rules! {
     NAME_REASSIGNED = "name-reassigned", Breaks::CALLERS, "A Rust name now stands for another operation, input, property or value.";
     VARIANTS_REORDERED = "variants-reordered", Breaks::CALLERS, "A value that several variants accept may now select another one.";
     SECRECY_CHANGED = "secrecy-changed", Breaks::IMPLEMENTATIONS, "A value is now redacted, or no longer is.";
-    VALIDATION_CHANGED = "request-validation-changed", Breaks::CALLERS, "A proto's validation rule changed.";
+    VALIDATION_CHANGED = "validation-changed", Breaks::CALLERS, "A proto's validation rule changed.";
+    NOT_COMPARED = "not-compared", Breaks::CALLERS, "The old copy skipped a part that the new one has.";
+    ALTERNATIVE_REMOVED = "security-alternative-removed", Breaks::CALLERS, "A security alternative was removed, and the others are unchanged.";
+    BORROWED_INPUT_ADDED = "borrowed-input-added", Breaks::IMPLEMENTATIONS, "Another crate's type gained a request property.";
+    BORROWED_OUTPUT_ADDED = "borrowed-output-added", Breaks::IMPLEMENTATIONS, "Another crate's type gained a response property.";
+    BORROWED_FIELD_ADDED = "borrowed-field-added", Breaks::IMPLEMENTATIONS, "Another crate's message gained a field.";
+    CUSTOM_TYPE_CHANGED = "custom-type-changed", Breaks::CALLERS, "A schema that a custom type replaces has changed.";
 }
 
 /// The effect of a change on handwritten code.
@@ -32,9 +38,17 @@ pub(super) enum Outcome {
 /// order is that of the printed lines. `NAME` stands for the new field.
 #[rustfmt::skip]
 const ADVICE: &[(&[&str], Sides, &str)] = &[
+    (&["not-compared"], Server, RUN_DIFF),
+    (&["not-compared"], Client, RUN_DIFF),
     (&["security-tightened"], Server, "check that the authenticator verifies NAME"),
     (&["security-tightened"], Client, "check that the client sends NAME"),
+    (&["security-alternative-removed"], Server, CHECK_CALLERS),
+    (&["security-alternative-removed"], Client, CHECK_CALLERS),
     (&["security-relaxed"], Server, "check that the authenticator and handlers expect these callers"),
+    (&["borrowed-input-added"], Server, "handlers that pass the value on now forward NAME"),
+    (&["borrowed-output-added"], Server, "handlers that pass the value on now expose NAME"),
+    (&["borrowed-field-added"], Server, "handlers that pass the value on now forward or expose NAME"),
+    (&["borrowed-input-added", "borrowed-output-added", "borrowed-field-added"], Client, "callers that pass the value on now forward NAME"),
     (&["arguments-changed"], Server, CHECK_ARGUMENTS),
     (&["arguments-changed"], Client, CHECK_ARGUMENTS),
     (&["respelled"], Server, CHECK_PEERS),
@@ -63,6 +77,12 @@ const ADVICE: &[(&[&str], Sides, &str)] = &[
     (&["response-enum-value-added", "response-variant-added", "response-success-added", "enum-value-added"], Client, CHECK_WILDCARDS),
     (&["field-type-replaced", "field-type-converted", "field-type-changed"], Server, CHECK_CONVERSIONS),
     (&["field-type-replaced", "field-type-converted", "field-type-changed"], Client, CHECK_CONVERSIONS),
+    (&["request-enum-removed", "request-type-widened", "request-type-changed"], Server, CHECK_CASTS),
+    (&["response-enum-removed", "response-type-widened", "response-type-changed"], Client, CHECK_CASTS),
+    (&["custom-type-changed"], Server, CHECK_CUSTOM_TYPE),
+    (&["custom-type-changed"], Client, CHECK_CUSTOM_TYPE),
+    (&["validation-changed"], Server, RUN_DIFF),
+    (&["validation-changed"], Client, RUN_DIFF),
     (&["operation-route-changed"], Server, "check links, proxies and layers that use the old route"),
     (&["response-property-added", "response-header-added"], Server, "handlers omit it unless they set NAME"),
     (&["response-property-added", "response-header-added", "response-required-property-added", "error-property-added"], Client, "callers ignore it unless they read NAME"),
@@ -73,12 +93,16 @@ const OPTIONAL_INPUTS: &[&str] =
     &["request-parameter-added", "request-body-added", "request-property-added"];
 const ADDED_ERRORS: &[&str] = &["response-error-added", "response-error-code-added", "error-added"];
 
+pub(super) const RUN_DIFF: &str = "run `counterpart diff HEAD:` to compare with the last commit";
 const UNREAD_INPUT: &str = "handlers ignore it unless they read NAME";
 const CHECK_ARGUMENTS: &str = "check the arguments of each call";
 const CHECK_PEERS: &str = "its Rust name may be the same, so compare both definitions, and check the code and peers that use it";
 const CHECK_NAMES: &str = "check the code that uses either name";
 const CHECK_VARIANTS: &str = "check the values that match more than one";
 const CHECK_LOGS: &str = "check what `Debug` output and logs show";
+const CHECK_CALLERS: &str = "check that no caller relies on it";
+const CHECK_CASTS: &str = "check code that takes either type, such as `as_str()` or an `as` cast";
+const CHECK_CUSTOM_TYPE: &str = "check the custom type that replaces the schema";
 const CHECK_WILDCARDS: &str = "check `_` arms and comparisons";
 const CHECK_CONVERSIONS: &str = "check `.into()` and `as` conversions";
 

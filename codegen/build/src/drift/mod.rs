@@ -5,49 +5,63 @@
 //! that's about to replace it. The source isn't used, because a copy differs from it.
 //!
 //! `openapi` and `proto` find the changes with the comparison behind `counterpart diff`. `advice`
-//! then decides which of them may still compile, and what the user should check.
+//! then decides which of them may still compile, and what the user should check. The other
+//! modules each find or refine one kind of change.
 
 mod advice;
+mod arguments;
+mod credentials;
 mod descriptors;
+mod foreign_types;
 mod openapi;
 mod proto;
 mod reassigned;
 mod respelled;
+mod validation;
 
 use std::collections::{BTreeMap, BTreeSet};
-use std::path::Path;
+use std::path::{Path, PathBuf};
 
 use counterpart_check::verdict::Change;
 use counterpart_diagnostic::render::escape;
 use counterpart_emit::{File, Sides};
 
-use self::advice::Outcome;
+use self::advice::{Outcome, RUN_DIFF};
 use crate::build::Build;
 use crate::product::Product;
 
-/// The number of operations that a line names.
-const NAMED_OPERATIONS: usize = 3;
+/// The number of operations, functions or fields that a line names.
+const MAX_NAMES: usize = 3;
 
 impl Build {
     /// Returns a note about the changes between the crate in `folder` and `product`, which must not
-    /// have been written yet. It's empty if nothing changed, or if the crate has no readable copy
-    /// of its contract.
+    /// have been written yet. It's empty if nothing changed, or if the crate has no copy of its
+    /// contract.
     #[doc(hidden)]
     pub fn changes_since_generated(&self, folder: &Path, product: &Product) -> String {
-        let generated = Crate { folder, files: &product.files };
+        let since = format!("since `{}` was last generated", folder.display());
+        let generated = Crate { folder, product };
         let changes = match product.contract {
-            _ if self.is_for_progenitor() => None,
+            _ if self.is_for_progenitor() => Ok(Vec::new()),
             Some(_) => openapi::changes(self, &generated),
-            None => proto::changes(&generated),
+            None => proto::changes(self, &generated),
         };
-        let (mut lines, counted) =
-            lines(respelled::merge(changes.unwrap_or_default()), self, product);
+        let changes = match changes {
+            Ok(changes) => changes,
+            Err(Damaged(file)) => {
+                return format!(
+                    "note: the changes {since} weren't compared, because `{}` is damaged, for \
+                     example by a merge conflict; {RUN_DIFF}\n",
+                    file.display()
+                );
+            }
+        };
+        let (mut lines, counted) = lines(changes, self, product);
 
         let subject = match counted {
             1 => "1 change".to_owned(),
             _ => format!("{counted} changes"),
         };
-        let since = format!("since `{}` was last generated", folder.display());
         // A published version has its own list of all changes.
         let is_counted = counted > 0 && product.changes.is_none();
         if lines.is_empty() {
@@ -63,32 +77,50 @@ impl Build {
 
 /// Prefixes a sentence with the first few operations that it applies to.
 pub(crate) fn with_operations(operations: &[String], sentence: &str) -> String {
-    let named = operations.get(..NAMED_OPERATIONS).unwrap_or(operations).join(", ");
-    match operations.len().saturating_sub(NAMED_OPERATIONS) {
-        0 if named.is_empty() => sentence.to_owned(),
-        0 => format!("{named}: {sentence}"),
-        more => format!("{named} and {more} more: {sentence}"),
+    if operations.is_empty() {
+        sentence.to_owned()
+    } else {
+        format!("{}: {sentence}", first_few(operations))
     }
 }
 
-/// A generated crate's directory, and the files that are about to be written there.
+/// Joins the first few names, and counts the rest.
+fn first_few(names: &[String]) -> String {
+    let named = names.get(..MAX_NAMES).unwrap_or(names).join(", ");
+    match names.len().saturating_sub(MAX_NAMES) {
+        0 => named,
+        more => format!("{named} and {more} more"),
+    }
+}
+
+/// A generated crate's directory, and the product that's about to be written there.
 struct Crate<'c> {
     folder: &'c Path,
-    files: &'c [File],
+    product: &'c Product,
 }
 
+/// A file of the old crate that can't be read back.
+struct Damaged(PathBuf);
+
 impl Crate<'_> {
-    /// Returns the text that a file replaces, or `None` if it's new or unreadable.
-    fn old_text(&self, file: &File) -> Option<String> {
-        let path = self.folder.join(&file.path);
-        // Reading a pipe or a device might never finish.
-        path.is_file().then(|| std::fs::read_to_string(path).ok())?
+    fn new_file(&self, path: &str) -> Option<&File> {
+        self.product.files.iter().find(|file| file.path == path)
     }
 
-    /// Returns each word that follows `prefix` in the new files, with any trailing punctuation.
-    fn words_after(&self, prefix: &str) -> BTreeSet<&str> {
-        let rests = self.files.iter().flat_map(|file| file.text.split(prefix).skip(1));
-        rests.filter_map(|rest| rest.split_whitespace().next()).collect()
+    /// Returns the text of a file in the old crate, or `None` if there's no such file.
+    fn old_text(&self, path: &str) -> Result<Option<String>, Damaged> {
+        let file = self.folder.join(path);
+        // Reading a pipe or a device might never finish.
+        if !file.is_file() {
+            return Ok(None);
+        }
+        let text = std::fs::read_to_string(&file).map_err(|_| self.damaged(path))?;
+        let has_conflict = text.lines().any(|line| line.starts_with("<<<<<<<"));
+        if has_conflict { Err(self.damaged(path)) } else { Ok(Some(text)) }
+    }
+
+    fn damaged(&self, path: &str) -> Damaged {
+        Damaged(self.folder.join(path))
     }
 }
 

@@ -1,22 +1,20 @@
 //! Finds the changes between two versions of a crate's `openapi.json`.
 
-use std::cell::LazyCell;
 use std::collections::{BTreeMap, HashSet};
 
 use counterpart_check::lint::missing_statuses;
-use counterpart_check::verdict::Change;
-use counterpart_diagnostic::Span;
+use counterpart_check::verdict::{Change, NotCompared, Report, Side};
+use counterpart_diagnostic::{Diagnostics, LossKind, Span};
 use counterpart_emit::Sides;
-use counterpart_model::interface::Difference;
-use counterpart_model::{
-    Content, Contract, ErrorKind, MemberSource, Operation, Place, Presence, Shape, Type,
-};
+use counterpart_model::{Content, Contract, ErrorKind, MemberSource, Operation, Shape, Type};
 
-use super::advice::{ARGUMENTS_CHANGED, ERROR_PROPERTY_ADDED, SECRECY_CHANGED, STATUS_MISSING};
-use super::{Crate, reassigned};
+use super::advice::{ERROR_PROPERTY_ADDED, NOT_COMPARED, SECRECY_CHANGED, STATUS_MISSING};
+use super::{Crate, Damaged, arguments, credentials, foreign_types, reassigned, respelled};
 use crate::build::Build;
 use crate::language::DocumentModel;
 use crate::product::Product;
+
+const COPY: &str = "openapi.json";
 
 /// Rules whose changes usually come in large numbers, and one sentence for all of them.
 const SUMMARIES: [(&str, &str); 5] = [
@@ -27,11 +25,20 @@ const SUMMARIES: [(&str, &str); 5] = [
     ("response-error-codes-dropped", "error responses no longer have codes"),
 ];
 
-/// Returns `None` if the document is unchanged or unreadable.
-pub(super) fn changes(build: &Build, generated: &Crate<'_>) -> Option<Vec<Change>> {
-    let [old, new] = load(build, generated)?;
-    let mut changes = new.judge_since(&old).changes;
-    let (old, new) = (&old.contract, &new.contract);
+/// The two versions of a crate's `openapi.json`.
+pub(super) struct Copies {
+    pub(super) old: DocumentModel,
+    pub(super) new: DocumentModel,
+    old_diagnostics: Diagnostics,
+}
+
+pub(super) fn changes(build: &Build, generated: &Crate<'_>) -> Result<Vec<Change>, Damaged> {
+    let Some(copies) = load(build, generated)? else { return Ok(Vec::new()) };
+    let Report { mut changes, not_compared, .. } = copies.new.judge_since(&copies.old);
+    let (old, new) = (&copies.old.contract, &copies.new.contract);
+    remove_multipart_duplicates(&mut changes);
+    let mut changes = respelled::merge(changes);
+    mark_skipped(&mut changes, &copies, &not_compared);
 
     let versions = [old, new].map(|contract| (contract, by_name(contract)));
     let error_properties = error_properties(new);
@@ -41,7 +48,7 @@ pub(super) fn changes(build: &Build, generated: &Crate<'_>) -> Option<Vec<Change
             (change.sentence, change.edit_key) = ((*summary).to_owned(), None);
         }
         match change.rule.id {
-            "security-tightened" => change.rust_name = Some(new_credentials(change, &versions)),
+            "security-tightened" => credentials::refine(change, &versions),
             "response-required-property-added"
                 if span.is_some_and(|span| error_properties.contains(&span)) =>
             {
@@ -56,49 +63,98 @@ pub(super) fn changes(build: &Build, generated: &Crate<'_>) -> Option<Vec<Change
         }
     }
 
+    foreign_types::refine(&mut changes, build, generated.product, [old, new]);
     changes.extend(reassigned::changes(old, new));
-    if build.interface.has(Difference::Setters) {
-        changes.extend(changed_arguments(old, new, generated));
-    }
+    changes.extend(arguments::changes(build, old, new));
     if build.sides != Sides::Client {
         changes.extend(new_gaps(old, new));
     }
-    Some(changes)
+    Ok(changes)
 }
 
-/// Lowers the old and the new `openapi.json`, unless they're identical.
-pub(super) fn load(build: &Build, generated: &Crate<'_>) -> Option<[DocumentModel; 2]> {
-    let file = generated.files.iter().find(|file| file.path == "openapi.json")?;
-    let old = generated.old_text(file).filter(|old| *old != file.text)?;
+/// Lowers the old and the new `openapi.json`, unless one is missing or they're identical.
+pub(super) fn load(build: &Build, generated: &Crate<'_>) -> Result<Option<Copies>, Damaged> {
+    let Some(file) = generated.new_file(COPY) else { return Ok(None) };
+    // The contract itself may be stored there, and is never replaced.
+    let path = generated.folder.join(COPY).canonicalize().ok();
+    if generated.product.documents.iter().any(|input| input.canonicalize().ok() == path) {
+        return Ok(None);
+    }
+    let Some(old) = generated.old_text(COPY)?.filter(|old| *old != file.text) else {
+        return Ok(None);
+    };
 
     let mut product = Product::default();
-    let old = DocumentModel::of_copy(build, &old, &mut product)?;
-    Some([old, DocumentModel::of_copy(build, &file.text, &mut product)?])
+    let old = DocumentModel::of_copy(build, &old, &mut product);
+    let old_diagnostics = std::mem::take(&mut product.diagnostics);
+    let Some(new) = DocumentModel::of_copy(build, &file.text, &mut product) else {
+        return Ok(None);
+    };
+    Ok(Some(Copies { old: old.ok_or_else(|| generated.damaged(COPY))?, new, old_diagnostics }))
+}
+
+/// Removes the changes to multipart bodies that another media type of the same operations has too.
+fn remove_multipart_duplicates(changes: &mut Vec<Change>) {
+    fn edits(change: &Change) -> impl Iterator<Item = (&'static str, String, String)> {
+        let pairs = change.operations.iter().zip(change.edit_key.iter().cycle());
+        pairs.map(|(operation, key)| (change.rule.id, key.clone(), operation.clone()))
+    }
+
+    let others = changes.iter().filter(|change| !change.context.is_in_multipart);
+    let known: HashSet<_> = others.flat_map(edits).collect();
+    changes.retain(|change| {
+        !change.context.is_in_multipart
+            || change.edit_key.is_none()
+            || !edits(change).all(|edit| known.contains(&edit))
+    });
+}
+
+/// Rewords the changes that only restore what the old copy skipped, such as after a typo.
+fn mark_skipped(changes: &mut Vec<Change>, copies: &Copies, gaps: &[NotCompared]) {
+    const CONSEQUENCE: &str = "so its changes weren't compared";
+
+    let old = &copies.old_diagnostics;
+    let lost = old.lost_parts().filter(|loss| loss.kind == LossKind::Operation);
+    let lost: HashSet<&String> = lost.map(|loss| &loss.name).collect();
+    // A loss is named by its ID, or else by its route, or by its path if all of that was skipped.
+    let restored = copies.new.contract.all_operations().filter(|operation| {
+        let route = format!("{} {}", operation.method.as_str(), operation.path.text);
+        [&operation.names.wire, &route, &operation.path.text].iter().any(|name| lost.contains(name))
+    });
+    let restored: HashSet<&String> = restored.map(|operation| &operation.names.wire).collect();
+    for change in changes.iter_mut() {
+        let is_new = ["operation-added", "webhook-added"].contains(&change.rule.id);
+        if is_new && change.operations.iter().any(|name| restored.contains(name)) {
+            change.sentence = format!("operation was skipped last time, {CONSEQUENCE}");
+        } else if change.context.was_untyped && old.losses().types > 0 {
+            change.sentence += &format!(" (it was `Json` last time, {CONSEQUENCE})");
+        } else {
+            continue;
+        }
+        (change.rule, change.edit_key) = (&NOT_COMPARED, None);
+    }
+
+    // A part of a schema, such as an entry of `allOf`, can be skipped without changing its type.
+    if changes.iter().all(|change| change.rule != &NOT_COMPARED) {
+        let [before, after] = [Side::Old, Side::New].map(|side| {
+            let own = gaps.iter().filter(|gap| gap.position.is_some_and(|at| at.side == side));
+            own.map(|gap| &gap.sentence).collect::<HashSet<_>>()
+        });
+        let has_gap = |cause: &String| old.iter().any(|found| found.message == *cause);
+        for cause in before.difference(&after).filter(|cause| has_gap(cause)) {
+            let sentence = format!("a part was skipped last time ({cause}), {CONSEQUENCE}");
+            changes.push(Change::new(&NOT_COMPARED, "", sentence));
+        }
+    }
 }
 
 /// A contract's operations, by their name in the document.
-type Operations<'c> = BTreeMap<&'c String, &'c Operation>;
+pub(super) type Operations<'c> = BTreeMap<&'c String, &'c Operation>;
 
 /// If several operations share a name, the first one counts.
 fn by_name(contract: &Contract) -> Operations<'_> {
-    contract.operations.iter().rev().map(|operation| (&operation.names.wire, operation)).collect()
-}
-
-/// Names the fields of `Credentials` that a change's operations now use.
-fn new_credentials(change: &Change, versions: &[(&Contract, Operations<'_>); 2]) -> String {
-    let [old, new] = versions.each_ref().map(|(contract, operations)| {
-        let operation = change.operations.first().and_then(|name| operations.get(name));
-        let alternatives = operation.into_iter().flat_map(|one| &one.security.alternatives);
-        let ids = alternatives.flat_map(|one| &one.schemes).map(|(id, _)| id.0 as usize);
-        let schemes = ids.filter_map(|id| contract.schemes.get(id));
-        schemes.map(|scheme| format!("`{}`", scheme.name.rust)).collect::<HashSet<_>>()
-    });
-
-    // Without a new scheme, some that were alternatives are now required together.
-    let added = &new - &old;
-    let mut names = Vec::from_iter(if added.is_empty() { new } else { added });
-    names.sort_unstable();
-    if names.is_empty() { "the required credentials".to_owned() } else { names.join(" and ") }
+    let all = contract.operations.iter().chain(&contract.webhooks.operations);
+    all.rev().map(|operation| (&operation.names.wire, operation)).collect()
 }
 
 /// Returns the positions of the properties of error bodies.
@@ -121,60 +177,6 @@ fn error_properties(contract: &Contract) -> HashSet<Span> {
         }
     }
     spans
-}
-
-/// Finds the functions whose positional arguments changed, but whose number didn't.
-fn changed_arguments(old: &Contract, new: &Contract, generated: &Crate<'_>) -> Vec<Change> {
-    let old = signatures(old);
-    let structs = LazyCell::new(|| generated.words_after("into "));
-    let mut changes = Vec::new();
-    for ((function, owner), after) in signatures(new) {
-        let Some(before) = old.get(&(function.clone(), owner)) else { continue };
-        let Some((was, is)) = before.iter().zip(&after).find(|(was, is)| was != is) else {
-            continue;
-        };
-        // Arguments that could be confused are passed by name, in such a struct.
-        let named = format!("{owner}Fields;");
-        if before.len() != after.len() || structs.contains(named.as_str()) {
-            continue;
-        }
-
-        let relation =
-            if before.contains(is) && after.contains(was) { "before" } else { "instead of" };
-        let sentence = format!("`{function}` now takes `{is}` {relation} `{was}`");
-        changes.push(Change::new(&ARGUMENTS_CHANGED, function, sentence));
-    }
-    changes
-}
-
-/// Returns the arguments of each client method and constructor, by its name and the type that it
-/// builds.
-fn signatures(contract: &Contract) -> BTreeMap<(String, &str), Vec<&str>> {
-    let mut all = BTreeMap::new();
-    for operation in &contract.operations {
-        let mut required: Vec<_> =
-            operation.parameters.iter().filter(|one| one.presence == Presence::Required).collect();
-        required.sort_by_key(|one| {
-            let position = operation.path.text.find(&format!("{{{}}}", one.name.wire));
-            let position = position.filter(|_| one.place == Place::Path);
-            (position.unwrap_or(usize::MAX), one.name.rust.trim_start_matches("r#"))
-        });
-        let body = operation.body.iter().filter(|body| body.required).map(|body| &*body.field);
-        let arguments = required.iter().map(|one| &*one.name.rust).chain(body);
-        all.insert(
-            (operation.names.method.clone(), &*operation.names.request),
-            arguments.collect(),
-        );
-    }
-
-    for (_, definition) in contract.types.iter() {
-        let Shape::Object(object) = &definition.shape else { continue };
-        let required = object.members.iter().filter(|one| one.presence == Presence::Required);
-        let mut arguments: Vec<&str> = required.map(|one| &*one.name.rust).collect();
-        arguments.sort_by_key(|name| name.trim_start_matches("r#"));
-        all.insert((format!("{}::new", definition.name.rust), &definition.name.rust), arguments);
-    }
-    all
 }
 
 /// Finds the statuses that handlers now need but can't send. Warnings already report 400 and 401.

@@ -1,8 +1,9 @@
 //! Finds the changes between two versions of a crate that was generated from protos.
 //!
-//! The crate's descriptors have no custom options or declarations, so two more sources fill in.
-//! `openapi.json` has the validation rules and routes. The error enums have the declared errors,
-//! which `openapi.json` can't tell from the statuses that any method may return.
+//! The crate's descriptors have no custom options or declarations, so three more sources fill in.
+//! `validation.rs` has the validation rules, and `openapi.json` has the routes. The error enums
+//! have the declared errors, which `openapi.json` can't tell from the statuses that any method may
+//! return.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -11,89 +12,104 @@ use counterpart_diagnostic::Sources;
 use counterpart_openapi::identifiers::snake;
 use counterpart_proto::Model;
 
-use super::advice::{VALIDATION_CHANGED, proto_rule};
-use super::{Crate, descriptors, openapi};
+use super::advice::{BORROWED_FIELD_ADDED, RESPELLED, proto_rule};
+use super::{Crate, Damaged, descriptors, openapi, respelled, validation};
 use crate::build::Build;
 
-/// Parts of the names of `request-` rules for changes that the descriptors show too.
-const STRUCTURAL: [&str; 7] =
-    ["parameter-", "body-", "property-", "type-", "variant-", "enum-value-", "nullable"];
+const VALIDATION: &str = "src/validation.rs";
 
-/// Returns `None` if the crate has no readable descriptors.
-pub(super) fn changes(generated: &Crate<'_>) -> Option<Vec<Change>> {
-    let mut changes = descriptor_changes(generated)?;
-    let mut rest = rest_changes(generated).unwrap_or_default();
-    remove_restatements(&mut rest, &changes);
-    changes.extend(rest);
-    for file in generated.files.iter().filter(|file| file.text.contains("counterpart_grpc::")) {
-        if let Some(old) = generated.old_text(file).filter(|old| *old != file.text) {
+pub(super) fn changes(build: &Build, generated: &Crate<'_>) -> Result<Vec<Change>, Damaged> {
+    let files = generated.product.files.iter();
+    let files: Vec<_> = files.filter(|file| file.text.contains("counterpart_grpc::")).collect();
+    if files.is_empty() || !generated.folder.join("src/lib.rs").is_file() {
+        return Ok(Vec::new());
+    }
+
+    let old_rules = generated.old_text(VALIDATION)?.unwrap_or_default();
+    let new_rules = generated.new_file(VALIDATION).map_or("", |file| &file.text);
+    let models = load_descriptors(generated, old_rules != new_rules)?;
+    let contracts = models.as_ref().map(|both| both.each_ref().map(Model::contract));
+    let mut changes = validation::changes([&old_rules, new_rules], contracts);
+    if let Some([old, new]) = &models {
+        changes.extend(descriptor_changes(build, generated, old, new));
+    }
+
+    let rest = Build::new("api").interface(crate::Interface::V4);
+    if let Some(copies) = openapi::load(&rest, generated)? {
+        let all = copies.new.judge_since(&copies.old).changes.into_iter();
+        changes.extend(all.filter(|change| change.rule.id == "operation-route-changed"));
+    }
+    for file in files {
+        if let Some(old) = generated.old_text(&file.path)?.filter(|old| *old != file.text) {
             changes.extend(error_changes(&old, &file.text));
         }
     }
-    Some(changes)
+    Ok(changes)
 }
 
-fn descriptor_changes(generated: &Crate<'_>) -> Option<Vec<Change>> {
-    let file = generated.files.iter().find(|file| file.text.contains(descriptors::DECLARATION))?;
-    let old = generated.old_text(file)?;
-    if old == file.text {
-        return Some(Vec::new());
-    }
+/// Compiles the old and the new descriptors, if both exist and there's something to compare.
+fn load_descriptors(
+    generated: &Crate<'_>,
+    has_other_rules: bool,
+) -> Result<Option<[Model; 2]>, Damaged> {
+    let mut files = generated.product.files.iter();
+    let Some(file) = files.find(|file| file.text.contains(descriptors::DECLARATION)) else {
+        return Ok(None);
+    };
+    let old = generated.old_text(&file.path)?.filter(|old| has_other_rules || *old != file.text);
+    // `validation.rs` only has descriptors while it has CEL rules.
+    let has_descriptors =
+        |old: &String| file.path != VALIDATION || old.contains(descriptors::DECLARATION);
+    let Some(old) = old.filter(has_descriptors) else { return Ok(None) };
 
     let mut sources = Sources::default();
     let [old, new] = [&old, &file.text]
         .map(|text| Model::of_descriptor_set(descriptors::read(text)?, &mut sources));
-    let mut changes = counterpart_proto::judge(&old?, &new?).changes;
-    let declared = generated.words_after("pub ");
-    let is_field = |name: &&str| declared.contains(format!("{name}:").as_str());
+    let Some(new) = new else { return Ok(None) };
+    Ok(Some([old.ok_or_else(|| generated.damaged(&file.path))?, new]))
+}
+
+fn descriptor_changes(
+    build: &Build,
+    generated: &Crate<'_>,
+    old: &Model,
+    new: &Model,
+) -> Vec<Change> {
+    let rests = generated.product.files.iter().flat_map(|file| file.text.split("pub ").skip(1));
+    let fields: BTreeSet<&str> =
+        rests.filter_map(|rest| rest.split_whitespace().next()?.strip_suffix(':')).collect();
+
+    let mut changes = counterpart_proto::judge(old, new).changes;
     for change in &mut changes {
+        // These characters can't occur in a proto's names.
+        let (parent, name) = change.place.rsplit_once(['.', ' ', '/']).unwrap_or_default();
         // A keyword, a name in camel case or a `oneof` member is spelled differently in Rust.
-        let field = change.place.rsplit('.').next().filter(is_field);
-        change.rust_name = field.map(|field| format!("`{field}`"));
+        change.rust_name = fields.contains(name).then(|| format!("`{name}`"));
+        parent.clone_into(&mut change.context.parent);
+        change.context.rust_names = vec![snake(name)];
+        if is_respelled_field(change) {
+            change.rule = &RESPELLED;
+        }
         // The sentence about a method already names it.
         change.operations.retain(|method| *method != change.place);
         for method in &mut change.operations {
             *method = method.rsplit('/').next().unwrap_or_default().to_owned();
         }
     }
-    Some(changes)
-}
 
-/// Finds the changes to REST routes and to the validation of requests.
-fn rest_changes(generated: &Crate<'_>) -> Option<Vec<Change>> {
-    let [old, new] = openapi::load(&Build::new("api").interface(crate::Interface::V4), generated)?;
-    let mut changes = new.judge_since(&old).changes;
-    changes.retain_mut(|change| match change.rule.id.strip_prefix("request-") {
-        Some(kind) => {
-            change.rule = &VALIDATION_CHANGED;
-            // `openapi.json` adds this suffix to a message that differs in requests.
-            change.sentence = change.sentence.replacen("-Input", "", 1);
-            !STRUCTURAL.iter().any(|part| kind.contains(part))
-        }
-        None => change.rule.id == "operation-route-changed",
-    });
-    Some(changes)
-}
-
-/// Removes the changes to `openapi.json` that probably just restate a changed field: its new type,
-/// or its message's `oneof`, which that document describes with `not`.
-fn remove_restatements(rest: &mut Vec<Change>, descriptor_changes: &[Change]) {
-    let mut places = BTreeSet::new();
-    for cause in descriptor_changes {
-        let mut path = cause.place.rsplit('.');
-        let Some((field, message)) = path.next().zip(path.next()) else { continue };
-        places.insert(format!("schema {message}, condition not"));
-        if cause.rule.id.starts_with("field-type-") {
-            places.insert(format!("property {message}.{}", snake(field)));
+    let mut changes = respelled::merge(changes);
+    for change in changes.iter_mut().filter(|change| change.rule.id == "field-added") {
+        let message = format!("{}.", change.context.parent);
+        if build.extern_paths().any(|(name, _)| message.starts_with(&format!("{name}."))) {
+            change.rule = &BORROWED_FIELD_ADDED;
         }
     }
+    changes
+}
 
-    rest.retain(|change| {
-        let place = change.place.replacen("-Input", "", 1);
-        let property =
-            place.split_once('.').map(|(owner, name)| format!("{owner}.{}", snake(name)));
-        !places.contains(&property.unwrap_or(place))
-    });
+fn is_respelled_field(change: &Change) -> bool {
+    let names = change.values.as_deref().and_then(|values| values.split_once('\0'));
+    change.rule.id == "field-renamed" && names.is_some_and(|(old, new)| snake(old) == snake(new))
 }
 
 /// Compares the errors that two versions of a generated file declare.

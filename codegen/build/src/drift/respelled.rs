@@ -6,36 +6,22 @@
 use std::collections::HashMap;
 
 use counterpart_check::verdict::Change;
-use counterpart_openapi::identifiers::{pascal, snake};
 
 use super::advice::RESPELLED;
 
-/// The endings of the rules that remove an item whose Rust name comes from its name on the wire.
-const NAMED_ITEMS: [&str; 7] = [
-    "field-removed",
-    "parameter-removed",
-    "header-removed",
-    "property-removed",
-    "enum-value-removed",
-    "variant-removed",
-    "method-removed",
-];
-
-/// Replaces each such removal and its addition with one change.
+/// Replaces each removal and addition of the same Rust name with one change.
 pub(super) fn merge(changes: Vec<Change>) -> Vec<Change> {
     let (additions, mut others): (Vec<_>, Vec<_>) =
         changes.into_iter().partition(|change| change.rule.id.ends_with("-added"));
     let mut removals = HashMap::<Item, Vec<usize>>::new();
-    for (index, change) in others.iter_mut().enumerate() {
-        if NAMED_ITEMS.iter().any(|removal| change.rule.id.ends_with(removal)) {
-            removals.entry(item(change)).or_default().push(index);
-        } else if is_respelled_field(change) {
-            change.rule = &RESPELLED;
+    for (index, change) in others.iter().enumerate() {
+        if change.rule.id.ends_with("-removed") {
+            items(change).for_each(|item| removals.entry(item).or_default().push(index));
         }
     }
 
     for addition in additions {
-        let index = removals.get_mut(&item(&addition)).and_then(Vec::pop);
+        let index = items(&addition).find_map(|item| removals.get_mut(&item)?.pop());
         match index.and_then(|index| others.get_mut(index)) {
             Some(removal) => {
                 removal.rule = &RESPELLED;
@@ -58,27 +44,11 @@ struct Item {
     rust_name: String,
 }
 
-fn item(change: &Change) -> Item {
+fn items(change: &Change) -> impl Iterator<Item = Item> {
     let (kind, _) = change.rule.id.rsplit_once('-').unwrap_or_default();
-    let (parent, rust_name) = match &change.values {
-        Some(value) if kind.ends_with("-enum-value") => (
-            change.place.as_str(),
-            pascal(value.lines().last().unwrap_or_default().trim_matches('"')),
-        ),
-        _ => {
-            let (parent, name) = change.place.rsplit_once(['.', ' ', '/']).unwrap_or_default();
-            (parent, snake(name))
-        }
-    };
-
-    let mut parent = parent.to_owned();
-    for location in [", query parameter", ", header parameter", ", cookie parameter"] {
-        parent = parent.replace(location, ", parameter");
-    }
-    Item { kind: kind.replace("required-", ""), parent, rust_name }
-}
-
-fn is_respelled_field(change: &Change) -> bool {
-    let names = change.values.as_deref().and_then(|values| values.split_once('\0'));
-    change.rule.id == "field-renamed" && names.is_some_and(|(old, new)| snake(old) == snake(new))
+    change.context.rust_names.iter().map(move |name| Item {
+        kind: kind.replace("required-", ""),
+        parent: change.context.parent.clone(),
+        rust_name: name.clone(),
+    })
 }

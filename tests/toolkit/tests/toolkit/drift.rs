@@ -11,9 +11,9 @@ use std::path::Path;
 use counterpart_build::{Build, Interface, Layout, Membership, Package, Runtime, Sides, write};
 use counterpart_diagnostic::render;
 use counterpart_test_support::components::slow_tests;
-use counterpart_test_support::drift::{Row, VersionError, Workspace, write_if_changed};
+use counterpart_test_support::drift::{Expected, Row, VersionError, Workspace, write_if_changed};
 use counterpart_test_support::root;
-use rows::{ROWS, V1_ROWS};
+use rows::{ROWS, UNVERSIONED_ROWS, V1_ROWS};
 
 const BASE: &str = include_str!("../../drift/base.yaml");
 
@@ -21,9 +21,11 @@ const BASE: &str = include_str!("../../drift/base.yaml");
 struct Table<'r> {
     prefix: &'static str,
     interface: Interface,
-    server: &'static str,
-    client: &'static str,
+    server: &'r str,
+    client: &'r str,
     rows: &'r [Row],
+    /// Whether the base contract is a published version.
+    is_published: bool,
 }
 
 /// The rows that plain `cargo test` checks.
@@ -46,7 +48,54 @@ fn changes_break_the_code_that_uses_them_and_no_other() {
         server: include_str!("../../drift/server.rs"),
         client: include_str!("../../drift/client.rs"),
         rows: &rows,
+        is_published: true,
     });
+}
+
+#[test]
+fn changes_that_are_not_listed_fail_without_a_published_version() {
+    if !slow_tests() {
+        return;
+    }
+
+    let is_code = |one: &Expected| matches!(one, Expected::Code(..));
+    let relies_on_compiler = |side: &[Expected]| {
+        side.iter().any(is_code) && !side.iter().any(|one| matches!(one, Expected::Listed(_)))
+    };
+    let codes =
+        |side: &[Expected]| &*side.iter().copied().filter(is_code).collect::<Vec<_>>().leak();
+    let rows =
+        ROWS.iter().filter(|row| relies_on_compiler(row.server) || relies_on_compiler(row.client));
+    let rows = rows.map(|row| Row { server: codes(row.server), client: codes(row.client), ..*row });
+
+    check(&Table {
+        prefix: "openapi-unpublished",
+        interface: Interface::V4,
+        server: &include_str!("../../drift/server.rs")
+            .replace("type Implements = version::V1_4_0;", ""),
+        client: &include_str!("../../drift/client.rs").replace(", version::V1_4_0", ""),
+        rows: &rows.collect::<Vec<_>>(),
+        is_published: false,
+    });
+}
+
+#[test]
+fn generate_refuses_a_change_to_a_published_version() {
+    let folder = Path::new(env!("CARGO_TARGET_TMPDIR")).join("drift-openapi-refused");
+    let document = folder.join("openapi.yaml");
+    write_if_changed(&folder.join("published/1.4.0.yaml"), BASE);
+    let build = crate_build(&document, "vault".to_owned(), Interface::V4);
+
+    let mut wrong = Vec::new();
+    for row in selected_rows() {
+        write_if_changed(&document, &row.edit(BASE));
+        let product = build.generate(&mut |_| ()).unwrap().into_product();
+        let is_refused = product.diagnostics.iter().any(|found| found.code.id == "CP3001");
+        if is_refused == (row.is_harmless() || UNVERSIONED_ROWS.contains(&row.name)) {
+            wrong.push((row.name, is_refused));
+        }
+    }
+    assert_eq!(wrong, []);
 }
 
 #[test]
@@ -83,6 +132,7 @@ fn they_do_so_with_an_earlier_interface() {
         server: include_str!("../../drift/v1/server.rs"),
         client: include_str!("../../drift/v1/client.rs"),
         rows: V1_ROWS,
+        is_published: true,
     });
 }
 
@@ -94,7 +144,7 @@ fn check(table: &Table) {
     let folder = Path::new(env!("CARGO_TARGET_TMPDIR")).join(format!("drift-{}", table.prefix));
     let workspace = Workspace { prefix: table.prefix, folder };
     for (index, row) in table.rows.iter().enumerate() {
-        write_contract(&workspace, index, row, table.interface);
+        write_contract(&workspace, index, row, table);
         workspace.write_sides(index, table.server, table.client, "");
     }
 
@@ -106,7 +156,7 @@ fn check(table: &Table) {
     assert!(wrong.is_empty(), "{}", wrong.join("\n"));
 }
 
-fn write_contract(workspace: &Workspace, index: usize, row: &Row, interface: Interface) {
+fn write_contract(workspace: &Workspace, index: usize, row: &Row, table: &Table) {
     let contract = workspace.folder.join(workspace.package(index, "contract"));
     let document = contract.join("openapi.yaml");
     let published = contract.join("published/1.4.0.yaml");
@@ -115,8 +165,9 @@ fn write_contract(workspace: &Workspace, index: usize, row: &Row, interface: Int
 
     let name = workspace.package(index, "vault");
     let folder = workspace.folder.join(&name);
-    let build = crate_build(&document, name, interface);
-    let product = build.published(vec![published]).generate(&mut |_| ()).unwrap().into_product();
+    let build = crate_build(&document, name, table.interface);
+    let published = if table.is_published { vec![published] } else { Vec::new() };
+    let product = build.published(published).generate(&mut |_| ()).unwrap().into_product();
     let text = render::text(&product.diagnostics, &product.sources, render::Style::Plain);
     assert!(!product.has_errors(), "{}: {text}", row.name);
     write::write(&folder, &product.files).unwrap();

@@ -154,8 +154,17 @@ const ROWS: &[Row] = &[
     Row {
         name: "a field that becomes required",
         edits: &[("[methods.", "[fields.\"vault.Key.id\"]\nrequired = true\n[methods.")],
-        server: &[Listed(".id` is now required")],
-        client: &[Listed(".id` is now required")],
+        server: &[Listed("the validation of `vault.Key` changed for `id`")],
+        client: &[Listed("the validation of `vault.Key` changed for `id`")],
+    },
+    Row {
+        name: "a rule that JSON Schema can't express",
+        edits: &[
+            ("package vault;", "package vault;\nimport \"buf/validate/validate.proto\";"),
+            ("metal = 2;", "metal = 2 [(buf.validate.field).enum.defined_only = true];"),
+        ],
+        server: &[Listed("the validation of `vault.Chest` changed for `metal`")],
+        client: &[Listed("the validation of `vault.Chest` changed for `metal`")],
     },
     Row {
         name: "an added enum value",
@@ -243,5 +252,6 @@ fn build(contract: &str, package: &str) -> Build {
     let (proto, declarations) = contract.split_once("---").unwrap();
     let protos = folder("drift-protos").join(package);
     write_files(&protos, [("vault.proto", proto), ("vault.counterpart.toml", declarations)]);
-    as_crate(Build::new(protos.join("vault.proto")), package)
+    let imports = counterpart_test_support::root().join("tests/toolkit/protos");
+    as_crate(Build::new(protos.join("vault.proto")).include(&protos).include(imports), package)
 }

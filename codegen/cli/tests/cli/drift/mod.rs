@@ -3,6 +3,9 @@
 
 #![expect(clippy::unwrap_used, reason = "a test fails by a panic")]
 
+mod foreign_types;
+mod validation;
+
 use std::fs;
 use std::path::{Path, PathBuf};
 
@@ -60,7 +63,7 @@ fn notes(folder: &Path, arguments: &[&str]) -> String {
 fn changes_are_listed_until_the_crate_is_written() {
     let folder = project("listed", &["openapi.yaml"]);
     edit(&folder.join("openapi.yaml"), "parameters: []", DRY_RUN);
-    edit(&folder.join("order.yaml"), "integer", "boolean");
+    edit(&folder.join("order.yaml"), ", note: { type: string }", "");
 
     let expected = "note: these changes since `api` was last generated may still compile:
   cancelOrders, placeOrder: query parameter `dryRun` was added; handlers ignore it unless they read `dry_run`
@@ -81,18 +84,133 @@ fn descriptions_and_unselected_operations_are_ignored() {
 }
 
 #[test]
-fn a_copy_with_conflict_markers_lists_nothing() {
-    for (contract, copy, line) in [
-        ("openapi.yaml", "openapi.json", "  \"paths\""),
-        ("shop.proto", "src/descriptors.rs", "    Message("),
-    ] {
-        let folder = project(contract, &[contract]);
-        edit(&folder.join("api").join(copy), line, &format!("<<<<<<< HEAD\n{line}"));
-        edit(&folder.join("openapi.yaml"), "parameters: []", DRY_RUN);
-        edit(&folder.join("shop.proto"), "id = 1;", "id = 1; bool dry_run = 2;");
+fn a_damaged_copy_is_reported() {
+    for (index, (contract, copy, line, inserted)) in [
+        ("openapi.yaml", "openapi.json", "  \"paths\"", "<<<<<<< HEAD\n"),
+        ("openapi.yaml", "openapi.json", "  \"paths\"", "]"),
+        ("shop.proto", "src/descriptors.rs", "    Message(", "<<<<<<< HEAD\n"),
+        ("shop.proto", "src/descriptors.rs", "    Message(", "]"),
+    ]
+    .into_iter()
+    .enumerate()
+    {
+        let folder = project(&format!("damaged-{index}"), &[contract]);
+        edit(&folder.join("api").join(copy), line, &format!("{inserted}{line}"));
 
-        assert_eq!(notes(&folder, &[]), "");
+        let notes = notes(&folder, &[]).replace('\\', "/");
+        let expected = format!("weren't compared, because `api/{copy}` is damaged");
+        assert!(notes.contains(&expected) && notes.lines().count() == 1, "{notes}");
     }
+}
+
+#[test]
+fn a_part_that_was_skipped_last_time_is_named() {
+    let reference = "{ $ref: 'order.yaml' }";
+    let mistyped = "{ $ref: '#/components/schemas/Ordr' }";
+    let both = |first| format!("{{ allOf: [{first}, {{ properties: {{ id: {{}} }} }}] }}");
+    let operation = "placeOrder: operation was skipped last time";
+    // Each row has a text in the document, its two successive replacements, and the expected line.
+    for (index, (original, faulty, repaired, expected)) in [
+        (
+            "Id: placeOrder",
+            "Id: placeOrder\n      security: [{ typo: [] }]",
+            "Id: placeOrder",
+            operation,
+        ),
+        ("Id: placeOrder", "Id: placeOrder\n      security: 7", "Id: placeOrder", operation),
+        (
+            "operationId: placeOrder",
+            "security: [{ typo: [] }]",
+            "security: []",
+            "postOrders: operation was skipped",
+        ),
+        (reference, mistyped, reference, "placeOrder: request body: type changed from any value"),
+        (
+            reference,
+            &both(mistyped),
+            &both(reference),
+            "`#/components/schemas/Ordr` does not exist",
+        ),
+    ]
+    .into_iter()
+    .enumerate()
+    {
+        let folder = project(&format!("skipped-{index}"), &["openapi.yaml"]);
+        edit(&folder.join("openapi.yaml"), original, faulty);
+        counterpart(&folder, &["generate", "--output", "api"]);
+
+        edit(&folder.join("openapi.yaml"), faulty, repaired);
+        let notes = notes(&folder, &[]);
+        let line = notes.lines().nth(1).unwrap_or_default();
+        assert!(line.contains(expected) && line.contains("weren't compared"), "{faulty}: {notes}");
+    }
+}
+
+#[test]
+fn the_advice_on_credentials_keeps_alternatives_apart() {
+    let folder = project("alternatives", &["openapi.yaml", "--only", "client"]);
+    let generate = |security: &str| {
+        let schemes = ["a", "b", "c"]
+            .map(|name| format!("{name}: {{ type: apiKey, in: header, name: {name} }}"));
+        let components = format!("components: {{ securitySchemes: {{ {} }} }}", schemes.join(", "));
+        let document = format!("{ORDERS}security: [{security}]\n{components}\n");
+        fs::write(folder.join("openapi.yaml"), document).unwrap();
+        notes(&folder, &[])
+    };
+
+    for (old, new, expected) in [
+        ("{ a: [] }, { b: [] }, { c: [] }", "{ a: [] }, { b: [] }", "no caller relies on it"),
+        ("{ a: [] }, {}", "{ a: [] }", "no caller relies on it"),
+        ("{ a: [] }", "{ b: [] }, { c: [] }", "the client sends `b` or `c`"),
+        ("{ a: [] }, { b: [] }", "{ a: [], b: [] }", "the client sends `a` and `b`"),
+        ("{ a: [] }, { b: [] }", "{ a: [] }, { b: [admin] }", "the client sends `b`"),
+    ] {
+        generate(old);
+        let notes = generate(new);
+        assert!(notes.contains(&format!("; check that {expected}\n")), "{new}: {notes}");
+    }
+}
+
+#[test]
+fn constructors_of_request_types_and_multipart_bodies_are_compared() {
+    let item = "required: [id, sku]
+properties: { id: { type: string, readOnly: true }, sku: { type: string } }";
+    let response = "'200': { description: A., content: { application/json: { schema: { $ref: 'order.yaml' } } } }";
+    for (index, (media, constructor)) in
+        [("application/json", "OrderRequest"), ("multipart/form-data", "PlaceOrderBodyMultipart")]
+            .into_iter()
+            .enumerate()
+    {
+        let folder =
+            project(&format!("constructors-{index}"), &["openapi.yaml", "--interface", "v4"]);
+        edit(&folder.join("openapi.yaml"), "application/json", media);
+        edit(&folder.join("openapi.yaml"), "'204': { description: Done. }", response);
+        fs::write(folder.join("order.yaml"), item).unwrap();
+        notes(&folder, &[]);
+
+        edit(&folder.join("order.yaml"), "sku", "site");
+        let notes = notes(&folder, &[]);
+        let expected = format!("`{constructor}::new` now takes `site` instead of `sku`");
+        assert!(notes.contains(&expected), "{notes}");
+    }
+}
+
+#[test]
+fn a_body_with_several_media_types_has_its_property_named_once() {
+    let folder = project("media-types", &["openapi.yaml", "--interface", "v4"]);
+    let media = ["application/json", "application/x-www-form-urlencoded", "multipart/form-data"];
+    let [json, form, multipart] =
+        media.map(|name| format!("{name}: {{ schema: {{ $ref: 'order.yaml' }} }}"));
+    edit(&folder.join("openapi.yaml"), &json, &format!("{json}, {form}, {multipart}"));
+    notes(&folder, &[]);
+
+    edit(&folder.join("order.yaml"), "note:", "private: { type: boolean }, note:");
+    assert_eq!(
+        notes(&folder, &[]),
+        "note: these changes since `api` was last generated may still compile:
+  placeOrder: request property `order.private` was added; handlers ignore it unless they read `private`
+"
+    );
 }
 
 #[test]
@@ -132,6 +250,14 @@ fn an_edit_that_keeps_its_rust_names_is_listed_in_one_line() {
             "compare both",
         ),
         ("openapi.yaml", "parameters: []", DRY_RUN, &header, "and header parameter `dryRun` was"),
+        (
+            "openapi.yaml",
+            "parameters: []",
+            &DRY_RUN.replace("dryRun", "page.size"),
+            &DRY_RUN.replace("dryRun", "page_size"),
+            "`page.size` was removed, and",
+        ),
+        ("order.yaml", "note", "'a.b'", "a_b", "`order.a.b` was removed, and"),
         ("order.yaml", "note", "note", "Note", "`order.note` was removed, and"),
         ("order.yaml", "type: string", &asc, &upper, "\"asc\" was removed, and"),
         ("order.yaml", "string", "string, format: password", "string", "no longer secret; check"),
@@ -226,26 +352,6 @@ fn a_similar_name_is_not_taken_for_a_respelling() {
         let notes = notes(&folder, &[]);
         assert!(notes.contains("plus 1 change that the compiler reports"), "{new}: {notes}");
     }
-}
-
-#[test]
-fn a_retyped_proto_field_hides_no_rule_of_another_field() {
-    let protos = counterpart_test_support::root().join("tests/toolkit/protos");
-    let folder = project("rules", &["shop.proto", "-I", protos.to_str().unwrap()]);
-    let write = |kind: &str, longest: u8| {
-        let proto = format!(
-            "syntax = 'proto3'; package shop; import 'buf/validate/validate.proto';
-            service Shop {{ rpc Cancel(Order) returns (Order); }}
-            message Order {{ {kind} id = 1; User user = 2; }}
-            message User {{ string id = 1 [(buf.validate.field).string.max_len = {longest}]; }}"
-        );
-        fs::write(folder.join("shop.proto"), proto).unwrap();
-        notes(&folder, &[])
-    };
-    write("int32", 10);
-
-    let notes = write("int64", 5);
-    assert!(notes.contains("`User.id`") && notes.lines().count() == 3, "{notes}");
 }
 
 #[test]

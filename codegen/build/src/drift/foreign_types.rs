@@ -1,0 +1,78 @@
+//! Refines the changes to schemas whose Rust types the crate doesn't declare.
+//!
+//! A type from another crate is usually passed on whole, so a new property travels with it. A
+//! custom type doesn't change with its schema at all.
+
+use std::collections::HashSet;
+
+use counterpart_check::verdict::Change;
+use counterpart_diagnostic::Span;
+use counterpart_model::{Contract, Definition, Member, Shape};
+
+use super::advice::{BORROWED_INPUT_ADDED, BORROWED_OUTPUT_ADDED, CUSTOM_TYPE_CHANGED};
+use crate::build::Build;
+use crate::document::dialect::Dialect;
+use crate::extern_schemas;
+use crate::product::Product;
+
+pub(super) fn refine(
+    changes: &mut [Change],
+    build: &Build,
+    product: &Product,
+    copies @ [_, new]: [&Contract; 2],
+) {
+    let borrowed = borrowed_properties(build, product, new).unwrap_or_default();
+    let custom: HashSet<Span> = copies.iter().flat_map(|copy| custom_parts(build, copy)).collect();
+    for change in changes {
+        let Some(span) = change.position.map(|position| position.span) else { continue };
+        let id = change.rule.id;
+        let is_request = id.starts_with("request-");
+        if custom.contains(&span) && (is_request || id.starts_with("response-")) {
+            change.rule = &CUSTOM_TYPE_CHANGED;
+        } else if borrowed.contains(&span) && id.ends_with("-property-added") {
+            change.rule = if is_request { &BORROWED_INPUT_ADDED } else { &BORROWED_OUTPUT_ADDED };
+        }
+    }
+}
+
+/// Returns the positions in `copy` of the properties whose structs come from other crates.
+fn borrowed_properties(build: &Build, product: &Product, copy: &Contract) -> Option<HashSet<Span>> {
+    let contract = product.contract.as_ref().filter(|_| !build.extern_schemas.is_empty())?;
+    // The dialect only affects error messages, and generation has already succeeded.
+    let source = (contract, Dialect::Swagger);
+    let (settings, _) =
+        extern_schemas::find(build, source, product, build.options(None).enums).ok()?;
+    let arranged = counterpart_emit::arranged(contract, &settings, build.sides);
+    let imported = definitions(&arranged).filter(|one| one.choices.import.is_some());
+    let imported: HashSet<Span> = imported.map(|one| one.origin.span).collect();
+
+    // The copy may rename a schema from another file, so it's recognized by its properties.
+    let names = |one| members(one).iter().map(|member| &member.name.wire).collect::<Vec<_>>();
+    let borrowed = definitions(contract).filter(|one| imported.contains(&one.origin.span));
+    let borrowed: HashSet<_> = borrowed.map(names).collect();
+    let copied = definitions(copy).filter(|one| borrowed.contains(&names(one)));
+    Some(copied.flat_map(members).map(|member| member.origin.span).collect())
+}
+
+/// Returns the positions of the schemas that custom types replace, and of everything inside them.
+fn custom_parts(build: &Build, copy: &Contract) -> Vec<Span> {
+    let custom = build.settings().schema_types;
+    let mut spans = Vec::new();
+    for schema in definitions(copy).filter(|one| custom.contains_key(&one.name.wire)) {
+        let inside = format!("{}/", schema.origin.pointer);
+        let parts = definitions(copy).filter(|one| one.origin.pointer.starts_with(&inside));
+        for part in parts.chain([schema]) {
+            spans.push(part.origin.span);
+            spans.extend(members(part).iter().map(|member| member.origin.span));
+        }
+    }
+    spans
+}
+
+fn definitions(contract: &Contract) -> impl Iterator<Item = &Definition> {
+    contract.types.iter().map(|(_, definition)| definition)
+}
+
+fn members(definition: &Definition) -> &[Member] {
+    if let Shape::Object(object) = &definition.shape { &object.members } else { &[] }
+}

@@ -499,7 +499,7 @@ fn check_and_the_workflow_cover_a_second_contract() {
     write_if_changed(&root.join("billing.yaml"), DOCUMENT);
     run(&root, "init billing.yaml --only client", 0);
     let workflow = read(&root, ".github/workflows/ci.yml");
-    let step = workflow.rsplit_once("run: counterpart ").unwrap().1.trim();
+    let step = workflow.rsplit_once("run: counterpart ").unwrap().1.lines().next().unwrap();
     for command in [step, "check", "lint", "validate"] {
         run(&root, command, 0);
     }

@@ -5,6 +5,7 @@
 
 mod foreign_types;
 mod validation;
+mod workflow;
 
 use std::fs;
 use std::path::{Path, PathBuf};

@@ -7,10 +7,19 @@ use crate::json::Encode;
 use crate::message::body::{Body, BodyError};
 use crate::message::draft::Direction;
 use futures_core::Stream;
+use std::cell::Cell;
 use std::pin::Pin;
 use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 use std::task::{Context, Poll, ready};
 use std::time::Duration;
+
+thread_local! {
+    /// Whether the incoming stream that ended last was missing the `[DONE]` that its contract lists.
+    ///
+    /// A relay reads this right after polling its source. It can't ask the source, which is any
+    /// `Stream`, and often an adapter such as `filter` around the `Events`.
+    pub(super) static WAS_CUT_OFF: Cell<bool> = const { Cell::new(false) };
+}
 
 /// A server-sent event.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -63,14 +72,14 @@ impl<T> From<T> for Event<T> {
 #[derive(Debug)]
 pub struct Events<T> {
     items: Once<Event<T>>,
-    position: SharedPosition,
+    pub(super) position: SharedPosition,
     ending: Ending,
 }
 
 /// Decides whether `[DONE]` is sent after the last event.
 #[derive(Debug, Clone, Copy)]
 enum Ending {
-    /// It is sent if the contract lists it.
+    /// It is sent if the contract lists it, unless a relayed stream was cut off.
     AsListed,
     /// It is sent if the contract lists it and it was received. A stream that broke off must not
     /// look complete.
@@ -80,17 +89,19 @@ enum Ending {
 
 /// The progress of a stream that is read. A client resumes it with `id` and `retry`.
 #[derive(Debug, Default)]
-struct Position {
+pub(super) struct Position {
     id: Option<String>,
     retry: Option<u64>,
     is_done: bool,
+    /// True if this stream relays one that ended without its `[DONE]`.
+    pub(super) is_cut_off: bool,
 }
 
 #[derive(Debug, Default, Clone)]
-struct SharedPosition(Arc<Mutex<Position>>);
+pub(super) struct SharedPosition(Arc<Mutex<Position>>);
 
 impl SharedPosition {
-    fn lock(&self) -> MutexGuard<'_, Position> {
+    pub(super) fn lock(&self) -> MutexGuard<'_, Position> {
         self.0.lock().unwrap_or_else(PoisonError::into_inner)
     }
 
@@ -190,6 +201,7 @@ impl<T: Encode + 'static> Events<T> {
             match (event, ending) {
                 (Some(event), _) => write_event(event),
                 (None, Ending::AsReceived) if !position.lock().is_done => Ok(String::new()),
+                (None, Ending::AsListed) if position.lock().is_cut_off => Ok(String::new()),
                 (None, _) => Ok(write(&Event::from(()), DONE)),
             }
         })
@@ -336,6 +348,7 @@ impl<T> Stream for Reading<T> {
             }
         }
         self.ended = true;
+        WAS_CUT_OFF.set(self.framing.ends_with_done && !self.position.lock().is_done);
         Poll::Ready(None)
     }
 }

@@ -1,5 +1,6 @@
 //! Relays another service's stream as server-sent events.
 
+use super::events::{SharedPosition, WAS_CUT_OFF};
 use super::{Event, Events};
 use crate::message::body::BodyError;
 use counterpart_formats::forwarding::{IncomingCall, upstream_time};
@@ -24,6 +25,10 @@ impl<T: Send + 'static> Events<T> {
     /// A later error is logged and closes the connection, so the caller can't mistake the stream
     /// for a complete one. When the caller disconnects, `messages` is dropped.
     ///
+    /// If the upstream's contract lists `[DONE]` and its [`Events`] end without it, the relayed
+    /// stream omits it too. This works through adapters such as `filter` and `map`, but not if
+    /// another task reads the events and passes them on through a channel.
+    ///
     /// Open a gRPC stream with `ForwardOpeningDeadline::with_opening_deadline_from`, since
     /// `with_deadline_from` would end it at the handler's deadline.
     ///
@@ -45,15 +50,31 @@ impl<T: Send + 'static> Events<T> {
     {
         let wait = upstream_time(call).map_or(MAX_WAIT, |time| time.min(MAX_WAIT));
         let mut messages = Box::pin(messages);
-        let next = poll_fn(|context| messages.as_mut().poll_next(context));
+        let position = SharedPosition::default();
+        let next = poll_fn(|context| poll_upstream(messages.as_mut(), &position, context));
 
         let (first, rest) = match tokio::time::timeout(wait, next).await {
             Ok(Some(message)) => (Some(Box::new(to_event(message?))), Some(messages)),
             Ok(None) => (None, None),
             Err(_silent) => (None, Some(messages)),
         };
-        Ok(Self::try_new(Relay { first, rest, to_event: Box::new(to_event) }))
+        let relay = Relay { first, rest, to_event: Box::new(to_event), position: position.clone() };
+        let mut events = Self::try_new(relay);
+        events.position = position;
+        Ok(events)
     }
+}
+
+/// Polls the upstream's messages, and records if an [`Events`] inside them ends without `[DONE]`.
+fn poll_upstream<S: Stream>(
+    messages: Pin<&mut S>,
+    position: &SharedPosition,
+    context: &mut Context<'_>,
+) -> Poll<Option<S::Item>> {
+    WAS_CUT_OFF.set(position.lock().is_cut_off);
+    let polled = messages.poll_next(context);
+    position.lock().is_cut_off = WAS_CUT_OFF.get();
+    polled
 }
 
 /// The events of a relayed stream. Its fields are boxed to make it `Unpin`.
@@ -62,6 +83,7 @@ struct Relay<T, S, F> {
     /// `None` once the upstream has ended or failed.
     rest: Option<Pin<Box<S>>>,
     to_event: Box<F>,
+    position: SharedPosition,
 }
 
 impl<T, M, E, S, F> Stream for Relay<T, S, F>
@@ -76,9 +98,9 @@ where
         if let Some(first) = self.first.take() {
             return Poll::Ready(Some(Ok(*first)));
         }
-        let Some(rest) = &mut self.rest else { return Poll::Ready(None) };
+        let Self { rest: Some(rest), position, .. } = &mut *self else { return Poll::Ready(None) };
 
-        let message = ready!(rest.as_mut().poll_next(context));
+        let message = ready!(poll_upstream(rest.as_mut(), position, context));
         if !matches!(message, Some(Ok(_))) {
             self.rest = None;
         }

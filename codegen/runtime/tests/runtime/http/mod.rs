@@ -43,6 +43,7 @@ mod present;
 mod problem;
 #[cfg(target_os = "linux")]
 mod progress;
+mod relayed;
 mod repetition;
 mod server;
 mod serving;

@@ -13,12 +13,16 @@ use tracing::Span;
 
 static INSTALLED: OnceLock<Box<dyn Propagator>> = OnceLock::new();
 
-/// Extracts and injects trace context metadata. It isn't called for disabled spans.
+/// Extracts and injects trace context metadata. Only [`skip`](Self::skip) is called for disabled
+/// spans.
 pub trait Propagator: Send + Sync + 'static {
     /// Continues an incoming request's trace. At this point the span hasn't been entered, and its
     /// `trace_id` field is empty.
     #[doc(alias = "extract")]
     fn take_up(&self, span: &Span, metadata: &HeaderMap);
+
+    /// Called instead of [`take_up`](Self::take_up) if the log filter disables the request's span.
+    fn skip(&self, _metadata: &HeaderMap) {}
 
     /// Returns the metadata that lets the called server continue this span's trace. It isn't sent
     /// if the caller has already set any of the same keys.

@@ -134,13 +134,12 @@ fn server_span(method: Option<&dyn fmt::Display>, metadata: &HeaderMap) -> Optio
         otel.status_code = Empty,
         "error.type" = Empty
     );
-    if span.is_disabled() {
-        return None;
+    match propagation::installed() {
+        Some(propagator) if span.is_disabled() => propagator.skip(metadata),
+        Some(propagator) => propagator.take_up(&span, metadata),
+        None => {}
     }
-    if let Some(propagator) = propagation::installed() {
-        propagator.take_up(&span, metadata);
-    }
-    Some(span)
+    (!span.is_disabled()).then_some(span)
 }
 
 fn record_status(span: &Span, side: Side, code: Code) {

@@ -18,7 +18,8 @@
 //!
 //! Your layer must come from **`tracing-opentelemetry` 0.34**, which uses `opentelemetry` 0.33.
 //! Other versions compile, but this crate can't see their spans, and logs a warning when the first
-//! traced request arrives. The layer must also receive the runtimes' `INFO` spans.
+//! traced request arrives. The layer must also receive the runtimes' `INFO` spans, so add
+//! `counterpart=info` to a stricter log filter.
 
 #![warn(missing_docs)]
 

@@ -27,6 +27,7 @@ pub(crate) enum HeaderFormat {
 impl Propagator for HeaderFormat {
     fn take_up(&self, span: &Span, request: &IncomingRequest<'_>) {
         if span.is_disabled() {
+            self.warn_about_disabled_span(request.headers);
             return;
         }
         // A sampler sees only what is set before the span starts. The kind cannot be set later at
@@ -60,6 +61,10 @@ impl counterpart_grpc::propagation::Propagator for HeaderFormat {
         self.start(span, metadata);
     }
 
+    fn skip(&self, metadata: &HeaderMap) {
+        self.warn_about_disabled_span(metadata);
+    }
+
     fn pass_on(&self, span: &Span) -> HeaderMap {
         self.trace_headers(span)
     }
@@ -75,9 +80,7 @@ pub fn traceparent() -> Option<String> {
 impl HeaderFormat {
     /// Starts the span of a server in the trace of its caller.
     fn start(self, span: &Span, headers: &HeaderMap) -> Context {
-        let caller = self.with_propagator(|propagator| {
-            propagator.extract_with_context(&Context::new(), &HeaderExtractor(headers))
-        });
+        let caller = self.callers_context(headers);
         if caller.span().span_context().is_valid() || !caller.baggage().is_empty() {
             let outcome = span.set_parent(caller);
             if let (Self::Global, Err(SetParentError::LayerNotFound)) = (self, outcome) {
@@ -90,6 +93,27 @@ impl HeaderFormat {
             span.record("trace_id", context.span().span_context().trace_id().to_string());
         }
         context
+    }
+
+    fn callers_context(self, headers: &HeaderMap) -> Context {
+        self.with_propagator(|propagator| {
+            propagator.extract_with_context(&Context::new(), &HeaderExtractor(headers))
+        })
+    }
+
+    /// Warns about the first request whose trace ends here, because it has no span to continue in.
+    fn warn_about_disabled_span(self, headers: &HeaderMap) {
+        static WARNING: Once = Once::new();
+        if WARNING.is_completed() || !self.callers_context(headers).span().span_context().is_valid()
+        {
+            return;
+        }
+        WARNING.call_once(|| {
+            tracing::warn!(
+                "traces aren't propagated, because the log filter disables request spans; add \
+                 `counterpart=info` to the filter"
+            );
+        });
     }
 
     fn trace_headers(self, span: &Span) -> HeaderMap {

@@ -2,6 +2,8 @@
 
 #![expect(clippy::unwrap_used, reason = "a test fails by a panic")]
 
+mod log;
+
 use std::sync::{Arc, Mutex};
 
 use api::prelude::*;
@@ -98,5 +100,18 @@ async fn one_line_propagates_through_both_runtimes() {
     for headers in headers_upstream().await {
         assert!(headers["traceparent"].to_str().unwrap().contains(TRACE));
         assert_eq!(headers["baggage"], "tenant=north");
+    }
+
+    let log = log::Log::default();
+    for (filter, is_traced, warnings) in [
+        ("warn,my_app=debug,counterpart=info", true, 0),
+        ("warn,my_app=debug", false, 1),
+        ("warn,my_app=debug", false, 1),
+    ] {
+        let _subscriber = log.capture(filter);
+        for headers in headers_upstream().await {
+            assert_eq!(headers.contains_key("traceparent"), is_traced, "{filter}");
+        }
+        assert_eq!(log.warnings(), warnings, "{filter}");
     }
 }

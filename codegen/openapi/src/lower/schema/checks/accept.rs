@@ -9,7 +9,7 @@ use crate::lower::schema::reading::literal::equal;
 use crate::lower::schema::reading::reader::SchemaReader;
 use crate::lower::schema::reading::type_set::TypeSet;
 use crate::lower::schema::shapes::format::{self, Known};
-use crate::lower::schema::shapes::limits::is_decimal;
+use crate::lower::schema::shapes::limits::{is_decimal, short_form};
 use counterpart_document::load::{Kind, Node};
 use counterpart_formats::decimal::Decimal;
 use counterpart_model::Literal;
@@ -371,6 +371,10 @@ pub(crate) fn formats_accept(
 fn numbers_accept(facts: &Facts<'_>, value: &Literal) -> bool {
     let keeps_digits = facts.formats.iter().filter_map(|node| node.as_str()).any(is_decimal);
     let within = |end: &End<'_>, outside: Ordering| {
+        if keeps_digits && let Some(short) = short_form(*end, outside) {
+            return Decimal::parse(&value.to_json()).cmp(&Decimal::parse(&short.to_json()))
+                != outside;
+        }
         let order = match (value, end.node.as_i128()) {
             (Literal::Integer(value), Some(limit)) => value.cmp(&limit),
             _ if keeps_digits => Decimal::parse(&value.to_json())

@@ -8,6 +8,7 @@ use counterpart_document::load::Node;
 use counterpart_formats::decimal::Decimal;
 use counterpart_model::interface::Difference;
 use counterpart_model::{Assertion, Bound, Integer, IntegerRepr, Number, OwnType, Type};
+use std::cmp::Ordering;
 
 /// The range of a Rust type.
 pub(crate) fn range(repr: IntegerRepr) -> (i128, i128) {
@@ -108,12 +109,12 @@ impl<'a> SchemaReader<'a> {
         // A float is compared with the rounded limit, so additional digits make no difference.
         let mut formats = facts.formats.iter().filter_map(|format| format.as_str());
         let is_exact = own.is_some() || formats.any(is_decimal);
-        let limit = |end: End<'a>| {
-            let exact = bound(end);
+        let limit = |end: End<'a>, outside| {
+            let exact = short_form(end, outside).unwrap_or_else(|| bound(end));
             if is_exact { exact } else { Bound::new(exact.value, exact.exclusive) }
         };
-        let minimum = facts.number.minimum.map(limit);
-        let maximum = facts.number.maximum.map(limit);
+        let minimum = facts.number.minimum.map(|end| limit(end, Ordering::Less));
+        let maximum = facts.number.maximum.map(|end| limit(end, Ordering::Greater));
         if let (Some(minimum), Some(maximum)) = (&minimum, &maximum) {
             let exact = |limit: &Bound| Decimal::parse(&limit.to_json());
             let touching = if own.is_some() {
@@ -265,6 +266,21 @@ fn rounded(node: Node<'_>, round: fn(f64) -> f64) -> i128 {
 
 pub(crate) fn bound(end: End<'_>) -> Bound {
     Bound::parse(end.node.as_number().unwrap_or("0"), end.exclusive)
+}
+
+/// Returns `99.99` for `maximum: 99.989999999999995`, which is how some JSON writers print that
+/// double. This only applies to an inclusive limit whose short form is `outside` it, so no value
+/// that the document allows is rejected.
+pub(crate) fn short_form(end: End<'_>, outside: Ordering) -> Option<Bound> {
+    let text = end.node.as_number().filter(|_| !end.exclusive)?;
+    let double = end.node.as_f64().filter(|double| double.is_finite())?;
+    let shortest = format!("{double:e}");
+    let short = Bound::parse(&shortest, false);
+
+    let written = Decimal::parse(text);
+    let is_printed_double = Decimal::parse(&format!("{double:.16e}")) == written;
+    let accepts_more = Decimal::parse(&shortest).cmp(&written) == outside;
+    (is_printed_double && short.digits.is_none() && accepts_more).then_some(short)
 }
 
 /// Converts `multipleOf` to an integer with the same multiples among the integers: `2.5` to `5`.

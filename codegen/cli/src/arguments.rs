@@ -188,8 +188,8 @@ pub(crate) struct CrateOptions {
     /// Generate only the operations with this tag and the types they use. Can be repeated.
     #[arg(long)]
     pub(crate) tag: Vec<String>,
-    /// Generate only the operation with this `operationId` or method name. Can be repeated or
-    /// combined with `--tag`.
+    /// Generate only the operations with this `operationId` or method name, in which `*` is a
+    /// wildcard. Can be repeated or combined with `--tag`.
     #[arg(long, value_name = "NAME")]
     pub(crate) operation: Vec<String>,
     /// Use another crate's types for a proto package, as in `google.type=::google_types::r#type`.

@@ -43,7 +43,12 @@ fn a_broken_reference_counts_only_in_a_selected_operation() {
         &format!("{done}, callbacks: {{ back: {{ $ref: '#/Gone' }} }}"),
         &format!("{done}, callbacks: {{ back: {{ /url: {{ $ref: '#/Gone' }} }} }}"),
     ] {
-        for (options, code) in [("operation = 'a'", 0), ("tag = 'a'", 0), ("operation = 'b'", 1)] {
+        for (options, code) in [
+            ("operation = 'a'", 0),
+            ("tag = 'a'", 0),
+            ("operation = 'b'", 1),
+            ("operation = 'b*'", 1),
+        ] {
             run(&project("selection-broken", keys, options), "generate", code);
         }
     }
@@ -51,6 +56,7 @@ fn a_broken_reference_counts_only_in_a_selected_operation() {
     let broken_path = format!("{done} }} }}\n  /c: {{ $ref: '#/Gone', x-more: {{");
     run(&project("selection-broken", &broken_path, "operation = 'a'"), "generate", 0);
     run(&project("selection-broken", &broken_path, "tag = 'a'"), "generate", 1);
+    run(&project("selection-broken", &broken_path, "operation = 'a*'"), "generate", 1);
 }
 
 #[test]
@@ -75,6 +81,7 @@ fn check_names_the_options_that_generate_refuses() {
     for (options, reason) in [
         ("tag = 'c'", "no operation has the tag `c`"),
         ("operation = 'c'", "no operation has the name `c`"),
+        ("operation = ['a', 'c*']", "no operation matches the name `c*`"),
         ("idempotent = 'c'", "`c`"),
         ("formats.decimal = 'money::Decimal'", "not a dependency"),
         ("only = 'server'\ntolerant = true", "`--tolerant` has no effect on servers"),
@@ -90,4 +97,46 @@ fn check_names_the_options_that_generate_refuses() {
 
     let root = project("selection-refused", &keys, "tag = 'a'\nidempotent = 'b'");
     assert!(!run(&root, "check", 0).contains("will fail"));
+}
+
+#[test]
+fn a_star_is_a_wildcard_unless_it_is_part_of_a_name() {
+    let path = |(index, id): (usize, &&str)| {
+        let responses = "responses: { '204': { description: Done. } }";
+        format!("  /{index}: {{ get: {{ operationId: '{id}', {responses} }} }}\n")
+    };
+    let paths = ["listCats", "listDogs", "get*", "getCat"].iter().enumerate().map(path);
+    let head = "openapi: 3.1.0\ninfo: { title: Pets, version: 1.0.0 }\npaths:\n";
+    let document = paths.fold(head.to_owned(), |text, path| text + &path);
+
+    for (pattern, expected) in
+        [("list*", "01"), ("list_*", "01"), ("*Cat*", "03"), ("*", "0123"), ("get*", "2")]
+    {
+        let root = folder("selection-wildcards");
+        fs::write(root.join("openapi.yaml"), &document).unwrap();
+        run(&root, &format!("generate openapi.yaml --output api --operation {pattern}"), 0);
+        run(&root.join("api"), "generate --check", 0);
+
+        let code = fs::read_to_string(root.join("api/src/operations.rs")).unwrap();
+        let generated = "0123".chars().filter(|index| code.contains(&format!("GET \"/{index}\"")));
+        assert_eq!(generated.collect::<String>(), expected, "{pattern}");
+    }
+}
+
+#[test]
+fn a_pagination_rule_takes_no_wildcard_but_fits_operations_selected_by_one() {
+    let keys = "parameters: [{ name: page, in: query, schema: { type: integer } }], responses: \
+                { '200': { description: It., content: { application/json: { schema: { type: array } } } } }";
+    let options = |name: &str| {
+        format!(
+            "operation = 'b*'\n[[pages]]\noperation = '{name}'\nstyle = 'page-number'\n\
+             parameter = 'page'\nfirst = 1"
+        )
+    };
+    let root = project("selection-pages", keys, &options("b"));
+    run(&root, "generate", 0);
+    assert!(!run(&root, "check", 0).contains("will fail"));
+
+    let printed = run(&project("selection-pages", keys, &options("b*")), "generate", 2);
+    assert!(printed.contains("don't support `*`"), "{printed}");
 }

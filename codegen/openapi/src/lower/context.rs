@@ -90,10 +90,11 @@ impl<'a> Lowering<'a> {
     /// Returns true if a path item is a broken reference that the selection does not need.
     ///
     /// That is only certain for a selection by names, since a name that is not found is an error of
-    /// its own. With tags, the unreadable operations might have one of them.
+    /// its own. With tags or patterns, the unreadable operations might match.
     pub(super) fn is_unused_and_broken(&mut self, item: Node<'a>) -> bool {
         let selection = &self.options.selection;
-        let has_only_names = selection.tags.is_empty() && !selection.is_empty();
+        let has_only_names =
+            selection.tags.is_empty() && !selection.is_empty() && !selection.has_patterns();
         has_only_names && self.survey(item, Position::PathItem).is_none()
     }
 

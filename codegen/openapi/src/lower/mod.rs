@@ -9,6 +9,7 @@ mod context;
 pub(crate) mod document;
 mod faults;
 mod media_type;
+mod mixed_versions;
 pub(crate) mod names;
 mod operation;
 pub(crate) mod overlay;
@@ -181,6 +182,7 @@ fn lower_document<'w>(
     problem::compact::register(&mut lowering);
     let Sites { operations: sites, mut webhooks } = sites(&mut lowering);
     skipped::add_unread_operations(&mut lowering, &sites);
+    lowering.options.selection = lowering.options.selection.expanded(&sites, &webhooks);
     let mut unknown_selections = lowering.options.selection.unknown(&sites, &webhooks);
     unknown_selections.extend(operation::unknown_preferred_path(&lowering.options, &sites));
     let (selected, others) = lowering.options.selection.split(sites);
@@ -438,6 +440,7 @@ fn finish<'a>(
         faults::violations_used(&prepared, &mut diagnostics);
     }
     faults::report_gaps(&prepared.gaps, &mut diagnostics);
+    mixed_versions::explain(lowering.resolver, &mut diagnostics);
     lowering.skipped.report(lowering.resolver, &mut diagnostics);
     diagnostics.sort();
     let answers = prepared.all;

@@ -3,7 +3,7 @@
 use super::operation::Site;
 use counterpart_diagnostic::nearest_name;
 use counterpart_document::load::Node;
-use counterpart_model::Served;
+use counterpart_model::{Served, wildcard};
 use std::collections::BTreeSet;
 
 /// The operations and webhooks with one of the tags, and the named ones, with their callbacks. An
@@ -13,7 +13,8 @@ use std::collections::BTreeSet;
 pub struct Selection {
     /// Any tag of an operation counts, not only the first.
     pub tags: Vec<String>,
-    /// Values of `operationId`, names of generated methods, or names of webhooks.
+    /// Values of `operationId`, names of generated methods, or names of webhooks. `*` stands for
+    /// any text, unless an operation has exactly that name.
     pub operations: Vec<String>,
 }
 
@@ -21,6 +22,27 @@ impl Selection {
     /// Returns true if nothing is selected, so that everything is generated.
     pub fn is_empty(&self) -> bool {
         self.tags.is_empty() && self.operations.is_empty()
+    }
+
+    /// Replaces each pattern with the names that it matches. A pattern that matches nothing stays,
+    /// so that it's reported as [unknown](Self::unknown).
+    pub(super) fn expanded(&self, operations: &[Site<'_>], webhooks: &[Site<'_>]) -> Self {
+        let known: BTreeSet<&str> = operations.iter().chain(webhooks).flat_map(names).collect();
+        let mut expanded = Vec::new();
+        for given in &self.operations {
+            let matches = known.iter().filter(|name| wildcard::is_match(given, name));
+            let matches: Vec<String> = matches.map(|name| (*name).to_owned()).collect();
+            if matches.is_empty() || matches.contains(given) {
+                expanded.push(given.clone());
+            } else {
+                expanded.extend(matches);
+            }
+        }
+        Self { tags: self.tags.clone(), operations: expanded }
+    }
+
+    pub(super) fn has_patterns(&self) -> bool {
+        self.operations.iter().any(|name| name.contains('*'))
     }
 
     /// Splits the operations into the selected ones, with all that they need, and the others.
@@ -59,7 +81,8 @@ impl Selection {
                 let nearest = nearest_name(name, known.iter().copied());
                 let hint =
                     nearest.map(|meant| format!("; did you mean `{meant}`?")).unwrap_or_default();
-                messages.push(format!("no operation has the {kind} `{name}`{hint}"));
+                let verb = if kind == "name" && name.contains('*') { "matches" } else { "has" };
+                messages.push(format!("no operation {verb} the {kind} `{name}`{hint}"));
             }
         }
         messages

@@ -5,6 +5,7 @@ use super::super::context::Lowering;
 use super::super::names::{Claim, Scope, pascal};
 use super::super::path::{Parsed, Patterns};
 use super::super::schema::literal;
+use super::super::selection::Selection;
 use super::naming;
 use super::site::{self, Found, Site};
 use counterpart_document::load::Node;
@@ -57,15 +58,21 @@ pub(in super::super) fn webhooks<'a>(
         let unnamed = |found| Unnamed { found, webhook: Webhook { name, callers: Vec::new() } };
         all.extend(methods(lowering, name, node).into_iter().map(unnamed));
     }
+    let selection = lowering.options.selection.expanded(operations, &[]);
     for operation in operations {
-        callbacks(lowering, operation, &mut all);
+        callbacks(lowering, operation, &selection, &mut all);
     }
     named(lowering, &all, operations)
 }
 
-fn callbacks<'a>(lowering: &mut Lowering<'a>, caller: &Site<'a>, all: &mut Vec<Unnamed<'a>>) {
+fn callbacks<'a>(
+    lowering: &mut Lowering<'a>,
+    caller: &Site<'a>,
+    selection: &Selection,
+    all: &mut Vec<Unnamed<'a>>,
+) {
     for (name, reference) in lowering.map(caller.operation, "callbacks") {
-        if !lowering.options.selection.contains(caller) && is_broken(lowering, reference) {
+        if !selection.contains(caller) && is_broken(lowering, reference) {
             continue;
         }
         let urls = lowering.object(reference).into_iter().flat_map(Node::members);

@@ -82,9 +82,10 @@ pub(super) fn apply(
         all: sites,
         by_name: sites.iter().map(|site| (site.names.wire.as_str(), site)).collect(),
     };
+    let generated = options.generated.expanded(sites.all, &[]);
     let generated_site = |operation: &Operation| {
         let site = sites.by_name.get(operation.names.wire.as_str());
-        site.filter(|site| options.generated.contains(site))
+        site.filter(|site| generated.contains(site))
     };
 
     let mut report = PageReport::default();
@@ -143,6 +144,9 @@ fn apply_rule(
     let unknown = [&scope, &excepted].map(|selection| selection.unknown(sites.all, &[]));
     let mut errors = [rule.faults(), unknown.concat()].concat();
     if !errors.is_empty() {
+        if scope.has_patterns() || excepted.has_patterns() {
+            errors.push("a rule's `operation` and `except` don't support `*`".to_owned());
+        }
         return Err(errors);
     }
     let mut covered = Vec::new();

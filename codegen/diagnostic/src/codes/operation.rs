@@ -337,6 +337,8 @@ crate::code::codes! {
     /// security: [{ token: [] }]
     /// ```
     ///
+    /// Without a security scheme, a server lets anyone call the operation.
+    ///
     /// If you can't change the document, set the `Authorization` header with the client's
     /// `with_credential` method. Operations with `security: []` need `with_header` instead.
     PARAMETER_RESERVED = "CP1532" "header parameter is ignored";

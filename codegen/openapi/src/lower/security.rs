@@ -304,15 +304,6 @@ fn report_malformed(
 /// shares the overlay.
 fn report_undefined(lowering: &mut Lowering<'_>, operation: Node<'_>, entry: Node<'_>) {
     let name = entry.key().unwrap_or_default();
-    let key = overlay::yaml_string(name);
-    let definition = if lowering.is_swagger() {
-        let scheme = "{ type: apiKey, in: header, name: Authorization }";
-        format!("{{ securityDefinitions: {{ {key}: {scheme} }} }}")
-    } else {
-        let scheme = "{ type: http, scheme: bearer }";
-        format!("{{ components: {{ securitySchemes: {{ {key}: {scheme} }} }} }}")
-    };
-
     let defined: Vec<String> =
         lowering.schemes.all.iter().map(|scheme| format!("`{}`", scheme.name.wire)).collect();
     let mut advice = "define the missing scheme (the action assumes a bearer token)".to_owned();
@@ -325,6 +316,19 @@ fn report_undefined(lowering: &mut Lowering<'_>, operation: Node<'_>, entry: Nod
         Diagnostic::skipped(codes::operation::SECURITY_UNKNOWN, message)
             .at(entry.place(), "not in `components.securitySchemes`")
             .at(operation.place(), "this operation is skipped")
-            .help_with_actions(&advice, &[overlay::update_at("$", &definition)]),
+            .help_with_actions(&advice, &[define_bearer_scheme(lowering, name)]),
     );
+}
+
+/// Returns the overlay action that defines a scheme for bearer tokens.
+pub(super) fn define_bearer_scheme(lowering: &Lowering<'_>, name: &str) -> String {
+    let key = overlay::yaml_string(name);
+    let definition = if lowering.is_swagger() {
+        let scheme = "{ type: apiKey, in: header, name: Authorization }";
+        format!("{{ securityDefinitions: {{ {key}: {scheme} }} }}")
+    } else {
+        let scheme = "{ type: http, scheme: bearer }";
+        format!("{{ components: {{ securitySchemes: {{ {key}: {scheme} }} }} }}")
+    };
+    overlay::update_at("$", &definition)
 }

@@ -70,7 +70,8 @@ impl Skipped {
 
     fn repaired(&self, found: &Diagnostic) -> Option<Diagnostic> {
         let (advice, actions) = self.repairs.get(&found.labels.first()?.span)?;
-        let applies = found.severity == Severity::Skipped && !actions.is_empty();
+        let applies = found.severity == Severity::Skipped && !actions.is_empty()
+            || found.code == codes::operation::PARAMETER_RESERVED;
         applies.then(|| found.clone().help_with_actions(advice, actions))
     }
 }

@@ -4,7 +4,7 @@
 //! next.
 
 use super::super::context::Lowering;
-use super::super::{overlay, path, skipped, status};
+use super::super::{overlay, path, security, skipped, status};
 use super::Site;
 use counterpart_diagnostic::{Diagnostic, LossKind, codes};
 use counterpart_document::load::Node;
@@ -71,6 +71,10 @@ pub(super) fn check_authorization(
     security: Option<&Security>,
 ) {
     let Some(cause) = lowering.skipped.authorization.take() else { return };
+    if security.is_some_and(|security| security.alternatives.is_empty()) {
+        advise_authentication(lowering, site, &cause);
+    }
+
     let alternatives = security.iter().flat_map(|security| &security.alternatives);
     let required = alternatives.flat_map(|alternative| &alternative.schemes);
     let mut schemes = required.filter_map(|(id, _)| lowering.schemes.all.get(id.0 as usize));
@@ -167,4 +171,24 @@ fn move_path<'a>(lowering: &mut Lowering<'a>, site: &Site<'a>) -> Option<Vec<Str
         overlay::copy_to(&new, &old),
         overlay::remove_at(&old),
     ])
+}
+
+/// Tells a server's owner that an `Authorization` parameter leaves its operation public. Operations
+/// that share the parameter share one diagnostic, with an action for each.
+fn advise_authentication(lowering: &mut Lowering<'_>, site: &Site<'_>, cause: &Diagnostic) {
+    const SCHEME: &str = "bearerAuth";
+    const ADVICE: &str = "the server doesn't authenticate these callers, so anyone can call the \
+                          operation; require a security scheme, such as a bearer token";
+
+    let has_handler = !lowering.options.has_no_server && site.webhook.is_none();
+    let Some(label) = cause.labels.first().filter(|_| has_handler) else { return };
+    let definition = security::define_bearer_scheme(lowering, SCHEME);
+    let requirement = format!("{{ security: [{{ {SCHEME}: [] }}] }}");
+    let update = overlay::update(lowering.resolver.workspace(), site.operation, &requirement);
+
+    let (_, actions) = lowering.skipped.repairs.entry(label.span).or_insert((ADVICE, Vec::new()));
+    if actions.is_empty() && !update.is_empty() {
+        actions.push(definition);
+    }
+    actions.extend(update);
 }

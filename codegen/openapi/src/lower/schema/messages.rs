@@ -239,7 +239,14 @@ impl<'a> SchemaReader<'a> {
         }
         self.report.push_grouped(node, &format!("{format} {of}"), codes::UNKNOWN_FORMAT, || {
             let message = format!("`format: {format}` is not enforced {of}");
-            let help = "to restrict the value, use other keywords such as `pattern`";
+            let help = if of == "for strings" && super::shapes::limits::is_decimal(format) {
+                format!(
+                    "to parse the value, map `{format}` to a type such as `rust_decimal::Decimal` \
+                     with `[formats]` in `counterpart.toml` or `Build::format_type`"
+                )
+            } else {
+                "to restrict the value, use other keywords such as `pattern`".to_owned()
+            };
             let diagnostic = Diagnostic::unsupported(codes::UNKNOWN_FORMAT, message).help(help);
             (diagnostic.unless_invisible(format), "this keyword has no effect")
         });

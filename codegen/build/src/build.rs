@@ -235,7 +235,8 @@ impl Build {
         self
     }
 
-    /// Like [`tag`](Self::tag), but selects a single operation by its `operationId` or method name.
+    /// Like [`tag`](Self::tag), but selects operations by `operationId` or method name. The name
+    /// can have `*` wildcards, as in `list_*`.
     #[must_use]
     pub fn operation(mut self, name: impl Into<String>) -> Self {
         self.selection.operations.push(name.into());
@@ -441,6 +442,7 @@ impl Build {
         settings.schema_types = self.own.schema_types();
         settings.derives.clone_from(&self.own.derives);
         settings.schema_derives.clone_from(&self.own.schema_derives);
+        settings.schema_attributes.clone_from(&self.own.schema_attributes);
         settings.runtime = self.target_runtime();
         settings
     }

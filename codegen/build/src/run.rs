@@ -5,7 +5,7 @@ use counterpart_emit::Layout;
 
 use crate::build::Build;
 use crate::language::Language;
-use crate::options::{UsageError, checks, warnings};
+use crate::options::{UsageError, checks, undeclared_properties, warnings};
 use crate::output::{dependencies, package};
 use crate::product::{Generation, Stage};
 
@@ -33,6 +33,8 @@ impl Build {
         if let Layout::Crate(package) = &self.layout {
             generation.runtime_source = Some(package.runtime.clone());
         }
+        let note = undeclared_properties::note_on_closed_schemas(self, &generation.product);
+        generation.notes.extend(note);
         dependencies::add(self, &mut generation.product.files)?;
         package::set_rust_version(self, &mut generation);
         package::complete_manifest(self, &mut generation);

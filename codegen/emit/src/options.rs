@@ -117,6 +117,8 @@ pub struct Settings {
     pub derives: Vec<String>,
     /// Paths of derive macros by the name of a schema or of its type.
     pub schema_derives: BTreeMap<String, Vec<String>>,
+    /// Attributes by the name of a schema or of its type.
+    pub schema_attributes: BTreeMap<String, Vec<String>>,
     /// Other contracts take their types from this one, which is a file of schemas.
     pub is_schema_crate: bool,
     /// The types that come from such crates.

@@ -32,6 +32,8 @@ pub struct Choices {
     pub own: Option<Box<OwnType>>,
     /// Paths of derive macros.
     pub derives: Vec<String>,
+    /// Attributes that follow the derives: `#[sqlx(transparent)]`.
+    pub attributes: Vec<String>,
     /// True if several contracts have this type, so that its shape must not depend on how one of
     /// them uses it.
     pub is_shared: bool,

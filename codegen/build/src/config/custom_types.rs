@@ -21,6 +21,8 @@ struct Table {
     via: Option<Via>,
     #[serde(default)]
     derive: Paths,
+    #[serde(default)]
+    attribute: Paths,
 }
 
 #[derive(Debug, Clone, Copy, Serialize, Deserialize)]
@@ -42,7 +44,9 @@ impl<'de> Visitor<'de> for ChoiceVisitor {
     type Value = Table;
 
     fn expecting(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        f.write_str("the path of a Rust type, or a table with `type`, `via` or `derive`")
+        f.write_str(
+            "the path of a Rust type, or a table with `type`, `via`, `derive` or `attribute`",
+        )
     }
 
     fn visit_str<E>(self, path: &str) -> Result<Table, E> {
@@ -69,9 +73,10 @@ pub(crate) fn apply(mut build: Build, options: &Config) -> Result<Build, String>
         format!("{}: `{name}` in `[{table}]` {problem}", config::FILE)
     };
     for (format, Choice(table)) in &options.formats {
-        let ty = table.rust_type().filter(|_| table.derive.0.is_empty());
+        let ty =
+            table.rust_type().filter(|_| table.derive.0.is_empty() && table.attribute.0.is_empty());
         let ty = ty.ok_or_else(|| {
-            wrong("formats", format, "requires `type` and doesn't support `derive`")
+            wrong("formats", format, "requires `type` and doesn't support `derive` or `attribute`")
         })?;
         build = build.format_type(format, ty);
     }
@@ -84,6 +89,8 @@ pub(crate) fn apply(mut build: Build, options: &Config) -> Result<Build, String>
             None => {}
         }
         build = table.derive.0.iter().fold(build, |build, path| build.schema_derive(schema, path));
+        let attributes = table.attribute.0.iter();
+        build = attributes.fold(build, |build, text| build.schema_attribute(schema, text));
     }
     Ok(options.derive.0.iter().fold(build, Build::derive))
 }

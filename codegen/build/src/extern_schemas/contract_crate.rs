@@ -11,7 +11,7 @@ use counterpart_diagnostic::render::{self, Style};
 use counterpart_emit::{File, Settings, Sides};
 use counterpart_model::{Contract, Shape, TypeId};
 
-use super::{Place, named_schemas, real_path};
+use super::{Place, named_schemas, note_on_local_types, real_path, tolerance, unfit};
 use crate::build::Build;
 use crate::config;
 use crate::document::dialect::Dialect;
@@ -22,9 +22,9 @@ use crate::options::undeclared_properties;
 /// Another contract's crate, as its options generate it.
 pub(super) struct Lender<'b> {
     module: &'b str,
+    build: Build,
     contract: Contract,
     settings: Settings,
-    sides: Sides,
     dialect: Option<Dialect>,
     schemas: BTreeMap<Place, TypeId>,
 }
@@ -74,7 +74,7 @@ impl<'b> Lender<'b> {
         let own_dialect = dialect.ok_or_else(|| failure("the document has no version"))?;
         let (settings, _) = super::find(&build, (&contract, own_dialect), &product, enums)?;
         let schemas = named_schemas(&contract, &product.sources);
-        Ok(Some(Self { module, contract, settings, sides: build.sides, dialect, schemas }))
+        Ok(Some(Self { module, build, contract, settings, dialect, schemas }))
     }
 
     /// Adds the types for these schemas to `settings`. Returns a note about those that the borrower
@@ -86,35 +86,44 @@ impl<'b> Lender<'b> {
         places: &[(&Place, TypeId)],
         settings: &mut Settings,
     ) -> Result<Option<String>, String> {
-        let Self { module, sides, .. } = *self;
+        let module = self.module;
+        // Conversion moves the lender's `definitions`, but not ours. Matching them up would remove
+        // types that released crates declare.
+        let is_moved = self.dialect == Some(Dialect::Swagger) && dialect != Dialect::Swagger;
         let mut schemas = BTreeMap::new();
         let mut local = Vec::new();
         for (place, id) in places {
             let own = contract.types.get(*id);
             match (self.schemas.get(place), &own.shape) {
                 (Some(other), _) => _ = schemas.insert(*id, *other),
+                (None, Shape::Alias(_)) => {}
                 // A cursor's schema, for example, has no type of its own in the other crate.
-                (None, Shape::Newtype(_) | Shape::Alias(_)) => {}
+                (None, Shape::Newtype(_)) if !is_moved => {}
                 (None, _) => local.push(own.name.rust.clone()),
             }
         }
+        let (ours, theirs) = ((borrower, contract), (&self.build, &self.contract));
+        local.extend(tolerance::remove_reconciled(ours, theirs, places, &mut schemas));
 
         let lender = counterpart_emit::Lender {
             module,
             contract: &self.contract,
             settings: &self.settings,
-            sides,
+            sides: self.build.sides,
             schemas,
         };
-        let unfit = counterpart_emit::borrow_types(contract, borrower.sides, settings, &lender);
-        local.extend(unfit.map_err(|messages| messages.join("\n") + &self.help(dialect))?);
-        Ok((!local.is_empty()).then(|| {
+        let declared = counterpart_emit::borrow_types(contract, borrower.sides, settings, &lender);
+        local.extend(declared.map_err(|messages| messages.join("\n") + &self.help(dialect))?);
+        let reason = if is_moved {
             format!(
-                "this crate declares its own `{}`, because `{module}` has no type that fits how \
-                 this contract uses the schema",
-                local.join("`, `")
+                "`{module}` is generated from Swagger 2.0, whose `definitions` only a Swagger 2.0 \
+                 contract can reuse; to reuse them, copy that crate's `openapi.json`, and use the \
+                 copy as its `document`, in `{KEY}` and in each `$ref`"
             )
-        }))
+        } else {
+            unfit(module)
+        };
+        Ok(note_on_local_types(&local, &reason))
     }
 
     pub(super) fn has_schema(&self, place: &Place) -> bool {
@@ -129,8 +138,9 @@ impl<'b> Lender<'b> {
                  {of_borrower}; use the same version in both documents"
             ),
             None => format!(
-                "\n  help: give both crates the same `formats` and `words`; if an overlay of \
-                 `{module}` changes the schema, make that change in the document instead"
+                "\n  help: give both crates the same `words`, and the same `formats` entries for \
+                 this schema's formats; if an overlay of `{module}` changes the schema, make that \
+                 change in the document instead"
             ),
         }
     }

@@ -1,12 +1,13 @@
 //! Finds the types that a contract takes from other crates, through `[extern-schemas]`.
 //!
 //! Each entry names either a types-only crate (`types_crate.rs`), or another contract's client or
-//! server (`contract_crate.rs`).
+//! server (`contract_crate.rs`). `tolerance.rs` covers crates that differ in `tolerant` or `enums`.
 
 mod contract_crate;
+mod tolerance;
 mod types_crate;
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use std::path::{Path, PathBuf};
 
 use counterpart_diagnostic::{SourceId, Sources};
@@ -63,15 +64,20 @@ pub(crate) fn find(
             .partition(|(place, _)| lenders.iter().any(|(file, _)| *file == place.file));
     let mut crates = Vec::new();
     for file in &files {
+        let mut owned = Vec::new();
         let mut schemas = BTreeMap::new();
         for (place, id) in &places {
             let owner = files.iter().find(|other| other.path == place.file);
             let owner =
                 owner.or_else(|| files.iter().find(|other| other.schemas.contains_key(place)));
             if owner.is_some_and(|owner| std::ptr::eq(owner, file)) {
-                schemas.insert(*id, file.schema(place)?);
+                owned.push((place, *id));
+                schemas.insert(*id, file.schema(place, dialect)?);
             }
         }
+        let lender = (&file.build, &file.contract);
+        let local = tolerance::remove_reconciled((build, contract), lender, &owned, &mut schemas);
+        notes.extend(note_on_local_types(&local, &unfit(file.module)));
         crates.push(SchemaCrate { module: file.module, contract: &file.contract, schemas });
     }
     settings.shared = counterpart_emit::shared_types(contract, &crates, &settings, enums).map_err(
@@ -91,7 +97,21 @@ pub(crate) fn find(
         }
         notes.extend(lender.lend(build, (contract, dialect), &all, &mut settings)?);
     }
+
+    let modules: BTreeSet<&String> = build.extern_schemas.values().collect();
+    for module in modules {
+        notes.extend(tolerance::note_on_enums((build, contract), module, &settings.shared));
+    }
     Ok((settings, notes))
+}
+
+fn note_on_local_types(names: &[String], reason: &str) -> Option<String> {
+    let list = names.join("`, `");
+    (!names.is_empty()).then(|| format!("this crate declares its own `{list}`, because {reason}"))
+}
+
+fn unfit(module: &str) -> String {
+    format!("`{module}` has no type that fits how this contract uses the schema")
 }
 
 fn unreferenced(file: &Path) -> String {

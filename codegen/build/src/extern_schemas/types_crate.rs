@@ -19,6 +19,7 @@ use crate::product::Product;
 pub(super) struct SchemaFile<'b> {
     pub(super) path: PathBuf,
     pub(super) module: &'b str,
+    pub(super) build: Build,
     pub(super) contract: Contract,
     dialect: Option<Dialect>,
     has_operations: bool,
@@ -60,6 +61,7 @@ impl<'b> SchemaFile<'b> {
         Ok(Self {
             path: real_path(path),
             module,
+            build: of_file,
             dialect,
             has_operations: declared > 0,
             schemas: named_schemas(&contract, &sources),
@@ -95,17 +97,27 @@ impl<'b> SchemaFile<'b> {
     /// A contract reads the schemas that it refers to in its own version of OpenAPI.
     pub(super) fn advice_on_dialect(&self, of_contract: Dialect) -> Option<String> {
         let own = self.dialect.filter(|own| *own != of_contract)?;
+        // Swagger 2.0 keeps its schemas elsewhere, so another first line isn't enough.
+        let advice = if own == Dialect::Swagger {
+            "use the same version in both documents".to_owned()
+        } else {
+            let line = of_contract.declaration();
+            format!("add `{line}` at the top of that file and regenerate its crate")
+        };
         Some(format!(
-            "`{}` reads `{}` as {own}, but this contract reads it as {of_contract}; add `{}` at \
-             the top of that file and regenerate its crate",
+            "`{}` reads `{}` as {own}, but this contract reads it as {of_contract}; {advice}",
             self.module,
             self.path.file_name().unwrap_or_default().display(),
-            of_contract.declaration()
         ))
     }
 
-    pub(super) fn schema(&self, place: &Place) -> Result<TypeId, String> {
+    pub(super) fn schema(&self, place: &Place, of_contract: Dialect) -> Result<TypeId, String> {
         self.schemas.get(place).copied().ok_or_else(|| {
+            if self.dialect == Some(Dialect::Swagger)
+                && let Some(advice) = self.advice_on_dialect(of_contract)
+            {
+                return advice;
+            }
             format!(
                 "`{}` has no type for `#{}` in `{}`; move the schema next to that file's other \
                  schemas",

@@ -33,6 +33,7 @@ const CHECKS: &[Check] = &[
     Check::Options(extern_schemas::check_options),
     Check::Options(undeclared_properties::check_options),
     Check::Options(applicability::check_options),
+    Check::Options(|build, _| custom_types::check_attributes(build)),
     Check::Options(|build, _| naming::check_words(build)),
     Check::Options(pagination::check_options),
     Check::Options(prost::check_options),

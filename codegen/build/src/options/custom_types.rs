@@ -1,9 +1,10 @@
-//! The user's Rust types for formats and schemas, and derives.
+//! The user's Rust types for formats and schemas, and their derives and attributes.
 
 use std::collections::{BTreeMap, BTreeSet};
 
 use counterpart_emit::Layout;
 use counterpart_model::{Contract, Node, OwnType, Via};
+use syn::parse::Parser as _;
 
 use super::rust_path::{self, Kind};
 use super::{UsageError, fail_with};
@@ -97,6 +98,7 @@ pub(crate) struct OwnTypes {
     pub(crate) schemas: BTreeMap<String, RustType>,
     pub(crate) derives: Vec<String>,
     pub(crate) schema_derives: BTreeMap<String, Vec<String>>,
+    pub(crate) schema_attributes: BTreeMap<String, Vec<String>>,
 }
 
 impl Build {
@@ -134,12 +136,37 @@ impl Build {
             .push(path.into().trim().to_owned());
         self
     }
+
+    /// Adds an attribute to a schema's struct or enum, after its derives. For an inline schema, use
+    /// the name of its generated type. Fields and variants can't have attributes.
+    ///
+    /// ```no_run
+    /// use counterpart_build::{Build, Interface};
+    ///
+    /// Build::new("openapi.yaml")
+    ///     .interface(Interface::V4)
+    ///     .schema_derive("Status", "sqlx::Type")
+    ///     .schema_attribute("Status", r#"#[sqlx(rename_all = "snake_case")]"#)
+    ///     .compile();
+    /// ```
+    #[must_use]
+    pub fn schema_attribute(
+        mut self,
+        schema: impl Into<String>,
+        attribute: impl Into<String>,
+    ) -> Self {
+        let attributes = self.own.schema_attributes.entry(schema.into()).or_default();
+        attributes.push(attribute.into().trim().to_owned());
+        self
+    }
 }
 
 impl OwnTypes {
     /// The key of `counterpart.toml` for one of the choices, if there are any.
     pub(crate) fn first_key(&self) -> Option<&'static str> {
-        let has_schemas = !self.schemas.is_empty() || !self.schema_derives.is_empty();
+        let has_schemas = !self.schemas.is_empty()
+            || !self.schema_derives.is_empty()
+            || !self.schema_attributes.is_empty();
         let keys = [
             ("formats", !self.formats.is_empty()),
             ("schemas", has_schemas),
@@ -189,6 +216,21 @@ pub(super) fn check_paths(build: &Build) -> Result<(), UsageError> {
     Ok(())
 }
 
+/// Checks that each attribute is valid Rust. The compiler would blame a generated file instead.
+pub(super) fn check_attributes(build: &Build) -> Result<(), UsageError> {
+    let is_valid =
+        |text: &str| syn::Attribute::parse_outer.parse_str(text).is_ok_and(|all| !all.is_empty());
+    for (schema, attributes) in &build.own.schema_attributes {
+        if let Some(text) = attributes.iter().find(|text| !is_valid(text)) {
+            return Err(UsageError(format!(
+                "invalid attribute `{text}` for the `{schema}` schema; write it as in Rust, such \
+                 as `#[sqlx(transparent)]`"
+            )));
+        }
+    }
+    Ok(())
+}
+
 pub(crate) fn missing_dependency(path: &str, name: &str) -> UsageError {
     UsageError(format!(
         "`{path}` is in the `{name}` crate, which is not a dependency of the generated crate; add \
@@ -221,9 +263,14 @@ pub(crate) fn unknown_names(build: &Build, contract: &Contract) -> Vec<String> {
             used.extend(ty.own().and_then(|own| own.format.as_ref()));
         }
     });
-    // A crate of types has the formats of the contracts that use it.
+    // Crates that share types can have the same table, although each only uses a part of it.
+    let is_shared = |format: &String| {
+        let mut lenders = build.extern_schemas.values().map(|module| build.extern_options(module));
+        build.only_types
+            || lenders.any(|lender| lender.is_none_or(|one| one.own.formats.contains_key(format)))
+    };
     let unused =
-        build.own.formats.keys().filter(|format| !used.contains(format) && !build.only_types);
+        build.own.formats.keys().filter(|format| !used.contains(format) && !is_shared(format));
     let mut messages: Vec<String> = unused
         .map(|format| format!("no string or number in the generated code uses `format: {format}`"))
         .collect();

@@ -7,6 +7,7 @@ use counterpart_emit::{Layout, Sides};
 use super::rust_path::{self, Kind};
 use super::{UsageError, without_effect};
 use crate::build::Build;
+use crate::config::{self, Config};
 use crate::language::Language;
 
 pub(crate) const KEY: &str = "extern-schemas";
@@ -69,6 +70,17 @@ impl Build {
         let module = module.into();
         self.extern_crates.insert(module.clone(), ExternCrate::Build(Box::new(upstream.clone())));
         self.extern_schemas(upstream.first_input(), module)
+    }
+
+    /// Returns the options of a crate in `[extern-schemas]`, if they can be read. Don't generate
+    /// from the result, which may not have the crate's inputs.
+    pub(crate) fn extern_options(&self, module: &str) -> Option<Self> {
+        match self.extern_crates.get(module)? {
+            ExternCrate::Build(build) => Some(Self::clone(build)),
+            ExternCrate::Directory(path) => {
+                config::with_options(Self::new(path), &Config::read(path).ok()??).ok()
+            }
+        }
     }
 }
 

@@ -1,10 +1,12 @@
 //! The `keep-undeclared-properties` option.
 
 use counterpart_emit::Sides;
+use counterpart_model::{Additional, Definition, Shape};
 
 use super::{UsageError, without_effect};
 use crate::build::Build;
 use crate::language::Language;
+use crate::product::Product;
 
 pub(crate) const KEY: &str = "keep-undeclared-properties";
 
@@ -13,7 +15,8 @@ impl Build {
     /// modify it and send it back without erasing them. Requires [`Sides::Client`].
     ///
     /// Every struct gets an `additional` map, unless its schema sets `additionalProperties`. If a
-    /// property already has that name, the map is called `additional_properties`.
+    /// property already has that name, the map is called `additional_properties`. A tolerant client
+    /// still drops the undeclared properties of a schema with `additionalProperties: false`.
     ///
     /// XML can't represent these properties. Undeclared elements are still dropped, and a call that
     /// sends XML fails unless the maps are empty.
@@ -39,4 +42,39 @@ pub(super) fn check_options(build: &Build, language: Language) -> Result<(), Usa
     } else {
         Ok(())
     }
+}
+
+/// Returns a note if the option has no effect on some responses, because their schemas are closed.
+/// A strict client needs none, since it rejects such a response instead of losing data.
+pub(crate) fn note_on_closed_schemas(build: &Build, product: &Product) -> Option<String> {
+    const ACTION: &str = "{ target: \"$..[?@.additionalProperties == false].additionalProperties\", \
+                          remove: true }";
+
+    if !build.keeps_undeclared || !build.reads_as_tolerant_client() {
+        return None;
+    }
+    let contract = product.contract.as_ref()?;
+    let is_closed = |definition: &&Definition| {
+        definition.direction.response
+            && matches!(&definition.shape, Shape::Object(one) if one.additional == Additional::Closed)
+    };
+    let closed: Vec<&Definition> =
+        contract.types.iter().map(|(_, definition)| definition).filter(is_closed).collect();
+
+    let first = &closed.first()?.name.rust;
+    let subject = match closed.len() {
+        1 => format!("the closed schema `{first}`"),
+        count => format!("{count} closed schemas, such as `{first}`"),
+    };
+    // Overlays only change the root document.
+    let root = contract.origin.span.source;
+    let how = if closed.iter().all(|definition| definition.origin.span.source == root) {
+        format!("with this overlay action: `{ACTION}`")
+    } else {
+        "from the referenced files, which overlays can't change".to_owned()
+    };
+    Some(format!(
+        "`{KEY}` has no effect on {subject}, whose undeclared properties are still dropped; to \
+         keep them, remove `additionalProperties: false` {how}"
+    ))
 }

@@ -134,6 +134,7 @@ fn crates_that_do_not_match_are_refused() {
         ("formats.years = 'u8'", "", "in the `age` property"),
         ("interface = 'v3'", "", "has another `interface`"),
         ("", "schemas.Pet.derive = 'Ord'", "`[schemas]` cannot change it"),
+        ("", "schemas.Pet.attribute = '#[non_exhaustive]'", "`[schemas]` cannot change it"),
         (keep, "", "a server cannot use the types of `::upstream`"),
         (keep, "only = 'server'", "a server cannot use the types of `::upstream`"),
         (keep, CLIENT, "set it in both"),
@@ -208,4 +209,61 @@ fn the_upstream_has_to_be_found_and_use_the_same_file() {
     assert!(generate(&root, 2).contains("does not refer to"));
     write_options(&root, "upstream", &format!("{CLIENT}\n{BORROWING}"));
     assert!(run(&root.join("api"), "generate", 2).contains("borrows its own types"));
+}
+
+#[test]
+fn a_schema_that_tolerance_changes_is_declared_locally() {
+    let schemas = "
+    Order: { allOf: [{ type: object, additionalProperties: false, properties: { name: { $ref: '#/components/schemas/Name' } } }, { properties: { note: { type: string } } }] }
+    Cart: { type: object, properties: { last: { $ref: '#/components/schemas/Order' } } }
+";
+    let uses = ["returns Cart", "returns Pet"];
+    let root = workspace("borrowed-reconciled", &uses, &uses);
+    let upstream = fs::read_to_string(root.join("upstream.yaml")).unwrap();
+    write_if_changed(&root.join("upstream.yaml"), &format!("{}{schemas}", upstream.trim_end()));
+
+    for (theirs, ours) in [(CLIENT, ""), ("only = 'client'", CLIENT)] {
+        write_options(&root, "upstream", theirs);
+        write_options(&root, "api", &format!("{ours}\n{BORROWING}"));
+        let printed = generate(&root, 0);
+        assert!(printed.contains("declares its own `Cart`, `Order`, because"), "{printed}");
+        assert_eq!(imports(&root), ["Name", "Pet"]);
+    }
+
+    // Tolerance doesn't excuse another difference.
+    write_options(&root, "upstream", &format!("{CLIENT}\nformats.years = 'u8'"));
+    write_options(&root, "api", BORROWING);
+    assert!(generate(&root, 2).contains("`Pet` is different"));
+}
+
+#[test]
+fn a_swagger_upstream_lends_its_types_after_the_advised_conversion() {
+    let root = workspace("borrowed-swagger", &[], &["returns Name"]);
+    let swagger = "swagger: '2.0'\ninfo: { title: A, version: 1.0.0 }\npaths: {}\n\
+                   definitions: { Name: { type: string, maxLength: 5 } }\n";
+    write_if_changed(&root.join("upstream.yaml"), swagger);
+    let api = document(&["returns Name"], "upstream.yaml");
+    write_if_changed(&root.join("api.yaml"), &api.replace("components/schemas", "definitions"));
+    let printed = generate(&root, 0);
+    assert!(
+        printed.contains("`Name`, because `::upstream` is generated from Swagger"),
+        "{printed}"
+    );
+    assert!(imports(&root).is_empty());
+
+    fs::copy(root.join("upstream/openapi.json"), root.join("upstream.yaml")).unwrap();
+    write_if_changed(&root.join("api.yaml"), &api);
+    generate(&root, 0);
+    assert_eq!(imports(&root), ["Name"]);
+}
+
+#[test]
+fn a_borrower_can_list_the_lenders_formats_but_no_other_unused_ones() {
+    let root = workspace("borrowed-formats", &["takes Pet"], &["takes Name"]);
+    write_options(&root, "upstream", &format!("{CLIENT}\nformats.years = 'u8'"));
+    write_options(&root, "api", &format!("formats.years = 'u8'\n{BORROWING}"));
+    generate(&root, 0);
+
+    write_options(&root, "api", &format!("formats.yaers = 'u8'\n{BORROWING}"));
+    assert!(generate(&root, 2).contains("uses `format: yaers`"));
 }

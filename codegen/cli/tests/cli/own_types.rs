@@ -5,6 +5,10 @@
 use std::fs;
 use std::path::{Path, PathBuf};
 
+use counterpart_test_support::cargo::nested_cargo;
+use counterpart_test_support::components::slow_tests;
+use counterpart_test_support::root;
+
 use crate::command::{counterpart, folder, text};
 
 const DOCUMENT: &str = r"openapi: 3.1.0
@@ -77,6 +81,111 @@ fn derives_reach_their_types_once() {
 }
 
 #[test]
+fn attributes_follow_the_derives() {
+    let options = "dependencies.db = '1'\n[schemas]\nOrderState.attribute = '#[repr(u8)]'\n\
+                   User = { attribute = ['#[db(a)]', '#[db(b)]'], derive = 'db::Row' }";
+    let folder = project("own-attributes", options);
+    run(&folder, "generate", 0);
+
+    let types = fs::read_to_string(folder.join("src/types.rs")).unwrap();
+    let types = types.split_whitespace().collect::<Vec<_>>().join(" ");
+    for item in [
+        "#[derive(db::Row)] #[db(a)] #[db(b)] pub struct User,",
+        "#[derive(db::Row)] #[db(a)] #[db(b)] pub struct UserRequest,",
+        "#[repr(u8)] pub enum OrderState",
+    ] {
+        assert!(types.contains(item), "{item}\n{types}");
+    }
+}
+
+#[test]
+fn sqlx_stores_an_enum_as_its_attribute_says() {
+    const PROGRAM: &str = r#"
+use shop::types::OrderState;
+use sqlx::{Connection, SqliteConnection};
+
+#[tokio::main(flavor = "current_thread")]
+async fn main() -> sqlx::Result<()> {
+    let mut database = SqliteConnection::connect("sqlite::memory:").await?;
+    let query = sqlx::query_as("select ?, 'paid'").bind(OrderState::OnHold);
+    let (written, read): (String, OrderState) = query.fetch_one(&mut database).await?;
+    print!("{written} {read:?}");
+    Ok(())
+}
+"#;
+    if !slow_tests() {
+        return;
+    }
+
+    let runtime = root().join("codegen/runtime").display().to_string();
+    let options = format!(
+        r#"name = "shop"
+interface = "v4"
+only = "types"
+runtime = '{runtime}'
+
+[schemas.OrderState]
+derive = "sqlx::Type"
+attribute = '#[sqlx(rename_all = "snake_case")]'
+
+[dependencies]
+sqlx = {{ version = "0.9", default-features = false, features = ["derive", "runtime-tokio", "sqlite-bundled"] }}
+tokio = {{ version = "1", features = ["macros", "rt"] }}
+"#
+    );
+    let folder = project("own-sqlx", &options);
+    fs::write(folder.join("openapi.yaml"), "OrderState: { enum: [on_hold, paid] }").unwrap();
+    run(&folder, "generate", 0);
+
+    let manifest = fs::read_to_string(folder.join("Cargo.toml")).unwrap();
+    fs::write(folder.join("Cargo.toml"), manifest + "\n[workspace]\n").unwrap();
+    fs::write(folder.join("src/main.rs"), PROGRAM).unwrap();
+    fs::copy(root().join("Cargo.lock"), folder.join("Cargo.lock")).unwrap();
+    let output = nested_cargo(&folder).args(["run", "--quiet", "--offline"]).output().unwrap();
+    assert_eq!(text(&output), "on_hold Paid");
+}
+
+#[test]
+fn a_decimal_string_is_pointed_to_formats() {
+    let document =
+        DOCUMENT.replace("type: number, format: decimal", "type: string, format: decimal");
+    for (options, is_reported) in [("", true), ("formats.decimal = 'f64'", false)] {
+        let folder = project("own-decimal-string", options);
+        fs::write(folder.join("openapi.yaml"), &document).unwrap();
+        let printed = run(&folder, "generate", 0);
+        assert_eq!(printed.contains("with `[formats]`"), is_reported, "{printed}");
+    }
+}
+
+#[test]
+fn a_decimal_limit_that_is_a_printed_double_only_accepts_more() {
+    for (limit, expected) in [
+        ("maximum: 99.989999999999995, default: 99.99", "99.99"),
+        ("minimum: 0.10000000000000001, default: 0.1", "0.1"),
+        ("minimum: -99.989999999999995", "-99.99"),
+        ("minimum: 99.989999999999995", "99.989999999999995"),
+        ("maximum: 0.10000000000000001", "0.10000000000000001"),
+        ("exclusiveMaximum: 99.989999999999995", "99.989999999999995"),
+        ("maximum: 99.989999999999999", "99.989999999999999"),
+        ("minimum: 0.30000000000000004", "0.30000000000000004"),
+        ("maximum: 9999999999999999.99", "9999999999999999.99"),
+    ] {
+        let folder = project("own-decimal-limits", "interface = 'v4'");
+        let document = DOCUMENT.replace("format: decimal", &format!("format: decimal, {limit}"));
+        fs::write(folder.join("openapi.yaml"), document).unwrap();
+        let printed = run(&folder, "generate", 0);
+        assert!(!printed.contains("CP1140"), "{limit}\n{printed}");
+
+        let types = fs::read_to_string(folder.join("src/types.rs")).unwrap();
+        let words = types.split(|letter: char| !letter.is_ascii_digit() && !".-".contains(letter));
+        let numbers = words.map(|word| word.trim_end_matches('.'));
+        let longest =
+            numbers.filter(|word| word.matches('.').count() == 1).max_by_key(|word| word.len());
+        assert_eq!(longest, Some(expected), "{limit}\n{types}");
+    }
+}
+
+#[test]
 fn wrong_choices_are_refused() {
     let cases = [
         (
@@ -94,6 +203,14 @@ fn wrong_choices_are_refused() {
             "formats.decimal = { type = 'f64', via = 'json' }",
             "unknown variant `json`, expected `serde`",
         ),
+        ("formats.decimal = { type = 'f64', attribute = '#[a]' }", "doesn't support `derive` or"),
+        ("schemas.Order.attribute = 'repr(C)'", "invalid attribute `repr(C)` for the `Order`"),
+        ("schemas.Order.attribute = '#[a] struct B;'", "invalid attribute"),
+        ("schemas.Order.attribute = '#![a]'", "invalid attribute"),
+        ("schemas.Order.attribute = ''", "invalid attribute"),
+        ("schemas.Ordre.attribute = '#[a]'", "no schema `Ordre`"),
+        ("schemas.Name.attribute = '#[a]'", "`Name` is an alias of another type"),
+        ("client = 'progenitor'\nschemas.Order.attribute = '#[a]'", "`schemas` has no effect"),
         ("formats.decimal.derive = 'Eq'", "`decimal` in `[formats]` requires `type`"),
         ("schemas.Order.via = 'serde'", "`Order` in `[schemas]` sets `via` without `type`"),
         ("formats.decimal = 'a::B<'", "`a::B<` is not a valid path to a Rust type"),

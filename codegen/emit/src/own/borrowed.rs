@@ -15,7 +15,7 @@ use counterpart_model::{Contract, Definition, Import, OneWay, Shape, TypeId, Typ
 
 use super::comparison::{Comparison, Pair, Purpose};
 use super::imports::refused_choices;
-use super::shared::with_shared;
+use super::shared::{SharedTypes, with_shared};
 use crate::emit::arranged;
 use crate::options::{Settings, Sides};
 use crate::print::Sheet;
@@ -97,6 +97,22 @@ pub fn borrow_types(
     let local = named.filter(|own| !is_alias(own) && !imports.contains_key(&own.name.rust));
     let local: BTreeSet<String> = local.map(|own| own.name.rust.clone()).collect();
     Ok(local.into_iter().collect())
+}
+
+impl SharedTypes {
+    /// Returns those of our lowered schemas that differ from their counterpart, at any depth.
+    pub fn differing_schemas(
+        ours: &Contract,
+        theirs: &Contract,
+        schemas: &BTreeMap<TypeId, TypeId>,
+    ) -> BTreeSet<TypeId> {
+        let mut comparison = Comparison::new(&ours.types, &theirs.types);
+        let pairs = schemas.iter().map(|(own, other)| (*own, *other));
+        pairs
+            .filter(|pair| comparison.compare(*pair, Purpose::Schema).is_err())
+            .map(|(own, _)| own)
+            .collect()
+    }
 }
 
 /// Pairs the lowered definitions of the lender's schemas, including inline ones.

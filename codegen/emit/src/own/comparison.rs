@@ -1,7 +1,7 @@
 //! Decides whether a type of another crate can take the place of one of ours.
 //!
 //! A borrowed type brings its own decoder, so every check counts, at every depth. Names of types,
-//! documentation and boxes don't. Neither do open enums and tolerance: those depend on the
+//! documentation and boxes don't. Neither do open enums and tolerant decoding: those depend on the
 //! runtime's mode, which is strict for requests.
 
 use std::collections::BTreeSet;

@@ -11,7 +11,7 @@ use counterpart_model::{
     UnionVariant,
 };
 
-use super::schemas::{deriving, named};
+use super::schemas::{annotated, deriving, named};
 use super::shared::{Fingerprints, SharedTypes, share, share_all};
 use crate::arrange::arrange_for;
 use crate::options::{Enums, Settings, Sides};
@@ -101,7 +101,7 @@ fn cause(own: &Shape, other: &Shape) -> String {
 /// The user's types and derives for a shared schema would not reach the crate that declares it.
 pub(super) fn refused_choices(types: &Types, settings: &Settings) -> Vec<String> {
     let replaced = settings.schema_types.keys().map(|name| (name, named(types, name)));
-    let derived = settings.schema_derives.keys().map(|name| (name, deriving(types, name)));
+    let derived = annotated(settings).into_iter().map(|name| (name, deriving(types, name)));
     let shared = replaced
         .chain(derived)
         .filter(|(_, ids)| ids.iter().any(|id| types.get(*id).choices.is_shared));

@@ -6,7 +6,7 @@ use counterpart_model::{
     Types, UnionVariant,
 };
 
-use super::schemas::{deriving, named};
+use super::schemas::{annotated, deriving, named};
 use super::{Own, needs_view, with_choices};
 use crate::options::Settings;
 
@@ -24,7 +24,7 @@ pub fn unknown_choices(contract: &Contract, settings: &Settings) -> Vec<String> 
     let chosen = with_choices(contract, settings);
     let replaced = settings.schema_types.keys().filter(|name| named(types, name).is_empty());
     let derived =
-        settings.schema_derives.keys().filter(|name| deriving(&chosen.types, name).is_empty());
+        annotated(settings).into_iter().filter(|name| deriving(&chosen.types, name).is_empty());
     replaced.chain(derived).map(|name| unknown(name)).collect()
 }
 
@@ -42,11 +42,12 @@ pub fn refused_choices(contract: &Contract, settings: &Settings) -> Vec<String> 
             reason.map(|reason| format!("the `{name}` schema cannot use a custom type: {reason}")),
         );
     }
-    for name in settings.schema_derives.keys() {
+    for name in annotated(settings) {
         let ids = deriving(&chosen.types, name);
         if ids.iter().any(|id| !is_declared(&chosen.types, *id)) {
             messages.push(format!(
-                "the schema `{name}` is an alias of another type, so it cannot have derives"
+                "the schema `{name}` is an alias of another type, so it cannot have derives or \
+                 attributes"
             ));
         }
     }

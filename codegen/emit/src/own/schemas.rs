@@ -1,4 +1,4 @@
-//! Records the user's types and derives in the definitions of named schemas.
+//! Records the user's types, derives and attributes in the definitions of named schemas.
 
 use std::borrow::Cow;
 use std::collections::BTreeSet;
@@ -12,7 +12,7 @@ use crate::print::free_name::with_suffix;
 /// [`refused_choices`](super::refused_choices) reports those that are passed over.
 pub(crate) fn with_choices<'c>(contract: &'c Contract, settings: &Settings) -> Cow<'c, Contract> {
     if settings.schema_types.is_empty()
-        && settings.schema_derives.is_empty()
+        && annotated(settings).is_empty()
         && settings.derives.is_empty()
     {
         return Cow::Borrowed(contract);
@@ -28,6 +28,11 @@ pub(crate) fn with_choices<'c>(contract: &'c Contract, settings: &Settings) -> C
             types.get_mut(id).choices.derives.extend_from_slice(derives);
         }
     }
+    for (name, attributes) in &settings.schema_attributes {
+        for id in deriving(types, name) {
+            types.get_mut(id).choices.attributes.extend_from_slice(attributes);
+        }
+    }
     let replaced = settings.schema_types.iter().map(|(name, own)| (named(types, name), own));
     for (ids, own) in replaced.collect::<Vec<_>>() {
         for id in &ids {
@@ -39,6 +44,11 @@ pub(crate) fn with_choices<'c>(contract: &'c Contract, settings: &Settings) -> C
         }
     }
     Cow::Owned(contract)
+}
+
+/// The names of the schemas that have their own derives or attributes.
+pub(super) fn annotated(settings: &Settings) -> BTreeSet<&String> {
+    settings.schema_derives.keys().chain(settings.schema_attributes.keys()).collect()
 }
 
 /// The definitions of the schemas with a name, in any file.

@@ -38,6 +38,16 @@ pub struct SharedTypes {
     pub(super) borrowed: BTreeSet<TypeId>,
 }
 
+impl SharedTypes {
+    /// Returns true if the type of one of the contract's `enum` schemas comes from this module.
+    pub fn has_enum_from(&self, contract: &Contract, module: &str) -> bool {
+        contract.types.iter().any(|(_, definition)| {
+            matches!(definition.shape, Shape::Enum(_))
+                && self.imports.get(&definition.name.rust).is_some_and(|one| one.module == module)
+        })
+    }
+}
+
 /// Returns the contract in which the types that it offers or takes are marked as shared.
 pub(crate) fn with_shared<'c>(contract: &'c Contract, settings: &Settings) -> Cow<'c, Contract> {
     let mut contract = if settings.is_schema_crate {

@@ -58,6 +58,8 @@ impl<'a> Implementations<'a> {
         if !derives.is_empty() {
             declaration.attributes.push(format!("#[derive({})]", derives.join(", ")));
         }
+        // A derive's helper attributes are only known after it.
+        declaration.attributes.extend_from_slice(&definition.choices.attributes);
         if let Some(conversions) = conversions(definition, declaration.keyword, scope) {
             self.lists.entry(conversions).or_default().insert(name);
         }

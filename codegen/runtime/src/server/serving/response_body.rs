@@ -29,7 +29,7 @@ const MAX_CHUNK: usize = 64 << 10;
 /// The default window for a stream of HTTP/2 (RFC 9113, 6.9.2). A shorter response needs no reading
 /// to be sent.
 const DEFAULT_WINDOW: usize = 65_535;
-/// How often a failed event stream checks whether hyper has written its earlier events.
+/// How often a failed stream checks whether hyper has written its earlier items.
 const FLUSH_INTERVAL: Duration = Duration::from_millis(10);
 
 pub(super) struct ResponseBody {
@@ -46,8 +46,7 @@ pub(super) struct ResponseBody {
     written: Option<oneshot::Receiver<()>>,
     /// Cuts an event stream when the shutdown begins, if its caller can safely ask for it again.
     closing: Option<Boxed<()>>,
-    is_event_stream: bool,
-    /// The error of an event stream, while it waits for the earlier events to be written.
+    /// The body's error, while it waits for the earlier items to be written.
     failure: Option<Boxed<io::Error>>,
     request: OpenRequest,
 }
@@ -77,7 +76,6 @@ impl ResponseBody {
             length: 0,
             written: None,
             closing,
-            is_event_stream,
             failure: None,
             request,
         })
@@ -95,7 +93,7 @@ impl ResponseBody {
         }
 
         match catch_unwind(AssertUnwindSafe(|| Pin::new(&mut self.body).poll_frame(context))) {
-            Ok(Poll::Ready(Some(Err(error)))) if self.is_event_stream && self.length > 0 => {
+            Ok(Poll::Ready(Some(Err(error)))) if self.length > 0 => {
                 self.failure = Some(self.after_flush(io::Error::other(error.to_string())));
                 context.waker().wake_by_ref();
                 Poll::Pending
@@ -110,7 +108,7 @@ impl ResponseBody {
         }
     }
 
-    /// Delays an error, since hyper would discard the events that it hasn't written yet. If the
+    /// Delays an error, since hyper would discard the items that it hasn't written yet. If the
     /// caller stops reading, the watchdog ends the connection.
     fn after_flush(&self, error: io::Error) -> Boxed<io::Error> {
         // With HTTP/2, other streams could keep the socket blocked.

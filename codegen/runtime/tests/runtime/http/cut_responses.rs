@@ -17,9 +17,13 @@ const LAST_CHUNK: &str = "\r\n0\r\n\r\n";
 
 /// Responds once, with this event stream.
 fn events(body: Body) -> Router {
+    stream("text/event-stream", body)
+}
+
+fn stream(media_type: &'static str, body: Body) -> Router {
     let body = Arc::new(Mutex::new(Some(body)));
     let respond = move || async move {
-        ([("content-type", "text/event-stream")], body.lock().unwrap().take().unwrap())
+        ([("content-type", media_type)], body.lock().unwrap().take().unwrap())
     };
     Router::new().route("/", any(respond))
 }
@@ -204,14 +208,17 @@ impl futures_core::Stream for Burst {
 }
 
 #[tokio::test]
-async fn the_events_just_before_an_error_still_arrive() {
-    // The longer event doesn't fit into the socket's buffer.
-    for length in [1, 8 << 20] {
-        let first = format!("data: {}\n\n", "a".repeat(length));
-        let items = vec![Ok(first), Ok("data: last\n\n".to_owned()), Err(ErrorKind::Other.into())];
-        let app = events(Body::from_stream(Burst(items.into_iter())));
+async fn the_items_just_before_an_error_still_arrive() {
+    for media_type in ["text/event-stream", "application/x-ndjson", "application/pdf"] {
+        // The longer item doesn't fit into the socket's buffer.
+        for length in [1, 8 << 20] {
+            let first = format!("data: {}\n\n", "a".repeat(length));
+            let items =
+                vec![Ok(first), Ok("data: last\n\n".to_owned()), Err(ErrorKind::Other.into())];
+            let app = stream(media_type, Body::from_stream(Burst(items.into_iter())));
 
-        let response = Running::new(app, |_| ()).await.get("/").await;
-        assert!(response.ends_with("data: last\n\n\r\n"), "{length}");
+            let response = Running::new(app, |_| ()).await.get("/").await;
+            assert!(response.ends_with("data: last\n\n\r\n"), "{media_type} {length}");
+        }
     }
 }

@@ -79,6 +79,7 @@ pub struct Build {
     pub(crate) is_sdk: bool,
     /// The default depends on the sides and the layout.
     pub(crate) recursive_types: Option<bool>,
+    pub(crate) merges_files: bool,
     pub(crate) sides: Sides,
     /// The default depends on `is_tolerant`.
     pub(crate) enums: Option<Enums>,
@@ -166,6 +167,7 @@ impl Build {
             package: BTreeMap::new(),
             is_sdk: false,
             recursive_types: None,
+            merges_files: false,
             sides: Sides::Both,
             enums: None,
             is_tolerant: false,

@@ -13,7 +13,7 @@ use counterpart_model::runtime::TargetRuntime;
 use counterpart_model::{Contract, Version};
 use counterpart_openapi::PageReport;
 
-use crate::language::Language;
+use crate::language::{Language, merging};
 use crate::options::UsageError;
 use crate::versions::diff::Verdict;
 use crate::versions::publish::{Publication, Publisher};
@@ -25,6 +25,7 @@ pub struct Generation {
     pub(crate) outline: Outline,
     pub(crate) root_attributes: RootAttributes,
     pub(crate) uses_recursive_types: bool,
+    pub(crate) merge_advice: merging::Advice,
     pub(crate) language: Language,
     pub(crate) target_runtime: TargetRuntime,
     pub(crate) runtime_source: Option<Runtime>,
@@ -73,6 +74,7 @@ impl Generation {
             outline: Outline::default(),
             root_attributes: RootAttributes::default(),
             uses_recursive_types: false,
+            merge_advice: merging::Advice::default(),
             language,
             target_runtime: TargetRuntime::Current,
             runtime_source: None,

@@ -89,6 +89,7 @@ pub(crate) fn generate_crate(
     let pin_change = PinChange::find(&target.folder, &generation.product().files);
     // Writing replaces the crate's copy of the old contract.
     let changes = target.build.changes_since_generated(&target.folder, generation.product());
+    let moved_schema = generation.moved_schema_note(&target.folder);
     // A search from before the crate existed doesn't know its manifest.
     if !target.folder.join("Cargo.toml").exists() {
         *surveys = Surveys::default();
@@ -96,6 +97,9 @@ pub(crate) fn generate_crate(
     let is_current = update(target, &generation, arguments)
         .map_err(|error| format!("`{}`: {error}", target.folder.display()))?;
     anstream::eprint!("{changes}");
+    if let Some(note) = moved_schema {
+        anstream::eprintln!("note: {note}");
+    }
     if let Some(change) = pin_change {
         anstream::eprintln!("note: {}", change.message(&installation::generator()));
     }

@@ -132,6 +132,7 @@ pub fn arranged(contract: &Contract, settings: &Settings, sides: Sides) -> Contr
     if interface.has(Difference::LooseObjects) && settings.is_tolerant && !sides.server() {
         loose_objects::loosen(&mut contract);
     }
+    crate::former_names::add(&mut contract.types, &chosen.types, settings);
     shared::with_imports(contract, &settings.shared)
 }
 

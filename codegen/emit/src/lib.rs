@@ -36,6 +36,7 @@ mod deprecation;
 mod emit;
 mod example;
 mod features;
+mod former_names;
 mod forwarding;
 mod front_page;
 mod gate;
@@ -97,6 +98,7 @@ pub use sdk::HANDWRITTEN_MODULE;
 pub use {
     emit::{arranged, emit_resource_types, emit_with_outline},
     example::example_credentials,
+    former_names::keeps_items,
     legacy::{emit, emit_types},
     print::identifier::identifier,
     server::{RouterOutline, router_outline},

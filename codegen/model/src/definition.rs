@@ -81,6 +81,9 @@ pub struct Definition {
     pub name: Name,
     pub docs: Docs,
     pub origin: Origin,
+    /// The pointer that the schema would have in the root document, if it's in another file and an
+    /// entry of the root stands for it or for a schema around it.
+    pub merged_pointer: Option<String>,
     pub shape: Shape,
     /// Keywords that `shape` does not cover. They are checked first, on the JSON value.
     pub assertions: Vec<Assertion>,

@@ -39,6 +39,8 @@ pub struct Choices {
     pub is_shared: bool,
     /// Set if another crate declares the type.
     pub import: Option<Import>,
+    /// The names that the type has unless files are merged. They become hidden aliases.
+    pub former_names: Vec<String>,
 }
 
 /// A type in another generated crate.

@@ -7,16 +7,22 @@ use counterpart_diagnostic::SourceId;
 use std::collections::{BTreeMap, BTreeSet};
 
 impl Definition {
+    /// Returns the schema's JSON pointer, after files are merged.
+    pub fn pointer(&self) -> &str {
+        self.merged_pointer.as_ref().unwrap_or(&self.origin.pointer)
+    }
+
     /// Returns `true` for schemas under `components` of the root document.
     pub fn is_component(&self, root: SourceId) -> bool {
-        let name = self.origin.pointer.strip_prefix("/components/schemas/");
-        self.origin.span.source == root && name.is_some_and(|name| !name.contains('/'))
+        let name = self.pointer().strip_prefix("/components/schemas/");
+        let is_in_root = self.merged_pointer.is_some() || self.origin.span.source == root;
+        is_in_root && name.is_some_and(|name| !name.contains('/'))
     }
 
     /// Returns `false` for inline schemas. They have the last part of their pointer as a name,
     /// which is not theirs alone.
     pub fn has_name(&self) -> bool {
-        let parent = self.origin.pointer.rsplit_once('/').map_or("", |(parent, _)| parent);
+        let parent = self.pointer().rsplit_once('/').map_or("", |(parent, _)| parent);
         parent.is_empty()
             || ["/components/schemas", "/$defs", "/definitions"]
                 .iter()

@@ -48,6 +48,8 @@ pub struct Details {
     pub is_read_only: bool,
     /// Keywords of the schema that are not enforced, with their values: `format: phone`.
     pub unenforced: BTreeSet<String>,
+    /// For each of those whose value is shown as a hash, the text that IDs use instead.
+    pub id_texts: Vec<(String, String)>,
     /// The JSON texts in `x-extensible-enum`.
     pub known_values: BTreeSet<String>,
     /// The servers of an operation or its path, like [`Remainder::servers`].

@@ -345,6 +345,7 @@ mod tests {
             name,
             docs: Docs::default(),
             origin,
+            merged_pointer: None,
             shape,
             assertions,
             direction: Direction::default(),

@@ -31,6 +31,7 @@
 //! `counterpart` or the library `counterpart-build`.
 
 mod expand;
+mod files;
 pub mod identifiers;
 mod legacy;
 pub mod lower;
@@ -46,8 +47,11 @@ pub use remainder::remainder;
 
 #[doc(hidden)]
 pub use {
+    expand::expand_for_progenitor,
+    files::MergeEffect,
     legacy::{load, lower, resolve},
     lower::lower_with_patterns,
+    lower::names::keep::renamed_types,
     lower::overlay::{member_step, node_at, quoted as path_string},
     lower::paging::{
         CURSOR_PARAMETERS, LAST_ITEM_PARAMETERS, OFFSET_PARAMETERS, PAGE_PARAMETERS, is_remark,

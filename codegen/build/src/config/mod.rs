@@ -77,6 +77,8 @@ pub struct Config {
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub(crate) keep_undeclared_properties: bool,
     pub recursive_types: Option<bool>,
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub merge_files: bool,
     /// Codes of diagnostics.
     #[serde(default, skip_serializing_if = "Paths::is_empty")]
     pub(crate) accept: Paths,
@@ -236,6 +238,7 @@ impl Config {
     pub fn with_names(&self, build: Build) -> Build {
         let mut build = self.words.0.iter().fold(build, Build::word);
         build.recursive_types = self.recursive_types.or(build.recursive_types);
+        build.merges_files |= self.merge_files;
         self.keep_repeated_ids.iter().fold(build, Build::keep_repeated_ids)
     }
 

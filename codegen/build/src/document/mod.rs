@@ -23,8 +23,8 @@ use crate::build::Build;
 /// The name that diagnostics give to the document of protos, which is in no file.
 const REST_DOCUMENT: &str = "openapi-of-protos.json";
 
-/// The interface of tools for a document of which no crate is known.
-const FOR_TOOLS: Interface = Interface::V2;
+/// How tools read a document of which no crate is known.
+const FOR_TOOLS: Reading = Reading { interface: Interface::V2, merges_files: false };
 
 /// The input files for a tool that reads a contract: a YAML or JSON OpenAPI document, or protos.
 ///
@@ -38,7 +38,14 @@ pub struct DocumentInput {
     path: PathBuf,
     includes: Vec<PathBuf>,
     overlays: Vec<PathBuf>,
+    reading: Reading,
+}
+
+/// The settings of a crate that affect what its document means.
+#[derive(Debug, Clone, Copy)]
+struct Reading {
     interface: Interface,
+    merges_files: bool,
 }
 
 impl DocumentInput {
@@ -48,7 +55,7 @@ impl DocumentInput {
             path: path.as_ref().to_owned(),
             includes: Vec::new(),
             overlays: Vec::new(),
-            interface: FOR_TOOLS,
+            reading: FOR_TOOLS,
         }
     }
 
@@ -70,7 +77,14 @@ impl DocumentInput {
     /// [`Interface::V2`].
     #[must_use]
     pub fn interface(mut self, interface: Interface) -> Self {
-        self.interface = interface;
+        self.reading.interface = interface;
+        self
+    }
+
+    /// Interprets the document the way the generator does with [`Build::merge_files`].
+    #[must_use]
+    pub fn merge_files(mut self) -> Self {
+        self.reading.merges_files = true;
         self
     }
 }
@@ -87,7 +101,7 @@ impl<P: AsRef<Path>> From<P> for DocumentInput {
 pub struct LoadedDocument {
     workspace: Workspace,
     version: Version,
-    interface: Interface,
+    reading: Reading,
     /// The model, without webhooks.
     pub contract: Contract,
     /// The source files that positions and diagnostics refer to.
@@ -106,14 +120,14 @@ impl LoadedDocument {
     ///
     /// Returns the formatted errors if no model could be built.
     pub fn open(input: impl Into<DocumentInput>, files: &dyn Files) -> Result<Self, String> {
-        let DocumentInput { path, includes, overlays, interface } = &input.into();
+        let DocumentInput { path, includes, overlays, reading } = &input.into();
         let is_proto = counterpart_proto::is_proto_file(path)
             || (path.is_dir() && counterpart_proto::has_protos(path));
         if !is_proto {
             if !includes.is_empty() {
                 return Err("`-I` has no effect on OpenAPI documents; remove it".to_owned());
             }
-            return Self::read_for(path, overlays, *interface, files);
+            return Self::read_for(path, overlays, *reading, files);
         }
         let mut protos = Vec::new();
         let text = includes
@@ -125,7 +139,7 @@ impl LoadedDocument {
         Self::read_for(
             REST_DOCUMENT.as_ref(),
             overlays,
-            *interface,
+            *reading,
             &WithRestDocument { text: text?, others: files },
         )
     }
@@ -147,7 +161,7 @@ impl LoadedDocument {
     fn read_for(
         path: &Path,
         overlays: &[PathBuf],
-        interface: Interface,
+        reading: Reading,
         files: &dyn Files,
     ) -> Result<Self, String> {
         let mut sources = Sources::default();
@@ -162,11 +176,11 @@ impl LoadedDocument {
         };
         let contract = {
             let resolver = Resolver::new(&workspace, version);
-            let (lowered, found) = lower_for_tools(&resolver, interface);
+            let (lowered, found) = lower_for_tools(&resolver, reading);
             diagnostics.extend(found);
             lowered.ok_or_else(|| errors(&diagnostics, &sources))?.contract
         };
-        Ok(Self { workspace, version, interface, contract, sources, diagnostics })
+        Ok(Self { workspace, version, reading, contract, sources, diagnostics })
     }
 
     /// Returns the formatted error diagnostics, if there are any.
@@ -195,10 +209,13 @@ impl LoadedDocument {
     /// document again.
     #[doc(alias = "bundle")]
     pub fn expanded(&self) -> Option<String> {
-        lower_for_tools(&self.resolver(), self.interface)
-            .0
-            .as_ref()
-            .map(counterpart_openapi::expand)
+        let resolver = self.resolver();
+        let mut lowered = lower_for_tools(&resolver, self.reading).0?;
+        if self.workspace.is_split() && !self.reading.merges_files {
+            let merged = Reading { merges_files: true, ..self.reading };
+            lowered.compare_with_merged(&lower_for_tools(&resolver, merged).0?);
+        }
+        Some(counterpart_openapi::expand(&lowered))
     }
 }
 
@@ -208,6 +225,8 @@ pub(crate) fn lowering_options(build: &Build) -> Options {
     options.selection = build.selection.clone();
     options.format_types = build.own.format_types();
     options.naming = build.naming.clone();
+    // progenitor derives its types from the unmerged bundle.
+    options.merges_files = build.merges_files && !build.is_for_progenitor();
     options.advice.clone_from(&build.advice);
     options.has_no_server = build.sides == Sides::Client || build.is_for_progenitor();
     options.has_no_client = build.sides == Sides::Server;
@@ -221,10 +240,11 @@ pub(crate) fn lowering_options(build: &Build) -> Options {
 
 fn lower_for_tools<'w>(
     resolver: &'w Resolver<'w>,
-    interface: Interface,
+    reading: Reading,
 ) -> (Option<Lowered<'w>>, Diagnostics) {
-    let build = Build::new("api").interface(interface);
+    let build = Build::new("api").interface(reading.interface);
     let mut options = lowering_options(&build);
+    options.merges_files = reading.merges_files;
     options.has_no_server = true;
     options.has_no_client = true;
     // Webhooks are neither served nor called, so their faults must not be reported.

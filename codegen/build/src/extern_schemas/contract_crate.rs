@@ -11,7 +11,9 @@ use counterpart_diagnostic::render::{self, Style};
 use counterpart_emit::{File, Settings, Sides};
 use counterpart_model::{Contract, Shape, TypeId};
 
-use super::{Place, named_schemas, note_on_local_types, real_path, tolerance, unfit};
+use super::{
+    Place, advice_on_merging, named_schemas, note_on_local_types, real_path, tolerance, unfit,
+};
 use crate::build::Build;
 use crate::config;
 use crate::document::dialect::Dialect;
@@ -113,7 +115,9 @@ impl<'b> Lender<'b> {
             schemas,
         };
         let declared = counterpart_emit::borrow_types(contract, borrower.sides, settings, &lender);
-        local.extend(declared.map_err(|messages| messages.join("\n") + &self.help(dialect))?);
+        local.extend(
+            declared.map_err(|messages| messages.join("\n") + &self.help(borrower, dialect))?,
+        );
         let reason = if is_moved {
             format!(
                 "`{module}` is generated from Swagger 2.0, whose `definitions` only a Swagger 2.0 \
@@ -130,13 +134,16 @@ impl<'b> Lender<'b> {
         self.schemas.contains_key(place)
     }
 
-    fn help(&self, of_borrower: Dialect) -> String {
+    fn help(&self, borrower: &Build, of_borrower: Dialect) -> String {
         let module = self.module;
         match self.dialect.filter(|own| *own != of_borrower) {
             Some(own) => format!(
                 "\n  help: `{module}` reads its schemas as {own}, but this contract reads them as \
                  {of_borrower}; use the same version in both documents"
             ),
+            None if self.build.merges_files != borrower.merges_files => {
+                format!("\n  help: {}", advice_on_merging(module))
+            }
             None => format!(
                 "\n  help: give both crates the same `words`, and the same `formats` entries for \
                  this schema's formats; if an overlay of `{module}` changes the schema, make that \

@@ -20,6 +20,7 @@ use self::types_crate::SchemaFile;
 pub(crate) use self::types_crate::remove_default_features;
 use crate::build::Build;
 use crate::document::dialect::Dialect;
+use crate::language::merging;
 use crate::options::extern_schemas::KEY;
 use crate::product::Product;
 
@@ -72,7 +73,11 @@ pub(crate) fn find(
                 owner.or_else(|| files.iter().find(|other| other.schemas.contains_key(place)));
             if owner.is_some_and(|owner| std::ptr::eq(owner, file)) {
                 owned.push((place, *id));
-                schemas.insert(*id, file.schema(place, dialect)?);
+                let other = file.schema(place, dialect).map_err(|message| {
+                    let differs = file.build.merges_files != build.merges_files;
+                    if differs { advice_on_merging(file.module) } else { message }
+                });
+                schemas.insert(*id, other?);
             }
         }
         let lender = (&file.build, &file.contract);
@@ -83,6 +88,9 @@ pub(crate) fn find(
     settings.shared = counterpart_emit::shared_types(contract, &crates, &settings, enums).map_err(
         |mut messages| {
             messages.extend(files.iter().filter_map(|file| file.advice_on_dialect(dialect)));
+            let differing =
+                files.iter().filter(|file| file.build.merges_files != build.merges_files);
+            messages.extend(differing.map(|file| advice_on_merging(file.module)));
             messages.join("\n")
         },
     )?;
@@ -112,6 +120,10 @@ fn note_on_local_types(names: &[String], reason: &str) -> Option<String> {
 
 fn unfit(module: &str) -> String {
     format!("`{module}` has no type that fits how this contract uses the schema")
+}
+
+fn advice_on_merging(module: &str) -> String {
+    format!("only one of this crate and `{module}` sets `{}`; set it in both", merging::KEY)
 }
 
 fn unreferenced(file: &Path) -> String {

@@ -1,6 +1,7 @@
 //! The languages of contracts, and how an input's language is detected.
 
 mod crd;
+pub(crate) mod merging;
 mod openapi;
 mod proto;
 mod unrolled;

@@ -13,9 +13,11 @@ use counterpart_emit::outline::Outline;
 use counterpart_emit::{File, Layout, Options, Sides, skipped_operations_change_types};
 use counterpart_model::interface::Difference;
 use counterpart_model::{Contract, Member, Method, Operation, Remainder};
-use counterpart_openapi::{Lowered, PageReport, ServerGaps, lower_with_options};
+use counterpart_openapi::{
+    Lowered, PageReport, ServerGaps, expand, expand_for_progenitor, lower_with_options,
+};
 
-use super::unrolled;
+use super::{merging, unrolled};
 use crate::build::Build;
 use crate::document::dialect::Dialect;
 use crate::options::UsageError;
@@ -32,6 +34,7 @@ pub(super) struct OpenApi {
     expanded: Option<String>,
     dialect: Dialect,
     uses_recursive_types: bool,
+    merge_advice: merging::Advice,
     /// The number of operations in the code. progenitor can skip some that the model has.
     generated: usize,
     /// The words of the summary that follow this number, unless the crate has only types.
@@ -50,6 +53,9 @@ pub(crate) struct Model {
     pub(crate) contract: Contract,
     /// Empty unless changes are judged.
     remainder: Remainder,
+    /// A split document as it's read with the opposite `merge-files` setting.
+    other_reading: Option<Box<Model>>,
+    is_merged: bool,
 }
 
 impl Model {
@@ -79,9 +85,31 @@ impl Model {
     }
 
     pub(crate) fn judge_since(&self, old: &Self) -> Report {
-        let [old, new] =
-            [old, self].map(|Self { contract, remainder }| Document { contract, remainder });
-        judge::judge(old, new)
+        let judge = |versions: [&Self; 2]| {
+            let [old, new] =
+                versions.map(|Self { contract, remainder, .. }| Document { contract, remainder });
+            judge::judge(old, new)
+        };
+        let mut report = judge([old, self]);
+
+        // Stored IDs keep matching when a crate starts to merge files.
+        let is_split = old.unmerged().or(self.unmerged()).is_some();
+        if is_split && !report.changes.is_empty() {
+            let unmerged = judge([old, self].map(|model| model.unmerged().unwrap_or(model)));
+            report.changes.iter_mut().for_each(|change| change.adopt_ids(&unmerged.changes));
+        }
+        report
+    }
+
+    /// Returns the unmerged reading, if this is the merged reading of a split document.
+    fn unmerged(&self) -> Option<&Self> {
+        self.other_reading.as_deref().filter(|_| self.is_merged)
+    }
+
+    fn new(lowered: Lowered<'_>, is_judged: bool, is_merged: bool) -> Self {
+        let remainder =
+            if is_judged { counterpart_openapi::remainder(&lowered) } else { Remainder::default() };
+        Self { contract: lowered.contract, remainder, other_reading: None, is_merged }
     }
 }
 
@@ -139,6 +167,9 @@ impl Stages for OpenApi {
 
     fn keep_names(build: &Build, model: &mut Model, earlier: &Model) {
         build.naming.keep_names(&mut model.contract, &earlier.contract);
+        if let Some(other) = &mut model.other_reading {
+            Self::keep_names(build, other, earlier.other_reading.as_deref().unwrap_or(earlier));
+        }
     }
 
     fn judge(old: &Model, new: &Model) -> Report {
@@ -205,6 +236,14 @@ impl Stages for OpenApi {
             (build.settings(), Vec::new())
         });
         self.notes.extend(notes);
+        if let Some(other) = self.model.other_reading.as_ref().filter(|_| !build.omits_code) {
+            let (own, other) = (&self.model.contract, &other.contract);
+            if self.model.is_merged {
+                settings.former_names = counterpart_openapi::renamed_types(own, other);
+            } else {
+                self.merge_advice.add_names(build, other, own);
+            }
+        }
         settings.is_swagger = self.dialect == Dialect::Swagger;
         let lost = counterpart_emit::lost_data(&self.model.contract, options.sides, &settings);
         product.diagnostics.extend(lost);
@@ -244,6 +283,7 @@ impl Stages for OpenApi {
         generation.server_gaps = self.server_gaps;
         generation.refusal = self.refusal;
         generation.notes = self.notes;
+        generation.merge_advice = self.merge_advice;
     }
 }
 
@@ -328,32 +368,49 @@ fn lower(
         resolver = &fresh;
         (lowered, diagnostics) = lower_with_options(resolver, &settings, &options);
     }
+    let needs_both = options.merges_files || subject == Subject::Present;
+    let other = (needs_both && workspace.is_split() && !build.is_for_progenitor()).then(|| {
+        let mut options = options.clone();
+        options.merges_files = !options.merges_files;
+        lower_with_options(resolver, &settings, &options)
+    });
+    let merge_advice = match (&mut lowered, &other) {
+        (Some(lowered), Some((Some(merged), found))) if !options.merges_files => {
+            merging::Advice::new(lowered, (merged, found), &mut diagnostics)
+        }
+        _ => merging::Advice::default(),
+    };
     product.diagnostics.extend(diagnostics);
     product.declared = declared(resolver, "paths");
     // An interface that lacks these operations cannot tell which of them are selected.
     if build.selection.is_empty() || options.differences.contains(&Difference::OverloadedPaths) {
         product.declared += declared(resolver, "x-ms-paths");
     }
-    let lowered = lowered?;
+    let mut lowered = lowered?;
     if let Some(lint) = build.lint.filter(|_| subject == Subject::Present) {
         product.diagnostics.extend(lint(&lowered.contract, resolver));
     }
     // A crate contains its document, and progenitor reads one.
     let writes_crate = matches!(build.layout, Layout::Crate(_)) && !build.omits_code;
     let expands = subject == Subject::Present && (writes_crate || build.is_for_progenitor());
-    let expanded = (expands && !build.only_types).then(|| counterpart_openapi::expand(&lowered));
+    let expand = if build.is_for_progenitor() { expand_for_progenitor } else { expand };
+    let expanded = (expands && !build.only_types).then(|| expand(&lowered));
     let is_judged = build.is_judged || matches!(subject, Subject::Compared | Subject::Copy(_));
-    let remainder =
-        if is_judged { counterpart_openapi::remainder(&lowered) } else { Remainder::default() };
     let server_gaps = (expands && !options.has_no_server).then(|| {
         ServerGaps::new(&lowered, build.target_runtime(), |operation| {
             lint::missing_statuses(&lowered.contract, operation)
         })
     });
     let unselected = lowered.unselected.len();
-    let unknown_selections = lowered.unknown_selections;
+    let unknown_selections = std::mem::take(&mut lowered.unknown_selections);
+    let pages = std::mem::take(&mut lowered.pages);
     let selected_webhooks = lowered.selected_webhooks;
-    let model = Model { contract: lowered.contract, remainder };
+    let is_merged = options.merges_files;
+    let mut model = Model::new(lowered, is_judged, is_merged);
+    // Only an unmerged reading is ever compared.
+    model.other_reading = other
+        .and_then(|(other, _)| other)
+        .map(|other| Box::new(Model::new(other, is_judged && is_merged, !is_merged)));
     Some(OpenApi {
         generated: count_supported(&model.contract.operations),
         summary_end: None,
@@ -365,10 +422,11 @@ fn lower(
             Dialect::OpenApi(resolver.version())
         },
         uses_recursive_types: options.finite_cycles,
+        merge_advice,
         unselected,
         selected_webhooks,
         unknown_selections,
-        pages: lowered.pages,
+        pages,
         server_gaps,
         refusal: None,
         notes: Vec::new(),

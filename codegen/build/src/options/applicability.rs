@@ -14,7 +14,7 @@ pub(crate) fn check_options(build: &Build, language: Language) -> Result<(), Usa
              `[prost.message-attribute]`, or to `[prost.type-attribute]` to include enums"
         )));
     }
-    let options: [(&str, bool, &[Language]); 16] = [
+    let options: [(&str, bool, &[Language]); 17] = [
         ("-I", !build.includes.is_empty(), &[Proto]),
         ("--extern-package", !build.extern_packages.is_empty(), &[Proto]),
         ("--dependency", !build.dependencies.is_empty(), &[OpenApi, Proto]),
@@ -29,6 +29,7 @@ pub(crate) fn check_options(build: &Build, language: Language) -> Result<(), Usa
         ("idempotent", !build.idempotent.is_empty(), &[OpenApi]),
         ("words", !build.naming.words.is_empty(), &[OpenApi]),
         ("keep-repeated-ids", build.naming.keep_repeated_ids.is_some(), &[OpenApi]),
+        ("merge-files", build.merges_files, &[OpenApi]),
         ("recursive-types", build.recursive_types == Some(true), &[OpenApi]),
         ("--interface legacy", build.interface == Interface::Legacy, &[OpenApi, Proto]),
     ];

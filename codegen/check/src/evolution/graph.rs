@@ -43,9 +43,9 @@ pub(super) struct Node {
     /// The words for the node in a sentence, if its [`Part`] has a normalized name. They are not
     /// compared.
     pub label: Option<String>,
-    /// For each shown limit with more digits than an `f64` keeps, the rounded text that IDs use.
-    /// Not compared.
-    pub rounded_limits: Vec<(String, String)>,
+    /// Pairs of a shown value and the text that IDs use for it, such as the rounded form of a limit
+    /// with more digits than an `f64` keeps. Not compared.
+    pub id_texts: Vec<(String, String)>,
     /// Not compared.
     pub origin: Option<Span>,
     /// Not compared.

@@ -113,6 +113,7 @@ pub struct Change {
     #[doc(hidden)]
     pub context: Context,
     former_rules: &'static [&'static Rule],
+    former_ids: Vec<String>,
 }
 
 impl Change {
@@ -134,6 +135,7 @@ impl Change {
             edit_key: None,
             context: Context::default(),
             former_rules: &[],
+            former_ids: Vec::new(),
         }
     }
 
@@ -173,6 +175,33 @@ impl Change {
     pub fn has_id(&self, id: &str) -> bool {
         let mut rules = self.former_rules.iter().chain([&self.rule]);
         rules.any(|rule| id.starts_with(rule.id) && self.id_with(rule) == id)
+            || self.former_ids.iter().any(|former| former == id)
+    }
+
+    /// Makes this change answer to the IDs that it has in another reading of the same documents.
+    #[doc(hidden)]
+    pub fn adopt_ids(&mut self, other_reading: &[Self]) {
+        let is_same = |other: &&Self| {
+            let has_same_position = self.position.is_some() && other.position == self.position;
+            other.rule.id == self.rule.id && (has_same_position || other.sentence == self.sentence)
+        };
+        let same: Vec<&Self> = other_reading.iter().filter(is_same).collect();
+        if same.iter().any(|other| other.has_id(&self.id())) {
+            return;
+        }
+
+        if let [only] = same.as_slice() {
+            self.former_ids.push(only.id());
+        }
+        if self.uses.is_empty() {
+            for other in same {
+                let former_ids = vec![other.id()];
+                let uses =
+                    if other.uses.is_empty() { std::slice::from_ref(other) } else { &other.uses };
+                let adopted = |one: &Self| Self { former_ids: former_ids.clone(), ..one.clone() };
+                self.uses.extend(uses.iter().map(adopted));
+            }
+        }
     }
 
     /// Returns the ID used in accept files, such as `request-max-length-decreased:3f1c09a2b7de`.

@@ -56,6 +56,11 @@ pub(crate) fn run(arguments: &Init) -> Result<ExitStatus, String> {
         target.build = target.build.published(Vec::new());
     }
     let mut generation = report::with_progress(&target.build)?;
+    if generation.should_merge_files() {
+        target.config.merge_files = true;
+        target.build = target.build.merge_files();
+        generation = report::with_progress(&target.build)?;
+    }
     if arguments.format == Format::Text && !arguments.dry_run {
         server_gaps::remove_repeated_warnings(&mut generation);
     }

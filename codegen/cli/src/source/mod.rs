@@ -184,7 +184,11 @@ impl Source {
         if self.present_options().is_some() {
             input = input.interface(InterfaceName::PRESENT.into());
         }
-        Ok(input)
+        Ok(if self.merges_files() { input.merge_files() } else { input })
+    }
+
+    fn merges_files(&self) -> bool {
+        self.options().is_some_and(|options| options.merge_files)
     }
 
     pub(crate) fn download(&self) -> Option<&Download> {

@@ -76,7 +76,10 @@ fn build_to_compare(version: &Source, other: &Source) -> Result<Build, String> {
         files.includes.retain(|folder| contains(folder, version) || !contains(folder, other));
     }
 
-    let build = version.build(&files);
+    let mut build = version.build(&files);
+    if version.merges_files() || other.merges_files() {
+        build = build.merge_files();
+    }
     if let Some(options) = version.present_options().or(other.present_options()) {
         return Ok(options.with_names(build).interface(InterfaceName::PRESENT.into()));
     }

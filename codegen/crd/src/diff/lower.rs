@@ -170,6 +170,7 @@ impl Lowering {
                     name: Name::new(&name, &name),
                     docs: Docs::default(),
                     origin: self.origin.clone(),
+                    merged_pointer: None,
                     shape,
                     assertions,
                     direction: Direction { request: true, response: false },

@@ -525,6 +525,8 @@ crate::code::codes! {
     ///   - { type: object, required: [kind], properties: { kind: { const: dog } } }
     /// discriminator: { propertyName: kind }
     /// ```
+    ///
+    /// A schema in a file of its own needs a `mapping`, unless `merge-files` is set.
     DISCRIMINATOR = "CP1162" "discriminator cannot be used";
     /// `mapping` names a schema that is not part of the union, or a value that the schema itself
     /// excludes.
@@ -582,6 +584,56 @@ crate::code::codes! {
     /// This also happens if two `oneOf` schemas list the same `enum` value, and another keyword
     /// rules it out in one of them. Remove the value from that schema.
     LOST_VALUE = "CP1165" "Rust type cannot represent a valid value";
+    /// Discriminator values and XML elements are named after schemas, and a parent's variants are
+    /// the schemas that extend it. By default, a schema in another file doesn't count as the entry
+    /// that lists it, so moving it there can change what's accepted and sent.
+    ///
+    /// ```yaml
+    /// # models.yaml: `Pet` becomes a struct without the properties of `Cat`
+    /// Pet: { type: object, discriminator: { propertyName: kind } }
+    /// Cat: { allOf: [{ $ref: '#/Pet' }, { properties: { lives: { type: integer } } }] }
+    /// ```
+    ///
+    /// Set `merge-files = true` in `counterpart.toml`, or call `Build::merge_files` in a build
+    /// script. This changes what callers may send. Published versions are read with the same
+    /// setting, so comparing with them won't show that. Alternatively, add a `mapping`:
+    ///
+    /// ```yaml
+    /// discriminator: { propertyName: kind, mapping: { Cat: '#/Cat' } }
+    /// ```
+    UNMERGED = "CP1166" "schema means something else in another file";
+    /// A `mapping` only takes effect next to a union of several schemas, or in a parent schema that
+    /// has a name. An inline parent becomes a struct, and its children's properties are dropped.
+    /// Tools that dereference a document produce such copies.
+    ///
+    /// ```yaml
+    /// schema:
+    ///   type: object
+    ///   discriminator: { propertyName: kind, mapping: { cat: '#/components/schemas/Cat' } }
+    /// ```
+    ///
+    /// Refer to the parent instead:
+    ///
+    /// ```yaml
+    /// schema: { $ref: '#/components/schemas/Pet' }
+    /// ```
+    UNUSED_MAPPING = "CP1167" "discriminator `mapping` has no effect";
+    /// A parent's children must be listed in the root document or in its `mapping`. With
+    /// `merge-files`, they can also be in the parent's own file. Any other child isn't a variant of
+    /// the parent's type, so its values are rejected or lose their properties.
+    ///
+    /// ```yaml
+    /// # Pet.yaml, which Cat.yaml extends
+    /// type: object
+    /// discriminator: { propertyName: kind }
+    /// ```
+    ///
+    /// Name each child in a `mapping`:
+    ///
+    /// ```yaml
+    /// discriminator: { propertyName: kind, mapping: { Cat: Cat.yaml } }
+    /// ```
+    UNLISTED_CHILD = "CP1168" "parent schema's children aren't listed";
 
     /// A type's fields come from `properties` and `required`, including through `$ref`, `allOf` and
     /// union variants. Keywords such as `then`, `else`, `dependentSchemas` and `contains` are only

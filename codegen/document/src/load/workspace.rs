@@ -163,6 +163,11 @@ impl Workspace {
         self.files.get(*self.by_source.get(&source)?)
     }
 
+    /// Returns true if the root document refers to another valid document.
+    pub fn is_split(&self) -> bool {
+        self.documents().nth(1).is_some()
+    }
+
     /// Returns true if the documents were converted from Swagger 2.0.
     pub fn is_converted(&self) -> bool {
         self.is_converted

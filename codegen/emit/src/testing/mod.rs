@@ -98,6 +98,7 @@ pub(crate) fn define_with(
         name: name(rust),
         docs: described(&format!("The type {rust}.")),
         origin: origin(),
+        merged_pointer: None,
         shape,
         assertions,
         direction: Direction { request: true, response: true },

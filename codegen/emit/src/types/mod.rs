@@ -37,7 +37,7 @@ use crate::scope::Scope;
 use traits::Implementations;
 
 pub(crate) use default::{owned_value, pinned_value, typed_value};
-pub(crate) use object::property;
+pub(crate) use object::{arguments_struct, property};
 pub(crate) use traits::always_has_serde;
 
 /// Types, properties and variants in a file. With more of them the module is split: long files are
@@ -172,6 +172,9 @@ fn print_definitions(
         implementations.add(definition, &mut declaration, scope);
         scope.import_macro(declaration.keyword);
         declaration.print(sheet);
+    }
+    for definition in definitions {
+        crate::former_names::print(definition, scope, sheet);
     }
     implementations.print(sheet);
     implementations.print_serde(around.serde, sheet);

@@ -16,6 +16,12 @@ use crate::print::docs::Paragraphs;
 use crate::print::literal::{joined, string};
 use crate::scope::Scope;
 
+/// Returns the name of the struct that `new` takes, if the object `name` needs one.
+pub(crate) fn arguments_struct(name: &str, object: &Object, scope: &Scope<'_>) -> Option<String> {
+    let required = object.members.iter().filter(|member| member.presence == Presence::Required);
+    fields_struct(name, required.map(|member| Kind::of(&member.ty, scope)), scope)
+}
+
 /// Declares a struct whose fields are the properties of an object.
 pub(crate) fn declare_object(
     definition: &Definition,
@@ -51,9 +57,7 @@ pub(crate) fn declare_object(
     entries.extend(additional_properties(object, scope));
 
     let has_constructor = definition.direction.request || scope.interface.has(Difference::Setters);
-    let required = object.members.iter().filter(|member| member.presence == Presence::Required);
-    let kinds = required.map(|member| Kind::of(&member.ty, scope));
-    let fields = fields_struct(&definition.name.rust, kinds, scope);
+    let fields = arguments_struct(&definition.name.rust, object, scope);
     let signature = fields.is_none().then(|| building::signature(&definition.name.rust, &entries));
     let constructor =
         building::constructor(&entries, fields, |_| (), scope).filter(|_| has_constructor);

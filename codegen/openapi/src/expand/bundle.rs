@@ -2,17 +2,26 @@
 
 use super::json::{entry, object, string};
 use super::place::{Kind, Place};
+use crate::Lowered;
+use crate::files::{Entries, Family, FamilyMember, fragment};
 use crate::lower::schema::literal;
 use counterpart_diagnostic::Diagnostics;
 use counterpart_document::load::{Identity, Node};
 use counterpart_document::resolve::{Position, Resolver};
 use counterpart_model::Literal;
-use percent_encoding::{AsciiSet, CONTROLS, utf8_percent_encode};
-use std::collections::{BTreeSet, HashMap, VecDeque};
+use std::collections::{BTreeSet, HashMap, HashSet, VecDeque};
+
+/// For each discriminator, pairs of a value and the reference that its `mapping` must have.
+pub(super) type Mappings = HashMap<Identity, Vec<(String, String)>>;
 
 pub(super) struct Bundle<'a> {
     resolver: &'a Resolver<'a>,
     root: Node<'a>,
+    /// The components that are replaced with their targets. `None` unless files are merged.
+    entries: Option<Entries<'a>>,
+    /// Schemas that are copied even if nothing refers to them, such as a parent's children.
+    variants: Vec<Node<'a>>,
+    mappings: Mappings,
     /// New references to values that were copied from other files.
     taken: HashMap<Identity, String>,
     /// Values from other files that still have to be copied to `components`, with their new name.
@@ -30,6 +39,9 @@ impl<'a> Bundle<'a> {
         Self {
             resolver,
             root: resolver.workspace().root(),
+            entries: None,
+            variants: Vec::new(),
+            mappings: Mappings::new(),
             taken: HashMap::new(),
             waiting: VecDeque::new(),
             names: HashMap::new(),
@@ -38,13 +50,71 @@ impl<'a> Bundle<'a> {
         }
     }
 
+    /// Puts each target under its entry, if the document was lowered that way.
+    pub(super) fn with_entries(mut self, lowered: &Lowered<'a>) -> Self {
+        if lowered.is_merged {
+            let mut entries = Entries::new(self.resolver.workspace());
+            for section in self.root.get("components").into_iter().flat_map(Node::members) {
+                let place = Place::Components.member(section.name);
+                if matches!(place, Place::All(kind) if kind.section().is_some()) {
+                    entries.add(self.resolver, section.value.members().map(|entry| entry.value));
+                }
+            }
+            self.entries = Some(entries);
+            let members = lowered.families.iter().flat_map(|family| &family.members);
+            self.variants = members.map(|member| member.schema).collect();
+        }
+        self
+    }
+
+    pub(super) fn with_mappings(self, mappings: Mappings) -> Self {
+        Self { mappings, ..self }
+    }
+
+    /// Finds the discriminator values whose schemas this finished bundle has renamed. If several
+    /// families have a discriminator, the first one to use a value or a schema decides.
+    pub(super) fn mappings(&mut self, families: &[Family<'a>]) -> Mappings {
+        let mut mappings = Mappings::new();
+        let mut values = HashSet::new();
+        let mut addresses = HashMap::new();
+        for (index, Family { discriminator, members, .. }) in families.iter().enumerate() {
+            let key = discriminator.identity();
+            for FamilyMember { value, schema, name, .. } in members {
+                let is_in_root =
+                    [discriminator, schema].iter().all(|node| node.source() == self.root.source());
+                if !values.insert((key, value)) || is_in_root {
+                    continue;
+                }
+                let Some(address) = self.copied_to(*schema) else { continue };
+                let keeps_name = address.strip_prefix("#/components/schemas/") == *name;
+                let is_first = *addresses.entry((key, address.clone())).or_insert(index) == index;
+                if is_first && !keeps_name {
+                    mappings.entry(key).or_default().push((value.clone(), address));
+                }
+            }
+        }
+        mappings
+    }
+
+    /// Returns the reference that the bundle uses for a schema, unless it lacks the schema.
+    fn copied_to(&mut self, schema: Node<'a>) -> Option<String> {
+        if self.entries.is_some() {
+            return self.known_address(schema);
+        }
+        let target = self.resolver.follow(schema, Position::Schema, &mut self.said)?.node;
+        self.known_address(target)
+    }
+
     /// Copies the root document.
     pub(super) fn document(&mut self) -> Literal {
         self.copy(self.root, Place::Root)
     }
 
     /// Copies all values from other files that the document refers to.
-    pub(super) fn finish(mut self, document: &mut Literal) {
+    pub(super) fn finish(&mut self, document: &mut Literal) {
+        for variant in std::mem::take(&mut self.variants) {
+            self.address(variant, Kind::Schema);
+        }
         while let Some((kind, name, node)) = self.waiting.pop_front() {
             let copy = self.copy(node, Place::One(kind));
             add(document, kind.section().unwrap_or_default(), &name, copy);
@@ -77,6 +147,9 @@ impl<'a> Bundle<'a> {
         if !node.is_object() {
             return literal(node);
         }
+        if let Some(copy) = self.merged_entry(node, place) {
+            return copy;
+        }
         match place {
             Place::Data => return literal(node),
             Place::One(Kind::PathItem) => return self.path_item(node),
@@ -101,6 +174,21 @@ impl<'a> Bundle<'a> {
         Literal::Object(members)
     }
 
+    /// Copies the target of a root entry that stands for it. The entry's own description wins.
+    fn merged_entry(&mut self, entry: Node<'a>, place: Place) -> Option<Literal> {
+        let target = self.entries.as_ref()?.target(entry);
+        if target == entry || entry.source() != self.root.source() {
+            return None;
+        }
+        let mut copy = self.copy(target, place);
+        for member in entry.members().filter(|member| member.name != "$ref") {
+            if let Some(value) = super::json::entry(&mut copy, member.name) {
+                *value = literal(member.value);
+            }
+        }
+        Some(copy)
+    }
+
     /// Replaces a reference with its target where OpenAPI does not allow references.
     fn written_out(&mut self, node: Node<'a>, place: Place) -> Option<Literal> {
         node.get("$ref").filter(|reference| reference.as_str().is_some())?;
@@ -123,16 +211,27 @@ impl<'a> Bundle<'a> {
         let Some(resolved) = self.resolver.follow(holder, position, &mut self.said) else {
             return literal(written);
         };
-        string(self.address(resolved.node, kind))
+        // An alias has a name of its own, which can be a discriminator value.
+        let keeps_aliases = self.entries.is_some() && kind == Kind::Schema;
+        let next = resolved.through.get(1).filter(|_| keeps_aliases);
+        string(self.address(*next.unwrap_or(&resolved.node), kind))
+    }
+
+    /// Returns the reference to a value that already has a place in the new document.
+    fn known_address(&self, target: Node<'a>) -> Option<String> {
+        let pointer = if target.source() == self.root.source() {
+            Some(target.pointer())
+        } else {
+            self.entries.as_ref().and_then(|entries| entries.pointer(entries.target(target)))
+        };
+        let in_root = pointer.map(|pointer| format!("#{}", fragment(&pointer)));
+        in_root.or_else(|| self.taken.get(&target.identity()).cloned())
     }
 
     /// The reference to a value in the new document.
     fn address(&mut self, target: Node<'a>, kind: Kind) -> String {
-        if target.source() == self.root.source() {
-            return format!("#{}", fragment(&target.pointer()));
-        }
-        if let Some(known) = self.taken.get(&target.identity()) {
-            return known.clone();
+        if let Some(known) = self.known_address(target) {
+            return known;
         }
         let section = kind.section().unwrap_or("schemas");
         let name = self.free_name(section, target);
@@ -187,7 +286,14 @@ impl<'a> Bundle<'a> {
             };
             members.push((member.name.to_owned(), value));
         }
-        Literal::Object(members)
+
+        let mut copy = Literal::Object(members);
+        for (value, address) in self.mappings.get(&node.identity()).into_iter().flatten() {
+            if let Some(target) = entry(&mut copy, "mapping").and_then(|all| entry(all, value)) {
+                *target = string(address.clone());
+            }
+        }
+        copy
     }
 
     fn mapping(&mut self, node: Node<'a>) -> Literal {
@@ -209,26 +315,6 @@ impl<'a> Bundle<'a> {
         }
         Literal::Object(members)
     }
-}
-
-/// Percent-encodes a JSON pointer as the fragment of a URI.
-fn fragment(pointer: &str) -> String {
-    const ENCODED: &AsciiSet = &CONTROLS
-        .add(b' ')
-        .add(b'"')
-        .add(b'#')
-        .add(b'%')
-        .add(b'<')
-        .add(b'>')
-        .add(b'[')
-        .add(b'\\')
-        .add(b']')
-        .add(b'^')
-        .add(b'`')
-        .add(b'{')
-        .add(b'|')
-        .add(b'}');
-    utf8_percent_encode(pointer, ENCODED).to_string()
 }
 
 pub(super) fn add(document: &mut Literal, section: &str, name: &str, component: Literal) {

@@ -11,21 +11,38 @@ mod place;
 mod problems;
 
 use crate::lower::Lowered;
+use bundle::Bundle;
 use counterpart_model::{Literal, Method};
 use std::collections::BTreeMap;
 
 /// Returns the expanded document as JSON.
 pub fn expand(lowered: &Lowered<'_>) -> String {
-    let mut bundle = bundle::Bundle::new(lowered.resolver);
+    let bundle = || Bundle::new(lowered.resolver).with_entries(lowered);
+    let mut first = bundle();
+    let document = copy(lowered, &mut first);
+    // A variant's name is only known when everything has been copied.
+    let mappings = first.mappings(&lowered.families);
+    if mappings.is_empty() {
+        return json::pretty(&document);
+    }
+    json::pretty(&copy(lowered, &mut bundle().with_mappings(mappings)))
+}
+
+/// Like [`expand`], but adds no `mapping`, which would change the types that progenitor generates.
+pub fn expand_for_progenitor(lowered: &Lowered<'_>) -> String {
+    json::pretty(&copy(lowered, &mut Bundle::new(lowered.resolver)))
+}
+
+fn copy<'w>(lowered: &Lowered<'w>, bundle: &mut Bundle<'w>) -> Literal {
     let mut document = bundle.document();
     remove_unselected(&mut document, &lowered.unselected);
     if let Some(registry) = &lowered.registry {
         let version = lowered.resolver.version();
         let source = problems::Source { registry, contract: &lowered.contract, version };
-        problems::write(&source, &mut bundle, &mut document);
+        problems::write(&source, bundle, &mut document);
     }
     bundle.finish(&mut document);
-    json::pretty(&document)
+    document
 }
 
 /// Removes operations, and the paths that have no other.

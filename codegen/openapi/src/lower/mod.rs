@@ -29,6 +29,7 @@ mod skipped;
 mod status;
 pub(crate) mod x_counterpart;
 
+use crate::files::Family;
 use crate::remainder::Omissions;
 use context::{Lowering, docs, origin};
 use counterpart_diagnostic::{Code, Diagnostic, Diagnostics, SourceId, codes};
@@ -85,6 +86,9 @@ pub struct Options {
     /// True if an inline schema that contains itself gets a recursive type instead of being
     /// unrolled.
     pub finite_cycles: bool,
+    /// True if a root entry that only refers to a whole file, or to a schema of the same name in
+    /// another file, is that schema.
+    pub merges_files: bool,
     /// The warnings to report that are off by default.
     pub advice: Vec<&'static Code>,
     /// True if no server is generated from the model.
@@ -134,6 +138,10 @@ pub struct Lowered<'w> {
     pub(crate) omissions: Omissions,
     pub(crate) resolver: &'w Resolver<'w>,
     pub(crate) registry: Option<x_counterpart::Registry<'w>>,
+    /// Empty unless the document has several files.
+    pub(crate) families: Vec<Family<'w>>,
+    pub(crate) is_merged: bool,
+    pub(crate) is_schema_file: bool,
 }
 
 /// Lowers a document to the model. What cannot be lowered is reported and skipped. There is no
@@ -296,6 +304,7 @@ fn contract<'a>(
     };
     let schemes = std::mem::take(&mut lowering.schemes.all);
     let is_whole = lowering.options.selection.is_empty();
+    let is_merged = lowering.options.merges_files;
     let (problems, finished) = finish(lowering, drafts);
     let Finished {
         types,
@@ -306,6 +315,7 @@ fn contract<'a>(
         outside,
         registry,
         unenforced,
+        families,
         diagnostics,
     } = finished;
     let services = service::services(
@@ -339,24 +349,20 @@ fn contract<'a>(
     } else {
         contract.prune_components();
     }
-    let unknown_selections = Vec::new();
-    let unselected = Vec::new();
-    let omissions = Omissions::new(unenforced, &diagnostics, is_whole);
-    let selected_webhooks = 0;
-    let pages = PageReport::default();
-    (
-        Lowered {
-            contract,
-            unknown_selections,
-            unselected,
-            selected_webhooks,
-            pages,
-            omissions,
-            resolver,
-            registry,
-        },
-        diagnostics,
-    )
+    let lowered = Lowered {
+        contract,
+        unknown_selections: Vec::new(),
+        unselected: Vec::new(),
+        selected_webhooks: 0,
+        pages: PageReport::default(),
+        omissions: Omissions::new(unenforced, &diagnostics, is_whole),
+        resolver,
+        registry,
+        families,
+        is_merged,
+        is_schema_file: false,
+    };
+    (lowered, diagnostics)
 }
 
 /// The main name of each type that is an alias and not a component.
@@ -378,6 +384,7 @@ struct Finished<'a> {
     outside: Vec<counterpart_model::OutsideAnswer>,
     registry: Option<x_counterpart::Registry<'a>>,
     unenforced: HashSet<Identity>,
+    families: Vec<Family<'a>>,
     diagnostics: Diagnostics,
 }
 
@@ -388,7 +395,7 @@ fn finish<'a>(
 ) -> (Vec<counterpart_model::Problem>, Finished<'a>) {
     let mut diagnostics = std::mem::take(&mut lowering.diagnostics);
     let registered = |code: &str| lowering.problems.registered(code);
-    let schema::FinishedSchemas { mut types, unenforced } =
+    let schema::FinishedSchemas { mut types, unenforced, families } =
         lowering.schemas.finish(&mut diagnostics);
     let main = main_names(&types, lowering.root.source());
     let use_main = &mut |id: &mut TypeId| *id = main.get(id).copied().unwrap_or(*id);
@@ -456,6 +463,7 @@ fn finish<'a>(
             outside,
             registry,
             unenforced,
+            families,
             diagnostics,
         },
     )

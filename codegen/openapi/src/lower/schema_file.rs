@@ -39,8 +39,8 @@ pub(super) fn is_schema(root: Node<'_>) -> bool {
 
 /// Lowers the schemas of the root document, and nothing else of it.
 pub(super) fn lower<'a>(lowering: Lowering<'a>, settings: &Settings) -> (Lowered<'a>, Diagnostics) {
-    let Lowering { resolver, root, schemas, mut diagnostics, .. } = lowering;
-    let FinishedSchemas { types, unenforced } = schemas.finish(&mut diagnostics);
+    let Lowering { resolver, root, schemas, mut diagnostics, options, .. } = lowering;
+    let FinishedSchemas { types, unenforced, families } = schemas.finish(&mut diagnostics);
     if types.is_empty() {
         diagnostics.push(
             Diagnostic::warning(codes::operation::NO_OPERATIONS, "the file has no schemas")
@@ -79,6 +79,9 @@ pub(super) fn lower<'a>(lowering: Lowering<'a>, settings: &Settings) -> (Lowered
         omissions: Omissions::new(unenforced, &diagnostics, false),
         resolver,
         registry: None,
+        families,
+        is_merged: options.merges_files,
+        is_schema_file: true,
     };
     (lowered, diagnostics)
 }

@@ -1,13 +1,15 @@
 //! Hashes of parts of a document, which show whether a part changed that cannot be lowered.
 
-use std::collections::{HashMap, HashSet};
+use std::collections::HashMap;
 use std::hash::{DefaultHasher, Hash, Hasher};
 use std::rc::Rc;
 
+use counterpart_diagnostic::Diagnostics;
 use counterpart_document::load::{Identity, Member, Node};
 use counterpart_document::resolve::{Position, Resolver};
 
 use super::targets;
+use crate::files::own_name;
 
 /// Properties without an effect on requests and responses.
 const IGNORED: &[&str] = &[
@@ -28,7 +30,17 @@ const MAPS: &[&str] =
 
 pub(super) struct Fingerprints<'r, 'w> {
     resolver: &'r Resolver<'w>,
+    references: References,
     known: HashMap<Identity, Rc<Local<'w>>>,
+}
+
+/// What counts of a reference that has a target.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(super) enum References {
+    /// Only the target, so that moving it is no change.
+    Target,
+    /// Its text too. Stored IDs contain these hashes.
+    Text,
 }
 
 /// A value without the targets of its references.
@@ -38,17 +50,23 @@ struct Local<'w> {
 }
 
 impl<'r, 'w> Fingerprints<'r, 'w> {
-    pub(super) fn new(resolver: &'r Resolver<'w>) -> Self {
-        Self { resolver, known: HashMap::new() }
+    pub(super) fn new(resolver: &'r Resolver<'w>, references: References) -> Self {
+        Self { resolver, references, known: HashMap::new() }
     }
 
     /// The hash of some values and of everything that they refer to.
     pub(super) fn of(&mut self, nodes: &[Node<'w>]) -> u64 {
         let mut hasher = DefaultHasher::new();
-        let mut seen = HashSet::new();
+        let mut seen = HashMap::new();
         let mut waiting = nodes.to_vec();
         while let Some(node) = waiting.pop() {
-            if seen.insert(node.identity()) {
+            let next = seen.len();
+            let number = *seen.entry(node.identity()).or_insert(next);
+            if self.references == References::Target {
+                // This tells references to values that were already hashed apart.
+                number.hash(&mut hasher);
+            }
+            if number == next {
                 let local = self.local(node);
                 local.hash.hash(&mut hasher);
                 waiting.extend(&local.targets);
@@ -71,15 +89,20 @@ impl<'r, 'w> Fingerprints<'r, 'w> {
 
     /// The loader limits the depth of a document, and with it this recursion.
     fn write(&self, node: Node<'w>, hasher: &mut DefaultHasher, found: &mut Vec<Node<'w>>) {
+        if self.references == References::Target && self.write_reference(node, hasher, found) {
+            return;
+        }
         (node.is_object(), node.is_array(), node.as_str().is_some(), node.scalar_text())
             .hash(hasher);
         if node.get("$ref").is_some() {
-            found.extend(targets(self.resolver, node, Position::Schema));
+            let mut targets = targets(self.resolver, node, Position::Schema);
+            if self.references == References::Target {
+                targets.retain(|target| *target != node && !is_only_reference(*target));
+            }
+            found.extend(targets);
         }
         let is_map = node.key().is_some_and(|key| MAPS.contains(&key));
-        let counts = |member: &Member<'_>| {
-            is_map || !(IGNORED.contains(&member.name) || is_extension(member.name))
-        };
+        let counts = |member: &Member<'_>| is_map || has_effect(member.name);
         let mut members: Vec<Member<'w>> = node.members().filter(counts).collect();
         members.sort_by_key(|member| member.name);
         (members.len(), node.items().count()).hash(hasher);
@@ -89,6 +112,47 @@ impl<'r, 'w> Fingerprints<'r, 'w> {
         }
         node.items().for_each(|item| self.write(item, hasher, found));
     }
+
+    /// Hashes the text of a `$ref` or of a `mapping` entry. Returns false for any other value, and
+    /// for a broken reference.
+    fn write_reference(
+        &self,
+        text: Node<'w>,
+        hasher: &mut DefaultHasher,
+        found: &mut Vec<Node<'w>>,
+    ) -> bool {
+        let Some(holder) = text.parent().filter(|_| text.as_str().is_some()) else { return false };
+        let ignored = &mut Diagnostics::default();
+        let outer = holder.parent();
+        if holder.key() == Some("mapping") && outer.and_then(Node::key) == Some("discriminator") {
+            let Some(target) = self.resolver.resolve_mapping(text, ignored) else { return false };
+            let targets = targets(self.resolver, target, Position::Schema).into_iter();
+            found.extend(targets.filter(|target| !is_only_reference(*target)));
+            return true;
+        }
+
+        let is_reference = text.key() == Some("$ref");
+        let resolved =
+            is_reference.then(|| self.resolver.follow(holder, Position::Schema, ignored));
+        let Some(resolved) = resolved.flatten() else { return false };
+        // A variant's name is its discriminator value.
+        let union = outer.filter(|list| matches!(list.key(), Some("oneOf" | "anyOf")));
+        if union.and_then(|list| list.parent()?.get("discriminator")).is_some() {
+            let variant = resolved.through.get(1).unwrap_or(&resolved.node);
+            own_name(self.resolver.workspace(), *variant).hash(hasher);
+        }
+        true
+    }
+}
+
+/// Returns true for a reference with nothing next to it that has an effect.
+fn is_only_reference(node: Node<'_>) -> bool {
+    node.get("$ref").is_some()
+        && node.members().all(|member| member.name == "$ref" || !has_effect(member.name))
+}
+
+fn has_effect(name: &str) -> bool {
+    !(IGNORED.contains(&name) || is_extension(name))
 }
 
 fn is_extension(name: &str) -> bool {

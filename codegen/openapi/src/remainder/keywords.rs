@@ -40,9 +40,14 @@ impl<'w> Reader<'_, 'w> {
             let value = member.value;
             let is_about_content = matches!(name, "contentMediaType" | "contentSchema");
             if is_about_content || self.omissions.unenforced.contains(&value.identity()) {
-                let hash = || format!("#{:08x}", self.fingerprints.of(&[value]) >> 32);
-                let shown = value.scalar_text().map_or_else(hash, str::to_owned);
-                details.unenforced.insert(format!("{name}: {shown}"));
+                if let Some(text) = value.scalar_text() {
+                    details.unenforced.insert(format!("{name}: {text}"));
+                } else {
+                    let [shown, in_ids] = [&mut self.fingerprints, &mut self.id_fingerprints]
+                        .map(|hashes| format!("{name}: #{:08x}", hashes.of(&[value]) >> 32));
+                    details.unenforced.insert(shown.clone());
+                    details.id_texts.push((shown, in_ids));
+                }
                 continue;
             }
             // Generated code accepts the values of identical schemas, but other validators reject

@@ -12,7 +12,7 @@ use counterpart_document::resolve::{Position, Resolver};
 use counterpart_model::{Contract, Details, MemberSource, Origin, Remainder};
 
 use crate::Lowered;
-use fingerprint::Fingerprints;
+use fingerprint::{Fingerprints, References};
 
 /// The codes of diagnostics about parts that neither the contract nor a fingerprint covers.
 const GAPS: &[&Code] = &[
@@ -63,7 +63,8 @@ pub fn remainder(lowered: &Lowered<'_>) -> Remainder {
         resolver,
         contract,
         omissions,
-        fingerprints: Fingerprints::new(resolver),
+        fingerprints: Fingerprints::new(resolver, References::Target),
+        id_fingerprints: Fingerprints::new(resolver, References::Text),
         found: Remainder::default(),
     };
     let root = resolver.workspace().root();
@@ -84,6 +85,7 @@ struct Reader<'r, 'w> {
     contract: &'r Contract,
     omissions: &'r Omissions,
     fingerprints: Fingerprints<'r, 'w>,
+    id_fingerprints: Fingerprints<'r, 'w>,
     found: Remainder,
 }
 

@@ -43,7 +43,8 @@ pub(super) fn of_note(graph: &Graph, note: &Note) -> Option<String> {
     let (joint, text) = match &note.edit {
         Edit::Fact(fact) | Edit::Remark(fact) => {
             let [before, after] = note.nodes.map(|node| graph.node(node));
-            let (mut old, mut new) = (rounded(before, &fact.old), rounded(after, &fact.new));
+            let mut old = joined(before, &fact.topic, &fact.old);
+            let mut new = joined(after, &fact.topic, &fact.new);
             // Releases that rounded limits saw no change here, so no stored ID depends on this.
             if old == new {
                 (old, new) = (fact.old.join("\0"), fact.new.join("\0"));
@@ -69,13 +70,18 @@ pub(super) fn of_note(graph: &Graph, note: &Note) -> Option<String> {
     Some(if place.is_empty() { text } else { format!("{place}{joint}{text}") })
 }
 
-/// Joins a fact's values, with long limits rounded as they were before 0.1.9.
-fn rounded(node: &Node, values: &[String]) -> String {
+/// Joins a fact's values, in the form that they had when IDs were first released.
+fn joined(node: &Node, topic: &Topic, values: &[String]) -> String {
     let texts = values.iter().map(|value| {
-        let limit = node.rounded_limits.iter().find(|(shown, _)| shown == value);
-        limit.map_or(value.as_str(), |(_, rounded)| rounded.as_str())
+        let replaced = node.id_texts.iter().find(|(shown, _)| shown == value);
+        replaced.map_or(value.as_str(), |(_, text)| text.as_str())
     });
-    texts.collect::<Vec<_>>().join("\0")
+    let mut texts: Vec<&str> = texts.collect();
+    // Hashes decide the order of these.
+    if *topic == Topic::Unenforced {
+        texts.sort_unstable();
+    }
+    texts.join("\0")
 }
 
 /// The component that a node is or holds, or else the type of its schema.

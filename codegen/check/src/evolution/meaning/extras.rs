@@ -53,6 +53,8 @@ impl<'c> Builder<'c, '_> {
         let Some(details) = self.details(origin) else { return };
         node.state(Topic::ReadOnly, details.is_read_only);
         node.values(Topic::Unenforced, quoted(&details.unenforced));
+        let id_texts = details.id_texts.iter();
+        node.id_texts.extend(id_texts.map(|(shown, id)| (format!("`{shown}`"), format!("`{id}`"))));
         node.values(Topic::KnownValue, details.known_values.iter().cloned());
         node.values(Topic::Server, quoted(&details.servers));
         node.values(

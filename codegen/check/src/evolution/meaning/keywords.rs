@@ -142,7 +142,7 @@ pub(super) fn bound(node: &mut Node, bound: &Bound, end: fn(Limit) -> Constraint
     let rounded = format!("{value}{suffix}");
     let shown = if digits.is_some() { format!("{text}{suffix}") } else { rounded.clone() };
     if shown != rounded {
-        node.rounded_limits.push((shown.clone(), rounded));
+        node.id_texts.push((shown.clone(), rounded));
     }
     constrain(node, end(Limit { value: Decimal::parse(&text), is_exclusive: *exclusive }), shown);
 }

@@ -77,9 +77,10 @@ impl<'c> Builder<'c, '_> {
         let mut id = id;
         for _ in 0..=self.contract.types.len() {
             // The direction follows from the operations that use the definition.
-            let Definition {
+            let definition @ Definition {
                 name,
                 origin,
+                merged_pointer: _,
                 shape,
                 assertions,
                 docs: _,
@@ -87,12 +88,13 @@ impl<'c> Builder<'c, '_> {
                 choices: _,
                 secret: _,
             } = self.contract.types.get(id);
-            if node.name.is_none() && is_component(&origin.pointer) {
+            let pointer = definition.pointer();
+            if node.name.is_none() && is_component(pointer) {
                 node.name = Some(Component::Schema(name.wire.clone()));
                 node.origin = Some(origin.span);
             }
-            if node.listed_name.is_none() && origin.pointer.rfind('/') == Some(0) {
-                let key = json_pointer::unescape(origin.pointer.trim_start_matches('/'));
+            if node.listed_name.is_none() && pointer.rfind('/') == Some(0) {
+                let key = json_pointer::unescape(pointer.trim_start_matches('/'));
                 // The keyword `items` of a file with one schema is at the top too.
                 let is_keyword = ["items", "additionalProperties", "not"].contains(&key.as_str());
                 node.listed_name = (!is_keyword).then_some(Component::Schema(key));

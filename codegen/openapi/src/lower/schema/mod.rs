@@ -64,6 +64,7 @@ pub(crate) use hint::Hint;
 pub use reading::literal::literal;
 pub(crate) use shapes::members::name_fields;
 
+use crate::files::Family;
 use crate::lower::Options;
 use crate::lower::pattern::Patterns;
 use budget::{Budget, MOST};
@@ -79,6 +80,7 @@ use counterpart_model::{
 use naming::TypeNames;
 use reading::reader::SchemaReader;
 use shapes::cycles::Cycles;
+use shapes::define::is_named;
 use shapes::share::Sharing;
 use std::collections::{HashMap, HashSet, VecDeque};
 use unheld::Declarations;
@@ -176,7 +178,12 @@ impl<'a> Schemas<'a> {
         for ((name, component), hint) in
             components.into_iter().zip(schemas.names.components(&names))
         {
-            let id = schemas.reserve(component, name, &hint);
+            let target = schemas.reader.merged(component);
+            if target != component {
+                // This reports the warnings of the target's file.
+                schemas.reader.target_of_reference(component);
+            }
+            let id = schemas.reserve(target, name, &hint);
             schemas.names.add_component(id, hint);
         }
         schemas
@@ -228,6 +235,14 @@ impl<'a> Schemas<'a> {
         self.reader.checked_default(&vec![schema], &facts)
     }
 
+    /// Returns the name that the target of a reference has if files are merged.
+    pub(crate) fn merged_name(&self, target: Node<'a>) -> Option<&'a str> {
+        let entries = &self.reader.entries;
+        let target = entries.target(target);
+        let is_named = target.source() != self.reader.root.source() && is_named(target);
+        entries.name(target).filter(|_| is_named || entries.entry(target).is_some())
+    }
+
     /// Marks `xml` keywords as used.
     pub(crate) fn model_xml(&mut self, read: impl IntoIterator<Item = Identity>) {
         self.modelled.extend(read);
@@ -243,7 +258,7 @@ impl<'a> Schemas<'a> {
     }
 
     /// Returns all definitions.
-    pub(crate) fn finish(mut self, diagnostics: &mut Diagnostics) -> FinishedSchemas {
+    pub(crate) fn finish(mut self, diagnostics: &mut Diagnostics) -> FinishedSchemas<'a> {
         self.settle();
         let unheld = self.unheld();
         let aliases = self.unify();
@@ -259,16 +274,17 @@ impl<'a> Schemas<'a> {
                 self.reader.report_unsupported(reading::keywords::Keyword::Xml, node);
             }
         }
+        self.names.assign(&mut self.types, |node| self.reader.pointer(node));
         self.reader.report.finish(diagnostics);
-        self.names.assign(&mut self.types);
-        FinishedSchemas { types: self.types, unenforced }
+        FinishedSchemas { types: self.types, unenforced, families: self.reader.families }
     }
 }
 
-pub(crate) struct FinishedSchemas {
+pub(crate) struct FinishedSchemas<'a> {
     pub(crate) types: Types,
     /// The values of the keywords that are not enforced.
     pub(crate) unenforced: HashSet<Identity>,
+    pub(crate) families: Vec<Family<'a>>,
 }
 
 /// The title or summary, and the description.

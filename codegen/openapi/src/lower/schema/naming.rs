@@ -53,8 +53,8 @@ impl<'a> TypeNames<'a> {
         self.hints.get(&id)
     }
 
-    /// Gives every definition its name.
-    pub(super) fn assign(self, types: &mut Types) {
+    /// Gives every definition its name. `pointer` locates a schema.
+    pub(super) fn assign(self, types: &mut Types, pointer: impl Fn(Node<'a>) -> String) {
         let Self { mut scope, places, .. } = self;
         let mut count: HashMap<&str, usize> = HashMap::new();
         for place in &places {
@@ -64,7 +64,8 @@ impl<'a> TypeNames<'a> {
             let claim = Claim::identifier(place.hint.as_str()).or(place.hint.full());
             let is_contested = count.get(place.hint.as_str()).is_some_and(|count| *count > 1);
             if is_contested {
-                claim.ordered_by(&place.schema.map(order).unwrap_or_default())
+                let order = place.schema.map(|schema| order(schema, &pointer(schema)));
+                claim.ordered_by(&order.unwrap_or_default())
             } else {
                 claim
             }
@@ -82,8 +83,7 @@ impl<'a> TypeNames<'a> {
 
 /// The place of a schema and its content, without anything that depends on the order of the
 /// document.
-fn order(schema: Node<'_>) -> String {
-    let pointer = schema.pointer();
+fn order(schema: Node<'_>, pointer: &str) -> String {
     let names = pointer.split('/').filter(|token| token.parse::<usize>().is_err());
     format!("{} {}", names.collect::<Vec<_>>().join("/"), content(schema))
 }

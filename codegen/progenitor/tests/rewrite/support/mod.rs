@@ -251,6 +251,7 @@ pub(crate) fn define_id(contract: &mut Contract, wire: &str, shape: Shape) -> Ty
         name: Name::new(wire, wire),
         docs: Docs::default(),
         origin: origin(at),
+        merged_pointer: None,
         shape,
         assertions: Vec::new(),
         direction: Direction { request: true, response: true },

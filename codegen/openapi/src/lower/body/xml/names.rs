@@ -1,6 +1,8 @@
 //! Names of XML elements and attributes.
 
 use super::{Walk, Why};
+use crate::files::{MERGE_HELP, MERGE_NOTE};
+use counterpart_diagnostic::{Diagnostic, codes};
 use counterpart_document::load::Node;
 use counterpart_document::resolve::Position;
 use counterpart_model::XmlName;
@@ -64,12 +66,35 @@ impl<'a> Walk<'_, 'a> {
             &mut self.lowering.diagnostics,
         )?;
         let target = resolved.through.get(1).copied().unwrap_or(resolved.node);
-        let list = target.parent()?;
-        let components = list.parent()?;
-        (list.key() == Some("schemas") && components.key() == Some("components"))
-            .then(|| target.key())
-            .flatten()
+        let own = component_name(target);
+        let merged = self.lowering.schemas.merged_name(target).filter(|_| resolved.is_reference());
+        let Some(merged) = merged.filter(|merged| Some(*merged) != own) else { return own };
+        if self.lowering.options.merges_files {
+            return Some(merged);
+        }
+
+        if self.xml(schema).is_none_or(|xml| xml.get("name").is_none()) {
+            let message = format!(
+                "XML element isn't named `{merged}`, because its schema is in another file"
+            );
+            let help = format!("{MERGE_HELP}; alternatively, add `xml: {{ name: {merged} }}`");
+            let warning = Diagnostic::warning(codes::lower::UNMERGED, message)
+                .at(target.place(), "this schema's name isn't used")
+                .note(MERGE_NOTE)
+                .help(help);
+            if self.lowering.diagnostics.iter().all(|known| *known != warning) {
+                self.lowering.diagnostics.push(warning);
+            }
+        }
+        own
     }
+}
+
+/// Returns the key of a schema in `components`.
+fn component_name(schema: Node<'_>) -> Option<&str> {
+    let list = schema.parent()?;
+    let is_component = list.key() == Some("schemas") && list.parent()?.key() == Some("components");
+    schema.key().filter(|_| is_component)
 }
 
 /// Returns whether a text is a valid name without a prefix.

@@ -46,7 +46,7 @@ impl Pairs {
 /// Returns whether a definition is a schema with a name of its own, such as those under
 /// `components`.
 pub(super) fn is_named(definition: &Definition) -> bool {
-    definition.origin.pointer.rsplit('/').nth(1) == Some("schemas")
+    definition.pointer().rsplit('/').nth(1) == Some("schemas")
 }
 
 struct Walk<'c> {
@@ -67,10 +67,10 @@ impl Walk<'_> {
         let earlier = self.earlier;
         let named = earlier.types.iter().filter(|(_, definition)| is_named(definition));
         let named: BTreeMap<&str, TypeId> =
-            named.map(|(id, definition)| (definition.origin.pointer.as_str(), id)).collect();
+            named.map(|(id, definition)| (definition.pointer(), id)).collect();
         for (id, definition) in contract.types.iter().filter(|(_, definition)| is_named(definition))
         {
-            let before = named.get(definition.origin.pointer.as_str());
+            let before = named.get(definition.pointer());
             self.found.extend(before.map(|before| (id, *before)));
         }
     }
@@ -288,7 +288,7 @@ pub(super) fn outlined(contract: &Contract, variants: &[UnionVariant]) -> Vec<Ou
         name: variant.rust.clone(),
         component: match variant.ty {
             Type::Named(id) | Type::Boxed(id) if is_named(contract.types.get(id)) => {
-                Some(contract.types.get(id).origin.pointer.clone())
+                Some(contract.types.get(id).pointer().to_owned())
             }
             _ => None,
         },

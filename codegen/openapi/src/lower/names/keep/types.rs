@@ -79,7 +79,7 @@ fn displace<'n>(
             claims.push(
                 Claim::identifier(name)
                     .or(format!("{name}Schema"))
-                    .ordered_by(&definition.origin.pointer),
+                    .ordered_by(definition.pointer()),
             );
         } else {
             scope.take(name.as_str());

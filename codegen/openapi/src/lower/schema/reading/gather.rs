@@ -125,6 +125,7 @@ impl<'a> SchemaReader<'a> {
             return None;
         };
         let target = resolved.through.get(1).copied().unwrap_or(resolved.node);
+        let target = self.merged(target);
         resolved.is_reference().then(|| self.meant_schema(node, target))
     }
 

@@ -1,6 +1,7 @@
 //! The state for reading schemas, before they are lowered to types.
 
 use super::facts::Facts;
+use crate::files::{Entries, Family};
 use crate::lower::Options;
 use crate::lower::pattern::Patterns;
 use crate::lower::schema::checks::sample::MOST_CHECKED;
@@ -24,6 +25,13 @@ pub(crate) struct SchemaReader<'a> {
     pub(crate) components: Vec<(&'a str, Node<'a>)>,
     /// The named schemas of [`Options::schema_files`](crate::Options::schema_files).
     pub(crate) shared: Vec<(&'a str, Node<'a>)>,
+    /// The entries of both lists that refer to other files. They only stand for their targets if
+    /// `merges_files` is set.
+    pub(crate) entries: Entries<'a>,
+    /// See [`Options::merges_files`](crate::Options::merges_files).
+    pub(crate) merges_files: bool,
+    /// The discriminators in use, if the document has several files.
+    pub(crate) families: Vec<Family<'a>>,
     pub(crate) differences: BTreeSet<Difference>,
     /// See [`Options::format_types`](crate::Options::format_types).
     pub(crate) format_types: BTreeMap<String, OwnType>,
@@ -68,12 +76,22 @@ impl<'a> SchemaReader<'a> {
         };
         let files = options.schema_files.iter().filter(|source| **source != root.source());
         let files = files.filter_map(|source| resolver.workspace().document(*source));
+        let shared: Vec<_> = files.flat_map(|file| listed_schemas(file.root())).collect();
+        let mut entries = Entries::new(resolver.workspace());
+        if resolver.workspace().is_split() {
+            for list in [&components, &shared] {
+                entries.add(resolver, list.iter().map(|(_, entry)| *entry));
+            }
+        }
         Self {
             resolver,
             version,
             root,
             components,
-            shared: files.flat_map(|file| listed_schemas(file.root())).collect(),
+            shared,
+            entries,
+            merges_files: options.merges_files,
+            families: Vec::new(),
             differences: options.differences.clone(),
             format_types: options.format_types.clone(),
             is_tolerant_client: options.is_tolerant_client,
@@ -94,5 +112,30 @@ impl<'a> SchemaReader<'a> {
 
     pub(crate) fn has(&self, difference: Difference) -> bool {
         self.differences.contains(&difference)
+    }
+
+    /// Returns the schema that an entry stands for. Any other schema stands for itself.
+    pub(crate) fn merged(&self, schema: Node<'a>) -> Node<'a> {
+        if self.merges_files { self.entries.target(schema) } else { schema }
+    }
+
+    /// Returns the entry that stands for a schema in another file.
+    pub(crate) fn entry(&self, schema: Node<'a>) -> Option<Node<'a>> {
+        self.entries.entry(schema).filter(|_| self.merges_files)
+    }
+
+    /// Returns a schema's name, which is also its implicit discriminator value.
+    pub(crate) fn name(&self, schema: Node<'a>) -> Option<&'a str> {
+        if self.merges_files { self.entries.name(schema) } else { schema.key() }
+    }
+
+    /// See [`Definition::merged_pointer`](counterpart_model::Definition::merged_pointer).
+    pub(crate) fn merged_pointer(&self, schema: Node<'a>) -> Option<String> {
+        self.merges_files.then(|| self.entries.pointer(schema)).flatten()
+    }
+
+    /// Returns the pointer from which a schema's type gets its name.
+    pub(crate) fn pointer(&self, schema: Node<'a>) -> String {
+        self.merged_pointer(schema).unwrap_or_else(|| schema.pointer())
     }
 }

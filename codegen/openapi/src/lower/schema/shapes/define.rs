@@ -20,6 +20,7 @@ impl<'a> Schemas<'a> {
     pub(crate) fn reference(&mut self, target: Node<'a>) -> Type {
         if !self.slots.contains_key(&target.identity())
             && !is_named(target)
+            && self.reader.entry(target).is_none()
             && self.unnamed.len() < MOST_UNNAMED
             && !self.unnamed.contains(&target.identity())
         {
@@ -57,10 +58,16 @@ impl<'a> Schemas<'a> {
 
     /// Adds a definition whose content is lowered later.
     pub(crate) fn reserve(&mut self, node: Node<'a>, wire: &str, hint: &Hint) -> TypeId {
+        let of_entry = self.reader.entry(node).map(docs).unwrap_or_default();
+        let own = docs(node);
         let id = self.types.add(Definition {
             name: Name::new(wire, hint.as_str()),
-            docs: docs(node),
+            docs: Docs {
+                summary: of_entry.summary.or(own.summary),
+                description: of_entry.description.or(own.description),
+            },
             origin: origin(node),
+            merged_pointer: self.reader.merged_pointer(node),
             shape: Shape::Alias(Type::Json),
             assertions: Vec::new(),
             direction: Direction::default(),
@@ -156,11 +163,12 @@ impl<'a> Schemas<'a> {
         hint: &Hint,
     ) -> TypeId {
         let place = facts.place();
-        let wire = place.and_then(Node::key).unwrap_or_default();
+        let wire = place.and_then(|node| self.reader.name(node)).unwrap_or_default();
         self.types.add(Definition {
             name: Name::new(wire, hint.as_str()),
             docs: place.map_or_else(Docs::default, docs),
             origin: origin(place.unwrap_or(self.reader.root)),
+            merged_pointer: place.and_then(|node| self.reader.merged_pointer(node)),
             shape,
             assertions,
             direction: Direction::default(),
@@ -177,7 +185,8 @@ impl<'a> Schemas<'a> {
         {
             return (name.to_owned(), Hint::schema(name, &format!("{name} content")));
         }
-        let pointer = target.pointer();
+        let pointer =
+            self.reader.entry(target).map_or_else(|| self.reader.pointer(target), Node::pointer);
         let tokens: Vec<String> = pointer.split('/').skip(1).map(json_pointer::unescape).collect();
         let path = self.reader.resolver.workspace().path(target.source());
         let stem = path.and_then(|path| path.file_stem()?.to_str()).unwrap_or("schema");

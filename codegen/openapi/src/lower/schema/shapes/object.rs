@@ -37,6 +37,10 @@ impl<'a> Schemas<'a> {
         if structural {
             return None;
         }
+        if let Some(discriminator) = facts.base.and_then(|base| base.get("discriminator")) {
+            let help = "remove it, or send the object as JSON";
+            self.reader.report_unused_mapping(discriminator, "this body can't be an enum", help);
+        }
         let mut lowered = self.object_shape(&facts, hint);
         self.note_checks(&facts, &lowered.shape);
         let asserted = self.asserted(&facts);

@@ -69,6 +69,7 @@ impl<'a> Schemas<'a> {
             return self.lower_all(&vec![narrowed], hint);
         }
         let facts = self.reader.facts_of_all(all);
+        self.report_inline_parent(&facts);
         self.find_cycle(all);
         if let Some(ty) = self.cycle_type(all, &facts) {
             return ty;

@@ -1,6 +1,8 @@
 //! Lowers `oneOf` and `anyOf`.
 
+mod children;
 mod events;
+mod families;
 mod joined;
 mod order;
 mod overlap;
@@ -9,7 +11,7 @@ mod subtypes;
 mod tags;
 mod variants;
 
-pub(super) use subtypes::Subtypes;
+pub(super) use children::Subtypes;
 
 use super::reading::facts::{Facts, Union};
 use super::reading::type_set::TypeSet;
@@ -110,7 +112,10 @@ impl<'a> Schemas<'a> {
         variants.retain(|variant| variant.facts.effective() != TypeSet::NULL);
         let first = match variants.as_slice() {
             [] => return LoweredSchema::ty(Type::Null),
-            [only] => return self.single(only, hint),
+            [only] => {
+                self.reader.report_single_variant(union, only);
+                return self.single(only, hint);
+            }
             [first, ..] => first.clone(),
         };
         if let Some(joined) = self.reader.joined_values(union, &variants) {
@@ -131,6 +136,7 @@ impl<'a> Schemas<'a> {
             order::least_lossy_first(&mut self.reader, &mut variants);
         }
         if let Some(selection) = self.reader.selection(union, &variants) {
+            self.reader.add_union(union, selection.discriminator, &variants, &selection.values);
             selector::narrow_bases(&mut variants);
             let mut lowered = self.lower_variants(&variants, hint);
             lowered
@@ -192,6 +198,10 @@ impl<'a> Schemas<'a> {
                     .report_no_tag(discriminator, "two of the union's schemas are identical");
             }
             return None;
+        }
+        if let Some(discriminator) = union.discriminator {
+            let values: Vec<_> = tags.variants.iter().map(|(values, _)| values.clone()).collect();
+            self.reader.add_union(union, discriminator, variants, &values);
         }
         let mut lowered = self.lower_variants(variants, hint);
         for (variant, (values, carries)) in lowered.iter_mut().zip(tags.variants) {

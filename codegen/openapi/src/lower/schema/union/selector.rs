@@ -11,7 +11,8 @@ use std::collections::HashSet;
 use std::rc::Rc;
 
 /// A selector, and its values for each variant.
-pub(super) struct Selection {
+pub(super) struct Selection<'a> {
+    pub(super) discriminator: Node<'a>,
     pub(super) selector: Selector,
     pub(super) values: Vec<Vec<String>>,
 }
@@ -22,7 +23,7 @@ impl<'a> SchemaReader<'a> {
         &mut self,
         union: &Union<'a>,
         variants: &[VariantFacts<'a>],
-    ) -> Option<Selection> {
+    ) -> Option<Selection<'a>> {
         if let Some(discriminator) = union.discriminator {
             let name = property_name(discriminator)
                 .filter(|_| self.selects_by_other_than_strings(union, variants))?;
@@ -85,7 +86,7 @@ impl<'a> SchemaReader<'a> {
         name: &str,
         discriminators: &[Node<'a>],
         variants: &[VariantFacts<'a>],
-    ) -> Option<Selection> {
+    ) -> Option<Selection<'a>> {
         let mut values = self.mapped_values(discriminators, variants);
         let listed: Vec<_> =
             variants.iter().map(|variant| self.selector_values(&variant.facts, name)).collect();
@@ -106,7 +107,7 @@ impl<'a> SchemaReader<'a> {
                     variant
                         .pointed
                         .filter(|_| is_named)
-                        .and_then(|found| found.target.key())
+                        .and_then(|found| self.name(found.target))
                         .map(Into::into),
                 );
             }
@@ -114,7 +115,8 @@ impl<'a> SchemaReader<'a> {
         let mut seen = HashSet::new();
         let are_distinct = values.iter().flatten().all(|value| seen.insert(value));
         let selector = Selector { property: name.to_owned(), is_closed };
-        (are_distinct && !seen.is_empty()).then_some(Selection { selector, values })
+        let discriminator = *discriminators.first()?;
+        (are_distinct && !seen.is_empty()).then_some(Selection { discriminator, selector, values })
     }
 
     /// The values of `mapping` for each variant. One for a schema outside the union belongs to its

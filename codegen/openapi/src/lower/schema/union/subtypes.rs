@@ -7,22 +7,13 @@
 use super::super::reading::facts::{Facts, Union};
 use super::super::{Hint, SchemaReader, Schemas, docs};
 use crate::lower::names::{Claim, Scope};
-use counterpart_document::load::{Identity, Node};
+use counterpart_document::load::Node;
 use counterpart_document::resolve::Position;
 use counterpart_model::{
     Selector, Shape, TaggedUnion, Type, UnionRule, UnionVariant, UntaggedUnion,
 };
-use std::collections::{HashMap, HashSet};
+use std::collections::HashSet;
 use std::rc::Rc;
-
-/// For each schema, the components that extend it directly.
-#[derive(Debug, Default)]
-pub(in crate::lower::schema) struct Subtypes<'a> {
-    of: HashMap<Identity, Vec<Node<'a>>>,
-}
-
-/// Maximum depth of inheritance.
-const GENERATIONS: usize = 16;
 
 impl<'a> Schemas<'a> {
     /// Returns the enum for a base schema.
@@ -36,7 +27,9 @@ impl<'a> Schemas<'a> {
         let discriminator = base.get("discriminator")?;
         let tag = discriminator.get("propertyName")?.as_str()?;
         let subtypes = self.reader.subtypes_with_tags(node, discriminator);
-        if !subtypes.iter().any(|(subtype, _)| *subtype != node) {
+        let schemas: Vec<Node<'a>> = subtypes.iter().map(|(subtype, _)| *subtype).collect();
+        self.reader.report_unlisted_children(node, discriminator, &schemas);
+        if schemas.iter().all(|subtype| *subtype == node) {
             return None;
         }
         let known = self.reader.selector_values(facts, tag);
@@ -77,6 +70,7 @@ impl<'a> Schemas<'a> {
                 .report_no_tag(discriminator, "two schemas have the same value for the property");
             return None;
         }
+        self.reader.add_parent(node, discriminator, &schemas, &variants);
         let claim = |variant: &UnionVariant| {
             Claim::identifier(&variant.rust).ordered_by(&variant.tags.join(" "))
         };
@@ -106,23 +100,6 @@ impl<'a> Schemas<'a> {
 }
 
 impl<'a> SchemaReader<'a> {
-    fn subtypes(&mut self) -> Rc<Subtypes<'a>> {
-        if let Some(known) = &self.subtypes {
-            return Rc::clone(known);
-        }
-        let mut subtypes = Subtypes::default();
-        for (_, component) in [self.components.as_slice(), self.shared.as_slice()].concat() {
-            for part in component.get("allOf").into_iter().flat_map(Node::items) {
-                if let Some(base) = self.target_of_reference(part) {
-                    subtypes.of.entry(base.identity()).or_default().push(component);
-                }
-            }
-        }
-        let subtypes = Rc::new(subtypes);
-        self.subtypes = Some(Rc::clone(&subtypes));
-        subtypes
-    }
-
     /// The content of a schema in the `allOf` of `child`, without the unions that list `child`: it
     /// satisfies them itself.
     pub(in crate::lower::schema) fn as_parent_of(
@@ -173,11 +150,7 @@ impl<'a> SchemaReader<'a> {
         base.get("discriminator").is_some()
             && base.get("oneOf").is_none()
             && base.get("anyOf").is_none()
-            && self
-                .subtypes()
-                .of
-                .get(&base.identity())
-                .is_some_and(|subtypes| subtypes.contains(&node))
+            && self.subtypes().has_child(base, node)
     }
 
     /// Returns `true` if the `mapping` of a discriminator names a schema, or one that only refers
@@ -215,35 +188,28 @@ impl<'a> SchemaReader<'a> {
                 None => subtypes.push((target, vec![value.to_owned()])),
             }
         }
-        for subtype in self.descendants(node) {
-            if !subtypes.iter().any(|(known, _)| *known == subtype) {
-                subtypes.push((subtype, subtype.key().map(str::to_owned).into_iter().collect()));
+        let has_mapping = !subtypes.is_empty();
+        let descendants = self.subtypes().descendants(node);
+        let is_in_root = |schema: Node<'a>| schema.source() == self.root.source();
+        for subtype in &descendants {
+            let name = self.name(*subtype);
+            // Merging files doesn't take a value away from the schema that has it otherwise.
+            let is_taken = self.merges_files
+                && !is_in_root(*subtype)
+                && (subtypes.iter().flat_map(|(_, values)| values).any(|one| Some(&**one) == name)
+                    || descendants.iter().any(|other| is_in_root(*other) && other.key() == name));
+            if !is_taken && !subtypes.iter().any(|(known, _)| known == subtype) {
+                subtypes.push((*subtype, name.map(str::to_owned).into_iter().collect()));
             }
+        }
+
+        // In Swagger 2.0, the parent is a variant too. The conversion only adds it to families in
+        // `definitions`.
+        let is_swagger = self.merges_files && self.resolver.workspace().is_converted();
+        if is_swagger && !has_mapping && !subtypes.is_empty() {
+            subtypes.extend(self.name(node).map(|name| (node, vec![name.to_owned()])));
         }
         subtypes
-    }
-
-    /// All components that extend a base, also indirectly.
-    fn descendants(&mut self, base: Node<'a>) -> Vec<Node<'a>> {
-        let subtypes = self.subtypes();
-        let mut all: Vec<Node<'a>> = Vec::new();
-        let mut generation = vec![base];
-        for _ in 0..GENERATIONS {
-            let mut next = Vec::new();
-            for subtype in generation
-                .iter()
-                .flat_map(|base| subtypes.of.get(&base.identity()).into_iter().flatten())
-            {
-                if *subtype != base && !all.contains(subtype) {
-                    all.push(*subtype);
-                    if subtype.get("discriminator").is_none() {
-                        next.push(*subtype);
-                    }
-                }
-            }
-            generation = next;
-        }
-        all
     }
 }
 

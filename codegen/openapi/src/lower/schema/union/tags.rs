@@ -4,6 +4,7 @@ use super::super::SchemaReader;
 use super::super::reading::facts::{Cover, Facts};
 use super::super::reading::type_set::TypeSet;
 use super::variants::VariantFacts;
+use crate::files::{mapping_advice, reference_to};
 use counterpart_diagnostic::{Diagnostic, codes::lower as codes};
 use counterpart_document::load::Node;
 use counterpart_model::Literal;
@@ -39,6 +40,10 @@ impl<'a> SchemaReader<'a> {
         for (variant, pinned) in variants.iter().zip(pins) {
             let Some(values) = self.tags_of_variant(variant, pinned, &mapping, discriminator)
             else {
+                if variant.pointed.is_some_and(|pointed| pointed.target.parent().is_none()) {
+                    self.report_unnamed_files(discriminator, variants, &mapping);
+                    return None;
+                }
                 let constants = self.tag_values(&variant.facts, name).unwrap_or_default();
                 let reason = if constants.is_empty() {
                     "an inline schema has no constant value for the property"
@@ -77,7 +82,7 @@ impl<'a> SchemaReader<'a> {
             if let Some(target) =
                 self.resolver.resolve_mapping(member.value, self.report.diagnostics())
             {
-                mapping.push((member.name, member.value, target));
+                mapping.push((member.name, member.value, self.merged(target)));
             }
         }
         mapping
@@ -124,7 +129,7 @@ impl<'a> SchemaReader<'a> {
         if !mapped.is_empty() {
             return Some(mapped);
         }
-        target.and_then(Node::key).map(|name| vec![name.to_owned()])
+        target.and_then(|target| self.name(target)).map(|name| vec![name.to_owned()])
     }
 
     /// The constant values of a property in a schema, or else in all variants of its union.
@@ -230,6 +235,35 @@ impl<'a> SchemaReader<'a> {
     }
 
     pub(super) fn report_no_tag(&mut self, discriminator: Node<'a>, why: &str) {
+        let help = "move each schema to `components`, or give the property a different `const` in \
+                    each";
+        self.report_unusable(discriminator, why, help);
+    }
+
+    /// Reports variants that are whole files, and so have no key to serve as their value.
+    fn report_unnamed_files(
+        &mut self,
+        discriminator: Node<'a>,
+        variants: &[VariantFacts<'a>],
+        mapping: &[(&'a str, Node<'a>, Node<'a>)],
+    ) {
+        let workspace = self.resolver.workspace();
+        let files = variants.iter().filter_map(|variant| Some(variant.pointed?.target));
+        let entries: Vec<(&str, String)> = files
+            .filter(|file| file.parent().is_none())
+            .filter(|file| mapping.iter().all(|(_, _, mapped)| mapped != file))
+            .filter_map(|file| {
+                let is_its_entry = |(.., to): &&(_, _, Node<'a>)| self.entries.target(*to) == file;
+                let meant = mapping.iter().find(is_its_entry).map(|(value, ..)| *value);
+                let value = meant.or_else(|| self.entries.name(file))?;
+                Some((value, reference_to(workspace, discriminator, file)))
+            })
+            .collect();
+        let why = "a schema in a file of its own has no value for the property";
+        self.report_unusable(discriminator, why, &mapping_advice(discriminator, &entries));
+    }
+
+    fn report_unusable(&mut self, discriminator: Node<'a>, why: &str, help: &str) {
         let name = discriminator.get("propertyName").and_then(Node::as_str);
         let name = name.map(|name| format!(" `{name}`")).unwrap_or_default();
         let message = format!("discriminator{name} cannot be used: {why}");
@@ -237,10 +271,7 @@ impl<'a> SchemaReader<'a> {
             discriminator,
             Diagnostic::warning(codes::DISCRIMINATOR, message)
                 .at(discriminator.place(), "the schemas are tried in turn instead")
-                .help(
-                    "move each schema to `components`, or give the property a different `const` \
-                     in each",
-                ),
+                .help(help),
         );
     }
 
@@ -282,11 +313,19 @@ impl<'a> SchemaReader<'a> {
             let message = format!(
                 "the `mapping` for `{value}` refers to a schema that is not part of the union"
             );
+            // The union may reach the same schema through another reference.
+            let meant = self.facts(*target).place();
+            let mut targets = variants.iter().filter_map(|variant| Some(variant.pointed?.target));
+            let help = match targets.find(|own| self.facts(*own).place() == meant) {
+                Some(own) => format!(
+                    "refer to the schema that the union refers to: `{}`",
+                    reference_to(self.resolver.workspace(), *node, own)
+                ),
+                None => "add the schema to the union, or remove the entry".to_owned(),
+            };
             self.report.push_once(
                 *node,
-                Diagnostic::warning(codes::MAPPING, message)
-                    .at(node.place(), "ignored")
-                    .help("add the schema to the union, or remove the entry"),
+                Diagnostic::warning(codes::MAPPING, message).at(node.place(), "ignored").help(help),
             );
         }
     }

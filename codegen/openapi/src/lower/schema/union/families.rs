@@ -1,0 +1,109 @@
+//! Records the values of the discriminators that are used, and reports a `mapping` that isn't.
+
+use super::super::reading::facts::{Facts, Union};
+use super::super::shapes::define::is_named;
+use super::super::{SchemaReader, Schemas};
+use super::variants::VariantFacts;
+use crate::files::{Family, FamilyMember};
+use counterpart_diagnostic::{Diagnostic, codes::lower as codes};
+use counterpart_document::load::Node;
+use counterpart_model::UnionVariant;
+
+impl<'a> Schemas<'a> {
+    /// Reports the `mapping` of a parent without a name, which never becomes an enum.
+    pub(in crate::lower::schema) fn report_inline_parent(&mut self, facts: &Facts<'a>) {
+        let is_inline = |base: &Node<'a>| !is_named(*base) && self.reader.entry(*base).is_none();
+        let inline = facts.base.filter(is_inline).and_then(|base| base.get("discriminator"));
+        if let Some(discriminator) = inline {
+            let help = "replace this schema with a `$ref` to a named parent schema";
+            self.reader.report_unused_mapping(discriminator, "its schema is inline", help);
+        }
+    }
+}
+
+impl<'a> SchemaReader<'a> {
+    /// Records a union. `values` has a list for each variant.
+    pub(super) fn add_union(
+        &mut self,
+        union: &Union<'a>,
+        discriminator: Node<'a>,
+        variants: &[VariantFacts<'a>],
+        values: &[Vec<String>],
+    ) {
+        let mut members = Vec::new();
+        for (variant, values) in variants.iter().zip(values) {
+            let Some(pointed) = variant.pointed else { continue };
+            let reference = union.discriminator.and_then(|_| variant.node.get("$ref")?.as_str());
+            members
+                .extend(values.iter().map(|value| self.member(value, pointed.target, reference)));
+        }
+        self.add_family(union.variants.parent().unwrap_or(union.variants), discriminator, members);
+    }
+
+    /// Records a parent. `schemas` has the schema of each variant.
+    pub(super) fn add_parent(
+        &mut self,
+        parent: Node<'a>,
+        discriminator: Node<'a>,
+        schemas: &[Node<'a>],
+        variants: &[UnionVariant],
+    ) {
+        let mut members = Vec::new();
+        for (schema, variant) in schemas.iter().zip(variants) {
+            members.extend(variant.tags.iter().map(|value| self.member(value, *schema, None)));
+        }
+        self.add_family(parent, discriminator, members);
+    }
+
+    fn member(
+        &self,
+        value: &str,
+        schema: Node<'a>,
+        reference: Option<&'a str>,
+    ) -> FamilyMember<'a> {
+        FamilyMember { value: value.to_owned(), schema, name: self.entries.name(schema), reference }
+    }
+
+    fn add_family(
+        &mut self,
+        owner: Node<'a>,
+        discriminator: Node<'a>,
+        members: Vec<FamilyMember<'a>>,
+    ) {
+        // A schema is lowered again wherever `allOf` copies it.
+        if self.resolver.workspace().is_split()
+            && self.families.iter().all(|family| family.owner != owner)
+        {
+            self.families.push(Family { owner, discriminator, members });
+        }
+    }
+
+    /// Reports the `mapping` of a union that becomes its only variant's type, unless that type
+    /// restricts the property itself.
+    pub(super) fn report_single_variant(&mut self, union: &Union<'a>, only: &VariantFacts<'a>) {
+        let Some(discriminator) = union.discriminator else { return };
+        let property = discriminator.get("propertyName").and_then(Node::as_str).unwrap_or_default();
+        if only.facts.unions.is_empty() && self.selector_values(&only.facts, property).is_none() {
+            let help = "restrict the property with `enum`, or remove `mapping`";
+            self.report_unused_mapping(discriminator, "the union has only one schema", help);
+        }
+    }
+
+    pub(in crate::lower::schema) fn report_unused_mapping(
+        &mut self,
+        discriminator: Node<'a>,
+        why: &str,
+        help: &str,
+    ) {
+        // In Swagger 2.0, only the conversion writes a `mapping`.
+        let is_written = !self.resolver.workspace().is_converted();
+        let mapping = discriminator.get("mapping").filter(|found| is_written && !found.is_empty());
+        let Some(mapping) = mapping else { return };
+
+        let message = format!("`mapping` has no effect, because {why}");
+        self.report.push_grouped(mapping, why, codes::UNUSED_MAPPING, || {
+            let label = "the discriminator isn't checked, and selects no schema";
+            (Diagnostic::warning(codes::UNUSED_MAPPING, message).help(help), label)
+        });
+    }
+}

@@ -1,0 +1,3 @@
+type: object
+properties: { kind: { type: string } }
+discriminator: { propertyName: kind }

@@ -18,6 +18,7 @@ mod foreign;
 mod handlers;
 mod hostile;
 mod init;
+mod layouts;
 mod losses;
 mod merges;
 mod mock;

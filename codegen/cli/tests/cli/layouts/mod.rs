@@ -1,0 +1,389 @@
+//! Contracts that are split into files, with and without `merge-files`.
+
+#![expect(clippy::unwrap_used, reason = "a test fails by a panic")]
+
+mod public;
+mod refile;
+
+use std::fs;
+use std::path::{Path, PathBuf};
+
+use counterpart_build::{DocumentInput, LoadedDocument};
+use counterpart_document::load::Disk;
+use counterpart_test_support::components::slow_tests;
+use counterpart_test_support::dependencies::{manifest_table, reusing_cargo};
+use counterpart_test_support::drift::write_if_changed;
+use serde_json::{Value, json};
+
+use crate::command::{folder, text};
+use crate::workspace::run;
+
+const KEY: &str = "merge-files = true";
+
+const PET: &str = "{ type: object, required: [kind], properties: { kind: { type: string } }";
+const FAMILY: &str = "
+Pet: { type: object, required: [kind], properties: { kind: { type: string } }, discriminator: { propertyName: kind } }
+Cat: { allOf: [{ $ref: '#/Pet' }, { required: [name, color], properties: { name: { type: string }, color: { type: string }, chip: { type: string, writeOnly: true } } }] }
+Dog: { allOf: [{ $ref: '#/Pet' }, { properties: { tricks: { type: integer } } }] }
+";
+const LISTED: &str = "Pet: { $ref: 'models.yaml#/Pet' }, Cat: { $ref: 'models.yaml#/Cat' }";
+const ENTRY: &str = "{ $ref: '#/components/schemas/Pet' }";
+
+/// A document whose only operation takes and returns `schema`.
+fn document(schema: &str, schemas: &str) -> String {
+    let content = format!("content: {{ application/json: {{ schema: {schema} }} }}");
+    format!(
+        "openapi: 3.1.0
+info: {{ title: Pets, version: 1.0.0 }}
+paths:
+  /pets:
+    post:
+      operationId: addPet
+      requestBody: {{ required: true, {content} }}
+      responses: {{ '200': {{ description: A., {content} }}, '400': {{ description: B. }} }}
+components: {{ schemas: {{ {schemas} }} }}
+"
+    )
+}
+
+/// A workspace with a root document, other files, and the options of an `api` crate.
+fn project(name: &str, document: &str, files: &[(&str, &str)]) -> PathBuf {
+    let root = folder(name);
+    write_if_changed(&root.join("Cargo.toml"), "[workspace]\n");
+    write_if_changed(&root.join("openapi.yaml"), document);
+    files.iter().for_each(|(name, text)| write_if_changed(&root.join(name), text));
+    set_options(&root, "");
+    root
+}
+
+fn family(name: &str) -> PathBuf {
+    project(name, &document(ENTRY, LISTED), &[("models.yaml", FAMILY)])
+}
+
+fn set_options(root: &Path, options: &str) {
+    let text = format!("document = '../openapi.yaml'\ninterface = 'v4'\n{options}\n");
+    write_if_changed(&root.join("api/counterpart.toml"), &text);
+}
+
+fn generate(root: &Path) -> String {
+    run(&root.join("api"), "generate", 0)
+}
+
+fn read(root: &Path, file: &str) -> String {
+    fs::read_to_string(root.join(file)).unwrap()
+}
+
+fn edit(root: &Path, file: &str, old: &str, new: &str) {
+    let text = read(root, file);
+    assert!(text.contains(old), "{text}");
+    write_if_changed(&root.join(file), &text.replace(old, new));
+}
+
+fn bundled_schemas(root: &Path) -> Value {
+    serde_json::from_str::<Value>(&read(root, "api/openapi.json")).unwrap()["components"]["schemas"]
+        .take()
+}
+
+#[track_caller]
+fn assert_has(text: &str, parts: &[&str]) {
+    for part in parts {
+        assert!(text.contains(part), "`{part}` is missing from:\n{text}");
+    }
+}
+
+/// Returns the `mapping` that a message advises.
+fn advised_mapping(output: &str) -> &str {
+    output.split_once("add `").unwrap().1.split_once('`').unwrap().0
+}
+
+#[test]
+fn a_parent_finds_its_children_with_the_key_or_the_advised_mapping() {
+    let root = family("layouts-family");
+    let output = generate(&root);
+    assert_has(&output, &["CP1166", "`Cat`, `Dog`", KEY, "changes what callers may send"]);
+    assert_has(&read(&root, "api/src/types.rs"), &["pub struct ModelsPet,"]);
+    let mapping = &bundled_schemas(&root)["Pet2"]["discriminator"]["mapping"];
+    assert_eq!(*mapping, json!({ "Cat": "#/components/schemas/Cat2" }));
+
+    set_options(&root, KEY);
+    assert!(!generate(&root).contains("CP11"));
+    assert!(!run(&root, "check", 0).contains("CP11"));
+    let parts = ["pub enum Pet by", "Dog(Dog)", "pub use self::Pet as ModelsPet;"];
+    assert_has(&read(&root, "api/src/types.rs"), &parts);
+    let schemas = bundled_schemas(&root);
+    let mut names: Vec<_> = schemas.as_object().unwrap().keys().collect();
+    names.sort();
+    assert_eq!(names, ["Cat", "Dog", "Pet"]);
+
+    set_options(&root, "");
+    let with_mapping = format!("propertyName: kind, {}", advised_mapping(&output));
+    edit(&root, "models.yaml", "propertyName: kind", &with_mapping);
+    assert!(!generate(&root).contains("CP11"));
+    assert_has(&read(&root, "api/src/types.rs"), &["pub enum ModelsPet by", "\"Dog\""]);
+}
+
+#[test]
+fn a_parent_that_is_never_sent_gets_no_warning() {
+    let document = document("{ $ref: '#/components/schemas/Cat' }", LISTED);
+    let root = project("layouts-unsent", &document, &[("models.yaml", FAMILY)]);
+    assert!(!generate(&root).contains("CP11"));
+}
+
+#[test]
+fn a_file_is_named_by_its_entry_or_else_its_stem() {
+    let union = "{ oneOf: [{ $ref: cat_v1.yaml }, { $ref: Dog.yaml }], \
+                 discriminator: { propertyName: kind } }";
+    let variant = format!("{PET} }}");
+    let files = [("Pet.yaml", union), ("cat_v1.yaml", &variant), ("Dog.yaml", &variant)];
+    let listed = "Pet: { $ref: Pet.yaml }, Cat: { $ref: cat_v1.yaml }, Tom: { $ref: cat_v1.yaml }";
+    let root = project("layouts-files", &document(ENTRY, listed), &files);
+    let output = generate(&root);
+    assert_has(&output, &["CP1162", "CP1166", "{ 'Cat': 'cat_v1.yaml', 'Dog': 'Dog.yaml' }"]);
+
+    set_options(&root, KEY);
+    assert!(!generate(&root).contains("CP11"));
+    let parts = ["Cat(Cat) adds \"Cat\"", "Dog(Dog) adds \"Dog\"", "pub type Tom = Cat;"];
+    assert_has(&read(&root, "api/src/types.rs"), &parts);
+
+    set_options(&root, "");
+    let with_mapping = format!("propertyName: kind, {}", advised_mapping(&output));
+    edit(&root, "Pet.yaml", "propertyName: kind", &with_mapping);
+    assert!(!generate(&root).contains("CP11"));
+}
+
+#[test]
+fn a_mapping_can_name_an_entry() {
+    let models = format!(
+        "Pet: {{ oneOf: [{{ $ref: '#/Cat' }}, {{ $ref: '#/Dog' }}], \
+         discriminator: {{ propertyName: kind, mapping: {{ cat: Cat }} }} }}
+Cat: {PET} }}
+Dog: {PET} }}"
+    );
+    let root = project("layouts-mapping", &document(ENTRY, LISTED), &[("models.yaml", &models)]);
+    assert_has(&generate(&root), &["CP1163", "refers to: `#/Cat`", "CP1166", "`'cat': '#/Cat'`"]);
+
+    set_options(&root, KEY);
+    assert!(!generate(&root).contains("CP11"));
+    assert_has(&read(&root, "api/src/types.rs"), &["Cat(Cat) adds \"cat\""]);
+}
+
+#[test]
+fn a_renamed_variant_keeps_its_value_except_for_progenitor() {
+    let models = format!(
+        "Pet: {{ oneOf: [{{ $ref: '#/Cat' }}, {{ $ref: '#/Dog' }}], \
+         discriminator: {{ propertyName: kind }} }}
+Cat: {PET} }}
+Dog: {PET} }}"
+    );
+    // An entry with another name stays an alias, and the root has a `Cat` of its own.
+    let listed = "Animal: { $ref: 'models.yaml#/Pet' }, Cat: { type: string }";
+    let document = document("{ $ref: '#/components/schemas/Animal' }", listed);
+    let root = project("layouts-clash", &document, &[("models.yaml", &models)]);
+    for options in ["", KEY] {
+        set_options(&root, options);
+        generate(&root);
+        let mapping = &bundled_schemas(&root)["Pet"]["discriminator"]["mapping"];
+        assert_eq!(*mapping, json!({ "Cat": "#/components/schemas/Cat2" }));
+        assert_has(&read(&root, "api/src/types.rs"), &["pub type Animal = Pet;"]);
+    }
+
+    let root = family("layouts-progenitor");
+    edit(&root, "openapi.yaml", "3.1.0", "3.0.3");
+    let clients = ["", KEY].map(|key| {
+        let options = format!("document = '../openapi.yaml'\nclient = 'progenitor'\n{key}\n");
+        write_if_changed(&root.join("api/counterpart.toml"), &options);
+        assert!(!generate(&root).contains("CP1166"));
+        read(&root, "api/src/lib.rs")
+    });
+    assert_eq!(clients[0], clients[1]);
+    assert_has(&clients[0], &["pub struct Cat2"]);
+}
+
+#[test]
+fn an_xml_element_is_named_after_its_schema() {
+    let list = "{ type: array, xml: { name: pets }, items: { $ref: 'models.yaml#/Cat' } }";
+    let document = document(list, "").replace("application/json", "application/xml");
+    let models = format!("Cat: {PET} }}");
+    let root = project("layouts-xml", &document, &[("models.yaml", &models)]);
+    assert_has(&generate(&root), &["CP1166", "`xml: { name: Cat }`"]);
+    assert!(!read(&root, "api/src/operations.rs").contains("\"Cat\""));
+
+    set_options(&root, KEY);
+    assert!(!generate(&root).contains("CP1166"));
+    assert_has(&read(&root, "api/src/operations.rs"), &["\"Cat\""]);
+}
+
+#[test]
+fn a_swagger_family_in_another_file_includes_its_parent() {
+    let document = "swagger: '2.0'
+info: { title: Pets, version: 1.0.0 }
+paths: { /pets: { get: { responses: { 200: { description: A., schema: { $ref: 'models.yaml#/Pet' } } } } } }
+";
+    let models = FAMILY.replace("{ propertyName: kind }", "kind");
+    let root = project("layouts-swagger", document, &[("models.yaml", &models)]);
+    let output = generate(&root);
+    assert!(output.contains("CP1166") && !output.contains("mapping"), "{output}");
+
+    set_options(&root, KEY);
+    generate(&root);
+    assert_has(&read(&root, "api/src/types.rs"), &["Cat(Cat)", "Dog(Dog)", "Pet(PetBase)"]);
+}
+
+#[test]
+fn init_writes_the_key_if_it_corrects_a_type_or_every_item_survives() {
+    let plain = format!("Pet: {PET} }}\nCat: {PET} }}");
+    let union = "{ oneOf: [{ $ref: cat_v1.yaml }, { type: string }] }";
+    let variant = format!("{PET} }}");
+    let cases = [
+        (document(ENTRY, LISTED), FAMILY, true),
+        (document(ENTRY, LISTED), &plain, true),
+        (document("{ $ref: 'models.yaml#/Pet' }", ""), &plain, false),
+        // The variant `CatV1` would become `Cat`.
+        (document(union, "Cat: { $ref: cat_v1.yaml }"), &plain, false),
+    ];
+    for (document, models, has_key) in cases {
+        let root = folder("layouts-init");
+        write_if_changed(&root.join("openapi.yaml"), &document);
+        write_if_changed(&root.join("models.yaml"), models);
+        write_if_changed(&root.join("cat_v1.yaml"), &variant);
+        assert!(!run(&root, "init openapi.yaml", 0).contains("CP1166"));
+        assert_eq!(read(&root, "api/counterpart.toml").contains(KEY), has_key, "{document}");
+    }
+}
+
+#[test]
+fn generate_mentions_the_key_once_if_a_move_renames_a_type() {
+    let models = format!("Pet: {PET} }}");
+    let single = document(ENTRY, &models);
+    let root = project("layouts-move", &single, &[("models.yaml", &models)]);
+    generate(&root);
+
+    let split = document(ENTRY, "Pet: { $ref: 'models.yaml#/Pet' }");
+    write_if_changed(&root.join("openapi.yaml"), &split);
+    assert_has(&generate(&root), &["`Pet` is now `ModelsPet`", KEY]);
+    assert!(!generate(&root).contains(KEY));
+}
+
+#[test]
+fn tools_only_merge_files_if_the_project_does() {
+    let root = family("layouts-tools");
+    let input = || DocumentInput::new(root.join("openapi.yaml"));
+    let names = |input: DocumentInput| -> Vec<String> {
+        let contract = LoadedDocument::open(input, &Disk).unwrap().contract;
+        contract.types.iter().map(|(_, definition)| definition.name.rust.clone()).collect()
+    };
+    assert_eq!(names(input().merge_files()), ["Pet", "Cat", "Dog"]);
+    assert_eq!(names(input()), ["Pet", "Cat", "ModelsPet", "ModelsCat"]);
+
+    let single = FAMILY.trim().replace('\n', ", ").replace("#/", "#/components/schemas/");
+    write_if_changed(&root.join("old.yaml"), &document(ENTRY, &single));
+    run(&root, "diff old.yaml openapi.yaml", 1);
+    set_options(&root, KEY);
+    run(&root, "diff old.yaml openapi.yaml", 0);
+}
+
+#[test]
+fn accepted_ids_match_with_and_without_the_key() {
+    let models = "Pet: { type: object, properties: { name: { type: string, maxLength: 9 }, \
+                  data: { type: string, contentSchema: { items: { $ref: '#/Cat' } } } } }
+Cat: { type: integer }";
+    let files = [("models.yaml", models), ("old/models.yaml", models)];
+    let document = document("{ $ref: 'models.yaml#/Pet' }", LISTED);
+    let root = project("layouts-ids", &document, &files);
+    write_if_changed(&root.join("old/openapi.yaml"), &document);
+    edit(&root, "models.yaml", "maxLength: 9", "maxLength: 5");
+    edit(&root, "models.yaml", "type: integer", "type: boolean");
+
+    // These are the IDs that 0.1.9 prints.
+    write_if_changed(&root.join("accepted.txt"), include_str!("accepted.txt"));
+    for options in ["", KEY] {
+        set_options(&root, options);
+        run(&root, "diff old/openapi.yaml openapi.yaml", 1);
+        let output = run(&root, "diff old/openapi.yaml openapi.yaml --accept accepted.txt", 0);
+        assert!(!output.contains("warning"), "{output}");
+    }
+}
+
+#[test]
+fn moving_a_schema_out_of_an_unsupported_part_is_no_change() {
+    let with_header = |schema: &str, schemas: &str| {
+        let header = format!("{{ content: {{ application/json: {{ schema: {schema} }} }} }}");
+        let response = format!("description: B., headers: {{ Pet: {header} }}");
+        document("{ type: string }", schemas).replace("description: B.", &response)
+    };
+    let models = format!("Pet: {PET} }}");
+    let old = with_header(ENTRY, &models);
+    let new = with_header("{ $ref: 'models.yaml#/Pet' }", "");
+    let root = project("layouts-header", &new, &[("models.yaml", &models), ("old.yaml", &old)]);
+    run(&root, "diff old.yaml openapi.yaml", 0);
+
+    edit(&root, "models.yaml", "type: string", "type: integer");
+    assert_has(&run(&root, "diff old.yaml openapi.yaml", 1), &["unsupported-part-changed"]);
+}
+
+#[test]
+fn a_borrower_is_told_if_only_one_crate_merges_files() {
+    for only in ["client", "types"] {
+        let root = family("layouts-lender");
+        set_options(&root, &format!("only = '{only}'\n{KEY}"));
+        generate(&root);
+        let borrower = document("{ $ref: 'openapi.yaml#/components/schemas/Pet' }", "");
+        write_if_changed(&root.join("shop.yaml"), &borrower);
+
+        for (key, code) in [("", 2), (KEY, 0)] {
+            let options = format!(
+                "document = '../shop.yaml'\ninterface = 'v4'\nonly = 'client'\n{key}
+extern-schemas.'../openapi.yaml' = '::api'\ndependencies.api.path = '../api'\n"
+            );
+            write_if_changed(&root.join("shop/counterpart.toml"), &options);
+            let output = run(&root.join("shop"), "generate", code);
+            assert_eq!(output.contains("sets `merge-files`"), key.is_empty(), "{output}");
+        }
+        assert_has(&read(&root, "shop/src/types.rs"), &["pub use ::api::types::Pet;"]);
+    }
+}
+
+const PROGRAM: &str = r#"
+use api::prelude::*;
+use api::types::{Cat, ModelsCat, ModelsCatFields, ModelsCatRequest, ModelsCatRequestFields};
+use api::types::{Pet, PetRequest};
+
+struct Shelter;
+
+impl Api for Shelter {
+    async fn add_pet(&self, _call: Call, request: AddPetRequest) -> AddPetResult {
+        let PetRequest::Cat(cat) = request.body else { panic!("expected a cat") };
+        let name = format!("{} {}", cat.name, cat.chip.unwrap());
+        Ok(Pet::Cat(ModelsCat::new(ModelsCatFields { name, color: cat.color })))
+    }
+}
+
+#[tokio::main(flavor = "current_thread")]
+async fn main() {
+    let client = Client::new(Router { api: Shelter }.into_service());
+    let fields = ModelsCatRequestFields { name: "Tom".into(), color: "gray".into() };
+    let cat = PetRequest::Cat(ModelsCatRequest::new(fields).with_chip("7"));
+    let Pet::Cat(Cat { name, .. }) = client.add_pet(cat).await.unwrap() else { return };
+    print!("{name}");
+}
+"#;
+
+#[test]
+fn a_merged_crate_is_compiled_and_called_through_its_former_names() {
+    if !slow_tests() {
+        return;
+    }
+    let root = family("layouts-compiled");
+    let repository = counterpart_test_support::root();
+    let runtime = repository.join("codegen/runtime");
+    set_options(&root, &format!("runtime = '{}'\n{KEY}", runtime.display()));
+    generate(&root);
+
+    let manifest = "[package]\nname = 'split-pets'\nedition = '2024'\n[workspace]
+[dependencies]\napi.path = 'api'\ntokio = { version = '1', features = ['macros', 'rt'] }\n";
+    write_if_changed(&root.join("Cargo.toml"), &format!("{manifest}{}", manifest_table()));
+    write_if_changed(&root.join("src/main.rs"), PROGRAM);
+    fs::copy(repository.join("Cargo.lock"), root.join("Cargo.lock")).unwrap();
+    let output = reusing_cargo(&root).arg("run").output().unwrap();
+    assert_eq!(String::from_utf8_lossy(&output.stdout), "Tom 7", "{}", text(&output));
+}

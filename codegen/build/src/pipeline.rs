@@ -87,6 +87,8 @@ pub(crate) fn run<S: Stages>(
     if let Some(last) = published.last() {
         S::keep_names(build, present.contract(), last);
     }
+    let version = &present.contract().version().text;
+    generation.is_published = published.iter().any(|one| one.version().text == *version);
     compare::<S>(present.contract(), &published, generation.version_place, product);
     if let Some(last) = published.last().filter(|_| is_judged) {
         let new = generation.version_place.map(|_| present.contract().version().text.clone());

@@ -36,6 +36,8 @@ pub struct Generation {
     /// The place where the contract declares its version.
     pub(crate) version_place: Option<Span>,
     pub(crate) published_versions: Vec<PathBuf>,
+    /// True if one of those has the current version.
+    pub(crate) is_published: bool,
     pub(crate) verdict: Option<Verdict>,
     pub(crate) publisher: Option<Publisher>,
     /// The protos or definitions, for a copy of the contract.
@@ -83,6 +85,7 @@ impl Generation {
             dialect: None,
             version_place: None,
             published_versions: Vec::new(),
+            is_published: false,
             verdict: None,
             publisher: None,
             copy: Vec::new(),
@@ -202,6 +205,12 @@ impl Generation {
     /// Returns the published versions that the contract was compared with, oldest first.
     pub fn published_versions(&self) -> &[PathBuf] {
         &self.published_versions
+    }
+
+    /// Returns true if the contract has published versions, but the current one isn't among them.
+    #[doc(hidden)]
+    pub fn is_unpublished(&self) -> bool {
+        !self.published_versions.is_empty() && !self.is_published
     }
 
     /// Returns the verdict on the changes since the last published version. This requires a

@@ -11,6 +11,7 @@ use std::fs;
 use std::path::{Path, PathBuf};
 
 use crate::command::{counterpart, folder, text};
+use crate::workspace::run;
 
 const ORDERS: &str = "openapi: 3.1.0
 info: { title: Orders, version: 1.0.0 }
@@ -366,6 +367,25 @@ fn a_published_version_keeps_its_list_and_names_read_only_properties() {
     let change = "\n  placeOrder: request property `order.total` is now read-only";
     assert!(output.contains(&format!("changes since version 1.0.0:{change}\n")), "{output}");
     assert!(output.contains(&format!("may still compile:{change}; check")), "{output}");
+}
+
+#[test]
+fn a_change_to_an_unpublished_version_gets_a_note() {
+    let note = "note: version 1.1.0 isn't published, so further edits won't fail the build";
+    let folder = project("unpublished", &["openapi.yaml"]);
+    let generate = || run(&folder, "generate --output api", 0);
+    run(&folder, "publish openapi.yaml", 0);
+    assert!(!generate().contains("isn't published"));
+
+    edit(&folder.join("openapi.yaml"), "1.0.0", "1.1.0");
+    for (from, to) in [("total", "sum"), ("note", "remark")] {
+        edit(&folder.join("order.yaml"), from, to);
+        assert!(generate().contains(note));
+        assert!(!generate().contains(note));
+    }
+
+    run(&folder, "publish openapi.yaml", 0);
+    assert!(!generate().contains(note));
 }
 
 #[test]

@@ -7,19 +7,10 @@ use crate::json::Encode;
 use crate::message::body::{Body, BodyError};
 use crate::message::draft::Direction;
 use futures_core::Stream;
-use std::cell::Cell;
 use std::pin::Pin;
 use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 use std::task::{Context, Poll, ready};
 use std::time::Duration;
-
-thread_local! {
-    /// Whether the incoming stream that ended last was missing the `[DONE]` that its contract lists.
-    ///
-    /// A relay reads this right after polling its source. It can't ask the source, which is any
-    /// `Stream`, and often an adapter such as `filter` around the `Events`.
-    pub(super) static WAS_CUT_OFF: Cell<bool> = const { Cell::new(false) };
-}
 
 /// A server-sent event.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -72,14 +63,14 @@ impl<T> From<T> for Event<T> {
 #[derive(Debug)]
 pub struct Events<T> {
     items: Once<Event<T>>,
-    pub(super) position: SharedPosition,
+    position: SharedPosition,
     ending: Ending,
 }
 
 /// Decides whether `[DONE]` is sent after the last event.
 #[derive(Debug, Clone, Copy)]
 enum Ending {
-    /// It is sent if the contract lists it, unless a relayed stream was cut off.
+    /// It is sent if the contract lists it.
     AsListed,
     /// It is sent if the contract lists it and it was received. A stream that broke off must not
     /// look complete.
@@ -89,19 +80,19 @@ enum Ending {
 
 /// The progress of a stream that is read. A client resumes it with `id` and `retry`.
 #[derive(Debug, Default)]
-pub(super) struct Position {
+struct Position {
     id: Option<String>,
     retry: Option<u64>,
+    /// True if the contract of the stream lists `[DONE]`.
+    expects_done: bool,
     is_done: bool,
-    /// True if this stream relays one that ended without its `[DONE]`.
-    pub(super) is_cut_off: bool,
 }
 
 #[derive(Debug, Default, Clone)]
 pub(super) struct SharedPosition(Arc<Mutex<Position>>);
 
 impl SharedPosition {
-    pub(super) fn lock(&self) -> MutexGuard<'_, Position> {
+    fn lock(&self) -> MutexGuard<'_, Position> {
         self.0.lock().unwrap_or_else(PoisonError::into_inner)
     }
 
@@ -142,6 +133,16 @@ impl<T> Events<T> {
     pub fn with_done(self) -> Self {
         Self { ending: Ending::Done, ..self }
     }
+
+    /// Returns the position of an incoming stream that is only complete after `[DONE]`.
+    pub(super) fn position_if_marked(&self) -> Option<SharedPosition> {
+        self.position.lock().expects_done.then(|| self.position.clone())
+    }
+
+    /// Only sends `[DONE]` if the stream at this position receives it.
+    pub(super) fn ending_like(self, position: SharedPosition) -> Self {
+        Self { position, ending: Ending::AsReceived, ..self }
+    }
 }
 
 impl<T: Send + 'static> Events<T> {
@@ -168,6 +169,7 @@ impl<T: 'static> Events<T> {
         let lines = LineReader::new(body, LineEnds::Events);
         let block = Block::default();
         let position = SharedPosition::default();
+        position.lock().expects_done = framing.ends_with_done;
         let reading = Reading {
             lines,
             framing,
@@ -201,7 +203,6 @@ impl<T: Encode + 'static> Events<T> {
             match (event, ending) {
                 (Some(event), _) => write_event(event),
                 (None, Ending::AsReceived) if !position.lock().is_done => Ok(String::new()),
-                (None, Ending::AsListed) if position.lock().is_cut_off => Ok(String::new()),
                 (None, _) => Ok(write(&Event::from(()), DONE)),
             }
         })
@@ -348,7 +349,6 @@ impl<T> Stream for Reading<T> {
             }
         }
         self.ended = true;
-        WAS_CUT_OFF.set(self.framing.ends_with_done && !self.position.lock().is_done);
         Poll::Ready(None)
     }
 }

@@ -1,6 +1,5 @@
 //! Relays another service's stream as server-sent events.
 
-use super::events::{SharedPosition, WAS_CUT_OFF};
 use super::{Event, Events};
 use crate::message::body::BodyError;
 use counterpart_formats::forwarding::{IncomingCall, upstream_time};
@@ -25,19 +24,19 @@ impl<T: Send + 'static> Events<T> {
     /// A later error is logged and closes the connection, so the caller can't mistake the stream
     /// for a complete one. When the caller disconnects, `messages` is dropped.
     ///
-    /// If the upstream's contract lists `[DONE]` and its [`Events`] end without it, the relayed
-    /// stream omits it too. This works through adapters such as `filter` and `map`, but not if
-    /// another task reads the events and passes them on through a channel.
+    /// If your contract lists `[DONE]`, it's sent whenever `messages` ends without an error. For an
+    /// upstream's [`Events`], use [`relay_events`](Self::relay_events), which notices if they were
+    /// cut off.
     ///
     /// Open a gRPC stream with `ForwardOpeningDeadline::with_opening_deadline_from`, since
     /// `with_deadline_from` would end it at the handler's deadline.
     ///
     /// ```
     /// use counterpart::server::Call;
-    /// use counterpart::{BodyError, Event, Events};
+    /// use counterpart::{BodyError, Event, Events, Lines};
     ///
-    /// async fn progress(call: &Call, pages: Events<i64>) -> Result<Events<String>, BodyError> {
-    ///     Events::relay(call, pages, |page| Event::from(format!("page {}", page.data))).await
+    /// async fn progress(call: &Call, pages: Lines<i64>) -> Result<Events<String>, BodyError> {
+    ///     Events::relay(call, pages, |page| Event::from(format!("page {page}"))).await
     /// }
     /// ```
     pub async fn relay<M, E>(
@@ -50,31 +49,39 @@ impl<T: Send + 'static> Events<T> {
     {
         let wait = upstream_time(call).map_or(MAX_WAIT, |time| time.min(MAX_WAIT));
         let mut messages = Box::pin(messages);
-        let position = SharedPosition::default();
-        let next = poll_fn(|context| poll_upstream(messages.as_mut(), &position, context));
+        let next = poll_fn(|context| messages.as_mut().poll_next(context));
 
         let (first, rest) = match tokio::time::timeout(wait, next).await {
             Ok(Some(message)) => (Some(Box::new(to_event(message?))), Some(messages)),
             Ok(None) => (None, None),
             Err(_silent) => (None, Some(messages)),
         };
-        let relay = Relay { first, rest, to_event: Box::new(to_event), position: position.clone() };
-        let mut events = Self::try_new(relay);
-        events.position = position;
-        Ok(events)
+        Ok(Self::try_new(Relay { first, rest, to_event: Box::new(to_event) }))
     }
-}
 
-/// Polls the upstream's messages, and records if an [`Events`] inside them ends without `[DONE]`.
-fn poll_upstream<S: Stream>(
-    messages: Pin<&mut S>,
-    position: &SharedPosition,
-    context: &mut Context<'_>,
-) -> Poll<Option<S::Item>> {
-    WAS_CUT_OFF.set(position.lock().is_cut_off);
-    let polled = messages.poll_next(context);
-    position.lock().is_cut_off = WAS_CUT_OFF.get();
-    polled
+    /// Like [`relay`](Self::relay), but for an upstream's server-sent events. It only ends with
+    /// `[DONE]` if the upstream did, or if the upstream's contract has no such marker.
+    ///
+    /// ```
+    /// use counterpart::server::Call;
+    /// use counterpart::{BodyError, Event, Events};
+    ///
+    /// async fn progress(call: &Call, pages: Events<i64>) -> Result<Events<String>, BodyError> {
+    ///     Events::relay_events(call, pages, |page| Event::from(format!("page {}", page.data))).await
+    /// }
+    /// ```
+    pub async fn relay_events<M: Send + 'static>(
+        call: &impl IncomingCall,
+        upstream: Events<M>,
+        to_event: impl FnMut(Event<M>) -> Event<T> + Send + 'static,
+    ) -> Result<Self, BodyError> {
+        let position = upstream.position_if_marked();
+        let events = Self::relay(call, upstream, to_event).await?;
+        Ok(match position {
+            Some(position) => events.ending_like(position),
+            None => events,
+        })
+    }
 }
 
 /// The events of a relayed stream. Its fields are boxed to make it `Unpin`.
@@ -83,7 +90,6 @@ struct Relay<T, S, F> {
     /// `None` once the upstream has ended or failed.
     rest: Option<Pin<Box<S>>>,
     to_event: Box<F>,
-    position: SharedPosition,
 }
 
 impl<T, M, E, S, F> Stream for Relay<T, S, F>
@@ -98,9 +104,9 @@ where
         if let Some(first) = self.first.take() {
             return Poll::Ready(Some(Ok(*first)));
         }
-        let Self { rest: Some(rest), position, .. } = &mut *self else { return Poll::Ready(None) };
+        let Some(rest) = &mut self.rest else { return Poll::Ready(None) };
 
-        let message = ready!(poll_upstream(rest.as_mut(), position, context));
+        let message = ready!(rest.as_mut().poll_next(context));
         if !matches!(message, Some(Ok(_))) {
             self.rest = None;
         }

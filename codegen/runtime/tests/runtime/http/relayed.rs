@@ -1,10 +1,10 @@
-//! A relayed stream only ends with `[DONE]` if its upstream was complete.
+//! `relay_events` only ends with `[DONE]` if its upstream was complete.
 
 use counterpart::client::{Client, TestDouble};
 use counterpart::server::{
     self, Call, Exchange, Failure, HandlerFuture, Operation, Service, Surface,
 };
-use counterpart::{BodyError, Event, Events, problems, request, responses};
+use counterpart::{Events, problems, request, responses};
 use tokio_stream::StreamExt as _;
 
 request! {
@@ -54,16 +54,8 @@ impl Backend {
     ) -> Result<ChatResponse, Failure<ChatError>> {
         let upstream = open(&self.0, "upstream").await;
         let events = match request.source.as_str() {
-            "events" => Events::relay(&call, upstream, |event| event).await,
-            "filtered" => {
-                let valid = upstream.filter(|event| !matches!(event, Err(BodyError::Decode(_))));
-                Events::relay(&call, valid, |event| event).await
-            }
-            _ => {
-                // Another stream's end on this thread must not count.
-                upstream.collect::<Vec<_>>().await;
-                Events::relay(&call, tokio_stream::once(Ok(7)), Event::from).await
-            }
+            "events" => Events::relay_events(&call, upstream, |event| event).await,
+            _ => Events::relay(&call, upstream, |event| event).await,
         };
         Ok(ChatResponse::Marked(events?))
     }
@@ -83,9 +75,7 @@ async fn done_is_only_sent_after_a_complete_stream() {
         ("events", 200, "[DONE]", "[DONE]"),
         ("events", 200, "", ""),
         ("events", 201, "1", "1 [DONE]"),
-        ("filtered", 200, "ping 1 [DONE]", "1 [DONE]"),
-        ("filtered", 200, "1 ping", "1"),
-        ("other", 200, "1", "7 [DONE]"),
+        ("any-stream", 200, "1", "1 [DONE]"),
     ] {
         let body: String =
             sent.split_whitespace().flat_map(|data| ["data: ", data, "\n\n"]).collect();

@@ -186,6 +186,17 @@ fn a_decimal_limit_that_is_a_printed_double_only_accepts_more() {
 }
 
 #[test]
+fn the_short_form_of_a_decimal_limit_changes_no_type() {
+    let folder = project("own-decimal-enum", "interface = 'v4'");
+    let keywords = "format: decimal, maximum: 99.989999999999995, enum: [1, 99.99], default: 99.99";
+    fs::write(folder.join("openapi.yaml"), DOCUMENT.replace("format: decimal", keywords)).unwrap();
+    assert!(run(&folder, "generate", 0).contains("CP1140"));
+
+    let types = fs::read_to_string(folder.join("src/types.rs")).unwrap();
+    assert!(types.contains("N1 = 1,") && !types.contains("N99_99"), "{types}");
+}
+
+#[test]
 fn wrong_choices_are_refused() {
     let cases = [
         (

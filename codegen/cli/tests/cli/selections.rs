@@ -57,6 +57,10 @@ fn a_broken_reference_counts_only_in_a_selected_operation() {
     run(&project("selection-broken", &broken_path, "operation = 'a'"), "generate", 0);
     run(&project("selection-broken", &broken_path, "tag = 'a'"), "generate", 1);
     run(&project("selection-broken", &broken_path, "operation = 'a*'"), "generate", 1);
+
+    // An exact name isn't a pattern, even with a star.
+    let starred = format!("{done} }} }}\n  /d: {{ get: {{ operationId: 'a*', {broken_path}");
+    run(&project("selection-broken", &starred, "operation = 'a*'"), "generate", 0);
 }
 
 #[test]

@@ -1,6 +1,7 @@
 //! The common state of lowering, and functions that read values of a document.
 
 use super::Options;
+use super::operation::Site;
 use super::pattern::Patterns;
 use super::problem::Problems;
 use super::schema::Schemas;
@@ -45,6 +46,10 @@ pub(super) struct Lowering<'a> {
     pub(super) problems: Problems,
     pub(super) schemes: Schemes,
     pub(super) options: Options,
+    /// The broken path items that were passed over because the selection seems to be of names.
+    passed_over: Vec<Node<'a>>,
+    /// True once a name in the selection has turned out to be a pattern.
+    selects_by_pattern: bool,
 }
 
 impl<'a> Lowering<'a> {
@@ -62,6 +67,8 @@ impl<'a> Lowering<'a> {
             problems: Problems::default(),
             schemes: Schemes::default(),
             options,
+            passed_over: Vec::new(),
+            selects_by_pattern: false,
         }
     }
 
@@ -94,8 +101,23 @@ impl<'a> Lowering<'a> {
     pub(super) fn is_unused_and_broken(&mut self, item: Node<'a>) -> bool {
         let selection = &self.options.selection;
         let has_only_names =
-            selection.tags.is_empty() && !selection.is_empty() && !selection.has_patterns();
-        has_only_names && self.survey(item, Position::PathItem).is_none()
+            selection.tags.is_empty() && !selection.is_empty() && !self.selects_by_pattern;
+        let is_unused = has_only_names && self.survey(item, Position::PathItem).is_none();
+        self.passed_over.extend(is_unused.then_some(item));
+        is_unused
+    }
+
+    /// Replaces the selection's patterns with names. If it had any, the broken path items are
+    /// reported after all. That can't be known earlier, since an operation's name can contain `*`.
+    pub(super) fn expand_selection(&mut self, operations: &[Site<'a>], webhooks: &[Site<'a>]) {
+        let expanded = self.options.selection.expanded(operations, webhooks);
+        self.selects_by_pattern = expanded != self.options.selection;
+        self.options.selection = expanded;
+        if self.selects_by_pattern {
+            for item in std::mem::take(&mut self.passed_over) {
+                self.resolver.follow(item, Position::PathItem, &mut self.diagnostics);
+            }
+        }
     }
 
     /// Follows references to an object. Reports any other value.

@@ -189,8 +189,8 @@ fn lower_document<'w>(
     lowering.schemes = security::schemes(&mut lowering);
     problem::compact::register(&mut lowering);
     let Sites { operations: sites, mut webhooks } = sites(&mut lowering);
+    lowering.expand_selection(&sites, &webhooks);
     skipped::add_unread_operations(&mut lowering, &sites);
-    lowering.options.selection = lowering.options.selection.expanded(&sites, &webhooks);
     let mut unknown_selections = lowering.options.selection.unknown(&sites, &webhooks);
     unknown_selections.extend(operation::unknown_preferred_path(&lowering.options, &sites));
     let (selected, others) = lowering.options.selection.split(sites);

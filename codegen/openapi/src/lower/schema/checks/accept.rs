@@ -28,6 +28,20 @@ impl<'a> SchemaReader<'a> {
         all.iter().all(|schema| ValueCheck::typed(self, FUEL).accepts(*schema, value))
     }
 
+    /// Like [`all_hold`](Self::all_hold), but with the [short form](short_form) of a decimal's
+    /// limits, as in the generated check. The checks that decide types use the written limits.
+    pub(crate) fn default_holds(
+        &mut self,
+        all: &[Node<'a>],
+        facts: &Facts<'a>,
+        value: &Literal,
+    ) -> bool {
+        let shortens_limits = facts.values.is_none();
+        all.iter().all(|schema| {
+            ValueCheck { shortens_limits, ..ValueCheck::typed(self, FUEL) }.accepts(*schema, value)
+        })
+    }
+
     /// Returns `true` if a value satisfies a schema, except for its `allOf` and `$ref`.
     pub(crate) fn source_accepts(&mut self, source: &Facts<'a>, value: &Literal) -> bool {
         source.nullable && *value == Literal::Null
@@ -64,6 +78,8 @@ pub(crate) struct ValueCheck<'r, 'a> {
     reader: &'r mut SchemaReader<'a>,
     /// Whether the value must also fit the generated Rust types.
     typed: bool,
+    /// Whether a decimal's limits count as their [short form](short_form).
+    shortens_limits: bool,
     /// Current depth of schemas.
     depth: usize,
     /// Remaining number of schemas to check.
@@ -72,7 +88,7 @@ pub(crate) struct ValueCheck<'r, 'a> {
 
 impl<'r, 'a> ValueCheck<'r, 'a> {
     fn new(reader: &'r mut SchemaReader<'a>) -> Self {
-        Self { reader, typed: false, depth: 0, fuel: FUEL }
+        Self { reader, typed: false, shortens_limits: false, depth: 0, fuel: FUEL }
     }
 
     /// Also checks whether the generated Rust types can represent the value.
@@ -257,7 +273,11 @@ impl<'r, 'a> ValueCheck<'r, 'a> {
 
     fn limits_accept(&mut self, facts: &Facts<'a>, value: &Literal) -> bool {
         match value {
-            Literal::Integer(_) | Literal::Number(_) => numbers_accept(facts, value),
+            Literal::Integer(_) | Literal::Number(_) => {
+                // An enum has no variant for a value outside the written limits.
+                let is_plain = facts.values.is_none() && facts.unions.is_empty();
+                numbers_accept(facts, value, self.shortens_limits && is_plain)
+            }
             Literal::String(text) => self.text_accepts(facts, text),
             Literal::Array(items) => self.items_accept(facts, items),
             Literal::Object(members) => self.members_accept(facts, members),
@@ -368,10 +388,13 @@ pub(crate) fn formats_accept(
     }
 }
 
-fn numbers_accept(facts: &Facts<'_>, value: &Literal) -> bool {
+fn numbers_accept(facts: &Facts<'_>, value: &Literal, shortens_limits: bool) -> bool {
     let keeps_digits = facts.formats.iter().filter_map(|node| node.as_str()).any(is_decimal);
     let within = |end: &End<'_>, outside: Ordering| {
-        if keeps_digits && let Some(short) = short_form(*end, outside) {
+        if shortens_limits
+            && keeps_digits
+            && let Some(short) = short_form(*end, outside)
+        {
             return Decimal::parse(&value.to_json()).cmp(&Decimal::parse(&short.to_json()))
                 != outside;
         }

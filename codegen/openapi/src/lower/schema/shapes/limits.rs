@@ -109,12 +109,12 @@ impl<'a> SchemaReader<'a> {
         // A float is compared with the rounded limit, so additional digits make no difference.
         let mut formats = facts.formats.iter().filter_map(|format| format.as_str());
         let is_exact = own.is_some() || formats.any(is_decimal);
-        let limit = |end: End<'a>, outside| {
-            let exact = short_form(end, outside).unwrap_or_else(|| bound(end));
+        let limit = |end: End<'a>| {
+            let exact = bound(end);
             if is_exact { exact } else { Bound::new(exact.value, exact.exclusive) }
         };
-        let minimum = facts.number.minimum.map(|end| limit(end, Ordering::Less));
-        let maximum = facts.number.maximum.map(|end| limit(end, Ordering::Greater));
+        let minimum = facts.number.minimum.map(limit);
+        let maximum = facts.number.maximum.map(limit);
         if let (Some(minimum), Some(maximum)) = (&minimum, &maximum) {
             let exact = |limit: &Bound| Decimal::parse(&limit.to_json());
             let touching = if own.is_some() {
@@ -130,6 +130,12 @@ impl<'a> SchemaReader<'a> {
                 return LoweredSchema::never();
             }
         }
+        // The short forms only widen the check. They must not decide whether the range is empty.
+        let minimum =
+            facts.number.minimum.and_then(|end| short_form(end, Ordering::Less)).or(minimum);
+        let maximum =
+            facts.number.maximum.and_then(|end| short_form(end, Ordering::Greater)).or(maximum);
+
         let mut multiples = facts.number.multiples.iter().filter_map(|node| node.as_number());
         let multiple_of = multiples.next().map(str::to_owned);
         let assertions = multiples.map(|text| Assertion::MultipleOf(text.to_owned())).collect();

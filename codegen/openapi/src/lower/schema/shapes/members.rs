@@ -184,7 +184,11 @@ impl<'a> SchemaReader<'a> {
         let null = value == Literal::Null && self.admits_null(facts);
         // A schema with `properties` and without `type` allows a number, but its struct does not.
         let has_type = facts.effective().meets(TypeSet::of(&value));
-        if null || has_type && self.all_hold(all, &value) && formats_accept(self, facts, &value) {
+        if null
+            || has_type
+                && self.default_holds(all, facts, &value)
+                && formats_accept(self, facts, &value)
+        {
             return Some(value);
         }
         let value = quoted(&value);

@@ -28,9 +28,16 @@ fn init_says_that_a_broken_reference_fails_the_tests() {
 fn an_authorization_parameter_gets_an_overlay_that_protects_its_operations() {
     const PUBLIC: &str = "anyone can call the operation";
 
-    for (head, ty) in
-        [("openapi: 3.1.0", "schema: { type: string }"), ("swagger: '2.0'", "type: string")]
-    {
+    const SCHEMA: &str = "schema: { type: string }";
+    const TAKEN: &str = "openapi: 3.1.0
+components: { securitySchemes: { bearerAuth: { type: apiKey, in: header, name: X-Token } } }";
+
+    for (head, ty, security, scheme) in [
+        ("openapi: 3.1.0", SCHEMA, "", "bearerAuth"),
+        ("swagger: '2.0'", "type: string", "", "bearerAuth"),
+        ("openapi: 3.1.0", SCHEMA, "security: [{}],", "bearerAuth"),
+        (TAKEN, SCHEMA, "", "bearerAuth2"),
+    ] {
         let root = folder("authorization-parameter");
         let document = format!(
             "{head}
@@ -38,7 +45,7 @@ info: {{ title: Notes, version: 1.0.0 }}
 paths:
   /notes:
     parameters: [{{ name: Authorization, in: header, required: true, {ty} }}]
-    put: {{ operationId: put, responses: {{ '204': {{ description: Done. }} }} }}
+    put: {{ operationId: put, {security} responses: {{ '204': {{ description: Done. }} }} }}
     delete: {{ operationId: delete, responses: {{ '204': {{ description: Done. }} }} }}
 "
         );
@@ -56,7 +63,7 @@ paths:
         let secure = "generate openapi.yaml --output secure --only server --overlay secure.yaml";
         assert!(!run(&root, secure, 0).contains(PUBLIC));
         let code = fs::read_to_string(root.join("secure/src/operations.rs")).unwrap();
-        assert_eq!(code.matches(r#"[["bearerAuth"]]"#).count(), 2, "{code}");
+        assert_eq!(code.matches(&format!(r#"[["{scheme}"]]"#)).count(), 2, "{code}");
     }
 }
 
@@ -69,6 +76,9 @@ fn a_valid_file_of_another_version_is_not_blamed() {
         ("3.0.3", "openapi: 3.1.0", "const: a", Some("OpenAPI 3.1")),
         ("3.0.3", "swagger: '2.0'", "type: file", Some("Swagger 2.0")),
         ("3.1.0", "openapi: 3.1.1", "type: string, nullable: true", None),
+        ("3.1.0", "openapi: 3.0.3", "type: strng", None),
+        ("3.1.0", "openapi: 3.0.3", "type: file", None),
+        ("3.0.3", "openapi: 3.1.0", "type: 'null'", Some("OpenAPI 3.1")),
         ("3.1.0", "", "type: string, nullable: true", None),
     ] {
         let root = folder("mixed-versions");

@@ -32,11 +32,22 @@ pub(super) fn explain(resolver: &Resolver<'_>, diagnostics: &mut Diagnostics) {
             Some(_) => "Swagger 2.0",
             None => name(Version::of(root, &mut Diagnostics::default())?),
         };
-        (declared != read_as && root != workspace.root()).then(|| {
+        let is_mistake =
+            found.code == codes::lower::UNKNOWN_TYPE && !is_valid_type(&found.message, declared);
+        (declared != read_as && root != workspace.root() && !is_mistake).then(|| {
             found.clone().help(format!(
                 "this file is {declared}, but the contract reads its schemas as {read_as}; use the \
                  same version in both documents"
             ))
         })
     });
+}
+
+/// Returns true if the `type` that a message refuses is valid in the file's own version.
+fn is_valid_type(message: &str, version: &str) -> bool {
+    match version {
+        "Swagger 2.0" => message.ends_with("`file`"),
+        "OpenAPI 3.1" => message.ends_with("`null`") || message.ends_with("an array"),
+        _ => false,
+    }
 }

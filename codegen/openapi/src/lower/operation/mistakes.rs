@@ -71,7 +71,9 @@ pub(super) fn check_authorization(
     security: Option<&Security>,
 ) {
     let Some(cause) = lowering.skipped.authorization.take() else { return };
-    if security.is_some_and(|security| security.alternatives.is_empty()) {
+    let is_public =
+        |security: &Security| security.alternatives.iter().all(|one| one.schemes.is_empty());
+    if security.is_some_and(is_public) {
         advise_authentication(lowering, site, &cause);
     }
 
@@ -176,19 +178,37 @@ fn move_path<'a>(lowering: &mut Lowering<'a>, site: &Site<'a>) -> Option<Vec<Str
 /// Tells a server's owner that an `Authorization` parameter leaves its operation public. Operations
 /// that share the parameter share one diagnostic, with an action for each.
 fn advise_authentication(lowering: &mut Lowering<'_>, site: &Site<'_>, cause: &Diagnostic) {
-    const SCHEME: &str = "bearerAuth";
     const ADVICE: &str = "the server doesn't authenticate these callers, so anyone can call the \
                           operation; require a security scheme, such as a bearer token";
 
     let has_handler = !lowering.options.has_no_server && site.webhook.is_none();
     let Some(label) = cause.labels.first().filter(|_| has_handler) else { return };
-    let definition = security::define_bearer_scheme(lowering, SCHEME);
-    let requirement = format!("{{ security: [{{ {SCHEME}: [] }}] }}");
-    let update = overlay::update(lowering.resolver.workspace(), site.operation, &requirement);
+    let scheme = unused_scheme_name(lowering.root);
+    let definition = security::define_bearer_scheme(lowering, &scheme);
+
+    let workspace = lowering.resolver.workspace();
+    let requirement = format!("{{ security: [{{ {scheme}: [] }}] }}");
+    // An update appends to a list, so `security: [{}]` would still admit anonymous callers.
+    let update = match site.operation.get("security") {
+        Some(written) => overlay::replace(workspace, written, &requirement),
+        None => overlay::update(workspace, site.operation, &requirement),
+    };
 
     let (_, actions) = lowering.skipped.repairs.entry(label.span).or_insert((ADVICE, Vec::new()));
     if actions.is_empty() && !update.is_empty() {
         actions.push(definition);
     }
     actions.extend(update);
+}
+
+/// Returns a name for a new bearer scheme. An overlay would change a scheme that already has it.
+fn unused_scheme_name(root: Node<'_>) -> String {
+    let schemes = root.at("/components/securitySchemes");
+    let mut name = "bearerAuth".to_owned();
+    let mut number = 1;
+    while schemes.is_some_and(|schemes| schemes.get(&name).is_some()) {
+        number += 1;
+        name = format!("bearerAuth{number}");
+    }
+    name
 }

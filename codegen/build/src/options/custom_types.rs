@@ -267,7 +267,7 @@ pub(crate) fn unknown_names(build: &Build, contract: &Contract) -> Vec<String> {
     let is_shared = |format: &String| {
         let mut lenders = build.extern_schemas.values().map(|module| build.extern_options(module));
         build.only_types
-            || lenders.any(|lender| lender.is_none_or(|one| one.own.formats.contains_key(format)))
+            || lenders.any(|lender| lender.is_some_and(|one| one.own.formats.contains_key(format)))
     };
     let unused =
         build.own.formats.keys().filter(|format| !used.contains(format) && !is_shared(format));

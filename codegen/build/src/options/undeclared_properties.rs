@@ -1,5 +1,6 @@
 //! The `keep-undeclared-properties` option.
 
+use counterpart_diagnostic::Source;
 use counterpart_emit::Sides;
 use counterpart_model::{Additional, Definition, Shape};
 
@@ -47,9 +48,6 @@ pub(super) fn check_options(build: &Build, language: Language) -> Result<(), Usa
 /// Returns a note if the option has no effect on some responses, because their schemas are closed.
 /// A strict client needs none, since it rejects such a response instead of losing data.
 pub(crate) fn note_on_closed_schemas(build: &Build, product: &Product) -> Option<String> {
-    const ACTION: &str = "{ target: \"$..[?@.additionalProperties == false].additionalProperties\", \
-                          remove: true }";
-
     if !build.keeps_undeclared || !build.reads_as_tolerant_client() {
         return None;
     }
@@ -66,15 +64,38 @@ pub(crate) fn note_on_closed_schemas(build: &Build, product: &Product) -> Option
         1 => format!("the closed schema `{first}`"),
         count => format!("{count} closed schemas, such as `{first}`"),
     };
+    let keywords = closing_keywords(product);
     // Overlays only change the root document.
     let root = contract.origin.span.source;
     let how = if closed.iter().all(|definition| definition.origin.span.source == root) {
-        format!("with this overlay action: `{ACTION}`")
+        let action = |keyword: &&str| {
+            format!("`{{ target: \"$..[?@.{keyword} == false].{keyword}\", remove: true }}`")
+        };
+        let actions: Vec<String> = keywords.iter().map(action).collect();
+        let these =
+            if actions.len() == 1 { "this overlay action" } else { "these overlay actions" };
+        format!("with {these}: {}", actions.join(", "))
     } else {
         "from the referenced files, which overlays can't change".to_owned()
     };
     Some(format!(
         "`{KEY}` has no effect on {subject}, whose undeclared properties are still dropped; to \
-         keep them, remove `additionalProperties: false` {how}"
+         keep them, remove `{}: false` {how}",
+        keywords.join(": false` and `")
     ))
+}
+
+/// Returns the keywords that the documents close schemas with. The model doesn't record them, and
+/// an action for an unused one would match nothing.
+fn closing_keywords(product: &Product) -> Vec<&'static str> {
+    let is_used = |keyword: &&str| {
+        let texts = product.sources.all().iter().map(Source::text);
+        texts.flat_map(|text| text.split(*keyword).skip(1)).any(|rest| {
+            let value = rest.trim_start_matches(['"', '\'']).trim_start().strip_prefix(':');
+            value.is_some_and(|value| value.trim_start().starts_with("false"))
+        })
+    };
+    let keywords = ["additionalProperties", "unevaluatedProperties"];
+    let used: Vec<&str> = keywords.into_iter().filter(is_used).collect();
+    if used.is_empty() { vec![keywords[0]] } else { used }
 }

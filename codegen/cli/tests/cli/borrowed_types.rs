@@ -266,4 +266,24 @@ fn a_borrower_can_list_the_lenders_formats_but_no_other_unused_ones() {
 
     write_options(&root, "api", &format!("formats.yaers = 'u8'\n{BORROWING}"));
     assert!(generate(&root, 2).contains("uses `format: yaers`"));
+
+    // The options of a crate from a registry are unknown.
+    let from_registry = BORROWING.replace(".path = '../upstream'", " = '1'");
+    write_options(&root, "api", &format!("formats.yaers = 'u8'\n{from_registry}"));
+    assert!(generate(&root, 2).contains("uses `format: yaers`"));
+}
+
+#[test]
+fn the_note_on_enums_follows_the_declarations() {
+    let union = "{ oneOf: [{ type: string }, { type: integer }] }";
+    for (schema, conflicts) in [(union, true), ("{ enum: [1.5, a, true] }", false)] {
+        let root = workspace("borrowed-enums", &[], &["returns Value"]);
+        let upstream = format!("openapi: 3.1.0\ncomponents: {{ schemas: {{ Value: {schema} }} }}");
+        write_if_changed(&root.join("upstream.yaml"), &upstream);
+        write_options(&root, "upstream", "only = 'types'");
+        write_options(&root, "api", &format!("{CLIENT}\n{BORROWING}"));
+
+        let printed = generate(&root, 0);
+        assert_eq!(printed.contains("won't compile"), conflicts, "{schema}\n{printed}");
+    }
 }

@@ -88,27 +88,30 @@ fn the_key_is_refused_outside_client_only_crates() {
 
 #[test]
 fn a_note_gives_the_overlay_that_opens_closed_schemas() {
-    let closed = DOCUMENT.replace("type: object,", "type: object, additionalProperties: false,");
-    let root = project("undeclared-closed", &closed);
-    let api = root.join("api");
-    let configure = |more: &str| {
-        let options = "document = '../openapi.yaml'\ninterface = 'v4'\nonly = 'client'";
-        write_if_changed(&api.join("counterpart.toml"), &format!("{options}\n{KEY}\n{more}"));
-    };
-    configure("");
-    assert!(!run(&api, "generate", 0).contains("no effect"));
+    for keyword in ["additionalProperties", "unevaluatedProperties"] {
+        let closed = DOCUMENT.replace("type: object,", &format!("type: object, {keyword}: false,"));
+        let root = project("undeclared-closed", &closed);
+        let api = root.join("api");
+        let configure = |more: &str| {
+            let options = "document = '../openapi.yaml'\ninterface = 'v4'\nonly = 'client'";
+            write_if_changed(&api.join("counterpart.toml"), &format!("{options}\n{KEY}\n{more}"));
+        };
+        configure("");
+        assert!(!run(&api, "generate", 0).contains("no effect"));
 
-    configure("tolerant = true");
-    assert!(run(&api, "check --fail-on-warnings", 0).contains("the closed schema `Vault`"));
-    let printed = run(&api, "generate", 0);
-    let action = printed.split("overlay action: `").nth(1).and_then(|rest| rest.split('`').next());
-    let overlay = format!("overlay: 1.1.0\nactions: [{}]", action.unwrap_or_default());
-    write_if_changed(&root.join("open.yaml"), &overlay);
+        configure("tolerant = true");
+        assert!(run(&api, "check --fail-on-warnings", 0).contains("the closed schema `Vault`"));
+        let printed = run(&api, "generate", 0);
+        let action =
+            printed.split("overlay action: `").nth(1).and_then(|rest| rest.split('`').next());
+        let overlay = format!("overlay: 1.1.0\nactions: [{}]", action.unwrap_or_default());
+        write_if_changed(&root.join("open.yaml"), &overlay);
 
-    configure("tolerant = true\noverlay = '../open.yaml'");
-    assert!(!run(&api, "generate", 0).contains("no effect"));
-    assert!(
-        fs::read_to_string(api.join("src/types.rs"))
-            .is_ok_and(|text| text.contains("pub additional"))
-    );
+        configure("tolerant = true\noverlay = '../open.yaml'");
+        assert!(!run(&api, "generate", 0).contains("no effect"));
+        assert!(
+            fs::read_to_string(api.join("src/types.rs"))
+                .is_ok_and(|text| text.contains("pub additional"))
+        );
+    }
 }

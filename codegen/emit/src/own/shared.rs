@@ -16,8 +16,9 @@ use counterpart_model::interface::Difference;
 use counterpart_model::references::in_definition;
 use counterpart_model::{Contract, Definition, Direction, Import, OneWay, Presence, Shape, TypeId};
 
+use crate::arrange::arrange_for;
 use crate::interface::Interface;
-use crate::options::{Enums, File, Settings};
+use crate::options::{Enums, File, Settings, Sides};
 use crate::print::Sheet;
 use crate::print::docs::Paragraphs;
 use crate::print::literal::{integer, string};
@@ -39,11 +40,20 @@ pub struct SharedTypes {
 }
 
 impl SharedTypes {
-    /// Returns true if the type of one of the contract's `enum` schemas comes from this module.
-    pub fn has_enum_from(&self, contract: &Contract, module: &str) -> bool {
-        contract.types.iter().any(|(_, definition)| {
-            matches!(definition.shape, Shape::Enum(_))
-                && self.imports.get(&definition.name.rust).is_some_and(|one| one.module == module)
+    /// Returns true if `enums` changes the declaration of a type that comes from this module.
+    pub fn depends_on_enums(
+        &self,
+        contract: &Contract,
+        module: &str,
+        interface: Interface,
+    ) -> bool {
+        let shared = share(contract, self.schemas.iter().copied().collect());
+        let arranged = arrange_for(&shared, interface, Sides::Both);
+        let mut open = Fingerprints::new(&arranged, interface, Enums::Open);
+        let mut closed = Fingerprints::new(&arranged, interface, Enums::Closed);
+        arranged.types.iter().any(|(_, definition)| {
+            self.imports.get(&definition.name.rust).is_some_and(|one| one.module == module)
+                && open.of(definition) != closed.of(definition)
         })
     }
 }

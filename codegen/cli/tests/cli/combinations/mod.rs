@@ -83,6 +83,7 @@ fn missing_effects(case: &Case, project: &Project, printed: &str) -> Vec<&'stati
 
     let effects = [
         ("split", types.contains("pub struct Receipt")),
+        ("merged", types.contains("pub issuer:") == (case.has("split") && case.has("merged"))),
         ("overlay", operations.contains("GetPatchedReceipt") == case.has("overlay")),
         ("server", file("src/server.rs").is_empty() == (case.has("client") || case.has("sdk"))),
         ("client", file("src/client.rs").is_empty() == case.has("server")),

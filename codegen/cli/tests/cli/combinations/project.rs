@@ -26,6 +26,15 @@ const SHARED: &str = "
 const OWN: &str = "
     Receipt: { type: object, additionalProperties: false, properties: { id: { type: string } } }";
 
+/// A parent and its child, which only become an enum if their file is merged.
+const FAMILY: &str = "
+    Payment:
+      type: object
+      required: [kind]
+      properties: { kind: { type: string } }
+      discriminator: DISCRIMINATOR
+    Card: { allOf: [{ $ref: '#/Payment' }, { properties: { issuer: { type: string } } }] }";
+
 /// The lender's receipt, with a format that only it uses.
 const UNSHARED: &str = "
     Receipt: { type: object, properties: { port: { type: integer, format: port } } }";
@@ -103,6 +112,9 @@ impl Project {
 
         let mut document = head(dialect) + &paths(dialect, &shared, &own);
         if case.has("split") {
+            let discriminator = if dialect == "2.0" { "kind" } else { "{ propertyName: kind }" };
+            let text = text.replacen("{ id:", "{ payment: { $ref: '#/Payment' }, id:", 1)
+                + &FAMILY.replace("DISCRIMINATOR", discriminator);
             self.write("models.yaml", &with_nullable(dialect, &text).replace("\n    ", "\n"));
         } else {
             document += &schemas(dialect, &text);
@@ -161,7 +173,15 @@ const KEEP: &str = "keep-undeclared-properties = true";
 fn common_options(case: &Case) -> String {
     let port = if case.has("own-types") { "" } else { "formats.port = 'u16'" };
     let address = "formats.address = 'std::net::IpAddr'";
-    options_of(case, &[("keep", KEEP), ("formats", address), ("formats", port)])
+    options_of(
+        case,
+        &[
+            ("merged", "merge-files = true"),
+            ("keep", KEEP),
+            ("formats", address),
+            ("formats", port),
+        ],
+    )
 }
 
 fn options_of(case: &Case, lines: &[(&str, &str)]) -> String {

@@ -6,6 +6,7 @@ use std::collections::BTreeSet;
 const CHOICES: &[&[&str]] = &[
     &["2.0", "3.0", "3.1"],
     &["one-file", "split"],
+    &["unmerged", "merged"],
     &["no-overlay", "overlay"],
     &["server", "client", "both", "sdk"],
     &["strict", "tolerant"],
@@ -22,24 +23,24 @@ const CHOICES: &[&[&str]] = &[
 /// The cases that generate crates which compile.
 pub(super) const WORKING: &[&str] = &[
     "2.0 both published from-client lender-2.0 lender-tolerant",
-    "2.0 client tolerant filtered formats keep published",
+    "2.0 merged client tolerant filtered formats keep published",
     "2.0 overlay server from-client lender-3.1 lender-tolerant",
     "2.0 split both tolerant filtered published from-types lender-3.0 lender-tolerant",
-    "2.0 split client filtered keep from-client lender-3.0 lender-tolerant",
-    "2.0 split server published from-types lender-2.0",
+    "2.0 split merged client filtered keep from-client lender-3.0 lender-tolerant",
+    "2.0 split merged server published from-types lender-2.0",
     "2.0 split overlay sdk tolerant filtered formats keep",
     "3.0 sdk tolerant formats published from-types lender-3.0 lender-tolerant",
     "3.0 overlay both",
-    "3.0 overlay client tolerant filtered from-client lender-2.0",
+    "3.0 merged overlay client tolerant filtered from-client lender-2.0",
     "3.0 overlay server formats published from-client lender-3.0",
     "3.0 split overlay sdk filtered formats keep published from-client lender-2.0",
-    "3.1 both tolerant filtered formats from-client lender-3.1",
+    "3.1 merged both tolerant filtered formats from-client lender-3.1",
     "3.1 server filtered",
     "3.1 overlay client tolerant from-types lender-3.0 lender-tolerant",
     "3.1 overlay server formats from-types lender-3.1",
     "3.1 overlay server filtered from-client lender-2.0 lender-tolerant",
     "3.1 split overlay client tolerant filtered from-client lender-3.1 lender-tolerant",
-    "3.1 split overlay sdk keep published from-client lender-3.1 lender-tolerant",
+    "3.1 split merged overlay sdk keep published from-client lender-3.1 lender-tolerant",
 ];
 
 /// Choices that can't be combined.

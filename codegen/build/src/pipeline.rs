@@ -4,7 +4,7 @@ use std::path::{Path, PathBuf};
 
 use counterpart_check::evolution::{Versioned, check_version};
 use counterpart_check::verdict::{Report, Rule};
-use counterpart_diagnostic::{Diagnostic, Diagnostics, Span, codes};
+use counterpart_diagnostic::{Diagnostic, Diagnostics, codes};
 use counterpart_emit::crate_root::{RecursionLimit, RootAttributes};
 use counterpart_emit::outline::Outline;
 use counterpart_emit::{Evolution, Layout, Options};
@@ -13,6 +13,7 @@ use crate::build::Build;
 use crate::output::reserved_names;
 use crate::product::{Changes, Generation, Product, Stage};
 use crate::versions::diff::Verdict;
+use crate::versions::replace;
 
 /// The steps that differ between languages. A value is the present version of a contract.
 pub(crate) trait Stages: Sized {
@@ -89,7 +90,8 @@ pub(crate) fn run<S: Stages>(
     }
     let version = &present.contract().version().text;
     generation.is_published = published.iter().any(|one| one.version().text == *version);
-    compare::<S>(present.contract(), &published, generation.version_place, product);
+    compare::<S>(present.contract(), &published, generation);
+    let product = &mut generation.product;
     if let Some(last) = published.last().filter(|_| is_judged) {
         let new = generation.version_place.map(|_| present.contract().version().text.clone());
         let verdict = Verdict::new(
@@ -183,15 +185,16 @@ fn broken(version: &Path, found: &Diagnostics) -> Diagnostic {
 }
 
 /// Reports changes under a published version's number, and lists those since the last version.
-/// `place` is where the contract declares its version, if it does.
 fn compare<S: Stages>(
     present: &S::Contract,
     published: &[S::Contract],
-    place: Option<Span>,
-    product: &mut Product,
+    generation: &mut Generation,
 ) {
-    if let Some(diagnostic) = place.and_then(|place| check_version(present, published, place)) {
-        product.diagnostics.push(diagnostic);
+    let place = generation.version_place;
+    let can_replace = generation.can_replace();
+    let product = &mut generation.product;
+    if let Some(error) = place.and_then(|place| check_version(present, published, place)) {
+        product.diagnostics.push(if can_replace { error.help(replace::HELP) } else { error });
     }
     let last = published
         .last()

@@ -269,7 +269,8 @@ pub(crate) struct Check {
 
 const PUBLISH_HELP: &str = "\
 The document is copied to `published/VERSION.yaml` next to the original, where VERSION is its
-`info.version`. Commit this snapshot. It's immutable, so later edits need a new version.
+`info.version`. Commit this snapshot. Later edits need a new version, or `--replace` if the
+contract has no releases.
 A document that isn't named `openapi` gets a subdirectory: `orders.yaml` uses `published/orders/`.
 
 Protos are copied along with their imports and declarations: `shop.proto` or a `shop` directory goes
@@ -295,6 +296,10 @@ pub(crate) struct Publish {
     /// Version to publish CRDs under [default: their `app.kubernetes.io/version` label]
     #[arg(long)]
     pub(crate) version: Option<String>,
+    /// Print the changes and replace the contract's only snapshot, which must have the current
+    /// version.
+    #[arg(long)]
+    pub(crate) replace: bool,
     /// Output format for diagnostics.
     #[arg(long, value_enum, default_value_t = Format::Text)]
     pub(crate) format: Format,

@@ -15,11 +15,24 @@ pub(crate) fn run(arguments: &Publish) -> Result<ExitStatus, String> {
     ))?;
     source::print_note(&[&source]);
     let build = arguments.version.iter().fold(source.build_to_inspect()?, Build::version);
-    let mut generation = report::with_progress(&build.judged())?;
+    let mut generation = report::with_progress(&build.clone().judged())?;
+    let is_allowed = !arguments.replace || generation.can_replace();
+    let publication = if arguments.replace && is_allowed {
+        let compared = generation;
+        generation = report::with_progress(&build.published(Vec::new()).judged())?;
+        generation.replace(&compared)
+    } else if is_allowed {
+        generation.publish()
+    } else {
+        Ok(Publication::Rejected)
+    };
     let publication =
-        generation.publish().map_err(|error| format!("failed to publish the contract: {error}"))?;
+        publication.map_err(|error| format!("failed to publish the contract: {error}"))?;
     report::print(&generation, arguments.format);
     match publication {
+        Publication::New(path) if arguments.replace => {
+            anstream::eprintln!("replaced {}", path.display());
+        }
         Publication::New(path) => {
             anstream::eprintln!("published as {}", path.display());
             if generation.published_versions().is_empty() && asks_for_version(&generation) {
@@ -30,6 +43,13 @@ pub(crate) fn run(arguments: &Publish) -> Result<ExitStatus, String> {
             anstream::eprintln!("already published as {}", path.display());
         }
         Publication::Rejected => {
+            if !is_allowed && generation.version().is_some() {
+                anstream::eprintln!(
+                    "error: `--replace` only works if the contract has a single snapshot, and it \
+                     has the current version\n  \
+                     help: publish a new version without `--replace`"
+                );
+            }
             anstream::eprintln!("nothing was published");
             return Ok(ExitStatus::Failure);
         }

@@ -1,5 +1,4 @@
-//! Publishing: the present version of a contract is copied to `published/`, and never changes
-//! there.
+//! Publishing: the present version of a contract is copied to `published/`.
 
 use std::io;
 use std::path::{Path, PathBuf};
@@ -7,10 +6,13 @@ use std::path::{Path, PathBuf};
 use counterpart_diagnostic::{Diagnostic, Span, codes};
 
 use super::directory::{entries, published_folder, version_of};
+use super::replace;
 use super::snapshot::Snapshot;
 use crate::product::{Generation, Product};
 use crate::project::{Project, ProjectKind};
 use crate::write;
+
+const BUMP: &str = "bump the version and publish again";
 
 /// The result of [`publish`].
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -35,10 +37,11 @@ pub fn publish(project: &Project, product: &mut Product) -> io::Result<Publicati
     if product.has_errors() {
         return Ok(Publication::Rejected);
     }
-    match &project.kind {
-        ProjectKind::OpenApi { document } => publish_document(document, product),
-        ProjectKind::Proto { .. } => publish_protos(project, product),
-    }
+    let draft = match &project.kind {
+        ProjectKind::OpenApi { document } => draft_document(document, product)?,
+        ProjectKind::Proto { .. } => draft_protos(project, product)?,
+    };
+    draft.map_or(Ok(Publication::Rejected), |draft| draft.publish(product, BUMP))
 }
 
 /// The way in which a contract is published.
@@ -58,34 +61,55 @@ pub(crate) enum Publisher {
 
 impl Publisher {
     pub(crate) fn publish(self, generation: &mut Generation) -> io::Result<Publication> {
+        let help = if generation.can_replace() { replace::HELP } else { BUMP };
+        let draft = self.draft(generation)?;
+        draft
+            .map_or(Ok(Publication::Rejected), |draft| draft.publish(&mut generation.product, help))
+    }
+
+    /// Returns `None` if the contract has no usable version, and reports why.
+    pub(super) fn draft(self, generation: &mut Generation) -> io::Result<Option<Draft>> {
         let product = &mut generation.product;
         match self {
-            Self::Document(document) => publish_document(&document, product),
-            Self::Project(project) => publish_protos(&project, product),
+            Self::Document(document) => draft_document(&document, product),
+            Self::Project(project) => draft_protos(&project, product),
             Self::Snapshot { folder, without_version } => {
                 let Some((version, place)) =
                     generation.version.as_ref().zip(generation.version_place)
                 else {
                     product.diagnostics.push(*without_version);
-                    return Ok(Publication::Rejected);
+                    return Ok(None);
                 };
-                if !check_file_name(&version.text, place, product) {
-                    return Ok(Publication::Rejected);
-                }
-                let publication = Snapshot::with_manifest(&generation.copy)
-                    .publish(folder.join(&version.text))?;
-                Ok(publication.conclude(place, product))
+                Ok(check_file_name(&version.text, place, product).then(|| {
+                    let snapshot = Snapshot::with_manifest(&generation.copy);
+                    Draft::of_directory(snapshot, folder.join(&version.text), place)
+                }))
             }
         }
     }
 }
 
-fn publish_document(document: &Path, product: &mut Product) -> io::Result<Publication> {
-    let Some(contract) = &product.contract else { return Ok(Publication::Rejected) };
+/// A snapshot that hasn't been written yet.
+pub(super) struct Draft {
+    content: Content,
+    pub(super) target: PathBuf,
+    /// What's already published under this version, possibly in another format.
+    existing: Option<PathBuf>,
+    /// Where the contract declares its version.
+    place: Span,
+}
+
+enum Content {
+    File(String),
+    Directory(Snapshot),
+}
+
+fn draft_document(document: &Path, product: &mut Product) -> io::Result<Option<Draft>> {
+    let Some(contract) = &product.contract else { return Ok(None) };
     let place = contract.origin.span;
     let version = contract.version.text.clone();
     if !check_file_name(&version, place, product) {
-        return Ok(Publication::Rejected);
+        return Ok(None);
     }
     let folder = published_folder(document);
     // `api.proto` has the same folder as `api.yaml`.
@@ -93,70 +117,86 @@ fn publish_document(document: &Path, product: &mut Product) -> io::Result<Public
     let existing = entries(&folder)
         .into_iter()
         .find(|entry| version_of(entry) == version && !of_protos.contains(entry));
-    let publication = match product.documents.as_slice() {
+    let (content, name) = match product.documents.as_slice() {
         [single] => {
             let extension = single
                 .extension()
                 .map_or_else(|| "yaml".into(), |extension| extension.to_string_lossy());
-            publish_file(
-                existing,
-                folder.join(format!("{version}.{extension}")),
-                &std::fs::read_to_string(single)?,
-            )?
+            (Content::File(std::fs::read_to_string(single)?), format!("{version}.{extension}"))
         }
         several => {
             let files = write::with_relative_paths(several)?
                 .into_iter()
                 .map(|file| (file.path, file.text.into()));
-            files.collect::<Snapshot>().publish(existing.unwrap_or_else(|| folder.join(version)))?
+            (Content::Directory(files.collect()), version)
         }
     };
-    Ok(publication.conclude(place, product))
+    let target = folder.join(name);
+    let is_taken = matches!(content, Content::Directory(_)) && target.exists();
+    let existing = existing.or_else(|| is_taken.then(|| target.clone()));
+    Ok(Some(Draft { content, target, existing, place }))
 }
 
-fn publish_protos(project: &Project, product: &mut Product) -> io::Result<Publication> {
-    let Some(version) = &project.version else { return Ok(Publication::Rejected) };
+fn draft_protos(project: &Project, product: &mut Product) -> io::Result<Option<Draft>> {
+    let Some(version) = &project.version else { return Ok(None) };
     let place = project.version_place(&mut product.sources);
     if !check_file_name(version, place, product) {
-        return Ok(Publication::Rejected);
+        return Ok(None);
     }
-    let publication =
-        protos(&project.folder)?.publish(project.folder.join("published").join(version))?;
-    Ok(publication.conclude(place, product))
+    let target = project.folder.join("published").join(version);
+    Ok(Some(Draft::of_directory(protos(&project.folder)?, target, place)))
 }
 
-impl Publication {
-    /// Reports a version that is published with other content, and lets build scripts notice a new
-    /// one.
-    fn conclude(self, place: Span, product: &mut Product) -> Self {
-        if let (Self::New(_), Some(document)) = (&self, product.documents.first()) {
+impl Draft {
+    fn of_directory(snapshot: Snapshot, target: PathBuf, place: Span) -> Self {
+        let existing = target.exists().then(|| target.clone());
+        Self { content: Content::Directory(snapshot), target, existing, place }
+    }
+
+    /// Writes the snapshot, unless its version is already published. `help` is for the error if
+    /// that version has other content.
+    fn publish(self, product: &mut Product, help: &str) -> io::Result<Publication> {
+        let Some(existing) = &self.existing else { return self.write(product) };
+        if self.equals(existing)? {
+            return Ok(Publication::Unchanged(existing.clone()));
+        }
+
+        let message = "this version is already published with different content";
+        product.diagnostics.push(
+            Diagnostic::error(codes::evolution::ALREADY_PUBLISHED, message)
+                .at(self.place, "version declared here")
+                .help(help),
+        );
+        Ok(Publication::Rejected)
+    }
+
+    /// Compares the content with a published snapshot. A checkout can change the line ends of
+    /// either.
+    pub(super) fn equals(&self, published: &Path) -> io::Result<bool> {
+        Ok(match &self.content {
+            Content::File(text) => {
+                published.is_file()
+                    && std::fs::read_to_string(published)?.replace("\r\n", "\n")
+                        == text.replace("\r\n", "\n")
+            }
+            Content::Directory(snapshot) => published.is_dir() && snapshot.equals(published)?,
+        })
+    }
+
+    /// Writes the snapshot over whatever is at its target, and lets build scripts notice it.
+    pub(super) fn write(&self, product: &Product) -> io::Result<Publication> {
+        match &self.content {
+            Content::File(text) => write::replace(&self.target, text)?,
+            Content::Directory(snapshot) => snapshot.store(&self.target)?,
+        }
+        if let Some(document) = product.documents.first() {
             // Build scripts watch the document, but cannot watch a folder that did not exist. A
             // document that cannot be changed is published all the same.
             let file = std::fs::File::options().append(true).open(document);
             let _ = file.and_then(|file| file.set_modified(std::time::SystemTime::now()));
         }
-        if self == Self::Rejected {
-            let message = "this version is already published with different content";
-            product.diagnostics.push(
-                Diagnostic::error(codes::evolution::ALREADY_PUBLISHED, message)
-                    .at(place, "version declared here")
-                    .help("bump the version and publish again"),
-            );
-        }
-        self
+        Ok(Publication::New(self.target.clone()))
     }
-}
-
-fn publish_file(existing: Option<PathBuf>, target: PathBuf, text: &str) -> io::Result<Publication> {
-    if let Some(existing) = existing {
-        // A checkout can change the line ends of either file.
-        let is_same = existing.is_file()
-            && std::fs::read_to_string(&existing)?.replace("\r\n", "\n")
-                == text.replace("\r\n", "\n");
-        return Ok(if is_same { Publication::Unchanged(existing) } else { Publication::Rejected });
-    }
-    write::replace(&target, text)?;
-    Ok(Publication::New(target))
 }
 
 /// Whether a version can be part of a path without leaving the folder. Reports one that cannot.
@@ -177,10 +217,12 @@ fn check_file_name(version: &str, place: Span, product: &mut Product) -> bool {
 /// Every proto of a contract's folder and their declarations, without those of published versions.
 fn protos(folder: &Path) -> io::Result<Snapshot> {
     let is_own = |path: &PathBuf| !path.starts_with(folder.join("published"));
-    let is_source = |path: &PathBuf| {
-        counterpart_proto::is_proto_file(path)
-            || path.to_string_lossy().ends_with(".counterpart.toml")
-    };
-    let files = write::files_below(folder)?.into_iter().filter(is_own).filter(is_source);
+    let files =
+        write::files_below(folder)?.into_iter().filter(is_own).filter(|path| is_proto_source(path));
     files.map(|path| Ok((write::path_below(&path, folder), std::fs::read(&path)?))).collect()
+}
+
+/// Returns true for a proto or its declarations.
+pub(super) fn is_proto_source(path: &Path) -> bool {
+    counterpart_proto::is_proto_file(path) || path.to_string_lossy().ends_with(".counterpart.toml")
 }

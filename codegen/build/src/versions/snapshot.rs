@@ -12,7 +12,6 @@ use counterpart_diagnostic::{Diagnostic, Diagnostics, codes};
 use counterpart_proto::Role;
 use serde::{Deserialize, Serialize};
 
-use super::publish::Publication;
 use crate::product::ContractFile;
 
 pub(crate) const MANIFEST: &str = "published.toml";
@@ -74,22 +73,22 @@ impl Snapshot {
         files.chain([(MANIFEST.to_owned(), manifest.into_bytes())]).collect()
     }
 
-    /// Writes the folder, or compares with it if it exists.
-    pub(crate) fn publish(&self, target: PathBuf) -> io::Result<Publication> {
-        if target.exists() {
-            let is_same = target.is_dir() && self.equals(&target)?;
-            return Ok(if is_same {
-                Publication::Unchanged(target)
-            } else {
-                Publication::Rejected
-            });
-        }
+    /// Writes the folder. One that's already there is only removed once the new one has its place.
+    pub(crate) fn store(&self, target: &Path) -> io::Result<()> {
         // Half a version could never be completed, so it gets its name last.
         let name = target.file_name().unwrap_or_default().display();
-        let temporary = target.with_file_name(format!(".{name}.{}.new", std::process::id()));
-        let written = self.write(&temporary).and_then(|()| fs::rename(&temporary, &target));
+        let [temporary, old] = ["new", "old"].map(|suffix| {
+            target.with_file_name(format!(".{name}.{}.{suffix}", std::process::id()))
+        });
+        let is_replacing = target.exists();
+        let written = self.write(&temporary).and_then(|()| {
+            if is_replacing {
+                fs::rename(target, &old)?;
+            }
+            fs::rename(&temporary, target).inspect_err(|_| drop(fs::rename(&old, target)))
+        });
         written.inspect_err(|_| drop(fs::remove_dir_all(&temporary)))?;
-        Ok(Publication::New(target))
+        if is_replacing { fs::remove_dir_all(old) } else { Ok(()) }
     }
 
     fn write(&self, folder: &Path) -> io::Result<()> {
@@ -101,7 +100,7 @@ impl Snapshot {
     }
 
     /// Line ends do not count, because a checkout can change them.
-    fn equals(&self, folder: &Path) -> io::Result<bool> {
+    pub(crate) fn equals(&self, folder: &Path) -> io::Result<bool> {
         let lines =
             |bytes: &[u8]| bytes.iter().copied().filter(|byte| *byte != b'\r').collect::<Vec<u8>>();
         let is_same = |(path, bytes): (&String, &Vec<u8>)| {

@@ -12,12 +12,13 @@ crate::code::codes! {
     ///   version: 1.4.0   # `published/1.4.0.yaml` has other operations
     /// ```
     ///
-    /// Bump the version, and publish it when it's ready.
+    /// Bump the version, and publish it when it's ready. If this is the only snapshot and the
+    /// contract has no releases, accept the changes with `counterpart publish --replace` instead.
     VERSION_REUSED = "CP3001" "contract changed without a new version";
     /// This version has already been published with different content.
     ///
-    /// Published versions are never overwritten, even to fix their documentation. Bump the version
-    /// first.
+    /// Bump the version first, even if only the documentation changed. If this is the only snapshot
+    /// and the contract has no releases, pass `--replace` instead.
     ALREADY_PUBLISHED = "CP3002" "version is already published with different content";
     /// A document in `published/` has errors, so the current contract can't be compared with it.
     ///

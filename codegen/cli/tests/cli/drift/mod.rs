@@ -4,6 +4,7 @@
 #![expect(clippy::unwrap_used, reason = "a test fails by a panic")]
 
 mod foreign_types;
+mod replace;
 mod validation;
 mod workflow;
 

@@ -1,0 +1,160 @@
+//! `publish --replace`, which makes a contract's only snapshot work like a lock file.
+
+use std::fs;
+
+use super::{DRY_RUN, ORDERS, edit, project};
+use crate::init::{contents, read};
+use crate::workspace::run;
+
+const GENERATE: &str = "generate --output api";
+const CRD: &str = "apiVersion: apiextensions.k8s.io/v1
+kind: CustomResourceDefinition
+metadata: { name: shops.example.com }
+spec:
+  group: example.com
+  scope: Namespaced
+  names: { kind: Shop, plural: shops }
+  versions:
+    - name: v1
+      served: true
+      storage: true
+      schema:
+        openAPIV3Schema:
+          type: object
+          properties:
+            spec: { type: object, properties: { size: { type: integer } } }
+";
+
+#[test]
+fn an_edit_stops_generate_until_it_is_accepted() {
+    let field = "id = 1; bool dry_run = 2;";
+    for (contract, snapshot, from, to, change) in [
+        ("openapi.yaml", "published/1.0.0", "parameters: []", DRY_RUN, "`dryRun` was added"),
+        ("shop.proto", "published/shop/1.0.0", "id = 1;", field, "dry_run` = 2 was added"),
+    ] {
+        let folder = project(&format!("replace-{contract}"), &[contract]);
+        let replace = format!("publish {contract} --replace");
+        fs::write(folder.join("shop.counterpart.toml"), "version = '1.0.0'\n").unwrap();
+        assert!(run(&folder, &replace, 1).contains("only works if"));
+        run(&folder, &format!("publish {contract}"), 0);
+        assert!(run(&folder, &replace, 0).contains("already published"));
+
+        edit(&folder.join(contract), from, to);
+        assert!(run(&folder, GENERATE, 1).contains("`counterpart publish --replace`"));
+        let printed = run(&folder, &replace, 0);
+        assert!(printed.contains(change) && !printed.contains("error"), "{printed}");
+
+        run(&folder, GENERATE, 0);
+        let snapshot = folder.join(snapshot);
+        assert_eq!(read(&snapshot, contract), read(&folder, contract));
+        assert_eq!(fs::read_dir(snapshot.parent().unwrap()).unwrap().count(), 1);
+    }
+}
+
+#[test]
+fn a_contract_with_releases_is_never_replaced() {
+    let folder = project("replace-releases", &["openapi.yaml"]);
+    let assert_refused = || {
+        let before = contents(&folder.join("published"));
+        assert!(run(&folder, "publish openapi.yaml --replace", 1).contains("only works if"));
+        assert_eq!(contents(&folder.join("published")), before);
+    };
+    run(&folder, "publish openapi.yaml", 0);
+    edit(&folder.join("openapi.yaml"), "1.0.0", "1.1.0");
+    assert_refused();
+
+    run(&folder, "publish openapi.yaml", 0);
+    edit(&folder.join("order.yaml"), "note", "remark");
+    assert_refused();
+    let printed = run(&folder, GENERATE, 1);
+    assert!(printed.contains("CP3001") && !printed.contains("--replace"), "{printed}");
+}
+
+#[test]
+fn a_document_can_be_joined_and_split() {
+    let folder = project("replace-split", &["openapi.yaml"]);
+    let entries = || {
+        let all = fs::read_dir(folder.join("published")).unwrap();
+        all.map(|entry| entry.unwrap().file_name()).collect::<Vec<_>>()
+    };
+    run(&folder, "publish openapi.yaml", 0);
+
+    let joined = ORDERS.replace("{ $ref: 'order.yaml' }", "{}");
+    for (document, snapshot) in [(&*joined, "1.0.0.yaml"), (ORDERS, "1.0.0")] {
+        fs::write(folder.join("openapi.yaml"), document).unwrap();
+        let printed = run(&folder, "publish openapi.yaml --replace", 0);
+        assert!(printed.contains("since version 1.0.0:"), "{printed}");
+        assert_eq!(entries(), [snapshot]);
+    }
+}
+
+#[test]
+fn another_contract_in_the_same_directory_is_left_alone() {
+    let folder = project("replace-shared", &["shop.proto"]);
+    let joined = ORDERS.replace("{ $ref: 'order.yaml' }", "{}");
+    fs::write(folder.join("shop.counterpart.toml"), "version = '1.0.0'\n").unwrap();
+    fs::write(folder.join("shop.yaml"), &joined).unwrap();
+    run(&folder, "publish shop.proto", 0);
+    run(&folder, "publish shop.yaml", 0);
+
+    let protos = contents(&folder.join("published/shop/1.0.0"));
+    edit(&folder.join("shop.yaml"), "parameters: []", DRY_RUN);
+    run(&folder, "publish shop.yaml --replace", 0);
+    assert_eq!(contents(&folder.join("published/shop/1.0.0")), protos);
+
+    edit(&folder.join("shop.proto"), "id = 1", "id = 2");
+    run(&folder, "publish shop.proto --replace", 0);
+    assert_eq!(read(&folder, "published/shop/1.0.0.yaml"), read(&folder, "shop.yaml"));
+
+    // A split document would need the protos' directory, and `shop.yml` the file of `shop.yaml`.
+    let before = contents(&folder.join("published"));
+    fs::write(folder.join("shop.yaml"), ORDERS).unwrap();
+    fs::write(folder.join("shop.yml"), joined).unwrap();
+    for document in ["shop.yaml", "shop.yml"] {
+        let printed = run(&folder, &format!("publish {document} --replace"), 2);
+        assert!(printed.contains("another contract"), "{printed}");
+        assert_eq!(contents(&folder.join("published")), before);
+    }
+}
+
+#[test]
+fn a_directory_does_not_replace_the_snapshot_of_a_file_with_its_name() {
+    let folder = project("replace-crds", &["openapi.yaml"]);
+    fs::create_dir(folder.join("crds")).unwrap();
+    fs::write(folder.join("crds.yaml"), CRD).unwrap();
+    fs::write(folder.join("crds/other.yaml"), CRD).unwrap();
+    run(&folder, "publish crds.yaml --version 1.0.0", 0);
+
+    edit(&folder.join("crds.yaml"), "size", "width");
+    let printed = run(&folder, "publish crds.yaml --version 1.0.0 --replace", 0);
+    assert!(printed.contains("width"), "{printed}");
+
+    let printed = run(&folder, "publish crds --version 1.0.0 --replace", 2);
+    assert!(printed.contains("another contract"), "{printed}");
+    assert_eq!(read(&folder, "published/crds/1.0.0/crds.yaml"), read(&folder, "crds.yaml"));
+}
+
+#[test]
+fn files_that_were_added_to_a_snapshot_are_kept() {
+    let folder = project("replace-stray", &["shop.proto"]);
+    fs::write(folder.join("shop.counterpart.toml"), "version = '1.0.0'\n").unwrap();
+    run(&folder, "publish shop.proto", 0);
+    edit(&folder.join("shop.proto"), "id = 1", "id = 2");
+
+    for name in ["NOTES.md", ".notes"] {
+        let stray = folder.join("published/shop/1.0.0").join(name);
+        fs::write(&stray, "").unwrap();
+        assert!(run(&folder, "publish shop.proto --replace", 2).contains(name));
+        fs::remove_file(stray).unwrap();
+    }
+}
+
+#[test]
+fn a_snapshot_that_the_contract_refers_to_is_kept() {
+    let folder = project("replace-referenced", &["openapi.yaml"]);
+    run(&folder, "publish openapi.yaml", 0);
+    edit(&folder.join("openapi.yaml"), "order.yaml", "published/1.0.0/order.yaml");
+
+    assert!(run(&folder, "publish openapi.yaml --replace", 2).contains("still used"));
+    assert_eq!(read(&folder, "published/1.0.0/order.yaml"), read(&folder, "order.yaml"));
+}

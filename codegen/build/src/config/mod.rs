@@ -50,6 +50,7 @@ pub const IMPORTS: &str = "imports";
 /// it.
 #[derive(Debug, Default, Clone, Serialize, Deserialize)]
 #[serde(deny_unknown_fields, rename_all = "kebab-case")]
+#[expect(clippy::struct_excessive_bools, reason = "each is a key of the file")]
 pub struct Config {
     #[serde(default, skip_serializing_if = "Paths::is_empty")]
     pub document: Paths,

@@ -86,10 +86,10 @@ pub(crate) fn with_operations(operations: &[String], sentence: &str) -> String {
 
 /// Joins the first few names, and counts the rest.
 fn first_few(names: &[String]) -> String {
-    let named = names.get(..MAX_NAMES).unwrap_or(names).join(", ");
+    let shown = names.get(..MAX_NAMES).unwrap_or(names).join(", ");
     match names.len().saturating_sub(MAX_NAMES) {
-        0 => named,
-        more => format!("{named} and {more} more"),
+        0 => shown,
+        more => format!("{shown} and {more} more"),
     }
 }
 

@@ -58,8 +58,8 @@ pub(super) fn changes(sources: [&str; 2], contracts: Option<[&Contract; 2]>) -> 
         }
 
         let blocks = [&old, &new].map(|checks| checks.get(ty).map_or(&[][..], Vec::as_slice));
-        let changed = changed_fields(blocks, [before, after], &keeps_rules);
-        changes.extend((!changed.is_empty()).then(|| change(ty, after, &changed)));
+        let fields = changed_fields(blocks, [before, after], &keeps_rules);
+        changes.extend((!fields.is_empty()).then(|| change(ty, after, &fields)));
     }
     changes
 }
@@ -95,7 +95,7 @@ fn change(ty: &str, message: Option<&Message>, fields: &BTreeSet<&str>) -> Chang
         "" => "the message itself".to_owned(),
         _ => format!("`{field}`"),
     });
-    let parts = first_few(&Vec::from_iter(parts));
+    let parts = first_few(&parts.collect::<Vec<_>>());
     let sentence = format!("the validation of `{name}` changed for {parts}");
     Change::new(&VALIDATION_CHANGED, ty, sentence)
 }

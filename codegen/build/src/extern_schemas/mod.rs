@@ -65,14 +65,14 @@ pub(crate) fn find(
             .partition(|(place, _)| lenders.iter().any(|(file, _)| *file == place.file));
     let mut crates = Vec::new();
     for file in &files {
-        let mut owned = Vec::new();
+        let mut borrowed = Vec::new();
         let mut schemas = BTreeMap::new();
         for (place, id) in &places {
             let owner = files.iter().find(|other| other.path == place.file);
             let owner =
                 owner.or_else(|| files.iter().find(|other| other.schemas.contains_key(place)));
             if owner.is_some_and(|owner| std::ptr::eq(owner, file)) {
-                owned.push((place, *id));
+                borrowed.push((place, *id));
                 let other = file.schema(place, dialect).map_err(|message| {
                     let differs = file.build.merges_files != build.merges_files;
                     if differs { advice_on_merging(file.module) } else { message }
@@ -81,7 +81,8 @@ pub(crate) fn find(
             }
         }
         let lender = (&file.build, &file.contract);
-        let local = tolerance::remove_reconciled((build, contract), lender, &owned, &mut schemas);
+        let local =
+            tolerance::remove_reconciled((build, contract), lender, &borrowed, &mut schemas);
         notes.extend(note_on_local_types(&local, &unfit(file.module)));
         crates.push(SchemaCrate { module: file.module, contract: &file.contract, schemas });
     }

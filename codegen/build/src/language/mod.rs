@@ -43,6 +43,7 @@ impl Build {
     ///
     /// Fails if an input is missing or doesn't contain a contract, or if the inputs can't be
     /// combined into one contract.
+    #[expect(clippy::missing_panics_doc, reason = "`new` sets an input")]
     pub fn language(&self) -> Result<Language, UsageError> {
         let inputs = self.inputs();
         let (first, others) = inputs.split_first().expect("a build has an input");

@@ -327,13 +327,13 @@ fn load(
     loaded
 }
 
-fn lower(
+/// Reads a document and the files that it refers to, and applies the overlays.
+fn read_files(
     build: &Build,
     path: &Path,
     subject: Subject<'_>,
     product: &mut Product,
-    progress: &mut dyn FnMut(Stage),
-) -> Option<OpenApi> {
+) -> Option<Workspace> {
     let workspace = Workspace::load_with_overlays(
         path,
         &build.overlays,
@@ -346,6 +346,17 @@ fn lower(
         &mut product.diagnostics,
     )?;
     product.documents.extend(workspace.files().map(Path::to_owned));
+    Some(workspace)
+}
+
+fn lower(
+    build: &Build,
+    path: &Path,
+    subject: Subject<'_>,
+    product: &mut Product,
+    progress: &mut dyn FnMut(Stage),
+) -> Option<OpenApi> {
+    let workspace = read_files(build, path, subject, product)?;
     progress(Stage::Lower);
     let is_bare = build.only_types && workspace.root().get("openapi").is_none();
     let version = if is_bare {

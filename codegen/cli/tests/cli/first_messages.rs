@@ -1,7 +1,5 @@
 //! Messages that keep the author of a new service from a wrong conclusion.
 
-#![expect(clippy::unwrap_used, reason = "a test fails by a panic")]
-
 use std::fs;
 
 use crate::command::{DOCUMENT, folder};

@@ -18,12 +18,12 @@ pub(crate) struct Entries<'a> {
     /// The target of each entry, and of each reference between the two.
     targets: HashMap<Node<'a>, Node<'a>>,
     /// The entry of each target.
-    entries: HashMap<Node<'a>, Node<'a>>,
+    by_target: HashMap<Node<'a>, Node<'a>>,
 }
 
 impl<'a> Entries<'a> {
     pub(crate) fn new(workspace: &'a Workspace) -> Self {
-        Self { workspace, targets: HashMap::new(), entries: HashMap::new() }
+        Self { workspace, targets: HashMap::new(), by_target: HashMap::new() }
     }
 
     /// Adds the entries of a list. If several have the same target, the one with the target's own
@@ -38,11 +38,11 @@ impl<'a> Entries<'a> {
 
         for (entry, mut chain) in chains {
             let is_free =
-                |node: &Node<'a>| !self.entries.contains_key(node) && self.target(*node) == *node;
+                |node: &Node<'a>| !self.by_target.contains_key(node) && self.target(*node) == *node;
             chain.truncate(chain.iter().take_while(|link| is_free(link)).count());
             if let Some(target) = chain.pop().filter(|_| is_free(&entry)) {
                 self.targets.extend(chain.into_iter().chain([entry]).map(|link| (link, target)));
-                self.entries.insert(target, entry);
+                self.by_target.insert(target, entry);
             }
         }
     }
@@ -54,7 +54,7 @@ impl<'a> Entries<'a> {
 
     /// Returns the entry that stands for a value.
     pub(crate) fn entry(&self, target: Node<'a>) -> Option<Node<'a>> {
-        self.entries.get(&target).copied()
+        self.by_target.get(&target).copied()
     }
 
     /// Returns the name of a value's entry, or else its key, or else its file's stem.
@@ -65,7 +65,7 @@ impl<'a> Entries<'a> {
     /// Returns the pointer that a value would have in the root, if it's part of an entry's target.
     pub(crate) fn pointer(&self, node: Node<'a>) -> Option<String> {
         let root = self.workspace.root().source();
-        if self.entries.is_empty() || node.source() == root {
+        if self.by_target.is_empty() || node.source() == root {
             return None;
         }
         let mut around = std::iter::successors(Some(node), |node| node.parent());
@@ -77,13 +77,13 @@ impl<'a> Entries<'a> {
 
 /// Follows an entry for as long as it leads to whole files or to values with its own name.
 fn chain<'a>(resolver: &Resolver<'a>, entry: Node<'a>) -> Vec<Node<'a>> {
-    let Some(resolved) = resolver.follow(entry, Position::Object, &mut Diagnostics::default())
+    let Some(followed) = resolver.follow(entry, Position::Object, &mut Diagnostics::default())
     else {
         return Vec::new();
     };
     let root = resolver.workspace().root().source();
-    let targets = resolved.through.iter().skip(1).chain([&resolved.node]);
-    let steps = resolved.through.iter().zip(targets).take_while(|(link, target)| {
+    let targets = followed.through.iter().skip(1).chain([&followed.node]);
+    let steps = followed.through.iter().zip(targets).take_while(|(link, target)| {
         let is_same = match target.parent() {
             // A response isn't a schema, even if it has the same name.
             Some(list) => target.key() == entry.key() && !is_other_section(list, entry),

@@ -308,11 +308,11 @@ fn context(graph: &Graph, note: &Note) -> Context {
                 .collect()
         }
         Edit::Fact(fact) if fact.topic == Topic::ENUM => {
-            let (node, values) =
+            let (schema, values) =
                 if fact.old.is_empty() { (new, &fact.new) } else { (old, &fact.old) };
             values
                 .iter()
-                .filter_map(|value| node.remarks.get(&Topic::rust_name_of(value)))
+                .filter_map(|value| schema.remarks.get(&Topic::rust_name_of(value)))
                 .collect()
         }
         _ => Vec::new(),

@@ -15,6 +15,7 @@ use http_body_util::{Full, StreamBody};
 use prost_reflect::DynamicMessage;
 use serde::Serialize as _;
 use serde_json::json;
+use tokio::time::{Sleep, sleep};
 use tonic::body::Body;
 use tonic::codegen::http::{HeaderMap, HeaderName, HeaderValue, Response, header};
 use tonic::codegen::{StdError, tokio_stream};
@@ -31,6 +32,9 @@ use crate::proxies::disable_buffering;
 
 /// How long the head of a stream waits for an error that would decide its HTTP status.
 const EARLY_ERROR_WAIT: Duration = Duration::from_millis(500);
+/// How long a download's error waits, so that hyper first writes the chunks before it. tonic owns
+/// the socket, so there's no way to see when that's done.
+const FLUSH_WAIT: Duration = Duration::from_millis(10);
 
 /// Header fields that belong to the connection. Metadata with such a name keeps its prefix.
 const CONNECTION_FIELDS: [&str; 7] = [
@@ -164,7 +168,8 @@ impl Reply {
     }
 
     fn chunks(&self, first: Option<Bytes>, messages: Messages) -> Body {
-        Body::new(StreamBody::new(Chunks { reply: self.clone(), first, messages: Some(messages) }))
+        let chunks = Chunks { reply: self.clone(), first, messages: Some(messages), failure: None };
+        Body::new(StreamBody::new(chunks))
     }
 
     /// Sets the header fields for the metadata of a handler.
@@ -204,6 +209,8 @@ struct Chunks {
     first: Option<Bytes>,
     /// It is dropped when the stream ends.
     messages: Option<Messages>,
+    /// A download's error, while it waits for the earlier chunks to be written.
+    failure: Option<(Pin<Box<Sleep>>, Status)>,
 }
 
 impl Stream for Chunks {
@@ -213,6 +220,10 @@ impl Stream for Chunks {
         let this = self.get_mut();
         if let Some(first) = this.first.take() {
             return Poll::Ready(Some(Ok(Frame::data(first))));
+        }
+        if let Some((wait, _)) = &mut this.failure {
+            ready!(wait.as_mut().poll(context));
+            return Poll::Ready(this.failure.take().map(|(_, status)| Err(status)));
         }
         let Some(messages) = &mut this.messages else { return Poll::Ready(None) };
         let status = match ready!(messages.poll_receive(context)) {
@@ -227,7 +238,11 @@ impl Stream for Chunks {
             Code::Ok => None,
             // JSON at the end of a download would pass for a part of the file, so the response is
             // cut off.
-            _ if is_raw(&this.reply.route) => Some(Err(status)),
+            _ if is_raw(&this.reply.route) => {
+                this.failure = Some((Box::pin(sleep(FLUSH_WAIT)), status));
+                context.waker().wake_by_ref();
+                return Poll::Pending;
+            }
             _ => Some(Ok(Frame::data(error_bytes(&this.reply, &status)))),
         })
     }

@@ -293,6 +293,19 @@ async fn a_download_that_fails_is_cut_off() {
     assert_eq!(response.into_body().collect().await.unwrap_err().message(), "the file is damaged");
 }
 
+#[tokio::test]
+async fn the_chunks_just_before_a_downloads_error_still_arrive() {
+    let address = serve_service(REST_BINDINGS, library::service(Library));
+    let url = format!("http://{address}/v1/files/a/b/damaged:download");
+    let mut response = http_client().get(url).send().await.unwrap();
+
+    let mut received = Vec::new();
+    while let Ok(chunk) = response.chunk().await {
+        received.extend(chunk.expect("the download is cut off"));
+    }
+    assert_eq!(received, b"ab");
+}
+
 /// The second value can be upgraded for as long as the server keeps the call.
 fn watched(path: &str) -> (Request<Body>, Weak<()>) {
     let mut request = request("GET", path, Body::empty());

@@ -18,6 +18,8 @@
       - name: Summarize the changes
         run: |
           git ls-files -z ':(glob)**/counterpart.toml' | while IFS= read -r -d '' file; do
+            # The changes to shared types appear under the contracts that use them.
+            grep -Eq '^only *= *.types' "./$file" && continue
             crate=$(dirname "./$file")
             printf '\n# %s\n\n' "\`${crate#./}\`"
             # Exit code 1 means a breaking change, which is for the reviewers to judge.
@@ -26,6 +28,10 @@
             elif git cat-file -e "HEAD^:$file" 2>/dev/null; then
               echo "Failed to compare this contract; see the job's log."
             else
-              echo "This crate is new, so there's nothing to compare."
+              echo "This crate is new or has moved, and wasn't compared."
             fi
           done >> "$GITHUB_STEP_SUMMARY"
+          git diff -z --name-only --no-renames --diff-filter=D HEAD^ -- ':(glob)**/counterpart.toml' |
+            while IFS= read -r -d '' file; do
+              printf '\n# %s\n\nThis crate was moved or removed.\n' "\`$(dirname -- "$file")\`"
+            done >> "$GITHUB_STEP_SUMMARY"

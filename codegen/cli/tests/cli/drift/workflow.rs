@@ -43,6 +43,8 @@ fn the_summary_has_each_contracts_changes() {
     run(root, "init pets.yaml", 0);
     run(root, "init shop.proto --only client", 0);
     run(root, "init zoo.yaml --only client", 0);
+    run(root, "init pets.yaml --only types --name common", 0);
+    run(root, "init pets.yaml --only client --name old", 0);
     commit(root);
 
     git(root, "switch --quiet --create feature");
@@ -51,6 +53,7 @@ fn the_summary_has_each_contracts_changes() {
     fs::write(root.join("zoo.yaml"), "openapi: [").unwrap();
     fs::write(root.join("billing.yaml"), DOCUMENT).unwrap();
     run(root, "init billing.yaml --only client", 0);
+    fs::remove_dir_all(root.join("old")).unwrap();
     commit(root);
 
     // The base branch moves on, and GitHub checks out its merge with the pull request.
@@ -66,6 +69,7 @@ fn the_summary_has_each_contracts_changes() {
         ("`billing-api`", "This crate is new"),
         ("`shop-api`", "`shop.Order.dry_run`"),
         ("`zoo-api`", "Failed to compare"),
+        ("`old`", "moved or removed"),
     ];
     assert_eq!(sections.len(), expected.len(), "{summary}");
     for (section, (name, content)) in sections.iter().zip(expected) {

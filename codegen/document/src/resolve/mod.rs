@@ -69,6 +69,11 @@ impl<'w> Resolved<'w> {
         !self.through.is_empty()
     }
 
+    /// Returns the target of the first reference, which may be a reference itself.
+    pub fn direct_target(&self) -> Node<'w> {
+        self.through.get(1).copied().unwrap_or(self.node)
+    }
+
     /// Objects with further properties next to `$ref` that have an effect. Only schemas of OpenAPI
     /// 3.1 and path items allow them.
     pub fn siblings(&self) -> impl Iterator<Item = Node<'w>> {

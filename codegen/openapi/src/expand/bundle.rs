@@ -213,8 +213,8 @@ impl<'a> Bundle<'a> {
         };
         // An alias has a name of its own, which can be a discriminator value.
         let keeps_aliases = self.entries.is_some() && kind == Kind::Schema;
-        let next = resolved.through.get(1).filter(|_| keeps_aliases);
-        string(self.address(*next.unwrap_or(&resolved.node), kind))
+        let target = if keeps_aliases { resolved.direct_target() } else { resolved.node };
+        string(self.address(target, kind))
     }
 
     /// Returns the reference to a value that already has a place in the new document.

@@ -138,8 +138,7 @@ impl<'r, 'w> Fingerprints<'r, 'w> {
         // A variant's name is its discriminator value.
         let union = outer.filter(|list| matches!(list.key(), Some("oneOf" | "anyOf")));
         if union.and_then(|list| list.parent()?.get("discriminator")).is_some() {
-            let variant = resolved.through.get(1).unwrap_or(&resolved.node);
-            own_name(self.resolver.workspace(), *variant).hash(hasher);
+            own_name(self.resolver.workspace(), resolved.direct_target()).hash(hasher);
         }
         true
     }

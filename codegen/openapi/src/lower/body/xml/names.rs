@@ -65,7 +65,7 @@ impl<'a> Walk<'_, 'a> {
             Position::Schema,
             &mut self.lowering.diagnostics,
         )?;
-        let target = resolved.through.get(1).copied().unwrap_or(resolved.node);
+        let target = resolved.direct_target();
         let own = component_name(target);
         let merged = self.lowering.schemas.merged_name(target).filter(|_| resolved.is_reference());
         let Some(merged) = merged.filter(|merged| Some(*merged) != own) else { return own };

@@ -124,8 +124,7 @@ impl<'a> SchemaReader<'a> {
             self.report.untyped.insert(node.identity());
             return None;
         };
-        let target = resolved.through.get(1).copied().unwrap_or(resolved.node);
-        let target = self.merged(target);
+        let target = self.merged(resolved.direct_target());
         resolved.is_reference().then(|| self.meant_schema(node, target))
     }
 

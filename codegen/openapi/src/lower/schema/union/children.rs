@@ -77,8 +77,7 @@ impl<'a> SchemaReader<'a> {
         let resolver = Resolver::new(self.resolver.workspace(), self.version);
         let parent = |part: Node<'a>| {
             let resolved = resolver.follow(part, Position::Schema, &mut Diagnostics::default())?;
-            let target = resolved.through.get(1).copied().unwrap_or(resolved.node);
-            resolved.is_reference().then(|| self.merged(target))
+            resolved.is_reference().then(|| self.merged(resolved.direct_target()))
         };
 
         for file in resolver.workspace().documents().skip(1) {

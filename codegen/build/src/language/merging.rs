@@ -12,7 +12,7 @@ use counterpart_model::{Contract, Shape, Type};
 use counterpart_openapi::{Lowered, renamed_types};
 
 use crate::build::Build;
-use crate::product::Generation;
+use crate::product::{Generation, Product};
 
 pub(crate) const KEY: &str = "merge-files";
 
@@ -57,7 +57,8 @@ impl Advice {
         }
         Self {
             corrects_types: effect.corrects_types || renames_xml,
-            is_harmful: effect.loses_discriminator,
+            // A child that only the merged reading finds may have a broken reference.
+            is_harmful: effect.loses_discriminator || of_merged.iter().any(Product::is_fault),
             ..Self::default()
         }
     }
@@ -73,9 +74,12 @@ impl Advice {
                 counterpart_emit::keeps_items(merged, unmerged, &settings, build.sides);
         }
 
-        let aliases = unmerged.types.iter();
-        let aliases = aliases.filter(|(_, one)| matches!(one.shape, Shape::Alias(Type::Named(_))));
-        aliases.for_each(|(_, alias)| drop(self.renamed.remove(&alias.name.rust)));
+        // An alias is a root entry's own name, so it's no sign that a move has renamed a type.
+        for (_, definition) in unmerged.types.iter() {
+            if matches!(definition.shape, Shape::Alias(Type::Named(_))) {
+                self.renamed.remove(&definition.name.rust);
+            }
+        }
     }
 }
 

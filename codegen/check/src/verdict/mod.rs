@@ -15,6 +15,7 @@
 //! assert!(change.id().starts_with("request-max-length-decreased:"));
 //! ```
 
+use std::collections::{HashMap, HashSet};
 use std::fmt;
 
 use counterpart_diagnostic::Span;
@@ -36,6 +37,18 @@ impl Report {
     /// Returns the largest version bump that any change requires, or `None` if nothing changed.
     pub fn step(&self) -> Option<Step> {
         self.changes.iter().map(|change| change.step).max()
+    }
+
+    /// Marks the changes that their rule and position don't identify.
+    pub(crate) fn mark_siblings(&mut self) {
+        let key = |change: &Change| (change.rule.id, change.position.map(|position| position.span));
+        let mut sentences = HashMap::<_, HashSet<String>>::new();
+        for change in &self.changes {
+            sentences.entry(key(change)).or_default().insert(change.sentence.clone());
+        }
+        for change in &mut self.changes {
+            change.has_siblings = sentences.get(&key(change)).is_some_and(|all| all.len() > 1);
+        }
     }
 }
 
@@ -114,6 +127,8 @@ pub struct Change {
     pub context: Context,
     former_rules: &'static [&'static Rule],
     former_ids: Vec<String>,
+    /// True if a different change has the same rule and position.
+    has_siblings: bool,
 }
 
 impl Change {
@@ -136,6 +151,7 @@ impl Change {
             context: Context::default(),
             former_rules: &[],
             former_ids: Vec::new(),
+            has_siblings: false,
         }
     }
 
@@ -178,14 +194,31 @@ impl Change {
             || self.former_ids.iter().any(|former| former == id)
     }
 
+    /// Returns this change as it appears in another reading of the same documents. A position only
+    /// identifies a change if neither reading has a different one there.
+    fn counterparts<'o>(&self, other_reading: &'o [Self]) -> Vec<&'o Self> {
+        let related = other_reading.iter().filter(|other| {
+            other.rule.id == self.rule.id
+                && (other.operations == self.operations
+                    || other.operations.iter().any(|one| self.operations.contains(one)))
+        });
+        let has_same_position =
+            |other: &&Self| self.position.is_some() && other.position == self.position;
+
+        let mut same: Vec<&Self> =
+            related.clone().filter(|other| other.sentence == self.sentence).collect();
+        if same.len() > 1 {
+            same.retain(has_same_position);
+        } else if same.is_empty() && !self.has_siblings {
+            same.extend(related.filter(has_same_position).filter(|other| !other.has_siblings));
+        }
+        same
+    }
+
     /// Makes this change answer to the IDs that it has in another reading of the same documents.
     #[doc(hidden)]
     pub fn adopt_ids(&mut self, other_reading: &[Self]) {
-        let is_same = |other: &&Self| {
-            let has_same_position = self.position.is_some() && other.position == self.position;
-            other.rule.id == self.rule.id && (has_same_position || other.sentence == self.sentence)
-        };
-        let same: Vec<&Self> = other_reading.iter().filter(is_same).collect();
+        let same = self.counterparts(other_reading);
         if same.iter().any(|other| other.has_id(&self.id())) {
             return;
         }

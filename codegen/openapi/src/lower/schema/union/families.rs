@@ -19,6 +19,27 @@ impl<'a> Schemas<'a> {
             self.reader.report_unused_mapping(discriminator, "its schema is inline", help);
         }
     }
+
+    /// Reports each `mapping` in a schema's own `allOf` parts. References aren't followed, because
+    /// that's how a child inherits its parent's discriminator.
+    pub(in crate::lower::schema) fn report_inline_parts(
+        &mut self,
+        schema: Node<'a>,
+        facts: &Facts<'a>,
+    ) {
+        if facts.base.is_some() || !facts.unions.is_empty() {
+            return;
+        }
+        let parts = schema.get("allOf").into_iter().flat_map(Node::items);
+        for part in parts.filter(|part| part.get("$ref").is_none()) {
+            if let Some(discriminator) = part.get("discriminator") {
+                let help = "if this schema is the parent, move `discriminator` next to `allOf`; \
+                            otherwise, replace this part with a `$ref` to the parent";
+                self.reader.report_unused_mapping(discriminator, "it's inside `allOf`", help);
+            }
+            self.report_inline_parts(part, facts);
+        }
+    }
 }
 
 impl<'a> SchemaReader<'a> {

@@ -234,8 +234,10 @@ fn init_writes_the_key_if_it_corrects_a_type_or_every_item_survives() {
     let plain = format!("Pet: {PET} }}\nCat: {PET} }}");
     let union = "{ oneOf: [{ $ref: cat_v1.yaml }, { type: string }] }";
     let variant = format!("{PET} }}");
+    let broken = FAMILY.replace("type: integer", "$ref: '#/Missing'");
     let cases = [
         (document(ENTRY, LISTED), FAMILY, true),
+        (document("{ $ref: 'models.yaml#/Pet' }", ""), &broken, false),
         (document(ENTRY, LISTED), &plain, true),
         (document("{ $ref: 'models.yaml#/Pet' }", ""), &plain, false),
         // The variant `CatV1` would become `Cat`.
@@ -246,7 +248,7 @@ fn init_writes_the_key_if_it_corrects_a_type_or_every_item_survives() {
         write_if_changed(&root.join("openapi.yaml"), &document);
         write_if_changed(&root.join("models.yaml"), models);
         write_if_changed(&root.join("cat_v1.yaml"), &variant);
-        assert!(!run(&root, "init openapi.yaml", 0).contains("CP1166"));
+        assert_eq!(run(&root, "init openapi.yaml", 0).contains("CP1166"), models == broken);
         assert_eq!(read(&root, "api/counterpart.toml").contains(KEY), has_key, "{document}");
     }
 }
@@ -301,6 +303,55 @@ Cat: { type: integer }";
         run(&root, "diff old/openapi.yaml openapi.yaml", 1);
         let output = run(&root, "diff old/openapi.yaml openapi.yaml --accept accepted.txt", 0);
         assert!(!output.contains("warning"), "{output}");
+    }
+}
+
+#[test]
+fn an_accepted_id_only_matches_its_own_change_among_several_at_one_position() {
+    let models = |variants: &str| {
+        let schemas =
+            ["Cat", "Dog", "Fox", "Hen"].map(|name| format!("{name}: {PET} }}\n")).concat();
+        format!(
+            "{schemas}Pet: {{ oneOf: [{{ $ref: '#/Cat' }}, {{ $ref: '#/Dog' }}, {variants}], \
+                 discriminator: {{ propertyName: kind }} }}"
+        )
+    };
+    let listed =
+        ["Pet", "Fox", "Hen"].map(|name| format!("{name}: {{ $ref: 'models.yaml#/{name}' }}"));
+    let document = document(ENTRY, &listed.join(", "));
+    let (old, new) = (models("{ $ref: '#/Fox' }, { $ref: '#/Hen' }"), models(""));
+    let files =
+        [("models.yaml", &*new), ("old/models.yaml", &old), ("old/openapi.yaml", &document)];
+    let root = project("layouts-siblings", &document, &files);
+    let diff = "diff old/openapi.yaml openapi.yaml --accept accepted.txt";
+
+    // These are the IDs that 0.1.9 prints.
+    let (fox, hen) =
+        ("request-variant-removed:e2ded342da4c", "request-variant-removed:493214a7e137");
+    for options in ["", KEY] {
+        set_options(&root, options);
+        write_if_changed(&root.join("accepted.txt"), &format!("{fox}\n{hen}\n"));
+        run(&root, diff, 0);
+        for (id, accepted, open) in [(fox, "`Fox`", "`Hen`"), (hen, "`Hen`", "`Fox`")] {
+            write_if_changed(&root.join("accepted.txt"), id);
+            let output = run(&root, &format!("{diff} --format accepted"), 1);
+            assert!(output.contains(open) && !output.contains(accepted), "{output}");
+        }
+    }
+}
+
+#[test]
+fn a_mapping_inside_all_of_is_reported_for_the_parent_only() {
+    let mapping = "discriminator: { propertyName: kind, mapping: { cat: Cat } }";
+    for (parent, warnings) in [
+        (format!("allOf: [{PET} }}, {{ {mapping} }}]"), 1),
+        (format!("allOf: [{PET} }}], {mapping}"), 0),
+    ] {
+        let schemas = format!(
+            "Pet: {{ {parent} }}, Cat: {{ allOf: [{ENTRY}, {{ required: [name], properties: {{ name: {{}} }} }}] }}"
+        );
+        let output = generate(&project("layouts-all-of", &document(ENTRY, &schemas), &[]));
+        assert_eq!(output.matches("warning[CP1167]").count(), warnings, "{output}");
     }
 }
 

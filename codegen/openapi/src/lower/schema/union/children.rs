@@ -76,8 +76,8 @@ impl<'a> SchemaReader<'a> {
         // Most of these schemas may be unused, so their broken references aren't reported.
         let resolver = Resolver::new(self.resolver.workspace(), self.version);
         let parent = |part: Node<'a>| {
-            let resolved = resolver.follow(part, Position::Schema, &mut Diagnostics::default())?;
-            resolved.is_reference().then(|| self.merged(resolved.direct_target()))
+            let followed = resolver.follow(part, Position::Schema, &mut Diagnostics::default())?;
+            followed.is_reference().then(|| self.merged(followed.direct_target()))
         };
 
         for file in resolver.workspace().documents().skip(1) {

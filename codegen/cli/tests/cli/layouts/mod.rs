@@ -356,6 +356,22 @@ fn a_mapping_inside_all_of_is_reported_for_the_parent_only() {
 }
 
 #[test]
+fn a_mapping_inside_all_of_is_not_reported_if_a_union_uses_it() {
+    let mapping = "discriminator: { propertyName: kind, mapping: { cat: Cat, dog: Dog } }";
+    let child =
+        |property| format!("{{ allOf: [{ENTRY}, {{ properties: {{ {property}: {{}} }} }}] }}");
+    let schemas = format!(
+        "Pet: {{ allOf: [{PET} }}, {{ {mapping} }}] }}, Cat: {}, Dog: {}",
+        child("lives"),
+        child("tricks")
+    );
+    let union =
+        "{ oneOf: [{ $ref: '#/components/schemas/Cat' }, { $ref: '#/components/schemas/Dog' }] }";
+    let output = generate(&project("layouts-all-of-union", &document(union, &schemas), &[]));
+    assert!(!output.contains("CP1167"), "{output}");
+}
+
+#[test]
 fn moving_a_schema_out_of_an_unsupported_part_is_no_change() {
     let with_header = |schema: &str, schemas: &str| {
         let header = format!("{{ content: {{ application/json: {{ schema: {schema} }} }} }}");

@@ -32,6 +32,9 @@ pub(crate) struct SchemaReader<'a> {
     pub(crate) merges_files: bool,
     /// The discriminators in use, if the document has several files.
     pub(crate) families: Vec<Family<'a>>,
+    /// The discriminators in inline `allOf` parts. Only a union of their children can use them.
+    pub(crate) part_discriminators: Vec<Node<'a>>,
+    pub(crate) used_discriminators: HashSet<Node<'a>>,
     pub(crate) differences: BTreeSet<Difference>,
     /// See [`Options::format_types`](crate::Options::format_types).
     pub(crate) format_types: BTreeMap<String, OwnType>,
@@ -92,6 +95,8 @@ impl<'a> SchemaReader<'a> {
             entries,
             merges_files: options.merges_files,
             families: Vec::new(),
+            part_discriminators: Vec::new(),
+            used_discriminators: HashSet::new(),
             differences: options.differences.clone(),
             format_types: options.format_types.clone(),
             is_tolerant_client: options.is_tolerant_client,

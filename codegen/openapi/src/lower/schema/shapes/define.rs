@@ -117,7 +117,7 @@ impl<'a> Schemas<'a> {
             self.note_beside(Facts::clone(&facts), union.clone(), Some(node));
             return (union, Vec::new());
         }
-        self.report_inline_parts(node, &facts);
+        self.record_inline_parts(node, &facts);
         self.own_shape(&facts, &hint)
     }
 

@@ -71,7 +71,7 @@ impl<'a> Schemas<'a> {
         let facts = self.reader.facts_of_all(all);
         self.report_inline_parent(&facts);
         for schema in all {
-            self.report_inline_parts(*schema, &facts);
+            self.record_inline_parts(*schema, &facts);
         }
         self.find_cycle(all);
         if let Some(ty) = self.cycle_type(all, &facts) {

@@ -20,9 +20,9 @@ impl<'a> Schemas<'a> {
         }
     }
 
-    /// Reports each `mapping` in a schema's own `allOf` parts. References aren't followed, because
-    /// that's how a child inherits its parent's discriminator.
-    pub(in crate::lower::schema) fn report_inline_parts(
+    /// Records the discriminators in a schema's own `allOf` parts. References aren't followed,
+    /// because that's how a child inherits its parent's discriminator.
+    pub(in crate::lower::schema) fn record_inline_parts(
         &mut self,
         schema: Node<'a>,
         facts: &Facts<'a>,
@@ -32,12 +32,8 @@ impl<'a> Schemas<'a> {
         }
         let parts = schema.get("allOf").into_iter().flat_map(Node::items);
         for part in parts.filter(|part| part.get("$ref").is_none()) {
-            if let Some(discriminator) = part.get("discriminator") {
-                let help = "if this schema is the parent, move `discriminator` next to `allOf`; \
-                            otherwise, replace this part with a `$ref` to the parent";
-                self.reader.report_unused_mapping(discriminator, "it's inside `allOf`", help);
-            }
-            self.report_inline_parts(part, facts);
+            self.reader.part_discriminators.extend(part.get("discriminator"));
+            self.record_inline_parts(part, facts);
         }
     }
 }
@@ -91,11 +87,24 @@ impl<'a> SchemaReader<'a> {
         discriminator: Node<'a>,
         members: Vec<FamilyMember<'a>>,
     ) {
+        self.used_discriminators.insert(discriminator);
+
         // A schema is lowered again wherever `allOf` copies it.
         if self.resolver.workspace().is_split()
             && self.families.iter().all(|family| family.owner != owner)
         {
             self.families.push(Family { owner, discriminator, members });
+        }
+    }
+
+    /// Reports each `mapping` in an inline `allOf` part that no union has used.
+    pub(in crate::lower::schema) fn report_unused_parts(&mut self) {
+        let help = "if this schema is the parent, move `discriminator` next to `allOf`; \
+                    otherwise, replace this part with a `$ref` to the parent";
+        for discriminator in std::mem::take(&mut self.part_discriminators) {
+            if !self.used_discriminators.contains(&discriminator) {
+                self.report_unused_mapping(discriminator, "it's inside `allOf`", help);
+            }
         }
     }
 

@@ -1,5 +1,6 @@
 //! `counterpart publish`: freezes the present version of a contract next to it.
 
+use counterpart_build::diagnostic::codes;
 use counterpart_build::{Build, Generation, Language, Publication};
 
 use crate::arguments::Publish;
@@ -43,7 +44,11 @@ pub(crate) fn run(arguments: &Publish) -> Result<ExitStatus, String> {
             anstream::eprintln!("already published as {}", path.display());
         }
         Publication::Rejected => {
-            if !is_allowed && generation.version().is_some() {
+            // Advice about versions wouldn't help with a snapshot that can't be read.
+            let mut diagnostics = generation.product().diagnostics.iter();
+            let is_damaged =
+                diagnostics.any(|found| found.code == codes::evolution::PUBLISHED_BROKEN);
+            if !is_allowed && !is_damaged && generation.version().is_some() {
                 anstream::eprintln!(
                     "error: `--replace` only works if the contract has a single snapshot, and it \
                      has the current version\n  \

@@ -78,7 +78,7 @@ impl Generation {
 
         let foreign = if target != old && target.exists() {
             Some(target.to_owned())
-        } else if self.has_other_source(old) {
+        } else if self.has_other_source(old) || self.has_namesake(old) {
             Some(old.to_owned())
         } else {
             self.stray_file(old)?
@@ -99,6 +99,25 @@ impl Generation {
             let mut entries = self.copy.iter().filter(|file| file.role == Role::Entry);
             !entries.any(|file| manifest.entries.contains(&snapshot.join(&file.path)))
         })
+    }
+
+    /// Returns true if another input publishes a file of the same name to the same directory, as
+    /// `shop.proto` and `shop/shop.proto` do. The snapshot could then be of either.
+    fn has_namesake(&self, snapshot: &Path) -> bool {
+        let Some(name) = snapshot.parent().and_then(Path::file_name) else { return false };
+        let published = snapshot.ancestors().nth(2).filter(|path| path.ends_with("published"));
+        let Some(inputs) = published.and_then(Path::parent) else { return false };
+
+        let mut candidates = Vec::new();
+        for entry in self.copy.iter().filter(|file| file.role == Role::Entry) {
+            let path = Path::new(&entry.path);
+            candidates.push(inputs.join(name).join(path));
+            if path.with_extension("") == Path::new(name) {
+                candidates.push(inputs.join(path));
+            }
+        }
+        let own: Vec<PathBuf> = real_paths(&self.product.documents).collect();
+        real_paths(&candidates).any(|file| !own.contains(&file))
     }
 
     /// Finds a file in the snapshot that `publish` didn't put there. Hidden files count too.

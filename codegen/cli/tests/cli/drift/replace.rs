@@ -135,6 +135,22 @@ fn a_directory_does_not_replace_the_snapshot_of_a_file_with_its_name() {
 }
 
 #[test]
+fn protos_with_the_same_file_names_do_not_replace_each_other() {
+    let folder = project("replace-namesake", &["shop.proto"]);
+    fs::create_dir(folder.join("shop")).unwrap();
+    let other = read(&folder, "shop.proto").replace("id = 1", "id = 2");
+    fs::write(folder.join("shop/shop.proto"), other).unwrap();
+    for declarations in ["shop.counterpart.toml", "shop/shop.counterpart.toml"] {
+        fs::write(folder.join(declarations), "version = '1.0.0'\n").unwrap();
+    }
+    run(&folder, "publish shop.proto", 0);
+
+    let before = contents(&folder.join("published"));
+    assert!(run(&folder, "publish shop --replace", 2).contains("another contract"));
+    assert_eq!(contents(&folder.join("published")), before);
+}
+
+#[test]
 fn files_that_were_added_to_a_snapshot_are_kept() {
     let folder = project("replace-stray", &["shop.proto"]);
     fs::write(folder.join("shop.counterpart.toml"), "version = '1.0.0'\n").unwrap();

@@ -8,7 +8,6 @@ pub mod listening;
 pub mod requests;
 pub mod stack;
 pub mod table;
-pub mod v3;
 pub mod work;
 
 pub type Outcome<T = ()> = Result<T, Box<dyn std::error::Error>>;

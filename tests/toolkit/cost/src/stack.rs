@@ -6,15 +6,13 @@ use counterpart::server::{Service, serve};
 
 use crate::listening::Server;
 use crate::requests::BASE_PATH;
-use crate::{Outcome, by_hand, generated, hyper_alone, v3};
+use crate::{Outcome, by_hand, generated, hyper_alone};
 
 /// A server for `contracts/orders.yaml`.
 #[derive(Debug, Clone, Copy, clap::ValueEnum)]
 pub enum Stack {
     /// The generated service with `counterpart::server::serve`.
     Ours,
-    /// The same with the interface `v3`.
-    V3,
     /// Ours with health and metrics: the service of `counterpart init`, without its log.
     OursFromInit,
     /// The same for a document with a base path.
@@ -33,7 +31,6 @@ impl Stack {
     pub fn start(self) -> Outcome<Server> {
         match self {
             Self::Ours => start_ours(generated::service()),
-            Self::V3 => start_ours(v3::service()),
             Self::OursFromInit => start_ours_from_init(generated::service()),
             Self::OursWithBasePath => {
                 start_ours_from_init(generated::service().with_base_paths([BASE_PATH]))

@@ -1,7 +1,7 @@
-//! Measures the generated client, the one of the interface `v3`, and reqwest with serde.
+//! Measures the generated client, and reqwest with serde.
 //!
-//! All use a reqwest client with the same settings. Only the generated clients have a timeout and
-//! validate responses. Each call consumes an input of its own, which is built before the counting.
+//! Both use a reqwest client with the same settings. Only the generated client has a timeout and
+//! validates responses. Each call consumes an input of its own, which is built before the counting.
 
 use std::hint::black_box;
 use std::net::SocketAddr;
@@ -18,9 +18,7 @@ use counterpart_cost::listening::Server;
 use counterpart_cost::orders::types::PutOrderState;
 use counterpart_cost::requests::{ORDER, REQUEST_ID, Request, TENANT};
 use counterpart_cost::table::argument;
-use counterpart_cost::v3::listing::operations::ListOrdersRequest;
-use counterpart_cost::v3::orders::operations::{BulkOrdersRequest, PutOrderRequest};
-use counterpart_cost::{Outcome, listing, orders, v3};
+use counterpart_cost::{Outcome, listing, orders};
 use serde::de::DeserializeOwned;
 use serde_json::Value;
 use uuid::Uuid;
@@ -29,8 +27,6 @@ use uuid::Uuid;
 pub(crate) enum Caller {
     /// The generated client with its defaults, which include repetition and a deadline.
     Ours,
-    /// The same for the interface `v3`.
-    V3,
     /// reqwest with serde.
     ByHand,
 }
@@ -141,10 +137,6 @@ fn perform(caller: Caller, call: Call, address: SocketAddr, rounds: &[u32]) -> O
             let transport = ReqwestTransport::with_builder(builder, base)?;
             runtime.block_on(generated(call, transport, rounds))
         }
-        Caller::V3 => {
-            let transport = ReqwestTransport::with_builder(builder, base)?;
-            runtime.block_on(generated_for_v3(call, transport, rounds))
-        }
         Caller::ByHand => {
             // Like our transport, this turns off reqwest's redirects and retries.
             let once = reqwest::retry::never().max_retries_per_request(0);
@@ -192,45 +184,6 @@ async fn generated(call: Call, transport: ReqwestTransport, rounds: &[u32]) -> O
         Call::LargeResponse => {
             let client = listing::client::Client::new(transport);
             let get = async |()| Ok(client.list_orders().await?);
-            Ok(counterpart::encode(&run_rounds(rounds, || Ok(()), get).await?))
-        }
-    }
-}
-
-async fn generated_for_v3(
-    call: Call,
-    transport: ReqwestTransport,
-    rounds: &[u32],
-) -> Outcome<Vec<u8>> {
-    match call {
-        Call::Small => {
-            let client = v3::orders::client::Client::new(transport);
-            let input = || {
-                Ok(PutOrderRequest {
-                    tenant_id: TENANT.parse()?,
-                    order_no: 7,
-                    dry_run: Some(true),
-                    limit: Some(5),
-                    state: Some(v3::orders::types::PutOrderState::Open),
-                    x_request_id: REQUEST_ID.to_owned(),
-                    body: counterpart::decode(ORDER.as_bytes())?,
-                })
-            };
-            let put = async |request| Ok(client.put_order(&request).await?.into_inner());
-            Ok(counterpart::encode(&run_rounds(rounds, input, put).await?))
-        }
-        Call::LargeRequest => {
-            let client = v3::orders::client::Client::new(transport);
-            let input = || {
-                let body = counterpart::decode(Request::large().body.as_bytes())?;
-                Ok(BulkOrdersRequest { body })
-            };
-            let post = async |request| Ok(client.bulk_orders(&request).await?.into_inner());
-            Ok(counterpart::encode(&run_rounds(rounds, input, post).await?))
-        }
-        Call::LargeResponse => {
-            let client = v3::listing::client::Client::new(transport);
-            let get = async |()| Ok(client.list_orders(&ListOrdersRequest {}).await?.into_inner());
             Ok(counterpart::encode(&run_rounds(rounds, || Ok(()), get).await?))
         }
     }

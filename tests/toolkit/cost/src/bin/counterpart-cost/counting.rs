@@ -4,10 +4,10 @@ use counterpart_cost::Outcome;
 use counterpart_cost::callgrind::{Counts, Run, warm_up};
 use counterpart_cost::table::{Selection, begin_table};
 
+use crate::Arguments;
 use crate::chart::{self, Bar, Panel};
 use crate::connection::Connection;
 use crate::server::{ALLOCATOR_NOTE, Load, Program, Remote};
-use crate::{AIM_TO_V3, Arguments};
 
 /// The name of each case, and the highest acceptable ratio of the instructions of the service from
 /// `init` to those of the baseline.
@@ -50,7 +50,6 @@ pub(crate) fn compare(arguments: &Arguments) -> Outcome {
         };
         let baseline = instructions_of(Program::BASELINE)?;
         let system_baseline = instructions_of(Program::SYSTEM_BASELINE)?;
-        let to_v3 = instructions_of(Program::OURS)? / instructions_of(Program::V3)?;
         let bars = CHARTED.iter().filter_map(|&(name, label)| {
             let ratio = instructions_of(name).ok()? / baseline;
             Some(Bar { label, is_ours: name.starts_with(Program::OURS), ratio })
@@ -71,8 +70,6 @@ pub(crate) fn compare(arguments: &Arguments) -> Outcome {
                 "{case:<14}{name:<18}{instructions:>14.0}{ratio:>7.3}{allocations:>13.1}{verdict}"
             );
         }
-        let verdict = if to_v3 <= AIM_TO_V3 { "met" } else { "not met" };
-        println!("{case:<14}{:<32}{to_v3:>7.3}{AIM_TO_V3:>19.2}  {verdict}", "ours to ours-v3");
     }
 
     if let Some(file) = &arguments.chart {

@@ -22,9 +22,6 @@ use counterpart_cost::table::{Case, Selection, Side};
 
 use client::{Call, Caller};
 
-/// The highest acceptable ratio of our instructions to those with the interface `v3`.
-const AIM_TO_V3: f64 = 1.03;
-
 /// The name of each call, and the highest acceptable ratio of our instructions to those of the
 /// handwritten client.
 const CALLS: [(&str, Call, f64); 3] = [
@@ -86,20 +83,14 @@ fn compare(arguments: &Arguments) -> Outcome {
     let selection = &arguments.selection;
     let title = "One call, compared with reqwest and serde without validation or timeout; both \
                  have the system's allocator";
-    let cases = CALLS.map(|(name, call, aim)| client_case(name, aim, call, Caller::ByHand));
-    selection.count(title, cases.into())?;
-
-    let title =
-        "One call, compared with the interface v3, which neither repeats nor has a deadline";
-    let cases = CALLS
-        .map(|(name, call, _)| client_case(&format!("{name}-v3"), AIM_TO_V3, call, Caller::V3));
+    let cases = CALLS.map(|(name, call, aim)| client_case(name, aim, call));
     selection.count(title, cases.into())
 }
 
-fn client_case(name: &str, aim: f64, call: Call, baseline: Caller) -> Case {
+fn client_case(name: &str, aim: f64, call: Call) -> Case {
     let profile = move |side| {
         client::check_agreement(call)?;
-        client::profile(if side == Side::Ours { Caller::Ours } else { baseline }, call)
+        client::profile(if side == Side::Ours { Caller::Ours } else { Caller::ByHand }, call)
     };
     Case { name: name.to_owned(), aim: Some(aim), profile: Box::new(profile) }
 }

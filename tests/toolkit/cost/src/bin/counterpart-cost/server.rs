@@ -52,7 +52,6 @@ pub(crate) struct Program {
 
 impl Program {
     pub(crate) const OURS: &'static str = "ours";
-    pub(crate) const V3: &'static str = "ours-v3";
     pub(crate) const FROM_INIT: &'static str = "ours-from-init";
     pub(crate) const IN_ROUTER: &'static str = "ours-in-router";
     pub(crate) const BASELINE: &'static str = "axum-serde_json";
@@ -78,7 +77,6 @@ impl Program {
         };
         let mut programs = vec![
             own(Self::OURS, "ours"),
-            own(Self::V3, "v3"),
             own(Self::FROM_INIT, "ours-from-init"),
             Self { base_path: BASE_PATH, ..own("ours-base-path", "ours-with-base-path") },
             own(Self::IN_ROUTER, "ours-in-router"),

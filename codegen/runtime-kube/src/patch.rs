@@ -13,6 +13,16 @@ use crate::kind::{Kind, to_json};
 ///
 /// `before` is usually the object as you read it. If it's `Default::default()`, the patch contains
 /// the non-empty fields of `after` and its `spec`.
+///
+/// A patch can have unexpected results in the cluster in three cases:
+///
+/// - **A modified list is replaced entirely.** Items that another client added in the meantime are
+///   lost. To make the patch fail instead, add `metadata.resourceVersion` to it.
+/// - **A struct that's missing from `before` is sent with all its required properties**, including
+///   any you left empty. They overwrite the values in the cluster.
+/// - **If `before` is `Default::default()`, empty values look unchanged.** For example, setting a
+///   required `replicas` field to `0` produces no patch. Fetch the object before making such a
+///   change.
 pub fn merge_patch<K: Kind>(before: &K, after: &K) -> Value {
     let mut old = to_json(before);
     let mut new = to_json(after);

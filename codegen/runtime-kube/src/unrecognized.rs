@@ -21,6 +21,13 @@ use crate::part::{Part, Read};
 /// A required property that's missing or has the wrong type is read as an empty value. For example,
 /// if the required string `bucket` is `7` in the cluster, the field is `""`. If you leave the field
 /// unchanged, `7` is written back. If you assign a different string, that's written instead.
+///
+/// If a k8s-openapi type has unknown properties, your changes are applied to its original JSON.
+/// When you modify a list inside such a value, the serializer has to match each item to its
+/// original. It first looks for an equal item, then for one with the same key, such as `name`.
+/// Failing that, it matches by position, provided you haven't added or removed any items. A
+/// positional match also requires some of the item's properties to be unchanged. Unmatched items
+/// are treated as new and don't inherit any unknown properties.
 #[derive(Clone, Default)]
 pub struct Unrecognized {
     properties: Map<String, Value>,

@@ -103,6 +103,8 @@ impl Repetition {
     ///
     /// One retry is refunded for each call that succeeds after retrying, and for every five calls
     /// that succeed on the first attempt. The budget never blocks a call's first attempt.
+    ///
+    /// While the budget is exhausted, a call fails with the error from its first attempt.
     #[must_use]
     pub fn budget(self, repetitions: u32) -> Self {
         Self { budget: repetitions, ..self }

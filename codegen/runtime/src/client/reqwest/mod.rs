@@ -37,6 +37,13 @@ use std::sync::Arc;
 /// uploads are buffered in memory first. **The browser follows redirects**, and errors never
 /// indicate whether the request was sent.
 ///
+/// Browsers forward API keys in a redirect if the other server's CORS policy allows it. A request
+/// that gets no answer has an unknown [outcome](crate::client::Verdict), and after a redirect, the
+/// outcome reflects only the final response.
+///
+/// Browsers also send their own cookies and ignore any that the client sets. Cookies go only to the
+/// page's origin, since the transport has no `credentials: "include"` setting.
+///
 /// # Defaults and proxies
 ///
 /// A transport created from a URL has a 10-second connect timeout, and a `User-Agent` of

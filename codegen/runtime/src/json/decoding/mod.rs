@@ -39,6 +39,21 @@ pub trait Decode: Sized {
 }
 
 /// Decodes a value from JSON. On failure, the error lists everything that's wrong with the input.
+///
+/// # Stack size
+///
+/// If an input would overflow the thread's stack, the decoder stops and reports that it "is too
+/// complex to be validated". Generated servers and clients use the same decoder.
+///
+/// On Linux, once an input needs more than 128 KiB of stack, the decoder looks up the stack size in
+/// `/proc/self/maps` and `/proc/self/limits`. On other platforms, or if a sandbox blocks those
+/// files, it assumes 2 MiB, the default for Rust and Tokio threads. In that case, don't decode on a
+/// thread with a smaller stack: deeply nested input could cause a stack overflow and abort the
+/// process.
+///
+/// On Windows' main thread, which runs the body of `#[tokio::main]`, the decoder assumes 1 MiB and
+/// uses at most half of it. If a valid response is rejected as too complex on that thread, make the
+/// call in a task on one of Tokio's worker threads.
 pub fn decode<T: Decode>(bytes: &[u8]) -> Result<T, DecodeError> {
     read(bytes, T::decode)
 }

@@ -129,6 +129,12 @@ impl<T> Events<T> {
     /// stream fails.
     ///
     /// With the `v3` interface, this happens automatically if the stream's schema lists `[DONE]`.
+    ///
+    /// If your handler forwards a stream from an OpenAI-compatible server, that stream may be cut
+    /// off before `[DONE]`. If you return its `Events` or pass them to
+    /// [`relay_events`](Self::relay_events), your server then omits `[DONE]` too, so the client can
+    /// tell that the stream is incomplete. Don't call this method on a forwarded stream, since it
+    /// sends `[DONE]` whenever the stream ends without an error.
     #[must_use]
     pub fn with_done(self) -> Self {
         Self { ending: Ending::Done, ..self }

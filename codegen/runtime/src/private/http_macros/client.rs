@@ -77,6 +77,9 @@ macro_rules! generated_client {
             }
 
             /// Sets the maximum size of a non-streaming response body. The default is 64 MiB.
+            ///
+            /// The limit applies to the decompressed body. A body that's labeled as gzip but lacks
+            /// gzip's magic bytes is read unchanged.
             #[must_use]
             pub fn with_body_limit(self, bytes: u64) -> Self {
                 Self(self.0.with_body_limit(bytes))
@@ -84,6 +87,14 @@ macro_rules! generated_client {
 
             /// Limits how much memory a decoded response or stream item may allocate for arrays,
             /// maps and boxes. This can be far more than its encoded size. The default is 512 MiB.
+            ///
+            /// This applies to JSON, form, XML and multipart responses. If the total exceeds the
+            /// limit, the call fails with a `TooLarge` error whose message names it. An oversized
+            /// stream item ends the stream with a similar message.
+            ///
+            /// The limit doesn't include the raw body, the strings in it, or the decoder's index.
+            /// In paginated calls, each page holds both the response and a copy of its items, so it
+            /// can use twice the limit. The limit is per call, not shared between concurrent calls.
             #[must_use]
             pub fn with_decoded_limit(self, bytes: usize) -> Self {
                 Self(self.0.with_decoded_limit(bytes))

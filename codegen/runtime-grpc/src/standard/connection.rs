@@ -12,6 +12,9 @@ use crate::{CONNECTION_WINDOW, STREAM_WINDOW};
 /// To serve on TCP, pass [`incoming(listener)`](super::incoming) to `serve_with_incoming`. There's
 /// no idle timeout setting for connections.
 ///
+/// The builder's `timeout` applies to all calls, even if the client doesn't set a deadline. This is
+/// tonic's timeout, so it reports `CANCELLED` and only runs until the response starts.
+///
 /// For a Unix socket, pass a stream of connections to `serve_with_incoming`. To listen on several
 /// addresses, run one server per address and clone the services. Clones share their handlers.
 #[cfg(feature = "server")]
@@ -49,6 +52,9 @@ mod channel {
     ///
     /// For a Unix socket, use a URL such as `unix:///run/shop.sock`. There's no connect timeout
     /// unless you set one, as in `grpc::endpoint(url)?.connect_timeout(time).connect().await?`.
+    ///
+    /// An endpoint's `timeout` stops when the response starts, and isn't sent to the server.
+    /// Generated clients report an endpoint timeout as `DEADLINE_EXCEEDED`.
     ///
     /// A channel doesn't expose its connection state, so test it with a call such as a health
     /// check. There's no `close` method either: the connection closes once all of the channel's

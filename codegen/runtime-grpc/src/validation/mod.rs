@@ -88,6 +88,12 @@ pub trait Validate {
     /// |---|---|
     /// | `this.matches('^[a-z]+$')` | 32 MB of text |
     /// | `this.name.matches(this.pattern)` | 190 calls |
+    /// | `this.all(n, n > 0)` | 200,000 items |
+    /// | `this.all(n, n in this)` | 1,000 items |
+    ///
+    /// The budget doesn't account for the size of regular expressions in the proto. As with the
+    /// standard `pattern` rule, matching time is proportional to the input length, and increases
+    /// with large repetition counts such as `a.{900}b`.
     ///
     /// The server compiles each expression once, on first use. The same goes for patterns that are
     /// literals or come from `rule`.

@@ -25,6 +25,8 @@ const RETRY_COST: u32 = 5;
 /// All attempts share the call's deadline. If the next delay would outlast the deadline, the call
 /// returns its last error right away. Each retry is logged as a warning.
 ///
+/// Clients don't read retry policies from a service config, and don't hedge requests.
+///
 /// ```
 /// use std::time::Duration;
 ///

@@ -175,6 +175,10 @@ impl<R: Routes> Server<R> {
     /// MiB.
     ///
     /// The limit doesn't apply to code generated with an interface before `v4`.
+    ///
+    /// The contents of string and bytes fields aren't counted. Because a list doubles its capacity
+    /// as it grows, an accepted message can allocate twice the limit. The same goes for a client's
+    /// `with_decoded_limit`.
     #[must_use]
     pub fn decoded_limit(self, bytes: usize) -> Self {
         self.with(|settings| {

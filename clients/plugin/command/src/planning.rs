@@ -255,11 +255,11 @@ fn planned_envelope(
     }
     let stack = &envelope.stack;
     if environment.ends_protection {
-        session.reporter.note(&format!("warning: `apply` ends the protection of `{stack}`"));
+        session.reporter.note(&format!("warning: `apply` will unprotect `{stack}`"));
     } else {
         session.reporter.note(&format!(
-            "warning: the file lacks `protected: true`, but `{stack}` stays protected; \
-             `protected: false` ends that"
+            "warning: `{stack}` is still protected, although the configuration doesn't set \
+             `protected: true`; set `protected: false` to unprotect it"
         ));
         envelope.protected = true;
     }
@@ -287,8 +287,8 @@ fn uncertified_runtime(session: &Session<'_>, environment: &Environment) -> Opti
 fn uncertified(environment: &Environment, runtime: &str) -> Problem {
     let Environment { name, target, .. } = environment;
     let message = format!(
-        "the provider `{}` does not certify the runtime `{runtime}`; \
-         to use it nevertheless, set `allow_uncertified_runtime: true` in the environment `{name}`",
+        "the provider `{}` does not certify the runtime `{runtime}`; to use it anyway, set \
+         `allow_uncertified_runtime: true` in the environment `{name}`",
         target.provider
     );
     Problem::error(environment.at, message)
@@ -305,7 +305,7 @@ fn runtime(session: &Session<'_>, environment: &Environment) -> Result<String, P
         (_, runtimes) => {
             let Environment { name, target, .. } = environment;
             let message = format!(
-                "the environment `{name}` must select a runtime of the provider `{}`: `{}`",
+                "the environment `{name}` must select one of the `{}` provider's runtimes: `{}`",
                 target.provider,
                 runtimes.join("`, `")
             );

@@ -125,15 +125,15 @@ impl Project {
                 != origin.digest_without_credentials
             {
                 session.reporter.note(
-                    "note: the stored plan does not work, but the present values of `!env` and \
-                     `!file` are not used, since one that is no credential has changed; restore \
-                     it, or run `apply`",
+                    "note: the stored plan no longer works, and the current `!env` and `!file` \
+                     values can't be used because a non-credential value has changed; restore that \
+                     value, or run `apply`",
                 );
                 return Ok(());
             }
             session.reporter.note(
-                "note: the stored plan does not work; using the present values of `!env` and \
-                 `!file`",
+                "note: the stored plan no longer works; using the current `!env` and `!file` \
+                 values instead",
             );
             *plan =
                 Box::pin(plan_again(session, plan, &settings, origin.application.clone())).await?;

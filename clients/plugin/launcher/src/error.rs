@@ -162,11 +162,11 @@ impl fmt::Display for Reason {
             Self::InvalidId(problem) => f.write_str(problem),
             Self::NotInstalled { lock_file } => {
                 let path = lock_file.display();
-                write!(f, "it is not installed: `{path}` has no entry")?;
+                write!(f, "it is not installed: `{path}` doesn't list it")?;
                 write!(
                     f,
-                    ", and a release for version {PROTOCOL_VERSION}.x of the provider protocol is \
-                     required"
+                    " (a release that supports version {PROTOCOL_VERSION}.x of the provider \
+                     protocol is required)"
                 )
             }
             Self::WrongPlatform { offered, required } => {
@@ -232,11 +232,7 @@ impl fmt::Display for Reason {
             }
             Self::TimedOut { step, limit } => write!(f, "it did not {step} within {limit:?}"),
             Self::Ended { operation, status } => {
-                write!(
-                    f,
-                    "its process exited during {}: {status}",
-                    operation.unwrap_or("the start")
-                )
+                write!(f, "its process exited during {}: {status}", operation.unwrap_or("startup"))
             }
         }
     }

@@ -169,7 +169,7 @@ async fn read_handshake(
     let read = stdout.take(MAX_HANDSHAKE_LENGTH as u64 + 1).read_until(b'\n', &mut line).await;
     if line.is_empty() {
         let problem =
-            read.err().map_or("it printed no handshake".to_owned(), |error| error.to_string());
+            read.err().map_or("it didn't print a handshake".to_owned(), |error| error.to_string());
         return Err(Reason::Connection(problem));
     }
     Handshake::parse(&String::from_utf8_lossy(&line)).map_err(|problem| {

@@ -123,8 +123,8 @@ impl fmt::Display for Refusal {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         f.write_str(match self.0 {
             Risk::Unknown | Risk::Suspected => {
-                "it is protected, and the change may delete data; if you have checked that it does \
-                 not, pass `--allow-unknown-effect`"
+                "it is protected, and the change may delete data; if you're sure that it won't, \
+                 pass `--allow-unknown-effect`"
             }
             Risk::Missing => {
                 "it is protected, and was not found; check the account and the server, and if its \

@@ -57,7 +57,7 @@ fn check_length(path: &Path) -> Result<(), OpenError> {
     let reason = match fs::metadata(path).ok().filter(fs::Metadata::is_file).map(|file| file.len())
     {
         Some(0) => "it is empty; you can delete it if nothing was ever applied",
-        Some(1..SMALLEST_PAGE) => "it ends early",
+        Some(1..SMALLEST_PAGE) => "it is truncated",
         _ => return Ok(()),
     };
     Err(OpenError::Corrupt(path.to_owned(), reason.to_owned()))

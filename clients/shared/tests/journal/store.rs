@@ -159,13 +159,13 @@ async fn a_damaged_export_changes_nothing() {
     );
 
     for (damaged, expected) in [
-        (document[..90].to_owned(), "it ends early"),
+        (document[..90].to_owned(), "it is truncated"),
         (document.replace("\"notes\"", "\"other\""), "another program"),
         (document.replace("\"version\": 2", "\"version\": 3"), "a newer version"),
-        (document.replace("\"tag\"", "\"tag) --\""), "a row of the table `note` is damaged"),
+        (document.replace("\"tag\"", "\"tag) --\""), "a row in the `note` table is damaged"),
         (
             document.replace("\"owner\": \"shop\"", "\"owner\": \"blog\""),
-            "a row of the table `note` is damaged",
+            "a row in the `note` table is damaged",
         ),
     ] {
         let error = match Export::parse(damaged.as_bytes(), &PROGRAM) {

@@ -139,7 +139,7 @@ impl fmt::Display for InvalidHandshake {
                 "the first line of output is not a handshake; a plugin must not print anything \
                  else to standard output"
             }
-            Self::CoreVersion => "the handshake has another core version than 1",
+            Self::CoreVersion => "the handshake's core protocol version isn't 1",
             Self::Transport => "the plugin uses net/rpc; only gRPC is supported",
             Self::Address => {
                 "the handshake does not contain the address of a socket on this machine"

@@ -82,7 +82,7 @@ pub struct TlsError(String);
 
 impl fmt::Display for TlsError {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        write!(f, "TLS cannot be set up: {}", self.0)
+        write!(f, "failed to set up TLS: {}", self.0)
     }
 }
 
@@ -182,7 +182,7 @@ impl PeerVerifier {
             return Ok(());
         }
         Err(rustls::Error::General(
-            "the peer presented another certificate than it announced".to_owned(),
+            "the peer's certificate doesn't match the one it announced".to_owned(),
         ))
     }
 }

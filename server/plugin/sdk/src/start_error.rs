@@ -19,19 +19,19 @@ impl fmt::Display for StartError {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
             Self::NoHost => f.write_str(
-                "This program is a plugin: it provides a cloud to another program, and does nothing by itself.\n\
-                 Install it with `counterpart-plugins install PATH`, and then use the commands of `counterpart-plugins`.",
+                "This program is a plugin: it isn't meant to be run directly.\nInstall it with \
+                 `counterpart-plugins install PATH`, then use it through `counterpart-plugins`.",
             ),
             Self::SocketPath(path) => write!(
                 f,
-                "error: the path of the socket is longer than {MAX_SOCKET_PATH} bytes: `{path}`; \
-                 set TMPDIR to a folder with a shorter path"
+                "error: the socket path is longer than {MAX_SOCKET_PATH} bytes: `{path}`; set \
+                 TMPDIR to a shorter path"
             ),
             Self::Certificate(error) => {
-                write!(f, "error: the certificate of the host is invalid: {error}")
+                write!(f, "error: the host's certificate is invalid: {error}")
             }
             Self::Tls(error) => write!(f, "error: {error}"),
-            Self::System(error) => write!(f, "error: the plugin cannot start: {error}"),
+            Self::System(error) => write!(f, "error: failed to start the plugin: {error}"),
         }
     }
 }

@@ -91,7 +91,7 @@ fn a_damaged_checkpoint_is_refused_and_the_provider_learns_it() {
     world.succeed(&["apply", "staging"]);
     world.set("PROVIDER_FAULT", "damaged-checkpoint:apply");
     let errors = world.run(&["apply", "staging"]).stderr;
-    assert!(errors.contains("warning: a checkpoint of the provider was not stored"), "{errors}");
+    assert!(errors.contains("warning: failed to save the provider's checkpoint"), "{errors}");
     assert!(errors.contains("no checkpoint: the state does not match its digest"), "{errors}");
     check_revision(&world, 1);
 }

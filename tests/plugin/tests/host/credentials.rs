@@ -3,7 +3,7 @@
 use crate::cloud::{APPLY, DESTROY, STATUS};
 use crate::world::World;
 
-const RENEWED: &str = "using the present values of `!env` and `!file`";
+const RENEWED: &str = "using the current `!env` and `!file` values";
 
 fn declare(world: &World, region: &str, volumes: &str) {
     let target =
@@ -67,7 +67,7 @@ fn a_changed_reference_that_is_no_credential_never_reaches_destroy() {
 
     world.set("SHOP_KIND", "kind-two");
     renew(&mut world, "token-2");
-    world.refuse(DESTROY, 1, &["one that is no credential has changed"]);
+    world.refuse(DESTROY, 1, &["a non-credential value has changed"]);
     assert_eq!(world.data().len(), 1);
 
     world.set("SHOP_KIND", "kind-one");

@@ -26,7 +26,7 @@ fn each_deletion_tells_what_is_lost_before_it_asks() {
         (APPLY_YES, "replace volume `db.ssd`"),
         (DESTROY, "file `db.ssd` in eu"),
         (TEARDOWN, "delete file `copy-1` in eu"),
-        (RESTORE, "replace database by the backup `copy-1`"),
+        (RESTORE, "replace database with backup `copy-1`"),
     ] {
         world.refuse(asking(command), 2, &["will be lost", loss, "`--yes`"]);
     }
@@ -61,7 +61,11 @@ fn a_broken_configuration_or_a_failed_check_deletes_nothing() {
     {
         world.set("CLOUD_FAULT", &format!("{fault}:refuse"));
         commands.iter().for_each(|command| {
-            world.refuse(command, 1, &["the change was not started", "the cloud is busy"]);
+            world.refuse(
+                command,
+                1,
+                &["a preflight check failed, so nothing was changed", "the cloud is busy"],
+            );
         });
     }
     world.set("CLOUD_FAULT", "");
@@ -130,11 +134,11 @@ fn without_a_preview_the_effect_is_unknown() {
     world.succeed(APPLY);
     let again = world.run(APPLY);
     assert!(
-        again.code == Some(0) && again.stderr.contains("it is unknown whether `apply` deletes"),
+        again.code == Some(0) && again.stderr.contains("no way to tell what `apply` will do"),
         "{again:?}"
     );
     world.declare("region: us", "db: ssd");
-    world.refuse(APPLY, 2, &["moves from region `eu`", "will be lost"]);
+    world.refuse(APPLY, 2, &["will move from region `eu`", "will be lost"]);
     world.declare("region: us, protected: true", "db: ssd");
     world.refuse(APPLY_YES, 1, &["is protected"]);
     world.declare("region: eu, protected: true", "db: ssd");
@@ -169,7 +173,7 @@ fn a_rename_does_not_silently_orphan_a_stack() {
     let warning = "`shop.staging` is live, but not in the configuration";
     world.configure(&original.replace("staging:", "test:"));
     assert!(world.run(&["plan", "test"]).stderr.contains(warning));
-    world.refuse(&["apply", "test"], 2, &[warning, "would take the domain `shop.example`"]);
+    world.refuse(&["apply", "test"], 2, &[warning, "would take over the domain `shop.example`"]);
 
     world.configure(
         &original
@@ -189,7 +193,7 @@ fn a_stack_of_another_state_is_neither_taken_over_nor_torn_down() {
     let mut world = World::live_cloud();
     world.set("COUNTERPART_STATE", "other.db");
     world.set("CLOUD_NO_PREVIEW", "1");
-    world.refuse(APPLY_YES, 1, &["`.counterpart/stacks.db` has it", "`--take-over`"]);
+    world.refuse(APPLY_YES, 1, &["`.counterpart/stacks.db` does", "`--take-over`"]);
     world.set("CLOUD_NO_PREVIEW", "");
     fs::remove_file(world.path(".counterpart/stacks.db")).unwrap();
     world.refuse(

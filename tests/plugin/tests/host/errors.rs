@@ -59,7 +59,7 @@ fn a_stack_that_was_not_created_is_forgotten() {
     assert_eq!(world.run(&["apply", "staging"]).code, Some(1));
     let status = world.run(&["status", "staging"]);
     assert_eq!(status.stdout.lines().next(), Some("`shop.staging` is unavailable"));
-    assert!(status.stderr.contains("has failed after some changes"), "{}", status.stderr);
+    assert!(status.stderr.contains("failed after making some changes"), "{}", status.stderr);
 }
 
 #[test]

@@ -96,8 +96,7 @@ fn a_dumb_terminal_shows_what_is_lost_too() {
     assert_eq!(world.finish(host).code, Some(1));
     // This provider does not tell the time of a backup.
     assert!(
-        shown.contains("`db.ssd`")
-            && shown.contains("the latest backup of database is `copy-1`\r\n"),
+        shown.contains("`db.ssd`") && shown.contains("the latest database backup is `copy-1`\r\n"),
         "{shown}"
     );
 }
@@ -106,7 +105,7 @@ fn a_dumb_terminal_shows_what_is_lost_too() {
 fn a_teardown_that_finds_nothing_says_so() {
     let mut world = World::live_cloud();
     world.set("CLOUD_ROOT", world.path("other-account").to_str().unwrap());
-    let warning = "the provider finds nothing of `shop.staging`, although the state knows it";
+    let warning = "`shop.staging` is in the state, but the provider found none of its resources";
     world.refuse(&["teardown", "staging", "--without-destroy"], 2, &[warning]);
     world.succeed(DESTROY);
     assert!(world.run(STATUS).stderr.contains("`shop.staging` was destroyed"));
@@ -121,7 +120,7 @@ fn a_teardown_that_finds_nothing_says_so() {
 fn destroy_warns_if_the_provider_looks_in_the_wrong_place() {
     let mut world = World::live_cloud();
     world.set("CLOUD_ROOT", world.path("other-account").to_str().unwrap());
-    let warning = "the provider finds nothing of `shop.staging`, although the state knows it";
+    let warning = "`shop.staging` is in the state, but the provider found none of its resources";
     world.refuse(&["destroy", "staging"], 2, &[warning]);
     world.succeed(&["apply", "staging", "--yes"]);
     assert!(!world.run(DESTROY).stderr.contains(warning));
@@ -132,8 +131,8 @@ fn only_protected_false_ends_the_protection() {
     let world = World::cloud();
     for (line, warning, is_protected) in [
         ("protected: true", "", true),
-        ("", "`shop.staging` stays protected", true),
-        ("protected: false", "ends the protection of `shop.staging`", false),
+        ("", "`shop.staging` is still protected", true),
+        ("protected: false", "will unprotect `shop.staging`", false),
         ("", "", false),
     ] {
         world.declare(&format!("region: eu, {line}"), "db: ssd");
@@ -160,7 +159,7 @@ fn an_older_export_names_what_it_undoes_and_ends_no_protection_unasked() {
     world.refuse(
         &["state", "rollback", "staging", "1"],
         2,
-        &["warning", "is protected, and stays so", "`--yes`"],
+        &["warning", "will remain protected", "`--yes`"],
     );
     world.refuse(STATUS, 0, &["serial 4"]);
     world.succeed(&[IMPORT, &["--yes", "--end-protection"]].concat());

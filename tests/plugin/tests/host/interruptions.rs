@@ -45,7 +45,7 @@ fn an_interrupt_cancels_the_call() {
                    `refresh` before you continue";
     assert_eq!(finished.stderr.lines().last(), Some(message));
     assert_eq!(world.record(), ["cancelled"]);
-    check_first_state(&world, "has failed after some changes");
+    check_first_state(&world, "failed after making some changes");
 }
 
 #[test]
@@ -54,7 +54,7 @@ fn a_killed_host_loses_no_acknowledged_state() {
     let (host, _) = apply_twice(&mut world);
     signal(&host.id().to_string(), Signal::SIGKILL);
     world.finish(host);
-    check_first_state(&world, "was interrupted, and it is unknown what it has changed");
+    check_first_state(&world, "was interrupted, and may have made changes");
 }
 
 #[test]
@@ -67,7 +67,7 @@ fn a_killed_provider_is_not_called_again() {
     let message = "the provider's process exited: signal: 9 (SIGKILL); changes may have been made";
     assert!(finished.stderr.contains(message), "{}", finished.stderr);
     assert_eq!(world.record(), Vec::<String>::new());
-    check_first_state(&world, "was interrupted, and it is unknown what it has changed");
+    check_first_state(&world, "was interrupted, and may have made changes");
 }
 
 #[test]

@@ -145,7 +145,7 @@ fn questions_and_progress_name_the_data_that_is_affected() {
     assert!(checked.contains("read backups") && !checked.contains("delete"), "{checked}");
     let destroyed = world.run(&["destroy", "staging", "--yes"]).stderr;
     assert!(
-        destroyed.contains(&format!("the latest backup of database is `{newer}` of 2")),
+        destroyed.contains(&format!("the latest database backup is `{newer}` from 2")),
         "{destroyed}"
     );
     let removed = world.run(&["teardown", "staging", "--yes"]).stderr;

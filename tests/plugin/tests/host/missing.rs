@@ -7,7 +7,8 @@ use crate::cloud::{APPLY, STATUS};
 use crate::world::{LOCAL, World};
 
 const REFRESH: &[&str] = &["refresh", "staging"];
-const NOTHING: &str = "the provider finds nothing of `shop.staging`, although the state knows it";
+const NOTHING: &str = "`shop.staging` is in the state, but the provider found none of its \
+                       resources";
 
 fn use_account(world: &mut World, name: &str) {
     world.set("CLOUD_ROOT", world.path(name).to_str().unwrap());
@@ -65,7 +66,7 @@ fn one_missing_resource_is_named() {
     world.succeed(APPLY);
     fs::remove_file(world.path("cloud/eu/shop.staging/volumes/db.ssd")).unwrap();
     for command in [APPLY, REFRESH] {
-        world.refuse(command, 2, &["does not find 1 of the resources", "missing volume `db.ssd`"]);
+        world.refuse(command, 2, &["can't find 1 of the resources", "missing volume `db.ssd`"]);
     }
 }
 

@@ -132,7 +132,7 @@ fn each_command_tells_that_a_host_was_killed() {
     for (command, code) in
         [("plan", 0), ("preview", 0), ("status", 1), ("outputs", 1), ("refresh", 0)]
     {
-        world.refuse(&[command, "staging"], code, &["`apply` of 2", "was interrupted"]);
+        world.refuse(&[command, "staging"], code, &["`apply` started at 2", "was interrupted"]);
     }
     assert_eq!(world.column(HISTORY, "code"), ["", "interrupted", ""]);
     world.succeed(STATUS);

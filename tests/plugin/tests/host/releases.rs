@@ -131,8 +131,8 @@ fn without_providers_nothing_is_reported_as_done() {
     }
     checkout.prints(2, "prune", &["nothing was deleted"]);
     checkout.write("providers.lock.json", r#"{"providers": {}}"#);
-    checkout.prints(2, "verify", &["names no provider"]);
-    checkout.prints(2, "uninstall example", &["has no provider `example`"]);
+    checkout.prints(2, "verify", &["doesn't list any providers"]);
+    checkout.prints(2, "uninstall example", &["doesn't list the provider `example`"]);
 }
 
 #[test]

@@ -63,9 +63,7 @@ fn a_plugin_ignores_ctrl_c_and_obeys_sigterm() {
 fn a_socket_path_that_is_too_long_is_explained() {
     let output = command(Path::new(&"/folder".repeat(16))).output().unwrap();
     assert_eq!((output.status.code(), output.stdout.len()), (Some(1), 0));
-    assert!(
-        String::from_utf8(output.stderr).unwrap().contains("the path of the socket is longer than")
-    );
+    assert!(String::from_utf8(output.stderr).unwrap().contains("the socket path is longer than"));
 }
 
 #[tokio::test]

@@ -200,7 +200,7 @@ fn after_a_failed_move_both_regions_are_found() {
             Some(1)
         );
         assert_eq!(world.data().len(), 3);
-        check_status(&world, 1, &["serial 3 in us", "has failed after some changes"]);
+        check_status(&world, 1, &["serial 3 in us", "failed after making some changes"]);
         assert!(world.succeed(&["refresh", "staging"]).ends_with(": 2 unchanged\n"));
         world.succeed(remove);
         assert_eq!(world.data().len(), 0);
@@ -247,8 +247,8 @@ fn a_damaged_export_replaces_nothing() {
     let world = World::live_cloud();
     let document = world.succeed(&["state", "export"]);
     for (damaged, reason) in [
-        (String::new(), "it ends early"),
-        (document[..document.len() / 2].to_owned(), "it ends early"),
+        (String::new(), "it is truncated"),
+        (document[..document.len() / 2].to_owned(), "it is truncated"),
         (
             document.replace("\"base64\": \"\"", "\"base64\": \"EAE=\""),
             "its state for `shop.staging` is damaged",

@@ -194,14 +194,14 @@ fn a_database_is_created_changed_protected_restored_and_destroyed() {
     project.configure("{protected: true}", &settings);
     project.refuse(
         &["apply", "staging", "--yes"],
-        &["`postgresql_database.this`, because of encoding", "is protected"],
+        &["`postgresql_database.this`, due to changes in encoding", "is protected"],
     );
     project.configure("{}", &settings);
 
     admin("ALTER DATABASE shop CONNECTION LIMIT 3");
     project.refuse(
         &["status", "staging", "--check"],
-        &["is unhealthy", "update it, because of connection_limit"],
+        &["is unhealthy", "update it, due to changes in connection_limit"],
     );
 
     let backup = project.result(&["backup", "staging"])["backups"][0].take();

@@ -16,7 +16,7 @@ async fn a_crash_is_reported_with_the_end_of_the_log() {
     let lines =
         [3, 4, 5, 6, 7].map(|number| format!("\n  line {number} password=[redacted]")).concat();
     let expected = format!(
-        "its process exited during the start: exit status: 3; {HELP}; last lines of its log:{lines}"
+        "its process exited during startup: exit status: 3; {HELP}; last lines of its log:{lines}"
     );
     check("crash at start", &expected).await;
 }
@@ -63,7 +63,7 @@ async fn connections_must_be_encrypted_for_the_announced_certificate() {
     let folder = Folder::with_fault("foreign certificate");
     let message = folder.failed_start().await;
     assert!(
-        message.contains("the peer presented another certificate than it announced"),
+        message.contains("the peer's certificate doesn't match the one it announced"),
         "{message}"
     );
     check(

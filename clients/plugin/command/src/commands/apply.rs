@@ -61,14 +61,14 @@ pub(super) async fn apply(project: &Project, arguments: &Apply) -> Result<(), Fa
         let announced = changes.filter(|changes| is_conclusive(changes)).map(announced_losses);
         if announced.is_some_and(|announced| losses(done.counts) > announced) {
             session.reporter.note(
-                "warning: the provider has deleted or replaced more than its preview announced",
+                "warning: the provider deleted or replaced more resources than its preview showed",
             );
         }
         for other in stack.record.iter().flat_map(|record| &record.facts.elsewhere) {
             let place = place(other);
             session.reporter.note(&format!(
-                "note: an incomplete `apply` may have left resources in {place}; `destroy` looks \
-                 there too"
+                "note: an incomplete `apply` may have left resources in {place}; `destroy` will \
+                 clean those up too"
             ));
         }
         let words = preview.map(|preview| preview.words).unwrap_or_default();

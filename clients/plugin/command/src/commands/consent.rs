@@ -160,7 +160,7 @@ pub(super) async fn result<V: EventMessage, E: MethodError<Detail = OperationErr
 }
 
 pub(super) fn failed_check(failure: &Failure) -> Failure {
-    Failure::work(format!("a preliminary check failed, so the change was not started\n{failure}"))
+    Failure::work(format!("a preflight check failed, so nothing was changed\n{failure}"))
 }
 
 /// A line in a list of what will be lost or kept.
@@ -177,16 +177,16 @@ pub(super) fn backup_line(record: &Record) -> String {
         record.facts.backups.iter().map(|backup| (backup.item.data_class, &backup.item)).collect();
     let parts = latest
         .values()
-        .map(|item| format!("the latest backup of {} is {}", class(item), backup_name(item)));
+        .map(|item| format!("the latest {} backup is {}", class(item), backup_name(item)));
     parts
         .reduce(|line, part| format!("{line}; {part}"))
-        .unwrap_or_else(|| "the state knows no backup of it".to_owned())
+        .unwrap_or_else(|| "no backups are recorded for this stack".to_owned())
 }
 
 /// Warns that the provider finds nothing of a stack of which the state knows resources or backups.
 pub(super) fn note_missing(session: &Session<'_>, stack: &str, consequence: &str) {
     session.reporter.note(&format!(
-        "warning: the provider finds nothing of `{stack}`, although the state knows it; \
-         if it looks in the wrong place, such as another account, {consequence}"
+        "warning: `{stack}` is in the state, but the provider found none of its resources; if the \
+         provider is looking in the wrong place, such as another account, {consequence}"
     ));
 }

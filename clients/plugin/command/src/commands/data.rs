@@ -71,7 +71,7 @@ pub(super) async fn backups(project: &Project, stack: &Stack) -> Result<(), Fail
         .iter()
         .rev()
         .map(|backup| [row(&backup.item), vec![json!(time(backup.expires_at.as_ref()))]].concat());
-    let summary = if backups.is_empty() { "the state knows no backups of this stack" } else { "" };
+    let summary = if backups.is_empty() { "no backups are recorded for this stack" } else { "" };
     project.host.reporter.done(&Report::new(summary).table("backups", COLUMNS, rows))
 }
 
@@ -132,11 +132,11 @@ pub(super) async fn restore(project: &Project, arguments: &Restore) -> Result<()
 
 fn show_losses(session: &Session<'_>, stack: &str, verified: &RestoreResult) {
     session.reporter.note(&format!(
-        "`restore` will replace data of `{stack}`, and all changes since the backup will be lost:"
+        "`restore` will overwrite data in `{stack}`, and all changes since the backup will be lost:"
     ));
     for item in &verified.restored {
         session.reporter.note(&format!(
-            "  replace {} by the backup {}",
+            "  replace {} with backup {}",
             class(item),
             backup_name(item)
         ));
@@ -153,7 +153,7 @@ fn report(session: &Session<'_>, summary: &str, done: &RestoreResult) -> Result<
 
 /// The ID, and the time if the provider has told it.
 pub(super) fn backup_name(item: &BackupItem) -> String {
-    let taken_at = item.taken_at.map(|at| format!(" of {at}")).unwrap_or_default();
+    let taken_at = item.taken_at.map(|at| format!(" from {at}")).unwrap_or_default();
     format!("`{}`{taken_at}", item.id)
 }
 

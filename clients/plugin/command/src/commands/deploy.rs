@@ -31,7 +31,7 @@ pub(super) async fn deploy(project: &Project, arguments: &Deploy) -> Result<(), 
         flags,
         Risk::Unknown,
     )?;
-    let summary = format!("ran the phase `{}` of `{}`", arguments.phase, stack.name);
+    let summary = format!("ran the `{}` phase on `{}`", arguments.phase, stack.name);
     let work = async |session: &Session<'_>| {
         let record = project.renew(session, &record).await?;
         let mut client = session.provider.deploy_client();

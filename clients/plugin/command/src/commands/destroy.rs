@@ -61,14 +61,18 @@ async fn show_losses(
     let ours = envelope(&record.plan);
     let mut lines = Vec::new();
     if arguments.no_refresh {
-        lines.push("  with `--no-refresh`, it is unknown which of them still exist".to_owned());
+        lines.push("  skipped checking which resources still exist (`--no-refresh`)".to_owned());
     } else if session.offers(&PREVIEW) {
         let preview = Preview::read(session, client, record).await;
         let preview = preview.map_err(|failure| with_way_on(session, failure))?;
         let count = renames::existing_resources(&preview.changes);
-        lines.push(format!("  number of resources that the provider finds: {count}"));
+        lines.push(format!("  resources found by the provider: {count}"));
         if count == 0 && record.has_resources() {
-            consent::note_missing(session, &ours.stack, "the stack stays, but counts as destroyed");
+            consent::note_missing(
+                session,
+                &ours.stack,
+                "the stack will be marked as destroyed even though it still exists",
+            );
         }
     }
     if session.offers(&TEARDOWN) {
@@ -83,12 +87,13 @@ async fn show_losses(
             found
                 .deleted
                 .iter()
-                .map(|resource| consent::resource_line("marked as part of it:", resource)),
+                .map(|resource| consent::resource_line("belongs to this stack:", resource)),
         );
     }
     let places = record.plans().map(place).collect::<Vec<_>>().join(" and in ");
     session.reporter.note(&format!(
-        "`destroy` will delete all resources of `{}` in {places}, and their data will be lost",
+        "`destroy` will delete all resources belonging to `{}` in {places}, and their data will be \
+         lost",
         ours.stack
     ));
     lines.iter().for_each(|line| session.reporter.note(line));

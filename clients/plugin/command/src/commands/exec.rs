@@ -42,7 +42,9 @@ pub(super) async fn exec(project: &Project, arguments: Exec) -> Result<(), Exit>
         // The command may be what repairs a full disk, so it also runs unrecorded. Its arguments
         // can be secrets.
         let unrecorded = |error| {
-            session.reporter.note(&format!("warning: the history cannot be written: {error}"));
+            session
+                .reporter
+                .note(&format!("warning: failed to record this command in the history: {error}"));
         };
         let mut store = project.store().await?;
         let entry =
@@ -71,7 +73,7 @@ pub(super) async fn exec(project: &Project, arguments: Exec) -> Result<(), Exit>
     // As a shell does it. A code that does not fit into a byte must not wrap to 0.
     let code = done.signal.map_or(done.exit_code, |signal| signal.saturating_add(128));
     let code = u8::try_from(code).ok().filter(|code| *code != 0);
-    Err(Exit { failure: Failure::work(format!("the command ended with {problem}")), code })
+    Err(Exit { failure: Failure::work(format!("the command failed with {problem}")), code })
 }
 
 async fn run(

@@ -32,7 +32,7 @@ pub(super) async fn history(project: &Project, arguments: &History) -> Result<()
     let mut summary = String::new();
     if entries.is_empty() {
         project.environment(&arguments.stack.environment)?;
-        summary = format!("the state `{}` has no history of `{stack}`", project.location()?);
+        summary = format!("the state `{}` has no history for `{stack}`", project.location()?);
     }
     let rows = entries.into_iter().take(arguments.limit as usize).map(
         |Entry { id, begun_at, action, detail, end, .. }| {

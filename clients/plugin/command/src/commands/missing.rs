@@ -36,7 +36,7 @@ impl Search<'_> {
     /// The risk that an `apply` with this preview creates resources again without their data, or
     /// forgets them.
     pub(super) async fn before_apply(&self, preview: &Preview) -> Option<Risk> {
-        const CONSEQUENCE: &str = "`apply` creates a second stack without its data";
+        const CONSEQUENCE: &str = "`apply` will create a second, empty stack";
         let changes = &preview.changes;
         if !preview.missing.is_empty() && self.relies_on_provider() {
             if existing_resources(changes) == 0 {
@@ -44,7 +44,7 @@ impl Search<'_> {
             }
             return self.some_missing(
                 &Missing::named_in(preview),
-                "`apply` creates them again without their data, or forgets them",
+                "`apply` will recreate them without their data, or remove them from the state",
             );
         }
 
@@ -69,13 +69,13 @@ impl Search<'_> {
             _ if finds_nothing => Some(self.all_missing(CONSEQUENCE)),
             Ok(stored) => self.some_missing(
                 &Missing::created_in(&stored),
-                "`apply` creates them again without their data",
+                "`apply` will recreate them without their data",
             ),
             // The stored plan may have credentials that this `apply` is meant to renew.
             Err(failure) => {
                 self.session.reporter.note(&format!(
-                    "warning: it is unknown whether `apply` creates lost resources again, which \
-                     may delete data: {}",
+                    "warning: failed to check for missing resources, so `apply` may recreate some \
+                     without their data: {}",
                     failure.to_text()
                 ));
                 Some(Risk::Unknown)
@@ -85,7 +85,7 @@ impl Search<'_> {
 
     /// The risk that the state forgets resources after a `refresh` with this result.
     pub(super) async fn after_refresh(&self, counts: ChangeCounts) -> Option<Risk> {
-        const CONSEQUENCE: &str = "the state would forget resources that still exist";
+        const CONSEQUENCE: &str = "resources that still exist will be removed from the state";
         let finds_nothing = [counts.create, counts.update, counts.replace, counts.same] == [0; 4];
         let forgets_all = finds_nothing && counts.delete > 0;
         let expectation = if counts.delete > 0 && self.relies_on_provider() {
@@ -141,8 +141,8 @@ impl Search<'_> {
         let reporter = self.session.reporter;
         let stack = envelope(&self.record.plan).stack;
         reporter.note(&format!(
-            "warning: the provider does not find {} of the resources that the state knows of \
-             `{stack}`; {consequence}",
+            "warning: the provider can't find {} of the resources recorded for `{stack}`; \
+             {consequence}",
             missing.with_data
         ));
         for (r#type, resource) in &missing.listed {

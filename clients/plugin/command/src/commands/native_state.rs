@@ -49,7 +49,7 @@ pub(super) async fn import(project: &Project, arguments: &ImportState) -> Result
         record.facts.set_expectation(Expectation::Part);
         stack.store.edit(&name, Update::Replace(&record), "import-state").await?;
         session.reporter.done(&Report::new(format!(
-            "imported `{path}` as the state of `{name}`; `preview` compares it with the \
+            "imported `{path}` as the state of `{name}`; run `preview` to compare it with the \
              configuration"
         )))
     };

@@ -157,7 +157,7 @@ async fn save(
         flags = format!("{flags} {}", AllowedLosses::flags_for(allowed));
     }
     session.reporter.note(&format!(
-        "note: `apply {name} {}{flags}` applies this plan without a question",
+        "note: run `apply {name} {}{flags}` to apply this plan without a confirmation prompt",
         path.display()
     ));
     Ok(preview)

@@ -165,8 +165,8 @@ async fn verify(host: &Host) -> Result<(), Failure> {
     host.reporter.done(&report)?;
     match failed {
         0 => Ok(()),
-        1 => Err(Failure::work(format!("one provider cannot be used; {ADVICE}"))),
-        failed => Err(Failure::work(format!("{failed} providers cannot be used; {ADVICE}"))),
+        1 => Err(Failure::work(format!("1 provider failed verification; {ADVICE}"))),
+        failed => Err(Failure::work(format!("{failed} providers failed verification; {ADVICE}"))),
     }
 }
 
@@ -181,7 +181,7 @@ async fn prune(host: &Host) -> Result<(), Failure> {
     let deleted = host.launcher()?.prune().await.map_err(|error| failure(&error))?;
     let report = Report::new(match deleted.len() {
         0 => "nothing to delete".to_owned(),
-        1 => "deleted one release".to_owned(),
+        1 => "deleted 1 release".to_owned(),
         count => format!("deleted {count} releases"),
     });
     let rows =
@@ -196,7 +196,7 @@ fn locked(host: &Host, launcher: &Launcher) -> Result<LockFile, Failure> {
     if !file.providers.is_empty() {
         return Ok(file);
     }
-    let problem = if path.exists() { "names no provider" } else { "does not exist" };
+    let problem = if path.exists() { "doesn't list any providers" } else { "does not exist" };
     Err(Failure::usage(format!(
         "the lock file `{}` {problem}; run `counterpart-plugins install PATH` to add a provider",
         path.display()
@@ -204,5 +204,8 @@ fn locked(host: &Host, launcher: &Launcher) -> Result<LockFile, Failure> {
 }
 
 fn not_locked(host: &Host, id: &ProviderId) -> Failure {
-    Failure::usage(format!("the lock file `{}` has no provider `{id}`", host.lock_file().display()))
+    Failure::usage(format!(
+        "the lock file `{}` doesn't list the provider `{id}`",
+        host.lock_file().display()
+    ))
 }

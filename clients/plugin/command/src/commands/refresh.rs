@@ -53,7 +53,7 @@ pub(super) async fn refresh(project: &Project, arguments: &Refresh) -> Result<()
             }
         }
         let done = change.end(result, |record, _| Some(record.settled())).await?;
-        report(session, &format!("read the present state of `{name}`"), &done)
+        report(session, &format!("refreshed `{name}`"), &done)
     };
     project.with_provider_of(&record.plan, &REFRESH, work).await
 }

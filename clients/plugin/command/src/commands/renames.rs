@@ -32,7 +32,7 @@ pub(super) async fn refuse_take_over(
     let evidence = if changes.is_some_and(|changes| existing_resources(changes) > 0) {
         "the provider found resources that belong to it".to_owned()
     } else if is_live_in_default_state(project, stack).await {
-        format!("`{}` has it", project.default_state().display())
+        format!("`{}` does", project.default_state().display())
     } else {
         return Ok(());
     };
@@ -74,13 +74,13 @@ pub(super) async fn note_orphans(
             continue;
         }
         project.host.reporter.note(&format!(
-            "warning: `{name}` is live, but not in the configuration; if it was renamed, `{}` \
-             does not get its data: undo the rename, or remove it with `destroy {name}`",
+            "warning: `{name}` is live, but not in the configuration; if you renamed it, its data \
+             won't move to `{}`, so undo the rename or remove it with `destroy {name}`",
             ours.stack
         ));
         if takes_domain {
             project.host.reporter.note(&format!(
-                "`{}` would take the domain `{}` from `{name}`",
+                "`{}` would take over the domain `{}` from `{name}`",
                 ours.stack, ours.domain
             ));
             agreement = Agreement::Required;

@@ -64,8 +64,8 @@ impl Review<'_> {
         }
         for resource in preview.words.forgotten() {
             session.reporter.note(&format!(
-                "warning: `apply` will forget `{resource}`: it continues to exist, but is no \
-                 longer managed or protected"
+                "warning: `apply` will forget `{resource}`: it will still exist, but will no \
+                 longer be managed or protected"
             ));
         }
         Ok(Some(preview))
@@ -136,7 +136,7 @@ impl Review<'_> {
             return None;
         }
         reporter.note(&format!(
-            "`apply` will delete or replace resources of `{}`, and their data will be lost:",
+            "`apply` will delete or replace resources in `{}`, and their data will be lost:",
             self.stack.name
         ));
         let listed: Vec<&ResourceChange> =
@@ -146,7 +146,7 @@ impl Review<'_> {
             let cause = if changed_paths.is_empty() {
                 String::new()
             } else {
-                format!(", because of {}", changed_paths.join(", "))
+                format!(", due to changes in {}", changed_paths.join(", "))
             };
             reporter.note(&format!(
                 "  {} `{resource}`{cause}",
@@ -154,10 +154,10 @@ impl Review<'_> {
             ));
         }
         if count > listed.len() {
-            reporter.note(&format!("  {} that the provider does not name", count - listed.len()));
+            reporter.note(&format!("  {} not listed by the provider", count - listed.len()));
         }
         if !is_complete(changes) {
-            reporter.note("  and possibly more, since the provider has truncated this list");
+            reporter.note("  and possibly more, since the provider truncated this list");
         }
         if let Some(record) = self.stack.record {
             reporter.note(&consent::backup_line(record));
@@ -173,8 +173,8 @@ impl Review<'_> {
         let name = self.stack.name;
         let reporter = self.session.reporter;
         reporter.note(
-            "warning: this change may delete data: without a complete preview, it is unknown \
-             whether `apply` deletes any",
+            "warning: this change may delete data: without a complete preview, there's no way to \
+             tell what `apply` will do",
         );
         let Some(moved) =
             self.stack.record.filter(|record| !is_same_place(&record.plan, &self.planned.plan))
@@ -184,7 +184,7 @@ impl Review<'_> {
         let from = place(&moved.plan);
         let to = place(&self.planned.plan);
         reporter.note(&format!(
-            "`{name}` moves from {from} to {to}; expect that all its data will be lost"
+            "`{name}` will move from {from} to {to}; assume that all of its data will be lost"
         ));
         Some(Risk::Loss)
     }

@@ -122,7 +122,7 @@ async fn unprotect(project: &Project, arguments: &Edit) -> Result<(), Failure> {
         record.facts.is_protected = false;
         stack.store.edit(&name, Update::Replace(&record), "state unprotect").await?;
     }
-    project.host.reporter.done(&Report::new(format!("`{name}` is not protected")))
+    project.host.reporter.done(&Report::new(format!("`{name}` is unprotected")))
 }
 
 async fn versions(project: &Project, environment: &str) -> Result<(), Failure> {
@@ -130,7 +130,7 @@ async fn versions(project: &Project, environment: &str) -> Result<(), Failure> {
     let mut store = project.find_store().await?.ok_or_else(|| project.missing(environment))?;
     let versions = store.versions(&name).await?;
     let summary = if versions.is_empty() {
-        format!("the state has no earlier version of `{name}`")
+        format!("the state has no earlier versions of `{name}`")
     } else {
         String::new()
     };
@@ -170,7 +170,7 @@ async fn roll_back(project: &Project, arguments: &Edit, number: i64) -> Result<(
     warn(project, &stack.store.setback_of_rollback(&name, &version).await?);
     if let Some(present) = &stack.record {
         if present.facts.is_protected {
-            project.host.reporter.note(&format!("note: `{name}` is protected, and stays so"));
+            project.host.reporter.note(&format!("note: `{name}` will remain protected"));
         }
         record = record.in_place_of(present);
     }
@@ -184,8 +184,9 @@ async fn roll_back(project: &Project, arguments: &Edit, number: i64) -> Result<(
         ),
     )?;
     stack.store.edit(&name, Update::Replace(&record), "state rollback").await?;
-    let summary =
-        format!("returned `{name}` to version {number}; `refresh` compares it with the cloud");
+    let summary = format!(
+        "rolled back `{name}` to version {number}; run `refresh` to sync it with the cloud"
+    );
     project.host.reporter.done(&Report::new(summary).value("version", number))
 }
 
@@ -220,6 +221,6 @@ async fn keep_copy(project: &Project, store: &mut Store, stacks: &[String]) -> R
     project
         .host
         .reporter
-        .note(&format!("note: the previous state is kept in `{}`", path.display()));
+        .note(&format!("note: the previous state was saved to `{}`", path.display()));
     Ok(())
 }

@@ -72,7 +72,8 @@ pub(super) async fn teardown(project: &Project, arguments: &Teardown) -> Result<
             consent::note_missing(
                 session,
                 &name,
-                "its resources and backups stay, but count as deleted",
+                "the stack's resources and backups will be marked as deleted even though they \
+                 still exist",
             );
         }
         let backups = if arguments.delete_backups { ", including its backups" } else { "" };
@@ -90,7 +91,7 @@ pub(super) async fn teardown(project: &Project, arguments: &Teardown) -> Result<
             if done.deleted.is_empty() {
                 "found nothing to delete"
             } else {
-                "deleted what remained"
+                "deleted the remaining resources"
             },
             &done,
         )
@@ -181,7 +182,7 @@ async fn show_losses(
         add(&mut found, consent::inventory(session, client, request).await?);
     }
     session.reporter.note(if found.deleted.is_empty() {
-        "the provider finds nothing that `teardown` will delete"
+        "the provider found nothing for `teardown` to delete"
     } else {
         "`teardown` will delete these resources, and their data will be lost:"
     });

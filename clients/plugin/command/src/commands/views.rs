@@ -36,7 +36,7 @@ pub(super) async fn status(project: &Project, arguments: &Status) -> Result<(), 
         project
             .host
             .reporter
-            .note(&format!("note: `{name}` was destroyed; `apply` creates it again"));
+            .note(&format!("note: `{name}` was destroyed; run `apply` to recreate it"));
     }
     let work = async |session: &Session<'_>| {
         let plan = project.renew(session, &record).await?.plan;
@@ -107,13 +107,14 @@ pub(super) async fn logs(project: &Project, arguments: Logs) -> Result<(), Failu
             Err(failure) => return Err(session.reporter.failed(&failure)),
         };
         for failure in &done.failures {
-            session.reporter.note(&format!(
-                "warning: `{}` could not be read: {}",
-                failure.source, failure.reason
-            ));
+            session
+                .reporter
+                .note(&format!("warning: failed to read `{}`: {}", failure.source, failure.reason));
         }
         if done.truncated {
-            session.reporter.note("there are more entries; `--limit` and `--since` select them");
+            session
+                .reporter
+                .note("more entries are available; use `--limit` or `--since` to see them");
         }
         session.reporter.done(
             &Report::default().value("returned", done.returned).value("truncated", done.truncated),

@@ -163,7 +163,7 @@ impl Block {
                 ValidationErrorKind::Type { .. } if self.is_reference(at) => {
                     problems.push(Problem::error(
                         at,
-                        format!("{message}; `!env` and `!file` always give text"),
+                        format!("{message}; `!env` and `!file` always produce strings"),
                     ));
                 }
                 ValidationErrorKind::Type { .. }

@@ -24,7 +24,7 @@ impl<'n, 'p> Fields<'n, 'p> {
             _ => {
                 problems.push(Problem::error(
                     node.at,
-                    format!("expected the settings of {place}, as `key: value`"),
+                    format!("expected `key: value` pairs in {place}"),
                 ));
                 &[]
             }
@@ -77,7 +77,7 @@ impl<'n, 'p> Fields<'n, 'p> {
     }
 
     pub(super) fn text(&mut self, name: &'static str) -> Option<String> {
-        self.matching(name, "text; put numbers and similar values in quotes", |text| {
+        self.matching(name, "a string; put numbers and similar values in quotes", |text| {
             !text.is_empty()
         })
     }
@@ -107,7 +107,7 @@ impl<'n, 'p> Fields<'n, 'p> {
     }
 
     pub(super) fn integer(&mut self, name: &'static str) -> Option<i64> {
-        self.typed(name, "a whole number that is not negative", |value| match value {
+        self.typed(name, "a non-negative integer", |value| match value {
             Yaml::Number(number) => number.as_i64().filter(|number| *number >= 0),
             _ => None,
         })
@@ -126,7 +126,7 @@ impl<'n, 'p> Fields<'n, 'p> {
 
     pub(super) fn require<T>(&mut self, name: &'static str, value: Option<T>) -> Option<T> {
         if self.is_mapping && value.is_none() && self.value(name).is_none() {
-            let message = format!("`{name}` is missing in {}", self.place);
+            let message = format!("`{name}` is missing from {}", self.place);
             self.report(self.at, message);
         }
         value
@@ -159,7 +159,7 @@ impl<'n, 'p> Fields<'n, 'p> {
             let name = entry.name.escape_debug();
             let place = &self.place;
             let message = format!(
-                "unknown key `{name}` in {place}; the keys are `{}`",
+                "unknown key `{name}` in {place}; expected one of `{}`",
                 self.known.join("`, `")
             );
             self.problems.push(Problem::error(entry.at, message));
@@ -167,7 +167,7 @@ impl<'n, 'p> Fields<'n, 'p> {
     }
 }
 
-const NAME: &str = "at most 63 lower-case letters, digits and hyphens, beginning with a letter";
+const NAME: &str = "at most 63 lowercase letters, digits and hyphens, starting with a letter";
 
 /// `[a-z][a-z0-9-]{0,62}`
 fn is_name(text: &str) -> bool {

@@ -71,7 +71,7 @@ impl Configuration {
         let references = References::new(tagged, &mut problems);
         if root.is_none() && problems.is_empty() {
             let at = Position { line: 1, column: 1 };
-            problems.push(Problem::error(at, "the file is empty; begin with `project: NAME`"));
+            problems.push(Problem::error(at, "the file is empty; start by adding `project: NAME`"));
         }
         let configuration = root.map(|root| read_root(&root, &references, &mut problems));
         problems.sort();
@@ -121,7 +121,11 @@ fn read_application(node: &Node, problems: &mut Vec<Problem>) -> Application {
     let mut fields = Fields::new(node, "`application`", problems);
     let application = Application {
         image: fields
-            .matching("image", "an image with its digest: `repository@sha256:…`", is_pinned)
+            .matching(
+                "image",
+                "an image pinned by digest, such as `repository@sha256:…`",
+                is_pinned,
+            )
             .unwrap_or_default(),
         mode: fields.text("mode").unwrap_or_default(),
         version: fields.text("version").unwrap_or_default(),
@@ -255,7 +259,8 @@ impl Shared<'_> {
             .as_deref()
             .map(|name| self.presets.iter().find(|preset| preset.entry.name == name));
         if let Some(None) = inherited {
-            fields.report(entry.at, format!("the preset of {place} is not defined in `presets`"));
+            fields
+                .report(entry.at, format!("{place} uses a preset that isn't defined in `presets`"));
         }
         let inherited = inherited.flatten();
         let settings = own.or(inherited.map(|preset| preset.settings.clone()).unwrap_or_default());

@@ -47,8 +47,8 @@ impl References {
         allowed.sort();
         let misplaced =
             self.0.iter().filter(|reference| allowed.binary_search(&reference.at).is_err());
-        let message = "`!env` and `!file` are only allowed as values below `target.<provider>` \
-                       and `settings`";
+        let message = "`!env` and `!file` are only allowed as values under `target.<provider>` and \
+                       `settings`";
         problems.extend(misplaced.map(|reference| Problem::error(reference.at, message)));
     }
 }
@@ -71,8 +71,8 @@ impl Reference {
 /// Warns about text that other programs would replace by a variable. The message omits it, since it
 /// can be a password.
 pub(super) fn look_alikes(node: &Node) -> Vec<Problem> {
-    let message = "this looks like a reference, but is used as it is written; for a secret in the \
-                   settings of a provider, write `!env NAME` or `!file PATH` without quotes";
+    let message = "this looks like a reference, but will be used literally; to pass a secret to a \
+                   provider, write `!env NAME` or `!file PATH` without quotes";
     let is_suspect =
         |node: &&Node| matches!(&node.value, Yaml::Text(text) if looks_like_reference(text));
     let found = scalars(node).into_iter().filter(is_suspect);

@@ -70,10 +70,10 @@ target:
 #[test]
 fn files_that_are_no_configuration() {
     for (text, expected) in [
-        ("", "1:1: error: the file is empty; begin with `project: NAME`\n"),
+        ("", "1:1: error: the file is empty; start by adding `project: NAME`\n"),
         ("a: [", "1:4: error: unclosed bracket"),
-        ("- a\n", "1:1: error: expected the settings of the file, as `key: value`\n"),
-        ("project: shop\n", "1:1: error: `environments` is missing in the file\n"),
+        ("- a\n", "1:1: error: expected `key: value` pairs in the file\n"),
+        ("project: shop\n", "1:1: error: `environments` is missing from the file\n"),
         (
             "state:\nproject: a\nenvironments: {b: }\ntarget: {c: }",
             "1:1: error: `state` has no value",

@@ -33,7 +33,7 @@ impl Session<'_> {
                 };
                 if let Err(reason) = &stored {
                     self.reporter.note(&format!(
-                        "warning: a checkpoint of the provider was not stored: {reason}"
+                        "warning: failed to save the provider's checkpoint: {reason}"
                     ));
                 }
                 until(&mut end, checkpoint.acknowledge(stored)).await;

@@ -305,13 +305,12 @@ impl Unsettled {
     pub(crate) fn describe(&self) -> String {
         let text = match self.outcome.as_str() {
             "" => "is still running in another process",
-            "PARTLY_CHANGED" => "has failed after some changes; `refresh` reads the present state",
-            _ => {
-                "was interrupted, and it is unknown what it has changed; `refresh` reads the \
-                 present state"
+            "PARTLY_CHANGED" => {
+                "failed after making some changes; run `refresh` to update the state"
             }
+            _ => "was interrupted, and may have made changes; run `refresh` to update the state",
         };
-        format!("`{}` of {} {text}", self.operation, self.begun_at.unwrap_or_default())
+        format!("the `{}` started at {} {text}", self.operation, self.begun_at.unwrap_or_default())
     }
 }
 

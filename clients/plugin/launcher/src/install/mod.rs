@@ -155,7 +155,7 @@ impl Installer<'_> {
             }
         };
         if let Some(named) = self.request.provider.as_ref().filter(|named| **named != identity.id) {
-            let problem = format!("it is the provider `{}`, not `{named}`", identity.id);
+            let problem = format!("it contains the provider `{}`, not `{named}`", identity.id);
             return Err(own.release.file().location.problem(problem).into());
         }
         // The signer of one provider is not thereby trusted with another.

@@ -102,7 +102,7 @@ impl Offer {
                     checksums.file_for(platform).map_err(|problem| location.problem(problem))?;
                 let name = name.or(checksums.only_file()).ok_or_else(|| {
                     location.problem(format!(
-                        "it lists no file for {platform}, only {}",
+                        "it doesn't list a file for {platform}, only {}",
                         checksums.names()
                     ))
                 })?;

@@ -136,7 +136,7 @@ impl<'w> Search<'w> {
                 )
             }
             (None, Wanted::Named(name)) if !all.is_empty() => {
-                format!("it contains no `{name}`, only `{all}`")
+                format!("it doesn't contain `{name}`, only `{all}`")
             }
             (None, _) => {
                 "it contains no native executable; scripts and links are not accepted".to_owned()

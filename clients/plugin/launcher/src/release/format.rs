@@ -26,7 +26,7 @@ pub(crate) struct Header {
 
 const UNSUPPORTED: &[(&[u8], &str)] = &[
     (b"#!", "a script, whose interpreter could not be verified"),
-    (b"MZ", "a program for Windows"),
+    (b"MZ", "a Windows executable"),
     (b"\xfd7zXZ", "compressed with xz"),
     (b"\x28\xb5\x2f\xfd", "compressed with Zstandard"),
     (b"BZh", "compressed with bzip2"),

@@ -162,7 +162,7 @@ fn looks_random(value: &str) -> bool {
 
 /// The target of a redirect, if it may be followed.
 pub(super) fn redirect(from: &Url, target: &str) -> Result<Url, String> {
-    let refused = |problem| format!("a redirect was not followed: {problem}");
+    let refused = |problem| format!("refusing to follow a redirect: {problem}");
     let target = from.join(target).map_err(|error| refused(error.to_string()))?;
     check_url(&target).map_err(refused)?;
     if from.scheme() == "https" && target.scheme() != "https" {

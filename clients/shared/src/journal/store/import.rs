@@ -56,7 +56,7 @@ impl Export {
         // The message of the parser could quote a secret.
         let export: Self = serde_json::from_slice(document).map_err(|error| {
             let problem = if error.is_eof() {
-                "it ends early"
+                "it is truncated"
             } else {
                 "it is not the output of `state export`"
             };
@@ -229,7 +229,7 @@ pub(super) fn rows(subject: &str, table: &Table, tables: &Tables) -> Result<Vec<
         row.text(table.subject_column()).is_ok_and(|found| found == subject).then_some(row)
     };
     let rows: Option<Vec<Row>> = tables.get(table.name).into_iter().flatten().map(row).collect();
-    rows.ok_or_else(|| invalid(format!("a row of the table `{}` is damaged", table.name)))
+    rows.ok_or_else(|| invalid(format!("a row in the `{}` table is damaged", table.name)))
 }
 
 /// The entries of a subject in an export, and whether each has an end.

@@ -33,10 +33,8 @@ impl Setback {
 
     /// The lines to print before the question.
     pub fn warnings(&self) -> Vec<String> {
-        let protected = self
-            .protected
-            .iter()
-            .map(|name| format!("warning: this ends the protection of {name}"));
+        let protected =
+            self.protected.iter().map(|name| format!("warning: this will unprotect {name}"));
         self.newer.iter().cloned().chain(protected).collect()
     }
 
@@ -92,11 +90,13 @@ impl Store {
             // newer.
             newer.truncate(1);
             format!(
-                "the file has no history of `{subject}`; the present state was last changed by:"
+                "the file has no history for `{subject}`; the current state was last changed by:"
             )
         } else {
             newer.retain(|entry| !known.contains(entry));
-            format!("the present state of `{subject}` is newer than the file, which lacks:")
+            format!(
+                "the current state of `{subject}` is newer than the file, which doesn't include:"
+            )
         };
         Ok(self.setback(subject, &headline, &newer).await?)
     }
@@ -110,7 +110,7 @@ impl Store {
         let mut newer = self.history(subject, u32::MAX).await?;
         newer.retain(|entry| entry.begun_at >= version.kept_at);
         let headline = format!(
-            "the present state of `{subject}` is newer than version {}, which lacks:",
+            "the current state of `{subject}` is newer than version {}, which doesn't include:",
             version.number
         );
         self.setback(subject, &headline, &newer).await
@@ -130,7 +130,7 @@ impl Store {
         lines
             .extend(newer.iter().take(LISTED).map(|entry| describe(entry, authors.get(&entry.id))));
         if newer.len() > LISTED {
-            lines.push(format!("  and {} more, which `history` lists", newer.len() - LISTED));
+            lines.push(format!("  and {} more; run `history` to see them", newer.len() - LISTED));
         }
         let newer = lines.iter().map(|line| format!("warning: {}", printable(line, 400))).collect();
         Ok(Setback { newer, protected: Vec::new() })

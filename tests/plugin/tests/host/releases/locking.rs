@@ -188,7 +188,7 @@ fn an_update_from_a_checksum_file_keeps_the_locked_platforms() {
     checkout.prints(
         1,
         &format!("install {url} --update --platform plan9/mips"),
-        &["it lists no file for plan9/mips"],
+        &["it doesn't list a file for plan9/mips"],
     );
     checkout.prints(0, &format!("install {url} --update"), &["version 1.0.0 1.2.3"]);
     assert_eq!(
@@ -214,7 +214,7 @@ fn old_copies_and_providers_are_removed() {
     let copy = |program| checkout.path(".counterpart/providers/example").join(digest(program));
     checkout.write(".counterpart/stacks.db", "the states");
     assert!(copy(&old).exists());
-    checkout.prints(0, "prune", &["deleted one release", &digest(&old)]);
+    checkout.prints(0, "prune", &["deleted 1 release", &digest(&old)]);
     assert_eq!((copy(&old).exists(), copy(&new).exists()), (false, true));
     checkout.prints(0, "uninstall example", &["uninstalled `example` 1.2.3"]);
     assert!(

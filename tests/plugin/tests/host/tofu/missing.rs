@@ -37,7 +37,7 @@ fn a_database_is_not_created_on_another_server_without_the_flag() {
     // A refresh has the applied settings, and finds everything.
     project.world.succeed(&["refresh", "staging"]);
     let saved = project.world.run(&["plan", "staging", "--out", "next.plan"]).text();
-    assert!(saved.contains("next.plan --allow-missing` applies this plan"), "{saved}");
+    assert!(saved.contains("next.plan --allow-missing` to apply this plan"), "{saved}");
     project.refuse(&["apply", "staging", "next.plan"], &[missing, FLAG]);
     assert_eq!(databases(&second).unwrap(), "0");
 

@@ -159,7 +159,7 @@ async fn redirects_are_limited_and_checked() {
     checkout.is_refused("too many redirects (more than 10)").await;
     assert_eq!(checkout.server.requests().len(), 11);
     redirect(&checkout.server.url("stored").replace("http:", "ftp:"));
-    checkout.is_refused("a redirect was not followed: the URL starts with `ftp:`").await;
+    checkout.is_refused("refusing to follow a redirect: the URL starts with `ftp:`").await;
     redirect("stored?token=1");
     checkout.server.publish("stored?token=1", for_linux(""));
     assert_eq!(checkout.install().await, Ok(Reproduction::Installed));

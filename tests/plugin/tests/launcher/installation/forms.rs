@@ -163,7 +163,7 @@ async fn an_archive_must_have_one_executable_or_a_name() {
         folder
             .refuses(
                 request.clone().with_executable("aulty"),
-                "it contains no `aulty`, only `tools/helper`",
+                "it doesn't contain `aulty`, only `tools/helper`",
             )
             .await;
         folder.try_install(request.with_executable("faulty")).await.unwrap();

@@ -61,7 +61,7 @@ impl ControlPlane {
             Some(Inspection::Present(actual)) => actual,
             Some(Inspection::Absent) => {
                 let reason = format!(
-                    "the provisioner has no `{known_as}`; use `--known-as` to specify the name \
+                    "the provisioner can't find `{known_as}`; use `--known-as` to specify the name \
                      that it uses"
                 );
                 return Err(unconfirmed(&reason));

@@ -69,7 +69,9 @@ impl ControlPlane {
                 let outcome = match (&provisioner, operation) {
                     (Ok(provisioner), Some(operation)) => provisioner.wait(operation).await,
                     (Err(reason), _) => Err(reason.clone()),
-                    (Ok(_), None) => Err("the control plane ended before the response".to_owned()),
+                    (Ok(_), None) => {
+                        Err("the control plane exited before it received a response".to_owned())
+                    }
                 };
                 finish(provisioner.ok().as_deref(), &state, records, outcome).await
             });
@@ -130,7 +132,7 @@ impl ControlPlane {
             run.start();
         }
         for key in std::mem::take(&mut run.open).into_keys() {
-            let reason = "it waits for a change that waits for it".to_owned();
+            let reason = "it's part of a dependency cycle".to_owned();
             run.outcomes.insert(key, ChangeOutcome::Blocked(reason));
         }
         let unsent = Amendment { events: run.unsent_changes(), ..Amendment::default() };
@@ -202,7 +204,7 @@ impl<'c> Run<'c> {
                 // other.
                 outcomes.insert(
                     change.key,
-                    ChangeOutcome::Failed(format!("the state still calls it `{owner}`")),
+                    ChangeOutcome::Failed(format!("it's still recorded in the state as `{owner}`")),
                 );
             } else {
                 open.insert(change.key.clone(), change);
@@ -265,7 +267,7 @@ impl<'c> Run<'c> {
         let blocked = self.open.iter().filter_map(|(key, change)| {
             let reason = match obstacle {
                 Some(cause) if change.action == Action::Removed => {
-                    format!("nothing is removed, because the change of `{cause}` was not made")
+                    format!("removals were skipped because the change to `{cause}` wasn't applied")
                 }
                 _ => format!("it depends on `{}`", change.after.iter().find(is_failed)?),
             };
@@ -315,7 +317,7 @@ impl<'c> Run<'c> {
             output(&change.uses, &self.records, reference).map(|(_, value)| value.clone())
         };
         let settings = resolve(&Value::Object(change.settings.clone()), &value);
-        match settings.map_err(|missing| format!("there is no output `{missing}`"))? {
+        match settings.map_err(|missing| format!("the output `{missing}` doesn't exist"))? {
             Value::Object(settings) => change.resolved = settings,
             _ => return Err("its settings are not an object".to_owned()),
         }
@@ -439,11 +441,12 @@ async fn plan_again(
         let reason = if let Some(objection) = &change.objection {
             objection.clone()
         } else if change.effect > accepted.effect {
-            "with the values of its references, the change may delete data; the next plan shows it"
+            "now that its references are resolved, this change may delete data; run `plan` to \
+             review it"
                 .to_owned()
         } else if change.creates_missing && !accepted.creates_missing {
-            "parts of it are gone, and would be created again without their data; the next plan \
-             shows it"
+            "some of its parts are missing, and would be recreated without their data; run `plan` \
+             to review this change"
                 .to_owned()
         } else {
             return None;

@@ -27,7 +27,7 @@ pub(super) async fn plan(
     fail_if(
         changes.iter().filter(|change| change.objection.is_some()).count(),
         changes.len(),
-        "changes cannot be made",
+        "changes can't be applied",
     )?;
     fail_if_unknown(proposal.unknown.len())?;
     out.map_or(Ok(()), |path| SavedPlan::new(&proposal).save(path).map_err(failure))
@@ -79,7 +79,7 @@ pub(super) async fn apply(
     fail_if(
         outcomes.values().filter(|outcome| !outcome.is_success()).count(),
         outcomes.len(),
-        "changes were not made",
+        "changes were not applied",
     )?;
     // A change that has succeeded tells the state of its resource as well as an inspection does.
     fail_if_unknown(

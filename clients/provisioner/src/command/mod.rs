@@ -46,7 +46,7 @@ fn hide_passwords(message: &str) -> String {
         let flag = argument.strip_prefix("--").and_then(|flag| flag.split_once('='));
         flag.map_or(argument.as_str(), |(_, value)| value).to_owned()
     });
-    redact(message, addresses, "(an address with a password)")
+    redact(message, addresses, "(a URL containing a password)")
 }
 
 /// Whether an argument looks like an address with a password, even a mistyped one.
@@ -123,7 +123,7 @@ fn fail_if_unknown(count: usize) -> Result<(), Failure> {
     if count == 0 {
         Ok(())
     } else {
-        Err(Failure::work(format!("the state of {count} resources is unknown")))
+        Err(Failure::work(format!("failed to determine the state of {count} resource(s)")))
     }
 }
 

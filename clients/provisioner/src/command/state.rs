@@ -25,7 +25,7 @@ pub(super) async fn import(
     let _lock = control.lock().await?;
     let record = control.import(name, known_as).await.map_err(failure)?;
     output.show(&record, |record| {
-        format!("imported {}; `apply` updates it and gets its outputs\n", record.key)
+        format!("imported {}; run `apply` to update it and fetch its outputs\n", record.key)
     })
 }
 
@@ -48,9 +48,9 @@ pub(super) async fn forget(
     control.forget(&records).await.map_err(failure)?;
     records.iter_mut().for_each(Record::conceal);
     output.show(&records, |records| {
-        let lines = records
-            .iter()
-            .map(|it| format!("forgot {}; the provisioner keeps it as {}\n", it.key, it.known_as));
+        let lines = records.iter().map(|it| {
+            format!("forgot {}; it still exists in the provisioner as {}\n", it.key, it.known_as)
+        });
         lines.collect::<Vec<_>>().concat()
     })
 }
@@ -72,7 +72,7 @@ pub(super) async fn run(
                 .save(&file)
                 .map_err(|error| Failure::usage(format!("failed to create `{name}`: {error}")))?;
             output.show(&json!({ "file": name }), |_| {
-                format!("exported the state to {name}; it can contain secrets\n")
+                format!("exported the state to {name}; the file may contain secrets\n")
             })
         }
         StateCommand::Import { file, replace, flags } => {
@@ -87,7 +87,7 @@ pub(super) async fn run(
             let count = control.records().await?.len();
             let location = control.location().await;
             output.show(&json!({ "resources": count }), |_| {
-                format!("imported {count} resources into {location}\n")
+                format!("imported {count} resource(s) into {location}\n")
             })
         }
         StateCommand::Versions => {
@@ -136,7 +136,9 @@ async fn roll_back(
         return Err(Failure::work("nothing was changed"));
     }
     control.roll_back(&rollback).await?;
-    let text = format!("returned to version {number}; `plan` compares it with the resources\n");
+    let text = format!(
+        "rolled back to version {number}; run `plan` to compare it with the actual resources\n"
+    );
     output.show(&json!({ "version": number }), |_| text)
 }
 

@@ -201,7 +201,7 @@ impl ControlPlane {
             return Ok(());
         }
         let errors: Vec<&str> = errors.into_iter().collect();
-        Err(ControlError::Refused(format!("secrets are not available:\n{}", errors.join("\n"))))
+        Err(ControlError::Refused(format!("some secrets couldn't be read:\n{}", errors.join("\n"))))
     }
 
     /// The records in a scope.
@@ -253,7 +253,9 @@ impl ControlPlane {
     }
 
     pub(crate) fn provisioner(&self, pair: &Pair) -> Result<&Arc<Provisioner>, String> {
-        self.provisioners.get(pair).ok_or_else(|| format!("the catalogue has no type `{pair}`"))
+        self.provisioners
+            .get(pair)
+            .ok_or_else(|| format!("the catalog doesn't define the type `{pair}`"))
     }
 
     /// Replaces the sensitive settings of a resource by their digests.

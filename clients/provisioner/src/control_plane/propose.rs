@@ -139,7 +139,7 @@ impl ControlPlane {
             && !keys.any(|key| key.environment == environment)
         {
             return Err(ControlError::Refused(format!(
-                "the application has no environment `{name}`"
+                "the application doesn't define the environment `{name}`"
             )));
         }
         // Each resource comes after those that it uses.
@@ -296,8 +296,8 @@ impl ControlPlane {
 
             if has_address {
                 change.details.warnings.push(format!(
-                    "`{}` gets the address of a secret, not its value; if it needs the value, \
-                     pass that with `!env` or `!file`",
+                    "`{}` will receive a secret's URL, not its value; to pass the value, use \
+                     `!env` or `!file`",
                     printable(name, 255)
                 ));
             }
@@ -431,8 +431,8 @@ impl Gaps {
         }
         let note = |((pair, reason), count): ((&Pair, &str), usize)| {
             format!(
-                "{pair}: the state of {count} resources is unknown, so the plan relies on the \
-                 record: {reason}"
+                "{pair}: failed to inspect {count} resource(s), so the plan uses their recorded \
+                 state: {reason}"
             )
         };
         Self { notes: reasons.into_iter().map(note).collect(), unknown, unchecked }

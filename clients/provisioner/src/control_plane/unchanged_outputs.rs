@@ -97,7 +97,9 @@ fn better_plan(mut waiting: PlannedChange, complete: PlannedChange) -> PlannedCh
     let (Some(objection), None) = (&complete.objection, &waiting.objection) else {
         return complete;
     };
-    let warning = format!("its plan fails before the changes that it waits for: {objection}");
+    let warning = format!(
+        "it can't be fully planned until the changes it depends on are applied: {objection}"
+    );
     if !waiting.details.warnings.contains(&warning) {
         waiting.details.warnings.push(warning);
     }

@@ -107,7 +107,8 @@ impl Application {
                 let name = (environment.clone(), entry.id.clone());
                 let key = ResourceKey { environment, id: entry.id.clone(), pair: pair.clone() };
                 if found.contains_key(&name) {
-                    document.report(&format!("{at}/id"), format!("`{key}` is a duplicate"));
+                    document
+                        .report(&format!("{at}/id"), format!("`{key}` is declared more than once"));
                 }
                 if let Some(is_protected) = entry.protected {
                     let protection =
@@ -166,15 +167,18 @@ fn check_settings(
             &Value::Object(settings.clone()),
         ),
         None => {
-            document.report(&format!("{at}/type"), format!("the catalogue has no type `{pair}`"));
+            document.report(
+                &format!("{at}/type"),
+                format!("the catalog doesn't define the type `{pair}`"),
+            );
         }
     }
 }
 
 /// The message omits the text, since it can be a password.
 fn warn_of_look_alikes(document: &mut Document, at: &str, settings: &Settings) {
-    let message = "this looks like a variable, but is sent as it is written; \
-                   for a secret, write `!env NAME` or `!file PATH` without quotes";
+    let message = "this looks like a variable, but will be sent literally; to pass a secret, write \
+                   `!env NAME` or `!file PATH` without quotes";
     for (name, value) in settings {
         visit_texts(value, &join(&format!("{at}/settings"), name), &mut |pointer, text| {
             if looks_like_reference(&text.replace("${{", " ")) && !document.has_external(pointer) {
@@ -226,7 +230,7 @@ fn environments(
     {
         document.report(
             &format!("{at}/{index}"),
-            format!("the application has no environment `{name}`"),
+            format!("the application doesn't define the environment `{name}`"),
         );
     }
     own.unwrap_or(all).iter().cloned().map(Some).collect()

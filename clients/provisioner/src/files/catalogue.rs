@@ -98,7 +98,7 @@ impl Catalogue {
                 output_names: output_names(&outputs),
             };
             if catalogue.types.insert(pair.clone(), known).is_some() {
-                document.report(&at, format!("`{pair}` is a duplicate"));
+                document.report(&at, format!("`{pair}` is defined more than once"));
             }
         }
         catalogue.share_tokens();
@@ -173,7 +173,8 @@ impl ResourceType {
                 .is_some_and(|value| !value.as_str().is_some_and(is_reference_to_secret))
             {
                 return Err(format!(
-                    "the sensitive output `{name}` is no https URL without user name and password"
+                    "the sensitive output `{name}` must be an https URL without a username or \
+                     password"
                 ));
             }
         }
@@ -197,7 +198,7 @@ fn first_violation(validator: &Validator, members: &Settings) -> Option<String> 
         }
         _ => error.instance_path().to_string().trim_start_matches('/').to_owned(),
     };
-    Some(format!("`{name}` violates `{}` in the catalogue", error.kind().keyword()))
+    Some(format!("`{name}` violates `{}` in the catalog", error.kind().keyword()))
 }
 
 /// `https`, a host, and no user name or password.

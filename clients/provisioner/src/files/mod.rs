@@ -109,7 +109,7 @@ pub fn read_files(
     if !files.lifecycle.is_empty() {
         let name = application.display();
         return Err(InvalidFiles(vec![format!(
-            "{name}:1:1: error: this program cannot honour `moved` and `protected`"
+            "{name}:1:1: error: this program doesn't support `moved` or `protected`"
         )]));
     }
     let unavailable: Vec<String> = files.lifecycle.unavailable.into_values().flatten().collect();

@@ -25,15 +25,17 @@ impl Token {
         if !document.has_external(at) {
             document.report(
                 at,
-                "a token does not belong in the catalogue; write `!env NAME` or `!file PATH` \
-                 without quotes",
+                "tokens can't be stored in the catalog; write `!env NAME` or `!file PATH` without \
+                 quotes",
             );
         } else if !text.bytes().all(|byte| byte.is_ascii_graphic()) {
             document.report(at, "the token must be printable ASCII without spaces");
         }
         if is_exposed(address) {
-            document
-                .warn(at, "the token is sent unencrypted to another machine; use an `https` URL");
+            document.warn(
+                at,
+                "the token will be sent unencrypted to another machine; use an `https` URL",
+            );
         }
         document.unavailable(at).pop().map_or(Ok(Self(text)), Err)
     }

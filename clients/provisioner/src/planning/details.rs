@@ -37,8 +37,8 @@ impl Provisioner {
         if let Some(setting) = self.replaced_secret(change).filter(|_| !details.text.is_empty()) {
             details.text.clear();
             details.warnings.push(format!(
-                "the provisioner's plan is not shown, since it can have the earlier value of `{}`, \
-                 which the provisioner does not know to be sensitive",
+                "the provisioner's plan is hidden because it may contain the previous value of \
+                 `{}`, which the provisioner doesn't treat as sensitive",
                 printable(setting, 255)
             ));
         }

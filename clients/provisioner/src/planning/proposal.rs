@@ -196,34 +196,34 @@ impl Proposal {
         let warnings = [
             names(&|change| change.presence == Presence::Unconfirmed).map(|names| {
                 format!(
-                    "{names} cannot be inspected, and would be taken over if another state has \
-                     created it"
+                    "{names} can't be inspected, and will be taken over if already managed by \
+                     another state"
                 )
             }),
             names(&is_created_again)
-                .map(|names| format!("{names} will be created again, without any data")),
+                .map(|names| format!("{names} will be recreated without any data")),
             names(&|change| change.creates_missing)
-                .map(|names| format!("parts of {names} will be created again, without any data")),
+                .map(|names| format!("parts of {names} will be recreated without any data")),
             names(&|change| change.effect == Effect::Unknown).map(|names| {
                 format!(
-                    "the change of {names} may delete data: its effect is unknown; if the updates \
-                     of a type never do, set `updates: keep-data` in the catalogue"
+                    "changing {names} may delete data, because the effect is unknown; if updates \
+                     to this type never delete data, set `updates: keep-data` in the catalog"
                 )
             }),
             self.unknown_forgotten_parts().map(|names| {
                 format!(
-                    "parts of {names} may continue to exist without being managed, since \
-                     `x-details.forgotten` can't be read"
+                    "parts of {names} may be left unmanaged, because `x-details.forgotten` can't \
+                     be read"
                 )
             }),
         ];
         let of_parts = self.sent().flat_map(|change| {
             let key = &change.key;
             let lost = list(&change.allowed_losses).map(|parts| {
-                format!("the data of {parts} in `{key}` is lost, as you have allowed")
+                format!("the data in {parts} of `{key}` will be lost, as allowed by `--allow-loss`")
             });
             let forgotten = list(&change.details.forgotten).map(|parts| {
-                format!("{parts} will continue to exist, but no longer belong to `{key}`")
+                format!("{parts} will still exist, but will no longer belong to `{key}`")
             });
             [lost, forgotten]
         });
@@ -257,6 +257,6 @@ fn list(names: &[String]) -> Option<String> {
     match names.len() - shown.len() {
         _ if names.is_empty() => None,
         0 => Some(shown.join(", ")),
-        others => Some(format!("{} and {others} others", shown.join(", "))),
+        others => Some(format!("{} and {others} more", shown.join(", "))),
     }
 }

@@ -29,9 +29,8 @@ impl Lifecycle {
             // state.
             change.raise_effect(Effect::Unknown);
             if change.presence == Presence::Unconfirmed && !flags.allow_unknown_effect {
-                let objection = "it may exist already, and its inspection has failed; try again \
-                                 when the provisioner can inspect it, or pass \
-                                 `--allow-unknown-effect`";
+                let objection = "failed to check whether it already exists; try again once the \
+                                 provisioner can inspect it, or pass `--allow-unknown-effect`";
                 change.objection.get_or_insert_with(|| objection.to_owned());
                 return;
             }
@@ -60,9 +59,10 @@ impl Lifecycle {
                 }
                 Err(refusal) => {
                     let remedy = if is_uninspected {
-                        "its inspection has failed, so first try again"
+                        "it couldn't be inspected, so try again first"
                     } else {
-                        "if no update of its type does, set `updates: keep-data` in the catalogue"
+                        "if updates to this type never delete data, set `updates: keep-data` in \
+                         the catalog"
                     };
                     change.objection = Some(format!("{refusal}; {remedy}"));
                 }
@@ -123,14 +123,14 @@ fn name_parts(change: &PlannedChange, allowed: &AllowedLosses) -> String {
     if flags.is_empty() || !change.lists_all_losses {
         return String::new();
     }
-    format!("; if these parts have no data that you need, pass `{flags}`")
+    format!("; if you don't need the data in these parts, pass `{flags}`")
 }
 
 /// A proposal with an error makes no change that needs agreement because it may delete data.
 pub(crate) fn hold_back_losses(proposal: &mut Proposal) {
     let refused = proposal.plan.changes.iter().find(|change| change.objection.is_some());
     let cause = match (refused, proposal.unknown.first()) {
-        (Some(change), _) => format!("the change of `{}` was not made", change.key),
+        (Some(change), _) => format!("the change to `{}` wasn't applied", change.key),
         (None, Some(key)) => format!("the state of `{key}` is unknown"),
         (None, None) => return,
     };
@@ -139,15 +139,15 @@ pub(crate) fn hold_back_losses(proposal: &mut Proposal) {
             continue;
         }
         let effect = if change.action == Action::Removed {
-            "nothing is removed"
+            "removals were skipped"
         } else {
-            "no data is deleted"
+            "changes that may delete data were skipped"
         };
         let remedy = if change.deletes_data {
             ""
         } else {
-            "; `--allow-unknown-effect` makes the change nevertheless"
+            "; pass `--allow-unknown-effect` to apply this change anyway"
         };
-        change.hindrance = Some(format!("{effect}, because {cause}{remedy}"));
+        change.hindrance = Some(format!("{effect} because {cause}{remedy}"));
     }
 }

@@ -185,7 +185,7 @@ impl SavedPlan {
         let causes = [
             (
                 self.basis.files != present.basis.files,
-                "the application file or the catalogue has changed",
+                "the application file or the catalog has changed",
             ),
             (
                 self.basis.settings.is_some() && self.basis.settings != present.basis.settings,
@@ -207,7 +207,7 @@ impl SavedPlan {
         Err(ControlError::Refused(match (causes.iter().find(|(differs, _)| *differs), refused) {
             (Some((_, cause)), _) => stale(cause),
             (None, Some((key, objection))) => {
-                format!("the saved change of `{key}` is not possible: {objection}")
+                format!("the saved change to `{key}` can't be applied: {objection}")
             }
             (None, None) => match self.basis.changed_fingerprint(&present.basis) {
                 Some(cause) => stale(&cause),

@@ -172,7 +172,8 @@ pub(crate) async fn wait(
             Ok(GetOperationResponse::Ok(outcome)) => Ok(outcome.into()),
             Err(CallError::Problem(GetOperationError::NotFound)) => {
                 return Err(
-                    "the provisioner does not know the operation that it has accepted".to_owned()
+                    "the provisioner accepted the operation, but no longer has any record of it"
+                        .to_owned(),
                 );
             }
             Err(error) => correct(&error),
@@ -185,7 +186,7 @@ pub(crate) async fn wait(
         }
         if started.elapsed().saturating_add(polling.interval) > polling.limit {
             let limit = humantime::format_duration(polling.limit);
-            return Err(format!("the operation is not finished after {limit}"));
+            return Err(format!("the operation didn't finish within {limit}"));
         }
     }
 }
@@ -237,8 +238,8 @@ pub(crate) fn explain<E: Display>(error: &CallError<E>) -> String {
             std::error::Error::source(error).map(|cause| format!(": {cause}"))
         }
         CallError::Undocumented(response) if response.status == http::StatusCode::UNAUTHORIZED => {
-            return "the provisioner needs a valid token (401); check the `token` of its type in \
-                    the catalogue"
+            return "the provisioner needs a valid token (401); check this type's `token` in the \
+                 catalog"
                 .to_owned();
         }
         _ => None,

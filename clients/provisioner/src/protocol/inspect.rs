@@ -213,7 +213,7 @@ fn announced_limit(result: &InspectResult) -> Option<Duration> {
 /// Converts settings for a request.
 pub(crate) fn object(settings: &Settings) -> Result<JsonObject, String> {
     let text = serde_json::to_vec(settings).map_err(|error| error.to_string())?;
-    counterpart::decode(&text).map_err(|error| format!("the settings cannot be sent: {error}"))
+    counterpart::decode(&text).map_err(|error| format!("failed to encode the settings: {error}"))
 }
 
 /// A resource with no result or with several is unknown.
@@ -237,7 +237,7 @@ fn judge_result(result: &InspectResult) -> Inspection {
     match (result.state, &result.spec) {
         (ResourceState::Present, Some(spec)) => serde_json::from_str(spec.as_json().as_raw())
             .map_or_else(
-                |_| Inspection::Unknown("its settings cannot be read".to_owned()),
+                |_| Inspection::Unknown("failed to parse its settings".to_owned()),
                 Inspection::Present,
             ),
         (ResourceState::Absent, _) => Inspection::Absent,

@@ -39,7 +39,7 @@ pub(crate) fn judge(outcome: Result<Outcome, String>, keys: &[&ResourceKey]) -> 
     let strays = found.keys().map(|(id, environment)| {
         let place = environment.map(|environment| format!("{environment}/")).unwrap_or_default();
         format!(
-            "ignored a result for `{}`, which was not sent",
+            "ignored a result for `{}`, which wasn't in the request",
             printable(&format!("{place}{id}"), 255)
         )
     });
@@ -68,7 +68,7 @@ fn judge_change(outcome: &Outcome, results: &[&ResultSchema]) -> Result<Settings
             || Ok(Settings::new()),
             |outputs| {
                 serde_json::from_str(outputs.as_json().as_raw())
-                    .map_err(|_| "its outputs cannot be read".to_owned())
+                    .map_err(|_| "failed to parse its outputs".to_owned())
             },
         ),
         _ => Err("the provisioner returned several results for it".to_owned()),

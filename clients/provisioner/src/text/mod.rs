@@ -29,14 +29,14 @@ pub(crate) fn resumed(outcomes: &BTreeMap<ResourceKey, ChangeOutcome>) -> String
     if outcomes.is_empty() {
         String::new()
     } else {
-        format!("left by an earlier run:\n{}\n", self::outcomes(outcomes))
+        format!("resumed from an earlier run:\n{}\n", self::outcomes(outcomes))
     }
 }
 
 pub(crate) fn outcomes(outcomes: &BTreeMap<ResourceKey, ChangeOutcome>) -> String {
     let line = |(key, outcome): (&ResourceKey, &ChangeOutcome)| match outcome {
         ChangeOutcome::Succeeded => format!("{key}: succeeded\n"),
-        ChangeOutcome::Unchanged => format!("{key}: no change was necessary\n"),
+        ChangeOutcome::Unchanged => format!("{key}: already up to date\n"),
         ChangeOutcome::Failed(reason) => format!("{key}: failed: {reason}\n"),
         ChangeOutcome::Blocked(reason) => format!("{key}: not changed: {reason}\n"),
     };
@@ -51,16 +51,17 @@ pub(crate) fn drift(inspected: &[Inspected], tools: usize) -> String {
     let mut unfinished = 0;
     for Inspected { record, inspection, drift } in inspected {
         let (count, sentence) = match inspection {
-            Inspection::Unknown(reason) => (&mut unknown, format!("is unknown: {reason}")),
-            Inspection::Absent if record.should_exist() => {
-                (&mut drifted, "does not exist any more".to_owned())
+            Inspection::Unknown(reason) => {
+                (&mut unknown, format!("couldn't be inspected: {reason}"))
             }
-            Inspection::Present(_) if !drift.is_empty() => (&mut drifted, "was changed".to_owned()),
+            Inspection::Absent if record.should_exist() => {
+                (&mut drifted, "no longer exists".to_owned())
+            }
+            Inspection::Present(_) if !drift.is_empty() => (&mut drifted, "has changed".to_owned()),
             _ if record.progress == Progress::Applied => continue,
-            _ => (
-                &mut unfinished,
-                "has a change that was not completed; `history` tells why".to_owned(),
-            ),
+            _ => {
+                (&mut unfinished, "has an unfinished change; run `history` for details".to_owned())
+            }
         };
         *count += 1;
         text.push_str(&format!("{} ({}) {sentence}\n", record.key, record.key.pair));
@@ -76,9 +77,9 @@ pub(crate) fn drift(inspected: &[Inspected], tools: usize) -> String {
     }
     text.push_str(&format!("{drifted} of {} resources have drifted", inspected.len() - unknown));
     let others = [
-        (unknown, "more are unknown"),
-        (unfinished, "have an unfinished change"),
-        (tools, "tools cannot be inspected"),
+        (unknown, "more couldn't be inspected"),
+        (unfinished, "with an unfinished change"),
+        (tools, "tool(s) can't be inspected"),
     ];
     for (count, what) in others.into_iter().filter(|(count, _)| *count > 0) {
         text.push_str(&format!("; {count} {what}"));
@@ -90,9 +91,9 @@ pub(crate) fn status(records: &[Record]) -> String {
     let mut text = String::new();
     for record in records {
         let progress = match record.progress {
-            Progress::Applied if record.imported => "imported; `apply` gets its outputs",
+            Progress::Applied if record.imported => "imported; run `apply` to fetch its outputs",
             Progress::Applied => "applied",
-            Progress::Running => "a change is running, or was interrupted; `apply` continues it",
+            Progress::Running => "a change is running or was interrupted; run `apply` to resume it",
             Progress::Failed => "the last change failed",
         };
         let protection =
@@ -160,7 +161,7 @@ impl Serialize for History {
 pub(crate) fn versions(versions: &Versions) -> String {
     let mut text = String::new();
     for Version { number, kept_at, action } in &versions.0 {
-        text.push_str(&format!("{number}: the state before `{action}` of {}\n", time(*kept_at)));
+        text.push_str(&format!("{number}: the state before `{action}` at {}\n", time(*kept_at)));
     }
     text + &format!("{} earlier states\n", versions.0.len())
 }

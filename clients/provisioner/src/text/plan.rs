@@ -12,10 +12,10 @@ use super::{full_name, values};
 pub(crate) fn plan(proposal: &Proposal) -> String {
     let mut text = String::new();
     for Move { from, to, .. } in &proposal.moves {
-        text.push_str(&format!("> move {from} to {to} ({}), and keep its data\n", to.pair));
+        text.push_str(&format!("> move {from} to {to} ({}), keeping its data\n", to.pair));
     }
     for ProtectionChange { resource, protected, .. } in &proposal.protections {
-        let verb = if *protected { "protect" } else { "end the protection of" };
+        let verb = if *protected { "protect" } else { "unprotect" };
         text.push_str(&format!("! {verb} {resource} ({})\n", resource.pair));
     }
     let changes = &proposal.plan.changes;
@@ -51,9 +51,9 @@ pub(crate) fn renames(renames: &[Rename]) -> Option<String> {
         String::new()
     };
     Some(format!(
-        "this looks like a rename: `{removed}` would be removed with all its data, and \
-         `{created}` would be empty{others}. To keep the data, add `{{{}}}` to the list `moved` \
-         of the application file; to delete it, pass `--allow-delete` to `apply`",
+        "this looks like a rename: `{removed}` would be removed with all its data, and `{created}` \
+         would be empty{others}. To keep the data, add `{{{}}}` to the `moved` list in the \
+         application file; to delete it, pass `--allow-delete` to `apply`",
         parts.join(", ")
     ))
 }
@@ -62,14 +62,16 @@ fn notes(proposal: &Proposal) -> Vec<String> {
     let mut notes = proposal.plan.notes.clone();
     for other in &proposal.similar_applications {
         notes.push(format!(
-            "the state has such resources for the application `{other}`; was the `id` changed by \
-             mistake?"
+            "the state already has these resources under application `{other}`; did you change the \
+             `id` by mistake?"
         ));
     }
     notes.extend(renames(&proposal.renames));
     if proposal.has_errors() && proposal.plan.changes.iter().any(|change| change.deletes_data) {
         notes.push(
-            "nothing is removed while a change is not possible or a resource is unknown".to_owned(),
+            "nothing will be removed until every change is possible and every resource's state is \
+             known"
+                .to_owned(),
         );
     }
     notes
@@ -84,13 +86,17 @@ fn total(proposal: &Proposal) -> String {
         && proposal.moves.is_empty()
         && proposal.protections.is_empty();
     if is_empty && proposal.unknown.is_empty() && proposal.unchecked.is_empty() {
-        return "everything is as the application declares it".to_owned();
+        return "no changes; everything is up to date".to_owned();
     }
     let mut total = format!("{created} to create, {updated} to update, {removed} to remove");
     let others = [
         (", ", proposal.moves.len(), "to move"),
-        ("; ", proposal.unknown.len(), "resources are unknown"),
-        ("; ", proposal.unchecked.len(), "resources cannot be inspected, and were not checked"),
+        ("; ", proposal.unknown.len(), "resource(s) in an unknown state"),
+        (
+            "; ",
+            proposal.unchecked.len(),
+            "resource(s) not checked, because inspection isn't supported",
+        ),
     ];
     for (separator, count, what) in others.into_iter().filter(|(_, count, _)| *count > 0) {
         total.push_str(&format!("{separator}{count} {what}"));
@@ -134,25 +140,25 @@ fn headline(change: &PlannedChange) -> String {
     };
     let reason = match (change.reason, change.presence) {
         (Reason::Unwanted, Presence::Vanished) => {
-            ", and delete all its data; the provisioner does not find it"
+            ", and delete all its data; the provisioner can't find it"
         }
         (Reason::Unwanted, _) if !change.details.forgotten.is_empty() => {
             ", and delete its data except for the forgotten parts"
         }
         (Reason::Unwanted, _) => ", and delete all its data",
         (Reason::Missing, _) | (_, Presence::Vanished) => {
-            ", which does not exist any more; it will be empty"
+            ", which no longer exists; it will be empty"
         }
-        (_, Presence::Unrecorded) => ", which exists already and is taken over",
+        (_, Presence::Unrecorded) => ", which already exists and will be taken over",
         (_, Presence::Imported) => ", which was imported",
-        (Reason::Unfinished, _) => ", whose last change was not completed",
+        (Reason::Unfinished, _) => ", whose last change didn't finish",
         (Reason::Different, _) if change.differences.is_empty() && change.damage.is_none() => {
-            ", to renew its outputs"
+            ", to refresh its outputs"
         }
         (Reason::New | Reason::Different, _) => "",
     };
     let loss = match change.effect {
-        Effect::Unknown => ", which may delete data: its effect is unknown",
+        Effect::Unknown => ", which may delete data (effect unknown)",
         _ if change.deletes_data && change.action != Action::Removed => {
             ", which may delete its data"
         }

@@ -54,6 +54,6 @@ fn shorten(text: &[char]) -> String {
     let shown: String = text.iter().take(LONGEST).collect();
     match text.len().saturating_sub(LONGEST) {
         0 => shown,
-        more => format!("{shown}… ({more} more characters; `--json` shows all)"),
+        more => format!("{shown}… ({more} more characters; use `--json` to see them)"),
     }
 }

@@ -124,9 +124,9 @@ async fn c_16_a_result_for_another_environment_is_no_result() {
 async fn c_17_outputs_that_do_not_fit_the_catalogue_fail_the_change() {
     let wrong =
         failure(|request| with(request, |result| result["outputs"]["port"] = json!("5432"))).await;
-    assert_eq!(wrong, "the output `port` violates `type` in the catalogue");
+    assert_eq!(wrong, "the output `port` violates `type` in the catalog");
     let missing = failure(|request| with(request, |result| result["outputs"] = json!(null))).await;
-    assert_eq!(missing, "the output `url` violates `required` in the catalogue");
+    assert_eq!(missing, "the output `url` violates `required` in the catalog");
 }
 
 #[tokio::test(start_paused = true)]
@@ -147,7 +147,7 @@ async fn c_18_a_secret_among_the_outputs_fails_the_change_and_is_not_recorded() 
         let reason = scene.failure().await;
         assert_eq!(
             reason,
-            "the sensitive output `password` is no https URL without user name and password"
+            "the sensitive output `password` must be an https URL without a username or password"
         );
         scene.plan().await;
         assert!(!scene.printed().contains("hunter2"));

@@ -36,8 +36,8 @@ async fn c_40_any_other_status_is_a_failed_inspection() {
         let plan = scene.plan().await;
         assert_eq!(plan.changes, []);
         let [note] = plan.notes.as_slice() else { panic!("{:?}", plan.notes) };
-        let expected = "managed-resource/postgres: the state of 2 resources is unknown, so the \
-                        plan relies on the record: the call failed";
+        let expected = "managed-resource/postgres: failed to inspect 2 resource(s), so the plan \
+                        uses their recorded state: the call failed";
         assert!(note.starts_with(expected), "{note}");
     }
 }

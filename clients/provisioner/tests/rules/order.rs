@@ -101,7 +101,7 @@ async fn settings_are_checked_again_when_their_references_are_known() {
     );
     let scene = Scene::new(&resources);
     let outcomes = scene.apply().await;
-    let reason = "the setting `size` violates `type` in the catalogue".to_owned();
+    let reason = "the setting `size` violates `type` in the catalog".to_owned();
     assert_eq!(outcomes["test/copy"], ChangeOutcome::Failed(reason));
     assert_eq!(batches(&scene), [["db"]]);
 }

@@ -61,7 +61,7 @@ async fn c_22_a_final_outcome_is_not_asked_for_again() {
 async fn c_23_an_operation_fails_after_thirty_minutes() {
     let scene = Scene::new(DATABASE);
     scene.respond(on_poll(|_| reply(200, &running())));
-    assert_eq!(scene.failure().await, "the operation is not finished after 30m");
+    assert_eq!(scene.failure().await, "the operation didn't finish within 30m");
     assert_eq!(polls(&scene).last(), Some(&1800));
 }
 
@@ -72,7 +72,7 @@ async fn c_24_an_unknown_operation_has_failed_at_once() {
     scene.respond(on_poll(|_| Some((404, Vec::new()))));
     assert_eq!(
         scene.failure().await,
-        "the provisioner does not know the operation that it has accepted"
+        "the provisioner accepted the operation, but no longer has any record of it"
     );
     assert_eq!(polls(&scene), [10]);
 }

@@ -35,7 +35,7 @@ async fn a_resource_stays_if_its_successor_is_not_created() {
         scene.apply().await;
         scene.declare(&DATABASE.replace("id: db", "id: new"));
         fail(&scene, path, "new");
-        let reason = "nothing is removed, because the change of `test/new` was not made";
+        let reason = "removals were skipped because the change to `test/new` wasn't applied";
         assert_eq!(scene.apply().await["test/db"], ChangeOutcome::Blocked(reason.to_owned()));
         let history = scene.control().await.history(2).await.unwrap().into_iter();
         let mut history: Vec<_> = history

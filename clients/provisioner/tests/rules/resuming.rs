@@ -54,7 +54,7 @@ async fn a_change_without_a_known_outcome_is_applied_again() {
         .collect();
     assert_eq!(
         outcomes,
-        [("succeeded", ""), ("failed", "the control plane ended before the response")]
+        [("succeeded", ""), ("failed", "the control plane exited before it received a response")]
     );
 }
 

@@ -114,7 +114,8 @@ async fn a_plan_that_needs_the_update_waits_for_it() {
     });
     assert_eq!(planned(&scene).await, ["db", "app?", "web?"]);
     let app = scene.plan().await.changes.remove(1);
-    let warning = "its plan fails before the changes that it waits for: no such role";
+    let warning = "it can't be fully planned until the changes it depends on are applied: no such \
+                   role";
     assert_eq!((app.objection, app.details.warnings), (None, vec![warning.to_owned()]));
 }
 

@@ -9,13 +9,16 @@ const ANYTHING: &str = "apply --yes --allow-delete";
 fn a_plan_with_an_error_deletes_nothing() {
     let site = Site::applied(&["db", "other, settings: {engine: a}"]);
     site.declare(&["main, settings: {size: -1}", "other, settings: {engine: b}"], "");
-    let printed = site.expect(1, "apply --yes", "prod/db: not changed: nothing is removed");
-    assert!(printed.contains("prod/other: not changed: no data is deleted"), "{printed}");
+    let printed = site.expect(1, "apply --yes", "prod/db: not changed: removals were skipped");
+    assert!(
+        printed.contains("prod/other: not changed: changes that may delete data were skipped"),
+        "{printed}"
+    );
     site.expect(0, "history", "created managed-resource/disk prod/main: refused");
 
     site.declare(&["other, settings: {engine: b}"], "");
     site.cloud().fault = Some(Fault::Status("/inspect", 500));
-    site.expect(1, ANYTHING, "nothing is removed, because the state of `prod/db` is unknown");
+    site.expect(1, ANYTHING, "removals were skipped because the state of `prod/db` is unknown");
     assert_eq!(site.data(), [1, 2]);
 }
 
@@ -25,7 +28,7 @@ fn the_state_protects_until_false_is_applied() {
     site.declare(&["db, protected: true, settings: {engine: a}"], "");
     site.expect(0, "apply", "! protect prod/db");
     site.declare(&["db, settings: {engine: a}"], "");
-    site.expect(0, "apply", "everything is as the application declares it");
+    site.expect(0, "apply", "no changes; everything is up to date");
     site.declare(&["main, settings: {engine: a}"], "moved: [{from: db, to: main}]");
     site.expect(0, "apply", "1 to move");
     site.expect(0, "status", "applied, protected");
@@ -37,7 +40,7 @@ fn the_state_protects_until_false_is_applied() {
     }
     assert_eq!(site.data(), [1]);
     site.declare(&["main, protected: false, settings: {engine: a}"], "");
-    site.expect(0, "apply", "! end the protection of prod/main");
+    site.expect(0, "apply", "! unprotect prod/main");
     site.declare(&[], "");
     site.expect(0, "apply --yes", "");
     assert!(site.data().is_empty());
@@ -109,7 +112,7 @@ fn a_loss_that_only_the_value_of_a_reference_reveals_is_not_applied() {
     site.expect(
         1,
         "apply --yes --refresh",
-        "prod/web: failed: with the values of its references, the change may delete data",
+        "prod/web: failed: now that its references are resolved, this change may delete data",
     );
     assert_eq!(site.data(), [1, 2]);
     site.expect(2, "apply", "Update `prod/web`?");
@@ -121,7 +124,7 @@ fn missing_parts_that_only_the_second_plan_reveals_are_not_created() {
     site.cloud().host = "elsewhere".to_owned();
     site.cloud().states_effects = true;
     site.cloud().incomplete = Some("web");
-    site.expect(1, "apply --yes --refresh", "parts of it are gone");
+    site.expect(1, "apply --yes --refresh", "some of its parts are missing");
     site.expect(1, "apply --yes", "pass `--allow-missing`");
     site.expect(0, "apply --allow-missing", "prod/web: succeeded");
 }
@@ -153,8 +156,8 @@ fn under_protection_an_unknown_effect_needs_its_flag_whatever_the_words() {
 fn without_protection_a_script_goes_on_with_a_warning_unless_the_file_says_stop() {
     let site = Site::applied(&["db"]);
     site.declare(&["db, settings: {size: 1}"], "");
-    site.expect(0, "plan", "which may delete data: its effect is unknown");
-    site.expect(0, "apply --json", "warning: the change of `prod/db` may delete data");
+    site.expect(0, "plan", "which may delete data (effect unknown)");
+    site.expect(0, "apply --json", "warning: changing `prod/db` may delete data");
     for (size, flag) in [(2, "--yes"), (3, "--allow-unknown-effect")] {
         site.declare(&[&format!("db, settings: {{size: {size}}}")], "unknown-effects: stop");
         site.expect(
@@ -194,12 +197,8 @@ fn a_new_resource_whose_inspection_fails_is_not_sent() {
         site.cloud().text = Some("Fine.");
         for disk in ["db, settings: {engine: b}", "db, protected: true, settings: {engine: b}"] {
             site.declare(&[disk], "");
-            site.expect(
-                1,
-                "plan",
-                "note: managed-resource/disk: the state of 1 resources is unknown",
-            );
-            site.expect(1, ANYTHING, "it may exist already, and its inspection has failed");
+            site.expect(1, "plan", "note: managed-resource/disk: failed to inspect 1 resource(s)");
+            site.expect(1, ANYTHING, "failed to check whether it already exists");
         }
         assert_eq!(site.data(), [1]);
         site.declare(&["new"], "");
@@ -213,7 +212,7 @@ fn after_a_failed_inspection_no_statement_makes_an_update_harmless() {
     site.edit("catalogue.yaml", "  type: disk\n", "  type: disk\n  updates: keep-data\n");
     site.declare(&["db, protected: true, settings: {size: 2}"], "");
     site.cloud().fault = Some(Fault::Status("/inspect", 503));
-    site.expect(1, ANYTHING, "its inspection has failed, so first try again");
+    site.expect(1, ANYTHING, "it couldn't be inspected, so try again first");
     site.cloud().fault = None;
     site.expect(0, "apply", "prod/db: succeeded");
 }
@@ -230,7 +229,7 @@ fn a_creation_has_an_unknown_effect_if_the_provisioner_cannot_inspect() {
     site.expect(1, ANYTHING, "pass `--allow-unknown-effect`");
     assert_eq!(site.data(), [1]);
     site.declare(&["new, settings: {peer: '${{ other.host }}'}", "other"], "");
-    site.expect(0, "apply", "cannot be inspected, and would be taken over");
+    site.expect(0, "apply", "can't be inspected, and will be taken over");
 }
 
 #[test]
@@ -239,14 +238,14 @@ fn a_protected_resource_that_is_not_found_needs_its_flag_and_the_state_can_retur
     let disks = std::mem::take(&mut site.cloud().disks);
     site.expect(1, "apply --yes --allow-unknown-effect", "pass `--allow-missing`");
     assert!(site.data().is_empty());
-    site.expect(0, "apply --allow-missing", "`prod/db` will be created again");
+    site.expect(0, "apply --allow-missing", "`prod/db` will be recreated");
     assert_eq!(site.names(), ["prod/db=2"]);
 
     site.cloud().disks = disks;
-    site.expect(0, "state versions", "1: the state before `apply` of 2");
+    site.expect(0, "state versions", "1: the state before `apply` at 2");
     site.expect(2, "state rollback 1", "`--yes`");
     site.expect(2, "state rollback 7 --yes", "`state versions`");
-    site.expect(0, "state rollback 1 --yes", "returned to version 1");
+    site.expect(0, "state rollback 1 --yes", "rolled back to version 1");
     assert_eq!(site.names(), ["prod/db=1"]);
     site.expect(0, "state rollback 2 --yes", "");
     assert_eq!(site.names(), ["prod/db=2"]);

@@ -4,7 +4,7 @@ use serde_json::json;
 
 use crate::cloud::{APPLICATION, Fault, Site};
 
-const HEALTHY: &str = "everything is as the application declares it";
+const HEALTHY: &str = "no changes; everything is up to date";
 
 #[test]
 fn a_mistyped_state_is_an_error_or_a_question() {
@@ -12,7 +12,7 @@ fn a_mistyped_state_is_an_error_or_a_question() {
     for command in ["drift", "status", "history", "state export"] {
         site.expect(2, &format!("{command} --state typo.db"), "there is no state at `typo.db`");
     }
-    site.expect(0, "plan --state typo.db", "which exists already and is taken over");
+    site.expect(0, "plan --state typo.db", "which already exists and will be taken over");
     assert!(!site.world.file("typo.db").exists());
     site.expect(
         2,
@@ -39,7 +39,7 @@ fn a_changed_application_id_is_an_error_or_a_question() {
     let site = Site::applied(&["db"]);
     site.edit("application.yaml", "9b1e", "aaaa");
     site.expect(2, "drift", &format!("only `{APPLICATION}`"));
-    site.expect(0, "plan", "was the `id` changed by mistake?");
+    site.expect(0, "plan", "did you change the `id` by mistake?");
     site.expect(
         2,
         "apply",
@@ -54,7 +54,7 @@ fn a_changed_application_id_is_an_error_or_a_question() {
 fn another_server_is_a_question() {
     let site = Site::applied(&["db"]);
     site.cloud().disks.clear();
-    site.expect(0, "drift", "does not exist any more");
+    site.expect(0, "drift", "no longer exists");
     site.expect(2, "apply", "a different server. Recreate `prod/db` without any data?");
     assert!(site.data().is_empty());
     site.expect(0, "apply --yes", "it will be empty");
@@ -69,7 +69,8 @@ fn a_provisioner_that_is_down_or_elsewhere_is_a_failure() {
     for wrong in [stopped, format!("{address}/wrong")] {
         site.world.write("catalogue.yaml", &catalogue.replace(&address, &wrong));
         for command in ["plan", "apply", "drift", "apply --json"] {
-            let printed = site.expect(1, command, "error: the state of 1 resources is unknown");
+            let printed =
+                site.expect(1, command, "error: failed to determine the state of 1 resource(s)");
             assert!(!printed.contains(HEALTHY) && !printed.contains("0 of 1"), "{printed}");
         }
     }
@@ -80,11 +81,14 @@ fn a_provisioner_without_inspection_works_and_is_not_called_healthy() {
     let site = Site::applied(&["db"]);
     site.cloud().fault = Some(Fault::Status("/inspect", 404));
     for command in ["plan", "apply"] {
-        let printed =
-            site.expect(0, command, "1 resources cannot be inspected, and were not checked");
+        let printed = site.expect(
+            0,
+            command,
+            "1 resource(s) not checked, because inspection isn't supported",
+        );
         assert!(!printed.contains(HEALTHY), "{printed}");
     }
-    site.expect(1, "drift", "is unknown: the provisioner does not implement inspection");
+    site.expect(1, "drift", "couldn't be inspected: the provisioner does not implement inspection");
 }
 
 #[test]
@@ -93,22 +97,28 @@ fn a_failed_change_is_not_drift() {
     site.declare(&["db, settings: {size: 2}", "new"], "");
     site.cloud().fault = Some(Fault::Status("/apply", 500));
     site.expect(1, "apply", "");
-    site.expect(0, "drift", "0 of 2 resources have drifted; 2 have an unfinished change");
+    site.expect(0, "drift", "0 of 2 resources have drifted; 2 with an unfinished change");
     site.expect(
         0,
         "plan",
-        "whose last change was not completed, which may delete data: its effect is unknown\n    size: 1 → 2\n",
+        "whose last change didn't finish, which may delete data (effect unknown)\n    size: 1 → \
+         2\n",
     );
     site.tamper("size", &json!(7));
-    site.expect(0, "drift", "was changed\n    size: 1 → 7\n");
+    site.expect(0, "drift", "has changed\n    size: 1 → 7\n");
 }
 
 #[test]
 fn damage_is_drift_whatever_the_file_declares() {
     let site = Site::applied(&["db"]);
     site.tamper("x-damage", &json!("nobody can log in"));
-    site.expect(0, "drift", "was changed\n    nobody can log in\n1 of 1 resources have drifted");
-    site.expect(0, "apply", "~ update prod/db (managed-resource/disk), which may delete data: its effect is unknown\n    drift: nobody can log in");
+    site.expect(0, "drift", "has changed\n    nobody can log in\n1 of 1 resources have drifted");
+    site.expect(
+        0,
+        "apply",
+        "~ update prod/db (managed-resource/disk), which may delete data (effect unknown)\n    \
+         drift: nobody can log in",
+    );
     site.expect(0, "apply", HEALTHY);
     assert_eq!(site.data(), [1]);
 }
@@ -118,7 +128,7 @@ fn refresh_renews_outputs_and_their_users() {
     let site = Site::applied(&["db", "web, settings: {peer: '${{ db.host }}'}"]);
     let host = format!("https://vault.example.com/{}", "long/".repeat(40));
     site.cloud().host.clone_from(&host);
-    site.expect(0, "apply --refresh", "to renew its outputs");
+    site.expect(0, "apply --refresh", "to refresh its outputs");
     assert!(site.cloud().disks.values().any(|disk| disk.spec["peer"] == host));
     // Outputs are never cut.
     site.expect(0, "status", &format!("host: \"{host}\"\n"));
@@ -133,5 +143,5 @@ fn drift_has_an_exit_code_of_its_own_on_request() {
     site.cloud().disks.clear();
     site.expect(3, "drift --exit-code --json", "absent");
     site.cloud().fault = Some(Fault::Status("/inspect", 503));
-    site.expect(1, "drift --exit-code", "is unknown");
+    site.expect(1, "drift --exit-code", "couldn't be inspected");
 }

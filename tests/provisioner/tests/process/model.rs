@@ -263,7 +263,7 @@ impl Model {
             "a failure is called a success: {run:#?}"
         );
         assert!(
-            !is_blind || !run.printed.contains("everything is as"),
+            !is_blind || !run.printed.contains("everything is up to date"),
             "the unknown is called healthy: {run:#?}"
         );
         assert!(
@@ -290,7 +290,7 @@ impl Model {
         }
         let signs = [
             ("protected", "it is protected"),
-            ("unknown", "its effect is unknown"),
+            ("unknown", "(effect unknown)"),
             ("missing", "was not found"),
             ("rename", "because this looks like"),
             ("moved", "> move"),

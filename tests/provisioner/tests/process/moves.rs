@@ -6,7 +6,7 @@ use crate::cloud::Site;
 fn a_rename_needs_moved_or_allow_delete() {
     let site = Site::applied(&["db"]);
     site.declare(&["main"], "");
-    site.expect(0, "plan", "add `{from: db, to: main}` to the list `moved`");
+    site.expect(0, "plan", "add `{from: db, to: main}` to the `moved` list");
     site.expect(2, "apply --yes", "looks like a rename");
     site.expect(
         2,
@@ -35,7 +35,7 @@ fn a_moved_resource_keeps_its_data_and_its_references() {
     let printed = site.expect(
         0,
         "apply",
-        "> move prod/db to prod/main (managed-resource/disk), and keep its data",
+        "> move prod/db to prod/main (managed-resource/disk), keeping its data",
     );
     assert!(printed.contains("0 to create, 0 to update, 0 to remove, 1 to move"), "{printed}");
     assert_eq!(site.names(), ["prod/main=1", "prod/web=2"]);
@@ -72,13 +72,13 @@ fn chains_swaps_and_reused_ids_happen_once() {
         let site = Site::applied(&["a", "b"]);
         site.declare(disks, &format!("moved: [{moved}]"));
         site.expect(0, "apply", "");
-        site.expect(0, "apply", "everything is as the application declares it");
+        site.expect(0, "apply", "no changes; everything is up to date");
         assert_eq!(site.names(), expected, "{moved}");
     }
     let fresh = Site::new();
     fresh.declare(&["a", "b"], &format!("moved: [{swap}]"));
     fresh.expect(0, "apply", "2 to create");
-    fresh.expect(0, "apply", "everything is as the application declares it");
+    fresh.expect(0, "apply", "no changes; everything is up to date");
 }
 
 #[test]
@@ -145,7 +145,7 @@ fn an_environment_can_be_renamed_and_its_name_reused() {
         "apply --environment prod",
         "+ create prod/db (managed-resource/disk, known as prod/db-2)",
     );
-    site.expect(0, "apply", "everything is as the application declares it");
+    site.expect(0, "apply", "no changes; everything is up to date");
     assert_eq!(site.names(), ["live/db=1", "prod/db=2"]);
 }
 
@@ -160,7 +160,7 @@ fn one_environment_leaves_the_others_as_they_are() {
         "resources: [{kind: tool, type: robot, id: used}, {kind: tool, type: robot, id: idle}, ";
     site.edit("application.yaml", "resources: [", tools);
     site.expect(0, "apply --environment test", "3 to create");
-    site.expect(2, "drift --environment qa", "the application has no environment `qa`");
+    site.expect(2, "drift --environment qa", "the application doesn't define the environment `qa`");
     site.expect(0, "apply", "3 to create");
     site.declare(&["db, settings: {size: 2}"], "environments: [prod, test]");
     let printed =
@@ -177,12 +177,12 @@ fn a_forgotten_resource_stays_and_can_be_imported() {
     site.declare(&[], "");
     site.expect(2, "forget prod/bd --yes", "the state has no resource `prod/bd`");
     site.expect(2, "forget prod/db", "removes its record and protection");
-    site.expect(0, "forget prod/db --yes", "the provisioner keeps it as prod/db");
-    site.expect(0, "apply --yes", "everything is as the application declares it");
+    site.expect(0, "forget prod/db --yes", "it still exists in the provisioner as prod/db");
+    site.expect(0, "apply --yes", "no changes; everything is up to date");
 
     site.declare(&["main, settings: {size: 2}", "copy"], "");
     site.expect(2, "import prod/db", "no such ENVIRONMENT/ID");
-    site.expect(1, "import prod/main", "the provisioner has no `prod/main`");
+    site.expect(1, "import prod/main", "the provisioner can't find `prod/main`");
     let requests = site.origin.requests().len();
     site.expect(0, "import prod/main --known-as db", "imported prod/main");
     assert!(site.origin.requests()[requests..].iter().all(|request| request.path() == "/inspect"));
@@ -194,7 +194,8 @@ fn a_forgotten_resource_stays_and_can_be_imported() {
     site.expect(
         0,
         "apply",
-        "known as prod/db), which was imported, which may delete data: its effect is unknown\n    size: 1 → 2",
+        "known as prod/db), which was imported, which may delete data (effect unknown)\n    size: \
+         1 → 2",
     );
     assert_eq!(site.names(), ["prod/copy=2", "prod/main=1"]);
 }
@@ -211,7 +212,7 @@ moved: [{from: old, to: db}, {from: db, to: main}, {from-environment: prod, to-e
     other.expect(
         0,
         "apply --yes --take-over",
-        "known as prod/db), which exists already and is taken over",
+        "known as prod/db), which already exists and will be taken over",
     );
     assert_eq!(other.names(), ["live/main=1"]);
 

@@ -27,11 +27,11 @@ fn a_stale_plan_changes_nothing() {
     let events: [(Event, &str); 6] = [
         (
             |site| site.edit("application.yaml", "size: 2", "size: 3"),
-            "the application file or the catalogue has changed",
+            "the application file or the catalog has changed",
         ),
         (
             |site| site.edit("catalogue.yaml", "tape", "reel"),
-            "the application file or the catalogue has changed",
+            "the application file or the catalog has changed",
         ),
         (|site| drop(site.expect(0, "forget prod/old --yes", "")), "the state has changed"),
         (|site| site.tamper("size", &json!(9)), "resources have changed"),
@@ -98,7 +98,7 @@ fn a_plan_from_before_effects_were_saved_is_applied() {
     let site = planned();
     site.edit("next.plan", "\"effect\": \"unknown\",", "");
     site.edit("next.plan", "\"effect\": \"may-delete-data\",", "");
-    site.expect(0, "apply next.plan", "warning: the change of `prod/db` may delete data");
+    site.expect(0, "apply next.plan", "warning: changing `prod/db` may delete data");
 }
 
 #[test]

@@ -147,11 +147,9 @@ fn the_token_reaches_no_other_server() {
 fn a_token_in_the_catalogue_is_an_error_and_one_without_encryption_a_warning() {
     let site = Site::applied(&["db"]);
     add_token(&site, "hunter2");
-    assert!(
-        !site.expect(2, "status", "a token does not belong in the catalogue").contains("hunter2")
-    );
+    assert!(!site.expect(2, "status", "tokens can't be stored in the catalog").contains("hunter2"));
     site.edit("catalogue.yaml", "hunter2", "!file token");
     // `status` calls no provisioner.
     site.edit("catalogue.yaml", "127.0.0.1", "provisioner.invalid");
-    site.expect(0, "status", "warning: the token is sent unencrypted");
+    site.expect(0, "status", "warning: the token will be sent unencrypted");
 }

@@ -33,7 +33,7 @@ fn sensitive_settings_are_sent_but_neither_printed_nor_stored() {
     const COMMANDS: [&str; 6] =
         ["drift", "plan --out next.plan", "apply", "status", "history", "state export"];
     let site = Site::applied(&["db, settings: {password: hunter one}"]);
-    site.expect(0, "apply", "everything is as the application declares it");
+    site.expect(0, "apply", "no changes; everything is up to date");
     site.tamper("password", &json!("hunter two"));
     site.expect(0, "drift", "password: (sensitive) → (sensitive)");
     let mut all = traces(&site, &COMMANDS);
@@ -71,7 +71,7 @@ fn a_setting_that_was_stored_in_clear_is_sealed_without_a_change() {
     for command in ["apply", "state export"] {
         let site = Site::applied(&["db, settings: {token: hunter2}"]);
         site.edit("catalogue.yaml", "password:", "token:");
-        site.expect(0, "plan", "everything is as the application declares it");
+        site.expect(0, "plan", "no changes; everything is up to date");
         assert!(!site.expect(0, "status --json", "").contains("hunter2"));
         assert!(!traces(&site, &[command]).contains("hunter2"), "{command}");
     }
@@ -126,7 +126,7 @@ fn large_settings_get_their_own_requests_or_an_error_with_their_position() {
     let disk =
         |id: &str, bytes: usize| format!("{id}, settings: {{note: '{}'}}", "x".repeat(bytes));
     site.declare(&[&disk("a", 600_000), &disk("b", 600_000)], "");
-    site.expect(0, "plan", "more characters; `--json` shows all");
+    site.expect(0, "plan", "more characters; use `--json` to see them");
     assert_eq!(
         site.origin.requests().iter().filter(|request| request.path() == "/plan").count(),
         2

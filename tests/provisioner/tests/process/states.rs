@@ -45,7 +45,7 @@ fn an_older_export_ends_a_protection_only_with_its_flag() {
     site.expect(
         0,
         "state import old.json --replace --yes --end-protection",
-        "imported 1 resources",
+        "imported 1 resource(s)",
     );
     site.expect(0, "status", "applied\n");
     site.expect(0, "state versions", "the state before `state import`");

@@ -71,7 +71,7 @@ fn a_second_apply_is_refused_until_the_first_has_ended_or_is_killed() {
         holder.try_wait().unwrap()
     });
     assert!(ended.success());
-    second.expect(0, &format!("apply {state}"), "everything is as the application declares it");
+    second.expect(0, &format!("apply {state}"), "no changes; everything is up to date");
 
     let mut holder = start();
     let _inspection = next_request();
@@ -101,18 +101,18 @@ fn the_state_moves_to_a_server_and_back() {
     first.expect(0, "apply --allow-unknown-effect", "");
     let status = first.world.json(&["status"]);
     first.expect(2, &format!("drift {state}"), "there is no state at");
-    first.expect(0, "state export state.json", "it can contain secrets");
+    first.expect(0, "state export state.json", "the file may contain secrets");
     first.expect(2, "state export state.json", "failed to create");
-    first.expect(0, &format!("state import state.json {state}"), "imported 1 resources");
+    first.expect(0, &format!("state import state.json {state}"), "imported 1 resource(s)");
     first.expect(2, &format!("state import state.json {state}"), "`--replace` to overwrite it");
 
     let second = first.colleague();
     assert_eq!(second.world.json(&["status", &state]), status);
-    second.expect(0, &format!("apply {state}"), "everything is as the application declares it");
+    second.expect(0, &format!("apply {state}"), "no changes; everything is up to date");
     second.declare(&["new"], "");
     second.expect(1, &format!("apply --yes --allow-delete {state}"), "it is protected");
     first.world.write("back.json", &second.expect(0, &format!("state export {state}"), ""));
-    let printed = first.expect(0, "state import back.json --replace", "imported 2 resources");
+    let printed = first.expect(0, "state import back.json --replace", "imported 2 resource(s)");
     let replaced = printed.split('`').nth(1).unwrap();
     assert!(first.world.read(replaced).contains("\"main\""), "{printed}");
     assert_eq!(first.names(), ["prod/main=1", "prod/new=2"]);

@@ -36,7 +36,7 @@ fn a_plan_shows_values_warnings_and_what_is_abandoned() {
         "forget terraform_data.old",
         "It is not ten.",
         "warning: `note` has a number where the module expects a string",
-        "warning: `terraform_data.old` will continue to exist, but no longer belong to `test/one`",
+        "warning: `terraform_data.old` will still exist, but will no longer belong to `test/one`",
     ] {
         assert_contains(&text, part);
     }
@@ -98,7 +98,7 @@ fn what_only_the_catalogue_calls_sensitive_is_hidden_in_the_text_of_a_plan() {
 
     for (note, part) in [
         ("hunter-one\n  hunter-two\n", "+ input            = <<-EOT"),
-        ("hunter-three", "is not shown, since it can have the earlier value of `note`"),
+        ("hunter-three", "is hidden because it may contain the previous value of `note`"),
     ] {
         scene.declare(&[resource("one", &json!({ "note": note }))]);
         let text = scene.expect(&["apply"], 0, part);
@@ -108,7 +108,7 @@ fn what_only_the_catalogue_calls_sensitive_is_hidden_in_the_text_of_a_plan() {
 
 #[test]
 fn the_address_of_a_secret_causes_a_warning() {
-    const WARNING: &str = "warning: `note` gets the address of a secret, not its value";
+    const WARNING: &str = "warning: `note` will receive a secret's URL, not its value";
     let Some(scene) = Scene::with_note() else { return };
     scene.world.write("module/main.tf", &NOTE.replace(r#"output "key""#, r#"output "password""#));
     let one = resource("one", &json!({ "note": "a" }));
@@ -130,7 +130,11 @@ fn a_named_part_of_a_protected_resource_may_be_replaced() {
     let apply = |flag| ["apply", "--take-over", "--yes", flag];
     let way_out = "pass `--allow-loss test/one:terraform_data.note`";
     scene.expect(&apply("--allow-loss=terraform_data.other"), 1, way_out);
-    scene.expect(&apply("--allow-loss=terraform_data.note"), 0, "is lost, as you have allowed");
+    scene.expect(
+        &apply("--allow-loss=terraform_data.note"),
+        0,
+        "will be lost, as allowed by `--allow-loss`",
+    );
 }
 
 #[test]
@@ -172,7 +176,7 @@ fn named_parts_of_a_protected_resource_may_lose_their_data() {
     let migrate = "--allow-loss=terraform_data.migrate";
     scene.expect(&["apply", "--yes", migrate], 1, "pass `--allow-loss test/one:local_file.page`");
     let all = ["apply", migrate, "--allow-loss=test/one:local_file.page"];
-    scene.expect(&all, 0, "in `test/one` is lost, as you have allowed");
+    scene.expect(&all, 0, "in `test/one` will be lost, as allowed by `--allow-loss`");
     assert!(page.exists());
 
     scene.declare(&[]);

@@ -77,7 +77,7 @@ impl TryFrom<Value> for Outputs {
         if outputs.ty().is_some() {
             Ok(outputs)
         } else {
-            Err("`outputs` is not a schema that can be checked".to_owned())
+            Err("`outputs` is not a supported schema".to_owned())
         }
     }
 }

@@ -112,10 +112,10 @@ pub fn check_rules(run: &Run, rules: &[&Rule]) -> Result<u8, String> {
     if !left.is_empty() {
         report.add(Check {
             id: "cleanup".to_owned(),
-            rule: "The resources of this run are removed.".to_owned(),
+            rule: "The resources created by this run are removed.".to_owned(),
             level: Level::Should,
             outcome: Outcome::Warn,
-            message: format!("these resources may be left: {}", left.join(", ")),
+            message: format!("these resources may have been left behind: {}", left.join(", ")),
             curl: None,
         });
     }
@@ -162,11 +162,9 @@ fn conclude(session: &Session<'_>, rule: &Rule) -> Check {
     let (outcome, message, curl) = match session.verdict(rule.id) {
         Some(verdict) => (verdict.outcome, verdict.message.clone(), verdict.curl.clone()),
         None if session.was_exercised(rule.id) => (Outcome::Pass, String::new(), None),
-        None if rule.is_about_operations() && !session.was_exercised("P-50") => (
-            Outcome::Skip,
-            "the provisioner has answered no request with status 202".to_owned(),
-            None,
-        ),
+        None if rule.is_about_operations() && !session.was_exercised("P-50") => {
+            (Outcome::Skip, "the provisioner never responded with status 202".to_owned(), None)
+        }
         None => (Outcome::Skip, "there was no response to check".to_owned(), None),
     };
     Check {

@@ -65,10 +65,8 @@ pub(crate) fn check_outcome(
         let expected =
             if results.iter().any(|result| is_failed(&result)) { "failed" } else { "succeeded" };
         if !results.is_empty() && body["outcome"] != expected {
-            let message = format!(
-                "the outcome is {}, and the results are those of `{expected}`",
-                body["outcome"]
-            );
+            let message =
+                format!("the outcome is {}, but the results imply `{expected}`", body["outcome"]);
             return Some(("P-11", message));
         }
         let has_silent_result = results.iter().filter(is_failed).any(is_silent);
@@ -79,7 +77,7 @@ pub(crate) fn check_outcome(
 /// Compares the results with the changes that they belong to.
 fn check_matching(changes: &[Change], results: &[Value], source: Source) -> Option<Broken> {
     if results.len() != changes.len() {
-        let message = format!("{} changes have {} results", changes.len(), results.len());
+        let message = format!("{} changes produced {} results", changes.len(), results.len());
         return Some((source.count_rule(), message));
     }
     for change in changes {
@@ -115,13 +113,16 @@ fn check_outputs(fixture: &Fixture, outputs: &Value) -> Option<Broken> {
     let mut sensitive =
         members.iter().filter(|(name, value)| fixture.sensitive.contains(name) && !value.is_null());
     if let Some((name, _)) = sensitive.find(|(_, value)| !is_reference(value)) {
-        return Some(("P-12", format!("the output `{name}` is not such a URL")));
+        return Some((
+            "P-12",
+            format!("the output `{name}` is not an https URL without credentials"),
+        ));
     }
     let schema = fixture.outputs.as_ref()?;
     let validator = Validator::new(&schema.document.contract.types, Side::Response);
     let violation = validator.check(schema.ty()?, outputs).err()?;
     if violation.pointer.is_empty() {
-        return Some(("P-13", format!("the object of outputs {}", violation.message)));
+        return Some(("P-13", format!("the outputs object {}", violation.message)));
     }
     Some(("P-13", violation.to_string()))
 }
@@ -142,7 +143,7 @@ pub(crate) fn check_inspection(resources: &[Change], body: &Value) -> Option<Bro
     if results.len() != resources.len() || !has_one {
         return Some((
             "P-60",
-            format!("{} resources have {} results", resources.len(), results.len()),
+            format!("{} resources produced {} results", resources.len(), results.len()),
         ));
     }
     results.iter().find_map(|result| {
@@ -152,10 +153,10 @@ pub(crate) fn check_inspection(resources: &[Change], body: &Value) -> Option<Bro
         let has_reason = reason.as_str().is_some_and(|reason| !reason.trim().is_empty());
         match state {
             "present" if !spec.is_object() => {
-                Some(("P-61", "the `spec` of a resource that is present is null".to_owned()))
+                Some(("P-61", "the resource is present, but its `spec` is null".to_owned()))
             }
             "absent" | "unknown" if !spec.is_null() => {
-                Some(("P-62", format!("the `spec` of a resource that is {state} is not null")))
+                Some(("P-62", format!("the resource is {state}, but its `spec` is not null")))
             }
             "unknown" if !has_reason => {
                 Some(("P-63", "the state `unknown` has no reason".to_owned()))

@@ -32,8 +32,8 @@ impl State {
     pub(crate) fn change_since(&self, before: &Self, applied: Option<&Settings>) -> Option<String> {
         match (before, self) {
             (Self::Absent, Self::Absent) => None,
-            (Self::Absent, Self::Present(_)) => Some("has become present".to_owned()),
-            (Self::Present(_), Self::Absent) => Some("has become absent".to_owned()),
+            (Self::Absent, Self::Present(_)) => Some("is now present".to_owned()),
+            (Self::Present(_), Self::Absent) => Some("is now absent".to_owned()),
             (Self::Present(before), Self::Present(after)) => {
                 let has_changed = |(name, value): &(&String, &Value)| match before.get(*name) {
                     Some(earlier) => earlier != *value,
@@ -45,7 +45,7 @@ impl State {
                 after
                     .iter()
                     .find(has_changed)
-                    .map(|(name, _)| format!("has another value of `{name}`"))
+                    .map(|(name, _)| format!("has a different value for `{name}`"))
             }
         }
     }
@@ -63,7 +63,7 @@ impl State {
                 applied
                     .iter()
                     .find(differs)
-                    .map(|(name, _)| format!("does not have the applied value of `{name}`"))
+                    .map(|(name, _)| format!("does not have the applied value for `{name}`"))
             }
         }
     }

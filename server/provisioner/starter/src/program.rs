@@ -132,8 +132,9 @@ impl ServerFlags {
     async fn bind(&self) -> Result<TcpListener, counterpart_process::command::CommandError> {
         let addresses = self.addresses()?;
         let bound = TcpListener::bind(&*addresses).await;
-        Ok(bound
-            .map_err(|error| Failure::new(format!("cannot listen on {}: {error}", self.listen)))?)
+        Ok(bound.map_err(|error| {
+            Failure::new(format!("failed to listen on {}: {error}", self.listen))
+        })?)
     }
 
     fn read_token(&self) -> Result<Option<Token>, InvalidSettings> {

@@ -63,11 +63,11 @@ impl Token {
     /// Editors add a byte order mark and line ends, which are no part of the token.
     fn parse(text: &str) -> Result<Self, &'static str> {
         match text.trim_start_matches('\u{feff}').trim() {
-            "" => Err("is empty; `openssl rand -hex 32` prints a token"),
+            "" => Err("is empty; generate a token with `openssl rand -hex 32`"),
             token if token.bytes().all(|byte| byte.is_ascii_graphic()) => {
                 Ok(Self(token.to_owned()))
             }
-            _ => Err("must contain one token, of ASCII characters without spaces"),
+            _ => Err("must contain a single ASCII token without spaces"),
         }
     }
 }

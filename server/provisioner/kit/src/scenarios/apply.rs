@@ -11,14 +11,14 @@ pub(super) fn repeated(session: &mut Session<'_>) -> Checked {
     let resource = session.new_resource("repeat");
     let first = session.apply(from_ref(&resource))?;
     if !first.succeeded() {
-        let hint = "`--fixture` selects another type and other settings";
+        let hint = "use `--fixture` to test a different type or settings";
         let message = format!(
-            "a resource with the `good` settings cannot be created: {}\n{hint}",
+            "failed to create a resource with the `good` settings: {}\n{hint}",
             first.reason()
         );
         session.violate("P-30", message, &first.request);
-        session.creation_failure = Some(Blocked("no resource can be created; see P-30".to_owned()));
-        return Err(Blocked("no resource can be created; see P-30".to_owned()));
+        session.creation_failure = Some(Blocked("resources can't be created; see P-30".to_owned()));
+        return Err(Blocked("resources can't be created; see P-30".to_owned()));
     }
     let before = session.seen(&resource).cloned();
     let again = session.apply(from_ref(&resource))?;
@@ -79,7 +79,7 @@ pub(super) fn updated(session: &mut Session<'_>) -> Checked {
     });
     let again = session.apply(from_ref(&updated))?;
     session.require("P-30", again.succeeded() || !work.succeeded(), &again.request, || {
-        format!("an update fails when it is repeated: {}", again.reason())
+        format!("retrying an update fails: {}", again.reason())
     });
     let work = session.apply(&[updated.with("created", updated.spec.as_ref())])?;
     session.require("P-32", work.succeeded(), &work.request, || {
@@ -139,7 +139,7 @@ pub(super) fn failing(session: &mut Session<'_>) -> Checked {
     session.subject = Some("P-35");
     let work = session.apply(from_ref(&resource))?;
     session.require("P-35", !work.succeeded(), &work.request, || {
-        "the outcome of the `failing` settings is `succeeded`".to_owned()
+        "applying the `failing` settings succeeds".to_owned()
     });
     let existing = session.new_resource("failing-update");
     session.prepare(from_ref(&existing))?;
@@ -176,7 +176,7 @@ pub(super) fn order(session: &mut Session<'_>) -> Checked {
     let outcomes = forward.change_succeeded(&early).zip(backward.change_succeeded(&late));
     let (first, last) = outcomes.ok_or_else(|| Blocked("a change has no result".to_owned()))?;
     session.require("P-14", first == last, &backward.request, || {
-        "a good change has another outcome at the end of a change set than at its beginning"
+        "a valid change's outcome depends on whether it comes first or last in the change set"
             .to_owned()
     });
     Ok(())
@@ -185,7 +185,7 @@ pub(super) fn order(session: &mut Session<'_>) -> Checked {
 /// Outputs are checked in every response; this makes sure that there are some.
 pub(super) fn sensitive_outputs(session: &mut Session<'_>) -> Checked {
     if session.fixture.sensitive.is_empty() {
-        return Err(Blocked("the fixture names no `sensitive` outputs".to_owned()));
+        return Err(Blocked("the fixture lists no `sensitive` outputs".to_owned()));
     }
     let work = session.prepare(&[session.new_resource("secret")])?;
     let has_secret = |result: &serde_json::Value| {
@@ -194,7 +194,7 @@ pub(super) fn sensitive_outputs(session: &mut Session<'_>) -> Checked {
     if work.results().iter().any(has_secret) {
         return Ok(());
     }
-    Err(Blocked("no change has an output that the fixture names in `sensitive`".to_owned()))
+    Err(Blocked("no change returned any of the fixture's `sensitive` outputs".to_owned()))
 }
 
 pub(super) fn outputs(session: &mut Session<'_>) -> Checked {

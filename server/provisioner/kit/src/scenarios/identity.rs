@@ -27,7 +27,7 @@ pub(super) fn environments(session: &mut Session<'_>) -> Checked {
     session.subject = Some("P-15");
     if check(session, "P-15", &family)? < 2 {
         let reason = format!(
-            "the environment `{second}` is refused; the fixture can name a `second-environment`"
+            "the environment `{second}` was rejected; set `second-environment` in the fixture"
         );
         return Err(Blocked(reason));
     }

@@ -12,7 +12,7 @@ use crate::state::{State, is_same};
 pub(super) fn never_created(session: &mut Session<'_>) -> Checked {
     let resource = session.new_resource("never");
     for (rule, message) in
-        [("P-64", "the state is `present`"), ("P-66", "an inspection has created the resource")]
+        [("P-64", "the state is `present`"), ("P-66", "inspecting the resource created it")]
     {
         let (request, state) = session.inspect_one(&resource)?;
         if state["state"] == "present" {
@@ -32,7 +32,7 @@ pub(super) fn created(session: &mut Session<'_>) -> Checked {
     let is_blank = result["spec"].as_object().is_some_and(Settings::is_empty)
         && !session.fixture.good.is_empty();
     session.require("P-69", !is_blank, &request, || {
-        "no setting is reported, so no drift can be found".to_owned()
+        "no settings are reported, so drift can't be detected".to_owned()
     });
     Ok(())
 }
@@ -107,7 +107,7 @@ fn ask_for_invented_values(
         let is_evidence = applied.contains_key(name) || !value.is_boolean();
         let reported = result.as_ref().and_then(|result| result["spec"].get(name));
         session.require("P-81", !(is_evidence && reported == Some(&invented)), &request, || {
-            format!("`{name}` is reported with the value of the request, which was never applied")
+            format!("`{name}` is reported with the value from the request, which was never applied")
         });
     }
     Ok(())
@@ -120,14 +120,16 @@ fn compare(session: &mut Session<'_>, asked: &Change, applied: &Settings) -> Che
         return Ok(());
     }
     session.require("P-81", result["state"] != "absent", &request, || {
-        "a resource is absent if the request has other settings than the applied ones".to_owned()
+        "the resource is reported as absent when the request's settings differ from the applied \
+         settings"
+            .to_owned()
     });
     let is_wrong = |(name, value): &(&String, &Value)| {
         result["spec"].get(name).is_some_and(|found| !is_same(value, found))
     };
     if let Some((name, _)) = applied.iter().find(is_wrong) {
         let message =
-            format!("`{name}` is reported with another value than the one that was applied last");
+            format!("`{name}` is reported with a value that differs from the last applied value");
         session.violate("P-81", message, &request);
     }
     Ok(())
@@ -210,7 +212,7 @@ pub(super) fn backend_down(session: &mut Session<'_>) -> Checked {
     let hooks = &session.fixture.hooks;
     let (Some(stop), Some(start)) = (&hooks.stop_backend, &hooks.start_backend) else {
         return Err(Blocked(
-            "the fixture has no hooks `stop-backend` and `start-backend`".to_owned(),
+            "the fixture needs both `stop-backend` and `start-backend` hooks".to_owned(),
         ));
     };
     let [resource, doomed] = ["backend", "backend-removed"].map(|name| session.new_resource(name));

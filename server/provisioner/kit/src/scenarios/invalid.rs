@@ -84,7 +84,7 @@ pub(super) fn faults(session: &mut Session<'_>) -> Checked {
     }
     faults.extend(["/plan", "/apply", "/inspect"].map(|path| Fault {
         request: Request::new("POST", path).with_json("{\"applicationId\":"),
-        description: format!("{path}: the JSON is cut off"),
+        description: format!("{path}: the JSON is truncated"),
         is_ruling: false,
     }));
     session.subject = Some("P-70");
@@ -103,7 +103,7 @@ pub(super) fn faults(session: &mut Session<'_>) -> Checked {
         }
     }
     report(session, "P-70", "these requests succeed", &successful);
-    report(session, "P-78", "these requests are answered like valid ones", &accepted);
+    report(session, "P-78", "these requests are treated as valid", &accepted);
     report(session, "P-79", "these requests cause a server error", &crashing);
     Ok(())
 }
@@ -138,11 +138,11 @@ pub(super) fn every_violation(session: &mut Session<'_>) -> Checked {
     let problem = response.json().unwrap_or_default();
     if !problem["type"].as_str().is_some_and(|ty| ty.ends_with("/provisioner/malformed-change-set"))
     {
-        return Err(Blocked("the provisioner is not written with the starter".to_owned()));
+        return Err(Blocked("the provisioner isn't built with the starter".to_owned()));
     }
     let count = problem["violations"].as_array().map_or(0, Vec::len);
     session
-        .require("P-71", count == 2, &request, || format!("of 2 violations, {count} are listed"));
+        .require("P-71", count == 2, &request, || format!("expected 2 violations, found {count}"));
     if let Err(mismatch) = session.compare(&request, &response) {
         session.violate("P-71", mismatch, &request);
     }
@@ -156,7 +156,7 @@ pub(super) fn duplicate_properties(session: &mut Session<'_>) -> Checked {
     let request = Request::new("POST", "/plan").with_json(body);
     let response = session.send(&request)?;
     session.require("P-73", !matches!(response.status, 200 | 202), &request, || {
-        "a change set with two different properties `kind` is accepted".to_owned()
+        "a change set with two different `kind` properties is accepted".to_owned()
     });
     Ok(())
 }
@@ -186,7 +186,7 @@ pub(super) fn excessive(session: &mut Session<'_>) -> Checked {
     let deep = format!("{{\"changes\":{}{}}}", "[".repeat(DEEP), "]".repeat(DEEP));
     let large = format!("{{\"changes\":\"{}\"}}", "x".repeat(LARGE));
     for (text, name) in
-        [(deep, "a request with 100,000 nested arrays"), (large, "a request of 24 MiB")]
+        [(deep, "a request with 100,000 nested arrays"), (large, "a 24 MiB request")]
     {
         let request = Request::new("POST", "/plan").with_json(text);
         // The connection may be closed before the whole request is sent.
@@ -194,7 +194,7 @@ pub(super) fn excessive(session: &mut Session<'_>) -> Checked {
         if let Err(error) = session.client.send(&probe) {
             session.violate(
                 "P-74",
-                format!("after {name}, the provisioner no longer answers: {error}"),
+                format!("after {name}, the provisioner no longer responds: {error}"),
                 &request,
             );
             return Ok(());

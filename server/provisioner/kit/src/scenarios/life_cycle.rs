@@ -32,7 +32,7 @@ pub(super) fn one_resource(session: &mut Session<'_>) -> Checked {
         if let Some(plan) = plan.filter(|plan| work.succeeded() && !plan.succeeded()) {
             session.violate(
                 "P-24",
-                format!("apply succeeds after this plan has failed: {}", plan.reason()),
+                format!("apply succeeds even though its plan failed: {}", plan.reason()),
                 &plan.request,
             );
         }
@@ -62,8 +62,8 @@ fn compare_with_new(
     session.prepare(from_ref(&resource))?;
     let fresh = session.seen(&resource).cloned();
     for (steps, event) in [
-        (vec![resource.updated(own)], "an update to other settings and back"),
-        (vec![resource.removed(), resource.clone()], "a removal and another creation"),
+        (vec![resource.updated(own)], "changing its settings and reverting them"),
+        (vec![resource.removed(), resource.clone()], "removing and recreating it"),
     ] {
         let is_recreation = steps.contains(&resource.removed());
         session.prepare(&[resource.updated(other)])?;
@@ -74,7 +74,7 @@ fn compare_with_new(
         let Some(work) = last else { continue };
         // Other failures have rules of their own.
         session.require("P-39", work.succeeded() || !is_recreation, &work.request, || {
-            format!("a resource that was removed cannot be created again: {}", work.reason())
+            format!("failed to recreate a removed resource: {}", work.reason())
         });
         let now = session
             .seen(&resource)
@@ -141,10 +141,6 @@ pub(super) fn all_resources(session: &mut Session<'_>) -> Checked {
     let request = Request::new("POST", "/inspect").with_json(body.to_string());
     session.has_unusual_names = true;
     session.watch_all();
-    session.audit(&Cause {
-        rule: "P-18",
-        event: "the requests of other checks",
-        request: &request,
-    });
+    session.audit(&Cause { rule: "P-18", event: "requests from other checks", request: &request });
     session.require_inspections()
 }

@@ -79,7 +79,7 @@ fn long_lists(session: &mut Session<'_>) -> Checked {
             "P-65",
             results.last().is_none_or(|last| last["state"] != "absent"),
             &request,
-            || format!("a resource that exists is absent at the end of {MOST_ENTRIES} resources"),
+            || format!("the last of {MOST_ENTRIES} resources exists, but is reported as absent"),
         );
     }
     let removals: Vec<Change> =

@@ -8,7 +8,7 @@ use counterpart_conform::uuid;
 use crate::change::Call;
 use crate::session::{Blocked, Checked, Session};
 
-const NONE_ACCEPTED: &str = "the provisioner has answered no request with status 202";
+const NONE_ACCEPTED: &str = "the provisioner never responded with status 202";
 
 pub(super) fn unknown(session: &mut Session<'_>) -> Checked {
     if !session.was_exercised("P-50") {
@@ -31,14 +31,14 @@ pub(super) fn restart(session: &mut Session<'_>) -> Checked {
         return Err(Blocked(NONE_ACCEPTED.to_owned()));
     }
     let Some(restart) = &session.fixture.hooks.restart else {
-        return Err(Blocked("the fixture has no hook `restart`".to_owned()));
+        return Err(Blocked("the fixture has no `restart` hook".to_owned()));
     };
     let resource = session.new_resource("restart");
     session.plan(from_ref(&resource))?;
     let request = session.request(Call::Apply, from_ref(&resource));
     let response = session.send(&request)?;
     if response.status != 202 {
-        return Err(Blocked("the provisioner has completed the request at once".to_owned()));
+        return Err(Blocked("the provisioner completed the request synchronously".to_owned()));
     }
     session.hook("P-59", "restart", restart)?;
     session.subject = Some("P-59");
@@ -47,7 +47,7 @@ pub(super) fn restart(session: &mut Session<'_>) -> Checked {
     session.watch(from_ref(&resource));
     session.settle(&request, from_ref(&resource), |change| work.change_succeeded(change));
     session.require("P-59", work.succeeded(), &request, || {
-        format!("after the restart, it fails: {}", work.reason())
+        format!("the operation fails after the restart: {}", work.reason())
     });
     Ok(())
 }

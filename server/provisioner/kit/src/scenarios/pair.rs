@@ -52,7 +52,8 @@ pub(super) fn inspection(session: &mut Session<'_>) -> Checked {
     let (request, results) = session.inspect_pair((&kind, UNKNOWN), &[resource])?;
     let state = results.first().map(|result| result["state"].clone()).unwrap_or_default();
     session.require("P-64", state != "present", &request, || {
-        "a resource of an unknown type is present, because one of another type has its id"
+        "a resource of an unknown type is reported as present because a resource of another type \
+         has the same id"
             .to_owned()
     });
     session.require("P-42", state != "absent", &request, || format!("the state is {state}"));
@@ -79,13 +80,13 @@ pub(super) fn description(session: &mut Session<'_>) -> Checked {
         "P-75",
         !texts.iter().any(|text| text.contains(['\u{1b}', '\r', '\u{202e}'])),
         &request,
-        || "a description repeats the control characters of `resourceType`".to_owned(),
+        || "a description includes the control characters from `resourceType`".to_owned(),
     );
     session.require(
         "P-75",
         !texts.iter().any(|text| text.contains(&"x".repeat(240))),
         &request,
-        || "a description repeats the whole `resourceType`".to_owned(),
+        || "a description includes the entire `resourceType`".to_owned(),
     );
     Ok(())
 }

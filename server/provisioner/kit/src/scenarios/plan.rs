@@ -15,10 +15,10 @@ pub(super) fn paths(session: &mut Session<'_>) -> Checked {
         if matches!(response.status, 300..=399 | 404 | 405 | 501) {
             session.violate(
                 "P-01",
-                format!("`{}` is answered with status {}", call.path(), response.status),
+                format!("`{}` returns status {}", call.path(), response.status),
                 &request,
             );
-            let reason = format!("there is no `POST {}`", call.path());
+            let reason = format!("`POST {}` isn't implemented", call.path());
             session.give_up(reason.clone());
             return Err(Blocked(reason));
         }
@@ -84,12 +84,7 @@ pub(super) fn changes_nothing(session: &mut Session<'_>) -> Checked {
                 "P-20",
                 again.succeeded() || !first.succeeded(),
                 &again.request,
-                || {
-                    format!(
-                        "a plan that has succeeded fails when it is repeated: {}",
-                        again.reason()
-                    )
-                },
+                || format!("a successful plan fails when it's run again: {}", again.reason()),
             );
         }
     }

@@ -42,7 +42,7 @@ impl Session<'_> {
         if work.succeeded() {
             return Ok(work);
         }
-        Err(Blocked(format!("a change that the check needs has failed: {}", work.reason())))
+        Err(Blocked(format!("a change required by this check failed: {}", work.reason())))
     }
 
     /// Applies changes that may be refused, with a change set for each application. A single
@@ -136,11 +136,11 @@ impl Session<'_> {
                 let text: String = text.chars().take(300).collect();
                 self.violate(
                     "P-02",
-                    format!("a valid request is answered with status {status}: {text}"),
+                    format!("a valid request gets status {status}: {text}"),
                     request,
                 );
                 Err(Blocked(format!(
-                    "`{}` answers a valid request with status {status}",
+                    "`{}` responds to a valid request with status {status}",
                     request.path
                 )))
             }
@@ -182,7 +182,7 @@ impl Session<'_> {
             self.limit = self.limit.min(Duration::from_mins(1));
         }
         (self.is_cleaning, self.creation_failure) = (true, None);
-        self.progress("removing the resources of this run");
+        self.progress("removing the resources created by this run");
         // Violations that occur here have nothing to do with the rule that they break.
         let verdicts = self.verdicts.clone();
         let removals: Vec<Change> =

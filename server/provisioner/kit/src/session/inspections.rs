@@ -35,7 +35,7 @@ impl Session<'_> {
         resources: &[Change],
     ) -> Checked<(Request, Vec<Value>)> {
         if !self.has_inspect {
-            return Err(Blocked("there is no `POST /inspect`".to_owned()));
+            return Err(Blocked("`POST /inspect` isn't implemented".to_owned()));
         }
         let request = Request::new("POST", "/inspect")
             .with_json(self.inspect_request(pair, resources).to_string());
@@ -53,10 +53,10 @@ impl Session<'_> {
         if response.status != 200 {
             self.violate(
                 "P-02",
-                format!("inspect answers a valid request with status {}", response.status),
+                format!("inspect responds to a valid request with status {}", response.status),
                 &request,
             );
-            return Err(Blocked(format!("inspect answers with status {}", response.status)));
+            return Err(Blocked(format!("inspect responds with status {}", response.status)));
         }
         let body = response.json().unwrap_or_default();
         self.exercise(response_rules::INSPECT);

@@ -265,8 +265,8 @@ impl<'s> Session<'s> {
             .status();
         let message = match status {
             Ok(status) if status.success() => return Ok(()),
-            Ok(status) => format!("the hook `{name}` failed: {status}"),
-            Err(error) => format!("the hook `{name}` cannot run: {error}"),
+            Ok(status) => format!("the `{name}` hook failed: {status}"),
+            Err(error) => format!("failed to run the `{name}` hook: {error}"),
         };
         self.set_verdict(id, Outcome::Error, message.clone());
         Err(Blocked(message))

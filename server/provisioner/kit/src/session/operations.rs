@@ -31,13 +31,13 @@ impl Session<'_> {
             if response.status == 404 && is_first {
                 self.violate(
                     "P-58",
-                    "the first request for an accepted operation is answered with status 404",
+                    "the first poll of an accepted operation returns status 404",
                     &poll,
                 );
             } else if response.status != 200 {
                 self.violate("P-51", format!("the status is {}", response.status), &poll);
                 return Err(Blocked(format!(
-                    "an operation is answered with status {}",
+                    "polling an operation returns status {}",
                     response.status
                 )));
             } else if response.json().is_none_or(|body| body["outcome"] != "in_progress") {
@@ -48,12 +48,12 @@ impl Session<'_> {
             }
             if started.elapsed() > self.limit {
                 let message =
-                    format!("an operation has not ended after {} s", self.limit.as_secs_f32());
+                    format!("an operation didn't finish within {} s", self.limit.as_secs_f32());
                 self.violate("P-55", message.clone(), &poll);
                 self.give_up(message.clone());
                 return Err(Blocked(message));
             }
-            self.progress(&format!("waiting for an operation, {} s", started.elapsed().as_secs()));
+            self.progress(&format!("waiting for an operation ({} s)", started.elapsed().as_secs()));
             std::thread::sleep(pause);
             (pause, is_first) = ((pause * 2).min(LONGEST_PAUSE), false);
         }
@@ -126,7 +126,7 @@ impl Session<'_> {
         {
             self.violate(
                 "P-54",
-                "a second request for an operation that has ended has another outcome",
+                "polling a finished operation again returns a different outcome",
                 poll,
             );
         }

@@ -130,11 +130,11 @@ impl Session<'_> {
     pub(crate) fn require_inspections(&self) -> Checked {
         self.check_running()?;
         let reason = if !self.has_inspect {
-            "there is no `POST /inspect`"
+            "`POST /inspect` isn't implemented"
         } else if self.is_violated("P-66") {
             "inspections are not reliable; see P-66"
         } else if !self.watch.has_seen_any {
-            "no inspection has found a resource"
+            "no inspection found any resources"
         } else {
             return Ok(());
         };
@@ -174,7 +174,7 @@ impl Session<'_> {
         let (sightings, _) = self.look_at(&self.watch.near.clone());
         let event = match changes {
             [only] => format!("{} was {}", only.identity(), only.action),
-            _ => "changes of other resources".to_owned(),
+            _ => "changes to other resources".to_owned(),
         };
         for (identity, state) in &sightings {
             match changes.iter().find(|change| change.identity() == *identity) {
@@ -227,7 +227,7 @@ impl Session<'_> {
         }
         if let Some((name, request)) = evidence {
             let message = format!(
-                "the output `{name}` of {} changes with such requests, and only then",
+                "the output `{name}` of {} changes after these requests, but is otherwise stable",
                 resource.identity()
             );
             self.violate(rule, message, &request);
@@ -252,8 +252,8 @@ impl Session<'_> {
                 "updated" => "P-33",
                 _ => "P-65",
             };
-            let causes = "the change was not made, or the inspection is out of date or finds \
-                          another resource";
+            let causes = "the change was not made, or the inspection is stale or found a different \
+                          resource";
             self.violate(rule, format!("{subject}, it {contradiction}: {causes}"), request);
         }
     }
@@ -274,10 +274,7 @@ impl Session<'_> {
         let looks_made =
             !unusable.is_empty() && unusable.iter().all(|name| found.get(*name) == spec.get(*name));
         self.require("P-29", !looks_made, request, || {
-            format!(
-                "{} is reported with the settings with which the work has failed",
-                change.identity()
-            )
+            format!("{} is reported with the settings from the failed change", change.identity())
         });
     }
 

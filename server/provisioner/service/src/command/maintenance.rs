@@ -99,7 +99,7 @@ pub(super) fn import(flags: &ImportFlags, settings_file: Option<&Path>) -> Comma
 
     runtime()?.block_on(module.import_state(&target, &state, flags.name.as_deref()))?;
     print(&format!(
-        "imported {} resources of OpenTofu; stop using the old state, declare `{}`, and run \
+        "imported {} OpenTofu resource(s); stop using the old state, declare `{}`, and run \
          `counterpart-control apply --take-over`\n",
         state.resources().len(),
         target.id()
@@ -117,7 +117,7 @@ pub(super) fn export(flags: &ExportFlags, settings_file: Option<&Path>) -> Comma
     let count = runtime()?.block_on(module.export_state(&target, &export))?;
     let owner = if flags.release { "no longer manages" } else { "still manages" };
     print(&format!(
-        "exported {count} resources of OpenTofu to {}; the provisioner {owner} them\n",
+        "exported {count} OpenTofu resource(s) to {}; the provisioner {owner} them\n",
         flags.file.display()
     ))
 }
@@ -128,12 +128,15 @@ pub(super) fn upgrade(flags: &UpgradeFlags, settings_file: Option<&Path>) -> Com
         let name = &module.declaration.name;
         let upgraded = runtime.block_on(module.upgrade());
         let changes = upgraded.map_err(|failure| Failure::new(format!("{name}: {failure}")))?;
-        print(&format!("{name}: its resources get the newest modules and providers\n"))?;
+        print(&format!("{name}: now using the latest allowed module and provider versions\n"))?;
         for change in changes {
             print(&format!("    {change}\n"))?;
         }
     }
-    print("no resource was changed; `counterpart-control plan` shows what follows\n")
+    print(
+        "no resources were changed; run `counterpart-control plan` to preview the upgrade's \
+         effects\n",
+    )
 }
 
 impl ResourceFlags {
@@ -175,7 +178,7 @@ impl ServedFlags {
 
         let mut check = SettingsCheck::default();
         if modules.is_empty() {
-            let named = resource_type.map(|name| format!(" of the type `{}`", name.escape_debug()));
+            let named = resource_type.map(|name| format!(" with type `{}`", name.escape_debug()));
             let named = named.unwrap_or_default();
             check.take::<()>(Err(format!("there is no `[[module]]`{named}; check `--config`")));
         }

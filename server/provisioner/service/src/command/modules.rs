@@ -144,7 +144,7 @@ fn database_files(database: &Path) -> [PathBuf; 4] {
 fn parse_limit(text: &str) -> Result<Duration, String> {
     let limit = humantime::parse_duration(text).map_err(|error| error.to_string())?;
     if limit.is_zero() || limit > Duration::from_hours(24) {
-        return Err("expected more than 0s, and at most 24h".to_owned());
+        return Err("expected a duration greater than 0s and at most 24h".to_owned());
     }
     Ok(limit)
 }

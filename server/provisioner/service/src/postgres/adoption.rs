@@ -28,7 +28,7 @@ impl Postgres {
             site.survey.role.as_ref().is_some_and(|role| !is_marked(&role.comment, &site.name));
         if site.survey.database.is_none() && !has_foreign_role {
             let reason = format!(
-                "there is no database {}; `--from` selects one with another name",
+                "there is no database {}; use `--from` to adopt a database with a different name",
                 site.name
             );
             return Err(Failure::new(reason));
@@ -72,7 +72,7 @@ impl Site<'_> {
             |reason: &str| Failure::new(format!("the database {} {reason}", identifier(source)));
         if self.survey.database.is_some() {
             return Err(refuse(&format!(
-                "cannot be renamed: {} exists; rename or drop that first",
+                "cannot be renamed: {} already exists; rename or drop that database first",
                 self.name
             )));
         }
@@ -92,7 +92,7 @@ impl Site<'_> {
         if !database.owner.is_inherited && !database.owner.is_manageable {
             let owner = identifier(&database.owner.name);
             return Err(refuse(&format!(
-                "belongs to {owner}; repeat this command with the URL of a superuser"
+                "belongs to {owner}; rerun this command with a superuser's URL"
             )));
         }
         Ok(database)

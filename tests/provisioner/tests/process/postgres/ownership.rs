@@ -211,12 +211,12 @@ fn mistakes_in_a_restore_get_advice_that_works() {
     let adopt = |flags: &[&str]| scene.adopt(&scene.url(), "shop-db", flags);
     scene.sql(&format!("ALTER DATABASE {name} RENAME TO {boss}; ALTER ROLE {boss} SUPERUSER"));
     assert_contains(&scene.plan("shop-db").unwrap(), "dropped or renamed");
-    assert_contains(&adopt(&[]).unwrap_err(), "`--from` selects one");
+    assert_contains(&adopt(&[]).unwrap_err(), "use `--from` to adopt");
 
     scene.sql(&format!("ALTER DATABASE {boss} OWNER TO {boss}"));
     assert_contains(
         &adopt(&["--from", &boss]).unwrap_err(),
-        "repeat this command with the URL of a superuser",
+        "rerun this command with a superuser's URL",
     );
 
     scene.sql(&format!("ALTER DATABASE {boss} OWNER TO {name}; ALTER ROLE {name} SUPERUSER"));

@@ -57,7 +57,7 @@ fn a_database_is_taken_in_changed_and_given_back() {
     scene.configure(Path::new("module"), "name_variable = 'name'", &variables);
     transfer(&scene, "shop", &["import-state", OLD_STATE], false, "with `--name`");
     let import = ["import-state", OLD_STATE, "--name=shop"];
-    transfer(&scene, "shop", &import, true, "imported 2 resources");
+    transfer(&scene, "shop", &import, true, "imported 2 OpenTofu resource(s)");
     transfer(&scene, "other", &import, false, "already in use");
     std::fs::remove_file(scene.world.file(OLD_STATE)).unwrap();
 

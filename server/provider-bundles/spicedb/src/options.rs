@@ -85,7 +85,7 @@ impl Options {
         {
             let path = self.token_file.display();
             return Err(Error::new(format!(
-                "`{path}` must contain the token for SpiceDB: one line of ASCII text"
+                "`{path}` must contain the SpiceDB token as a single line of ASCII text"
             )));
         }
         Ok(token.to_owned())
@@ -114,7 +114,7 @@ fn read_authority(path: &Path) -> Result<Certificate, Error> {
     if text.contains("-----BEGIN CERTIFICATE-----") {
         Ok(Certificate::from_pem(text))
     } else {
-        Err(Error::new(format!("`{}` contains no certificate in PEM format", path.display())))
+        Err(Error::new(format!("`{}` contains no PEM certificates", path.display())))
     }
 }
 

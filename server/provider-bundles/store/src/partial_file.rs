@@ -24,7 +24,7 @@ impl PartialFile {
                 if is_taken { "; delete it unless another command is writing it" } else { "" };
             io::Error::new(
                 error.kind(),
-                format!("cannot create `{}`: {error}{help}", path.display()),
+                format!("failed to create `{}`: {error}{help}", path.display()),
             )
         })?;
         let file = Self { path, target: target.to_owned(), is_published: false };

@@ -29,9 +29,7 @@ pub(super) async fn orphans(
 /// The advice for an object such as `cloud:ID`; `None` if its type has no administrators.
 pub(super) fn hand_over_help(object: &str) -> Option<String> {
     let relation = admin_relation(object.split_once(':')?.0)?;
-    Some(format!(
-        "to name one, give `relationships touch` the line `{object}#{relation}@user:NAME`"
-    ))
+    Some(format!("to add one, pass `{object}#{relation}@user:NAME` to `relationships touch`"))
 }
 
 fn admin_relation(object_type: &str) -> Option<&'static str> {

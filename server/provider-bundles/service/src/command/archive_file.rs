@@ -102,7 +102,8 @@ pub(super) fn verify_all(
                 Extent { start: earlier.start, end: next.end }
             }
             Some(earlier) => {
-                let reason = format!("it does not continue the archive before it, but has {next}");
+                let reason =
+                    format!("it doesn't start where the previous archive ends (it has {next})");
                 return Err(broken_after(&earlier.end, path, &reason));
             }
         });
@@ -115,11 +116,9 @@ pub(super) fn verify(path: &Path, logged: &mut LoggedHeads) -> Result<Extent, Un
     let mut lines = BufReader::new(File::open(path).map_err(unreadable)?).split(b'\n');
     let first = lines.next().transpose().map_err(unreadable)?.unwrap_or_default();
     let Some(start) = parse_start(&first) else {
-        return Err(Failure::new(format!(
-            "`{}` is not an archive of the audit log",
-            path.display()
-        ))
-        .into());
+        return Err(
+            Failure::new(format!("`{}` is not an audit log archive", path.display())).into()
+        );
     };
     if !is_exactly(&first, &boundary_line("start", &start)) {
         return Err(broken_after(&start, path, "the first line was changed after it was written"));
@@ -133,9 +132,11 @@ pub(super) fn verify(path: &Path, logged: &mut LoggedHeads) -> Result<Extent, Un
                 .find(|rest| !rest.as_ref().is_ok_and(|rest| rest.trim_ascii().is_empty()))
             {
                 None => Ok(Extent { start, end: position }),
-                Some(_) => {
-                    Err(broken_after(&position, path, "lines follow the end of the archive"))
-                }
+                Some(_) => Err(broken_after(
+                    &position,
+                    path,
+                    "unexpected lines after the end of the archive",
+                )),
             };
         }
         position =

@@ -105,7 +105,7 @@ async fn verify(
     let anchor = store.audit_anchor().await.map_err(Failure::from)?;
     if let Some(Extent { end, .. }) = extent.filter(|extent| extent.end != anchor) {
         let reason = format!(
-            "the database does not continue the last archive: {}",
+            "the database doesn't start where the last archive ends: {}",
             explain_gap(&end, &anchor)
         );
         return Err(Unsound::Broken { sequence: end.sequence.saturating_add(1), reason });
@@ -126,15 +126,17 @@ fn explain_gap(end: &AuditHead, anchor: &AuditHead) -> String {
     let archived = anchor.sequence;
     match archived.cmp(&last) {
         Ordering::Greater => {
-            format!("it has archived the rows up to {archived}; name the later archives too")
+            format!("rows up to {archived} have been archived; pass the later archives too")
         }
         Ordering::Less => format!(
-            "it has not archived rows {} to {last}, as after the restore of an older backup; \
-             verify it without the archives of these rows",
+            "it hasn't archived rows {} to {last}, perhaps because an older backup was restored; \
+             verify it without the archives for these rows",
             archived + 1
         ),
         Ordering::Equal => {
-            format!("its row {last} has another hash, so the archive is of another log")
+            format!(
+                "its row {last} has a different hash, so the archive belongs to a different log"
+            )
         }
     }
 }

@@ -49,11 +49,11 @@ pub(super) fn run(flags: &Flags) -> CommandResult {
     let cursors = if keys.is_some() {
         "copied"
     } else {
-        "none next to the file; keep using --cursor-keys-file"
+        "not found next to the database file; keep using --cursor-keys-file"
     };
     print(&format!(
-        "copied {rows} rows to `{to}`\naudit log: sound: {}\ncursor keys: {cursors}\n\
-         give the new URL to the server and to all commands; a revocation in `{}` no longer has effect\n",
+        "copied {rows} rows to `{to}`\naudit log: sound: {}\ncursor keys: {cursors}\nuse the new \
+         URL for the server and all commands; revoking access in `{}` no longer has any effect\n",
         audit_head(&report.head),
         from.display()
     ))

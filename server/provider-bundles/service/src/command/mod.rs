@@ -147,7 +147,7 @@ fn migrate(flag: DatabaseFlag) -> CommandResult {
     moved::warn_if_moved(&location);
     runtime()?.block_on(async {
         Database::open(&location).await?.close().await;
-        print(&format!("`{location}` has the current schema version\n"))
+        print(&format!("the schema of `{location}` is up to date\n"))
     })
 }
 

@@ -85,7 +85,7 @@ pub(super) fn take_over(flags: TakeOverFlags) -> CommandResult {
         spicedb.take_over(&comparison, &actor).await.map_err(|error| {
             Failure::new(format!("the take-over is incomplete; run it again: {error}"))
         })?;
-        print(&format!("SpiceDB now follows `{location}`\n"))
+        print(&format!("SpiceDB is now in sync with `{location}`\n"))
     })
 }
 
@@ -103,7 +103,7 @@ async fn client(options: &Options, store: &Database) -> Result<SpiceDb<Database>
 
 fn describe(comparison: &Comparison, revocations: Revocations) -> String {
     if !comparison.has_differences() {
-        return "the database and SpiceDB agree\n".to_owned();
+        return "the database and SpiceDB are in sync\n".to_owned();
     }
     let Comparison { only_in_spicedb, only_in_database, probably_revoked, .. } = comparison;
 
@@ -115,12 +115,13 @@ fn describe(comparison: &Comparison, revocations: Revocations) -> String {
         let uncopied =
             only_in_database.iter().filter(|text| probably_revoked.binary_search(text).is_err());
         lines.extend(uncopied.map(|text| format!("not copied yet, will be in force: {text}")));
-        lines.push("the database is behind SpiceDB, so its servers do not serve".to_owned());
+        lines
+            .push("the database is behind SpiceDB, so its servers have stopped serving".to_owned());
     }
 
     let kept = if revocations == Revocations::Keep { probably_revoked.len() } else { 0 };
     lines.push(format!(
-        "a take-over deletes {} and adds {} in SpiceDB",
+        "a take-over will delete {} and add {} relationship(s) in SpiceDB",
         only_in_spicedb.len(),
         only_in_database.len() - kept
     ));
@@ -137,9 +138,9 @@ fn effects_on_rights(comparison: &Comparison, revocations: Revocations) -> Vec<S
     let revoked = comparison.probably_revoked.len();
     if revoked > 0 {
         let effect = match revocations {
-            Revocations::Keep => "stay revoked",
+            Revocations::Keep => "will stay revoked",
             Revocations::Undo => {
-                "will be in force again, unless `take-over` gets `--keep-revocations`"
+                "will be granted again, unless you pass `--keep-revocations` to `take-over`"
             }
         };
         effects.push(format!("the relationships that were probably revoked ({revoked}) {effect}"));
@@ -148,8 +149,8 @@ fn effects_on_rights(comparison: &Comparison, revocations: Revocations) -> Vec<S
     let uncopied = comparison.only_in_database.len() - revoked;
     if comparison.is_behind && uncopied > 0 {
         effects.push(format!(
-            "the relationships that the database has not copied yet ({uncopied}) will be in \
-             force; if one was revoked, run `relationships delete` first"
+            "the relationships that the database has not copied yet ({uncopied}) will take effect; \
+             if any of them were revoked, run `relationships delete` first"
         ));
     }
     effects
@@ -171,7 +172,7 @@ fn question(comparison: &Comparison, revocations: Revocations) -> String {
     let mut effects =
         vec!["servers on any other copy of this database will stop serving".to_owned()];
     effects.extend(effects_on_rights(comparison, revocations));
-    format!("After a take-over:\n- {}\nTake SpiceDB over? [y/N] ", effects.join("\n- "))
+    format!("After a take-over:\n- {}\nTake over SpiceDB? [y/N] ", effects.join("\n- "))
 }
 
 fn confirm(question: &str) -> Result<(), Failure> {

@@ -137,14 +137,14 @@ async fn load_cursor_keys(store: &Database, settings: &Settings) -> Result<Curso
     };
     let text = postgres.cursor_keys(&CursorKeys::generate("1")?).await?;
     CursorKeys::parse(&text)
-        .map_err(|error| Failure::new(format!("the cursor keys in the database: {error}")))
+        .map_err(|error| Failure::new(format!("invalid cursor keys in the database: {error}")))
 }
 
 async fn bind(settings: &Settings) -> Result<TcpListener, Failure> {
     TcpListener::bind(&*settings.listen).await.map_err(|error| {
         let addresses =
             settings.listen.iter().map(ToString::to_string).collect::<Vec<_>>().join(", ");
-        Failure::new(format!("cannot listen on {addresses}: {error}"))
+        Failure::new(format!("failed to listen on {addresses}: {error}"))
     })
 }
 

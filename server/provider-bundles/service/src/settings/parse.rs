@@ -90,7 +90,7 @@ impl SpiceDbFlags {
             let has_others =
                 self.token_file.is_some() || self.ca_file.is_some() || self.timeout.is_some();
             return if has_others {
-                Err(format!("{URL} is required by the other settings of SpiceDB"))
+                Err(format!("{URL} is required when any other SpiceDB setting is set"))
             } else {
                 Ok(None)
             };
@@ -130,7 +130,7 @@ pub(crate) fn parse_database_url(setting: &str, url: Option<&str>) -> Result<Loc
         .strip_prefix("sqlite://")
         .ok_or_else(|| invalid("does not begin with `sqlite://` or `postgres://`"))?;
     if path.is_empty() || path.contains(['?', '#', '\0']) || path.starts_with(":memory:") {
-        return Err(invalid("does not contain the path of a file"));
+        return Err(invalid("does not contain a file path"));
     }
     Ok(Location::File(PathBuf::from(path)))
 }

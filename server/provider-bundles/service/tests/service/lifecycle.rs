@@ -124,7 +124,7 @@ async fn a_failed_start_reports_the_reason_and_releases_the_database() {
     assert!(failure(settings).await.contains("in use by another process"));
     other.database = files.file("other.db");
     other.listen = vec![running.address()];
-    assert!(failure(other.clone()).await.contains("cannot listen on 127.0.0.1:"));
+    assert!(failure(other.clone()).await.contains("failed to listen on 127.0.0.1:"));
     running.stop().await;
     wait_until_closed(other.listen[0]).await;
     start(other).await.unwrap().stop().await;

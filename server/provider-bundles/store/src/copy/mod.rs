@@ -194,7 +194,7 @@ impl fmt::Display for CopyError {
             Self::Open(error) => error.fmt(f),
             Self::TargetInUse => f.write_str("another process is using the target; stop it"),
             Self::TargetNotEmpty { table } => {
-                write!(f, "the table `{table}` of the target is not empty; name a new database")
+                write!(f, "the target's `{table}` table is not empty; specify a new database")
             }
             Self::BrokenChain { sequence, reason } => {
                 write!(
@@ -212,7 +212,11 @@ impl fmt::Display for CopyError {
             }
             Self::Store(error) => error.fmt(f),
             Self::Unconfirmed(error) => {
-                write!(f, "{error}; copy again, which is refused if the data has arrived")
+                write!(
+                    f,
+                    "{error}; run the command again, which will refuse to copy if the data is \
+                     already there"
+                )
             }
         }
     }

@@ -10,7 +10,10 @@ impl Sqlite {
     /// Until then it is called `<file>.partial`.
     pub async fn backup(&self, to: &Path) -> Result<(), StoreError> {
         let refused = |reason: &dyn std::fmt::Display| {
-            StoreError::Unavailable(format!("cannot write the backup `{}`: {reason}", to.display()))
+            StoreError::Unavailable(format!(
+                "failed to write the backup `{}`: {reason}",
+                to.display()
+            ))
         };
         // SQLite accepts an empty file.
         let partial = PartialFile::create(to).map_err(|error| refused(&error))?;

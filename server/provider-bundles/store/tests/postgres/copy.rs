@@ -158,7 +158,7 @@ async fn databases_in_use_and_targets_with_data_are_refused() {
     let error = run(&path, &database).await.expect_err("not empty").to_string();
     assert_eq!(
         error,
-        "nothing was copied: the table `bundles` of the target is not empty; name a new database"
+        "nothing was copied: the target's `bundles` table is not empty; specify a new database"
     );
     assert_eq!(content(&target).await, before);
 }

@@ -170,7 +170,10 @@ async fn spicedb_follows_its_database_and_refuses_another() {
         "--to",
         world.database_url(),
     ]);
-    assert!(output.contains("a revocation in `bundles.db` no longer has effect"), "{output}");
+    assert!(
+        output.contains("revoking access in `bundles.db` no longer has any effect"),
+        "{output}"
+    );
     let server = world.serve();
     assert_eq!(read_status(&world.caller(&server, "ada"), &id).await, 200);
     assert_eq!(read_status(&world.caller(&server, "eve"), &id).await, 403);

@@ -87,13 +87,15 @@ async fn wrong_credentials_stop_the_start_and_are_not_printed() {
     };
     let url = world.database_url().replace("the-password-for-postgres", "hunter22");
     assert!(refusal("COUNTERPART_DATABASE_URL", &url).contains("password authentication failed"));
-    for (content, reason) in
-        [("hunter22", "PermissionDenied"), ("\n", "one line"), ("hunter22\nhunter22", "one line")]
-    {
+    for (content, reason) in [
+        ("hunter22", "PermissionDenied"),
+        ("\n", "single line"),
+        ("hunter22\nhunter22", "single line"),
+    ] {
         world.write("wrong", content);
         assert!(refusal("COUNTERPART_SPICEDB_TOKEN_FILE", "wrong").contains(reason));
     }
-    assert!(refusal("COUNTERPART_SPICEDB_CA_FILE", "wrong").contains("no certificate"));
+    assert!(refusal("COUNTERPART_SPICEDB_CA_FILE", "wrong").contains("no PEM certificates"));
     let other_authority = world.postgres().authority();
     assert!(
         refusal("COUNTERPART_SPICEDB_CA_FILE", other_authority.to_str().unwrap())

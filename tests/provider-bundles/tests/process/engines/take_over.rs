@@ -51,8 +51,8 @@ async fn revoke_after_backup(world: &World) -> String {
 #[tokio::test(flavor = "multi_thread")]
 async fn a_restored_database_serves_again_after_a_take_over() {
     const DIFFERENCES: &str = "only in SpiceDB: platform:plexsphere#admin@user:eve\n\
-        the database is behind SpiceDB, so its servers do not serve\n\
-        a take-over deletes 1 and adds 0 in SpiceDB\n";
+        the database is behind SpiceDB, so its servers have stopped serving\n\
+        a take-over will delete 1 and add 0 relationship(s) in SpiceDB\n";
     let Some(world) = World::on(Engines::SPICEDB) else { return };
     let server = world.serve();
     let id = world.caller(&server, "ada").create(BUNDLES, bundle("kept", 0)).await;
@@ -97,24 +97,27 @@ async fn a_restored_database_serves_again_after_a_take_over() {
 
 #[tokio::test(flavor = "multi_thread")]
 async fn a_take_over_names_the_rights_that_it_gives_back() {
-    const WARNING: &str = "the relationships that were probably revoked (1) will be in force \
-                           again, unless `take-over` gets `--keep-revocations`\n";
+    const WARNING: &str = "the relationships that were probably revoked (1) will be granted again, \
+                           unless you pass `--keep-revocations` to `take-over`\n";
     let Some(world) = World::on(Engines::SPICEDB) else { return };
     let id = revoke_after_backup(&world).await;
     let differences = format!(
         "only in the database: {TRUDY}\nprobably revoked: {TRUDY}\n\
-         the database is behind SpiceDB, so its servers do not serve\n\
-         a take-over deletes 0 and adds 1 in SpiceDB\n{WARNING}"
+         the database is behind SpiceDB, so its servers have stopped serving\n\
+         a take-over will delete 0 and add 1 relationship(s) in SpiceDB\n{WARNING}"
     );
 
     let (code, text) = answer(&world, &[], "n");
-    let question = format!("- {WARNING}Take SpiceDB over? [y/N] ");
+    let question = format!("- {WARNING}Take over SpiceDB? [y/N] ");
     assert!(
         code == Some(1) && text.starts_with(&differences) && text.contains(&question),
         "{text}"
     );
     let (code, text) = answer(&world, &["--keep-revocations"], "n");
-    assert!(code == Some(1) && text.contains("(1) stay revoked\nTake SpiceDB over?"), "{text}");
+    assert!(
+        code == Some(1) && text.contains("(1) will stay revoked\nTake over SpiceDB?"),
+        "{text}"
+    );
     assert_eq!(relationships(&world, RESTORED, &["compare"]), (Some(3), differences.clone()));
 
     let (code, text) = relationships(&world, RESTORED, &["take-over", "--yes"]);
@@ -136,9 +139,11 @@ async fn revocations_outlast_a_restore_and_new_grants_are_not_among_them() {
 
     let (code, text) = answer(&world, &["--keep-revocations", "--author", "joan"], "y");
     assert_eq!(code, Some(0), "{text}");
-    for part in
-        ["deletes 0 and adds 1 in", "(1) stay revoked", "not copied yet (1) will be in force"]
-    {
+    for part in [
+        "will delete 0 and add 1 relationship(s) in",
+        "(1) will stay revoked",
+        "not copied yet (1) will take effect",
+    ] {
         assert!(text.contains(part), "{part}: {text}");
     }
     let uncopied: Vec<_> = text.lines().filter(|line| line.starts_with("not copied")).collect();
@@ -184,10 +189,10 @@ async fn a_dump_of_postgres_keeps_revocations_and_names_what_was_deleted() {
     let restored = world.create_database("restored");
     world.postgres().restore(&restored, &world.file("dump"));
     let (code, text) = relationships(&world, &restored, &["take-over", "-y", "--keep-revocations"]);
-    assert!(code == Some(0) && text.contains("(2) stay revoked"), "{text}");
+    assert!(code == Some(0) && text.contains("(2) will stay revoked"), "{text}");
     let hint = format!(
         "`cloud:{cloud}` will have no administrator: it was deleted, or its last one was revoked; \
-         to name one, give `relationships touch` the line `cloud:{cloud}#cloud_admin@user:NAME`\n"
+         to add one, pass `cloud:{cloud}#cloud_admin@user:NAME` to `relationships touch`\n"
     );
     assert!(text.contains(&hint), "{text}");
     assert_eq!(text.matches("will have no administrator").count(), 1, "{text}");
@@ -207,6 +212,9 @@ async fn what_an_emptied_spicedb_lacks_is_not_revoked() {
 
     let flags = ["take-over", "--yes", "--keep-revocations"];
     let (code, text) = relationships(&world, world.database_url(), &flags);
-    assert!(code == Some(0) && text.contains("adds 3 in") && !text.contains("revoked"), "{text}");
+    assert!(
+        code == Some(0) && text.contains("add 3 relationship(s) in") && !text.contains("revoked"),
+        "{text}"
+    );
     assert_eq!(world.done(&["relationships", "export"]), before);
 }

@@ -54,7 +54,7 @@ async fn a_missing_or_invalid_key_prevents_the_start() {
         ("RELATIONSHIPS_FILE", "other-schema.yaml", "schema"),
         ("DATABASE_URL", "sqlite://no/such/folder/bundles.db", "does not exist"),
         ("DATABASE_URL", "sqlite://logs", "logs"),
-        ("LISTEN", "192.0.2.1:80", "cannot listen on 192.0.2.1:80"),
+        ("LISTEN", "192.0.2.1:80", "failed to listen on 192.0.2.1:80"),
     ] {
         let text = failed(&world, &[(setting, value)]);
         assert!(
@@ -103,7 +103,7 @@ async fn an_address_in_use_prevents_the_start() {
     let server = world.serve();
     let text =
         failed(&world, &[("LISTEN", server.address()), ("DATABASE_URL", "sqlite://other.db")]);
-    assert!(text.contains("cannot listen on"), "{text}");
+    assert!(text.contains("failed to listen on"), "{text}");
     let text = failed(&world, &[]);
     assert!(text.contains("in use by another process"), "{text}");
     server.stop().await;

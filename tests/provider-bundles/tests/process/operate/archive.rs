@@ -63,13 +63,13 @@ async fn archives_continue_one_another_while_a_server_runs() {
             &world,
             &["audit", "verify-archives", "b", "a"],
             1,
-            "broken at 6: `a`: it does not continue",
+            "broken at 6: `a`: it doesn't start where the previous archive ends",
         );
         assert_fails(
             &world,
             &["audit", "verify", "a"],
             1,
-            "archived the rows up to 5; name the later archives",
+            "rows up to 5 have been archived; pass the later archives",
         );
         if engines == Engines::EMBEDDED {
             world.done(&["backup", "copy.db"]);
@@ -89,7 +89,7 @@ fn changes_of_an_archive_are_found() {
     world.done(&["backup", "older.db"]);
     world.done(&["audit", "archive", "--through", "3", "whole"]);
     let restored = ["audit", "verify", "--database-url", "sqlite://older.db", "whole"];
-    assert_fails(&world, &restored, 1, "it has not archived rows 1 to 3");
+    assert_fails(&world, &restored, 1, "it hasn't archived rows 1 to 3");
     let whole = fs::read_to_string(world.file("whole")).unwrap();
     let without = |index: usize| {
         let mut lines: Vec<_> = whole.lines().collect();
@@ -112,12 +112,12 @@ fn changes_of_an_archive_are_found() {
         (whole.replace(r#"{"start""#, r#"{"note":1,"start""#), 1, "the first line was changed"),
         (whole.replace(r#"{"end""#, r#"{"end":1,"end""#), 1, "broken at 4: "),
         (whole.replace('\n', "\r\n") + "\n \n", 0, "sound: rows 1 to 3"),
-        (format!("{whole}\nmore"), 1, "lines follow the end"),
+        (format!("{whole}\nmore"), 1, "unexpected lines after the end"),
         (without(2), 1, "broken at 2: `changed`: the row is missing"),
         (without(3), 1, "broken at 3: "),
         (without(4), 1, "broken at 4: `changed`: the end of the archive is missing"),
-        (whole.repeat(2), 1, "lines follow the end"),
-        (without(0), 2, "is not an archive"),
+        (whole.repeat(2), 1, "unexpected lines after the end"),
+        (without(0), 2, "is not an audit log archive"),
     ] {
         world.write("changed", content);
         assert_fails(&world, &["audit", "verify-archives", "changed"], code, message);
@@ -196,7 +196,7 @@ fn a_bad_place_for_a_backup_is_no_fault_of_the_database() {
     for file in ["folder", "missing/copy"] {
         let (code, text) = world.run(&["backup", file]);
         assert_eq!(code, Some(1), "{text}");
-        assert!(text.contains(&format!("cannot write the backup `{file}`")), "{text}");
+        assert!(text.contains(&format!("failed to write the backup `{file}`")), "{text}");
         assert!(!text.contains("unavailable"), "{text}");
     }
 }

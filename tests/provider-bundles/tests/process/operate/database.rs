@@ -5,11 +5,8 @@ use counterpart_provider_bundles_tests::process::{World, bundle};
 #[tokio::test(flavor = "multi_thread")]
 async fn a_backup_restores_the_database() {
     let world = World::new();
-    assert!(world.done(&["migrate"]).contains("current schema version"));
-    assert!(
-        world.done(&["migrate"]).contains("current schema version"),
-        "again, and nothing to do"
-    );
+    assert!(world.done(&["migrate"]).contains("is up to date"));
+    assert!(world.done(&["migrate"]).contains("is up to date"), "again, and nothing to do");
     let server = world.serve();
     let ada = world.caller(&server, "ada");
     let kept = ada.create("/v1/provider-bundles", bundle("kept", 0)).await;

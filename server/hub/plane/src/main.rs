@@ -54,7 +54,7 @@ async fn serve(flags: Flags) -> CommandResult {
     };
     let plane = Plane::start(settings)
         .await
-        .map_err(|error| Failure::new(format!("cannot start: {error}")))?;
+        .map_err(|error| Failure::new(format!("failed to start: {error}")))?;
     tracing::warn!(
         "this control plane is for trying and testing; use a real kcp for everything that matters"
     );

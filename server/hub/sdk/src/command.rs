@@ -132,8 +132,8 @@ pub fn run(manifest: Manifest, start: impl FnOnce(&Provider) -> Router) -> ExitC
             Command::Serve(flags) => flags.serve(&common, manifest, start).await,
         }
     };
-    let runtime =
-        tokio::runtime::Runtime::new().map_err(|error| Error::invalid("the runtime", error));
+    let runtime = tokio::runtime::Runtime::new()
+        .map_err(|error| Error::invalid("failed to start the async runtime", error));
     match runtime.and_then(|runtime| runtime.block_on(execute)) {
         Ok(()) => ExitCode::SUCCESS,
         Err(error) => {
@@ -206,7 +206,10 @@ impl InitFlags {
             schemas if !schemas.is_empty() => Ok(Some(schemas)),
             _ if is_default => Ok(None),
             // An export without schemas would take the API away from all tenants.
-            _ => Err(Error::invalid(self.schemas.display(), "the folder has no `*.yaml` file")),
+            _ => Err(Error::invalid(
+                self.schemas.display(),
+                "the directory contains no `*.yaml` files",
+            )),
         }
     }
 }
@@ -226,10 +229,11 @@ impl ServeFlags {
         }
         let hub = self.hub()?;
         let routes = start(&provider);
-        let mut signals =
-            Signals::listen().map_err(|error| Error::invalid("the signal handlers", error))?;
+        let mut signals = Signals::listen()
+            .map_err(|error| Error::invalid("failed to install signal handlers", error))?;
         let shutdown = async move { while signals.next().await != Signal::Stop {} };
-        let unusable = |error| Error::invalid(format_args!("port {}", self.port), error);
+        let unusable =
+            |error| Error::invalid(format_args!("failed to listen on port {}", self.port), error);
         let listener = TcpListener::bind((self.address, self.port)).await.map_err(unusable)?;
         println!("listening on http://{}", listener.local_addr().map_err(unusable)?);
         provider.serve_with(listener, routes, hub, shutdown).await

@@ -35,7 +35,7 @@ impl Entry {
         let mut object: CatalogEntry =
             serde_json::from_value(written.clone()).map_err(|error| locate(&error, &written))?;
         if object.metadata.name.is_none() {
-            return Err("`metadata.name` must be the name of the provider".to_owned());
+            return Err("`metadata.name` must be set to the provider's name".to_owned());
         }
 
         let mut ignored: Vec<_> = others

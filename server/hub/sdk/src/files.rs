@@ -44,10 +44,7 @@ fn read_text(path: &Path) -> Result<String, Error> {
         _ => String::from_utf8(bytes).ok(),
     };
     text.ok_or_else(|| {
-        Error::invalid(
-            path.display(),
-            "the encoding of the file is not supported; save it as UTF-8",
-        )
+        Error::invalid(path.display(), "unsupported file encoding; save it as UTF-8")
     })
 }
 

@@ -60,7 +60,7 @@ impl Hub {
         let certificates =
             Certificate::from_pem_bundle(&pem).ok().filter(|certificates| !certificates.is_empty());
         let certificates = certificates
-            .ok_or_else(|| Error::invalid(path.display(), "expected certificates as PEM"))?;
+            .ok_or_else(|| Error::invalid(path.display(), "expected PEM certificates"))?;
         Ok(Self { trust: Trust::Authorities(certificates), ..self })
     }
 
@@ -86,8 +86,9 @@ impl Hub {
                 builder.tls_danger_accept_invalid_certs(true)
             }
         };
-        ReqwestTransport::with_builder(builder, &self.url)
-            .map_err(|error| Error::invalid("the authority of the hub", error_text(&error)))
+        ReqwestTransport::with_builder(builder, &self.url).map_err(|error| {
+            Error::invalid("invalid CA certificate for the hub", error_text(&error))
+        })
     }
 }
 
@@ -104,8 +105,9 @@ impl Provider {
     pub(crate) async fn send_heartbeats(&self, hub: Option<Hub>) -> Result<(), Error> {
         let Some(hub) = hub else { return std::future::pending().await };
         let name = ProviderName::new(self.name());
-        let name = name
-            .map_err(|error| Error::invalid(format_args!("the name `{}`", self.name()), error))?;
+        let name = name.map_err(|error| {
+            Error::invalid(format_args!("invalid provider name `{}`", self.name()), error)
+        })?;
         let body = Heartbeat {
             version: self.0.entry.spec.version.clone(),
             status: Some("serving".to_owned()),

@@ -6,7 +6,7 @@ use crate::schemas;
 use counterpart_hub_protocol::kinds::APIResourceSchema;
 use serde_json::Value;
 
-const ENTRY: &str = "the catalogue entry";
+const ENTRY: &str = "invalid catalog entry";
 
 /// The files that describe a provider, as YAML.
 ///
@@ -62,7 +62,7 @@ impl Manifest {
         if self.url.as_deref().is_some_and(|url| !is_http_url(url)) {
             // The value is left out, since it may contain a password.
             return Err(Error::invalid(
-                "the address of the provider (`--url`)",
+                "invalid provider address (`--url`)",
                 "expected an http:// or https:// URL",
             ));
         }
@@ -76,7 +76,10 @@ impl Manifest {
             Entry::parse(&self.catalog_entry).map_err(|reason| Error::invalid(ENTRY, reason))?;
         let spec = &mut entry.object.spec;
         if spec.api_export.is_none() && !self.schemas.is_empty() {
-            return Err(Error::invalid(ENTRY, "a provider with kinds needs `spec.apiExport`"));
+            return Err(Error::invalid(
+                ENTRY,
+                "`spec.apiExport` is required if the provider defines any kinds",
+            ));
         }
         if let Some(url) = &self.url {
             spec.ui.iter_mut().for_each(|ui| ui.url.clone_from(url));

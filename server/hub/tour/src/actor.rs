@@ -89,7 +89,7 @@ impl Actor {
             }
             if began.elapsed() > PATIENCE {
                 return Err(Failure::new(format!(
-                    "gave up waiting for `{pointer}` of `{path}`: {text}"
+                    "timed out waiting for `{pointer}` in `{path}`: {text}"
                 )));
             }
             tokio::time::sleep(PAUSE).await;

@@ -36,7 +36,7 @@ impl fmt::Display for ControlPlane {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
             Self::Embedded(plane) => {
-                write!(f, "{} (embedded, for trying and testing; KCP_BIN selects kcp)", plane.url())
+                write!(f, "{} (embedded, for demos and tests; set KCP_BIN to use kcp)", plane.url())
             }
             Self::Kcp(kcp) => write!(f, "{} (kcp {})", kcp.url(), kcp.version()),
         }

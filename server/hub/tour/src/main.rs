@@ -103,8 +103,8 @@ fn print_instructions(url: &str, token: &str, data: &Path) {
     println!("curl -s {url}/api/providers -H 'Authorization: Bearer {token}'");
     println!("kubectl --kubeconfig '{data}/providers.kubeconfig' get providers");
     println!("kubectl --kubeconfig '{data}/shop.kubeconfig' get greetings -o yaml");
-    println!("\ndocs/hub/writing-a-provider.md shows how to add your own provider");
-    println!("Ctrl-C stops everything; no objects are kept");
+    println!("\nto add your own provider, see docs/hub/writing-a-provider.md");
+    println!("press Ctrl-C to stop everything; all objects will be discarded");
 }
 
 /// Writes a file that only its owner can read, and returns its path.

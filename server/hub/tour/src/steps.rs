@@ -44,7 +44,8 @@ impl Tour<'_> {
 
     async fn start_provider(&self) -> Result<(), Failure> {
         println!(
-            "\n# 2. With this kubeconfig, the provider creates its API and enters the catalogue.\n$ quickstart init"
+            "\n# 2. With this kubeconfig, the provider creates its API and registers in the \
+             catalog.\n$ quickstart init"
         );
         let plane = connect(&self.data.join("admin.kubeconfig")).await?;
         let kubeconfig = provider_kubeconfig(&plane, "quickstart").await?.unwrap_or_default();
@@ -60,7 +61,8 @@ impl Tour<'_> {
         self.ada.show("/api/providers", "/items/0").await?;
 
         println!(
-            "\n# 3. It starts to serve, and sends POST /api/providers/quickstart/heartbeat every 30 seconds."
+            "\n# 3. It starts serving, and sends POST /api/providers/quickstart/heartbeat every 30 \
+             seconds."
         );
         let hub = self.hub.to_owned();
         println!("$ quickstart serve --hub-url {hub}");
@@ -70,7 +72,7 @@ impl Tour<'_> {
                 .serve_with(listener, routes, Some(Hub::new(&hub)), std::future::pending())
                 .await
             {
-                eprintln!("the provider has stopped: {error}");
+                eprintln!("the provider stopped: {error}");
             }
         });
         let entries = "/clusters/root:kedge:providers:quickstart/apis/providers.kedge.faros.sh/v1alpha1/catalogentries";
@@ -116,7 +118,7 @@ impl Tour<'_> {
         let greeting = self.create(SHOP, (version, "Greeting", "morning"), spec).await?;
         self.admin.show(&greeting, "/status/message").await?;
 
-        println!("\n# 7. Her AI assistant can use the tools of the provider.");
+        println!("\n# 7. Her AI assistant can use the provider's tools.");
         let servers = "/services/mcpserver/root:kedge:tenants:acme:shop/apis/kedge.faros.sh/v1alpha1/mcpservers";
         let params = json!({ "name": "quickstart__list_greetings" });
         let call = json!({ "jsonrpc": "2.0", "id": 1, "method": "tools/call", "params": params });

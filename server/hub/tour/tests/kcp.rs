@@ -20,7 +20,7 @@ async fn a_failed_start_shows_the_end_of_the_log_and_leaves_no_folder() {
     std::fs::set_permissions(&program, PermissionsExt::from_mode(0o700)).unwrap();
     let error = Kcp::start(&program).await.unwrap_err().to_string();
     assert!(
-        error.contains("has ended with exit status: 3") && !error.contains("first line"),
+        error.contains("exited unexpectedly (exit status: 3)") && !error.contains("first line"),
         "{error}"
     );
     assert!(!Path::new(error.split_once("100\ncannot write to ").unwrap().1).exists());

@@ -199,8 +199,8 @@ impl Provider {
         if content(&present) == content(schema) {
             return Ok(());
         }
-        let reason = "it exists with different content, and schemas cannot change; give the new \
-                      one another name";
+        let reason = "it already exists with different content, and schemas are immutable; give \
+                      the new schema a different name";
         Err(Error::invalid(format_args!("schema `{}`", schema.name_any()), reason))
     }
 

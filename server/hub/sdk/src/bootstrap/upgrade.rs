@@ -102,7 +102,10 @@ impl Consequences {
         let loss = format!("tenants may lose objects, because {}", self.losses.join(", and "));
         if !options.allows_data_loss {
             let help = refusal_help(&kept);
-            return Err(Error::invalid("the manifest is refused", format_args!("{loss}; {help}")));
+            return Err(Error::invalid(
+                "refusing to apply the manifest",
+                format_args!("{loss}; {help}"),
+            ));
         }
         self.warnings.push(format!("the manifest is applied, although {loss}"));
         Ok(Upgrade { kept, warnings: self.warnings })

@@ -66,12 +66,12 @@ impl ServeFlags {
             Err(format!("{THROUGH_HUB} needs COUNTERPART_PUBLIC_URL (--public-url)"))
         } else if *kubeconfigs_through_hub && self.provider_server_url.is_some() {
             Err(format!(
-                "{THROUGH_HUB} and COUNTERPART_PROVIDER_SERVER_URL both set the server of \
+                "{THROUGH_HUB} and COUNTERPART_PROVIDER_SERVER_URL both set the server URL for \
                  providers; remove one"
             ))
         } else if *kubeconfigs_through_hub && *no_pass_through {
             Err(format!(
-                "{THROUGH_HUB} needs the pass-through, which COUNTERPART_NO_PASS_THROUGH \
+                "{THROUGH_HUB} requires the control plane proxy, which COUNTERPART_NO_PASS_THROUGH \
                  (--no-pass-through) turns off; remove one"
             ))
         } else {

@@ -109,11 +109,11 @@ impl Kcp {
                 Err(obstacle) => obstacle,
             };
             if let Some(status) = self.process.exit_status() {
-                return Err(self.failure(&format!("has ended with {status}")));
+                return Err(self.failure(&format!("exited unexpectedly ({status})")));
             }
             if began.elapsed() > START_TIMEOUT {
                 return Err(self.failure(&format!(
-                    "is not ready after {} s: {obstacle}",
+                    "wasn't ready after {} s: {obstacle}",
                     START_TIMEOUT.as_secs()
                 )));
             }

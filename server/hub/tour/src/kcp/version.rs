@@ -26,7 +26,7 @@ fn accept(output: &str) -> Result<&str, String> {
     let version = output
         .trim()
         .strip_prefix("kcp version ")
-        .ok_or("is not kcp: `--version` prints something else")?;
+        .ok_or("is not kcp: unexpected output from `--version`")?;
     let release = version.split_once("+kcp-").map_or(version, |(_, release)| release);
     match major_and_minor(release) {
         Some(numbers) if numbers != UNTAGGED && numbers < OLDEST => {
@@ -59,7 +59,7 @@ mod tests {
                 "kcp version v1.24.3+kcp-v0.9.1\n",
                 Err("is kcp v0.9.1, but the hub needs 0.32 or later"),
             ),
-            ("etcd Version: 3.5.0\n", Err("is not kcp: `--version` prints something else")),
+            ("etcd Version: 3.5.0\n", Err("is not kcp: unexpected output from `--version`")),
         ] {
             assert_eq!(accept(output), expected.map_err(str::to_owned));
         }

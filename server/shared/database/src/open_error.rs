@@ -102,7 +102,7 @@ impl OpenError {
             Self::Corrupt(..) => {
                 "restore the latest backup, and keep the damaged file for analysis"
             }
-            Self::Foreign(_) => "name another file",
+            Self::Foreign(_) => "specify a different file",
             Self::Newer { .. } => {
                 "run the newer version of this program, or restore a backup from before the upgrade"
             }
@@ -128,7 +128,7 @@ impl fmt::Display for OpenError {
             }
             Self::Lock(error) => return fmt::Display::fmt(error, f),
             Self::NoDirectory(path) => {
-                write!(f, "the directory of the database `{}` does not exist", path.display())
+                write!(f, "the directory for the database `{}` does not exist", path.display())
             }
             Self::NoFile(path) => write!(f, "the database `{}` does not exist", path.display()),
             Self::InUse(path) => {

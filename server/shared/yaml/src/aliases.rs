@@ -51,7 +51,7 @@ impl Anchors {
         if self.repeated > MAX_REPEATED {
             return Err(None);
         }
-        let anchor = anchor.ok_or("no anchor with this name is defined before the alias")?;
+        let anchor = anchor.ok_or("this alias refers to an anchor that isn't defined yet")?;
         let known = self.values.get(&anchor).ok_or("an alias cannot be inside its own anchor")?;
         self.repeated += known.as_ref().map_or(MAX_REPEATED + 1, |(_, size)| size.bytes);
         match known {

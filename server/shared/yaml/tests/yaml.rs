@@ -113,7 +113,7 @@ fn aliases_cannot_expand_without_a_limit() {
         ),
         (levels(64, 1), "the alias nests values more than 64 levels deep"),
         ("&a [*a]".to_owned(), "an alias cannot be inside its own anchor"),
-        ("[*a]".to_owned(), "no anchor with this name is defined before the alias"),
+        ("[*a]".to_owned(), "this alias refers to an anchor that isn't defined yet"),
         ("{<<: 1}".to_owned(), "`<<` needs a mapping or a list of mappings"),
     ] {
         let problems = with_aliases(&text).unwrap_err();

@@ -358,14 +358,14 @@ fn unsupported(name: &str) -> AddressError {
     let limit = if name == "target_session_attrs" {
         " with this value; use `any`, `read-write`, `read-only`, `primary` or `standby`"
     } else if is_about(&["keepalives", "tcp_"]) {
-        "; TCP options cannot be set on this side, but `options=-c%20tcp_keepalives_idle%3D60` \
-         sets those of the server"
+        "; client-side TCP options can't be set, but you can set the server's with \
+         `options=-c%20tcp_keepalives_idle%3D60`"
     } else if is_about(&["ssl", "gss", "channel_binding", "require"]) {
         " with this value; TLS is set with `sslmode`, `sslrootcert`, `sslcert` and `sslkey`"
     } else {
-        "; besides those for TLS, the parameters are `application_name`, `connect_timeout`, \
-         `dbname`, `host`, `hostaddr`, `options`, `password`, `port`, `target_session_attrs` and \
-         `user`"
+        "; apart from TLS settings, the supported parameters are `application_name`, \
+         `connect_timeout`, `dbname`, `host`, `hostaddr`, `options`, `password`, `port`, \
+         `target_session_attrs` and `user`"
     };
     AddressError(format!("{subject} is not supported{limit}"))
 }
@@ -435,9 +435,9 @@ mod tests {
     #[test]
     fn a_refusal_names_the_limit() {
         for (query, expected) in [
-            ("keepalives_idle=30", "TCP options cannot be set"),
+            ("keepalives_idle=30", "TCP options can't be set"),
             ("target_session_attrs=prefer-standby", "use `any`, `read-write`"),
-            ("load_balance_hosts=random", "the parameters are `application_name`"),
+            ("load_balance_hosts=random", "the supported parameters are `application_name`"),
             ("host=a,b", "several hosts must be listed"),
         ] {
             assert!(mode(query, &[]).contains(expected), "{query}: {}", mode(query, &[]));

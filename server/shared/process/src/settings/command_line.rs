@@ -77,8 +77,8 @@ fn hide_value(error: clap::Error, arguments: &[OsString]) -> ParseError {
         .get(ContextKind::InvalidArg)
         .map_or_else(|| "a flag".to_owned(), |flag| format!("`{flag}`"));
     ParseError::Settings(InvalidSettings(vec![format!(
-        "invalid value for {flag} in its variable or in the settings file; `--help` describes the \
-         valid ones"
+        "invalid value for {flag} in its variable or in the settings file; see `--help` for valid \
+         values"
     )]))
 }
 

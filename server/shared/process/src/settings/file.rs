@@ -128,15 +128,9 @@ fn find_flag<'c>(flags: &[&'c Arg], key: &str, value: &Value) -> Result<&'c Arg,
     {
         Some(value) => {
             // A program that takes a list splits the string itself.
-            let hint = if value.is_array() {
-                " (if the setting takes several items, they are separated by commas)"
-            } else {
-                ""
-            };
-            Err(format!(
-                "`{key}` has the invalid type {}; expected a string{hint}",
-                value.type_str()
-            ))
+            let hint =
+                if value.is_array() { " (separate multiple values with commas)" } else { "" };
+            Err(format!("`{key}` has invalid type {}; expected a string{hint}", value.type_str()))
         }
         None => Ok(flag),
     }

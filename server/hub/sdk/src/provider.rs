@@ -85,7 +85,7 @@ impl Provider {
         let plane = ControlPlane::open(&self.0.kubeconfig)
             .map_err(|error| Error::Configuration(error.to_string()))?;
         if plane.token().is_none() || plane.kubeconfig_workspace().is_none() {
-            let reason = "expected the output of `counterpart-hub kubeconfig PROVIDER`";
+            let reason = "expected the file that `counterpart-hub kubeconfig PROVIDER` prints";
             return Err(Error::invalid(self.0.kubeconfig.display(), reason));
         }
         Ok(self.0.plane.get_or_init(|| plane))
@@ -103,7 +103,7 @@ impl Provider {
     pub(crate) fn export_name(&self) -> Result<&str, Error> {
         let export = self.0.entry.spec.api_export.as_ref();
         Ok(&export
-            .ok_or_else(|| Error::invalid("invalid catalog entry", "`spec.apiExport` is missing"))?
+            .ok_or_else(|| Error::invalid("the catalogue entry", "`spec.apiExport` is missing"))?
             .name)
     }
 }

@@ -182,7 +182,7 @@ impl PeerVerifier {
             return Ok(());
         }
         Err(rustls::Error::General(
-            "the peer's certificate doesn't match the one it announced".to_owned(),
+            "the peer presented another certificate than it announced".to_owned(),
         ))
     }
 }

@@ -144,7 +144,7 @@ impl DocumentParser<'_> {
             Ok(schema) if schema == *self.schema => Ok(()),
             Ok(_) => Err(LineError {
                 line: 1,
-                message: "this schema differs from the server's schema".to_owned(),
+                message: "this schema differs from the one of the server".to_owned(),
             }),
             Err(error) => Err(LineError { line: error.line, message: error.message }),
         }

@@ -63,7 +63,7 @@ async fn connections_must_be_encrypted_for_the_announced_certificate() {
     let folder = Folder::with_fault("foreign certificate");
     let message = folder.failed_start().await;
     assert!(
-        message.contains("the peer's certificate doesn't match the one it announced"),
+        message.contains("the peer presented another certificate than it announced"),
         "{message}"
     );
     check(

@@ -86,7 +86,7 @@ fn a_schema_file_is_compared_like_a_schema() {
     };
     assert_eq!(check(Ok(&format!("\u{feff}{}", SCHEMA.replace('\n', "\r\n")))), Ok(1));
     assert_eq!(check(Err("not found")), Err("line 2: `a.zed`: not found".into()));
-    let differs = "line 2: `a.zed`: line 1: this schema differs from the server's schema";
+    let differs = "line 2: `a.zed`: line 1: this schema differs from the one of the server";
     assert_eq!(check(Ok("definition user {}")), Err(differs.into()));
 }
 
@@ -96,7 +96,7 @@ fn errors_have_the_line_of_the_file() {
         ("", "line 1: `relationships` is missing"),
         (
             "schema: |-\n  definition user {}\nrelationships:\n",
-            "line 2: this schema differs from the server's schema",
+            "line 2: this schema differs from the one of the server",
         ),
         (
             "schema: |-\n  definition user {}\n  what\nrelationships:\n",

@@ -162,11 +162,11 @@ impl fmt::Display for Reason {
             Self::InvalidId(problem) => f.write_str(problem),
             Self::NotInstalled { lock_file } => {
                 let path = lock_file.display();
-                write!(f, "it is not installed: `{path}` doesn't list it")?;
+                write!(f, "it is not installed (no entry in `{path}`)")?;
                 write!(
                     f,
-                    " (a release that supports version {PROTOCOL_VERSION}.x of the provider \
-                     protocol is required)"
+                    "; you need a release that supports version {PROTOCOL_VERSION}.x of the \
+                     provider protocol"
                 )
             }
             Self::WrongPlatform { offered, required } => {

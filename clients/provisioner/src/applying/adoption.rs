@@ -32,8 +32,10 @@ impl ControlPlane {
         let refused =
             |reason: String| ControlError::Refused(format!("failed to import `{name}`: {reason}"));
         let resource = self.resources.iter().find(|resource| resource.key.to_string() == name);
-        let resource = resource
-            .ok_or_else(|| refused("no such ENVIRONMENT/ID in the application file".to_owned()))?;
+        let resource = resource.ok_or_else(|| {
+            let reason = "the application file doesn't declare it (expected `ENVIRONMENT/ID`)";
+            refused(reason.to_owned())
+        })?;
         let key = &resource.key;
         self.require_secrets_of(&[key], &[])?;
         let known_as = match known_as.map(|text| (text, text.split_once('/'))) {

@@ -431,7 +431,7 @@ impl Gaps {
         }
         let note = |((pair, reason), count): ((&Pair, &str), usize)| {
             format!(
-                "{pair}: failed to inspect {count} resource(s), so the plan uses their recorded \
+                "{pair}: couldn't inspect {count} resource(s), so the plan uses their recorded \
                  state: {reason}"
             )
         };

@@ -239,7 +239,7 @@ pub(crate) fn explain<E: Display>(error: &CallError<E>) -> String {
         }
         CallError::Undocumented(response) if response.status == http::StatusCode::UNAUTHORIZED => {
             return "the provisioner needs a valid token (401); check this type's `token` in the \
-                 catalog"
+                    catalog"
                 .to_owned();
         }
         _ => None,

@@ -36,7 +36,7 @@ async fn c_40_any_other_status_is_a_failed_inspection() {
         let plan = scene.plan().await;
         assert_eq!(plan.changes, []);
         let [note] = plan.notes.as_slice() else { panic!("{:?}", plan.notes) };
-        let expected = "managed-resource/postgres: failed to inspect 2 resource(s), so the plan \
+        let expected = "managed-resource/postgres: couldn't inspect 2 resource(s), so the plan \
                         uses their recorded state: the call failed";
         assert!(note.starts_with(expected), "{note}");
     }

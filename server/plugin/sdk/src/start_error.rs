@@ -19,8 +19,9 @@ impl fmt::Display for StartError {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
             Self::NoHost => f.write_str(
-                "This program is a plugin: it isn't meant to be run directly.\nInstall it with \
-                 `counterpart-plugins install PATH`, then use it through `counterpart-plugins`.",
+                "This program is a plugin: it isn't meant to be run directly.\n\
+                 Install it with `counterpart-plugins install PATH`, then use it through \
+                 `counterpart-plugins`.",
             ),
             Self::SocketPath(path) => write!(
                 f,

@@ -201,7 +201,7 @@ fn a_database_is_created_changed_protected_restored_and_destroyed() {
     admin("ALTER DATABASE shop CONNECTION LIMIT 3");
     project.refuse(
         &["status", "staging", "--check"],
-        &["is unhealthy", "update it, due to changes in connection_limit"],
+        &["is unhealthy", "update it, because of connection_limit"],
     );
 
     let backup = project.result(&["backup", "staging"])["backups"][0].take();

@@ -41,9 +41,9 @@ async fn lock_files_are_read_strictly() {
 #[tokio::test]
 async fn providers_that_are_not_installed_are_named() {
     let folder = Folder::new();
-    let expected = "provider `faulty`: it is not installed: `lock.json` doesn't list it (a release \
-                    that supports version 1.x of the provider protocol is required); to install \
-                    it, run `counterpart-plugins install PATH`";
+    let expected = "provider `faulty`: it is not installed (no entry in `lock.json`); you need a \
+                    release that supports version 1.x of the provider protocol; to install it, \
+                    run `counterpart-plugins install PATH`";
     assert_eq!(folder.refusal().await, expected);
     let error = folder.launcher.start("../faulty", &[]).await.unwrap_err();
     let expected = "provider `../faulty`: invalid provider ID: use lowercase letters, digits and \

@@ -197,7 +197,7 @@ fn a_new_resource_whose_inspection_fails_is_not_sent() {
         site.cloud().text = Some("Fine.");
         for disk in ["db, settings: {engine: b}", "db, protected: true, settings: {engine: b}"] {
             site.declare(&[disk], "");
-            site.expect(1, "plan", "note: managed-resource/disk: failed to inspect 1 resource(s)");
+            site.expect(1, "plan", "note: managed-resource/disk: couldn't inspect 1 resource(s)");
             site.expect(1, ANYTHING, "failed to check whether it already exists");
         }
         assert_eq!(site.data(), [1]);

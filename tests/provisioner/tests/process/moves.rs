@@ -181,7 +181,7 @@ fn a_forgotten_resource_stays_and_can_be_imported() {
     site.expect(0, "apply --yes", "no changes; everything is up to date");
 
     site.declare(&["main, settings: {size: 2}", "copy"], "");
-    site.expect(2, "import prod/db", "no such ENVIRONMENT/ID");
+    site.expect(2, "import prod/db", "the application file doesn't declare it");
     site.expect(1, "import prod/main", "the provisioner can't find `prod/main`");
     let requests = site.origin.requests().len();
     site.expect(0, "import prod/main --known-as db", "imported prod/main");

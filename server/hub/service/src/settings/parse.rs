@@ -71,7 +71,7 @@ impl ServeFlags {
             ))
         } else if *kubeconfigs_through_hub && *no_pass_through {
             Err(format!(
-                "{THROUGH_HUB} requires the control plane proxy, which COUNTERPART_NO_PASS_THROUGH \
+                "{THROUGH_HUB} requires pass-through, which COUNTERPART_NO_PASS_THROUGH \
                  (--no-pass-through) turns off; remove one"
             ))
         } else {

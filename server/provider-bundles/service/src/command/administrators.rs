@@ -29,7 +29,10 @@ pub(super) async fn orphans(
 /// The advice for an object such as `cloud:ID`; `None` if its type has no administrators.
 pub(super) fn hand_over_help(object: &str) -> Option<String> {
     let relation = admin_relation(object.split_once(':')?.0)?;
-    Some(format!("to add one, pass `{object}#{relation}@user:NAME` to `relationships touch`"))
+    Some(format!(
+        "to add one, run `relationships touch` on a file containing \
+         `{object}#{relation}@user:NAME`"
+    ))
 }
 
 fn admin_relation(object_type: &str) -> Option<&'static str> {

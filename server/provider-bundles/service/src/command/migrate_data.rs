@@ -52,8 +52,9 @@ pub(super) fn run(flags: &Flags) -> CommandResult {
         "not found next to the database file; keep using --cursor-keys-file"
     };
     print(&format!(
-        "copied {rows} rows to `{to}`\naudit log: sound: {}\ncursor keys: {cursors}\nuse the new \
-         URL for the server and all commands; revoking access in `{}` no longer has any effect\n",
+        "copied {rows} rows to `{to}`\naudit log: sound: {}\ncursor keys: {cursors}\n\
+         use the new URL for the server and all commands; revoking access in `{}` no longer has \
+         any effect\n",
         audit_head(&report.head),
         from.display()
     ))

@@ -128,8 +128,11 @@ fn find_flag<'c>(flags: &[&'c Arg], key: &str, value: &Value) -> Result<&'c Arg,
     {
         Some(value) => {
             // A program that takes a list splits the string itself.
-            let hint =
-                if value.is_array() { " (separate multiple values with commas)" } else { "" };
+            let hint = if value.is_array() {
+                " (if the setting takes multiple values, separate them with commas)"
+            } else {
+                ""
+            };
             Err(format!("`{key}` has invalid type {}; expected a string{hint}", value.type_str()))
         }
         None => Ok(flag),

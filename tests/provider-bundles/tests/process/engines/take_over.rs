@@ -192,7 +192,8 @@ async fn a_dump_of_postgres_keeps_revocations_and_names_what_was_deleted() {
     assert!(code == Some(0) && text.contains("(2) will stay revoked"), "{text}");
     let hint = format!(
         "`cloud:{cloud}` will have no administrator: it was deleted, or its last one was revoked; \
-         to add one, pass `cloud:{cloud}#cloud_admin@user:NAME` to `relationships touch`\n"
+         to add one, run `relationships touch` on a file containing \
+         `cloud:{cloud}#cloud_admin@user:NAME`\n"
     );
     assert!(text.contains(&hint), "{text}");
     assert_eq!(text.matches("will have no administrator").count(), 1, "{text}");

@@ -176,7 +176,7 @@ fn named_parts_of_a_protected_resource_may_lose_their_data() {
     let migrate = "--allow-loss=terraform_data.migrate";
     scene.expect(&["apply", "--yes", migrate], 1, "pass `--allow-loss test/one:local_file.page`");
     let all = ["apply", migrate, "--allow-loss=test/one:local_file.page"];
-    scene.expect(&all, 0, "in `test/one` will be lost, as allowed by `--allow-loss`");
+    scene.expect(&all, 0, "of `test/one` will be lost, as allowed by `--allow-loss`");
     assert!(page.exists());
 
     scene.declare(&[]);

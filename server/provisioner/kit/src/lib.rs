@@ -112,7 +112,7 @@ pub fn check_rules(run: &Run, rules: &[&Rule]) -> Result<u8, String> {
     if !left.is_empty() {
         report.add(Check {
             id: "cleanup".to_owned(),
-            rule: "The resources created by this run are removed.".to_owned(),
+            rule: "The resources of this run are removed.".to_owned(),
             level: Level::Should,
             outcome: Outcome::Warn,
             message: format!("these resources may have been left behind: {}", left.join(", ")),

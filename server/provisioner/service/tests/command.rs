@@ -19,7 +19,7 @@ fn run(arguments: &str) -> (Option<i32>, String) {
 
 #[test]
 fn rules_are_explained() {
-    let line = "P-30  must    Reapplying a change set succeeds and results in the same state.\n";
+    let line = "P-30  must    Applying a change set again succeeds, and leads to the same state.\n";
     assert_eq!(run("explain p-30"), (Some(0), line.to_owned()));
     assert!(run("explain").1.contains(line));
 }

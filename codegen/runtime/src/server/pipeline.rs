@@ -216,6 +216,7 @@ impl<'a> Pipeline<'a> {
         presented: Vec<PresentedCredentials<'_>>,
     ) -> Result<(), Rejection> {
         let mut lacking = None;
+        let mut bearer_error = None;
         for credentials in presented {
             let required = credentials.requirement().scopes;
             let outcome =
@@ -229,6 +230,7 @@ impl<'a> Pipeline<'a> {
                 Err(failure) => {
                     let reason = failure.into_unmapped_problem(self.context)?;
                     tracing::debug!(%reason, "authentication failed");
+                    bearer_error = bearer_error.or(reason.bearer_error);
                 }
             }
         }
@@ -240,7 +242,7 @@ impl<'a> Pipeline<'a> {
                 }
                 Err(Rejection::insufficient_scope(required))
             }
-            None => Err(Rejection::fault(Fault::Unauthenticated, response_text::UNAUTHENTICATED)),
+            None => Err(Rejection::unauthenticated(bearer_error)),
         }
     }
 

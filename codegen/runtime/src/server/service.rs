@@ -686,7 +686,7 @@ impl Running {
                 // The handler may have kept its `Call`.
                 let request = Arc::get_mut(&mut self.context).map(|context| &mut context.parts);
                 let mut response = response.into_http_with(request);
-                add_challenges(&mut response, self.inner.surface, Some(operation));
+                add_challenges(&mut response, self.inner.surface, Some(operation), None);
                 if self.context.plan.is_negotiated {
                     super::content::accept::add_vary(response.headers_mut());
                 }

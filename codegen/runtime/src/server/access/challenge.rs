@@ -8,10 +8,12 @@ use http::header::WWW_AUTHENTICATE;
 use http::{Response, StatusCode};
 
 /// Adds a challenge for each alternative of `security`, unless the response has its own.
+/// `bearer_error` is an error code of RFC 6750 for the bearer challenge.
 pub(crate) fn add_challenges(
     response: &mut Response<Body>,
     surface: &Surface,
     operation: Option<&Operation>,
+    bearer_error: Option<&str>,
 ) {
     if response.status() != StatusCode::UNAUTHORIZED
         || response.headers().contains_key(WWW_AUTHENTICATE)
@@ -24,7 +26,10 @@ pub(crate) fn add_challenges(
             SchemeKind::Basic => {
                 &format!("Basic realm={}, charset=\"UTF-8\"", quoted(surface.contract))
             }
-            SchemeKind::Bearer => "Bearer",
+            SchemeKind::Bearer => match bearer_error {
+                Some(code) => &format!("Bearer error={}", quoted(code)),
+                None => "Bearer",
+            },
             SchemeKind::Http(name) => name,
             SchemeKind::ApiKey(..) => "ApiKey",
             SchemeKind::MutualTls => "Mutual",

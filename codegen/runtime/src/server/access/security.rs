@@ -101,21 +101,45 @@ pub struct SecurityRequirement {
     pub scopes: &'static [&'static str],
 }
 
-/// The error returned when credentials are invalid. The reason is logged, but not sent to the
-/// caller.
-#[derive(Debug, Clone, PartialEq, Eq)]
-pub struct Unauthenticated(String);
+/// The error returned when credentials are invalid. The reason is logged at the `DEBUG` level, but
+/// not sent to the caller.
+#[derive(Clone, Eq)]
+pub struct Unauthenticated {
+    reason: String,
+    /// The `error` parameter of the bearer challenge. Equality and `Debug` ignore it, so that tests
+    /// can compare any rejection with one from [`new`](Self::new).
+    pub(crate) bearer_error: Option<&'static str>,
+}
 
 impl Unauthenticated {
     /// Creates the error with a reason to log.
     pub fn new(reason: impl Into<String>) -> Self {
-        Self(reason.into())
+        Self { reason: reason.into(), bearer_error: None }
+    }
+
+    /// Creates the error for a token that `counterpart-oidc` has rejected. The bearer challenge
+    /// then has `error="invalid_token"` (RFC 6750, 3.1).
+    #[doc(hidden)]
+    pub fn invalid_token(reason: impl Into<String>) -> Self {
+        Self { reason: reason.into(), bearer_error: Some("invalid_token") }
+    }
+}
+
+impl PartialEq for Unauthenticated {
+    fn eq(&self, other: &Self) -> bool {
+        self.reason == other.reason
+    }
+}
+
+impl fmt::Debug for Unauthenticated {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        f.debug_tuple("Unauthenticated").field(&self.reason).finish()
     }
 }
 
 impl fmt::Display for Unauthenticated {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        f.write_str(&self.0)
+        f.write_str(&self.reason)
     }
 }
 

@@ -27,7 +27,7 @@ impl ErrorContext<'_> {
         let rejection = match rejection.into_denial() {
             Ok(response) => {
                 let mut response = response.into_http();
-                add_challenges(&mut response, self.surface, self.operation);
+                add_challenges(&mut response, self.surface, self.operation, None);
                 return response;
             }
             Err(other) => other,
@@ -46,7 +46,7 @@ impl ErrorContext<'_> {
         if let Some(advice) = rejection.advice.as_ref().filter(|_| !is_other_status) {
             response.headers_mut().insert(&advice.name, header(&advice.value));
         }
-        add_challenges(&mut response, self.surface, self.operation);
+        add_challenges(&mut response, self.surface, self.operation, rejection.bearer_error);
         if let Some(cause) = &rejection.cause {
             response.extensions_mut().insert(cause.clone());
         }

@@ -29,6 +29,8 @@ pub struct Grounds {
     pub(crate) more: usize,
     /// A header field that tells the caller what would be accepted, such as `Allow`.
     pub(crate) advice: Option<Advice>,
+    /// The `error` parameter of a 401's bearer challenge.
+    pub(crate) bearer_error: Option<&'static str>,
     pub(crate) stage: Stage,
     pub(crate) cause: Option<InternalCause>,
 }
@@ -79,6 +81,7 @@ impl Rejection {
             violations: Vec::new(),
             more: 0,
             advice: None,
+            bearer_error: None,
             stage,
             cause: None,
         }))
@@ -106,6 +109,14 @@ impl Rejection {
     pub(crate) fn method_not_allowed(allow: &[&str]) -> Self {
         let detail = super::response_text::method_not_allowed(allow);
         Self::service(ServiceError::MethodNotAllowed, detail).advising(ALLOW, allow.join(", "))
+    }
+
+    /// Missing or invalid credentials.
+    pub(crate) fn unauthenticated(bearer_error: Option<&'static str>) -> Self {
+        let detail = super::response_text::UNAUTHENTICATED;
+        let mut rejection = Self::fault(Fault::Unauthenticated, detail);
+        rejection.0.bearer_error = bearer_error;
+        rejection
     }
 
     /// Valid credentials without all of these scopes (RFC 6750, 3.1).

@@ -1,7 +1,7 @@
 //! The settings of an [`Oidc`], and the wait for its first keys.
 
 use crate::oidc::Oidc;
-use crate::verification::discovery::{fetch_keys, is_trustworthy};
+use crate::verification::discovery::{PlainHttp, fetch_key_set, fetch_keys};
 use crate::verification::{InvalidKeys, KeyFormat, Policy, RequiredClaim, TokenType, Verifier};
 use std::fmt;
 use std::time::Duration;
@@ -18,12 +18,47 @@ const LONGEST_RETRY: Duration = Duration::from_secs(5);
 pub struct OidcBuilder {
     pub(crate) policy: Policy,
     pub(crate) roles_pointer: Option<String>,
+    pub(crate) requires_scope_or_role: bool,
+    /// The URL of the key set. `None` if discovery finds it.
+    keys_url: Option<String>,
+    plain_http: PlainHttp,
 }
 
 impl OidcBuilder {
     pub(crate) fn new(issuer: String, audience: String) -> Self {
         let policy = Policy { max_length: MAX_LENGTH, ..Policy::new(issuer, audience) };
-        Self { policy, roles_pointer: None }
+        Self {
+            policy,
+            roles_pointer: None,
+            requires_scope_or_role: false,
+            keys_url: None,
+            plain_http: PlainHttp::Loopback,
+        }
+    }
+
+    /// Fetches the keys from this JSON Web Key Set (JWKS) URL, without discovery. Use it if your
+    /// service can't reach the issuer at the URL in `iss`. The issuer's discovery document lists
+    /// the public form of this URL as `jwks_uri`.
+    ///
+    /// Tokens must still name the issuer in `iss`, but it's never contacted, so it can be any text.
+    /// The keys are refreshed as usual.
+    ///
+    /// The URL and its redirects must use `https://`, unless the URL's host is `localhost` or a
+    /// loopback address, or you call [`allow_insecure_http`](Self::allow_insecure_http).
+    #[doc(alias = "jwks_uri", alias = "jwk_set_uri")]
+    pub fn keys_from(mut self, url: impl Into<String>) -> Self {
+        self.keys_url = Some(url.into());
+        self
+    }
+
+    /// Allows an `http://` URL on any host, for [`keys_from`](Self::keys_from) or else for the
+    /// issuer. An `https://` URL still can't redirect to an `http://` one.
+    ///
+    /// **Anyone who can intercept these requests can forge tokens**, so only use it on a network
+    /// that you trust, such as Docker Compose's.
+    pub fn allow_insecure_http(mut self) -> Self {
+        self.plain_http = PlainHttp::Anywhere;
+        self
     }
 
     /// Reads the caller's [`Roles`](crate::Roles) from the claim at this JSON pointer (RFC 6901),
@@ -46,10 +81,39 @@ impl OidcBuilder {
         self
     }
 
-    /// Accepts another value of the `iss` claim, such as `accounts.google.com`. The keys still come
-    /// from the issuer's URL.
+    /// Rejects tokens that have neither a scope nor a role. Roles only count if you also call
+    /// [`roles_from`](Self::roles_from).
+    ///
+    /// Entra ID issues such tokens to any app in the tenant, even if it was granted nothing. Any
+    /// scope satisfies this rule, including `openid`, so it doesn't replace an operation's scopes.
+    pub fn require_scope_or_role(mut self) -> Self {
+        self.requires_scope_or_role = true;
+        self
+    }
+
+    /// Accepts another value of the `iss` claim, such as `accounts.google.com`. This doesn't change
+    /// where the keys come from; [`keys_from`](Self::keys_from) does.
     pub fn issuer_alias(mut self, alias: impl Into<String>) -> Self {
         self.policy.issuer_aliases.push(alias.into());
+        self
+    }
+
+    /// Accepts tokens for another audience too, also with
+    /// [`client_id_as_audience`](Self::client_id_as_audience). Call it again to accept more.
+    ///
+    /// Prefer one audience that names your API. A client's ID as an audience also admits that
+    /// client's ID tokens, unless you reject them, as this example for Amazon Cognito does:
+    ///
+    /// ```
+    /// # let issuer = "https://cognito-idp.eu-west-1.amazonaws.com/eu-west-1_example";
+    /// let settings = counterpart_oidc::Oidc::builder(issuer, "WEB_CLIENT_ID")
+    ///     .audience_alias("JOB_CLIENT_ID")
+    ///     .client_id_as_audience()
+    ///     .require_claim("token_use", "access");
+    /// ```
+    #[doc(alias = "audiences")]
+    pub fn audience_alias(mut self, alias: impl Into<String>) -> Self {
+        self.policy.audience_aliases.push(alias.into());
         self
     }
 
@@ -62,9 +126,10 @@ impl OidcBuilder {
         self
     }
 
-    /// Accepts a token that has no `aud` claim if its `client_id` claim equals the audience.
+    /// Accepts a token that has no `aud` claim if its `client_id` claim equals the audience or an
+    /// [alias](Self::audience_alias).
     ///
-    /// Amazon Cognito's machine tokens need this. It admits every access token of that client,
+    /// Amazon Cognito's access tokens need this. It admits every access token of that client,
     /// whichever API it was requested for, so require a scope on each operation.
     pub fn client_id_as_audience(mut self) -> Self {
         self.policy.client_id_as_audience = true;
@@ -82,14 +147,15 @@ impl OidcBuilder {
     ///
     /// # Errors
     ///
-    /// Fails at once if a setting is invalid. The issuer's URL must start with `https://`, unless
-    /// its host is `localhost` or a loopback address.
+    /// Fails at once if a setting is invalid. The issuer's URL, or the one passed to
+    /// [`keys_from`](Self::keys_from), must start with `https://`, unless its host is `localhost`
+    /// or a loopback address, or you call [`allow_insecure_http`](Self::allow_insecure_http).
     pub async fn start(self) -> Result<Oidc, InvalidSettings> {
         self.validate()?;
 
         let mut pause = FIRST_RETRY;
         loop {
-            match first_keys(&self.policy.issuer).await {
+            match self.first_keys().await {
                 Ok(verifier) => return Ok(Oidc::with_refreshed_keys(self, verifier)),
                 Err(reason) => {
                     tracing::warn!(%reason, "failed to load the issuer's keys; retrying in {pause:?}");
@@ -101,15 +167,27 @@ impl OidcBuilder {
     }
 
     pub(crate) fn validate(&self) -> Result<(), InvalidSettings> {
-        let Policy { issuer, audience, .. } = &self.policy;
-        if !is_trustworthy(issuer) {
+        let url = self.source_url();
+        if !self.plain_http.allows(url) {
+            let setting = if self.keys_url.is_some() { "keys URL" } else { "issuer" };
+            let help = if PlainHttp::Anywhere.allows(url) {
+                "; on a network that you trust, call `allow_insecure_http`"
+            } else {
+                ""
+            };
             return Err(InvalidSettings(format!(
-                "invalid issuer `{issuer}`: expected an `https://` URL, or an `http://` URL on \
-                 `localhost` or a loopback address"
+                "invalid {setting} `{url}`: expected an `https://` URL, or an `http://` URL on \
+                 `localhost` or a loopback address{help}"
             )));
         }
-        if audience.is_empty() {
+        if self.policy.issuer.is_empty() {
+            return Err(InvalidSettings("the issuer is empty".to_owned()));
+        }
+        if self.policy.audience.is_empty() {
             return Err(InvalidSettings("the audience is empty".to_owned()));
+        }
+        if self.policy.audience_aliases.iter().any(String::is_empty) {
+            return Err(InvalidSettings("an audience alias is empty".to_owned()));
         }
         match &self.roles_pointer {
             Some(pointer) if !pointer.starts_with('/') => Err(InvalidSettings(format!(
@@ -118,6 +196,25 @@ impl OidcBuilder {
             ))),
             _ => Ok(()),
         }
+    }
+
+    /// Returns the issuer's current key set.
+    pub(crate) async fn fetch_keys(&self) -> Result<Vec<u8>, String> {
+        match &self.keys_url {
+            Some(url) => fetch_key_set(url, self.plain_http).await,
+            None => fetch_keys(&self.policy.issuer).await,
+        }
+    }
+
+    async fn first_keys(&self) -> Result<Verifier, InvalidKeys> {
+        let url = self.source_url();
+        let bytes = self.fetch_keys().await.map_err(|reason| InvalidKeys::at(&url, &reason))?;
+        Verifier::new(url.to_owned(), KeyFormat::Jwks, &bytes)
+    }
+
+    /// Returns the URL at which the search for keys begins.
+    fn source_url(&self) -> &str {
+        self.keys_url.as_ref().unwrap_or(&self.policy.issuer)
     }
 }
 
@@ -132,8 +229,3 @@ impl fmt::Display for InvalidSettings {
 }
 
 impl std::error::Error for InvalidSettings {}
-
-async fn first_keys(issuer: &str) -> Result<Verifier, InvalidKeys> {
-    let bytes = fetch_keys(issuer).await.map_err(|reason| InvalidKeys::at(&issuer, &reason))?;
-    Verifier::new(issuer.to_owned(), KeyFormat::Jwks, &bytes)
-}

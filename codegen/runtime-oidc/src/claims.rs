@@ -66,10 +66,20 @@ pub(crate) fn attach(token: VerifiedToken, roles_pointer: Option<&str>) -> Calle
     let claims = Value::Object(token.claims);
     let roles = roles_pointer.and_then(|pointer| claims.pointer(pointer));
     let roles = Roles(roles.into_iter().flat_map(strings).map(str::to_owned).collect());
-    let granted = ["scope", "scp"].into_iter().flat_map(|name| scopes(&claims[name]));
 
     // Earlier interfaces skip the scope check unless `with_scopes` is called, even with none.
-    token.caller.with_scopes(granted).with(roles).with(Claims(claims))
+    token.caller.with_scopes(granted_scopes(&claims)).with(roles).with(Claims(claims))
+}
+
+/// Whether a caller from [`attach`] was granted anything. Blank names don't count.
+pub(crate) fn has_scope_or_role(caller: &Caller) -> bool {
+    let scopes = caller.get::<Claims>().into_iter().flat_map(|claims| granted_scopes(claims));
+    let roles = caller.get::<Roles>().into_iter().flat_map(Roles::iter);
+    scopes.chain(roles).any(|name| !name.trim().is_empty())
+}
+
+fn granted_scopes(claims: &Value) -> impl Iterator<Item = &str> {
+    ["scope", "scp"].into_iter().flat_map(|name| scopes(&claims[name]))
 }
 
 /// Reads a space-separated string (RFC 8693), or a list as Okta sends it.

@@ -25,7 +25,10 @@ pub(super) fn sign_text(header: &str, claims: &str) -> String {
 }
 
 pub(super) fn claims() -> Value {
-    json!({"iss": "issuer", "aud": "catalogue", "sub": "alice", "principal_type": "user", "exp": NOW + 60})
+    json!({
+        "iss": "issuer", "aud": "catalogue", "sub": "alice", "principal_type": "user",
+        "scope": "read", "exp": NOW + 60,
+    })
 }
 
 /// Valid claims with one of them replaced; `null` removes it.

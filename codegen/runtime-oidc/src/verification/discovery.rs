@@ -1,8 +1,9 @@
-//! OpenID Connect Discovery: finds the keys of an issuer by its URL.
+//! OpenID Connect Discovery: finds the keys of an issuer by its URL, and fetches them.
 
 use super::json;
 use counterpart_formats::ip_address::is_loopback;
-use reqwest::{Client, Response, Url};
+use reqwest::redirect::Policy;
+use reqwest::{Client, ClientBuilder, Response, Url};
 use serde_json::Value;
 use std::error::Error;
 use std::time::Duration;
@@ -11,16 +12,33 @@ use std::time::Duration;
 /// a token names them.
 pub const REFRESH_INTERVAL: Duration = Duration::from_secs(300);
 
+/// Firewalls such as AWS WAF refuse requests without a `User-Agent`.
+const USER_AGENT: &str = concat!("counterpart/", env!("CARGO_PKG_VERSION"));
 const TIMEOUT: Duration = Duration::from_secs(10);
 /// Maximum size of a response, in bytes.
 const MAX_SIZE: usize = 1 << 20;
 
+/// The hosts from which keys may come without TLS.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub(crate) enum PlainHttp {
+    Loopback,
+    Anywhere,
+}
+
+impl PlainHttp {
+    /// Whether keys may be fetched from this URL.
+    pub(crate) fn allows(self, url: &str) -> bool {
+        Url::parse(url).is_ok_and(|url| match url.scheme() {
+            "https" => true,
+            "http" => self == Self::Anywhere || url.host_str().is_some_and(is_loopback),
+            _ => false,
+        })
+    }
+}
+
 /// Returns the key set that the issuer publishes.
 pub async fn fetch_keys(issuer: &str) -> Result<Vec<u8>, String> {
-    // Neither `jwks_uri` nor a redirect may lead from TLS to a connection without it.
-    let has_tls = Url::parse(issuer).is_ok_and(|url| url.scheme() == "https");
-    let client = Client::builder().timeout(TIMEOUT).https_only(has_tls);
-    let client = client.build().map_err(|error| with_causes(&error))?;
+    let client = client_for(issuer, Client::builder)?;
 
     let url = format!("{}/.well-known/openid-configuration", issuer.trim_end_matches('/'));
     let configuration = get(&client, &url).await?;
@@ -38,13 +56,37 @@ pub async fn fetch_keys(issuer: &str) -> Result<Vec<u8>, String> {
     get(&client, text("jwks_uri").ok_or("the configuration has no `jwks_uri`")?).await
 }
 
+/// Returns the key set at this URL, without discovery.
+pub(crate) async fn fetch_key_set(url: &str, plain_http: PlainHttp) -> Result<Vec<u8>, String> {
+    let redirects = || {
+        Policy::custom(move |attempt| {
+            if plain_http.allows(attempt.url().as_str()) {
+                Policy::default().redirect(attempt)
+            } else {
+                attempt.error("the redirect leads to another host without TLS")
+            }
+        })
+    };
+    let client = client_for(url, || Client::builder().redirect(redirects()))?;
+    get(&client, url).await
+}
+
 /// Whether keys can be fetched from this URL without anybody changing them on the way.
 pub fn is_trustworthy(url: &str) -> bool {
-    Url::parse(url).is_ok_and(|url| match url.scheme() {
-        "https" => true,
-        "http" => url.host_str().is_some_and(is_loopback),
-        _ => false,
-    })
+    PlainHttp::Loopback.allows(url)
+}
+
+/// Builds a client for this URL and the ones that it leads to.
+fn client_for(url: &str, builder: impl Fn() -> ClientBuilder) -> Result<Client, String> {
+    // Neither `jwks_uri` nor a redirect may lead from TLS to a connection without it.
+    let has_tls = Url::parse(url).is_ok_and(|url| url.scheme() == "https");
+    let builder = || builder().user_agent(USER_AGENT).timeout(TIMEOUT).https_only(has_tls);
+    let client = match builder().build() {
+        // Many container images have no root certificates, and plain HTTP doesn't need them.
+        Err(_) if !has_tls => builder().tls_certs_only([]).build(),
+        built => built,
+    };
+    client.map_err(|error| with_causes(&error))
 }
 
 async fn get(client: &Client, url: &str) -> Result<Vec<u8>, String> {

@@ -22,6 +22,8 @@ pub struct Policy {
     /// Other values of `iss` that name the same issuer.
     pub issuer_aliases: Vec<String>,
     pub audience: String,
+    /// Other audiences that are accepted too.
+    pub audience_aliases: Vec<String>,
     /// Whether `client_id` stands in for `aud` in a token that has no `aud`.
     pub client_id_as_audience: bool,
     pub token_type: TokenType,
@@ -48,6 +50,7 @@ impl Policy {
             issuer: issuer.into(),
             issuer_aliases: Vec::new(),
             audience: audience.into(),
+            audience_aliases: Vec::new(),
             client_id_as_audience: false,
             token_type: TokenType::Any,
             required_claims: Vec::new(),
@@ -70,21 +73,29 @@ impl Policy {
         let client_id = claims.get("client_id").filter(|_| self.client_id_as_audience);
         // Only `aud` may be a list.
         let audience = claims.get("aud").or(client_id.filter(|id| id.is_string()));
-        self.check_audience(audience)
-            .map_err(|error| Rejection::mismatch(error, audience, &self.audience))
+        self.check_audience(audience).map_err(|error| {
+            let expected = self.audiences().collect::<Vec<_>>().join(" or ");
+            Rejection::mismatch(error, audience, &expected)
+        })
     }
 
-    fn check_issuer(&self, claims: &Map<String, Value>) -> Result<(), TokenError> {
+    pub(crate) fn check_issuer(&self, claims: &Map<String, Value>) -> Result<(), TokenError> {
         let issuer = string_claim(claims, "iss")?;
         let mut accepted = std::iter::once(&self.issuer).chain(&self.issuer_aliases);
         if accepted.any(|own| own == issuer) { Ok(()) } else { Err(TokenError::Issuer) }
+    }
+
+    /// Returns the audience and its aliases.
+    fn audiences(&self) -> impl Iterator<Item = &str> {
+        std::iter::once(&self.audience).chain(&self.audience_aliases).map(String::as_str)
     }
 
     fn check_audience(&self, claim: Option<&Value>) -> Result<(), TokenError> {
         let claim = claim.ok_or(TokenError::Claim("aud"))?;
         let audiences = claim.as_array().map_or(std::slice::from_ref(claim), Vec::as_slice);
         let audiences: Option<Vec<_>> = audiences.iter().map(Value::as_str).collect();
-        let matches = audiences.ok_or(TokenError::Claim("aud"))?.contains(&&*self.audience);
+        let audiences = audiences.ok_or(TokenError::Claim("aud"))?;
+        let matches = self.audiences().any(|own| audiences.contains(&own));
         if matches { Ok(()) } else { Err(TokenError::Audience) }
     }
 }

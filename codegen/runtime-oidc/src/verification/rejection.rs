@@ -6,7 +6,7 @@ use serde_json::Value;
 /// The number of characters of an issuer or audience that the log shows.
 const MAX_SHOWN: usize = 200;
 
-/// A [`TokenError`], with the values that didn't match if it's about the issuer or audience.
+/// A [`TokenError`], with the values that didn't match, such as the issuer or audience.
 #[derive(Debug)]
 pub struct Rejection {
     pub error: TokenError,

@@ -97,6 +97,60 @@ async fn client_id_only_replaces_a_missing_audience_on_request() {
 }
 
 #[tokio::test]
+async fn an_audience_alias_counts_for_aud_and_client_id() {
+    let (log, _guard) = Log::capture();
+    let settings = shop().audience_alias("web").audience_alias("job");
+    let (oidc, issuer) = settings.clone().client_id_as_audience().for_tests();
+    let ada = issuer.token("ada").without_claim("aud");
+    for (token, is_valid) in [
+        (ada.clone().claim("aud", "shop"), true),
+        (ada.clone().claim("aud", "web"), true),
+        (ada.clone().claim("aud", ["other", "job"]), true),
+        (ada.clone().claim("client_id", "job"), true),
+        (ada.clone().claim("aud", "web job"), false),
+        (ada.clone().claim("aud", json!(["job", 1])), false),
+        (ada.clone().claim("aud", "other").claim("client_id", "job"), false),
+        (ada.clone().claim("client_id", ["job"]), false),
+        (ada.claim("client_id", "other"), false),
+    ] {
+        assert_eq!(caller(&oidc, &token.sign()).await.is_ok(), is_valid, "{token:?}");
+    }
+    assert!(log.take().contains(r#"received="other" expected="shop or web or job""#));
+
+    let (oidc, issuer) = settings.for_tests();
+    let job = issuer.token("job").without_claim("aud").claim("client_id", "job");
+    assert!(caller(&oidc, &job.sign()).await.is_err());
+}
+
+#[tokio::test]
+async fn a_scope_or_a_role_can_be_required() {
+    let settings = shop().require_scope_or_role();
+    for (name, value, without_roles, with_roles) in [
+        ("scope", json!("read"), true, true),
+        ("scp", json!(["read"]), true, true),
+        ("roles", json!(["clerk"]), false, true),
+        ("roles", json!("clerk"), false, true),
+        ("groups", json!(["clerk"]), false, false),
+        ("scope", json!(" "), false, false),
+        ("scope", json!(true), false, false),
+        ("scp", json!([""]), false, false),
+        ("roles", json!([]), false, false),
+        ("roles", json!(""), false, false),
+        ("roles", json!([7, null, " "]), false, false),
+    ] {
+        for (settings, is_valid) in [
+            (shop(), true),
+            (settings.clone(), without_roles),
+            (settings.clone().roles_from("/roles"), with_roles),
+        ] {
+            let (oidc, issuer) = settings.for_tests();
+            let token = issuer.token("app").claim(name, value.clone()).sign();
+            assert_eq!(caller(&oidc, &token).await.is_ok(), is_valid, "{name} {value}");
+        }
+    }
+}
+
+#[tokio::test]
 async fn only_its_own_verifier_accepts_a_test_token() {
     let (_, issuer) = shop().for_tests();
     for other in [shop().for_tests().0, Oidc::default()] {

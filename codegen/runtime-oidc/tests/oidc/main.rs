@@ -3,9 +3,13 @@
 #![expect(clippy::unwrap_used, reason = "a test fails by a panic")]
 
 mod callers;
+mod challenges;
 mod grpc;
 mod keycloak;
 mod keys;
+mod keys_url;
+mod local_issuer;
+mod two_issuers;
 
 use std::io::Write;
 use std::sync::{Arc, Mutex};
@@ -13,6 +17,7 @@ use std::sync::{Arc, Mutex};
 use counterpart::server::Token;
 use counterpart_oidc::{Caller, Oidc};
 use serde_json::Value;
+use tracing::Level;
 use tracing::subscriber::DefaultGuard;
 
 /// Returns the caller, or the reason for the 401.
@@ -36,9 +41,18 @@ struct Log(Arc<Mutex<Vec<u8>>>);
 
 impl Log {
     fn capture() -> (Self, DefaultGuard) {
+        Self::capture_at(Level::INFO)
+    }
+
+    fn capture_at(level: Level) -> (Self, DefaultGuard) {
+        // While there's only one subscriber, `tracing` disables an event for all threads if a
+        // thread without a subscriber reaches it first.
+        let _ = tracing::subscriber::set_global_default(tracing_subscriber::registry());
+
         let log = Self::default();
         let writer = log.clone();
-        let subscriber = tracing_subscriber::fmt().with_ansi(false).without_time();
+        let subscriber =
+            tracing_subscriber::fmt().with_max_level(level).with_ansi(false).without_time();
         let subscriber = subscriber.with_writer(move || writer.clone()).finish();
         (log, tracing::subscriber::set_default(subscriber))
     }

@@ -4,6 +4,7 @@
 //
 // A token for a `resource` is a JWT. Any other is opaque, and is checked by introspection.
 // SECONDS is the lifetime of the first token; all others are valid for ten minutes.
+// The `PUBLIC_URL` variable replaces the server's address in the `iss` claim.
 
 import { generateKeyPairSync } from "node:crypto";
 import { createRequire } from "node:module";
@@ -26,7 +27,7 @@ const client = {
   id_token_signed_response_alg: alg,
 };
 
-const provider = new Provider(`http://127.0.0.1:${port}`, {
+const provider = new Provider(process.env.PUBLIC_URL || `http://127.0.0.1:${port}`, {
   jwks: { keys: [privateKey.export({ format: "jwk" })] },
   enabledJWA: { idTokenSigningAlgValues: [alg] },
   clients: [client],

@@ -14,6 +14,8 @@ const MAX_SIZE: usize = 256 << 10;
 /// Requests that may wait for the issuer, so that a slow one does not take the places of other
 /// operations.
 const MAX_REQUESTS: usize = 32;
+/// Firewalls such as AWS WAF refuse requests without a `User-Agent`.
+const USER_AGENT: &str = concat!("counterpart/", env!("CARGO_PKG_VERSION"));
 
 pub(super) struct Transport {
     client: reqwest::Client,
@@ -26,6 +28,7 @@ pub(super) struct TransportError(String);
 
 impl Transport {
     pub(super) fn new(client: reqwest::ClientBuilder, timeout: Duration) -> Result<Self, Failure> {
+        let client = client.user_agent(USER_AGENT);
         // A redirect would send the code and the client's secret to another address.
         let client = client.redirect(reqwest::redirect::Policy::none()).timeout(timeout).build()?;
         Ok(Self { client, places: Semaphore::new(MAX_REQUESTS) })

@@ -5,7 +5,8 @@
 //! has to match.
 
 use axum::Router;
-use axum::extract::State;
+use axum::extract::{Request, State};
+use axum::middleware::{self, Next};
 use axum::response::{IntoResponse, Redirect, Response};
 use axum::routing::{get, post};
 use base64::prelude::{BASE64_STANDARD, BASE64_URL_SAFE_NO_PAD as BASE64_URL, Engine};
@@ -60,7 +61,8 @@ impl Issuer {
             .route("/.well-known/openid-configuration", get(configuration))
             .route("/keys", get(keys))
             .route("/token", post(faulty_token))
-            .route("/moved", post(token));
+            .route("/moved", post(token))
+            .route_layer(middleware::from_fn(require_user_agent));
         Self { url: Backend::serve(routes.with_state(state.clone())).await.url, state }
     }
 
@@ -82,6 +84,14 @@ impl Issuer {
 
 pub(super) fn parse_query(query: &str) -> BTreeMap<String, String> {
     reqwest::Url::parse(&format!("query:?{query}")).unwrap().query_pairs().into_owned().collect()
+}
+
+/// Refuses the requests that AWS WAF's common rules refuse.
+async fn require_user_agent(request: Request, next: Next) -> Response {
+    if !request.headers().contains_key("user-agent") {
+        return StatusCode::FORBIDDEN.into_response();
+    }
+    next.run(request).await
 }
 
 async fn configuration(State(state): State<Shared>, headers: HeaderMap) -> Response {

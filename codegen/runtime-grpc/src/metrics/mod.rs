@@ -29,7 +29,13 @@ use crate::shared_port::{bar_from_services, is_grpc};
 /// `counterpart_grpc_requests_total` counts finished calls.
 /// `counterpart_grpc_request_duration_seconds` is a histogram of the time until a call or stream
 /// ends, with buckets from 5 ms to 10 s. Both are labeled by `method`, `status` and declared
-/// `error`.
+/// `error`, as in `shop.v1.Shop/Buy`, `FAILED_PRECONDITION` and `SoldOut`. The error is `none` for
+/// anything but the method's declared errors.
+///
+/// Calls are recorded at any log level, including REST and gRPC-Web calls. If middleware responds
+/// with a plain HTTP error, the call counts with the code that gRPC clients report, such as
+/// `UNAUTHENTICATED` for 401. A client that gives up at its deadline counts as either
+/// `DEADLINE_EXCEEDED` or `CANCELLED`.
 ///
 /// The method is `none` unless the call reaches a method of a generated
 /// [`Server`](crate::standard::Server). This applies to unknown methods, health checks, reflection,

@@ -210,6 +210,10 @@ impl Serve {
     /// redirect page, so users can't log in through an identity provider. To use Redoc, Scalar or a
     /// different path, serve `api/openapi.json` and the viewer from your own routes.
     ///
+    /// "Try it out" sends requests to a URL from `servers`, and the browser blocks them unless that
+    /// URL has the same origin as the page. To test a local server, add a relative URL such as
+    /// `/api/v1` to `servers`.
+    ///
     /// If you only generate part of a document, the other operations are left out of
     /// `openapi.json`. It still includes operations that the generator skipped or that respond
     /// with 501. To hide operations that you serve, remove them from the document you pass to

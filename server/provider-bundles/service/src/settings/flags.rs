@@ -47,7 +47,7 @@ pub(crate) struct ServeFlags {
     #[command(flatten)]
     pub(super) rules: RuleFlags,
     /// Accept a token that has no `aud` claim if its `client_id` claim equals `--jwt-audience`.
-    /// Amazon Cognito's machine tokens need this
+    /// Amazon Cognito's access tokens need this
     #[arg(long, env = "COUNTERPART_JWT_CLIENT_ID_AS_AUDIENCE")]
     pub(super) jwt_client_id_as_audience: bool,
     /// JSON Web Key Set file with the public keys for verifying tokens. Each key needs a `kid`.

@@ -12,6 +12,7 @@ use counterpart_oidc::Oidc;
 request! { pub struct Any: GET "/any" {} }
 request! { pub struct Robotic: GET "/robotic" {} }
 request! { pub struct Keyed: GET "/keyed" {} }
+request! { pub struct Both: GET "/both" {} }
 responses! { pub enum Done { 204 NoContent, } }
 problems! { pub enum Never {} }
 
@@ -35,6 +36,11 @@ static SURFACE: Surface = Surface {
         },
         Operation { id: "robotic", security: &[&[(2, &[])]], ..Operation::of::<Robotic, Done>() },
         Operation { id: "keyed", security: &[&[(3, &[])]], ..Operation::of::<Keyed, Done>() },
+        Operation {
+            id: "both",
+            security: &[&[(3, &[]), (0, &[])]],
+            ..Operation::of::<Both, Done>()
+        },
     ],
 };
 
@@ -61,9 +67,13 @@ impl Handler for Shop {
 }
 
 /// Returns the status and the challenges.
-async fn get(service: &Service, path: &str, (name, value): (&str, &str)) -> String {
-    let request = Request::get(path).header(name, value).body(Body::empty()).unwrap();
-    let response = service.handle(request).await.unwrap();
+async fn get(service: &Service, path: &str, headers: &[(&str, &str)]) -> String {
+    let mut request = Request::get(path);
+    for &(name, value) in headers {
+        request = request.header(name, value);
+    }
+
+    let response = service.handle(request.body(Body::empty()).unwrap()).await.unwrap();
     let status = response.status();
     let challenges = response.headers().get_all("www-authenticate").iter();
     let challenges = challenges.map(|value| value.to_str().unwrap());
@@ -89,8 +99,18 @@ async fn only_the_bearer_challenge_for_a_rejected_token_has_an_error() {
         ("/robotic", ("authorization", &expired), "401 | Bearer"),
         ("/keyed", ("x-key", "nonsense"), "401 | ApiKey"),
     ] {
-        assert_eq!(get(&service, path, header).await, expected, "{header:?}");
+        assert_eq!(get(&service, path, &[header]).await, expected, "{header:?}");
     }
+}
+
+#[tokio::test]
+async fn a_token_that_is_required_together_with_a_key_gets_the_error_too() {
+    let service = Service::new(&SURFACE, Shop(Default::default()));
+    let (key, token) = (("x-key", "secret"), ("authorization", "Bearer nonsense"));
+
+    let invalid = r#"401 | ApiKey | Bearer error="invalid_token""#;
+    assert_eq!(get(&service, "/both", &[key, token]).await, invalid);
+    assert_eq!(get(&service, "/both", &[key]).await, "401 | ApiKey");
 }
 
 #[tokio::test]

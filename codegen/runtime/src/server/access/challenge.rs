@@ -20,7 +20,17 @@ pub(crate) fn add_challenges(
     {
         return;
     }
-    for kind in kinds(surface, operation) {
+
+    let mut kinds = kinds(surface, operation);
+    // Only the first scheme of an alternative has a challenge, which may leave the error no place.
+    if bearer_error.is_some()
+        && !kinds.contains(&SchemeKind::Bearer)
+        && operation.is_some_and(|operation| takes_bearer_token(surface, operation))
+    {
+        kinds.push(SchemeKind::Bearer);
+    }
+
+    for kind in kinds {
         let challenge = match kind {
             // RFC 7617 requires the realm, and some clients send no password without it.
             SchemeKind::Basic => {
@@ -57,6 +67,12 @@ fn kinds(surface: &Surface, operation: Option<&Operation>) -> Vec<SchemeKind> {
         );
     }
     kinds
+}
+
+fn takes_bearer_token(surface: &Surface, operation: &Operation) -> bool {
+    let required = operation.security.iter().copied().flatten();
+    let mut schemes = required.filter_map(|(index, _)| surface.schemes.get(*index));
+    schemes.any(|scheme| scheme.kind == SchemeKind::Bearer)
 }
 
 /// A quoted string, without the characters that would need escapes or are not allowed in it.

@@ -17,6 +17,7 @@ const LONGEST_RETRY: Duration = Duration::from_secs(5);
 #[must_use = "call `start` or `for_tests` to get an `Oidc`"]
 pub struct OidcBuilder {
     pub(crate) policy: Policy,
+    pub(crate) audience_aliases: Vec<String>,
     pub(crate) roles_pointer: Option<String>,
     pub(crate) requires_scope_or_role: bool,
     /// The URL of the key set. `None` if discovery finds it.
@@ -29,6 +30,7 @@ impl OidcBuilder {
         let policy = Policy { max_length: MAX_LENGTH, ..Policy::new(issuer, audience) };
         Self {
             policy,
+            audience_aliases: Vec::new(),
             roles_pointer: None,
             requires_scope_or_role: false,
             keys_url: None,
@@ -113,7 +115,7 @@ impl OidcBuilder {
     /// ```
     #[doc(alias = "audiences")]
     pub fn audience_alias(mut self, alias: impl Into<String>) -> Self {
-        self.policy.audience_aliases.push(alias.into());
+        self.audience_aliases.push(alias.into());
         self
     }
 
@@ -186,7 +188,7 @@ impl OidcBuilder {
         if self.policy.audience.is_empty() {
             return Err(InvalidSettings("the audience is empty".to_owned()));
         }
-        if self.policy.audience_aliases.iter().any(String::is_empty) {
+        if self.audience_aliases.iter().any(String::is_empty) {
             return Err(InvalidSettings("an audience alias is empty".to_owned()));
         }
         match &self.roles_pointer {

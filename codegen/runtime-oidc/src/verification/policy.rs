@@ -22,8 +22,6 @@ pub struct Policy {
     /// Other values of `iss` that name the same issuer.
     pub issuer_aliases: Vec<String>,
     pub audience: String,
-    /// Other audiences that are accepted too.
-    pub audience_aliases: Vec<String>,
     /// Whether `client_id` stands in for `aud` in a token that has no `aud`.
     pub client_id_as_audience: bool,
     pub token_type: TokenType,
@@ -50,7 +48,6 @@ impl Policy {
             issuer: issuer.into(),
             issuer_aliases: Vec::new(),
             audience: audience.into(),
-            audience_aliases: Vec::new(),
             client_id_as_audience: false,
             token_type: TokenType::Any,
             required_claims: Vec::new(),
@@ -63,6 +60,7 @@ impl Policy {
     pub(crate) fn check_registered_claims(
         &self,
         claims: &Map<String, Value>,
+        audience_aliases: &[String],
         now: SystemTime,
     ) -> Result<(), Rejection> {
         let now = now.duration_since(UNIX_EPOCH).map_or(0.0, |since| since.as_secs_f64());
@@ -73,9 +71,9 @@ impl Policy {
         let client_id = claims.get("client_id").filter(|_| self.client_id_as_audience);
         // Only `aud` may be a list.
         let audience = claims.get("aud").or(client_id.filter(|id| id.is_string()));
-        self.check_audience(audience).map_err(|error| {
-            let expected = self.audiences().collect::<Vec<_>>().join(" or ");
-            Rejection::mismatch(error, audience, &expected)
+        let accepted = std::iter::once(&self.audience).chain(audience_aliases).map(String::as_str);
+        check_audience(audience, accepted.clone()).map_err(|error| {
+            Rejection::mismatch(error, audience, &accepted.collect::<Vec<_>>().join(" or "))
         })
     }
 
@@ -84,20 +82,17 @@ impl Policy {
         let mut accepted = std::iter::once(&self.issuer).chain(&self.issuer_aliases);
         if accepted.any(|own| own == issuer) { Ok(()) } else { Err(TokenError::Issuer) }
     }
+}
 
-    /// Returns the audience and its aliases.
-    fn audiences(&self) -> impl Iterator<Item = &str> {
-        std::iter::once(&self.audience).chain(&self.audience_aliases).map(String::as_str)
-    }
-
-    fn check_audience(&self, claim: Option<&Value>) -> Result<(), TokenError> {
-        let claim = claim.ok_or(TokenError::Claim("aud"))?;
-        let audiences = claim.as_array().map_or(std::slice::from_ref(claim), Vec::as_slice);
-        let audiences: Option<Vec<_>> = audiences.iter().map(Value::as_str).collect();
-        let audiences = audiences.ok_or(TokenError::Claim("aud"))?;
-        let matches = self.audiences().any(|own| audiences.contains(&own));
-        if matches { Ok(()) } else { Err(TokenError::Audience) }
-    }
+fn check_audience<'a>(
+    claim: Option<&Value>,
+    mut accepted: impl Iterator<Item = &'a str>,
+) -> Result<(), TokenError> {
+    let claim = claim.ok_or(TokenError::Claim("aud"))?;
+    let audiences = claim.as_array().map_or(std::slice::from_ref(claim), Vec::as_slice);
+    let audiences: Option<Vec<_>> = audiences.iter().map(Value::as_str).collect();
+    let audiences = audiences.ok_or(TokenError::Claim("aud"))?;
+    if accepted.any(|own| audiences.contains(&own)) { Ok(()) } else { Err(TokenError::Audience) }
 }
 
 fn check_times(claims: &Map<String, Value>, now: f64) -> Result<(), TokenError> {

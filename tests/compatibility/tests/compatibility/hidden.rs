@@ -149,6 +149,22 @@ fn settings_still_select_the_interface() {
 }
 
 #[test]
+fn a_token_policy_keeps_its_fields() {
+    use counterpart_oidc::verification::{MAX_LENGTH, Policy, TokenType};
+
+    let policy = Policy {
+        issuer: "issuer".to_owned(),
+        issuer_aliases: Vec::new(),
+        audience: "shop".to_owned(),
+        client_id_as_audience: false,
+        token_type: TokenType::Any,
+        required_claims: Vec::new(),
+        max_length: MAX_LENGTH,
+    };
+    assert_eq!(format!("{policy:?}"), format!("{:?}", Policy::new("issuer", "shop")));
+}
+
+#[test]
 fn a_retry_policy_keeps_its_defaults_and_its_field() {
     let mut options = ClientOptions::default();
     assert_eq!(options.retry_policy, None);

@@ -122,7 +122,11 @@ impl Issuer {
         let token = self.verifier.verify_with_aliases(token, rules, now, claims::identify)?;
         let caller = claims::attach(token, self.settings.roles_pointer.as_deref());
         if self.settings.requires_scope_or_role && !claims::has_scope_or_role(&caller) {
-            return Err(Rejection::mismatch(TokenError::Claim("scope"), None, "a scope or a role"));
+            let expected = match self.settings.roles_pointer {
+                Some(_) => "a scope or a role",
+                None => "a scope, since roles only count with `roles_from`",
+            };
+            return Err(Rejection::mismatch(TokenError::Claim("scope"), None, expected));
         }
         Ok(caller)
     }

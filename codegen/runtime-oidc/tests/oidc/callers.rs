@@ -151,6 +151,15 @@ async fn a_scope_or_a_role_can_be_required() {
 }
 
 #[tokio::test]
+async fn the_log_says_why_a_role_does_not_count() {
+    let (log, _guard) = Log::capture();
+    let (oidc, issuer) = shop().require_scope_or_role().for_tests();
+
+    assert!(caller(&oidc, &issuer.token("app").claim("roles", ["clerk"]).sign()).await.is_err());
+    assert!(log.take().contains("roles only count with `roles_from`"));
+}
+
+#[tokio::test]
 async fn only_its_own_verifier_accepts_a_test_token() {
     let (_, issuer) = shop().for_tests();
     for other in [shop().for_tests().0, Oidc::default()] {

@@ -1,7 +1,7 @@
 //! The settings of an [`Oidc`], and the wait for its first keys.
 
 use crate::oidc::Oidc;
-use crate::verification::discovery::{PlainHttp, fetch_key_set, fetch_keys};
+use crate::verification::discovery::{KeysUrl, PlainHttp, fetch_key_set, fetch_keys};
 use crate::verification::{InvalidKeys, KeyFormat, Policy, RequiredClaim, TokenType, Verifier};
 use std::fmt;
 use std::time::Duration;
@@ -20,8 +20,8 @@ pub struct OidcBuilder {
     pub(crate) audience_aliases: Vec<String>,
     pub(crate) roles_pointer: Option<String>,
     pub(crate) requires_scope_or_role: bool,
-    /// The URL of the key set. `None` if discovery finds it.
-    keys_url: Option<String>,
+    /// `None` if discovery finds the keys.
+    keys_url: Option<KeysUrl>,
     plain_http: PlainHttp,
 }
 
@@ -47,9 +47,12 @@ impl OidcBuilder {
     ///
     /// The URL and its redirects must use `https://`, unless the URL's host is `localhost` or a
     /// loopback address, or you call [`allow_insecure_http`](Self::allow_insecure_http).
+    ///
+    /// Unless the host is a loopback address or `localhost`, the `HTTPS_PROXY`, `HTTP_PROXY` and
+    /// `NO_PROXY` environment variables apply. The URL's credentials and query aren't logged.
     #[doc(alias = "jwks_uri", alias = "jwk_set_uri")]
     pub fn keys_from(mut self, url: impl Into<String>) -> Self {
-        self.keys_url = Some(url.into());
+        self.keys_url = Some(KeysUrl(url.into()));
         self
     }
 
@@ -169,16 +172,17 @@ impl OidcBuilder {
     }
 
     pub(crate) fn validate(&self) -> Result<(), InvalidSettings> {
-        let url = self.source_url();
+        let url = self.keys_url.as_ref().map_or(&self.policy.issuer, |url| &url.0);
         if !self.plain_http.allows(url) {
             let setting = if self.keys_url.is_some() { "keys URL" } else { "issuer" };
+            let source = self.source_name();
             let help = if PlainHttp::Anywhere.allows(url) {
                 "; on a network that you trust, call `allow_insecure_http`"
             } else {
                 ""
             };
             return Err(InvalidSettings(format!(
-                "invalid {setting} `{url}`: expected an `https://` URL, or an `http://` URL on \
+                "invalid {setting} `{source}`: expected an `https://` URL, or an `http://` URL on \
                  `localhost` or a loopback address{help}"
             )));
         }
@@ -203,20 +207,20 @@ impl OidcBuilder {
     /// Returns the issuer's current key set.
     pub(crate) async fn fetch_keys(&self) -> Result<Vec<u8>, String> {
         match &self.keys_url {
-            Some(url) => fetch_key_set(url, self.plain_http).await,
+            Some(KeysUrl(url)) => fetch_key_set(url, self.plain_http).await,
             None => fetch_keys(&self.policy.issuer).await,
         }
     }
 
     async fn first_keys(&self) -> Result<Verifier, InvalidKeys> {
-        let url = self.source_url();
-        let bytes = self.fetch_keys().await.map_err(|reason| InvalidKeys::at(&url, &reason))?;
-        Verifier::new(url.to_owned(), KeyFormat::Jwks, &bytes)
+        let source = self.source_name();
+        let bytes = self.fetch_keys().await.map_err(|reason| InvalidKeys::at(&source, &reason))?;
+        Verifier::new(source, KeyFormat::Jwks, &bytes)
     }
 
-    /// Returns the URL at which the search for keys begins.
-    fn source_url(&self) -> &str {
-        self.keys_url.as_ref().unwrap_or(&self.policy.issuer)
+    /// Returns the keys URL, or else the issuer's, as messages show it.
+    fn source_name(&self) -> String {
+        self.keys_url.as_ref().map_or_else(|| self.policy.issuer.clone(), KeysUrl::to_string)
     }
 }
 

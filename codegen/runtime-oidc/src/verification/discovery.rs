@@ -6,6 +6,7 @@ use reqwest::redirect::Policy;
 use reqwest::{Client, ClientBuilder, Response, Url};
 use serde_json::Value;
 use std::error::Error;
+use std::fmt;
 use std::time::Duration;
 
 /// How often an issuer is asked for its keys, so that withdrawn ones end. New ones are fetched when
@@ -33,6 +34,22 @@ impl PlainHttp {
             "http" => self == Self::Anywhere || url.host_str().is_some_and(is_loopback),
             _ => false,
         })
+    }
+}
+
+/// The URL of a key set. It's displayed without its credentials and query, which can be secret.
+#[derive(Clone)]
+pub(crate) struct KeysUrl(pub(crate) String);
+
+impl fmt::Display for KeysUrl {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        f.write_str(&without_secrets(&self.0))
+    }
+}
+
+impl fmt::Debug for KeysUrl {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        without_secrets(&self.0).fmt(f)
     }
 }
 
@@ -67,8 +84,14 @@ pub(crate) async fn fetch_key_set(url: &str, plain_http: PlainHttp) -> Result<Ve
             }
         })
     };
-    let client = client_for(url, || Client::builder().redirect(redirects()))?;
-    get(&client, url).await
+    let is_local = Url::parse(url).is_ok_and(|url| url.host_str().is_some_and(is_loopback));
+    let builder = || {
+        // `Referer` would pass the query on to a redirect's target.
+        let builder = Client::builder().redirect(redirects()).referer(false);
+        // A proxy would take the request off this machine, possibly without TLS.
+        if is_local { builder.no_proxy() } else { builder }
+    };
+    get(&client_for(url, builder)?, url).await
 }
 
 /// Whether keys can be fetched from this URL without anybody changing them on the way.
@@ -86,16 +109,17 @@ fn client_for(url: &str, builder: impl Fn() -> ClientBuilder) -> Result<Client, 
         Err(_) if !has_tls => builder().tls_certs_only([]).build(),
         built => built,
     };
-    client.map_err(|error| with_causes(&error))
+    client.map_err(with_causes)
 }
 
 async fn get(client: &Client, url: &str) -> Result<Vec<u8>, String> {
     let response = client.get(url).send().await.and_then(Response::error_for_status);
-    let mut response = response.map_err(|error| with_causes(&error))?;
+    let mut response = response.map_err(with_causes)?;
     let mut body = Vec::new();
-    while let Some(chunk) = response.chunk().await.map_err(|error| with_causes(&error))? {
+    while let Some(chunk) = response.chunk().await.map_err(with_causes)? {
         body.extend_from_slice(&chunk);
         if body.len() > MAX_SIZE {
+            let url = without_secrets(url);
             return Err(format!("the response from {url:?} is larger than 1 MiB"));
         }
     }
@@ -104,9 +128,33 @@ async fn get(client: &Client, url: &str) -> Result<Vec<u8>, String> {
 
 /// Describes an error in one line. Often only the last cause tells an unknown certificate authority
 /// from a refused connection.
-fn with_causes(error: &reqwest::Error) -> String {
+fn with_causes(mut error: reqwest::Error) -> String {
+    if let Some(url) = error.url_mut() {
+        remove_secrets(url);
+    }
+
     let causes = std::iter::successors(error.source(), |&cause| cause.source());
     causes.map(ToString::to_string).fold(error.to_string(), |line, cause| {
         if line.contains(&cause) { line } else { format!("{line}: {cause}") }
     })
+}
+
+/// Returns a URL for a message. In an invalid one, there's no telling where a secret ends.
+fn without_secrets(url: &str) -> String {
+    if !url.contains(['@', '?']) {
+        return url.to_owned();
+    }
+    match Url::parse(url) {
+        Ok(mut url) if url.has_host() => {
+            remove_secrets(&mut url);
+            url.into()
+        }
+        _ => "[redacted]".to_owned(),
+    }
+}
+
+fn remove_secrets(url: &mut Url) {
+    // These fail only for URLs that can't have credentials.
+    let _ = (url.set_username(""), url.set_password(None));
+    url.set_query(None);
 }

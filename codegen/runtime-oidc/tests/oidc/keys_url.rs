@@ -1,10 +1,12 @@
 //! Keys from a given URL, and where they may come from without TLS.
 
 use std::process::Command;
+use std::sync::mpsc;
 
 use axum::Router;
+use axum::http::HeaderMap;
 use axum::response::Redirect;
-use axum::routing::get;
+use axum::routing::{MethodRouter, get};
 use counterpart_oidc::Oidc;
 use counterpart_test_support::wait::{PATIENCE, eventually};
 use serde_json::json;
@@ -20,10 +22,14 @@ fn beyond_loopback(url: &str) -> String {
 
 /// Returns a URL that redirects to the given one.
 async fn redirect_to(target: &str) -> String {
+    serve(get(Redirect::temporary(target))).await
+}
+
+/// Returns the URL of a new server with this route.
+async fn serve(route: MethodRouter) -> String {
     let listener = TcpListener::bind("127.0.0.1:0").await.unwrap();
     let url = format!("http://{}", listener.local_addr().unwrap());
-    let router = Router::new().route("/", get(Redirect::temporary(target)));
-    tokio::spawn(axum::serve(listener, router).into_future());
+    tokio::spawn(axum::serve(listener, Router::new().route("/", route)).into_future());
     url
 }
 
@@ -31,7 +37,8 @@ async fn redirect_to(target: &str) -> String {
 async fn tokens_must_name_the_issuer_rather_than_the_host_of_its_keys() {
     let issuer = LocalIssuer::start(Some(1)).await;
     for name in ["https://id.invalid", "http://id.invalid", "kubernetes/serviceaccount"] {
-        let oidc = Oidc::builder(name, "shop").keys_from(issuer.keys_url()).start().await.unwrap();
+        let starting = Oidc::builder(name, "shop").keys_from(issuer.keys_url()).start();
+        let oidc = tokio::time::timeout(PATIENCE, starting).await.unwrap().unwrap();
 
         assert!(caller(&oidc, &sign(1, &json!(name))).await.is_ok(), "{name}");
         let reason = caller(&oidc, &issuer.token(1)).await.unwrap_err();
@@ -91,13 +98,72 @@ async fn the_url_of_a_discovery_document_is_named_in_the_log() {
     assert!(!starting.is_finished());
 }
 
-/// Runs another test in a process of its own, because the environment selects the certificates.
+#[tokio::test]
+async fn credentials_and_queries_stay_out_of_messages() {
+    for url in [
+        "http://secret:secret@id.invalid/keys?key=secret",
+        "http://ada:secret#1@id.invalid/keys",
+        "ada:secret@id.invalid/keys",
+        "id.invalid/keys?key=secret",
+    ] {
+        let settings = Oidc::builder("issuer", "shop").keys_from(url);
+        let text = format!("{settings:?} {}", settings.clone().start().await.unwrap_err());
+        assert!(text.contains("invalid keys URL") && !text.contains("secret"), "{text}");
+    }
+
+    let (log, _guard) = Log::capture();
+    let issuer = LocalIssuer::start(None).await;
+    let url = issuer.keys_url().replace("://", "://ada:secret@") + "?key=secret";
+    let starting = tokio::spawn(Oidc::builder(&issuer.url, "shop").keys_from(url).start());
+    eventually("it tries again", async || issuer.fetches() >= 2).await;
+    issuer.publish(Some(1));
+    let oidc = starting.await.unwrap().unwrap();
+    issuer.publish(None);
+    assert!(caller(&oidc, &issuer.token(2)).await.is_err());
+
+    let log = log.take();
+    assert!(log.contains("retrying") && log.contains("not reloaded"), "{log}");
+    assert!(log.contains(&issuer.keys_url()) && !log.contains("secret"), "{log}");
+}
+
+#[tokio::test]
+async fn a_redirect_does_not_pass_the_query_on() {
+    let issuer = LocalIssuer::start(Some(1)).await;
+    let keys_url = issuer.keys_url();
+    let (sender, receiver) = mpsc::channel();
+    let target = serve(get(move |headers: HeaderMap| {
+        sender.send(headers).unwrap();
+        std::future::ready(Redirect::temporary(&keys_url))
+    }));
+    let url = redirect_to(&target.await).await + "?key=secret";
+
+    Oidc::builder(&issuer.url, "shop").keys_from(url).start().await.unwrap();
+    let headers = format!("{:?}", receiver.try_recv().unwrap());
+    assert!(!headers.contains("secret"), "{headers}");
+}
+
 #[test]
 fn plain_http_needs_no_root_certificates() {
     let empty = tempfile::tempdir().unwrap();
+    passes_in_own_process("plain_http_beyond_loopback_has_to_be_allowed", |test| {
+        test.env_remove("SSL_CERT_FILE").env("SSL_CERT_DIR", empty.path());
+    });
+}
+
+#[test]
+fn a_loopback_url_bypasses_the_proxy() {
+    let silent = std::net::TcpListener::bind("127.0.0.1:0").unwrap();
+    let proxy = format!("http://{}", silent.local_addr().unwrap());
+    passes_in_own_process("tokens_must_name_the_issuer_rather_than_the_host_of_its_keys", |test| {
+        test.env("HTTP_PROXY", proxy).env_remove("NO_PROXY").env_remove("no_proxy");
+    });
+}
+
+/// Runs another test of this module with different environment variables.
+fn passes_in_own_process(name: &str, set_variables: impl FnOnce(&mut Command)) {
     let mut test = Command::new(std::env::current_exe().unwrap());
-    test.args(["--exact", "keys_url::plain_http_beyond_loopback_has_to_be_allowed"]);
-    test.env_remove("SSL_CERT_FILE").env("SSL_CERT_DIR", empty.path());
+    test.args(["--exact", &format!("keys_url::{name}")]);
+    set_variables(&mut test);
 
     let output = String::from_utf8(test.output().unwrap().stdout).unwrap();
     assert!(output.contains(" 1 passed"), "{output}");

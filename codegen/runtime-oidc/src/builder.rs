@@ -163,7 +163,8 @@ impl OidcBuilder {
             match self.first_keys().await {
                 Ok(verifier) => return Ok(Oidc::with_refreshed_keys(self, verifier)),
                 Err(reason) => {
-                    tracing::warn!(%reason, "failed to load the issuer's keys; retrying in {pause:?}");
+                    let help = self.fetch_help();
+                    tracing::warn!(%reason, help, "failed to load the issuer's keys; retrying in {pause:?}");
                 }
             }
             tokio::time::sleep(pause).await;
@@ -176,14 +177,18 @@ impl OidcBuilder {
         if !self.plain_http.allows(url) {
             let setting = if self.keys_url.is_some() { "keys URL" } else { "issuer" };
             let source = self.source_name();
+            let hosts = match self.plain_http {
+                PlainHttp::Loopback => " on `localhost` or a loopback address",
+                PlainHttp::Anywhere => "",
+            };
             let help = if PlainHttp::Anywhere.allows(url) {
                 "; on a network that you trust, call `allow_insecure_http`"
             } else {
                 ""
             };
             return Err(InvalidSettings(format!(
-                "invalid {setting} `{source}`: expected an `https://` URL, or an `http://` URL on \
-                 `localhost` or a loopback address{help}"
+                "invalid {setting} `{source}`: expected an `https://` URL, or an `http://` \
+                 URL{hosts}{help}"
             )));
         }
         if self.policy.issuer.is_empty() {
@@ -216,6 +221,15 @@ impl OidcBuilder {
         let source = self.source_name();
         let bytes = self.fetch_keys().await.map_err(|reason| InvalidKeys::at(&source, &reason))?;
         Verifier::new(source, KeyFormat::Jwks, &bytes)
+    }
+
+    /// Returns advice on the likeliest mistake when the first keys don't load.
+    fn fetch_help(&self) -> &'static str {
+        if self.keys_url.is_some() {
+            "`keys_from` needs the URL that the issuer's discovery document lists as `jwks_uri`"
+        } else {
+            "if the issuer's address differs from its tokens' `iss` claim, use `keys_from`"
+        }
     }
 
     /// Returns the keys URL, or else the issuer's, as messages show it.

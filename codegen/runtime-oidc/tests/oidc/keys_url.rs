@@ -94,8 +94,16 @@ async fn the_url_of_a_discovery_document_is_named_in_the_log() {
     let expected = format!("{url}: the key set has no array `keys`");
 
     let starting = tokio::spawn(Oidc::builder(&issuer.url, "shop").keys_from(url).start());
-    eventually("the failure is logged", async || log.take().contains(&expected)).await;
+    let is_explained = |text: &str| text.contains(&expected) && text.contains("`jwks_uri`");
+    eventually("the failure is logged", async || is_explained(&log.take())).await;
     assert!(!starting.is_finished());
+}
+
+#[tokio::test]
+async fn a_url_without_a_scheme_is_not_blamed_on_its_host() {
+    let settings = Oidc::builder("issuer", "shop").keys_from("id.invalid/keys");
+    let error = settings.allow_insecure_http().start().await.unwrap_err().to_string();
+    assert!(error.ends_with("expected an `https://` URL, or an `http://` URL"), "{error}");
 }
 
 #[tokio::test]

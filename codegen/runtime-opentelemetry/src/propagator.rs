@@ -1,5 +1,6 @@
 //! Reads and writes trace context headers for both runtimes.
 
+use std::io::{self, Write};
 use std::sync::Once;
 
 use counterpart::propagation::{CallEnd, IncomingRequest, OutgoingCall, Propagator};
@@ -10,7 +11,8 @@ use opentelemetry::trace::TraceContextExt;
 use opentelemetry::{Context, global};
 use opentelemetry_http::{HeaderExtractor, HeaderInjector};
 use opentelemetry_sdk::propagation::TraceContextPropagator;
-use tracing::Span;
+use tracing::level_filters::LevelFilter;
+use tracing::{Level, Span};
 use tracing_opentelemetry::{OpenTelemetrySpanExt, SetParentError};
 
 use crate::conventions;
@@ -109,10 +111,15 @@ impl HeaderFormat {
             return;
         }
         WARNING.call_once(|| {
-            tracing::warn!(
-                "traces aren't propagated, because the log filter disables request spans; add \
-                 `counterpart=info` to the filter"
-            );
+            let warning = "traces aren't propagated, because the log filter disables request \
+                           spans; add `counterpart=info` to the filter";
+            // A filter such as `my_app=info` would hide this warning too, unintentionally.
+            let shows_warnings = LevelFilter::current() >= LevelFilter::WARN;
+            if shows_warnings && !tracing::event_enabled!(target: "counterpart", Level::WARN) {
+                let _ = writeln!(io::stderr(), "warning: {warning}");
+            } else {
+                tracing::warn!("{warning}");
+            }
         });
     }
 

@@ -84,6 +84,7 @@ struct Position {
     id: Option<String>,
     retry: Option<u64>,
     /// True if the contract of the stream lists `[DONE]`.
+    #[cfg_attr(not(feature = "server"), allow(dead_code, reason = "only a relay reads it"))]
     expects_done: bool,
     is_done: bool,
 }
@@ -141,11 +142,13 @@ impl<T> Events<T> {
     }
 
     /// Returns the position of an incoming stream that is only complete after `[DONE]`.
+    #[cfg(feature = "server")]
     pub(super) fn position_if_marked(&self) -> Option<SharedPosition> {
         self.position.lock().expects_done.then(|| self.position.clone())
     }
 
     /// Only sends `[DONE]` if the stream at this position receives it.
+    #[cfg(feature = "server")]
     pub(super) fn ending_like(self, position: SharedPosition) -> Self {
         Self { position, ending: Ending::AsReceived, ..self }
     }

@@ -12,6 +12,7 @@ use counterpart_model::{Place, Status, TypeId};
 
 use super::data::Data;
 use super::topic::Topic;
+use crate::verdict::Waypoint;
 
 /// An index into the nodes of a [`Graph`].
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash)]
@@ -33,6 +34,8 @@ pub(super) struct Node {
     pub listed_name: Option<Component>,
     /// The position of that schema. Ids depend on `origin`, so only a report uses this one.
     pub listed_origin: Option<Span>,
+    /// Identifies a schema that has a definition, apart from the key. Not compared.
+    pub waypoint: Waypoint,
     pub facts: Facts,
     /// Facts without an effect on requests and responses, such as names in Rust. Only a graph for
     /// verdicts has them.

@@ -8,7 +8,7 @@ use super::place::Place;
 use super::topic::Topic;
 use super::words::{Difference, Verb, Wording};
 use crate::constraints::Relation;
-use crate::verdict::{Segment, Start};
+use crate::verdict::{Segment, Start, Waypoint};
 
 /// One difference.
 #[derive(Debug, Clone)]
@@ -68,6 +68,8 @@ pub(super) struct Location {
     pub place: Place,
     /// The same place from the nearest schema with a [`listed_name`](Node::listed_name).
     pub listed_place: Option<Place>,
+    /// The same place as a key for [`Change::trails`](crate::verdict::Change::trails).
+    pub trail: Vec<Waypoint>,
     pub flow: Flow,
     /// The nearest position in the old and in the new version.
     pub origins: [Option<Span>; 2],
@@ -143,7 +145,8 @@ impl Location {
         } else {
             None
         };
-        Self { place: Place::component(component), start, ..Self::default() }
+        let trail = vec![Waypoint { key: component.name().to_owned(), ..old.waypoint }];
+        Self { place: Place::component(component), trail, start, ..Self::default() }
     }
 
     /// The location of a part. `old` and `new` are the same node if only one version has it.
@@ -151,6 +154,7 @@ impl Location {
         let mut next = Self {
             place: self.place.step_to(part, new),
             listed_place: self.listed_place.as_ref().map(|place| place.step_to(part, new)),
+            trail: self.trail.clone(),
             origins: [old.origin.or(self.origins[0]), new.origin.or(self.origins[1])],
             listed_origins: [
                 old.origin.or(self.listed_origins[0]),
@@ -161,6 +165,7 @@ impl Location {
             depth: self.depth + 1,
             ..*self
         };
+        next.trail.push(Waypoint { key: format!("{part:?}"), ..old.waypoint });
         match part {
             Part::Request(_) => next.flow.way = Some(Way::Request),
             Part::Response(_) => next.flow.way = Some(Way::Response),

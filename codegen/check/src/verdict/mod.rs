@@ -15,7 +15,6 @@
 //! assert!(change.id().starts_with("request-max-length-decreased:"));
 //! ```
 
-use std::collections::{HashMap, HashSet};
 use std::fmt;
 
 use counterpart_diagnostic::Span;
@@ -37,18 +36,6 @@ impl Report {
     /// Returns the largest version bump that any change requires, or `None` if nothing changed.
     pub fn step(&self) -> Option<Step> {
         self.changes.iter().map(|change| change.step).max()
-    }
-
-    /// Marks the changes that their rule and position don't identify.
-    pub(crate) fn mark_siblings(&mut self) {
-        let key = |change: &Change| (change.rule.id, change.position.map(|position| position.span));
-        let mut sentences = HashMap::<_, HashSet<String>>::new();
-        for change in &self.changes {
-            sentences.entry(key(change)).or_default().insert(change.sentence.clone());
-        }
-        for change in &mut self.changes {
-            change.has_siblings = sentences.get(&key(change)).is_some_and(|all| all.len() > 1);
-        }
     }
 }
 
@@ -127,8 +114,9 @@ pub struct Change {
     pub context: Context,
     former_rules: &'static [&'static Rule],
     former_ids: Vec<String>,
-    /// True if a different change has the same rule and position.
-    has_siblings: bool,
+    /// A key for each edit that this change reports: the steps from an operation or a component to
+    /// the edit.
+    pub(crate) trails: Vec<Vec<Waypoint>>,
 }
 
 impl Change {
@@ -151,7 +139,7 @@ impl Change {
             context: Context::default(),
             former_rules: &[],
             former_ids: Vec::new(),
-            has_siblings: false,
+            trails: Vec::new(),
         }
     }
 
@@ -194,31 +182,24 @@ impl Change {
             || self.former_ids.iter().any(|former| former == id)
     }
 
-    /// Returns this change as it appears in another reading of the same documents. A position only
-    /// identifies a change if neither reading has a different one there.
-    fn counterparts<'o>(&self, other_reading: &'o [Self]) -> Vec<&'o Self> {
-        let related = other_reading.iter().filter(|other| {
-            other.rule.id == self.rule.id
-                && (other.operations == self.operations
-                    || other.operations.iter().any(|one| self.operations.contains(one)))
-        });
-        let has_same_position =
-            |other: &&Self| self.position.is_some() && other.position == self.position;
-
-        let mut same: Vec<&Self> =
-            related.clone().filter(|other| other.sentence == self.sentence).collect();
-        if same.len() > 1 {
-            same.retain(has_same_position);
-        } else if same.is_empty() && !self.has_siblings {
-            same.extend(related.filter(has_same_position).filter(|other| !other.has_siblings));
-        }
-        same
+    /// Returns true if a change of the unmerged reading reports the same edit. That reading has
+    /// fewer components, so its trails can start earlier.
+    fn is_same_edit(&self, unmerged: &Self) -> bool {
+        let Self { rule, operations, trails, .. } = unmerged;
+        let ends_with = |trail: &[Waypoint], end: &[Waypoint]| {
+            let mut steps = end.iter().rev().zip(trail.iter().rev());
+            end.len() <= trail.len() && steps.all(|(own, other)| own.matches(other))
+        };
+        rule.id == self.rule.id
+            && self.trails.iter().any(|own| trails.iter().any(|other| ends_with(other, own)))
+            && (*operations == self.operations
+                || operations.iter().any(|one| self.operations.contains(one)))
     }
 
-    /// Makes this change answer to the IDs that it has in another reading of the same documents.
+    /// Makes this change answer to the IDs that it has unless the documents' files are merged.
     #[doc(hidden)]
-    pub fn adopt_ids(&mut self, other_reading: &[Self]) {
-        let same = self.counterparts(other_reading);
+    pub fn adopt_ids(&mut self, unmerged: &[Self]) {
+        let same: Vec<&Self> = unmerged.iter().filter(|other| self.is_same_edit(other)).collect();
         if same.iter().any(|other| other.has_id(&self.id())) {
             return;
         }
@@ -256,6 +237,27 @@ impl Change {
             (hash ^ u64::from(byte)).wrapping_mul(0x100_0000_01B3)
         });
         format!("{}:{:012x}", rule.id, (hash ^ (hash >> 48)) & 0xFFFF_FFFF_FFFF)
+    }
+}
+
+/// A step on the way to an edit, which can be recognized whether or not files are merged.
+#[derive(Debug, Clone, Default, PartialEq, Eq)]
+pub(crate) struct Waypoint {
+    pub(crate) key: String,
+    /// The position of the schema that the step leads to.
+    pub(crate) schema: Option<Span>,
+    /// True if that schema has a name. Merging can change the name, but not the position. It's the
+    /// reverse for identical inline schemas, which share the position of one of them.
+    pub(crate) has_name: bool,
+}
+
+impl Waypoint {
+    pub(crate) fn new(key: impl Into<String>) -> Self {
+        Self { key: key.into(), ..Self::default() }
+    }
+
+    fn matches(&self, unmerged: &Self) -> bool {
+        if self.has_name { self.schema == unmerged.schema } else { self.key == unmerged.key }
     }
 }
 

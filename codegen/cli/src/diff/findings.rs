@@ -130,23 +130,24 @@ impl<'a> Findings<'a> {
     pub(super) fn accept(&mut self, accepted: &Accepted) {
         for entry in &accepted.entries {
             let is_named = |change: &Change| entry.accepts(change, self.step.old.as_deref());
-            let mut changes = self.changes.iter_mut();
-            let named = changes.find(|finding| {
+            let is_affected = |finding: &Finding<'_>| {
                 is_named(finding.change) || finding.change.uses.iter().any(is_named)
-            });
-            let Some(finding) = named else {
+            };
+            if !self.changes.iter().any(is_affected) {
                 self.unused.push(UnusedEntry {
                     file: accepted.file.clone(),
                     line: entry.line,
                     id: entry.id.clone(),
                 });
-                continue;
-            };
+            }
 
-            // The entry for one use of a schema does not accept the change at its other uses.
-            finding.open_uses.retain(|one| !is_named(one));
-            if is_named(finding.change) || finding.open_uses.is_empty() {
-                finding.accepted = Some(entry.reason.clone());
+            // Merging files can turn one change into several, which all answer to its ID.
+            for finding in self.changes.iter_mut().filter(|finding| is_affected(finding)) {
+                // The entry for one use of a schema does not accept the change at its other uses.
+                finding.open_uses.retain(|one| !is_named(one));
+                if is_named(finding.change) || finding.open_uses.is_empty() {
+                    finding.accepted = Some(entry.reason.clone());
+                }
             }
         }
         self.sort();

@@ -15,6 +15,7 @@ use super::graph::{Graph, NodeId};
 use super::inclusion::Proofs;
 use super::note::{Edit, Flow, Location, Note, Sentence};
 use super::words::{self, Wording};
+use crate::verdict::Waypoint;
 pub(super) use pairing::Pairing;
 use walk::Walk;
 
@@ -66,6 +67,7 @@ impl<'g> Comparison<'g> {
         let graph = self.graph;
         let location = Location {
             origins: [old, new].map(|node| graph.node(node).origin),
+            trail: vec![Waypoint::new("operation")],
             ..Location::default()
         };
         let mut site = Walk::run(self, [old, new], &location);

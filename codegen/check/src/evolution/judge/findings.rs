@@ -16,7 +16,7 @@ use super::id::{self, WholeEdit};
 use super::listed::{self, ListedChange};
 use super::rules;
 use crate::verdict::{
-    Change, Context, Narrowing, NotCompared, Position, Report, Rule, Scope, Side, Start,
+    Change, Context, Narrowing, NotCompared, Position, Report, Rule, Scope, Side, Start, Waypoint,
 };
 
 /// An operation that a change reaches.
@@ -230,10 +230,14 @@ impl Findings {
         let position =
             change.position.map(|position| position.span).filter(|_| !has_common_cause(note, rule));
         let key = Key { rule: rule.id, place, values: change.values.clone(), position };
-        *self.by_key.entry(key).or_insert_with(|| {
+        let at = *self.by_key.entry(key).or_insert_with(|| {
             self.all.push(Finding { change, routes: Vec::new(), listed });
             self.all.len() - 1
-        })
+        });
+        if let Some(finding) = self.all.get_mut(at) {
+            finding.change.trails.push(trail(graph, note));
+        }
+        at
     }
 
     pub(super) fn into_report(self) -> Report {
@@ -294,6 +298,29 @@ fn has_common_cause(note: &Note, rule: &Rule) -> bool {
     note.location.place.is_shared()
         || is_about_errors
         || rules.iter().any(|other| other.id == rule.id)
+}
+
+/// Returns the trail to a note's location, followed by its edit.
+fn trail(graph: &Graph, note: &Note) -> Vec<Waypoint> {
+    let mut trail = note.location.trail.clone();
+    if let Edit::Part { part, node, .. } = &note.edit
+        && (part.is_variant() || *part == Part::Schema)
+        && let Some(last) = trail.last_mut()
+    {
+        let schema = graph.node(graph.node(*node).first(&Part::Schema).unwrap_or(*node));
+        let key = format!("{part:?} {:?}", schema.texts(Topic::TYPE));
+        *last = Waypoint { key, ..schema.waypoint };
+        // Merging files can change a variant's tag, so that only counts if there are several.
+        let parts = note.nodes.iter().flat_map(|union| graph.node(*union).parts.values());
+        last.has_name &= parts.filter(|variants| variants.contains(node)).count() == 1;
+    }
+
+    trail.push(Waypoint::new(match &note.edit {
+        Edit::Fact(fact) | Edit::Remark(fact) => format!("{:?} {:?}", fact.topic, fact.verb),
+        Edit::Part { verb, .. } => format!("{verb:?}"),
+        other => format!("{:?}", std::mem::discriminant(other)),
+    }));
+    trail
 }
 
 fn context(graph: &Graph, note: &Note) -> Context {

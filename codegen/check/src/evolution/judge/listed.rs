@@ -61,6 +61,7 @@ fn of_all_uses(uses: Vec<Change>, listed: ListedChange) -> Option<Change> {
         merged.narrowing = merged.narrowing.take().or_else(|| other.narrowing.clone());
         add_missing(&mut merged.operations, &other.operations);
         add_missing(&mut merged.scopes, &other.scopes);
+        merged.trails.extend_from_slice(&other.trails);
     }
 
     let mut ids: Vec<String> = uses.iter().map(Change::id).collect();

@@ -66,7 +66,6 @@ pub fn judge(old: Document<'_>, new: Document<'_>) -> Report {
     trial.catalog([old_catalog, new_catalog], &moved_schemas(old.contract, new.contract));
 
     let mut report = trial.findings.into_report();
-    report.mark_siblings();
     let operations = before.operations.iter().chain(&after.operations);
     report.scopes =
         operations.map(|operation| scope(graph.node(operation.node), old.remainder)).collect();

@@ -88,6 +88,10 @@ impl<'c> Builder<'c, '_> {
                 choices: _,
                 secret: _,
             } = self.contract.types.get(id);
+            if !node.waypoint.has_name {
+                node.waypoint.schema = Some(origin.span);
+                node.waypoint.has_name = definition.has_name();
+            }
             let pointer = definition.pointer();
             if node.name.is_none() && is_component(pointer) {
                 node.name = Some(Component::Schema(name.wire.clone()));

@@ -438,6 +438,7 @@ impl Build {
         settings.interface = self.interface;
         settings.is_schema_crate = self.only_types;
         settings.is_sdk = self.is_sdk;
+        settings.merges_files = self.merges_files;
         settings.is_tolerant = self.is_tolerant;
         settings.keeps_undeclared = self.keeps_undeclared;
         settings.idempotent.clone_from(&self.idempotent);

@@ -82,6 +82,7 @@ pub fn emit_with_outline(
         sides: options.sides,
         runtime: settings.runtime,
         is_sdk: settings.is_sdk,
+        merges_files: settings.merges_files,
         features,
     };
     let mut outline = Outline::default();
@@ -162,6 +163,7 @@ pub(crate) fn only_types(contract: &Contract, header: &str, serde: Serde) -> Vec
         sides: Sides::Both,
         runtime: TargetRuntime::Current,
         is_sdk: false,
+        merges_files: false,
         features: None,
     };
     types::type_files(&arrange_for(contract, Interface::V1, around.sides), around)

@@ -123,6 +123,8 @@ pub struct Settings {
     pub is_schema_crate: bool,
     /// The types that come from such crates.
     pub shared: SharedTypes,
+    /// The document's files are merged. This only changes the advice on a shared type that differs.
+    pub merges_files: bool,
     /// The current name for each name that a type only has unless files are merged.
     pub former_names: BTreeMap<String, String>,
     /// The document is Swagger 2.0. This changes only warnings, and no code.

@@ -36,12 +36,12 @@ fn inherited_path(folder: &Path, key: &str) -> Option<PathBuf> {
 /// Returns a build that generates the same types as the crate in `folder`. Returns `None` for a
 /// types-only crate, and for a directory that doesn't name a contract.
 pub(crate) fn build_in(folder: &Path) -> Result<Option<Build>, String> {
+    let saved = Config::read(folder)?.filter(|saved| saved.only != Some(Side::Types));
     // `--only types` can override the saved options.
     if folder.join("src/fingerprints.rs").exists() {
         return Ok(None);
     }
 
-    let saved = Config::read(folder)?.filter(|saved| saved.only != Some(Side::Types));
     let Some(saved) = saved else { return Ok(None) };
     let Some(contract) = Contract::new(Inputs::default(), &saved, folder) else { return Ok(None) };
 

@@ -9,7 +9,6 @@ use counterpart_model::{Contract, TypeId};
 
 use super::{Place, named_schemas, real_path, unreferenced};
 use crate::build::Build;
-use crate::config::Config;
 use crate::document::dialect::Dialect;
 use crate::language::Language;
 use crate::options::extern_schemas::{ExternCrate, KEY};
@@ -46,13 +45,7 @@ impl<'b> SchemaFile<'b> {
         of_file.own.formats.clone_from(&build.own.formats);
         of_file.naming.words.clone_from(&build.naming.words);
         // If the crate's own setting is unknown, the compiler checks that it's the same.
-        of_file.merges_files = match build.extern_crates.get(module) {
-            Some(ExternCrate::Directory(folder)) => {
-                Config::read(folder)?.map_or(build.merges_files, |saved| saved.merge_files)
-            }
-            Some(ExternCrate::Build(other)) => other.merges_files,
-            None => build.merges_files,
-        };
+        of_file.merges_files = build.extern_options(module).as_ref().unwrap_or(build).merges_files;
         let generation = Language::OpenApi.run(&of_file, &mut |_| ());
         let dialect = generation.dialect;
         let product = generation.into_product();

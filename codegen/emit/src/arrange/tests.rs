@@ -25,6 +25,7 @@ fn check(fill: impl FnOnce(&mut Contract)) -> String {
         interface: Interface::V1,
         sides: crate::Sides::Both,
         is_sdk: false,
+        merges_files: false,
         features: None,
         runtime: counterpart_model::runtime::TargetRuntime::Current,
     };

@@ -168,6 +168,7 @@ fn problem_types() {
         interface: crate::Interface::V1,
         sides: crate::Sides::Both,
         is_sdk: false,
+        merges_files: false,
         features: None,
         runtime: counterpart_model::runtime::TargetRuntime::Current,
     };

@@ -65,6 +65,7 @@ pub(crate) struct Around<'a> {
     pub sides: Sides,
     pub runtime: TargetRuntime,
     pub is_sdk: bool,
+    pub merges_files: bool,
     /// Set if the crate has a feature for each tag.
     pub features: Option<&'a Features>,
 }
@@ -161,7 +162,7 @@ fn print_definitions(
     let mut implementations = Implementations::default();
     for definition in definitions {
         if let Some(import) = &definition.choices.import {
-            crate::own::shared::print_import(import, &definition.name.rust, sheet);
+            crate::own::shared::print_import(import, &definition.name.rust, around, sheet);
             continue;
         }
         scope.name_patterns_after(&definition.name.rust);

@@ -27,6 +27,7 @@ fn check_with(enums: Enums, fill: impl FnOnce(&mut Contract)) -> String {
         interface: crate::Interface::V1,
         sides: crate::Sides::Both,
         is_sdk: false,
+        merges_files: false,
         features: None,
         runtime: counterpart_model::runtime::TargetRuntime::Current,
     };

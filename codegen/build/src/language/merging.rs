@@ -16,20 +16,6 @@ use crate::product::{Generation, Product};
 
 pub(crate) const KEY: &str = "merge-files";
 
-impl Build {
-    /// Reads an OpenAPI document that's split into files as if it were a single file.
-    ///
-    /// An entry in `components.schemas` that only refers to a whole file, or to a schema of the
-    /// same name in another file, then *is* that schema. This affects type names, discriminators
-    /// and XML element names, so it can change what callers may send. Renamed types keep their
-    /// previous names as hidden aliases.
-    #[must_use]
-    pub fn merge_files(mut self) -> Self {
-        self.merges_files = true;
-        self
-    }
-}
-
 /// What the setting would change for a crate that doesn't have it.
 #[derive(Debug, Default)]
 pub(crate) struct Advice {
@@ -49,6 +35,14 @@ impl Advice {
     ) -> Self {
         let renames_xml = diagnostics.iter().any(|found| found.code == codes::lower::UNMERGED);
         let mut effect = unmerged.compare_with_merged(merged);
+        // If the split makes a discriminator unusable, both of its warnings give the same advice.
+        diagnostics.amend(|found| {
+            let place =
+                found.labels.first().filter(|_| found.code == codes::lower::DISCRIMINATOR)?;
+            let mut warnings = effect.warnings.iter();
+            let cause = warnings.find(|one| one.labels.iter().any(|at| at.span == place.span))?;
+            Some(found.clone().help(cause.help.clone()?))
+        });
         let unlisted = of_merged.iter().filter(|found| found.code == codes::lower::UNLISTED_CHILD);
         unlisted.for_each(|found| effect.warnings.push(found.clone()));
         if !effect.warnings.is_empty() {

@@ -22,6 +22,18 @@ impl Build {
         self.naming.keep_repeated_ids = Some(preferred.into());
         self
     }
+
+    /// Reads an OpenAPI document that's split into files as if it were a single file.
+    ///
+    /// An entry in `components.schemas` that only refers to a whole file, or to a schema of the
+    /// same name in another file, then *is* that schema. This affects type names, discriminators
+    /// and XML element names, so it can change what callers may send. Renamed types keep their
+    /// previous names as hidden aliases.
+    #[must_use]
+    pub fn merge_files(mut self) -> Self {
+        self.merges_files = true;
+        self
+    }
 }
 
 /// Refuses a word that could never have an effect, since names are only split before a capital.

@@ -12,8 +12,9 @@ use crate::Lowered;
 pub(crate) const MERGE_HELP: &str =
     "set `merge-files = true` in `counterpart.toml`, or call `Build::merge_files`";
 
-pub(crate) const MERGE_NOTE: &str = "`merge-files` changes what callers may send, which a \
-                                     comparison with a published version won't show";
+pub(crate) const MERGE_NOTE: &str = "`merge-files` changes what callers may send to match the \
+                                     contract; a comparison with a published version won't show \
+                                     this correction";
 
 /// A union or a parent schema, and the schemas that its discriminator selects.
 #[derive(Debug, Clone)]

@@ -7,12 +7,14 @@ mod refile;
 
 use std::fs;
 use std::path::{Path, PathBuf};
+use std::process::{Command, Stdio};
 
 use counterpart_build::{DocumentInput, LoadedDocument};
 use counterpart_document::load::Disk;
 use counterpart_test_support::components::slow_tests;
 use counterpart_test_support::dependencies::{manifest_table, reusing_cargo};
 use counterpart_test_support::drift::write_if_changed;
+use counterpart_test_support::programs::Program;
 use serde_json::{Value, json};
 
 use crate::command::{folder, text};
@@ -131,14 +133,16 @@ fn a_parent_that_is_never_sent_gets_no_warning() {
 
 #[test]
 fn a_file_is_named_by_its_entry_or_else_its_stem() {
-    let union = "{ oneOf: [{ $ref: cat_v1.yaml }, { $ref: Dog.yaml }], \
+    let union = "{ oneOf: [{ $ref: ./cat_v1.yaml }, { $ref: Dog.yaml }], \
                  discriminator: { propertyName: kind } }";
     let variant = format!("{PET} }}");
     let files = [("Pet.yaml", union), ("cat_v1.yaml", &variant), ("Dog.yaml", &variant)];
     let listed = "Pet: { $ref: Pet.yaml }, Cat: { $ref: cat_v1.yaml }, Tom: { $ref: cat_v1.yaml }";
     let root = project("layouts-files", &document(ENTRY, listed), &files);
     let output = generate(&root);
-    assert_has(&output, &["CP1162", "CP1166", "{ 'Cat': 'cat_v1.yaml', 'Dog': 'Dog.yaml' }"]);
+    assert_has(&output, &["CP1162", "CP1166", "{ 'Cat': './cat_v1.yaml', 'Dog': 'Dog.yaml' }"]);
+    let advice: Vec<&str> = output.lines().filter(|line| line.contains("add `mapping")).collect();
+    assert!(matches!(advice[..], [first, second] if first == second), "{output}");
 
     set_options(&root, KEY);
     assert!(!generate(&root).contains("CP11"));
@@ -285,6 +289,32 @@ fn tools_only_merge_files_if_the_project_does() {
 }
 
 #[test]
+fn conform_only_merges_files_if_the_project_does() {
+    let listing = |content: &str| {
+        format!(
+            "openapi: 3.1.0
+info: {{ title: Pets, version: 1.0.0 }}
+paths: {{ /pet: {{ get: {{ responses: {{ '200': {{ description: A., content: {{ application/json: {content} }} }} }} }} }} }}
+"
+        )
+    };
+    // The server's cat has no name, which only matters if `Pet` has children.
+    let server = listing("{ example: { kind: Cat } }");
+    let files = [("models.yaml", FAMILY), ("server.yaml", &server)];
+    let root =
+        project("layouts-conform", &listing("{ schema: { $ref: 'models.yaml#/Pet' } }"), &files);
+    let mut mock = Command::new(env!("CARGO_BIN_EXE_counterpart"));
+    mock.args(["mock", "server.yaml", "--listen", "0"]).current_dir(&root);
+    let mut mock = Program::start(mock.stdout(Stdio::piped()).stderr(Stdio::null()));
+    let conform =
+        format!("conform http://{} --timeout=120 --time=600", mock.read_address().unwrap());
+
+    run(&root, &conform, 0);
+    set_options(&root, KEY);
+    assert_has(&run(&root, &conform, 1), &["`name`"]);
+}
+
+#[test]
 fn accepted_ids_match_with_and_without_the_key() {
     let models = "Pet: { type: object, properties: { name: { type: string, maxLength: 9 }, \
                   data: { type: string, contentSchema: { items: { $ref: '#/Cat' } } } } }
@@ -336,6 +366,45 @@ fn an_accepted_id_only_matches_its_own_change_among_several_at_one_position() {
             write_if_changed(&root.join("accepted.txt"), id);
             let output = run(&root, &format!("{diff} --format accepted"), 1);
             assert!(output.contains(open) && !output.contains(accepted), "{output}");
+        }
+    }
+}
+
+#[test]
+fn accepted_ids_match_if_merging_renames_several_removed_variants() {
+    let variant = |name| format!("{{ required: [{name}], properties: {{ {name}: {{}} }} }}");
+    let models = format!("Fox: {}\nHen: {}", variant("fox"), variant("hen"));
+    let (fox, hen) = (variant("fox"), variant("hen"));
+    let diff = "diff old/openapi.yaml openapi.yaml --accept accepted.txt";
+
+    // These are the IDs that 0.1.9 prints. It takes the variants in `models.yaml` for one change.
+    for ([first, second], ids) in [
+        (["fox_v1.yaml", "hen_v1.yaml"], &["1fc6bffe9b28", "1fc42081ac94"][..]),
+        (["models.yaml#/Fox", "models.yaml#/Hen"], &["8b5db4b6de39"]),
+    ] {
+        let listed = format!("Fox: {{ $ref: '{first}' }}, Hen: {{ $ref: '{second}' }}");
+        let union = |rest: &str| {
+            document(
+                &format!("{{ anyOf: [{{ type: string }}, {{ type: integer }}, {rest}] }}"),
+                &listed,
+            )
+        };
+        let root = project("layouts-renamed-variants", &union(""), &[]);
+        let old = union(&format!("{{ $ref: '{first}' }}, {{ $ref: '{second}' }}"));
+        write_if_changed(&root.join("old/openapi.yaml"), &old);
+        for (file, text) in [("fox_v1.yaml", &fox), ("hen_v1.yaml", &hen), ("models.yaml", &models)]
+        {
+            write_if_changed(&root.join(file), text);
+            write_if_changed(&root.join("old").join(file), text);
+        }
+
+        for options in ["", KEY] {
+            set_options(&root, options);
+            for count in 0..=ids.len() {
+                let lines = ids[..count].iter().map(|id| format!("request-variant-removed:{id}"));
+                write_if_changed(&root.join("accepted.txt"), &Vec::from_iter(lines).join("\n"));
+                run(&root, diff, i32::from(count < ids.len()));
+            }
         }
     }
 }
@@ -408,6 +477,25 @@ extern-schemas.'../openapi.yaml' = '::api'\ndependencies.api.path = '../api'\n"
         }
         assert_has(&read(&root, "shop/src/types.rs"), &["pub use ::api::types::Pet;"]);
     }
+}
+
+#[test]
+fn the_compiler_names_the_key_if_the_lenders_options_are_unknown() {
+    let document = document("{ $ref: 'models.yaml#/Pet' }", "");
+    let root =
+        project("layouts-registry", &document, &[("models.yaml", &format!("Pet: {PET} }}"))]);
+    let borrowing = "extern-schemas.'../models.yaml' = '::common'\ndependencies.common";
+    for (key, mentions) in [("", 0), (KEY, 2)] {
+        set_options(&root, &format!("{key}\n{borrowing} = '1'"));
+        generate(&root);
+        assert_eq!(read(&root, "api/src/types.rs").matches("`merge-files`").count(), mentions);
+    }
+
+    // Options that can't be read don't count as unknown.
+    set_options(&root, &format!("{borrowing}.path = '../common'"));
+    write_if_changed(&root.join("common/src/fingerprints.rs"), "");
+    write_if_changed(&root.join("common/counterpart.toml"), "merge-files = 7");
+    assert_has(&run(&root.join("api"), "generate", 2), &["common", "counterpart.toml"]);
 }
 
 const PROGRAM: &str = r#"

@@ -247,7 +247,6 @@ impl<'a> SchemaReader<'a> {
         variants: &[VariantFacts<'a>],
         mapping: &[(&'a str, Node<'a>, Node<'a>)],
     ) {
-        let workspace = self.resolver.workspace();
         let files = variants.iter().filter_map(|variant| Some(variant.pointed?.target));
         let entries: Vec<(&str, String)> = files
             .filter(|file| file.parent().is_none())
@@ -256,11 +255,27 @@ impl<'a> SchemaReader<'a> {
                 let is_its_entry = |(.., to): &&(_, _, Node<'a>)| self.entries.target(*to) == file;
                 let meant = mapping.iter().find(is_its_entry).map(|(value, ..)| *value);
                 let value = meant.or_else(|| self.entries.name(file))?;
-                Some((value, reference_to(workspace, discriminator, file)))
+                Some((value, self.variant_reference(discriminator, file, variants)))
             })
             .collect();
         let why = "a schema in a file of its own has no value for the property";
         self.report_unusable(discriminator, why, &mapping_advice(discriminator, &entries));
+    }
+
+    /// Returns a reference to a variant's schema, spelled as in the union if that's in the same
+    /// file. Some tools compare the texts.
+    fn variant_reference(
+        &self,
+        from: Node<'a>,
+        schema: Node<'a>,
+        variants: &[VariantFacts<'a>],
+    ) -> String {
+        let variant = variants.iter().find(|variant| {
+            variant.node.source() == from.source()
+                && variant.pointed.is_some_and(|pointed| pointed.target == schema)
+        });
+        let written = variant.and_then(|variant| variant.node.get("$ref")?.as_str());
+        written.map_or_else(|| reference_to(self.resolver.workspace(), from, schema), str::to_owned)
     }
 
     fn report_unusable(&mut self, discriminator: Node<'a>, why: &str, help: &str) {
@@ -319,7 +334,7 @@ impl<'a> SchemaReader<'a> {
             let help = match targets.find(|own| self.facts(*own).place() == meant) {
                 Some(own) => format!(
                     "refer to the schema that the union refers to: `{}`",
-                    reference_to(self.resolver.workspace(), *node, own)
+                    self.variant_reference(*node, own, variants)
                 ),
                 None => "add the schema to the union, or remove the entry".to_owned(),
             };

@@ -13,7 +13,6 @@ use crate::build::Build;
 use crate::output::reserved_names;
 use crate::product::{Changes, Generation, Product, Stage};
 use crate::versions::diff::Verdict;
-use crate::versions::replace;
 
 /// The steps that differ between languages. A value is the present version of a contract.
 pub(crate) trait Stages: Sized {
@@ -77,6 +76,7 @@ pub(crate) fn run<S: Stages>(
     generation.version = Some(present.contract().version().clone());
 
     progress(Stage::Check);
+    generation.inputs.clone_from(&build.inputs);
     // Clients of progenitor name no version.
     if !build.is_for_progenitor() {
         generation.published_versions =
@@ -191,15 +191,14 @@ fn compare<S: Stages>(
     generation: &mut Generation,
 ) {
     let place = generation.version_place;
-    let can_replace = generation.can_replace();
-    let product = &mut generation.product;
     if let Some(error) = place.and_then(|place| check_version(present, published, place)) {
-        product.diagnostics.push(if can_replace { error.help(replace::HELP) } else { error });
+        let error = generation.replace_help().into_iter().fold(error, Diagnostic::help);
+        generation.product.diagnostics.push(error);
     }
     let last = published
         .last()
         .filter(|last| place.is_none() || last.version().text != present.version().text);
-    product.changes = last.map(|last| {
+    generation.product.changes = last.map(|last| {
         let mut notes: Vec<_> =
             present.changes_since(last).iter().map(ToString::to_string).collect();
         // An empty list would claim that nothing has changed.

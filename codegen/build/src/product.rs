@@ -35,6 +35,8 @@ pub struct Generation {
     pub(crate) dialect: Option<crate::document::dialect::Dialect>,
     /// The place where the contract declares its version.
     pub(crate) version_place: Option<Span>,
+    /// The files or directories that the build was given.
+    pub(crate) inputs: Vec<PathBuf>,
     pub(crate) published_versions: Vec<PathBuf>,
     /// True if one of those has the current version.
     pub(crate) is_published: bool,
@@ -84,6 +86,7 @@ impl Generation {
             version: None,
             dialect: None,
             version_place: None,
+            inputs: Vec::new(),
             published_versions: Vec::new(),
             is_published: false,
             verdict: None,

@@ -6,7 +6,6 @@ use std::path::{Path, PathBuf};
 use counterpart_diagnostic::{Diagnostic, Span, codes};
 
 use super::directory::{entries, published_folder, version_of};
-use super::replace;
 use super::snapshot::Snapshot;
 use crate::product::{Generation, Product};
 use crate::project::{Project, ProjectKind};
@@ -61,7 +60,7 @@ pub(crate) enum Publisher {
 
 impl Publisher {
     pub(crate) fn publish(self, generation: &mut Generation) -> io::Result<Publication> {
-        let help = if generation.can_replace() { replace::HELP } else { BUMP };
+        let help = generation.replace_help().unwrap_or(BUMP);
         let draft = self.draft(generation)?;
         draft
             .map_or(Ok(Publication::Rejected), |draft| draft.publish(&mut generation.product, help))
@@ -223,6 +222,6 @@ fn protos(folder: &Path) -> io::Result<Snapshot> {
 }
 
 /// Returns true for a proto or its declarations.
-pub(super) fn is_proto_source(path: &Path) -> bool {
+fn is_proto_source(path: &Path) -> bool {
     counterpart_proto::is_proto_file(path) || path.to_string_lossy().ends_with(".counterpart.toml")
 }

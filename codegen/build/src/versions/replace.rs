@@ -5,29 +5,28 @@ use std::path::{Path, PathBuf};
 use std::{fs, io};
 
 use counterpart_diagnostic::Diagnostics;
-use counterpart_proto::Role;
 
-use super::directory::version_of;
-use super::publish::{Publication, is_proto_source};
+use super::directory::{published_folder, version_of};
+use super::publish::Publication;
 use super::snapshot::{MANIFEST, Manifest};
-use crate::drift;
 use crate::language::Language;
 use crate::product::{Changes, Generation};
+use crate::project::is_project_document;
+use crate::{drift, write};
 
-/// The help for an unchanged version whose snapshot can be replaced.
-pub(crate) const HELP: &str = "bump the version, or if this contract has no releases, accept the \
-                               changes with `counterpart publish --replace`";
+const HELP: &str = "bump the version, or if this contract has no releases, accept the changes with \
+                    `counterpart publish --replace`";
 
 impl Generation {
     /// Returns true if the contract has a single snapshot, and that has the current version.
     #[doc(hidden)]
     pub fn can_replace(&self) -> bool {
-        let ([path], Some(version)) = (self.published_versions.as_slice(), &self.version) else {
-            return false;
-        };
-        // An overlay that sets the version also applies to snapshots, so the name must match too.
-        let mut inside = path.ancestors().take_while(|one| !one.ends_with("published"));
-        self.is_published && inside.any(|entry| version_of(entry) == version.text)
+        self.sole_snapshot().is_some()
+    }
+
+    /// Returns the help for an unchanged version, if [`replace`](Self::replace) would work.
+    pub(crate) fn replace_help(&self) -> Option<&'static str> {
+        self.check_ownership(self.sole_snapshot()?).ok().map(|()| HELP)
     }
 
     /// Publishes this generation in place of the snapshot that `compared` was compared with, and
@@ -39,20 +38,18 @@ impl Generation {
     /// Fails if a file can't be read or written, or may belong to another contract.
     #[doc(hidden)]
     pub fn replace(&mut self, compared: &Self) -> io::Result<Publication> {
-        let is_allowed = compared.can_replace() && !self.product.has_errors();
-        let publisher = self.publisher.clone().filter(|_| is_allowed);
+        let publisher = self.publisher.clone().filter(|_| !self.product.has_errors());
         let Some(draft) = publisher.map_or(Ok(None), |publisher| publisher.draft(self))? else {
             return Ok(Publication::Rejected);
         };
-        // For a split document, the published path is that of the root file inside the snapshot.
-        let mut entries = compared.published_versions.iter().flat_map(|path| path.ancestors());
-        let Some(old) = entries.find(|entry| entry.parent() == draft.target.parent()) else {
+        let old = compared.sole_snapshot().filter(|old| old.parent() == draft.target.parent());
+        let Some(old) = old else {
             return Ok(Publication::Rejected);
         };
         if draft.equals(old)? {
             return Ok(Publication::Unchanged(old.to_owned()));
         }
-        compared.check_ownership(old, &draft.target)?;
+        compared.check_ownership(old)?;
 
         let since = version_of(old);
         let publication = draft.write(&self.product)?;
@@ -66,8 +63,23 @@ impl Generation {
         Ok(publication)
     }
 
-    /// Fails if replacing `old` with `target` would affect anything but this contract's snapshot.
-    fn check_ownership(&self, old: &Path, target: &Path) -> io::Result<()> {
+    /// Returns the file or directory of the only snapshot, if that has the current version.
+    fn sole_snapshot(&self) -> Option<&Path> {
+        let [path] = self.published_versions.as_slice() else { return None };
+        let snapshot = if self.language == Language::OpenApi {
+            // For a split document, the path is that of the root file inside the snapshot.
+            let folder = published_folder(self.inputs.first()?);
+            path.ancestors().find(|entry| entry.parent() == Some(&folder))?
+        } else {
+            Some(path.as_path()).filter(|path| path.join(MANIFEST).is_file())?
+        };
+        // An overlay that sets the version also applies to snapshots, so the name must match too.
+        (self.is_published && version_of(snapshot) == self.version.as_ref()?.text)
+            .then_some(snapshot)
+    }
+
+    /// Fails if replacing `old` would affect anything but this contract's snapshot.
+    fn check_ownership(&self, old: &Path) -> io::Result<()> {
         let refuse = |path: &Path, reason: &str| {
             Err(io::Error::other(format!("`{}` {reason}, so nothing was replaced", path.display())))
         };
@@ -76,9 +88,11 @@ impl Generation {
             return refuse(old, "is still used by the current contract");
         }
 
-        let foreign = if target != old && target.exists() {
-            Some(target.to_owned())
-        } else if self.has_other_source(old) || self.has_namesake(old) {
+        // A document that has been split needs a directory in place of its file.
+        let directory = old.with_file_name(version_of(old));
+        let foreign = if old.is_file() && self.product.documents.len() > 1 && directory.exists() {
+            Some(directory)
+        } else if self.is_contested(old)? {
             Some(old.to_owned())
         } else {
             self.stray_file(old)?
@@ -86,38 +100,60 @@ impl Generation {
         foreign.map_or(Ok(()), |path| refuse(&path, "may belong to another contract"))
     }
 
-    /// Returns true if the snapshot seems to be of another input with the same name: `api.yaml`,
-    /// `api.json`, `api.proto` and the directory `api` all publish to `published/api/`.
-    fn has_other_source(&self, snapshot: &Path) -> bool {
-        if snapshot.is_file() {
-            let documents = &self.product.documents;
-            let owner = documents.first().zip(snapshot.extension());
-            let owner = owner.map(|(own, extension)| own.with_extension(extension));
-            return owner.is_some_and(|owner| owner.exists() && !documents.contains(&owner));
-        }
-        Manifest::read(snapshot, &mut Diagnostics::default()).is_some_and(|manifest| {
-            let mut entries = self.copy.iter().filter(|file| file.role == Role::Entry);
-            !entries.any(|file| manifest.entries.contains(&snapshot.join(&file.path)))
-        })
+    /// Returns true if other inputs publish to the same directory, unless the snapshot is named
+    /// after this contract's files and after none of theirs.
+    fn is_contested(&self, snapshot: &Path) -> io::Result<bool> {
+        let manifest = Manifest::read(snapshot, &mut Diagnostics::default());
+        let roots = manifest.as_ref().map_or(&self.published_versions, |found| &found.entries);
+        let is_root = |file: &Path| {
+            let mut ends = roots.iter().flat_map(|root| root.strip_prefix(snapshot));
+            snapshot.is_dir() && ends.any(|end| file.ends_with(end))
+        };
+        let is_source = |file: &PathBuf| {
+            is_root(file) || (snapshot.is_file() && file.extension() == snapshot.extension())
+        };
+
+        let inputs: Vec<PathBuf> = real_paths(&self.inputs).collect();
+        let (own, others): (Vec<_>, Vec<_>) =
+            self.claimants(is_root)?.into_iter().partition(|file| {
+                let is_own = |file: &Path| inputs.iter().any(|input| file.starts_with(input));
+                is_own(file) || file.canonicalize().is_ok_and(|target| is_own(&target))
+            });
+        Ok(!others.is_empty() && (others.iter().any(is_source) || !own.iter().any(is_source)))
     }
 
-    /// Returns true if another input publishes a file of the same name to the same directory, as
-    /// `shop.proto` and `shop/shop.proto` do. The snapshot could then be of either.
-    fn has_namesake(&self, snapshot: &Path) -> bool {
-        let Some(name) = snapshot.parent().and_then(Path::file_name) else { return false };
-        let published = snapshot.ancestors().nth(2).filter(|path| path.ends_with("published"));
-        let Some(inputs) = published.and_then(Path::parent) else { return false };
-
-        let mut candidates = Vec::new();
-        for entry in self.copy.iter().filter(|file| file.role == Role::Entry) {
-            let path = Path::new(&entry.path);
-            candidates.push(inputs.join(name).join(path));
-            if path.with_extension("") == Path::new(name) {
-                candidates.push(inputs.join(path));
+    /// Returns the files of every input that publishes where one of this contract's inputs does:
+    /// `api.yaml`, `api.json`, `api.proto` and the directory `api` all use `published/api/`. So
+    /// does `api.proto other.proto`, which is why neighbors that the snapshot lists count too.
+    fn claimants(&self, is_root: impl Fn(&Path) -> bool) -> io::Result<Vec<PathBuf>> {
+        // Like a snapshot, an input is named by its stem, or by its whole name if it's a directory.
+        let name = version_of;
+        let mut files = Vec::new();
+        for input in &self.inputs {
+            let input = if input.file_name().is_some() {
+                std::path::absolute(input)
+            } else {
+                input.canonicalize()
+            }?;
+            for entry in fs::read_dir(input.parent().unwrap_or(&input).canonicalize()?)? {
+                let path = entry?.path();
+                // The first release put a project's versions where those of `openapi.yaml` go.
+                let is_legacy = name(&input) == "openapi"
+                    && is_project_document(&path)
+                    && !published_folder(&path).exists();
+                let is_listed = input.is_file() && is_root(&path);
+                if name(&path) != name(&input) && !is_legacy && !is_listed {
+                    continue;
+                }
+                match self.language {
+                    _ if !path.is_dir() => files.push(path),
+                    Language::Proto => files.extend(write::files_below(&path)?),
+                    Language::Crd => files.extend(counterpart_crd::definitions_in(&path)?),
+                    Language::OpenApi => {}
+                }
             }
         }
-        let own: Vec<PathBuf> = real_paths(&self.product.documents).collect();
-        real_paths(&candidates).any(|file| !own.contains(&file))
+        Ok(files)
     }
 
     /// Finds a file in the snapshot that `publish` didn't put there. Hidden files count too.
@@ -131,10 +167,8 @@ impl Generation {
                 }
                 continue;
             }
-            // A project's snapshot has all its protos, even those that nothing imports.
             let is_own = path.canonicalize().is_ok_and(|path| loaded.contains(&path))
-                || (self.language != Language::OpenApi
-                    && (path == snapshot.join(MANIFEST) || is_proto_source(&path)));
+                || (self.language != Language::OpenApi && path == snapshot.join(MANIFEST));
             if !is_own {
                 return Ok(Some(path));
             }

@@ -2,7 +2,10 @@
 
 use std::fs;
 
-use super::{DRY_RUN, ORDERS, edit, project};
+use counterpart_test_support::drift::write_if_changed;
+
+use super::{DRY_RUN, ORDERS, PROTO, edit, project};
+use crate::command::folder;
 use crate::init::{contents, read};
 use crate::workspace::run;
 
@@ -151,13 +154,70 @@ fn protos_with_the_same_file_names_do_not_replace_each_other() {
 }
 
 #[test]
+fn errors_only_suggest_replacing_a_snapshot_of_their_own_contract() {
+    let document = ORDERS.replace("{ $ref: 'order.yaml' }", "{}");
+    let changed = document.replace("parameters: []", DRY_RUN);
+    let referring = ORDERS.replace("order.yaml", "openapi.yml#/components/schemas/Order");
+    let lending = format!("{document}components: {{ schemas: {{ Order: {{ type: string }} }} }}");
+    let (field, import) = (PROTO.replace("id = 1", "id = 2"), "import 'shop/shop.proto'; service");
+    let importing = PROTO.replace("package shop", "package front").replace("service", import);
+    let back = PROTO.replace("package shop", "package back");
+    // Each row has the published inputs, their file and text, and another contract's file and text.
+    for (index, (owner, file, text, other, other_text)) in [
+        ("openapi.yml", "openapi.yml", &*document, "openapi.yaml", &*changed),
+        ("openapi.yml", "openapi.yml", &lending, "openapi.yaml", &referring),
+        ("shop", "shop/shop.proto", PROTO, "shop.proto", &field),
+        ("shop.proto back.proto", "back.proto", &back, "shop.proto", PROTO),
+        ("shop", "shop/shop.proto", PROTO, "shop.proto", &importing),
+    ]
+    .into_iter()
+    .enumerate()
+    {
+        let folder = folder(&format!("drift-replace-foreign-{index}"));
+        write_if_changed(&folder.join(file), text);
+        write_if_changed(&folder.join(other), other_text);
+        for declarations in ["shop.counterpart.toml", "shop/shop.counterpart.toml"] {
+            write_if_changed(&folder.join(declarations), "version = '1.0.0'\n");
+        }
+        run(&folder, &format!("publish {owner}"), 0);
+
+        let before = contents(&folder.join("published"));
+        let printed = run(&folder, &format!("check {other}"), 1);
+        assert!(printed.contains("CP3001") && !printed.contains("--replace"), "{printed}");
+        assert!(
+            run(&folder, &format!("publish {other} --replace"), 2).contains("another contract")
+        );
+        assert_eq!(contents(&folder.join("published")), before);
+    }
+}
+
+#[test]
+fn a_renamed_document_keeps_its_snapshot_unless_that_could_be_a_projects() {
+    let folder = project("replace-renamed", &["openapi.yaml"]);
+    let document = ORDERS.replace("{ $ref: 'order.yaml' }", "{}");
+    fs::write(folder.join("openapi.yaml"), &document).unwrap();
+    run(&folder, "publish openapi.yaml", 0);
+    fs::remove_file(folder.join("openapi.yaml")).unwrap();
+    fs::write(folder.join("openapi.yml"), document.replace("Done.", "Finished.")).unwrap();
+    run(&folder, "publish openapi.yml --replace", 0);
+
+    // The first release published a project's document straight into `published`.
+    fs::write(folder.join("contract.toml"), "name = 'shop'\ndocument = 'shop.yml'\n").unwrap();
+    fs::write(folder.join("shop.yml"), &document).unwrap();
+    edit(&folder.join("openapi.yml"), "Finished.", "Over.");
+    let printed = run(&folder, "publish openapi.yml", 1);
+    assert!(printed.contains("CP3002") && !printed.contains("--replace"), "{printed}");
+    assert!(run(&folder, "publish openapi.yml --replace", 2).contains("another contract"));
+}
+
+#[test]
 fn files_that_were_added_to_a_snapshot_are_kept() {
     let folder = project("replace-stray", &["shop.proto"]);
     fs::write(folder.join("shop.counterpart.toml"), "version = '1.0.0'\n").unwrap();
     run(&folder, "publish shop.proto", 0);
     edit(&folder.join("shop.proto"), "id = 1", "id = 2");
 
-    for name in ["NOTES.md", ".notes"] {
+    for name in ["NOTES.md", ".notes", "other.proto"] {
         let stray = folder.join("published/shop/1.0.0").join(name);
         fs::write(&stray, "").unwrap();
         assert!(run(&folder, "publish shop.proto --replace", 2).contains(name));

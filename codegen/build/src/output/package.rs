@@ -11,6 +11,7 @@ use super::publishing_notes::publishing_notes;
 use crate::build::Build;
 use crate::language::Language;
 use crate::product::Generation;
+use crate::runtime_pin::RUNTIMES;
 
 /// Files of the crate's owner that its users need. Cargo adds the README and the `license-file` by
 /// itself.
@@ -18,9 +19,6 @@ const OWN_FILES: [&str; 3] = ["CHANGELOG.md", "LICENSE*", "examples"];
 
 /// The `rust-version` of the runtime `counterpart`, and so of crates from OpenAPI.
 const OLDEST_RUST: &str = "1.88";
-
-const RUNTIMES: [&str; 4] =
-    ["counterpart", "counterpart-grpc", "counterpart-kube", "counterpart-kube-any-version"];
 
 impl Generation {
     /// Returns notes on what to do or know before publishing the crate. The list is empty unless
@@ -102,7 +100,7 @@ fn add_runtime_version(build: &Build, manifest: &mut ManifestText) {
     };
     for line in manifest.lines_mut("dependencies") {
         let Some((name, source)) = line.split_once(" = { ") else { continue };
-        if RUNTIMES.contains(&name)
+        if RUNTIMES.iter().any(|(runtime, _)| *runtime == name)
             && (source.starts_with("path = ") || source.starts_with("git = "))
         {
             *line = format!("{name} = {{ version = \"{version}\", {source}");

@@ -6,7 +6,6 @@ use std::path::{Path, PathBuf};
 
 use counterpart_diagnostic::render::{self, Style};
 
-use crate::build::Build;
 use crate::config::{
     PinChange, SavedCrate, check_saved_runtimes, mixed_runtimes_warning, runtime_warning,
     saved_crates, source_of_this_library,
@@ -60,8 +59,13 @@ pub fn generate_workspace(folder: impl AsRef<Path>) -> Result<GeneratedWorkspace
             workspace.warnings.extend(runtime_warning(build, &saved.folder, &generator));
         }
         let product = build.and_then(|build| {
-            let product = generate(&build, &saved.folder)?;
-            workspace.changes += &build.changes_since_generated(&saved.folder, &product);
+            let generation = build.generate(&mut |_| ())?;
+            workspace.changes +=
+                &build.changes_since_generated(&saved.folder, generation.product());
+            workspace.changes.extend(generation.unpublished_note(&saved.folder));
+
+            let mut product = generation.into_product();
+            write::spare_inputs(&saved.folder, &mut product.files, &product.documents);
             Ok(product)
         });
         if let Ok(product) = &product {
@@ -166,8 +170,8 @@ impl GeneratedWorkspace {
     /// crate was last generated.
     ///
     /// Each change that may still compile gets a line that says what to check, and the others are
-    /// counted. The text is empty if no contract has changed, and [`write`](Self::write) doesn't
-    /// affect it.
+    /// counted. A note follows if a changed crate's version isn't published, but earlier ones are.
+    /// The text is empty if nothing has changed, and [`write`](Self::write) doesn't affect it.
     pub fn changes(&self) -> &str {
         &self.changes
     }
@@ -224,12 +228,6 @@ impl fmt::Debug for WorkspaceError {
 }
 
 impl std::error::Error for WorkspaceError {}
-
-fn generate(build: &Build, folder: &Path) -> Result<Product, String> {
-    let mut product = build.generate(&mut |_| ())?.into_product();
-    write::spare_inputs(folder, &mut product.files, &product.documents);
-    Ok(product)
-}
 
 fn diagnostics_text(product: &Product) -> String {
     render::text(&product.diagnostics, &product.sources, Style::Plain)

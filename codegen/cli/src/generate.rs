@@ -6,7 +6,6 @@ use std::path::Path;
 use counterpart_build::Generation;
 use counterpart_build::config::{self, PinChange, SavedCrate};
 use counterpart_build::write::{self, File};
-use counterpart_diagnostic::render;
 
 use crate::arguments::{CrateOptions, Format, Generate};
 use crate::exit_status::ExitStatus;
@@ -91,7 +90,7 @@ pub(crate) fn generate_crate(
     // Writing replaces the crate's copy of the old contract.
     let changes = target.build.changes_since_generated(&target.folder, generation.product());
     let moved_schema = generation.moved_schema_note(&target.folder);
-    let unpublished = unpublished_note(&target.folder, &generation).unwrap_or_default();
+    let unpublished = generation.unpublished_note(&target.folder).unwrap_or_default();
     // A search from before the crate existed doesn't know its manifest.
     if !target.folder.join("Cargo.toml").exists() {
         *surveys = Surveys::default();
@@ -122,21 +121,6 @@ pub(crate) fn generate_crate(
     report::print_failure(generation.product());
     let fails = generation.product().is_faulty() || (arguments.check && !is_current);
     Ok(if fails { ExitStatus::Failure } else { ExitStatus::Success })
-}
-
-/// Returns a note if the crate is about to change, and has an unpublished version. Code that names
-/// the current version always compiles, so the protection of the earlier ones has lapsed.
-fn unpublished_note(folder: &Path, generation: &Generation) -> Option<String> {
-    let version = generation.version().filter(|_| generation.is_unpublished())?;
-    let mut difference = write::compare(folder, &generation.product().files).ok()?;
-    difference.foreign.clear();
-    (!difference.is_empty()).then(|| {
-        format!(
-            "note: version {} isn't published, so further edits won't fail the build until it is; \
-             run `counterpart publish` when it's ready\n",
-            render::escape(&version.text)
-        )
-    })
 }
 
 /// Returns true if the folder has the generated files afterwards.

@@ -417,8 +417,8 @@ pub(crate) const ROWS: &[Row] = &[
     Row {
         name: "scope required",
         edits: &[("[{ bearer: [] }]", "[{ bearer: [admin] }]")],
-        server: &[Listed("with scopes admin")],
-        client: &[Listed("with scopes admin")],
+        server: &[Listed("callers now need the `admin` scope")],
+        client: &[Listed("callers now need the `admin` scope")],
     },
     Row {
         name: "query parameter moved into the path",

@@ -1,33 +1,58 @@
-//! Works out which credentials a stricter `security` requirement asks for.
+//! Works out what a changed `security` requirement means for callers.
 
 use std::collections::{BTreeMap, BTreeSet};
 
 use counterpart_check::verdict::Change;
 use counterpart_model::{Contract, Operation, SchemeKind};
 
-use super::advice::ALTERNATIVE_REMOVED;
+use super::advice::{ALTERNATIVE_REMOVED, NOW_PUBLIC, SCOPE_REQUIRED};
 use super::openapi::Operations;
 
 /// The kind and scopes of each scheme that an alternative requires, by its field in `Credentials`.
 type Alternative<'c> = BTreeMap<&'c str, (&'c SchemeKind, BTreeSet<&'c String>)>;
 
-/// Names the fields of `Credentials` that a change's operations now use, or records that they only
-/// lost an alternative.
-pub(super) fn refine(change: &mut Change, versions: &[(&Contract, Operations<'_>); 2]) {
-    let [old, new] = versions.each_ref().map(|(contract, operations)| {
-        let operation = change.operations.first().and_then(|name| operations.get(name));
-        operation.map(|operation| alternatives(contract, operation)).unwrap_or_default()
-    });
-
-    let changed = new.iter().filter(|one| !one.is_empty() && !old.contains(one));
-    let choices: BTreeSet<String> = changed.map(|one| new_schemes(one, &old)).collect();
-    if choices.is_empty() && new.len() < old.len() {
-        change.rule = &ALTERNATIVE_REMOVED;
-    } else if choices.is_empty() {
-        change.rust_name = Some("the required credentials".to_owned());
-    } else {
-        change.rust_name = Some(Vec::from_iter(choices).join(" or "));
+/// Replaces each change of `security` with one for each of its operations, since the same edit can
+/// leave them with different requirements.
+pub(super) fn refine(
+    changes: Vec<Change>,
+    versions: &[(&Contract, Operations<'_>); 2],
+) -> Vec<Change> {
+    let (security, mut all): (Vec<_>, Vec<_>) = changes
+        .into_iter()
+        .partition(|change| ["security-tightened", "security-relaxed"].contains(&change.rule.id));
+    for Change { rule, sentence, breaks, operations, .. } in security {
+        for name in operations {
+            let [old, new] = versions.each_ref().map(|(contract, operations)| {
+                let operation = operations.get(&name);
+                operation.map(|operation| alternatives(contract, operation)).unwrap_or_default()
+            });
+            let change = Change::new(rule, "", &sentence).breaking(breaks).operations([name]);
+            all.push(describe(change, &old, &new));
+        }
     }
+    all
+}
+
+/// Chooses the rule for one operation's change, and names the credentials that it now needs.
+fn describe(mut change: Change, old: &[Alternative<'_>], new: &[Alternative<'_>]) -> Change {
+    let is_public = |all: &[Alternative<'_>]| all.is_empty() || all.iter().any(BTreeMap::is_empty);
+    if is_public(new) && !is_public(old) {
+        change.rule = &NOW_PUBLIC;
+    } else if let Some(sentence) = added_scopes(old, new) {
+        (change.rule, change.sentence) = (&SCOPE_REQUIRED, sentence);
+    } else if change.rule.id == "security-tightened" {
+        let changed = new.iter().filter(|one| !one.is_empty() && !old.contains(one));
+        let choices: BTreeSet<String> = changed.map(|one| new_schemes(one, old)).collect();
+        if choices.is_empty() && new.len() < old.len() {
+            change.rule = &ALTERNATIVE_REMOVED;
+        } else if choices.is_empty() {
+            change.rust_name = Some("the required credentials".to_owned());
+        } else {
+            change.rust_name = Some(Vec::from_iter(choices).join(" or "));
+        }
+        change.edit_key = Some(format!("{}\n{:?}", change.sentence, change.rust_name));
+    }
+    change
 }
 
 fn alternatives<'c>(contract: &'c Contract, operation: &'c Operation) -> Vec<Alternative<'c>> {
@@ -39,6 +64,30 @@ fn alternatives<'c>(contract: &'c Contract, operation: &'c Operation) -> Vec<Alt
         schemes.collect()
     });
     all.collect()
+}
+
+/// Names the scopes that callers now need. Returns `None` if there are none, or if the alternatives
+/// differ in more than their scopes.
+fn added_scopes(old: &[Alternative<'_>], new: &[Alternative<'_>]) -> Option<String> {
+    let mut gone: Vec<_> = old.iter().filter(|one| !new.contains(one)).collect();
+    let mut needs = Vec::new();
+    for after in new.iter().filter(|one| !old.contains(one)) {
+        let is_alike = |other: &Alternative<'_>| other.keys().eq(after.keys());
+        // Callers can avoid a scope if another alternative has the same schemes.
+        if new.iter().filter(|other| is_alike(other)).count() > 1 {
+            return None;
+        }
+        let before = gone.remove(gone.iter().position(|other| is_alike(other))?);
+        for ((name, (kind, scopes)), (old_kind, old_scopes)) in after.iter().zip(before.values()) {
+            if kind != old_kind {
+                return None;
+            }
+            let added = scopes.difference(old_scopes);
+            needs.extend(added.map(|scope| format!("the `{scope}` scope for `{name}`")));
+        }
+    }
+    (gone.is_empty() && !needs.is_empty())
+        .then(|| format!("callers now need {}", needs.join(" and ")))
 }
 
 /// Names the schemes that no old alternative had. If there are none, the scopes or the combination

@@ -28,15 +28,17 @@ use counterpart_emit::{File, Sides};
 
 use self::advice::{Outcome, RUN_DIFF};
 use crate::build::Build;
-use crate::product::Product;
+use crate::output::generated_files::had_copy;
+use crate::product::{Generation, Product};
+use crate::write;
 
 /// The number of operations, functions or fields that a line names.
 const MAX_NAMES: usize = 3;
 
 impl Build {
     /// Returns a note about the changes between the crate in `folder` and `product`, which must not
-    /// have been written yet. It's empty if nothing changed, or if the crate has no copy of its
-    /// contract.
+    /// have been written yet. It's empty if nothing changed, or if the crate never had a copy of
+    /// its contract.
     #[doc(hidden)]
     pub fn changes_since_generated(&self, folder: &Path, product: &Product) -> String {
         let since = format!("since `{}` was last generated", folder.display());
@@ -49,9 +51,14 @@ impl Build {
         let changes = match changes {
             Ok(changes) => changes,
             Err(Damaged(file)) => {
+                let state = if file.exists() {
+                    "damaged, for example by a merge conflict"
+                } else {
+                    "missing"
+                };
                 return format!(
-                    "note: the changes {since} weren't compared, because `{}` is damaged, for \
-                     example by a merge conflict; {RUN_DIFF}\n",
+                    "note: the changes {since} weren't compared, because `{}` is {state}; \
+                     {RUN_DIFF}\n",
                     file.display()
                 );
             }
@@ -72,6 +79,28 @@ impl Build {
         lines.extend(is_counted.then(|| format!("plus {subject} that the compiler reports")));
         let lines = lines.iter().map(|line| format!("  {}\n", escape(line)));
         format!("note: these changes {since} may still compile:\n{}", lines.collect::<String>())
+    }
+}
+
+impl Generation {
+    /// Returns a note if the crate in `folder` is about to change, and has an unpublished version.
+    /// Code that names the current version always compiles, so the protection of the earlier ones
+    /// has lapsed.
+    #[doc(hidden)]
+    pub fn unpublished_note(&self, folder: &Path) -> Option<String> {
+        let version =
+            self.version().filter(|_| self.is_unpublished() && !self.product.has_errors())?;
+        let mut files = self.product.files.clone();
+        write::spare_inputs(folder, &mut files, &self.product.documents);
+        let mut difference = write::compare(folder, &files).ok()?;
+        difference.foreign.clear();
+        (!difference.is_empty()).then(|| {
+            format!(
+                "note: version {} isn't published, so further edits won't fail the build until it \
+                 is; run `counterpart publish` when it's ready\n",
+                escape(&version.text)
+            )
+        })
     }
 }
 
@@ -99,7 +128,7 @@ struct Crate<'c> {
     product: &'c Product,
 }
 
-/// A file of the old crate that can't be read back.
+/// A file of the old crate that's missing, or can't be read back.
 struct Damaged(PathBuf);
 
 impl Crate<'_> {
@@ -107,12 +136,12 @@ impl Crate<'_> {
         self.product.files.iter().find(|file| file.path == path)
     }
 
-    /// Returns the text of a file in the old crate, or `None` if there's no such file.
+    /// Returns the text of a file in the old crate, or `None` if it had no such file.
     fn old_text(&self, path: &str) -> Result<Option<String>, Damaged> {
         let file = self.folder.join(path);
         // Reading a pipe or a device might never finish.
         if !file.is_file() {
-            return Ok(None);
+            return if had_copy(self.folder, path) { Err(self.damaged(path)) } else { Ok(None) };
         }
         let text = std::fs::read_to_string(&file).map_err(|_| self.damaged(path))?;
         let has_conflict = text.lines().any(|line| line.starts_with("<<<<<<<"));

@@ -41,6 +41,7 @@ pub(super) fn changes(build: &Build, generated: &Crate<'_>) -> Result<Vec<Change
     mark_skipped(&mut changes, &copies, &not_compared);
 
     let versions = [old, new].map(|contract| (contract, by_name(contract)));
+    let mut changes = credentials::refine(changes, &versions);
     let error_properties = error_properties(new);
     for change in &mut changes {
         let span = change.position.map(|position| position.span);
@@ -48,7 +49,6 @@ pub(super) fn changes(build: &Build, generated: &Crate<'_>) -> Result<Vec<Change
             (change.sentence, change.edit_key) = ((*summary).to_owned(), None);
         }
         match change.rule.id {
-            "security-tightened" => credentials::refine(change, &versions),
             "response-required-property-added"
                 if span.is_some_and(|span| error_properties.contains(&span)) =>
             {

@@ -14,9 +14,7 @@ use crate::config::{Config, our_lines, with_stored_name};
 /// Whether `file` may replace what is at its path.
 pub(crate) fn is_replaceable(folder: &Path, file: &File) -> bool {
     let path = folder.join(&file.path);
-    let mentions = |name: &str, part: &str| {
-        generated_text(&folder.join(name)).is_some_and(|text| text.contains(part))
-    };
+    let mentions = |name: &str, part: &str| mentions(folder, name, part);
     if path.is_symlink() {
         false
     } else if file.path == "openapi.json" {
@@ -40,11 +38,22 @@ pub(crate) fn is_replaceable(folder: &Path, file: &File) -> bool {
     }
 }
 
+/// Returns true if the crate on disk was generated with this copy of its contract.
+pub(crate) fn had_copy(folder: &Path, path: &str) -> bool {
+    // Of the crates from OpenAPI, only those with a copy have a client or a server feature.
+    let has_side = |side| mentions(folder, "Cargo.toml", &format!("\"counterpart/{side}\""));
+    match path {
+        "openapi.json" => has_side("client") || has_side("server"),
+        "src/descriptors.rs" => mentions(folder, "src/lib.rs", "mod descriptors;"),
+        _ => false,
+    }
+}
+
 /// Returns true for a CRD copy that the crate on disk includes, but the new `files` don't.
 pub(crate) fn is_dropped_copy(folder: &Path, path: &Path, files: &[File]) -> bool {
     let literal = include_literal(folder, path);
     path.starts_with(folder.join("definitions"))
-        && generated_text(&folder.join("src/lib.rs")).is_some_and(|text| text.contains(&literal))
+        && mentions(folder, "src/lib.rs", &literal)
         && files.iter().any(|file| file.path == "src/lib.rs" && !file.text.contains(&literal))
 }
 
@@ -123,6 +132,11 @@ pub(crate) fn is_generated_module(root: &Path, path: &Path) -> bool {
     parents.any(|parent| {
         generated_text(parent).is_some_and(declares) && is_generated_module(root, parent)
     })
+}
+
+/// Returns true if a crate's file is generated, and contains `part`.
+fn mentions(folder: &Path, name: &str, part: &str) -> bool {
+    generated_text(&folder.join(name)).is_some_and(|text| text.contains(part))
 }
 
 /// The text of a regular file that has the header.

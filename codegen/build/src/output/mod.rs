@@ -6,7 +6,7 @@
 //! that `generated_files.rs` recognizes.
 
 pub(crate) mod dependencies;
-mod generated_files;
+pub(crate) mod generated_files;
 pub(crate) mod manifest_text;
 pub(crate) mod package;
 mod publishing_notes;

@@ -107,6 +107,24 @@ fn a_damaged_copy_is_reported() {
 }
 
 #[test]
+fn a_deleted_copy_is_reported_unless_the_crate_never_had_one() {
+    for (contract, copy) in [("openapi.yaml", "openapi.json"), ("shop.proto", "src/descriptors.rs")]
+    {
+        let folder = project(&format!("deleted-{contract}"), &[contract]);
+        fs::remove_file(folder.join("api").join(copy)).unwrap();
+
+        let note = notes(&folder, &[]).replace('\\', "/");
+        assert!(note.contains(&format!("compared, because `api/{copy}` is missing;")), "{note}");
+        assert_eq!(notes(&folder, &[]), "");
+    }
+
+    let folder = project("deleted-types", &["openapi.yaml", "--only", "types"]);
+    edit(&folder.join("api/counterpart.toml"), "only = \"types\"", "");
+    assert_eq!(notes(&folder, &[]), "");
+    assert!(folder.join("api/openapi.json").exists());
+}
+
+#[test]
 fn a_part_that_was_skipped_last_time_is_named() {
     let reference = "{ $ref: 'order.yaml' }";
     let mistyped = "{ $ref: '#/components/schemas/Ordr' }";
@@ -149,24 +167,45 @@ fn a_part_that_was_skipped_last_time_is_named() {
     }
 }
 
+/// Regenerates with these `security` alternatives, and returns the note about changes.
+fn notes_with_security(folder: &Path, security: &str) -> String {
+    let schemes =
+        ["a", "b", "c"].map(|name| format!("{name}: {{ type: apiKey, in: header, name: {name} }}"));
+    let components = format!("components: {{ securitySchemes: {{ {} }} }}", schemes.join(", "));
+    let document = format!("{ORDERS}security: [{security}]\n{components}\n");
+    fs::write(folder.join("openapi.yaml"), document).unwrap();
+    notes(folder, &[])
+}
+
+#[test]
+fn a_public_operation_and_a_new_scope_get_one_line_each() {
+    let folder = project("public", &["openapi.yaml"]);
+    let (public, scope) =
+        ("; anyone can now call it", "callers now need the `admin` scope for `a`;");
+    for (old, new, expected) in [
+        ("{ a: [] }", "", public),
+        ("{ a: [] }", "{ a: [] }, {}", public),
+        ("{ a: [] }, {}", "", "expect these callers"),
+        ("{ a: [] }", "{ a: [admin] }", scope),
+        ("{ a: [] }, { b: [] }", "{ a: [admin] }, { b: [] }", scope),
+    ] {
+        notes_with_security(&folder, old);
+        let notes = notes_with_security(&folder, new);
+        assert!(notes.contains(expected) && notes.lines().count() == 2, "{new}: {notes}");
+    }
+}
+
 #[test]
 fn the_advice_on_credentials_keeps_alternatives_apart() {
     let folder = project("alternatives", &["openapi.yaml", "--only", "client"]);
-    let generate = |security: &str| {
-        let schemes = ["a", "b", "c"]
-            .map(|name| format!("{name}: {{ type: apiKey, in: header, name: {name} }}"));
-        let components = format!("components: {{ securitySchemes: {{ {} }} }}", schemes.join(", "));
-        let document = format!("{ORDERS}security: [{security}]\n{components}\n");
-        fs::write(folder.join("openapi.yaml"), document).unwrap();
-        notes(&folder, &[])
-    };
+    let generate = |security: &str| notes_with_security(&folder, security);
 
     for (old, new, expected) in [
         ("{ a: [] }, { b: [] }, { c: [] }", "{ a: [] }, { b: [] }", "no caller relies on it"),
         ("{ a: [] }, {}", "{ a: [] }", "no caller relies on it"),
         ("{ a: [] }", "{ b: [] }, { c: [] }", "the client sends `b` or `c`"),
         ("{ a: [] }, { b: [] }", "{ a: [], b: [] }", "the client sends `a` and `b`"),
-        ("{ a: [] }, { b: [] }", "{ a: [] }, { b: [admin] }", "the client sends `b`"),
+        ("{ b: [x] }, { b: [y] }", "{ b: [x] }, { b: [z] }", "the client sends `b`"),
     ] {
         generate(old);
         let notes = generate(new);
@@ -375,12 +414,14 @@ fn a_change_to_an_unpublished_version_gets_a_note() {
     let note = "note: version 1.1.0 isn't published, so further edits won't fail the build";
     let folder = project("unpublished", &["openapi.yaml"]);
     let generate = || run(&folder, "generate --output api", 0);
+    fs::write(folder.join("Cargo.toml"), "[workspace]\nmembers = ['api']\n").unwrap();
     run(&folder, "publish openapi.yaml", 0);
     assert!(!generate().contains("isn't published"));
 
     edit(&folder.join("openapi.yaml"), "1.0.0", "1.1.0");
     for (from, to) in [("total", "sum"), ("note", "remark")] {
         edit(&folder.join("order.yaml"), from, to);
+        assert!(counterpart_build::generate_workspace(&folder).unwrap().changes().contains(note));
         assert!(generate().contains(note));
         assert!(!generate().contains(note));
     }

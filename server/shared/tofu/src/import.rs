@@ -5,17 +5,25 @@
 
 use std::collections::BTreeSet;
 use std::fmt;
+use std::path::{Path, PathBuf};
 
 use serde_json::Value;
 
+use crate::corrections::{Baseline, History};
 use crate::error::Error;
 use crate::messages::{self, Creations};
-use crate::state::{State, instance_address, items, text};
+use crate::secrets::Secrets;
+use crate::state::{State, instance_address, text};
+use crate::state_file::{is_at, objects, parse, put_objects, take_objects, to_state};
 use crate::unrecorded::KEPT_LOG;
 use crate::variables::Variables;
 use crate::workspace::{VARIABLES, Workspace};
 
 pub(crate) const DRAFT: &str = "import.tfstate";
+
+/// How `tofu import` fails if an expression needs resources that aren't in the state yet.
+const NEEDS_OTHER_RESOURCES: [&str; 3] =
+    ["Invalid for_each argument", "Invalid count argument", "Invalid index"];
 
 /// An existing object that's about to be imported. `Debug` omits its IDs, which can be secret.
 #[derive(Clone)]
@@ -31,6 +39,15 @@ pub struct ImportedObject {
 pub struct DraftImport {
     object: ImportedObject,
     state: State,
+    history: History,
+}
+
+/// Another instance whose state records an object with the same type and ID as an imported one.
+#[derive(Debug)]
+pub struct Owner {
+    directory: PathBuf,
+    recorded_as: String,
+    imported_as: String,
 }
 
 impl ImportedObject {
@@ -43,6 +60,25 @@ impl ImportedObject {
     /// be a different object, such as a database with the same name on another server.
     pub fn find_in<'s>(&self, state: &'s State) -> Option<&'s str> {
         self.ids.iter().find_map(|id| state.find(&self.resource_type, id))
+    }
+
+    /// Searches the states in other instances' directories with [`find_in`](Self::find_in). Fails
+    /// if a state can't be read, since it might record the object.
+    pub fn find_owner(
+        &self,
+        directories: impl IntoIterator<Item = PathBuf>,
+    ) -> Result<Option<Owner>, Error> {
+        for directory in directories {
+            let state = State::read(&directory).map_err(|error| {
+                Error::State(format!("failed to check who manages `{}`: {error}", self.address))
+            })?;
+            if let Some(address) = state.as_ref().and_then(|state| self.find_in(state)) {
+                let recorded_as = address.to_owned();
+                let imported_as = self.address.clone();
+                return Ok(Some(Owner { directory, recorded_as, imported_as }));
+            }
+        }
+        Ok(None)
     }
 
     pub(crate) fn new(address: &str, resource_type: &str, ids: [&Value; 2]) -> Self {
@@ -62,12 +98,39 @@ impl DraftImport {
     pub fn object(&self) -> &ImportedObject {
         &self.object
     }
+
+    /// Tells an operator what was imported, and how to check it. The text contains no IDs.
+    pub fn note(&self) -> String {
+        let ImportedObject { address, resource_type, .. } = &self.object;
+        format!(
+            "imported `{address}` (type `{resource_type}`); before you apply, check that the plan \
+             doesn't rename or replace it, and if it's the wrong object, correct it with \
+             `--import` or `--absent`"
+        )
+    }
+}
+
+impl Owner {
+    /// The directory with the owner's state.
+    pub fn directory(&self) -> &Path {
+        &self.directory
+    }
+
+    /// Explains why the import is refused, given the owner's name for operators.
+    pub fn refusal(&self, name: &str) -> String {
+        format!(
+            "refusing to import `{}`, because {name} already manages an object with the same type \
+             and ID, as `{}`",
+            self.imported_as, self.recorded_as
+        )
+    }
 }
 
 impl Workspace {
     /// Looks up an [unrecorded](Self::unrecorded) resource by its import ID. Changes nothing.
     /// An address that the state doesn't record needn't be listed, so that an operator can correct
-    /// a mistaken [`declare_absent`](Self::declare_absent).
+    /// a mistaken [`declare_absent`](Self::declare_absent). Neither does a
+    /// [correctable import](Self::correctable_imports), whose object is then forgotten.
     ///
     /// If the resource is a replacement, and the old object wasn't deleted yet, that object stays
     /// in the state as a deposed object, so the next plan deletes it.
@@ -77,23 +140,17 @@ impl Workspace {
         address: &str,
         id: &str,
     ) -> Result<DraftImport, Error> {
-        self.settle().await?;
+        let Baseline { file, mut history, .. } = self.baseline(address).await?;
         self.prepare(variables).await?;
 
         // OpenTofu only imports to an address that's empty.
-        let mut replaced = Vec::new();
+        let mut replaced = Value::Null;
         self.folder.remove(DRAFT)?;
-        if let Some(state) = self.state()? {
-            let mut file = parse(state.as_bytes())?;
+        if let Some(mut file) = file {
             replaced = take_objects(&mut file, address);
-            if !replaced.is_empty() {
-                self.require_unrecorded(address).await?;
-            }
             self.folder.write(DRAFT, file.to_string().as_bytes())?;
         }
-
-        let log = messages::creations(&self.folder.read(KEPT_LOG)?.unwrap_or_default());
-        replaced.retain(|old| outlived_the_apply(old, address, &log));
+        history.keep_original(address, &replaced);
 
         let state = self.path_flag("-state", DRAFT);
         let values = self.path_flag("-var-file", VARIABLES);
@@ -102,17 +159,60 @@ impl Workspace {
         let imported = self.run_initialized(&arguments).await;
         let written = self.folder.read(DRAFT)?.unwrap_or_default();
         self.folder.remove(DRAFT)?;
-        imported?;
+        imported.map_err(|error| explain_failure(error, id))?;
 
-        complete_draft(parse(&written)?, address, id, replaced)
+        let mut file = parse(&written)?;
+        let (object, new_id) = check_draft(&file, address, id)?;
+        let log = messages::creations(&self.folder.read(KEPT_LOG)?.unwrap_or_default());
+        if let Some(old_objects) = replaced.get_mut("instances").and_then(Value::as_array_mut) {
+            old_objects.retain(|old| outlived_the_apply(old, address, &log));
+            depose(old_objects, &new_id);
+        }
+        put_objects(&mut file, &replaced);
+        Ok(DraftImport { object, state: to_state(&file)?, history })
     }
 
     /// Records an import, and takes its resource off the unrecorded list. The state must not have
     /// changed since the draft was made.
     pub fn finish_import(&mut self, draft: &DraftImport) -> Result<(), Error> {
-        self.replace_state(&draft.state)?;
+        self.store_decision(&draft.state, &draft.history)?;
         self.folder.remove_unrecorded(&draft.object.address)
     }
+}
+
+/// Returns the other addresses that record one of the objects at `address`.
+pub(crate) fn duplicates(file: &Value, address: &str, import_id: &str) -> Vec<String> {
+    let (own, others): (Vec<_>, Vec<_>) =
+        objects(file).partition(|(resource, instance)| is_at(resource, instance, address));
+    let is_duplicate = |(other, other_instance): &(&Value, &Value)| {
+        own.iter().any(|(resource, instance)| {
+            let attributes = &instance["attributes"];
+            other["type"] == resource["type"]
+                && other["provider"] == resource["provider"]
+                && other_instance["provider"] == instance["provider"]
+                && is_id(&attributes["id"])
+                && other_instance["attributes"]["id"] == attributes["id"]
+                && !are_distinct(&other_instance["attributes"], attributes, import_id)
+        })
+    };
+    let duplicates = others.into_iter().filter(is_duplicate);
+    duplicates.map(|(resource, instance)| instance_address(resource, instance)).collect()
+}
+
+/// Hides the import ID, which a provider can quote, and adds the way out if no ID would work.
+fn explain_failure(error: Error, import_id: &str) -> Error {
+    let Error::Failed(diagnostics) = error else { return error };
+    let mut secrets = Secrets::default();
+    secrets.add(&import_id.into());
+    let redacted = secrets.redact(&diagnostics);
+    if !NEEDS_OTHER_RESOURCES.iter().any(|summary| diagnostics.contains(summary)) {
+        return Error::Failed(redacted);
+    }
+    Error::Failed(format!(
+        "it can't import while a `for_each`, `count` or index in the module depends on resources \
+         that don't exist yet; delete the object that the interrupted apply created, declare it \
+         absent with `--absent`, and apply again; caused by: {redacted}"
+    ))
 }
 
 /// Returns true if there's evidence that a replaced object still exists.
@@ -125,48 +225,38 @@ fn outlived_the_apply(old: &Value, address: &str, log: &Creations) -> bool {
     !old["deposed"].is_null() || (is_deleted_last && !log.deleted.contains(address))
 }
 
-/// Checks the state that `tofu import` wrote, and puts back the objects that were at the address.
-fn complete_draft(
-    mut file: Value,
+/// Checks the state that `tofu import` wrote. Returns the new object and its `id` attribute.
+fn check_draft(
+    file: &Value,
     address: &str,
     import_id: &str,
-    replaced: Vec<Value>,
-) -> Result<DraftImport, Error> {
+) -> Result<(ImportedObject, Value), Error> {
     let missing = || Error::Failed(format!("the import didn't add `{address}` to the state"));
-    let (position, resource, instance) = objects(&file)
-        .find(|(_, resource, it)| is_at(resource, it, address))
-        .ok_or_else(missing)?;
-    let id = instance["attributes"]["id"].clone();
-    let object = ImportedObject::new(address, text(&resource["type"]), [&import_id.into(), &id]);
+    let (resource, instance) =
+        objects(file).find(|(resource, it)| is_at(resource, it, address)).ok_or_else(missing)?;
 
     // Deleting the resource at either address would take the object away from the other.
-    for (_, other, other_instance) in objects(&file) {
-        let is_same_object = other["type"] == resource["type"]
-            && other["provider"] == resource["provider"]
-            && other_instance["provider"] == instance["provider"]
-            && is_id(&id)
-            && other_instance["attributes"]["id"] == id
-            && !are_distinct(&other_instance["attributes"], &instance["attributes"], import_id);
-        if is_same_object && !is_at(other, other_instance, address) {
-            return Err(Error::State(format!(
-                "failed to import `{address}`: the state already records this object as `{}`",
-                instance_address(other, other_instance)
-            )));
-        }
+    if let Some(other) = duplicates(file, address, import_id).first() {
+        return Err(Error::State(format!(
+            "failed to import `{address}`: the state already records this object as `{other}`"
+        )));
     }
 
-    if let Some(instances) = file["resources"][position]["instances"].as_array_mut() {
-        // Unless its ID differs, an old object may be the imported one, which mustn't be deleted.
-        let others = replaced.into_iter().filter(|old| {
-            let old_id = &old["attributes"]["id"];
-            is_id(old_id) && is_id(&id) && *old_id != id
-        });
-        for (number, mut old) in others.enumerate() {
-            old["deposed"] = format!("{:08x}", number + 1).into();
-            instances.push(old);
-        }
+    let id = &instance["attributes"]["id"];
+    let object = ImportedObject::new(address, text(&resource["type"]), [&import_id.into(), id]);
+    Ok((object, id.clone()))
+}
+
+/// Marks replaced objects for deletion. Unless its ID differs, an old object may be the imported
+/// one, so it's dropped instead.
+fn depose(old_objects: &mut Vec<Value>, new_id: &Value) {
+    old_objects.retain(|old| {
+        let old_id = &old["attributes"]["id"];
+        is_id(old_id) && is_id(new_id) && old_id != new_id
+    });
+    for (number, old) in old_objects.iter_mut().enumerate() {
+        old["deposed"] = format!("{:08x}", number + 1).into();
     }
-    Ok(DraftImport { object, state: State::from_bytes(file.to_string().into_bytes())? })
 }
 
 /// Returns true if the import ID names another parent than that of a recorded object with the same
@@ -183,39 +273,9 @@ fn are_distinct(recorded: &Value, imported: &Value, import_id: &str) -> bool {
     })
 }
 
-/// Removes the current and deposed objects at an address from a state file, and returns them.
-fn take_objects(file: &mut Value, address: &str) -> Vec<Value> {
-    let mut taken = Vec::new();
-    for resource in file["resources"].as_array_mut().into_iter().flatten() {
-        let instances = items(&resource["instances"]).iter().cloned();
-        let (matching, others): (Vec<_>, Vec<_>) =
-            instances.partition(|instance| is_at(resource, instance, address));
-        resource["instances"] = others.into();
-        taken.extend(matching);
-    }
-    taken
-}
-
-/// Each managed object in a state file, after its resource's position and its resource.
-fn objects(file: &Value) -> impl Iterator<Item = (usize, &Value, &Value)> {
-    let resources = items(&file["resources"]).iter().enumerate();
-    resources.filter(|(_, resource)| resource["mode"] == "managed").flat_map(|(at, resource)| {
-        items(&resource["instances"]).iter().map(move |instance| (at, resource, instance))
-    })
-}
-
-fn is_at(resource: &Value, instance: &Value, address: &str) -> bool {
-    resource["mode"] == "managed" && instance_address(resource, instance) == address
-}
-
 /// Some resource types have no `id` attribute, and `random_password` sets it to `none`.
 fn is_id(value: &Value) -> bool {
     !value.is_null() && value != "" && value != "none"
-}
-
-fn parse(state: &[u8]) -> Result<Value, Error> {
-    serde_json::from_slice(state)
-        .map_err(|_| Error::Failed("its state isn't valid JSON".to_owned()))
 }
 
 #[cfg(test)]

@@ -19,6 +19,7 @@
 //! ```
 
 mod commands;
+mod corrections;
 mod encryption;
 mod error;
 mod fingerprint;
@@ -38,14 +39,16 @@ mod secret_settings;
 mod secrets;
 mod snapshot;
 mod state;
+mod state_file;
 mod unrecorded;
 mod variables;
 mod workspace;
 
 pub use commands::{BACKUP_FILE, Commands};
+pub use corrections::DraftAbsence;
 pub use error::{Error, Problem};
 pub use fingerprint::Fingerprint;
-pub use import::{DraftImport, ImportedObject};
+pub use import::{DraftImport, ImportedObject, Owner};
 pub use layout::Layout;
 pub use local_states::local_states;
 pub use messages::Event;

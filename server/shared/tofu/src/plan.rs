@@ -23,6 +23,8 @@ pub struct Plan {
     outputs: Outputs,
     digest: String,
     pub(crate) warnings: Vec<String>,
+    /// Whether applying the plan only updates the state.
+    pub(crate) is_refresh: bool,
     /// The output of `tofu show -json`, with secrets.
     pub(crate) shown: Arc<Value>,
     /// The workspace recognizes its latest plan by this allocation.
@@ -269,6 +271,7 @@ impl Plan {
             outputs,
             digest,
             warnings: Vec::new(),
+            is_refresh: false,
             shown: Arc::new(plan),
             variables,
         })

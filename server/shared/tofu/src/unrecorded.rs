@@ -19,9 +19,21 @@ const NOT_STARTED: &str = " (no start logged)";
 /// The log that belongs to [`UNRECORDED`]. Its IDs stay out of messages, since they can be secret.
 pub(crate) const KEPT_LOG: &str = "killed-apply.log";
 
-/// The provisioner API cuts off the reason for an unknown state after this many characters.
-const SHORTEST_LIMIT: usize = 512;
-const MAX_NAMED: usize = 5;
+/// Starts every error that reports the list.
+pub(crate) const INTERRUPTED: &str = "an apply was interrupted; to recover, ";
+
+/// The provisioner API cuts off the reason for an unknown state after 512 characters.
+const IN_REFUSAL: Room = Room { names: 5, characters: 512 };
+/// A failed job's log may be all that's left of a CI runner, so it names more resources. The
+/// provisioner API cuts off a change's description after 4,096 characters.
+const IN_FAILED_APPLY: Room = Room { names: 50, characters: 2500 };
+
+/// How much of a message the resources' names may fill.
+#[derive(Clone, Copy)]
+struct Room {
+    names: usize,
+    characters: usize,
+}
 
 /// A resource that an interrupted apply may have created without recording it in the state.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -132,12 +144,10 @@ impl RecoveryCommand {
     }
 
     /// Puts the way out first and the path last, since callers cut off long messages.
-    fn refusal(&self, unrecorded: &[Unrecorded], list: &Path) -> String {
+    fn refusal(&self, unrecorded: &[Unrecorded], list: &Path, room: Room) -> String {
         let manual_steps = "import the resources that were created, then delete the list";
         let way_out = self.0.as_deref().unwrap_or(manual_steps);
-        let start = format!(
-            "an apply was interrupted; to recover, {way_out}; these unrecorded resources may exist:"
-        );
+        let start = format!("{INTERRUPTED}{way_out}; these unrecorded resources may exist:");
         let naming = |count: usize| {
             let names: Vec<String> =
                 unrecorded.iter().take(count).map(ToString::to_string).collect();
@@ -148,9 +158,14 @@ impl RecoveryCommand {
             format!("{start} {}{rest}", names.join(", "))
         };
 
-        let mut candidates = (2..=MAX_NAMED).rev().map(naming);
-        let text = candidates.find(|text| text.chars().count() < SHORTEST_LIMIT);
-        format!("{}; the full list is in `{}`", text.unwrap_or_else(|| naming(1)), list.display())
+        let mut candidates = (2..=room.names).rev().map(naming);
+        let text = candidates.find(|text| text.chars().count() < room.characters);
+        format!(
+            "{}; the list is only on this machine, in `{}`, so applying elsewhere can create \
+             duplicates",
+            text.unwrap_or_else(|| naming(1)),
+            list.display()
+        )
     }
 }
 
@@ -160,20 +175,6 @@ impl Workspace {
     pub async fn unrecorded(&mut self) -> Result<Vec<Unrecorded>, Error> {
         self.settle().await?;
         self.folder.unrecorded()
-    }
-
-    /// Takes an [unrecorded](Self::unrecorded) resource off the list because it doesn't exist. The
-    /// state doesn't change, so an object that was going to be replaced stays recorded.
-    pub async fn declare_absent(&mut self, address: &str) -> Result<(), Error> {
-        self.require_unrecorded(address).await?;
-        self.folder.remove_unrecorded(address)
-    }
-
-    pub(crate) async fn require_unrecorded(&mut self, address: &str) -> Result<(), Error> {
-        if self.unrecorded().await?.iter().any(|entry| entry.address == address) {
-            return Ok(());
-        }
-        Err(Error::State(format!("`{address}` isn't listed as unrecorded")))
     }
 }
 
@@ -189,7 +190,23 @@ impl Folder {
         let resources: Vec<String> = unrecorded.iter().map(ToString::to_string).collect();
         let resources = resources.join(", ");
         tracing::warn!(list = %list.display(), resources, "unrecorded resources block changes");
-        Err(Error::State(command.refusal(&unrecorded, &list)))
+        Err(Error::State(command.refusal(&unrecorded, &list, IN_REFUSAL)))
+    }
+
+    /// Puts the way out in front of an apply's error, if that apply left resources unrecorded.
+    pub(crate) fn report_unrecorded(&self, mut error: Error, command: &RecoveryCommand) -> Error {
+        let unrecorded = self.unrecorded().unwrap_or_default();
+        if !unrecorded.is_empty()
+            && let Error::Failed(cause) | Error::Io(cause) = &mut error
+        {
+            let refusal = command.refusal(&unrecorded, &self.path(UNRECORDED), IN_FAILED_APPLY);
+            *cause = format!("{refusal}; caused by: {cause}");
+        }
+        error
+    }
+
+    pub(crate) fn is_unrecorded(&self, address: &str) -> Result<bool, Error> {
+        Ok(self.unrecorded()?.iter().any(|entry| entry.address == address))
     }
 
     /// Replaces the list, or deletes it if there are no entries.

@@ -149,7 +149,9 @@ impl Workspace {
     /// Finds drift and the present resources, and changes nothing. Applying the result only updates
     /// the state.
     pub async fn refresh(&mut self, variables: &Variables) -> Result<Plan, Error> {
-        self.save_plan(&["-refresh-only"], variables).await
+        let mut plan = self.save_plan(&["-refresh-only"], variables).await?;
+        plan.is_refresh = true;
+        Ok(plan)
     }
 
     /// OpenTofu's own text of the latest plan, with its values except sensitive ones. It is empty
@@ -190,8 +192,15 @@ impl Workspace {
         // A plan does not contain ephemeral variables.
         self.write_variables(VARIABLES, &plan.variables)?;
         let values = self.path_flag("-var-file", VARIABLES);
-        let file = self.folder.path(PLAN);
-        self.change(&[&values, &file.to_string_lossy()], &plan.creations()).await?;
+        let file = self.folder.path(PLAN).display().to_string();
+        let flags = [values.as_str(), file.as_str()];
+        if plan.is_refresh {
+            let before = self.state()?;
+            self.run_apply(&flags, &[]).await?;
+            before.map_or(Ok(()), |before| self.folder.note_refresh(&before))?;
+        } else {
+            self.change(&flags, &plan.creations()).await?;
+        }
         self.outputs()
     }
 
@@ -435,6 +444,13 @@ impl Workspace {
     }
 
     async fn change(&mut self, flags: &[&str], creations: &[&str]) -> Result<(), Error> {
+        let result = self.run_apply(flags, creations).await;
+        // A history that stays behind doesn't cover the new state, so it allows nothing.
+        _ = self.folder.expire_import_history();
+        result.map_err(|error| self.folder.report_unrecorded(error, &self.tofu.recovery_command))
+    }
+
+    async fn run_apply(&mut self, flags: &[&str], creations: &[&str]) -> Result<(), Error> {
         self.settle().await?;
         self.keep_previous_state()?;
         self.folder.begin_apply(creations)?;

@@ -119,6 +119,7 @@ async fn a_provider_error_allows_a_plain_retry() {
     let mut workspace = fixture.open().await;
     let error = apply(&mut workspace, "main.tf/file").await.unwrap_err();
     assert!(error.to_string().contains("not a directory"), "{error}");
+    assert!(!error.is_interrupted_apply(), "{error}");
     apply(&mut workspace, "file").await.unwrap();
 }
 
@@ -207,7 +208,13 @@ async fn an_emptied_state_file_is_filled_again() {
 
 async fn assert_kill_is_noticed(workspace: &mut Workspace) {
     // OpenTofu is the parent of a provisioner. The pause lets it print what it has done.
-    assert!(apply(workspace, "sleep 0.2; kill -s KILL $PPID").await.is_err());
+    let error = apply(workspace, "sleep 0.2; kill -s KILL $PPID").await.expect_err("a kill");
+    let text = error.to_string();
+    assert!(matches!(error, Error::Failed(_)) && error.is_interrupted_apply(), "{text}");
+    let parts = ["to recover", "terraform_data.first", "only on this machine", "SIGKILL"];
+    let positions = parts.map(|part| text.find(part));
+    assert!(positions[0].is_some() && positions.is_sorted(), "{text}");
+
     let error = apply(workspace, "true").await.expect_err("changes are refused");
     assert!(
         matches!(&error, Error::State(text) if text.contains("terraform_data.first")),

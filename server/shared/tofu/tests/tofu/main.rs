@@ -1,5 +1,6 @@
 //! Tests of the library with the real `tofu`.
 
+mod corrections;
 mod fingerprints;
 mod interruptions;
 mod modules;

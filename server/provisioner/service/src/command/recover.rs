@@ -14,9 +14,13 @@ pub(super) struct Flags {
     #[command(flatten)]
     resource: ResourceFlags,
     /// Record an existing object, given its address and its ID for `tofu import`. Can be repeated
+    ///
+    /// Until you apply, this can also replace an object that you imported by mistake.
     #[arg(long, num_args = 2, value_names = ["ADDRESS", "ID"], allow_hyphen_values = true)]
     import: Vec<String>,
     /// Declare that these listed objects don't exist, so the next apply creates them
+    ///
+    /// Until you apply, this can also undo an import. The imported object isn't touched.
     #[arg(long, num_args = 1.., value_name = "ADDRESS")]
     absent: Vec<String>,
     /// Allow an import to this address even though another resource's state records the same type
@@ -53,7 +57,7 @@ pub(super) fn run(flags: &Flags, settings_file: Option<&Path>) -> CommandResult 
         note("warning: this resource has no state yet; if it isn't new, check its name");
     }
     if remaining.unrecorded.is_empty() {
-        note("nothing is unrecorded; run `counterpart-control apply` to continue");
+        note("nothing is unrecorded; review `counterpart-control plan`, then apply it");
     } else {
         note(
             "check whether each object below exists, then rerun this command with `--import \

@@ -22,8 +22,10 @@ impl Module {
         for object in plan.imports().iter().filter(|it| !allowed.contains(it.address())) {
             if let Some(conflict) = self.find_conflict(instance, object).await? {
                 return Err(Failure::new(format!(
-                    "{conflict}; remove the `import` block from the module, or if it's a \
-                     different object, run `{} --allow-duplicate-id={}` {LIKE_SERVE}",
+                    "{conflict}; if you're moving the object, apply again once the other resource \
+                     has forgotten it; if it's a different object, run `{} \
+                     --allow-duplicate-id={}` {LIKE_SERVE}; otherwise, remove the `import` block \
+                     from the module",
                     self.recovery_command_line(target),
                     quote(object.address())
                 )));
@@ -38,17 +40,12 @@ impl Module {
         instance: &Instance,
         object: &ImportedObject,
     ) -> Result<Option<String>, Failure> {
-        let Some((folder, address)) = self.instances.find_owner(object, instance)? else {
-            return Ok(None);
-        };
+        let Some(owner) = self.instances.find_owner(object, instance)? else { return Ok(None) };
+        let folder = owner.directory().parent().unwrap_or(owner.directory());
         // Releases up to 0.1.8 didn't store the name.
-        let owner = Record::read_from(&folder).await.ok().and_then(|record| record.owner);
-        let owner = owner.unwrap_or_else(|| format!("the resource in `{}`", folder.display()));
-        Ok(Some(format!(
-            "refusing to import `{}`, because {owner} already manages an object with the same \
-             type and ID, as `{address}`",
-            object.address()
-        )))
+        let name = Record::read_from(folder).await.ok().and_then(|record| record.owner);
+        let name = name.unwrap_or_else(|| format!("the resource in `{}`", folder.display()));
+        Ok(Some(owner.refusal(&name)))
     }
 
     /// Names a resource for the operators of other applications.

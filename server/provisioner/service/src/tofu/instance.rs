@@ -12,7 +12,7 @@ use std::path::{Path, PathBuf};
 
 use counterpart_provisioner_starter::api::types::Action;
 use counterpart_provisioner_starter::{Failure, Target};
-use counterpart_tofu::{ImportedObject, Layout, State};
+use counterpart_tofu::{ImportedObject, Layout, Owner, State};
 use ring::rand::{SecureRandom, SystemRandom};
 use tokio::fs;
 
@@ -150,31 +150,20 @@ impl Instances {
     }
 
     /// Finds another resource, of any type, whose state records an object with the same type and
-    /// ID. Returns its directory and the object's address there.
+    /// ID.
     pub(super) fn find_owner(
         &self,
         object: &ImportedObject,
         importer: &Instance,
-    ) -> Result<Option<(PathBuf, String)>, Failure> {
+    ) -> Result<Option<Owner>, Failure> {
+        let mut others = Vec::new();
         for states in subdirectories(self.root())? {
-            if states.ends_with("lost+found") {
-                continue;
-            }
-            for folder in resource_folders(&states)? {
-                if folder == importer.folder {
-                    continue;
-                }
-                let state = State::read(&folder.join(WORKSPACE)).map_err(|error| {
-                    let address = object.address();
-                    Failure::new(format!("failed to check who manages `{address}`: {error}"))
-                })?;
-                let Some(state) = state else { continue };
-                if let Some(address) = object.find_in(&state) {
-                    return Ok(Some((folder, address.to_owned())));
-                }
+            if !states.ends_with("lost+found") {
+                others.extend(resource_folders(&states)?);
             }
         }
-        Ok(None)
+        others.retain(|folder| *folder != importer.folder);
+        Ok(object.find_owner(others.iter().map(|folder| folder.join(WORKSPACE)))?)
     }
 
     /// Keeps other resources from importing anything until the file is dropped. Otherwise, two of

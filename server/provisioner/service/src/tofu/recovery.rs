@@ -55,7 +55,7 @@ impl Module {
         }
 
         let mut workspace = self.open_applied(&instance, target).await?;
-        resolutions.check(&workspace.unrecorded().await?)?;
+        resolutions.check(&mut workspace).await?;
         let mut record = Record::read(&instance).await?;
         record.owner = Some(self.describe(target));
         record.write(&instance).await?;
@@ -64,7 +64,11 @@ impl Module {
             self.import(&mut workspace, &instance, (address, id), resolutions).await?;
         }
         for address in resolutions.absent {
-            workspace.declare_absent(address).await?;
+            let draft = workspace.draft_absence(address).await?;
+            workspace.finish_absence(&draft)?;
+            if let Some(note) = draft.note() {
+                report(&note);
+            }
         }
         // Last, so that a failed command doesn't leave a permission behind.
         record.allowed_duplicates.extend(for_blocks);
@@ -110,7 +114,6 @@ impl Module {
         let variables = self.last_variables(workspace, instance).await?;
         let draft = workspace.draft_import(&variables, address, id).await?;
 
-        let report = |note: &str| _ = writeln!(std::io::stderr(), "{note}");
         let _imports = self.instances.lock_imports(report).await?;
         if !resolutions.allowed_duplicates.contains(address)
             && let Some(conflict) = self.find_conflict(instance, draft.object()).await?
@@ -121,6 +124,7 @@ impl Module {
             )));
         }
         workspace.finish_import(&draft)?;
+        report(&draft.note());
         instance.register().await
     }
 }
@@ -134,21 +138,24 @@ impl Resolutions<'_> {
     }
 
     /// Finds repeated addresses, and mistyped absent ones. OpenTofu checks an import's address.
-    fn check(&self, unrecorded: &[Unrecorded]) -> Result<(), Failure> {
+    async fn check(&self, workspace: &mut Workspace) -> Result<(), Failure> {
+        let refuse = |problem: String| Failure::new(format!("{problem}; nothing was changed"));
         let mut seen = BTreeSet::new();
         for address in self.imports.iter().map(|[address, _]| address).chain(self.absent) {
-            let is_listed = unrecorded.iter().any(|entry| entry.address() == address);
-            let problem = if !is_listed && self.absent.contains(address) {
-                "isn't listed as unrecorded"
-            } else if !seen.insert(address) {
-                "was given more than once"
-            } else {
-                continue;
-            };
-            return Err(Failure::new(format!("`{address}` {problem}; nothing was changed")));
+            if !seen.insert(address) {
+                return Err(refuse(format!("`{address}` was given more than once")));
+            }
+        }
+        for address in self.absent {
+            workspace.draft_absence(address).await.map_err(|error| refuse(error.to_string()))?;
         }
         Ok(())
     }
+}
+
+/// Prints a note right away, since a later decision can fail.
+fn report(note: &str) {
+    _ = writeln!(std::io::stderr(), "{note}");
 }
 
 /// Quotes a word for a shell. Only a NUL byte can't be quoted, and no argument can contain one.

@@ -35,7 +35,9 @@ fn recover_database(victim: Victim) {
         || postgres.query(&postgres.url(), "SELECT oid FROM pg_database WHERE datname = 'shop'");
 
     scene.declare(&[resource("shop", &json!({ "name": "shop" }))]);
-    tofu.interrupt(&postgres, victim, || _ = scene.expect(&["apply"], 1, "OpenTofu failed"));
+    let mut failure = String::new();
+    tofu.interrupt(&postgres, victim, || failure = scene.expect(&["apply"], 1, "OpenTofu failed"));
+    assert_contains(&failure, "only on this machine");
     let created = oid().unwrap();
     assert_ne!(created, "");
 
@@ -45,21 +47,35 @@ fn recover_database(victim: Victim) {
     let refusal = scene.expect(&["apply"], 1, "unrecorded.txt");
     assert_contains(&scene.world.read("serve.log"), "unrecorded resources block changes");
 
-    let list = follow(&scene, &refusal, &[], true);
+    let list = follow(&scene, &failure, &[], true);
     assert_contains(&list, &format!("{DATABASE}\tcreation started\n"));
     assert_contains(&follow(&scene, &refusal, &["--absent", "a.b"], false), "isn't listed");
     follow(&scene, &refusal, &["--import", DATABASE, "other"], false);
+
+    let sql = |statement| postgres.query(&postgres.url(), statement).unwrap();
+    sql("CREATE DATABASE shop_us");
     let mut imports = Vec::new();
     for (address, _) in list.lines().filter_map(|line| line.split_once('\t')) {
-        imports.extend(["--import", address, "shop"]);
+        imports.extend(["--import", address, if address == DATABASE { "shop_us" } else { "shop" }]);
     }
-    assert_contains(&follow(&scene, &refusal, &imports, true), "nothing is unrecorded");
+    let wrong = follow(&scene, &refusal, &imports, true);
+    assert_contains(&wrong, &format!("imported `{DATABASE}` (type `postgresql_database`)"));
+    assert!(wrong.contains("nothing is unrecorded") && !wrong.contains("shop_us"), "{wrong}");
+
+    // The plan shows the mistake.
+    scene.expect(&["plan"], 0, "shop_us");
+    assert_contains(&follow(&scene, &refusal, &["--absent", DATABASE], true), "undid the import");
+    scene.expect(&["plan"], 0, &format!("create {DATABASE}"));
+    follow(&scene, &refusal, &["--import", DATABASE, "shop_us"], true);
+    follow(&scene, &refusal, &["--import", DATABASE, "shop"], true);
 
     scene.expect(&["apply"], 0, "");
     assert_eq!(oid().unwrap(), created);
+    assert_contains(&follow(&scene, &refusal, &["--absent", DATABASE], false), "`tofu state rm`");
     scene.declare(&[]);
     scene.expect(&["apply", "--yes"], 0, &format!("delete {DATABASE}"));
     assert_eq!(oid().unwrap(), "");
+    assert_eq!(sql("SELECT datname FROM pg_database WHERE datname LIKE 'shop%'"), "shop_us");
 }
 
 #[test]
@@ -90,6 +106,8 @@ fn an_import_block_does_not_hand_an_object_to_the_next_resource() {
     let owner = format!("`test/shop` (type `module`, application {APPLICATION}) already manages");
     let refusal = scene.expect(&["apply", "--yes"], 1, &owner);
     assert_contains(&scene.change("/apply", "created", &json!({})).unwrap_err(), &owner);
+
+    assert_contains(&refusal, "if you're moving the object, apply again once the other resource");
 
     // The same ID can be another object.
     assert_contains(&follow(&scene, &refusal, &[], true), "next apply of `test/scratch`");

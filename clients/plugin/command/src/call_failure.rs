@@ -3,9 +3,13 @@
 use std::time::Duration;
 
 use counterpart_grpc::{CallError, Effect, Method, MethodError, Outcome};
+use counterpart_plugin_launcher::extensions::NEEDS_RECOVERY;
 use counterpart_plugin_launcher::transcode;
 use plugin::types::OperationError;
 use serde_json::{Value as Json, json};
+
+/// The command that's sent to providers as `status` and `refresh` calls.
+pub(crate) const RECOVER: &str = "recover";
 
 #[derive(Debug)]
 pub(crate) struct CallFailure {
@@ -109,6 +113,11 @@ impl CallFailure {
 
     /// One sentence about the failure, and one about its effect.
     pub(crate) fn to_text(&self) -> String {
+        self.to_text_for(self.method.operation)
+    }
+
+    /// Like [`Self::to_text`], with the name by which the user knows the operation.
+    pub(crate) fn to_text_for(&self, operation: &str) -> String {
         let Self { method, code, detail, .. } = self;
         let reference = if detail.reference.is_empty() {
             String::new()
@@ -116,18 +125,22 @@ impl CallFailure {
             format!(" ({})", detail.reference)
         };
         // Without the parentheses, the word after `CREDENTIAL:` would be redacted.
-        let mut text =
-            format!("`{}` failed ({code}): {}{reference}", method.operation, detail.message);
+        let mut text = format!("`{operation}` failed ({code}): {}{reference}", detail.message);
         if method.effect == Effect::Mutate {
             text.push_str(match self.outcome {
                 Outcome::NothingChanged => "; nothing was changed",
-                Outcome::PartlyChanged => {
-                    "; some changes were made, so run `refresh` before you continue"
-                }
-                Outcome::Unknown => {
-                    "; changes may have been made, so run `refresh` before you continue"
-                }
+                Outcome::PartlyChanged => "; some changes were made",
+                Outcome::Unknown => "; changes may have been made",
             });
+
+            let is_advised = detail.problems.iter().any(|problem| problem.rule == NEEDS_RECOVERY);
+            if self.outcome != Outcome::NothingChanged && !is_advised {
+                text.push_str(if operation == RECOVER {
+                    ", so run `recover` again to see what's left"
+                } else {
+                    ", so run `refresh` before you continue"
+                });
+            }
         }
         match self.retry_after {
             Some(wait) if self.is_retryable => {

@@ -8,14 +8,16 @@ use std::path::Path;
 use std::sync::{Mutex, MutexGuard, OnceLock, PoisonError};
 
 use counterpart_clients::console::{Failure, JsonFlag, Line, Progress, printable};
-use counterpart_grpc::EventHead;
+use counterpart_grpc::{EventHead, Method};
+use counterpart_plugin_launcher::extensions::NEEDS_RECOVERY;
 use counterpart_plugin_launcher::internal::PreviewNote;
 use counterpart_yaml::{Problem, Severity};
 use plugin::types::LogLine;
 use plugin::types::log_line::Level;
 use serde_json::{Value as Json, json};
 
-use crate::call_failure::CallFailure;
+use crate::arguments::Command;
+use crate::call_failure::{CallFailure, RECOVER};
 use crate::event::{Event, level, time};
 use crate::report::Report;
 use crate::secrets::Secrets;
@@ -24,6 +26,8 @@ const MAX_LABEL: usize = 500;
 
 pub(crate) struct Reporter {
     format: JsonFlag,
+    /// Whether the command is [`RECOVER`].
+    pub(crate) is_recovering: bool,
     progress: Progress,
     secrets: Mutex<Secrets>,
     /// The last line for `--json`, if a call of the provider has failed.
@@ -31,9 +35,10 @@ pub(crate) struct Reporter {
 }
 
 impl Reporter {
-    pub(crate) fn new(format: JsonFlag) -> Self {
+    pub(crate) fn new(format: JsonFlag, command: &Command) -> Self {
         Self {
             format,
+            is_recovering: matches!(command, Command::Recover(_)),
             progress: Progress::new(format),
             secrets: Mutex::default(),
             failed_call: OnceLock::new(),
@@ -42,6 +47,11 @@ impl Reporter {
 
     pub(crate) fn is_json(&self) -> bool {
         self.format.json
+    }
+
+    /// The name by which the user knows a call.
+    pub(crate) fn name_of(&self, method: &Method) -> &'static str {
+        if self.is_recovering { RECOVER } else { method.operation }
     }
 
     /// Secrets that are not printed from now on.
@@ -123,7 +133,7 @@ impl Reporter {
 
     /// Prints the details of a failed call, and returns the error for the end of the program.
     pub(crate) fn failed(&self, failure: &CallFailure) -> Failure {
-        for problem in &failure.detail.problems {
+        for problem in failure.detail.problems.iter().filter(|it| it.rule != NEEDS_RECOVERY) {
             // Not `path: message`, which would hide the first word after `/password`.
             self.note(&format!("{} (at `{}`)", problem.message, problem.path));
         }
@@ -132,7 +142,8 @@ impl Reporter {
         }
         self.failed_call.get_or_init(|| failure.to_json());
         // In full, since the end tells what was changed.
-        Failure::work(self.secrets().printable_in_full(&failure.to_text()))
+        let text = failure.to_text_for(self.name_of(failure.method));
+        Failure::work(self.secrets().printable_in_full(&text))
     }
 
     /// Prints the last line for `--json`, and makes the error safe to print: it can quote the

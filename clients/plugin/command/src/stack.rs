@@ -78,7 +78,7 @@ impl Stack {
             // It depends on the incomplete operation, which this one replaces.
             let expectation = record.expectation();
             record.facts.set_expectation(expectation);
-            record.facts.unsettled = Some(Unsettled::new(method.operation, id));
+            record.facts.unsettled = Some(Unsettled::new(session.reporter.name_of(method), id));
         }
         let update = record.as_ref().map_or(Update::Keep, Update::Replace);
         let entry = self
@@ -191,7 +191,8 @@ impl Change<'_> {
             Ok(()) => result.map_err(|failure| self.session.reporter.failed(&failure)),
             Err(error) => {
                 if let Err(failure) = &result {
-                    self.session.reporter.note(&failure.to_text());
+                    let reporter = self.session.reporter;
+                    reporter.note(&failure.to_text_for(reporter.name_of(self.method)));
                 }
                 Err(self.rescue(&error))
             }
@@ -259,7 +260,7 @@ impl Change<'_> {
         };
         Failure::work(format!(
             "`{}` finished, but its result could not be stored: {error}\n{advice}",
-            self.method.operation
+            self.session.reporter.name_of(self.method)
         ))
     }
 }

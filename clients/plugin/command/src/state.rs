@@ -129,7 +129,8 @@ impl Project {
     }
 
     fn note_unsettled(&self, record: Option<&Record>) {
-        if let Some(unsettled) = unsettled(record) {
+        // The note recommends `refresh`, which can't find unrecorded resources.
+        if let Some(unsettled) = unsettled(record).filter(|_| !self.host.reporter.is_recovering) {
             let text = self.rescue_advice(unsettled).unwrap_or_else(|| unsettled.describe());
             self.host.reporter.note(&format!("note: {text}"));
         }

@@ -50,6 +50,14 @@ pub const NATIVE_STATE: &str = "x-native-state";
 /// longer listed, so the provider has to check that name.
 pub const RECOVERY: &str = "x-recovery";
 
+/// On `Status` together with [`RECOVERY`]: add a check for each import that can still be corrected,
+/// with this key as its `layer`. The host then accepts [`Resolution::Absent`] for these resources.
+pub const CORRECTABLE_IMPORTS: &str = "x-correctable-imports";
+
+/// The `rule` of a problem in an error of `Apply` whose message says how to [recover](RECOVERY).
+/// The host then omits its own advice.
+pub const NEEDS_RECOVERY: &str = "x-needs-recovery";
+
 /// On `Backup`: other machines use the same state, and will list this backup.
 pub const SHARED_STATE: &str = "x-shared-state";
 

@@ -7,8 +7,8 @@
 use tonic::metadata::MetadataMap;
 
 use crate::extensions::{
-    AS_APPLIED, NATIVE_STATE, NO_REFRESH, RECOVERY, SHARED_STATE, SUPPLIED_VALUES, UNAPPLIED_EDITS,
-    UPGRADE_MODULES, YES,
+    AS_APPLIED, CORRECTABLE_IMPORTS, NATIVE_STATE, NO_REFRESH, RECOVERY, SHARED_STATE,
+    SUPPLIED_VALUES, UNAPPLIED_EDITS, UPGRADE_MODULES, YES,
 };
 use crate::preview::{
     ACTION, CREDENTIAL, DESCRIPTION, FINGERPRINT, FORGET, MISSING, NEW_FINGERPRINT,
@@ -25,13 +25,14 @@ pub enum HostRequest<'a> {
     NativeState,
     SharedState,
     Description,
+    CorrectableImports,
     Fingerprint { saved: Option<&'a str> },
     Recovery { value: &'a str },
 }
 
 impl<'a> HostRequest<'a> {
     /// The requests whose value doesn't matter.
-    const FLAGS: [Self; 8] = [
+    const FLAGS: [Self; 9] = [
         Self::AsApplied,
         Self::UnappliedEdits,
         Self::SuppliedValues,
@@ -40,6 +41,7 @@ impl<'a> HostRequest<'a> {
         Self::NativeState,
         Self::SharedState,
         Self::Description,
+        Self::CorrectableImports,
     ];
 
     /// Returns the metadata key, which also names the request's capability if it needs one.
@@ -58,6 +60,7 @@ impl<'a> HostRequest<'a> {
             Self::NativeState => (NATIVE_STATE, YES),
             Self::SharedState => (SHARED_STATE, YES),
             Self::Description => (DESCRIPTION, YES),
+            Self::CorrectableImports => (CORRECTABLE_IMPORTS, YES),
             Self::Fingerprint { saved } => (FINGERPRINT, saved.unwrap_or(NEW_FINGERPRINT)),
             Self::Recovery { value } => (RECOVERY, value),
         }
@@ -165,6 +168,7 @@ mod tests {
             (HostRequest::Fingerprint { saved: None }, "x-fingerprint", "new"),
             (HostRequest::Fingerprint { saved: Some("9f") }, "x-fingerprint", "9f"),
             (HostRequest::Recovery { value: "1" }, "x-recovery", "1"),
+            (HostRequest::CorrectableImports, "x-correctable-imports", "1"),
         ] {
             assert_eq!(request.to_metadata(), (key, value));
 

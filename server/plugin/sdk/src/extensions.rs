@@ -2,8 +2,8 @@
 
 use counterpart_grpc::Call;
 pub use counterpart_plugin_protocol::extensions::{
-    AS_APPLIED, NATIVE_STATE, NO_REFRESH, RECOVERY, Resolution, SHARED_STATE, SLOW_READS,
-    SUPPLIED_VALUES, UNAPPLIED_EDITS, UPGRADE_MODULES,
+    AS_APPLIED, CORRECTABLE_IMPORTS, NATIVE_STATE, NEEDS_RECOVERY, NO_REFRESH, RECOVERY,
+    Resolution, SHARED_STATE, SLOW_READS, SUPPLIED_VALUES, UNAPPLIED_EDITS, UPGRADE_MODULES,
 };
 use counterpart_plugin_protocol::internal::HostRequest;
 
@@ -34,6 +34,8 @@ pub struct Requests {
     pub fingerprint: Option<FingerprintRequest>,
     /// List or resolve unrecorded resources. See [`RECOVERY`].
     pub recovery: bool,
+    /// Also list the imports that can be corrected. See [`CORRECTABLE_IMPORTS`].
+    pub correctable_imports: bool,
     /// The decision that a `Refresh` with `recovery` carries. Reject the call if it's missing.
     pub resolution: Option<Resolution>,
 }
@@ -52,6 +54,7 @@ impl Requests {
                 HostRequest::NativeState => requests.native_state = true,
                 HostRequest::SharedState => requests.shared_state = true,
                 HostRequest::Description => requests.description = true,
+                HostRequest::CorrectableImports => requests.correctable_imports = true,
                 HostRequest::Fingerprint { saved } => {
                     let saved = saved.map(str::to_owned);
                     requests.fingerprint = Some(FingerprintRequest { saved });

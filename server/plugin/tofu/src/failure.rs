@@ -2,6 +2,7 @@
 
 use std::io;
 
+use counterpart_plugin_sdk::extensions::NEEDS_RECOVERY;
 use counterpart_plugin_sdk::problem::{Cancelled, Integrity, Invalid, Upstream};
 use counterpart_plugin_sdk::{Outcome, settings};
 use counterpart_tofu::Error;
@@ -27,6 +28,12 @@ pub(crate) fn failure<E: StackError>(outcome: Outcome, error: Error) -> E {
         Error::Settings(_) => Invalid { outcome, ..settings::invalid(problems(&error)) }.into(),
         Error::Module(message) => Invalid::new(outcome, message).into(),
         Error::State(_) | Error::OtherLineage => Integrity::new(outcome, error.to_string()).into(),
+        _ if error.is_interrupted_apply() => {
+            // Only hosts that don't know the rule print this message.
+            let message = "some resources may be unrecorded, so run `recover` first";
+            let problems = vec![settings::warning("/module", NEEDS_RECOVERY, message)];
+            Upstream { problems, ..Upstream::new(outcome, error.to_string()) }.into()
+        }
         _ => Upstream::new(outcome, error.to_string()).into(),
     }
 }

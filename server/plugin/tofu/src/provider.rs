@@ -214,7 +214,7 @@ impl Provider for TofuProvider {
                 .await?;
         let mut steps = Steps::start(events, PROFILE.started(request.context.as_ref()), 1).await?;
         if Requests::from_call(&call).recovery {
-            return Box::pin(recovery::resolve(&call, &mut stack, &self.supplied)).await;
+            return Box::pin(recovery::resolve(&call, &mut stack, &self.supplied, &steps)).await;
         }
         steps.next(Action::Read, "resources", "").await?;
         let Some(before) = stack.workspace.state().map_err(failed)? else {
@@ -266,7 +266,7 @@ impl Provider for TofuProvider {
             Stack::open::<StatusError>(&call, request.envelope.as_ref(), request.plan.as_ref())
                 .await?;
         if Requests::from_call(&call).recovery {
-            return recovery::list(&mut stack).await;
+            return recovery::list(&call, &mut stack).await;
         }
         let plan = stack.plan(&self.supplied).await.map_err(unchanged::<StatusError>)?;
         Ok(reports::status(&plan))

@@ -1,10 +1,14 @@
 //! Lists and resolves the resources that an interrupted apply left unrecorded, for the host's
 //! `recover` command. The list is in the stack's directory, so only this machine has it.
 
-use counterpart_plugin_sdk::event::now;
-use counterpart_plugin_sdk::extensions::{Requests, Resolution};
+use std::path::Path;
+
+use counterpart_plugin_sdk::event::{Steps, log, now};
+use counterpart_plugin_sdk::events::RefreshEventSender;
+use counterpart_plugin_sdk::extensions::{CORRECTABLE_IMPORTS, Requests, Resolution};
 use counterpart_plugin_sdk::operations::{RefreshError, StatusError};
 use counterpart_plugin_sdk::problem::Invalid;
+use counterpart_plugin_sdk::types::log_line::Level;
 use counterpart_plugin_sdk::types::{Check, Health, StackResult, StatusResponse};
 use counterpart_plugin_sdk::{Call, Checkpoint, Outcome, State, checkpoint};
 use counterpart_tofu::{Error, ImportedObject, RecoveryCommand, Unrecorded};
@@ -19,7 +23,7 @@ pub(crate) fn command(folder: &Folder) -> RecoveryCommand {
     RecoveryCommand::new(format!("counterpart-plugins recover {}", folder.name))
 }
 
-pub(crate) async fn list(stack: &mut Stack) -> Result<StatusResponse, StatusError> {
+pub(crate) async fn list(call: &Call, stack: &mut Stack) -> Result<StatusResponse, StatusError> {
     let unrecorded = stack.workspace.unrecorded().await.map_err(unchanged::<StatusError>)?;
     let to_check = |entry: &Unrecorded| Check {
         id: entry.address().to_owned(),
@@ -29,7 +33,20 @@ pub(crate) async fn list(stack: &mut Stack) -> Result<StatusResponse, StatusErro
         detail: entry.status(),
     };
     let overall = if unrecorded.is_empty() { Health::Healthy } else { Health::Unhealthy };
-    let checks = unrecorded.iter().map(to_check).collect();
+    let mut checks: Vec<Check> = unrecorded.iter().map(to_check).collect();
+
+    if Requests::from_call(call).correctable_imports {
+        let imports = stack.workspace.correctable_imports().await;
+        checks.extend(imports.map_err(unchanged::<StatusError>)?.into_iter().map(|address| {
+            Check {
+                id: address.clone(),
+                layer: CORRECTABLE_IMPORTS.to_owned(),
+                service: address,
+                health: Health::Healthy.into(),
+                detail: String::new(),
+            }
+        }));
+    }
     Ok(StatusResponse { overall: overall.into(), checks, lock: None, observed_at: now() })
 }
 
@@ -37,12 +54,13 @@ pub(crate) async fn resolve(
     call: &Call,
     stack: &mut Stack,
     supplied: &Supplied,
+    steps: &Steps<RefreshEventSender>,
 ) -> Result<StackResult, RefreshError> {
     let failed = unchanged::<RefreshError>;
     let unknown = |error| failure::<RefreshError>(Outcome::Unknown, error);
     let resolution = Requests::from_call(call).resolution;
     let allows_duplicate = matches!(resolution, Some(Resolution::ImportDuplicate { .. }));
-    match resolution {
+    let note = match resolution {
         Some(
             Resolution::Import { resource, id } | Resolution::ImportDuplicate { resource, id },
         ) => {
@@ -55,38 +73,42 @@ pub(crate) async fn resolve(
             // Until the host has stored the import, its older state mustn't replace this one.
             stack.folder.mark()?;
             stack.workspace.finish_import(&draft).map_err(unknown)?;
+            Some(draft.note())
         }
         Some(Resolution::Absent { resource }) => {
-            stack.workspace.declare_absent(&resource).await.map_err(failed)?;
+            let draft = stack.workspace.draft_absence(&resource).await.map_err(failed)?;
+            if draft.is_correction() {
+                stack.folder.mark()?;
+                stack.workspace.finish_absence(&draft).map_err(unknown)?;
+            } else {
+                stack.workspace.finish_absence(&draft).map_err(failed)?;
+            }
+            draft.note()
         }
         _ => return Err(Invalid::new(Outcome::NothingChanged, "invalid recovery request").into()),
-    }
+    };
 
     stack.collect_state().map_err(unknown)?;
     if checkpoint(call, &stack.state).await? == Checkpoint::Stored {
         stack.folder.unmark();
+    }
+    if let Some(note) = note {
+        steps.log(log(Level::Info, "tofu", &note)).await?;
     }
     Ok(StackResult { state: Some(stack.state.store()?), ..StackResult::default() })
 }
 
 /// Fails if another stack on this machine records the object. Either stack could then delete it.
 fn check_unmanaged(importer: &Folder, object: &ImportedObject) -> Result<(), Error> {
-    let address = object.address();
     let others = importer.other_stacks();
     let others =
         others.map_err(|error| Error::Io(format!("failed to list the stacks: {error}")))?;
-    for other in others {
-        let state = counterpart_tofu::State::read(&other.join(WORK)).map_err(|error| {
-            Error::State(format!("failed to check who manages `{address}`: {error}"))
-        })?;
-        if let Some(recorded) = state.as_ref().and_then(|state| object.find_in(state)) {
-            return Err(Error::State(format!(
-                "refusing to import `{address}`, because `{}` already manages an object with the \
-                 same type and ID, as `{recorded}`; if it's a different object, add \
-                 `--allow-duplicate-id` with the address",
-                other.file_name().unwrap_or_default().display()
-            )));
-        }
-    }
-    Ok(())
+    let Some(owner) = object.find_owner(others.iter().map(|stack| stack.join(WORK)))? else {
+        return Ok(());
+    };
+    let name = owner.directory().parent().and_then(Path::file_name).unwrap_or_default();
+    Err(Error::State(format!(
+        "{}; if it's a different object, add `--allow-duplicate-id` with the address",
+        owner.refusal(&format!("`{}`", name.display()))
+    )))
 }

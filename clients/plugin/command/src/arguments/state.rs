@@ -94,9 +94,13 @@ pub(crate) struct Recover {
     #[command(flatten)]
     pub(crate) stack: Stack,
     /// Record an existing object, given its address and its ID for `tofu import`. Can be repeated
+    ///
+    /// Until you apply, this can also replace an object that you imported by mistake.
     #[arg(long, num_args = 2, value_names = ["ADDRESS", "ID"], allow_hyphen_values = true)]
     pub(crate) import: Vec<String>,
     /// Declare that these listed resources don't exist, so the next `apply` creates them
+    ///
+    /// Until you apply, this can also undo an import. The imported object isn't touched.
     #[arg(long, num_args = 1.., value_name = "ADDRESS")]
     pub(crate) absent: Vec<String>,
     /// Allow an import to this address even though another stack on this machine records the same

@@ -49,7 +49,7 @@ impl From<Failure> for Exit {
 }
 
 pub(crate) async fn run(Arguments { common, command }: Arguments) -> ExitCode {
-    let reporter = Arc::new(Reporter::new(JsonFlag { json: common.json }));
+    let reporter = Arc::new(Reporter::new(JsonFlag { json: common.json }, &command));
     let host = Host::new(common, Arc::clone(&reporter));
     let Err(Exit { failure, code }) = Box::pin(dispatch(host, command)).await else {
         return ExitCode::SUCCESS;

@@ -3,13 +3,14 @@
 use std::collections::BTreeSet;
 
 use counterpart_clients::console::Failure;
-use counterpart_plugin_launcher::extensions::{Resolution, YES};
+use counterpart_plugin_launcher::extensions::{CORRECTABLE_IMPORTS, Resolution, YES};
 use counterpart_plugin_launcher::internal::HostRequest;
 use plugin::method::REFRESH;
 use plugin::types::{Check, StackResult, StatusRequest};
 
 use crate::arguments::Limit;
 use crate::arguments::state::Recover;
+use crate::call_failure::RECOVER;
 use crate::host::Project;
 use crate::report::Report;
 use crate::session::Session;
@@ -28,41 +29,48 @@ pub(super) async fn recover(project: &Project, arguments: &Recover) -> Result<()
             ))
         })?;
         let mut record = project.renew(session, &record).await?;
-        let mut unrecorded = list(session, &record, arguments.limit).await?;
+        let mut checks = list(session, &record, arguments.limit).await?;
 
-        let resolutions = resolutions(arguments, &unrecorded)?;
+        let resolutions = resolutions(arguments, &checks)?;
         if !resolutions.is_empty() {
             Box::pin(resolve(&mut stack, session, &record, &resolutions, arguments.limit)).await?;
             record = stack.record.clone().unwrap_or(record);
-            unrecorded = list(session, &record, arguments.limit).await?;
+            checks = list(session, &record, arguments.limit).await?;
         }
-        session.reporter.done(&report(&stack.name, unrecorded))
+        checks.retain(|check| check.layer != CORRECTABLE_IMPORTS);
+        session.reporter.done(&report(&stack.name, checks))
     };
     project.with_provider_of(&record.plan, &REFRESH, work).await
 }
 
+/// Returns the unrecorded resources, and the imports that can be corrected.
 async fn list(session: &Session<'_>, record: &Record, limit: Limit) -> Result<Vec<Check>, Failure> {
     let plan = &record.plan;
     let request = StatusRequest { envelope: plan.envelope.clone(), plan: Some(plan.clone()) };
-    let client = session.client_for(&[LIST], limit.timeout.or(session.read_timeout()));
+    let metadata = [LIST, HostRequest::CorrectableImports];
+    let client = session.client_for(&metadata, limit.timeout.or(session.read_timeout()));
     Ok(session.read(|| client.status(request.clone())).await?.checks)
 }
 
 /// Collects the operator's decisions, and rejects repeated addresses and mistyped absent ones. The
 /// provider checks an import's address.
-fn resolutions(arguments: &Recover, unrecorded: &[Check]) -> Result<Vec<Resolution>, Failure> {
+fn resolutions(arguments: &Recover, checks: &[Check]) -> Result<Vec<Resolution>, Failure> {
     let imports = arguments.import.as_chunks().0;
     let mut seen = BTreeSet::new();
     for address in imports.iter().map(|[address, _]| address).chain(&arguments.absent) {
-        let is_listed = unrecorded.iter().any(|check| check.id == *address);
-        let problem = if !is_listed && arguments.absent.contains(address) {
-            "isn't listed as unrecorded on this machine"
-        } else if !seen.insert(address) {
-            "was given more than once"
-        } else {
-            continue;
-        };
-        return Err(Failure::usage(format!("`{address}` {problem}; nothing was changed")));
+        if !seen.insert(address) {
+            return Err(Failure::usage(format!(
+                "`{address}` was given more than once; nothing was changed"
+            )));
+        }
+    }
+    let is_unknown = |address: &&String| checks.iter().all(|check| check.id != **address);
+    if let Some(address) = arguments.absent.iter().find(is_unknown) {
+        return Err(Failure::usage(format!(
+            "`{address}` isn't listed as unrecorded on this machine, and isn't an import that can \
+             still be corrected; nothing was changed\nif the state records a wrong object there, \
+             forget it with `export-state`, `tofu state rm` and `import-state`"
+        )));
     }
 
     let imports = imports.iter().cloned().map(|[resource, id]| {
@@ -85,7 +93,7 @@ async fn resolve(
     limit: Limit,
 ) -> Result<(), Failure> {
     let mut change = stack.begin(session, &REFRESH, Some(record.clone())).await?;
-    "recover".clone_into(&mut change.summary);
+    RECOVER.clone_into(&mut change.summary);
     let calls = async {
         let mut plan = record.plan.clone();
         for resolution in resolutions {
@@ -104,7 +112,10 @@ async fn resolve(
 
 fn report(name: &str, unrecorded: Vec<Check>) -> Report {
     let summary = if unrecorded.is_empty() {
-        format!("`{name}` has no unrecorded resources on this machine; run `apply` to continue")
+        format!(
+            "`{name}` has no unrecorded resources on this machine; unless the apply was \
+             interrupted on another machine, review `preview`, then run `apply`"
+        )
     } else {
         "check whether each resource below exists, then rerun this command with `--import ADDRESS \
          ID` if it does, or `--absent ADDRESS` if it doesn't"

@@ -10,12 +10,17 @@ use crate::stored_data::{PLUGIN_HOST, check_state, imported, install_provider};
 const RELEASE: &str = "c0f39597";
 const APPLICATION: &str = "3fa85f64-5717-4562-b3fc-2c963f66afa6";
 
-/// Runs a command that must fail because `owner` already manages the object to import.
-fn check_refusal(sample: &Sample, line: &str, owner: &str) {
+/// Runs a command that must fail for this reason.
+fn check_failure(sample: &Sample, line: &str, reason: &str) {
     let output = sample.command(line).output().unwrap();
     let text = String::from_utf8([output.stdout, output.stderr].concat()).unwrap();
     assert_eq!(output.status.code(), Some(1), "{line}\n{text}");
-    assert!(text.contains(&format!("{owner} already manages")), "{line}\n{text}");
+    assert!(text.contains(reason), "{line}\n{text}");
+}
+
+/// Runs a command that must fail because `owner` already manages the object to import.
+fn check_refusal(sample: &Sample, line: &str, owner: &str) {
+    check_failure(sample, line, &format!("{owner} already manages"));
 }
 
 /// Resolves the rest of `half` with the `recover` command. Only a disk of its own is accepted.
@@ -27,7 +32,11 @@ fn finish_recovery(sample: &Sample, recover: &str, owner: &str) {
 
     let import = format!("{recover} --import terraform_data.disk");
     check_refusal(sample, &format!("{import} disk-1"), owner);
-    sample.run(&format!("{import} disk-2 --absent terraform_data.server"));
+    sample.run(&format!("{import} wrong --absent terraform_data.server"));
+    sample.run(&format!("{import} disk-2"));
+
+    // The release didn't store what its import replaced, so that import can't be corrected.
+    check_failure(sample, &format!("{} disk-3", import.replace("half", "demo")), "tofu state rm");
 }
 
 /// The module in `allowed` and `refused` has an `import` block for `disk-1`. The release stored

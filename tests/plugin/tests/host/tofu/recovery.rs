@@ -20,21 +20,42 @@ fn recover_database(victim: Victim) {
         || postgres.query(&postgres.url(), "SELECT oid FROM pg_database WHERE datname = 'shop'");
 
     let apply = ["apply", "staging"];
-    tofu.interrupt(&postgres, victim, || project.refuse(&apply, &["OpenTofu failed"]));
+    let mut failure = String::new();
+    tofu.interrupt(&postgres, victim, || failure = project.world.run(&apply).text());
+    for expected in ["`apply` failed (UPSTREAM)", DATABASE, "only on this machine"] {
+        assert!(failure.contains(expected), "{failure}");
+    }
+    assert!(failure.trim_end().ends_with("; some changes were made"), "{failure}");
     let created = oid().unwrap();
     assert_ne!(created, "");
 
     project.refuse(&["destroy", "staging", "--yes"], &[DATABASE]);
     let refusal = project.world.run(&apply).text();
-    let recover = recommended_recovery(&refusal);
+    let recover = recommended_recovery(&failure);
+    assert_eq!(recommended_recovery(&refusal), recover);
     let list = project.result(&recover)["unrecorded"].take();
     project.refuse(&[&recover[..], &["--absent", "a.b"]].concat(), &["isn't listed"]);
-    project.refuse(&[&recover[..], &["--import", DATABASE, "other"]].concat(), &["non-existent"]);
+    let import = |id| [&recover[..], &["--import", DATABASE, id]].concat();
+    let unknown = project.world.run(&import("other")).text();
+    assert!(unknown.contains("`recover` failed") && unknown.contains("non-existent"), "{unknown}");
+    assert!(!unknown.contains("`refresh`"), "{unknown}");
+
+    let sql = |statement| postgres.query(&postgres.url(), statement).unwrap();
+    sql("CREATE DATABASE shop_us");
     let mut imports = recover.clone();
     for entry in list.as_array().unwrap() {
-        imports.extend(["--import", entry["address"].as_str().unwrap(), "shop"]);
+        let address = entry["address"].as_str().unwrap();
+        imports.extend(["--import", address, if address == DATABASE { "shop_us" } else { "shop" }]);
     }
-    assert!(project.world.succeed(&imports).contains("no unrecorded resources"));
+    let wrong = project.world.run(&imports);
+    let note = format!("imported `{DATABASE}` (type `postgresql_database`)");
+    assert!(wrong.stderr.contains(&note) && !wrong.text().contains("shop_us"), "{}", wrong.text());
+    assert!(wrong.stdout.contains("no unrecorded resources"), "{}", wrong.text());
+
+    // The preview shows the mistake, and a refresh doesn't stand in the way of its correction.
+    assert!(project.world.run(&["preview", "staging"]).text().contains("shop_us"));
+    project.world.succeed(&["refresh", "staging"]);
+    project.world.succeed(&import("shop"));
 
     // The imports are in the host's state.
     project.change_machine();
@@ -42,6 +63,7 @@ fn recover_database(victim: Victim) {
     assert_eq!(oid().unwrap(), created);
     project.world.succeed(&["destroy", "staging", "--yes"]);
     assert_eq!(oid().unwrap(), "");
+    assert_eq!(sql("SELECT datname FROM pg_database WHERE datname LIKE 'shop%'"), "shop_us");
 }
 
 #[test]
@@ -67,15 +89,48 @@ fn another_stacks_id_is_only_imported_if_it_is_allowed() {
         project.refuse(&["apply", stack], &["SIGKILL"]);
     }
 
-    // An import corrects a mistaken `--absent`, but never replaces a recorded object.
+    // An import corrects a mistaken `--absent`, and can be repeated.
     let import = |stack| ["recover", stack, "--import", "terraform_data.main", "one"];
     project.world.succeed(&["recover", "staging", "--absent", "terraform_data.main"]);
     project.world.succeed(&import("staging"));
-    project.refuse(&import("staging"), &["isn't listed"]);
+    project.world.succeed(&import("staging"));
 
     project.refuse(&import("demo"), &["`shop.staging` already manages"]);
     let allowed = [&import("demo")[..], &["--allow-duplicate-id=terraform_data.main"]].concat();
     assert!(project.world.succeed(&allowed).contains("no unrecorded resources"));
+}
+
+#[test]
+fn an_import_can_be_undone_until_another_machine_changes_the_state() {
+    const MAIN: &str = "terraform_data.main";
+    const MODULE: &str = r#"
+        resource "terraform_data" "main" {
+          provisioner "local-exec" { command = "kill -s KILL $PPID" }
+        }
+        resource "terraform_data" "next" { input = terraform_data.main.id }"#;
+    let Some(mut project) = Project::new() else { return };
+    project.write("main.tf", MODULE);
+    project.refuse(&["apply", "staging"], &["SIGKILL"]);
+    let import = |id| ["recover", "staging", "--import", MAIN, id];
+    let absent = ["recover", "staging", "--absent", MAIN];
+    project.world.succeed(&[&import("wrong")[..], &["--absent", "terraform_data.next"]].concat());
+    assert_eq!(project.result(&["recover", "staging"])["unrecorded"], serde_json::json!([]));
+
+    let undone = project.world.run(&absent);
+    assert!(undone.stderr.contains("undid the import of `terraform_data.main`"), "{undone:?}");
+    assert_eq!(project.result(&["preview", "staging"])["counts"]["create"], 2);
+
+    // The earlier decision is kept, so the advice after a failure is to look at what's left.
+    let mistyped = [&import("right")[..], &["--import", "a.b", "other"]].concat();
+    project.refuse(&mistyped, &["`recover` failed", "so run `recover` again"]);
+
+    let [here, elsewhere] = ["root", "elsewhere"].map(|name| project.scratch.path().join(name));
+    project.world.set("COUNTERPART_TOFU_ROOT", elsewhere.to_str().unwrap());
+    project.world.succeed(&["apply", "staging"]);
+    project.world.set("COUNTERPART_TOFU_ROOT", here.to_str().unwrap());
+    project.refuse(&import("wrong"), &["already in the state", "`tofu state rm`"]);
+    let refused = project.world.run(&absent);
+    assert!(refused.code == Some(2) && refused.stderr.contains("`tofu state rm`"), "{refused:?}");
 }
 
 #[test]

@@ -51,7 +51,7 @@ impl Error {
     /// Returns true if this is the error of an apply that left resources unrecorded. Its text then
     /// says how to recover.
     pub fn is_interrupted_apply(&self) -> bool {
-        matches!(self, Self::Failed(text) | Self::Io(text) if text.starts_with(INTERRUPTED))
+        matches!(self, Self::Failed(text) | Self::Io(text) if text.contains(INTERRUPTED))
     }
 }
 

@@ -211,7 +211,7 @@ fn explain_failure(error: Error, import_id: &str) -> Error {
     Error::Failed(format!(
         "it can't import while a `for_each`, `count` or index in the module depends on resources \
          that don't exist yet; delete the object that the interrupted apply created, declare it \
-         absent with `--absent`, and apply again; caused by: {redacted}"
+         absent with `--absent`, and apply again; cause: {redacted}"
     ))
 }
 

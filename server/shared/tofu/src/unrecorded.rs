@@ -19,7 +19,7 @@ const NOT_STARTED: &str = " (no start logged)";
 /// The log that belongs to [`UNRECORDED`]. Its IDs stay out of messages, since they can be secret.
 pub(crate) const KEPT_LOG: &str = "killed-apply.log";
 
-/// Starts every error that reports the list.
+/// Part of every error that reports the list.
 pub(crate) const INTERRUPTED: &str = "an apply was interrupted; to recover, ";
 
 /// The provisioner API cuts off the reason for an unknown state after 512 characters.
@@ -143,11 +143,10 @@ impl RecoveryCommand {
         folder.check_recorded(self)
     }
 
-    /// Puts the way out first and the path last, since callers cut off long messages.
-    fn refusal(&self, unrecorded: &[Unrecorded], list: &Path, room: Room) -> String {
+    /// Puts the way out first, since callers cut off long messages.
+    fn explain(&self, heading: &str, unrecorded: &[Unrecorded], room: Room) -> String {
         let manual_steps = "import the resources that were created, then delete the list";
         let way_out = self.0.as_deref().unwrap_or(manual_steps);
-        let start = format!("{INTERRUPTED}{way_out}; these unrecorded resources may exist:");
         let naming = |count: usize| {
             let names: Vec<String> =
                 unrecorded.iter().take(count).map(ToString::to_string).collect();
@@ -155,17 +154,12 @@ impl RecoveryCommand {
                 0 => String::new(),
                 more => format!(" and {more} more"),
             };
-            format!("{start} {}{rest}", names.join(", "))
+            format!("{INTERRUPTED}{way_out}; {heading}: {}{rest}", names.join(", "))
         };
 
         let mut candidates = (2..=room.names).rev().map(naming);
         let text = candidates.find(|text| text.chars().count() < room.characters);
-        format!(
-            "{}; the list is only on this machine, in `{}`, so applying elsewhere can create \
-             duplicates",
-            text.unwrap_or_else(|| naming(1)),
-            list.display()
-        )
+        text.unwrap_or_else(|| naming(1))
     }
 }
 
@@ -190,19 +184,26 @@ impl Folder {
         let resources: Vec<String> = unrecorded.iter().map(ToString::to_string).collect();
         let resources = resources.join(", ");
         tracing::warn!(list = %list.display(), resources, "unrecorded resources block changes");
-        Err(Error::State(command.refusal(&unrecorded, &list, IN_REFUSAL)))
+        let text = command.explain("these unrecorded resources may exist", &unrecorded, IN_REFUSAL);
+        Err(Error::State(format!("{text}; the full list is in `{}`", list.display())))
     }
 
-    /// Puts the way out in front of an apply's error, if that apply left resources unrecorded.
-    pub(crate) fn report_unrecorded(&self, mut error: Error, command: &RecoveryCommand) -> Error {
+    /// Adds the way out to an apply's error, if that apply left resources unrecorded.
+    pub(crate) fn report_unrecorded(&self, error: Error, command: &RecoveryCommand) -> Error {
         let unrecorded = self.unrecorded().unwrap_or_default();
-        if !unrecorded.is_empty()
-            && let Error::Failed(cause) | Error::Io(cause) = &mut error
-        {
-            let refusal = command.refusal(&unrecorded, &self.path(UNRECORDED), IN_FAILED_APPLY);
-            *cause = format!("{refusal}; caused by: {cause}");
+        if unrecorded.is_empty() {
+            return error;
         }
-        error
+
+        let heading =
+            "don't apply elsewhere, since the list of unrecorded resources is only on this machine";
+        let text = command.explain(heading, &unrecorded, IN_FAILED_APPLY);
+        match error {
+            Error::Failed(diagnostics) => Error::Failed(format!("{text}; cause: {diagnostics}")),
+            // This cause is short, and has to be fixed first, as with a full disk.
+            Error::Io(cause) => Error::Io(format!("{cause}; {text}")),
+            other => other,
+        }
     }
 
     pub(crate) fn is_unrecorded(&self, address: &str) -> Result<bool, Error> {

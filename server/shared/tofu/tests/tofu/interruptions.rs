@@ -211,7 +211,7 @@ async fn assert_kill_is_noticed(workspace: &mut Workspace) {
     let error = apply(workspace, "sleep 0.2; kill -s KILL $PPID").await.expect_err("a kill");
     let text = error.to_string();
     assert!(matches!(error, Error::Failed(_)) && error.is_interrupted_apply(), "{text}");
-    let parts = ["to recover", "terraform_data.first", "only on this machine", "SIGKILL"];
+    let parts = ["to recover", "only on this machine", "terraform_data.first", "SIGKILL"];
     let positions = parts.map(|part| text.find(part));
     assert!(positions[0].is_some() && positions.is_sorted(), "{text}");
 

@@ -1,5 +1,7 @@
 //! An operator imports the wrong object after an interrupted apply, and corrects it.
 
+#![expect(clippy::unwrap_used, reason = "a test fails by a panic")]
+
 use std::fs;
 
 use counterpart_tofu::{Error, State, Variables, Workspace};

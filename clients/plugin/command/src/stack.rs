@@ -271,7 +271,7 @@ async fn cancel_when(
     session: &Session<'_>,
 ) -> Infallible {
     let error = lock_is_lost.await;
-    session.reporter.note(&format!("warning: the lock is lost: {error}"));
+    session.reporter.note(&format!("warning: lost the state lock: {error}"));
     session.interrupt.raise(Reason::LockLost);
     std::future::pending().await
 }

@@ -24,7 +24,7 @@ impl Project {
                 text.parse().map_err(|problem| invalid("`--state` or COUNTERPART_STATE", problem))
             }
             (None, Some(text)) => {
-                match text.parse().map_err(|problem| invalid("the key `state`", problem))? {
+                match text.parse().map_err(|problem| invalid("the `state` key", problem))? {
                     Location::File(path) => {
                         Ok(Location::File(self.host.file.with_file_name("").join(path)))
                     }
@@ -121,7 +121,7 @@ impl Project {
         match (self.environment(environment), self.location()) {
             (Err(failure), _) | (_, Err(failure)) => failure,
             (Ok(_), Ok(location)) => Failure::work(format!(
-                "the stack `{}` does not exist yet; run `apply` to create it\nthe state is \
+                "the stack `{}` does not exist yet; run `apply` to create it\nusing the state at \
                  `{location}`; if the stack was applied elsewhere, use `--state` or `state import`",
                 self.stack_name(environment)
             )),

@@ -205,7 +205,7 @@ fn a_stack_of_another_state_is_neither_taken_over_nor_torn_down() {
     world.refuse(
         &["status", "staging"],
         1,
-        &["the state is `other.db`", "if the stack was applied elsewhere"],
+        &["using the state at `other.db`", "if the stack was applied elsewhere"],
     );
     world.succeed(&["apply", "staging", "--take-over"]);
 

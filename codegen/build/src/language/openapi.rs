@@ -96,7 +96,7 @@ impl Model {
         let is_split = old.unmerged().or(self.unmerged()).is_some();
         if is_split && !report.changes.is_empty() {
             let unmerged = judge([old, self].map(|model| model.unmerged().unwrap_or(model)));
-            report.changes.iter_mut().for_each(|change| change.adopt_ids(&unmerged.changes));
+            report.adopt_ids(&unmerged);
         }
         report
     }

@@ -34,7 +34,7 @@ pub(super) struct Node {
     pub listed_name: Option<Component>,
     /// The position of that schema. Ids depend on `origin`, so only a report uses this one.
     pub listed_origin: Option<Span>,
-    /// Identifies a schema that has a definition, apart from the key. Not compared.
+    /// This schema as a step of a trail, which fills in the key. Not compared.
     pub waypoint: Waypoint,
     pub facts: Facts,
     /// Facts without an effect on requests and responses, such as names in Rust. Only a graph for

@@ -15,10 +15,14 @@
 //! assert!(change.id().starts_with("request-max-length-decreased:"));
 //! ```
 
+mod unmerged;
+
 use std::fmt;
 
 use counterpart_diagnostic::Span;
 use counterpart_model::{Place, TypeId};
+
+pub(crate) use self::unmerged::Waypoint;
 
 /// The result of comparing two versions of a contract.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
@@ -182,42 +186,6 @@ impl Change {
             || self.former_ids.iter().any(|former| former == id)
     }
 
-    /// Returns true if a change of the unmerged reading reports the same edit. That reading has
-    /// fewer components, so its trails can start earlier.
-    fn is_same_edit(&self, unmerged: &Self) -> bool {
-        let Self { rule, operations, trails, .. } = unmerged;
-        let ends_with = |trail: &[Waypoint], end: &[Waypoint]| {
-            let mut steps = end.iter().rev().zip(trail.iter().rev());
-            end.len() <= trail.len() && steps.all(|(own, other)| own.matches(other))
-        };
-        rule.id == self.rule.id
-            && self.trails.iter().any(|own| trails.iter().any(|other| ends_with(other, own)))
-            && (*operations == self.operations
-                || operations.iter().any(|one| self.operations.contains(one)))
-    }
-
-    /// Makes this change answer to the IDs that it has unless the documents' files are merged.
-    #[doc(hidden)]
-    pub fn adopt_ids(&mut self, unmerged: &[Self]) {
-        let same: Vec<&Self> = unmerged.iter().filter(|other| self.is_same_edit(other)).collect();
-        if same.iter().any(|other| other.has_id(&self.id())) {
-            return;
-        }
-
-        if let [only] = same.as_slice() {
-            self.former_ids.push(only.id());
-        }
-        if self.uses.is_empty() {
-            for other in same {
-                let former_ids = vec![other.id()];
-                let uses =
-                    if other.uses.is_empty() { std::slice::from_ref(other) } else { &other.uses };
-                let adopted = |one: &Self| Self { former_ids: former_ids.clone(), ..one.clone() };
-                self.uses.extend(uses.iter().map(adopted));
-            }
-        }
-    }
-
     /// Returns the ID used in accept files, such as `request-max-length-decreased:3f1c09a2b7de`.
     ///
     /// It combines the rule's name with a hash of the place and values, so it stays the same when
@@ -237,27 +205,6 @@ impl Change {
             (hash ^ u64::from(byte)).wrapping_mul(0x100_0000_01B3)
         });
         format!("{}:{:012x}", rule.id, (hash ^ (hash >> 48)) & 0xFFFF_FFFF_FFFF)
-    }
-}
-
-/// A step on the way to an edit, which can be recognized whether or not files are merged.
-#[derive(Debug, Clone, Default, PartialEq, Eq)]
-pub(crate) struct Waypoint {
-    pub(crate) key: String,
-    /// The position of the schema that the step leads to.
-    pub(crate) schema: Option<Span>,
-    /// True if that schema has a name. Merging can change the name, but not the position. It's the
-    /// reverse for identical inline schemas, which share the position of one of them.
-    pub(crate) has_name: bool,
-}
-
-impl Waypoint {
-    pub(crate) fn new(key: impl Into<String>) -> Self {
-        Self { key: key.into(), ..Self::default() }
-    }
-
-    fn matches(&self, unmerged: &Self) -> bool {
-        if self.has_name { self.schema == unmerged.schema } else { self.key == unmerged.key }
     }
 }
 

@@ -17,7 +17,7 @@ use counterpart_test_support::drift::write_if_changed;
 use counterpart_test_support::programs::Program;
 use serde_json::{Value, json};
 
-use crate::command::{folder, text};
+use crate::command::{counterpart, folder, text};
 use crate::workspace::run;
 
 const KEY: &str = "merge-files = true";
@@ -406,6 +406,52 @@ fn accepted_ids_match_if_merging_renames_several_removed_variants() {
                 run(&root, diff, i32::from(count < ids.len()));
             }
         }
+    }
+}
+
+#[test]
+fn an_unmerged_id_accepts_exactly_the_changes_for_its_edit() {
+    let pet = |name: &str, limit: &str| {
+        let note = format!("note: {{ type: string, maxLength: {limit} }}");
+        format!("{{ required: [{name}], properties: {{ {name}: {{ type: string }}, {note} }} }}")
+    };
+    let both = "{ properties: { new: { $ref: v2.yaml }, old: { $ref: Pet.yaml } } }";
+    let union = format!("Pet: {{ anyOf: [{}, {}] }}", pet("a", "99"), pet("b", "199"));
+    let family = FAMILY.replacen("{ kind:", "{ note: { type: string, maxLength: 99 }, kind:", 1);
+    // Each row has the body, the entries, the files, and how many changes each ID accepts.
+    for (body, listed, files, expected) in [
+        // Merging names another schema `Pet`.
+        (
+            both,
+            "Pet: { $ref: v2.yaml }, Legacy: { $ref: Pet.yaml }",
+            vec![("v2.yaml", pet("a", "99")), ("Pet.yaml", pet("b", "99"))],
+            &[1, 1][..],
+        ),
+        (ENTRY, "Pet: { $ref: 'models.yaml#/Pet' }", vec![("models.yaml", union)], &[1, 1]),
+        (ENTRY, LISTED, vec![("models.yaml", family)], &[2]),
+    ] {
+        let document = document(body, listed);
+        let root = project("layouts-same-edit", &document, &[]);
+        write_if_changed(&root.join("old/openapi.yaml"), &document);
+        for (file, text) in files {
+            write_if_changed(&root.join("old").join(file), &text);
+            write_if_changed(&root.join(file), &text.replace("99", "11"));
+        }
+        let diff = |options: &[&str]| {
+            let arguments = [&["diff", "old/openapi.yaml", "openapi.yaml"], options].concat();
+            String::from_utf8(counterpart(&root, &arguments).stdout).unwrap()
+        };
+
+        let ids = diff(&["--format=accepted"]);
+        set_options(&root, KEY);
+        let accepted = ids.lines().filter(|line| line.starts_with("request-")).map(|id| {
+            write_if_changed(&root.join("accepted.txt"), id);
+            let report = diff(&["--accept=accepted.txt", "--format=json"]);
+            let report: Value = serde_json::from_str(&report).unwrap();
+            let changes = report["changes"].as_array().unwrap().iter();
+            changes.filter(|change| change["accepted"] == true).count()
+        });
+        assert_eq!(accepted.collect::<Vec<_>>(), expected, "{listed}");
     }
 }
 

@@ -66,11 +66,11 @@ fn alternatives<'c>(contract: &'c Contract, operation: &'c Operation) -> Vec<Alt
     all.collect()
 }
 
-/// Names the scopes that callers now need. Returns `None` if there are none, or if the alternatives
-/// differ in more than their scopes.
+/// Names the scopes that callers now need. Returns `None` unless each changed alternative has a new
+/// scope, and keeps its schemes.
 fn added_scopes(old: &[Alternative<'_>], new: &[Alternative<'_>]) -> Option<String> {
     let mut gone: Vec<_> = old.iter().filter(|one| !new.contains(one)).collect();
-    let mut needs = Vec::new();
+    let mut choices = BTreeSet::new();
     for after in new.iter().filter(|one| !old.contains(one)) {
         let is_alike = |other: &Alternative<'_>| other.keys().eq(after.keys());
         // Callers can avoid a scope if another alternative has the same schemes.
@@ -78,6 +78,8 @@ fn added_scopes(old: &[Alternative<'_>], new: &[Alternative<'_>]) -> Option<Stri
             return None;
         }
         let before = gone.remove(gone.iter().position(|other| is_alike(other))?);
+
+        let mut needs = Vec::new();
         for ((name, (kind, scopes)), (old_kind, old_scopes)) in after.iter().zip(before.values()) {
             if kind != old_kind {
                 return None;
@@ -85,9 +87,13 @@ fn added_scopes(old: &[Alternative<'_>], new: &[Alternative<'_>]) -> Option<Stri
             let added = scopes.difference(old_scopes);
             needs.extend(added.map(|scope| format!("the `{scope}` scope for `{name}`")));
         }
+        if needs.is_empty() {
+            return None;
+        }
+        choices.insert(needs.join(" and "));
     }
-    (gone.is_empty() && !needs.is_empty())
-        .then(|| format!("callers now need {}", needs.join(" and ")))
+    (gone.is_empty() && !choices.is_empty())
+        .then(|| format!("callers now need {}", Vec::from_iter(choices).join(", or ")))
 }
 
 /// Names the schemes that no old alternative had. If there are none, the scopes or the combination

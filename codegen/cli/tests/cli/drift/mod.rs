@@ -188,11 +188,17 @@ fn a_public_operation_and_a_new_scope_get_one_line_each() {
         ("{ a: [] }, {}", "", "expect these callers"),
         ("{ a: [] }", "{ a: [admin] }", scope),
         ("{ a: [] }, { b: [] }", "{ a: [admin] }, { b: [] }", scope),
+        ("{ a: [] }, { b: [] }", "{ a: [x] }, { b: [y] }", "for `a`, or the `y` scope for `b`;"),
     ] {
         notes_with_security(&folder, old);
         let notes = notes_with_security(&folder, new);
         assert!(notes.contains(expected) && notes.lines().count() == 2, "{new}: {notes}");
     }
+
+    // A new scope doesn't hide that another alternative lost one.
+    notes_with_security(&folder, "{ a: [] }, { b: [x] }");
+    let notes = notes_with_security(&folder, "{ a: [admin] }, { b: [] }");
+    assert!(notes.contains("expect these callers"), "{notes}");
 }
 
 #[test]

@@ -5,6 +5,7 @@ use std::fs;
 use std::io::{self, Write as _};
 use std::path::{Path, PathBuf};
 
+use counterpart_document::load::normalize;
 pub use counterpart_emit::File;
 
 use super::generated_files::{
@@ -257,14 +258,17 @@ pub(crate) fn files_below(folder: &Path) -> io::Result<Vec<PathBuf>> {
 ///
 /// Fails if a file can't be read.
 pub fn with_relative_paths(paths: &[PathBuf]) -> io::Result<Vec<File>> {
-    let absolute = paths.iter().map(std::path::absolute).collect::<io::Result<Vec<PathBuf>>>()?;
+    // A remaining `..` would lead out of the directory that the files are copied to.
+    let absolute = paths.iter().map(|path| Ok(normalize(&std::path::absolute(path)?)));
+    let absolute = absolute.collect::<io::Result<Vec<PathBuf>>>()?;
     let parents = absolute.first().into_iter().flat_map(|path| path.ancestors().skip(1));
     let common =
         parents.into_iter().find(|folder| absolute.iter().all(|path| path.starts_with(folder)));
     let common = common.unwrap_or(Path::new(""));
-    absolute
-        .iter()
-        .map(|path| Ok(File { path: path_below(path, common), text: fs::read_to_string(path)? }))
+    let names = absolute.iter().map(|path| path_below(path, common));
+    names
+        .zip(paths)
+        .map(|(path, file)| Ok(File { path, text: fs::read_to_string(file)? }))
         .collect()
 }
 

@@ -11,6 +11,8 @@
 
 use std::path::{Component, Path, PathBuf};
 
+use counterpart_document::load::normalize;
+
 use super::snapshot;
 use crate::project::{self, is_project_document};
 
@@ -89,16 +91,17 @@ fn has_legacy_layout(document: &Path, own: &Path) -> bool {
 /// the versions.
 pub(crate) fn entries(folder: &Path) -> Vec<PathBuf> {
     let found = std::fs::read_dir(folder).into_iter().flatten().flatten().map(|entry| entry.path());
-    let is_document = |path: &Path| {
-        path.extension()
-            .is_some_and(|kind| ["yaml", "yml", "json"].map(AsRef::as_ref).contains(&kind))
-    };
     let is_hidden =
         |path: &Path| path.file_name().unwrap_or_default().as_encoded_bytes().starts_with(b".");
     let mut found: Vec<PathBuf> =
         found.filter(|path| !is_hidden(path) && (path.is_dir() || is_document(path))).collect();
     found.sort_by_cached_key(|path| order(&version_of(path)));
     found
+}
+
+/// Returns true for the name of a YAML or JSON file.
+pub(super) fn is_document(path: &Path) -> bool {
+    path.extension().is_some_and(|kind| ["yaml", "yml", "json"].map(AsRef::as_ref).contains(&kind))
 }
 
 /// The version that an entry holds: its name, without the extension of a file.
@@ -111,7 +114,7 @@ pub(crate) fn version_of(entry: &Path) -> String {
 /// much of the end depends on the other files: with `../common.yaml` next to it, `api/openapi.yaml`
 /// stays in its folder `api`.
 fn root_document(version: &Path, document: &Path) -> Option<PathBuf> {
-    let document = std::path::absolute(document).ok()?;
+    let document = normalize(&std::path::absolute(document).ok()?);
     let names: Vec<Component<'_>> =
         document.components().filter(|part| matches!(part, Component::Normal(_))).collect();
     let ends =

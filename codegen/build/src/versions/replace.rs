@@ -5,8 +5,9 @@ use std::path::{Path, PathBuf};
 use std::{fs, io};
 
 use counterpart_diagnostic::Diagnostics;
+use counterpart_proto::is_proto_file;
 
-use super::directory::{published_folder, version_of};
+use super::directory::{is_document, published_folder, version_of};
 use super::publish::Publication;
 use super::snapshot::{MANIFEST, Manifest};
 use crate::language::Language;
@@ -119,15 +120,18 @@ impl Generation {
                 let is_own = |file: &Path| inputs.iter().any(|input| file.starts_with(input));
                 is_own(file) || file.canonicalize().is_ok_and(|target| is_own(&target))
             });
-        Ok(!others.is_empty() && (others.iter().any(is_source) || !own.iter().any(is_source)))
+        let has_rival = others.iter().any(|file| is_document(file) || is_proto_file(file));
+        Ok(others.iter().any(is_source) || (has_rival && !own.iter().any(is_source)))
     }
 
     /// Returns the files of every input that publishes where one of this contract's inputs does:
     /// `api.yaml`, `api.json`, `api.proto` and the directory `api` all use `published/api/`. So
-    /// does `api.proto other.proto`, which is why neighbors that the snapshot lists count too.
+    /// does `api.proto other.proto`, which is why neighbors that the snapshot lists count too,
+    /// unless this contract imports them.
     fn claimants(&self, is_root: impl Fn(&Path) -> bool) -> io::Result<Vec<PathBuf>> {
         // Like a snapshot, an input is named by its stem, or by its whole name if it's a directory.
         let name = version_of;
+        let documents: Vec<PathBuf> = real_paths(&self.product.documents).collect();
         let mut files = Vec::new();
         for input in &self.inputs {
             let input = if input.file_name().is_some() {
@@ -141,7 +145,7 @@ impl Generation {
                 let is_legacy = name(&input) == "openapi"
                     && is_project_document(&path)
                     && !published_folder(&path).exists();
-                let is_listed = input.is_file() && is_root(&path);
+                let is_listed = input.is_file() && is_root(&path) && !documents.contains(&path);
                 if name(&path) != name(&input) && !is_legacy && !is_listed {
                     continue;
                 }

@@ -199,6 +199,7 @@ fn a_renamed_document_keeps_its_snapshot_unless_that_could_be_a_projects() {
     run(&folder, "publish openapi.yaml", 0);
     fs::remove_file(folder.join("openapi.yaml")).unwrap();
     fs::write(folder.join("openapi.yml"), document.replace("Done.", "Finished.")).unwrap();
+    fs::write(folder.join("openapi.html"), "").unwrap();
     run(&folder, "publish openapi.yml --replace", 0);
 
     // The first release published a project's document straight into `published`.
@@ -208,6 +209,32 @@ fn a_renamed_document_keeps_its_snapshot_unless_that_could_be_a_projects() {
     let printed = run(&folder, "publish openapi.yml", 1);
     assert!(printed.contains("CP3002") && !printed.contains("--replace"), "{printed}");
     assert!(run(&folder, "publish openapi.yml --replace", 2).contains("another contract"));
+}
+
+#[test]
+fn an_input_can_become_an_import() {
+    let folder = project("replace-import", &["shop.proto"]);
+    fs::write(folder.join("shop.counterpart.toml"), "version = '1.0.0'\n").unwrap();
+    fs::write(folder.join("money.proto"), "syntax = 'proto3'; message Money {}").unwrap();
+    run(&folder, "publish shop.proto money.proto", 0);
+
+    edit(&folder.join("shop.proto"), "service", "import 'money.proto'; service");
+    assert!(run(&folder, "publish shop.proto --replace", 0).contains("replaced"));
+}
+
+#[test]
+fn a_file_above_the_current_directory_stays_inside_the_snapshot() {
+    let root = folder("drift-replace-above");
+    let (spec, inner) = (root.join("spec"), root.join("spec/inner"));
+    write_if_changed(&root.join("order.yaml"), "type: object");
+    write_if_changed(&spec.join("openapi.yaml"), &ORDERS.replace("order.yaml", "../order.yaml"));
+    fs::create_dir(&inner).unwrap();
+    run(&spec, "publish openapi.yaml", 0);
+
+    edit(&root.join("order.yaml"), "object", "string");
+    run(&inner, "publish ../openapi.yaml --replace", 0);
+    assert_eq!(read(&spec, "published/1.0.0/order.yaml"), "type: string");
+    assert_eq!(fs::read_dir(spec.join("published")).unwrap().count(), 1);
 }
 
 #[test]

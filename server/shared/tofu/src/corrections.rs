@@ -48,6 +48,8 @@ pub(crate) struct History {
     outputs: Value,
     /// What each imported address held before its first import, from [`take_objects`].
     originals: BTreeMap<String, Value>,
+    /// Every address that was imported, even if its import can no longer be corrected.
+    imported: BTreeSet<String>,
 }
 
 /// The starting point for a decision about one address.
@@ -131,10 +133,9 @@ impl Workspace {
         let state = self.state()?;
         let mut file = state.as_ref().map(|state| parse(state.as_bytes())).transpose()?;
         let history = self.folder.import_history()?;
-        let original = history.originals.get(address);
         let is_current = history.covers(state.as_ref());
 
-        if is_current && let Some(original) = original {
+        if is_current && let Some(original) = history.originals.get(address) {
             if let Some(file) = &mut file {
                 take_objects(file, address);
                 put_objects(file, original);
@@ -145,7 +146,8 @@ impl Workspace {
 
         // An imported address stays listed if its import was interrupted.
         let is_recorded = state.iter().flat_map(State::resources).any(|it| it == address);
-        if is_recorded && (original.is_some() || !self.folder.is_unrecorded(address)?) {
+        let is_imported = history.imported.contains(address);
+        if is_recorded && (is_imported || !self.folder.is_unrecorded(address)?) {
             return Err(Error::State(format!(
                 "`{address}` is already in the state, and `recover` can only correct its own \
                  imports, on the same machine and before an apply changes the state; to forget a \
@@ -203,6 +205,7 @@ impl History {
     /// Notes what an address holds, unless it was imported before.
     pub(crate) fn keep_original(&mut self, address: &str, objects: &Value) {
         self.originals.entry(address.to_owned()).or_insert_with(|| objects.clone());
+        self.imported.insert(address.to_owned());
     }
 
     fn covers(&self, state: Option<&State>) -> bool {
@@ -212,7 +215,7 @@ impl History {
     /// Starts over at a state that this history doesn't cover.
     fn restart(self, state: Option<&State>, outputs: Value) -> Self {
         let states = [state_digest(state)].into();
-        Self { log: self.log, states, outputs, originals: BTreeMap::new() }
+        Self { states, outputs, originals: BTreeMap::new(), ..self }
     }
 }
 

@@ -7,7 +7,7 @@ use std::collections::BTreeSet;
 use std::fmt;
 use std::path::{Path, PathBuf};
 
-use serde_json::Value;
+use serde_json::{Value, json};
 
 use crate::corrections::{Baseline, History};
 use crate::error::Error;
@@ -203,7 +203,9 @@ pub(crate) fn duplicates(file: &Value, address: &str, import_id: &str) -> Vec<St
 fn explain_failure(error: Error, import_id: &str) -> Error {
     let Error::Failed(diagnostics) = error else { return error };
     let mut secrets = Secrets::default();
-    secrets.add(&import_id.into());
+    // The diagnostics are already on one line, which has collapsed any spaces in the ID.
+    let collapsed = messages::one_line(import_id, &secrets);
+    secrets.add(&json!([import_id, collapsed]));
     let redacted = secrets.redact(&diagnostics);
     if !NEEDS_OTHER_RESOURCES.iter().any(|summary| diagnostics.contains(summary)) {
         return Error::Failed(redacted);
@@ -280,8 +282,6 @@ fn is_id(value: &Value) -> bool {
 
 #[cfg(test)]
 mod tests {
-    use serde_json::json;
-
     use super::*;
 
     #[test]

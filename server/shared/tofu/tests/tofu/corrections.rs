@@ -202,6 +202,11 @@ async fn an_unknown_change_makes_an_import_final_even_if_it_is_still_listed() {
 
     fixture.write("instance/unrecorded.txt", FIRST);
     assert_final(&mut workspace).await;
+
+    // Another import starts a new history. Taking `wrong` for a replaced object would depose it.
+    import(&mut workspace, SECOND, "other").await.unwrap();
+    import(&mut workspace, FIRST, "right").await.unwrap_err();
+    assert_eq!(ids(&workspace, "first"), ["wrong"]);
 }
 
 #[tokio::test]
@@ -254,8 +259,10 @@ async fn an_import_id_stays_out_of_messages() {
     let module = format!("{MODULE}output \"number\" {{ value = tonumber({FIRST}.id) }}");
     let Some(fixture) = Fixture::new(&module) else { return };
     let mut workspace = fixture.open().await;
-    let error = import(&mut workspace, FIRST, "hunter2").await.unwrap_err().to_string();
-    assert!(error.contains("\"(sensitive)\"") && !error.contains("hunter2"), "{error}");
+    for id in ["hunter2", "hunter2  and more"] {
+        let error = import(&mut workspace, FIRST, id).await.unwrap_err().to_string();
+        assert!(error.contains("\"(sensitive)\"") && !error.contains("hunter2"), "{error}");
+    }
 
     let draft = workspace.draft_import(&values(KILL), FIRST, "47110815").await.unwrap();
     let text = format!("{} {draft:?}", draft.note());

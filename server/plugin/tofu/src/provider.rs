@@ -193,6 +193,8 @@ impl Provider for TofuProvider {
             stack.workspace.skip_refresh();
         }
         let variables = stack.variables(&self.supplied).map_err(unchanged::<DestroyError>)?;
+        // Once the change has begun, this refusal would count as a partial deletion.
+        stack.workspace.check_recorded().await.map_err(unchanged::<DestroyError>)?;
         let existing = stack.collect_state().map_err(unchanged::<DestroyError>)?;
         let warnings = stack.state.retained_warnings();
         let delete = reports::count(existing.saturating_sub(warnings.len()));

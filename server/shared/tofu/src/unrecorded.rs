@@ -170,6 +170,12 @@ impl Workspace {
         self.settle().await?;
         self.folder.unrecorded()
     }
+
+    /// Fails while there are [unrecorded](Self::unrecorded) resources, as plans and deletions do.
+    pub async fn check_recorded(&mut self) -> Result<(), Error> {
+        self.settle().await?;
+        self.folder.check_recorded(&self.tofu.recovery_command)
+    }
 }
 
 impl Folder {
@@ -202,7 +208,11 @@ impl Folder {
             Error::Failed(diagnostics) => Error::Failed(format!("{text}; cause: {diagnostics}")),
             // This cause is short, and has to be fixed first, as with a full disk.
             Error::Io(cause) => Error::Io(format!("{cause}; {text}")),
-            other => other,
+            // A cancellation has no text, and its caller may have stopped waiting for the result.
+            other => {
+                tracing::warn!("{text}");
+                other
+            }
         }
     }
 

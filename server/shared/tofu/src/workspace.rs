@@ -461,11 +461,6 @@ impl Workspace {
         self.run_tofu(&arguments, APPLY_LOG).await.map(drop)
     }
 
-    async fn check_recorded(&mut self) -> Result<(), Error> {
-        self.settle().await?;
-        self.folder.check_recorded(&self.tofu.recovery_command)
-    }
-
     /// Waits until the latest `tofu` has ended, and accounts for the resources that it created.
     pub(crate) async fn settle(&mut self) -> Result<(), Error> {
         let Some(tofu) = &mut self.running else { return Ok(()) };

@@ -5,7 +5,7 @@ use std::process::{Command, Stdio};
 use std::time::Duration;
 
 use counterpart_test_support::wait::eventually;
-use counterpart_tofu::{Error, Outputs, State, Tofu, Workspace};
+use counterpart_tofu::{Error, Outputs, RecoveryCommand, State, Tofu, Workspace};
 use serde_json::{Value, json};
 
 use crate::{Fixture, open, variables};
@@ -155,6 +155,21 @@ async fn cached_files_that_were_cut_off_are_rebuilt() {
 async fn resources_of_a_killed_tofu_are_not_created_again() {
     let Some(fixture) = Fixture::new(MODULE) else { return };
     assert_kill_is_noticed(&mut fixture.open().await).await;
+}
+
+/// The control plane shows the first 500 characters of a failure.
+#[tokio::test]
+async fn a_long_list_does_not_crowd_out_the_way_to_recover() {
+    let many = "resource \"terraform_data\" \"many\" { count = 80 }";
+    let Some(fixture) = Fixture::new(&format!("{MODULE}{many}")) else { return };
+    let command = "x".repeat(350);
+    let tofu = fixture.tofu.clone().with_recovery_command(RecoveryCommand::new(command.clone()));
+    let mut workspace = open(&tofu, fixture.scratch.path()).await;
+
+    let text = apply(&mut workspace, "kill -s KILL $PPID").await.unwrap_err().to_string();
+    let (shown, rest) = text.split_at(499);
+    assert!(shown.contains(&command) && shown.contains("only on this machine"), "{text}");
+    assert!(rest.contains(" more; cause: "), "{text}");
 }
 
 #[tokio::test]

@@ -1,10 +1,16 @@
 //! An operator recovers from an interrupted apply by following the messages.
 
+use std::fs::{self, Permissions};
+use std::os::unix::fs::PermissionsExt;
+use std::process::Stdio;
+
 use counterpart_test_support::postgres::Postgres;
 use counterpart_test_support::tofu_kills::{KillableTofu, Victim, recommended_recovery};
+use counterpart_test_support::wait::eventually_blocking;
+use nix::sys::signal::Signal;
 
 use super::{Project, use_database_module};
-use crate::world::World;
+use crate::world::{World, signal};
 
 const DATABASE: &str = "postgresql_database.this";
 
@@ -131,6 +137,44 @@ fn an_import_can_be_undone_until_another_machine_changes_the_state() {
     project.refuse(&import("wrong"), &["already in the state", "`tofu state rm`"]);
     let refused = project.world.run(&absent);
     assert!(refused.code == Some(2) && refused.stderr.contains("`tofu state rm`"), "{refused:?}");
+}
+
+#[test]
+fn a_cancelled_apply_reports_unrecorded_resources_and_a_refused_destroy_changes_nothing() {
+    let Some(mut project) = Project::new() else { return };
+    let [wrapper, started] = ["tofu", "started"].map(|name| project.scratch.path().join(name));
+    // OpenTofu is killed instead of stopping in order, as when a grace period runs out.
+    let script = format!(
+        "#!/bin/sh\n[ \"$1\" = apply ] || exec '{0}' \"$@\"\n\
+         trap 'kill -s KILL $! $$' INT\n'{0}' \"$@\" &\nwait\n",
+        project.tofu.display()
+    );
+    fs::write(&wrapper, script).unwrap();
+    fs::set_permissions(&wrapper, Permissions::from_mode(0o700)).unwrap();
+    project.world.set("COUNTERPART_TOFU", wrapper.to_str().unwrap());
+    let module = format!(
+        r#"resource "terraform_data" "main" {{
+          provisioner "local-exec" {{ command = "touch '{}'; sleep 600" }}
+        }}"#,
+        started.display()
+    );
+    project.write("main.tf", &module);
+
+    let mut apply = project.world.command(&["apply", "staging"]);
+    let host = apply.stdin(Stdio::null()).stdout(Stdio::piped()).stderr(Stdio::piped());
+    let host = host.spawn().unwrap();
+    eventually_blocking("the creation starts", || started.exists());
+    signal(&host.id().to_string(), Signal::SIGTERM);
+    let text = project.world.finish(host).text();
+    assert_eq!(recommended_recovery(&text), ["recover", "shop.staging"]);
+    for expected in ["(CANCELLED)", "only on this machine: terraform_data.main"] {
+        assert!(text.contains(expected), "{text}");
+    }
+
+    // Without this flag, the preview before the deletion is already refused.
+    let refusal = project.world.run(&["destroy", "staging", "--yes", "--no-refresh"]).text();
+    assert!(refusal.contains("`destroy` failed (INTEGRITY)"), "{refusal}");
+    assert!(refusal.trim_end().ends_with("; nothing was changed"), "{refusal}");
 }
 
 #[test]

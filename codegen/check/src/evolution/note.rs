@@ -145,7 +145,7 @@ impl Location {
         } else {
             None
         };
-        let trail = vec![Waypoint { key: component.name().to_owned(), ..old.waypoint }];
+        let trail = vec![Waypoint { key: component.name().into(), ..old.waypoint }];
         Self { place: Place::component(component), trail, start, ..Self::default() }
     }
 
@@ -165,7 +165,7 @@ impl Location {
             depth: self.depth + 1,
             ..*self
         };
-        next.trail.push(Waypoint { key: format!("{part:?}"), ..old.waypoint });
+        next.trail.push(Waypoint { key: format!("{part:?}").into(), ..old.waypoint });
         match part {
             Part::Request(_) => next.flow.way = Some(Way::Request),
             Part::Response(_) => next.flow.way = Some(Way::Response),

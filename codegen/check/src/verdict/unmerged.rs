@@ -3,6 +3,8 @@
 //! IDs depend on schema names, which merging can change. So both readings of the documents are
 //! compared, and each merged change adopts the IDs of the unmerged changes for the same edit.
 
+use std::sync::Arc;
+
 use counterpart_diagnostic::Span;
 
 use super::{Change, Report};
@@ -91,7 +93,8 @@ impl Change {
 /// A step on the way to an edit, which can be recognized whether or not files are merged.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
 pub(crate) struct Waypoint {
-    pub(crate) key: String,
+    /// Shared, since a comparison copies its trail at every step.
+    pub(crate) key: Arc<str>,
     /// The position of the schema that the step leads to.
     pub(crate) schema: Option<Span>,
     /// True if that schema has a name. Merging can change the name, but not the position. It's the
@@ -100,7 +103,7 @@ pub(crate) struct Waypoint {
 }
 
 impl Waypoint {
-    pub(crate) fn new(key: impl Into<String>) -> Self {
+    pub(crate) fn new(key: impl Into<Arc<str>>) -> Self {
         Self { key: key.into(), ..Self::default() }
     }
 

@@ -309,7 +309,7 @@ fn trail(graph: &Graph, note: &Note) -> Vec<Waypoint> {
     {
         let schema = graph.node(graph.node(*node).first(&Part::Schema).unwrap_or(*node));
         let key = format!("{part:?} {:?}", schema.texts(Topic::TYPE));
-        *last = Waypoint { key, ..schema.waypoint };
+        *last = Waypoint { key: key.into(), ..schema.waypoint };
         // Merging files can change a variant's tag, so that only counts if there are several.
         let parts = note.nodes.iter().flat_map(|union| graph.node(*union).parts.values());
         last.has_name &= parts.filter(|variants| variants.contains(node)).count() == 1;

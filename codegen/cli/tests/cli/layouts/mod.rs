@@ -402,7 +402,8 @@ fn accepted_ids_match_if_merging_renames_several_removed_variants() {
             set_options(&root, options);
             for count in 0..=ids.len() {
                 let lines = ids[..count].iter().map(|id| format!("request-variant-removed:{id}"));
-                write_if_changed(&root.join("accepted.txt"), &Vec::from_iter(lines).join("\n"));
+                let lines: Vec<_> = lines.collect();
+                write_if_changed(&root.join("accepted.txt"), &lines.join("\n"));
                 run(&root, diff, i32::from(count < ids.len()));
             }
         }

@@ -51,8 +51,8 @@ enum Part {
     /// A REST call of a gRPC service, compared with grpc-gateway. `run-time` includes it if the
     /// gateway is installed.
     Rest,
-    /// A large message as ProtoJSON, compared with pbjson, and in gRPC and REST calls, compared
-    /// with tonic.
+    /// ProtoJSON for messages of several shapes, compared with pbjson, and a large message in gRPC
+    /// and REST calls, compared with tonic.
     LargeMessages,
     /// Generating and compiling.
     Generation,

@@ -1,17 +1,19 @@
-//! Generates `shop.proto` twice: with Counterpart, and with tonic and pbjson.
+//! Generates the protos twice: with Counterpart, and with tonic and pbjson.
 
 use counterpart_build::{Build, Interface, Sides};
 
 pub(crate) fn generate() -> Result<(), Box<dyn std::error::Error>> {
-    let ours = Build::new("contracts/shop.proto").include("contracts").include("../protos");
-    ours.interface(Interface::V4).sides(Sides::Server).compile();
+    for proto in ["contracts/shapes.proto", "contracts/shop.proto"] {
+        let ours = Build::new(proto).include("contracts").include("../protos");
+        ours.interface(Interface::V4).sides(Sides::Server).compile();
+    }
 
-    let descriptors = protox::compile(["shop.proto"], ["contracts", "../protos"])?;
+    let descriptors = protox::compile(["shapes.proto", "shop.proto"], ["contracts", "../protos"])?;
     let mut pbjson = pbjson_build::Builder::new();
     for file in &descriptors.file {
         pbjson.register_file_descriptor(file.clone());
     }
-    pbjson.build(&[".shop"])?;
+    pbjson.build(&[".shapes", ".shop"])?;
 
     let tonic = tonic_prost_build::configure()
         .build_client(false)

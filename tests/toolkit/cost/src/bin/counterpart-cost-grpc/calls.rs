@@ -44,13 +44,16 @@ pub(crate) fn scanned() -> Outcome {
 }
 
 pub(crate) fn rest() -> Outcome {
-    let request = http::Request::post("/orders").header("content-type", "application/json");
-    let request = request.body(serde_json::to_vec(&orders())?.into())?;
+    let request = rest_request("/orders", serde_json::to_string(&orders())?)?;
     repeat_call(RestLayer::new(REST_BINDINGS).layer(shop::service(Echo)), &request)
 }
 
 pub(crate) fn with_tonic() -> Outcome {
     repeat_call(ShopServer::new(Echo), &grpc_request()?)
+}
+
+pub(crate) fn rest_request(path: &str, json: String) -> Outcome<http::Request<Bytes>> {
+    Ok(http::Request::post(path).header("content-type", "application/json").body(json.into())?)
 }
 
 fn grpc_request() -> Outcome<http::Request<Bytes>> {
@@ -61,7 +64,7 @@ fn grpc_request() -> Outcome<http::Request<Bytes>> {
     Ok(request.body(frame.into())?)
 }
 
-fn repeat_call<S>(mut service: S, request: &http::Request<Bytes>) -> Outcome
+pub(crate) fn repeat_call<S>(mut service: S, request: &http::Request<Bytes>) -> Outcome
 where
     S: Service<http::Request<Full<Bytes>>, Response = http::Response<Body>, Error = Infallible>,
 {

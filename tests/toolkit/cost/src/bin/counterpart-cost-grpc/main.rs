@@ -1,6 +1,7 @@
-//! Counts the instructions for a message of 55 orders: as ProtoJSON, and in gRPC and REST calls.
+//! Counts the instructions for ProtoJSON, and for gRPC and REST calls with a message of 55 orders.
 
 mod calls;
+mod shapes;
 
 mod ours {
     include!(concat!(env!("OUT_DIR"), "/shop/mod.rs"));
@@ -25,24 +26,54 @@ use self::ours::types::shop::{Line, Order, Orders, State};
 const REPETITIONS: u32 = 20;
 
 fn main() -> Outcome {
-    let json = vec![
-        work("ProtoJSON, reading", Some(1.5), read::<Orders>, read::<theirs::Orders>),
-        work("ProtoJSON, writing", Some(2.5), write::<Orders>, write::<theirs::Orders>),
-    ];
+    let text = serde_json::to_string(&orders())?;
+    let mut json = Vec::from(compare_json::<Orders, theirs::Orders>("orders", text, [1.5, 2.5]));
+    json.extend(shapes::cases());
     let calls = vec![
         work("large call, gRPC", Some(1.05), calls::unary, calls::with_tonic),
         work("large call, gRPC, scanned", None, calls::scanned, calls::with_tonic),
         work("large call, REST", None, calls::rest, calls::with_tonic),
     ];
+    let numbers =
+        vec![work("whole numbers, REST", Some(1.15), shapes::whole_numbers, shapes::fractions)];
 
-    let size = serde_json::to_vec(&orders())?.len();
     count_tables(vec![
-        (&format!("55 orders in {size} bytes of JSON, compared with pbjson"), json),
+        ("ProtoJSON, compared with pbjson", json),
         ("A server echoes 55 orders, compared with a gRPC call to tonic", calls),
+        ("A server echoes 1,000 numbers such as 12.0, compared with 12.5", numbers),
     ])
 }
 
-fn work(name: &str, aim: Option<f64>, ours: fn() -> Outcome, baseline: fn() -> Outcome) -> Work {
+/// Compares reading and writing a message. `aims` has a ratio for each, in that order.
+fn compare_json<Ours, Theirs>(name: &str, json: String, aims: [f64; 2]) -> [Work; 2]
+where
+    Ours: DeserializeOwned + Serialize,
+    Theirs: DeserializeOwned + Serialize,
+{
+    let [reading, writing] = aims.map(Some);
+    let json = &*json.leak();
+    [
+        work(
+            &format!("{name}, reading"),
+            reading,
+            move || read::<Ours>(json),
+            move || read::<Theirs>(json),
+        ),
+        work(
+            &format!("{name}, writing"),
+            writing,
+            move || write::<Ours>(json),
+            move || write::<Theirs>(json),
+        ),
+    ]
+}
+
+fn work(
+    name: &str,
+    aim: Option<f64>,
+    ours: impl Fn() -> Outcome + 'static,
+    baseline: impl Fn() -> Outcome + 'static,
+) -> Work {
     let run = move |side| match side {
         Side::Ours => ours(),
         Side::Baseline => baseline(),
@@ -50,13 +81,12 @@ fn work(name: &str, aim: Option<f64>, ours: fn() -> Outcome, baseline: fn() -> O
     Work { name: name.to_owned(), aim, count: REPETITIONS, run: Box::new(run) }
 }
 
-fn read<M: DeserializeOwned>() -> Outcome {
-    let json = serde_json::to_string(&orders())?;
-    repeat(|| Ok(serde_json::from_str::<M>(&json)?))
+fn read<M: DeserializeOwned>(json: &str) -> Outcome {
+    repeat(|| Ok(serde_json::from_str::<M>(json)?))
 }
 
-fn write<M: DeserializeOwned + Serialize>() -> Outcome {
-    let message: M = serde_json::from_str(&serde_json::to_string(&orders())?)?;
+fn write<M: DeserializeOwned + Serialize>(json: &str) -> Outcome {
+    let message: M = serde_json::from_str(json)?;
     repeat(|| Ok(serde_json::to_vec(&message)?))
 }
 

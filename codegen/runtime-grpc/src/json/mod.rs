@@ -13,8 +13,8 @@
 //!
 //! Neither direction builds a tree of values: as dynamic messages of prost-reflect, the items of
 //! `[{"a":1},…]` would take about 90 times the memory of their text. That crate also departs from
-//! the specification in places; `tests.rs` has the cases. It only reads and writes `Duration`,
-//! `FieldMask` and the timestamps that `timestamp.rs` leaves to it.
+//! the specification in places; `tests.rs` has the cases. It only reads and writes `FieldMask`,
+//! and the timestamps and durations that `time.rs` leaves to it.
 
 pub(crate) mod document;
 mod fields;
@@ -23,7 +23,7 @@ mod read;
 mod table;
 #[cfg(test)]
 mod tests;
-mod timestamp;
+mod time;
 pub(crate) mod wire;
 mod write;
 

@@ -68,8 +68,9 @@ pub(super) enum Form {
     Struct,
     /// Any JSON array.
     List,
-    /// A string with a syntax of its own: a `Timestamp`, `Duration` or `FieldMask`.
-    Text,
+    Timestamp,
+    Duration,
+    FieldMask,
 }
 
 /// Builds a [`Field`] outside any `oneof`. The descriptors of fields and extensions have the same
@@ -187,7 +188,9 @@ impl Form {
             Some("Value") => Self::Value,
             Some("Struct") => Self::Struct,
             Some("ListValue") => Self::List,
-            Some("Duration" | "FieldMask" | "Timestamp") => Self::Text,
+            Some("Timestamp") => Self::Timestamp,
+            Some("Duration") => Self::Duration,
+            Some("FieldMask") => Self::FieldMask,
             Some(
                 "BoolValue" | "BytesValue" | "DoubleValue" | "FloatValue" | "Int32Value"
                 | "Int64Value" | "StringValue" | "UInt32Value" | "UInt64Value",

@@ -220,10 +220,9 @@ impl<'t> Encoder<'t> {
             (Form::Struct, Json::Object(_)) | (Form::List, Json::Array(_)) => {
                 self.untyped_children(json, 0)
             }
-            (Form::Text, Json::String(text)) => self.text(descriptor, text),
-            (Form::Struct | Form::List | Form::Text, _) => {
-                self.delegate(descriptor, &outline(json))
-            }
+            (Form::Timestamp | Form::Duration, Json::String(text)) => self.time(table, text),
+            (Form::FieldMask, Json::String(text)) => self.mask(descriptor, text),
+            _ => self.delegate(descriptor, &outline(json)),
         }
     }
 

@@ -4,10 +4,11 @@ use prost::Message as _;
 use prost_reflect::{DynamicMessage, MessageDescriptor};
 
 use super::{Encoder, ReadError, Unknown};
+use crate::json::MAX_DEPTH;
 use crate::json::document::{Json, Object};
 use crate::json::table::{Form, Table};
+use crate::json::time::{parse_duration, parse_timestamp};
 use crate::json::wire::{Content, OpenRecord};
-use crate::json::{MAX_DEPTH, timestamp};
 
 impl Encoder<'_> {
     pub(super) fn any(&mut self, object: Object<'_>) -> Result<(), ReadError> {
@@ -108,8 +109,22 @@ impl Encoder<'_> {
         }
     }
 
-    /// Appends the fields of a `Timestamp`, a `Duration` or a `FieldMask`.
-    pub(super) fn text(
+    /// Appends the fields of a `Timestamp` or a `Duration`.
+    pub(super) fn time(&mut self, table: &Table, text: &str) -> Result<(), ReadError> {
+        let parse = if table.form == Form::Timestamp { parse_timestamp } else { parse_duration };
+        let Some((seconds, nanos)) = parse(text) else {
+            return self.delegate(&table.descriptor, &text.into());
+        };
+        for (number, value) in [(1, seconds), (2, nanos.into())] {
+            if value != 0 {
+                Content::Varint(value.cast_unsigned()).push(number, &mut self.bytes);
+            }
+        }
+        Ok(())
+    }
+
+    /// Appends the paths of a `FieldMask`.
+    pub(super) fn mask(
         &mut self,
         descriptor: &MessageDescriptor,
         mut text: &str,
@@ -117,15 +132,7 @@ impl Encoder<'_> {
         /// prost-reflect needs 70 times the length of short paths, so it gets them in portions.
         const PORTION: usize = 256;
 
-        if descriptor.name() == "Timestamp"
-            && let Some(time) = timestamp::parse(text)
-        {
-            return time.encode(&mut self.bytes).map_err(ReadError::new);
-        }
-
-        while descriptor.name() == "FieldMask"
-            && let Some(comma) = text.bytes().skip(PORTION).position(|byte| byte == b',')
-        {
+        while let Some(comma) = text.bytes().skip(PORTION).position(|byte| byte == b',') {
             let (portion, rest) = text.split_at(PORTION + comma);
             self.item(|encoder| encoder.delegate(descriptor, &portion.into()))?;
             text = rest;

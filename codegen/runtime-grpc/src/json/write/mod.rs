@@ -13,7 +13,7 @@ use self::scalar::{Key, write_content, write_default, write_untyped_number};
 use super::MAX_DEPTH;
 use super::fields::{FieldRecords, Fields, last_content};
 use super::table::{Field, Form, Shape, Table, Tables};
-use super::timestamp;
+use super::time;
 use super::wire::{Content, Malformed, Records};
 
 /// The treatment of fields that are not set.
@@ -192,16 +192,14 @@ impl<'a> EncodedJson<'a> {
         }
     }
 
-    /// Writes a `Timestamp`, a `Duration` or a `FieldMask`.
-    fn write_text<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
-        if self.table.descriptor.name() == "FieldMask" {
-            return serializer.serialize_str(&self.mask_text()?);
+    /// Writes a `Timestamp` or a `Duration`.
+    fn write_time<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
+        let is_timestamp = self.table.form == Form::Timestamp;
+        let format = if is_timestamp { time::format_timestamp } else { time::format_duration };
+        if let Some(text) = format(self.bytes, &mut time::Buffer::default()) {
+            return serializer.serialize_str(text);
         }
-        if self.table.descriptor.name() == "Timestamp"
-            && let Some(time) = timestamp::decode(self.bytes)
-        {
-            return serializer.serialize_str(&timestamp::format(time));
-        }
+
         let message = DynamicMessage::decode(self.table.descriptor.clone(), self.bytes)
             .map_err(Error::custom)?;
         if has_invalid_nanos(&message) {
@@ -251,8 +249,9 @@ impl Serialize for EncodedJson<'_> {
         match form {
             Form::Wrapper | Form::Struct | Form::List => message.serialize_field(1, serializer),
             Form::Value => message.write_untyped(serializer),
-            Form::Text => message.write_text(serializer),
-            _ => {
+            Form::Timestamp | Form::Duration => message.write_time(serializer),
+            Form::FieldMask => serializer.serialize_str(&message.mask_text()?),
+            Form::Fields | Form::Any => {
                 let mut map = serializer.serialize_map(None)?;
                 if form == Form::Any {
                     message.write_any(&mut map)?;
@@ -380,7 +379,7 @@ fn has_invalid_nanos(message: &DynamicMessage) -> bool {
     let nanos = message.get_field_by_name("nanos").and_then(|value| value.as_i32());
     let Some((seconds, nanos)) = seconds.zip(nanos) else { return false };
     if message.descriptor().name() == "Timestamp" {
-        !timestamp::NANOS.contains(&nanos)
+        !time::NANOS.contains(&nanos)
     } else {
         seconds.signum() * i64::from(nanos) < 0
     }

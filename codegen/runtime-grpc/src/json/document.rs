@@ -13,6 +13,7 @@ use serde::de::{self, DeserializeSeed, IntoDeserializer as _, MapAccess, SeqAcce
 use serde::{Deserialize, Deserializer};
 use serde_json::Number;
 
+use super::USUAL_SIZE;
 use super::wire::{Content, OpenRecord, Record, Records};
 
 // The numbers of records.
@@ -84,7 +85,7 @@ impl Document {
         deserializer: D,
         spellings: &mut Spellings<'_>,
     ) -> Result<Self, D::Error> {
-        let mut records = Vec::with_capacity(256);
+        let mut records = Vec::with_capacity(USUAL_SIZE);
         Append(&mut records, spellings).deserialize(deserializer)?;
         Ok(Self(records))
     }

@@ -30,7 +30,7 @@ mod write;
 use std::sync::OnceLock;
 
 use prost::Message;
-use prost_reflect::{DescriptorError, DescriptorPool, MessageDescriptor};
+use prost_reflect::{DescriptorError, DescriptorPool};
 use prost_types::{FileDescriptorProto, FileDescriptorSet};
 use serde::{Deserialize as _, Deserializer, Serialize as _, Serializer, de, ser};
 
@@ -42,6 +42,7 @@ pub(crate) use self::read::Encoder;
 #[cfg(feature = "rest")]
 pub(crate) use self::read::{OwnSyntax, read_field_with};
 pub use self::read::{ReadError, Unknown, read_field, read_message};
+use self::table::Table;
 pub(crate) use self::table::Tables;
 pub(crate) use self::write::EncodedJson;
 pub use self::write::{MessageJson, Unset};
@@ -50,6 +51,9 @@ pub(crate) use self::write::{Names, Spelling};
 
 /// prost's limit for nested messages.
 pub(crate) const MAX_DEPTH: usize = 100;
+
+/// The first capacity of a buffer, with which it doesn't have to grow for a small message.
+const USUAL_SIZE: usize = 512;
 
 /// The descriptors of a generated crate, which are decoded on their first use.
 #[derive(Debug)]
@@ -72,9 +76,11 @@ impl Descriptors {
         value: &impl Message,
         serializer: S,
     ) -> Result<S::Ok, S::Error> {
-        let (descriptor, tables) = self.message(name).map_err(ser::Error::custom)?;
-        let encoded = value.encode_to_vec();
-        EncodedJson::new(tables, &descriptor, &encoded, Unset::Omit).serialize(serializer)
+        let (table, tables) = self.message(name).map_err(ser::Error::custom)?;
+        // `encode_to_vec` would visit each field once more, only to find the capacity.
+        let mut encoded = Vec::with_capacity(USUAL_SIZE);
+        value.encode_raw(&mut encoded);
+        EncodedJson::with_table(tables, table, &encoded, Unset::Omit).serialize(serializer)
     }
 
     /// Reads a message, given its full name.
@@ -83,10 +89,10 @@ impl Descriptors {
         name: &str,
         deserializer: D,
     ) -> Result<M, D::Error> {
-        let (descriptor, tables) = self.message(name).map_err(de::Error::custom)?;
+        let (table, tables) = self.message(name).map_err(de::Error::custom)?;
         let json = Document::deserialize(deserializer)?;
         let mut encoder = Encoder::new(tables, Unknown::Reject, usize::MAX);
-        encoder.encode_message(&descriptor, &json.root()).map_err(de::Error::custom)?;
+        encoder.encode_table(table, &json.root()).map_err(de::Error::custom)?;
         M::decode(encoder.bytes.as_slice()).map_err(de::Error::custom)
     }
 
@@ -107,11 +113,11 @@ impl Descriptors {
         self.pool.get_or_init(|| pool(self.encoded)).as_ref()
     }
 
-    fn message(&self, name: &str) -> Result<(MessageDescriptor, &Tables), String> {
+    fn message(&self, name: &str) -> Result<(&Table, &Tables), String> {
         let pool = self.decoded().map_err(ToString::to_string)?;
-        let message = pool.get_message_by_name(name);
-        let message = message.ok_or_else(|| format!("the protos have no message `{name}`"))?;
-        Ok((message, self.tables.get_or_init(|| Tables::new(pool))))
+        let tables = self.tables.get_or_init(|| Tables::new(pool));
+        let table = tables.named(name);
+        Ok((table.ok_or_else(|| format!("the protos have no message `{name}`"))?, tables))
     }
 }
 

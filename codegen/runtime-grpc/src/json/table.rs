@@ -7,7 +7,7 @@ use std::sync::OnceLock;
 
 use prost_reflect::{DescriptorPool, FieldDescriptor, Kind, MessageDescriptor, OneofDescriptor};
 
-/// The table of each message in a pool, sorted by full name and built on first use.
+/// The table of each message in a pool, sorted by [`search_key`] and built on first use.
 #[derive(Debug)]
 pub(crate) struct Tables(Vec<(MessageDescriptor, OnceLock<Table>)>);
 
@@ -100,7 +100,9 @@ macro_rules! new_field {
 impl Tables {
     pub(crate) fn new(pool: &DescriptorPool) -> Self {
         let mut messages: Vec<_> = pool.all_messages().collect();
-        messages.sort_unstable_by(|left, right| left.full_name().cmp(right.full_name()));
+        messages.sort_unstable_by(|left, right| {
+            search_key(left.full_name()).cmp(&search_key(right.full_name()))
+        });
         Self(messages.into_iter().map(|message| (message, OnceLock::new())).collect())
     }
 
@@ -115,8 +117,7 @@ impl Tables {
 
     /// Finds the message that the URL of an `Any` names.
     pub(super) fn packed_type(&self, type_url: &str) -> Option<&Table> {
-        let name = type_url.rsplit('/').next()?;
-        self.named(name.strip_prefix('.').unwrap_or(name))
+        self.named(type_url.rsplit('/').next()?)
     }
 
     /// Returns the table of a field's message or map entry, or `None` for a scalar.
@@ -132,12 +133,14 @@ impl Tables {
         (key, value)
     }
 
-    fn named(&self, full_name: &str) -> Option<&Table> {
-        self.at(self.index(full_name)?)
+    /// Finds a message by its full name, which may start with a dot.
+    pub(super) fn named(&self, name: &str) -> Option<&Table> {
+        self.at(self.index(name.strip_prefix('.').unwrap_or(name))?)
     }
 
     fn index(&self, full_name: &str) -> Option<usize> {
-        self.0.binary_search_by_key(&full_name, |(message, _)| message.full_name()).ok()
+        let key = search_key(full_name);
+        self.0.binary_search_by_key(&key, |(message, _)| search_key(message.full_name())).ok()
     }
 
     #[inline]
@@ -198,6 +201,11 @@ impl Form {
             _ => Self::Fields,
         }
     }
+}
+
+/// Full names share long prefixes, so their lengths tell them apart sooner.
+fn search_key(full_name: &str) -> (usize, &str) {
+    (full_name.len(), full_name)
 }
 
 fn declared_field(field: &FieldDescriptor, tables: &Tables) -> Field {

@@ -17,6 +17,7 @@ use serde::Deserialize as _;
 pub(super) use self::scalar::enum_number;
 use self::scalar::{map_key, read_scalar};
 use self::well_known::outline;
+use super::USUAL_SIZE;
 use super::document::{Document, Json, Object, Properties};
 use super::table::{Field, Form, Shape, Table, Tables};
 use super::wire::{Content, OpenRecord};
@@ -167,7 +168,12 @@ impl<'t> Encoder<'t> {
         message: &MessageDescriptor,
         json: &Json<'_>,
     ) -> Result<(), ReadError> {
-        let table = self.tables.message(message);
+        self.encode_table(self.tables.message(message), json)
+    }
+
+    /// Like [`encode_message`](Self::encode_message), with the message's table.
+    pub(super) fn encode_table(&mut self, table: &Table, json: &Json<'_>) -> Result<(), ReadError> {
+        self.bytes.reserve(USUAL_SIZE);
         self.encode(|encoder| encoder.message(table, json))
     }
 

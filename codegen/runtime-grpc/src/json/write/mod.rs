@@ -91,8 +91,17 @@ impl<'a> EncodedJson<'a> {
         bytes: &'a [u8],
         unset: Unset,
     ) -> Self {
+        Self::with_table(tables, tables.message(message), bytes, unset)
+    }
+
+    pub(super) fn with_table(
+        tables: &'a Tables,
+        table: &'a Table,
+        bytes: &'a [u8],
+        unset: Unset,
+    ) -> Self {
         let style = Style { tables, unset, spelling: Spelling::default(), depth: 0 };
-        Self { table: tables.message(message), bytes, style }
+        Self { table, bytes, style }
     }
 
     #[cfg(feature = "rest")]

@@ -211,12 +211,12 @@ impl<'j> Spellings<'j> {
         Self { unscanned: json, visited: 0 }
     }
 
-    /// Returns the exact value of the number that was visited last, if the text is known.
-    fn last(&mut self) -> Option<Decimal> {
+    /// Returns the text of the number that was visited last, if it is known.
+    fn last(&mut self) -> Option<&'j str> {
         let index = std::mem::take(&mut self.visited).checked_sub(1)?;
         let (offset, text) = json_numbers::find(self.unscanned).nth(index)?;
         self.unscanned = self.unscanned.get(offset + text.len()..)?;
-        Some(Decimal::parse(text))
+        Some(text)
     }
 }
 
@@ -299,8 +299,10 @@ impl<'de> Visitor<'de> for Append<'_, '_> {
         self.1.visited += 1;
         let bits = Content::Fixed64(value.to_bits());
         // An integer field would accept a whole number, so its digits matter.
-        let exact = if value.fract() == 0.0 { self.1.last() } else { None };
-        match exact.map(|exact| exact.to_integer()) {
+        let text = if value.fract() == 0.0 { self.1.last() } else { None };
+        // Python writes `12.0`, which is exact.
+        let doubtful = text.filter(|text| value.abs() >= IMPRECISE || !text.ends_with(".0"));
+        match doubtful.map(|text| Decimal::parse(text).to_integer()) {
             Some(Some(integer)) if value.abs() >= IMPRECISE => self.push_integer(integer),
             Some(None) => self.push(ROUNDED, bits),
             _ => self.push(FLOAT, bits),

@@ -31,7 +31,7 @@ pub(super) fn read_scalar<'d>(
             (bits.map(Content::Fixed64), "a 64-bit floating-point number")
         }
         Kind::Float => {
-            let bits = float(json, f32::is_finite).map(f32::to_bits);
+            let bits = narrowed(json).or_else(|| float(json, f32::is_finite)).map(f32::to_bits);
             (bits.map(Content::Fixed32), "a 32-bit floating-point number")
         }
         Kind::Int32 | Kind::Sint32 | Kind::Sfixed32 => {
@@ -118,6 +118,17 @@ fn integer<T: TryFrom<i128>>(json: &Json<'_>) -> Option<T> {
 
 fn double(json: &Json<'_>) -> Option<f64> {
     if let Json::Number(number) = json { number.as_f64() } else { float(json, f64::is_finite) }
+}
+
+/// Converts a number to `f32`, unless it's halfway between two, where its digits have to decide.
+#[expect(clippy::cast_possible_truncation, reason = "rounding is the purpose")]
+fn narrowed(json: &Json<'_>) -> Option<f32> {
+    const DROPPED_BITS: u64 = (1 << 29) - 1;
+    let Json::Number(number) = json else { return None };
+    let double = number.as_f64().filter(|double| double.to_bits() & DROPPED_BITS != 1 << 28)?;
+    // Subnormal numbers drop more bits.
+    let is_normal = |single: &f32| single.is_finite() && single.abs() > f32::MIN_POSITIVE;
+    Some(double as f32).filter(|single| double == 0.0 || is_normal(single))
 }
 
 /// Parses the digits, because a conversion of `f64` to `f32` would round twice.

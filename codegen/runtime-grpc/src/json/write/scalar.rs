@@ -6,6 +6,7 @@ use prost_reflect::{EnumDescriptor, Kind, Value};
 use serde::ser::Error;
 use serde::{Serialize, Serializer};
 
+use crate::json::document::IMPRECISE;
 use crate::json::wire::{Content, Malformed, Scalar};
 
 /// A map key. Numbers sort by value, and are written as strings.
@@ -74,6 +75,15 @@ pub(super) fn write_untyped_number<S: Serializer>(
     // As an integer, `-0.0` would lose its sign.
     if number.fract() != 0.0 || (number == 0.0 && number.is_sign_negative()) {
         return serializer.serialize_f64(number);
+    }
+
+    if number.abs() < IMPRECISE {
+        #[expect(clippy::cast_possible_truncation, reason = "the number is whole, and fits")]
+        let signed = number as i64;
+        return match u64::try_from(signed) {
+            Ok(unsigned) => serializer.serialize_u64(unsigned),
+            Err(_) => serializer.serialize_i64(signed),
+        };
     }
 
     // Like Go, `to_string` fills up the shortest digits with zeros.

@@ -19,9 +19,8 @@ pub(super) struct Fields<'w> {
 
 /// Consecutive records with the same number. Encoders write one run for each field, however long a
 /// list is.
-struct Run<'w> {
-    number: u32,
-    start: usize,
+pub(super) struct Run<'w> {
+    pub(super) number: u32,
     bytes: &'w [u8],
     count: usize,
     last: Content<'w>,
@@ -34,22 +33,12 @@ pub(super) struct FieldRecords<'f, 'w>(&'f [Run<'w>]);
 impl<'w> Fields<'w> {
     pub(super) fn new(message: &'w [u8]) -> Result<Self, Malformed> {
         let mut runs: Vec<Run<'w>> = Vec::with_capacity(USUAL_FIELDS.min(message.len() / 2));
-        let mut start = 0;
-        for record in Records(message) {
-            let Record { number, content, bytes } = record?;
-            let end = start + bytes.len();
-            match runs.last_mut().filter(|run| run.number == number) {
-                Some(run) => {
-                    run.bytes = message.get(run.start..end).ok_or(Malformed)?;
-                    run.count += 1;
-                    run.last = content;
-                }
-                None => runs.push(Run { number, start, bytes, count: 1, last: content }),
-            }
-            start = end;
+        let mut rest = message;
+        while !rest.is_empty() {
+            runs.push(Run::take(&mut rest).ok_or(Malformed)?);
         }
         if !runs.is_sorted_by_key(|run| run.number) {
-            runs.sort_unstable_by_key(|run| (run.number, run.start));
+            runs.sort_unstable_by_key(|run| (run.number, run.position()));
         }
         Ok(Self { runs })
     }
@@ -68,49 +57,56 @@ impl<'w> Fields<'w> {
 
     /// The records of a field, without those that a later member of its `oneof` replaces.
     pub(super) fn of(&self, field: &Field) -> FieldRecords<'_, 'w> {
-        self.without_replaced(self.numbered(field.number).0, field)
-    }
-
-    /// Like [`of`](Self::of), in one pass over fields that are sorted by number.
-    pub(super) fn of_each<'f>(
-        &'f self,
-        fields: &'f [Field],
-    ) -> impl Iterator<Item = (&'f Field, FieldRecords<'f, 'w>)> {
-        let mut rest = self.runs.as_slice();
-        fields.iter().map(move |field| {
-            // Skip unknown fields and extensions.
-            while let [run, later @ ..] = rest
-                && run.number < field.number
-            {
-                rest = later;
-            }
-            let count = rest.iter().position(|run| run.number != field.number);
-            let (runs, later) = rest.split_at(count.unwrap_or(rest.len()));
-            rest = later;
-            (
-                field,
-                if field.oneof.is_some() {
-                    self.without_replaced(runs, field)
-                } else {
-                    FieldRecords(runs)
-                },
-            )
-        })
-    }
-
-    fn without_replaced<'f>(&self, runs: &'f [Run<'w>], field: &Field) -> FieldRecords<'f, 'w> {
+        let runs = self.numbered(field.number).0;
         if runs.is_empty() || runs.len() == self.runs.len() {
             return FieldRecords(runs);
         }
 
         let others = field.alternatives.iter().filter_map(|other| self.numbered(*other).0.last());
-        let latest = others.map(|run| run.start).max();
-        let replaced = runs.partition_point(|run| Some(run.start) < latest);
+        let latest = others.map(Run::position).max();
+        let replaced = runs.partition_point(|run| Some(run.position()) < latest);
         FieldRecords(runs.get(replaced..).unwrap_or_default())
     }
 }
 
-impl<'w> FieldRecords<'_, 'w> {
+impl<'w> Run<'w> {
+    /// Takes the run at the start of a message. Returns `None` if there is no well-formed one.
+    #[inline]
+    pub(super) fn take(message: &mut &'w [u8]) -> Option<Self> {
+        let mut records = Records(message);
+        let Record { number, content: mut last, bytes } = records.next()?.ok()?;
+        let mut length = bytes.len();
+        let mut count = 1;
+        // A key's first byte has the lowest four bits of the number, so most runs end at once.
+        let has_same_bits = |(next, first): (&u8, &u8)| (next ^ first) & 0b0111_1000 == 0;
+        while records.0.first().zip(bytes.first()).is_some_and(has_same_bits)
+            && let Some(Ok(record)) = records.next()
+            && record.number == number
+        {
+            length += record.bytes.len();
+            count += 1;
+            last = record.content;
+        }
+        Some(Self { number, bytes: message.split_off(..length)?, count, last })
+    }
+
+    /// Returns the run of a message that sets exactly one field.
+    #[inline]
+    pub(super) fn only(mut message: &'w [u8]) -> Option<Self> {
+        Self::take(&mut message).filter(|_| message.is_empty())
+    }
+
+    /// Orders the runs of one message.
+    fn position(&self) -> *const u8 {
+        self.bytes.as_ptr()
+    }
+}
+
+impl<'f, 'w> FieldRecords<'f, 'w> {
+    pub(super) fn new(run: Option<&'f Run<'w>>) -> Self {
+        Self(run.map_or(&[], std::slice::from_ref))
+    }
+
     pub(super) fn is_empty(self) -> bool {
         self.0.is_empty()
     }
@@ -177,6 +173,27 @@ impl<'w> FieldRecords<'_, 'w> {
             Some(item.ok_or(Malformed))
         })
     }
+}
+
+/// Returns true if a message can be written run by run, without [`Fields`]: its records are
+/// well-formed, belong to `fields` and are in their order, and none replaces a `oneof`'s member.
+pub(super) fn is_in_order(message: &[u8], mut fields: &[Field]) -> bool {
+    let mut oneofs = 0;
+    for record in Records(message) {
+        let Ok(record) = record else { return false };
+        while let [field, later @ ..] = fields
+            && field.number < record.number
+        {
+            fields = later;
+        }
+        match fields.first() {
+            Some(field) if field.number == record.number && oneofs & field.oneof_bit == 0 => {
+                oneofs |= field.oneof_bit;
+            }
+            _ => return false,
+        }
+    }
+    true
 }
 
 /// Finds a scalar in a small message such as a map entry, without allocating.

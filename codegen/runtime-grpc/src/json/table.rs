@@ -36,6 +36,8 @@ pub(super) struct Field {
     pub(super) oneof: Option<OneofDescriptor>,
     /// The numbers of the other fields in `oneof`.
     pub(super) alternatives: Vec<u32>,
+    /// A bit that the field shares with its alternatives, and sometimes with other `oneof`s.
+    pub(super) oneof_bit: u64,
     /// The index of the field's message in [`Tables`], unless it's a scalar.
     message: Option<usize>,
 }
@@ -92,6 +94,7 @@ macro_rules! new_field {
             is_group: $field.is_group(),
             oneof: None,
             alternatives: Vec::new(),
+            oneof_bit: 0,
             message: $field.kind().as_message().and_then(|inner| $tables.index(inner.full_name())),
         }
     };
@@ -212,5 +215,7 @@ fn declared_field(field: &FieldDescriptor, tables: &Tables) -> Field {
     let oneof = field.containing_oneof();
     let others = oneof.iter().flat_map(OneofDescriptor::fields).filter(|other| other != field);
     let alternatives = others.map(|other| other.number()).collect();
-    Field { oneof, alternatives, ..new_field!(field, tables) }
+    let index = field.field_descriptor_proto().oneof_index;
+    let oneof_bit = index.map_or(0, |index| 1_u64.rotate_left(index.cast_unsigned()));
+    Field { oneof, alternatives, oneof_bit, ..new_field!(field, tables) }
 }

@@ -11,7 +11,7 @@ use serde::{Serialize, Serializer};
 
 use self::scalar::{Key, write_content, write_default, write_untyped_number};
 use super::MAX_DEPTH;
-use super::fields::{FieldRecords, Fields, last_content};
+use super::fields::{FieldRecords, Fields, Run, is_in_order, last_content};
 use super::table::{Field, Form, Shape, Table, Tables};
 use super::time;
 use super::wire::{Content, Malformed, Records};
@@ -116,6 +116,11 @@ impl<'a> EncodedJson<'a> {
         serializer: S,
     ) -> Result<S::Ok, S::Error> {
         let field = self.table.numbered(number).ok_or_else(|| Error::custom(Malformed))?;
+        if let Some(run) = Run::only(self.bytes).filter(|run| run.number == number) {
+            let records = FieldRecords::new(Some(&run));
+            return FieldJson { field, records, style: self.style }.serialize(serializer);
+        }
+
         let fields = Fields::new(self.bytes).map_err(Error::custom)?;
         let json = FieldJson::new(&fields, field, self.style);
         let is_scalar = field.shape == Shape::Optional && field.kind.as_message().is_none();
@@ -136,19 +141,28 @@ impl<'a> EncodedJson<'a> {
     }
 
     fn write_fields<M: SerializeMap>(&self, map: &mut M) -> Result<(), M::Error> {
-        let fields = Fields::new(self.bytes).map_err(Error::custom)?;
-        for (field, records) in fields.of_each(&self.table.fields) {
-            let json = FieldJson { field, records, style: self.style };
-            let is_wanted = self.style.unset == Unset::Write && field.oneof.is_none();
-            let name = match self.style.spelling.names {
-                Names::Json => &field.json_name,
-                Names::Proto => &field.name,
-            };
-            if (is_wanted && json.field.shape != Shape::Optional) || json.is_set() {
-                map.serialize_entry(name, &json)?;
-            } else if is_wanted {
-                map.serialize_entry(name, &())?;
+        if !is_in_order(self.bytes, &self.table.fields) {
+            return self.write_unordered_fields(map);
+        }
+
+        let mut rest = self.bytes;
+        let mut next = Run::take(&mut rest);
+        for field in &self.table.fields {
+            if next.as_ref().is_some_and(|run| run.number == field.number) {
+                self.write_field(field, FieldRecords::new(next.as_ref()), map)?;
+                next = Run::take(&mut rest);
+            } else if self.style.unset == Unset::Write {
+                self.write_field(field, FieldRecords::new(None), map)?;
             }
+        }
+        Ok(())
+    }
+
+    #[inline(never)]
+    fn write_unordered_fields<M: SerializeMap>(&self, map: &mut M) -> Result<(), M::Error> {
+        let fields = Fields::new(self.bytes).map_err(Error::custom)?;
+        for field in &self.table.fields {
+            self.write_field(field, fields.of(field), map)?;
         }
 
         for extension in &self.table.extensions {
@@ -158,6 +172,27 @@ impl<'a> EncodedJson<'a> {
             }
         }
         Ok(())
+    }
+
+    fn write_field<M: SerializeMap>(
+        &self,
+        field: &Field,
+        records: FieldRecords<'_, '_>,
+        map: &mut M,
+    ) -> Result<(), M::Error> {
+        let json = FieldJson { field, records, style: self.style };
+        let is_wanted = self.style.unset == Unset::Write && field.oneof.is_none();
+        let name = match self.style.spelling.names {
+            Names::Json => &field.json_name,
+            Names::Proto => &field.name,
+        };
+        if (is_wanted && field.shape != Shape::Optional) || json.is_set() {
+            map.serialize_entry(name, &json)
+        } else if is_wanted {
+            map.serialize_entry(name, &())
+        } else {
+            Ok(())
+        }
     }
 
     fn write_any<M: SerializeMap>(&self, map: &mut M) -> Result<(), M::Error> {

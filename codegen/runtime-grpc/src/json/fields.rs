@@ -196,14 +196,20 @@ pub(super) fn is_in_order(message: &[u8], mut fields: &[Field]) -> bool {
     true
 }
 
-/// Finds a scalar in a small message such as a map entry, without allocating.
-pub(super) fn last_content(message: &[u8], number: u32) -> Result<Option<Content<'_>>, Malformed> {
-    let mut last = None;
-    for record in Records(message) {
-        let record = record?;
-        if record.number == number {
-            last = Some(record.content);
-        }
+/// Returns the record of a message that has exactly one.
+#[inline]
+pub(super) fn only_record(message: &[u8]) -> Option<Record<'_>> {
+    Records(message).next()?.ok().filter(|record| record.bytes.len() == message.len())
+}
+
+/// Returns the key of a map's entry, and a part of the entry with all records of its value.
+#[inline]
+pub(super) fn split_entry(entry: &[u8]) -> Result<(Option<Content<'_>>, &[u8]), Malformed> {
+    let mut records = Records(entry);
+    if let Some(Ok(Record { number: 1, content, .. })) = records.next()
+        && only_record(records.0).is_some_and(|value| value.number == 2)
+    {
+        return Ok((Some(content), records.0));
     }
-    Ok(last)
+    Ok((Fields::new(entry)?.numbered(1).last(), entry))
 }

@@ -2,7 +2,7 @@
 
 mod scalar;
 
-use std::collections::BTreeMap;
+use std::cmp::Reverse;
 
 use prost::Message as _;
 use prost_reflect::{DynamicMessage, Kind, MessageDescriptor, ReflectMessage as _, Value};
@@ -11,10 +11,10 @@ use serde::{Serialize, Serializer};
 
 use self::scalar::{Key, write_content, write_default, write_untyped_number};
 use super::MAX_DEPTH;
-use super::fields::{FieldRecords, Fields, Run, is_in_order, last_content};
+use super::fields::{FieldRecords, Fields, Run, is_in_order, only_record, split_entry};
 use super::table::{Field, Form, Shape, Table, Tables};
 use super::time;
-use super::wire::{Content, Malformed, Records};
+use super::wire::{Content, Malformed, Record, Records};
 
 /// The treatment of fields that are not set.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -220,6 +220,18 @@ impl<'a> EncodedJson<'a> {
 
     /// Writes a `google.protobuf.Value`.
     fn write_untyped<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
+        if let Some(Record { number, content, .. }) = only_record(self.bytes)
+            && let Some(field) = self.table.numbered(number)
+        {
+            return match (&field.kind, content) {
+                (Kind::Enum(_), _) => serializer.serialize_none(),
+                (Kind::Double, Content::Fixed64(bits)) => {
+                    write_untyped_number(f64::from_bits(bits), serializer)
+                }
+                _ => ItemJson { content, field, style: self.style }.serialize(serializer),
+            };
+        }
+
         let fields = Fields::new(self.bytes).map_err(Error::custom)?;
         let mut members = fields.numbers().filter_map(|number| self.table.numbered(number));
         let set = members.find_map(|member| {
@@ -359,12 +371,11 @@ impl<'a, 'w> FieldJson<'a, 'w> {
         // The keys are sorted, so that the same message always has the same text.
         let entries = self.entries(&key.kind).map_err(Error::custom)?;
         let mut map = serializer.serialize_map(Some(entries.len()))?;
-        for (key, &entry) in &entries {
-            // A message can be spread over several records, and a default needs none.
-            let last = last_content(entry, field.number).map_err(Error::custom)?;
-            if let Some(content) = last.filter(|_| field.kind.as_message().is_none()) {
+        for (key, entry) in &entries {
+            if let Some(Record { number: 2, content, .. }) = only_record(entry) {
                 map.serialize_entry(key, &ItemJson { content, field, style })?;
             } else {
+                // A message can be spread over several records, and a default needs none.
                 let fields = Fields::new(entry).map_err(Error::custom)?;
                 map.serialize_entry(key, &FieldJson::new(&fields, field, style))?;
             }
@@ -372,12 +383,17 @@ impl<'a, 'w> FieldJson<'a, 'w> {
         map.end()
     }
 
-    /// The last entry for each key.
-    fn entries(&self, key_kind: &Kind) -> Result<BTreeMap<Key<'w>, &'w [u8]>, Malformed> {
-        let mut entries = BTreeMap::new();
+    /// The last entry for each key, sorted by key.
+    fn entries(&self, key_kind: &Kind) -> Result<Vec<(Key<'w>, &'w [u8])>, Malformed> {
+        let mut entries = Vec::with_capacity(self.records.count_items(&self.field.kind));
         for content in self.records.contents() {
-            let entry = content.message()?;
-            entries.insert(Key::new(last_content(entry, 1)?, key_kind)?, entry);
+            let (key, rest) = split_entry(content.message()?)?;
+            entries.push((Key::new(key, key_kind)?, rest));
+        }
+
+        if !entries.is_sorted_by(|(left, _), (right, _)| left < right) {
+            entries.sort_unstable_by_key(|&(key, rest)| (key, Reverse(rest.as_ptr())));
+            entries.dedup_by_key(|(key, _)| *key);
         }
         Ok(entries)
     }

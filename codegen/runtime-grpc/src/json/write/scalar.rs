@@ -10,7 +10,7 @@ use crate::json::document::IMPRECISE;
 use crate::json::wire::{Content, Malformed, Scalar};
 
 /// A map key. Numbers sort by value, and are written as strings.
-#[derive(PartialEq, Eq, PartialOrd, Ord)]
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 pub(super) enum Key<'w> {
     Text(&'w str),
     Number(i128),

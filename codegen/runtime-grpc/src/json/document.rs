@@ -44,7 +44,8 @@ pub(crate) enum Json<'d> {
     Number(Number),
     /// The whole number that is nearest to a different one, such as `1.00000000000000000001`.
     Rounded(f64),
-    String(&'d str),
+    /// Valid UTF-8. Most strings are only copied, so [`as_str`](Self::as_str) checks it on demand.
+    String(&'d [u8]),
     Array(Array<'d>),
     Object(Object<'d>),
 }
@@ -98,7 +99,6 @@ impl Document {
 impl<'d> Json<'d> {
     #[inline]
     fn of(record: Record<'d>) -> Self {
-        let text = |bytes| str::from_utf8(bytes).unwrap_or_default();
         match (record.number, record.content) {
             (BOOLEAN, Content::Varint(bits)) => Self::Bool(bits != 0),
             (UNSIGNED, Content::Varint(bits)) => Self::Number(bits.into()),
@@ -110,7 +110,7 @@ impl<'d> Json<'d> {
             (DIGITS, Content::Delimited(bytes)) => {
                 text(bytes).parse().map_or(Self::Null, Self::Number)
             }
-            (STRING, Content::Delimited(bytes)) => Self::String(text(bytes)),
+            (STRING, Content::Delimited(bytes)) => Self::String(bytes),
             (ARRAY, Content::Delimited(bytes)) => Self::Array(Array(bytes)),
             (OBJECT, Content::Delimited(bytes)) => Self::Object(Object(bytes)),
             _ => Self::Null,
@@ -118,7 +118,7 @@ impl<'d> Json<'d> {
     }
 
     pub(crate) fn as_str(&self) -> Option<&'d str> {
-        if let Self::String(text) = self { Some(text) } else { None }
+        if let Self::String(bytes) = self { Some(text(bytes)) } else { None }
     }
 }
 
@@ -368,6 +368,11 @@ impl Visitor<'_> for AppendName<'_> {
         Content::Delimited(name.as_bytes()).push(STRING, self.records);
         Ok(())
     }
+}
+
+/// The text of a name or a string in a document.
+pub(super) fn text(bytes: &[u8]) -> &str {
+    str::from_utf8(bytes).unwrap_or_default()
 }
 
 /// If any crate of the program enables serde_json's feature `arbitrary_precision`, a number can

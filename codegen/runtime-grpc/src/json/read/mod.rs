@@ -18,7 +18,7 @@ pub(super) use self::scalar::enum_number;
 use self::scalar::{map_key, read_scalar};
 use self::well_known::outline;
 use super::USUAL_SIZE;
-use super::document::{Document, Json, Object, Properties};
+use super::document::{Document, Json, Object, Properties, text};
 use super::table::{Field, Form, Shape, Table, Tables};
 use super::wire::{Content, OpenRecord};
 
@@ -226,8 +226,8 @@ impl<'t> Encoder<'t> {
             (Form::Struct, Json::Object(_)) | (Form::List, Json::Array(_)) => {
                 self.untyped_children(json, 0)
             }
-            (Form::Timestamp | Form::Duration, Json::String(text)) => self.time(table, text),
-            (Form::FieldMask, Json::String(text)) => self.mask(descriptor, text),
+            (Form::Timestamp | Form::Duration, Json::String(time)) => self.time(table, text(time)),
+            (Form::FieldMask, Json::String(paths)) => self.mask(descriptor, text(paths)),
             _ => self.delegate(descriptor, &outline(json)),
         }
     }
@@ -326,12 +326,12 @@ impl<'t> Encoder<'t> {
         field: &Field,
         json: &Json<'_>,
     ) -> Option<Result<(), String>> {
-        let (Some(own), Kind::Message(_), Json::String(text)) =
+        let (Some(own), Kind::Message(_), Json::String(bytes)) =
             (&self.own_syntax, &field.kind, json)
         else {
             return None;
         };
-        own.append(&table.descriptor.get_field(field.number)?, text, &mut self.bytes)
+        own.append(&table.descriptor.get_field(field.number)?, text(bytes), &mut self.bytes)
     }
 
     /// Appends one record, or none for a default or for the name of an enum value that is ignored.
@@ -347,6 +347,7 @@ impl<'t> Encoder<'t> {
             (Ok(None), ..) => {}
             (Err(_), Kind::Enum(enumeration), Json::String(name)) if self.is_lossless => {
                 let enumeration = enumeration.name();
+                let name = text(name);
                 return Err(ReadError::new(format_args!(
                     "`{enumeration}` has no value `{name:.100}`"
                 )));

@@ -9,7 +9,7 @@ use prost_reflect::{EnumDescriptor, Kind, MapKey};
 use serde_json::Number;
 
 use super::{ReadError, Unknown};
-use crate::json::document::{IMPRECISE, Json};
+use crate::json::document::{IMPRECISE, Json, text};
 use crate::json::wire::Content;
 
 /// Returns `None` for the name of an enum value that is ignored. Bytes are decoded into `buffer`.
@@ -49,9 +49,9 @@ pub(super) fn read_scalar<'d>(
             "an unsigned 64-bit integer",
         ),
         Kind::Bool => (boolean(json).map(|value| Content::unsigned(value, kind)), "a boolean"),
-        Kind::String => (json.as_str().map(|text| Content::Delimited(text.as_bytes())), "a string"),
+        Kind::String => (string(json).map(Content::Delimited), "a string"),
         Kind::Bytes => {
-            let bytes = json.as_str().and_then(|text| decode_base64(text, buffer));
+            let bytes = string(json).and_then(|text| decode_base64(text, buffer));
             (bytes.map(Content::Delimited), "Base64")
         }
     };
@@ -61,7 +61,7 @@ pub(super) fn read_scalar<'d>(
 /// The number for the name or number of a value. Numbers need not be declared.
 pub(crate) fn enum_number(descriptor: &EnumDescriptor, json: &Json<'_>) -> Option<i32> {
     match json {
-        Json::String(name) => descriptor.get_value_by_name(name).map(|value| value.number()),
+        Json::String(name) => descriptor.get_value_by_name(text(name)).map(|value| value.number()),
         Json::Null if descriptor.full_name() == "google.protobuf.NullValue" => Some(0),
         other => integer(other),
     }
@@ -82,20 +82,29 @@ fn boolean(json: &Json<'_>) -> Option<bool> {
     if let Json::Bool(value) = json { Some(*value) } else { None }
 }
 
+fn string<'d>(json: &Json<'d>) -> Option<&'d [u8]> {
+    if let Json::String(bytes) = json { Some(bytes) } else { None }
+}
+
 /// A number, with or without quotes.
 fn number(json: &Json<'_>) -> Option<Number> {
     match json {
         Json::Number(number) => Some(number.clone()),
         Json::Rounded(double) => Number::from_f64(*double),
-        Json::String(text) => positive_integer(text).or_else(|| text.parse().ok()),
+        Json::String(digits) => positive_integer(digits).or_else(|| text(digits).parse().ok()),
         _ => None,
     }
 }
 
 /// Parses the usual text of a 64-bit integer, without starting a JSON parser.
-fn positive_integer(text: &str) -> Option<Number> {
-    let integer: u64 = text.parse().ok()?;
-    matches!(text.as_bytes(), [b'1'..=b'9', ..]).then(|| integer.into())
+fn positive_integer(digits: &[u8]) -> Option<Number> {
+    // A `u64` has room for any 19 digits.
+    if digits.len() > 19 || !matches!(digits, [b'1'..=b'9', ..]) {
+        return None;
+    }
+    let append =
+        |sum: u64, digit: &u8| Some(sum * 10 + u64::from(char::from(*digit).to_digit(10)?));
+    digits.iter().try_fold(0, append).map(Number::from)
 }
 
 /// `1e3` and `1.0` are integers too.
@@ -103,7 +112,7 @@ fn integer<T: TryFrom<i128>>(json: &Json<'_>) -> Option<T> {
     let number = number(json)?;
     let plain = number.as_i64().map(i128::from).or_else(|| number.as_u64().map(i128::from));
     let exact = plain.or_else(|| match json {
-        Json::String(text) => Decimal::parse(text).to_integer(),
+        Json::String(digits) => Decimal::parse(text(digits)).to_integer(),
         Json::Number(_) => {
             // Without the text, a large number is only trusted if it has at most 15 digits.
             let written = Decimal::parse(&number.to_string());
@@ -140,7 +149,7 @@ fn float<T: FromStr + Copy>(json: &Json<'_>, is_finite: fn(T) -> bool) -> Option
 }
 
 /// Accepts both alphabets, with or without padding.
-fn decode_base64<'b>(text: &str, buffer: &'b mut Vec<u8>) -> Option<&'b [u8]> {
+fn decode_base64<'b>(text: &[u8], buffer: &'b mut Vec<u8>) -> Option<&'b [u8]> {
     const LENIENT: GeneralPurposeConfig = GeneralPurposeConfig::new()
         .with_decode_allow_trailing_bits(true)
         .with_decode_padding_mode(DecodePaddingMode::Indifferent);

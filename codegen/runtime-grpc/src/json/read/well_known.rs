@@ -5,7 +5,7 @@ use prost_reflect::{DynamicMessage, MessageDescriptor};
 
 use super::{Encoder, ReadError, Unknown};
 use crate::json::MAX_DEPTH;
-use crate::json::document::{Json, Object};
+use crate::json::document::{Json, Object, text};
 use crate::json::table::{Form, Table};
 use crate::json::time::{parse_duration, parse_timestamp};
 use crate::json::wire::{Content, OpenRecord};
@@ -19,9 +19,9 @@ impl Encoder<'_> {
         };
         let packed = self
             .tables
-            .packed_type(type_url)
+            .packed_type(text(type_url))
             .ok_or_else(|| ReadError::new("unknown type").inside("@type"))?;
-        Content::Delimited(type_url.as_bytes()).push(1, &mut self.bytes);
+        Content::Delimited(type_url).push(1, &mut self.bytes);
 
         let start = self.bytes.len();
         let record = OpenRecord::delimited(2, &mut self.bytes);
@@ -71,7 +71,7 @@ impl Encoder<'_> {
                 (2, Content::Fixed64(double.to_bits()))
             }
             Json::Rounded(double) => (2, Content::Fixed64(double.to_bits())),
-            Json::String(text) => (3, Content::Delimited(text.as_bytes())),
+            Json::String(bytes) => (3, Content::Delimited(bytes)),
             Json::Bool(value) => (4, Content::Varint(u64::from(*value))),
             Json::Object(_) | Json::Array(_) => {
                 let number = if matches!(json, Json::Object(_)) { 5 } else { 6 };
@@ -166,7 +166,7 @@ pub(super) fn outline(json: &Json<'_>) -> serde_json::Value {
         Json::Bool(value) => (*value).into(),
         Json::Number(number) => number.clone().into(),
         Json::Rounded(double) => (*double).into(),
-        Json::String(text) => text.chars().take(LONGEST_QUOTE).collect::<String>().into(),
+        Json::String(bytes) => text(bytes).chars().take(LONGEST_QUOTE).collect::<String>().into(),
         Json::Array(_) => serde_json::Value::Array(Vec::new()),
         Json::Object(_) => serde_json::Map::new().into(),
     }

@@ -174,13 +174,15 @@ impl Table {
 
     /// Finds a declared field by its JSON name or its proto name.
     ///
-    /// Most writers follow the order of the fields, so this tries the index `expected` before it
-    /// hashes the name, and then moves `expected` past the result.
+    /// Most writers follow the order of the fields and omit a few, so this tries the fields from
+    /// the index `expected` on before it hashes the name. It then moves `expected` past the result.
     #[inline]
     pub(super) fn named(&self, name: &[u8], expected: &mut usize) -> Option<&Field> {
-        let index = match self.fields.get(*expected) {
-            Some(field) if field.json_name.as_bytes() == name => *expected,
-            _ => *self.names.get(name)?,
+        const LOOKAHEAD: usize = 8;
+        let mut next = self.fields.iter().skip(*expected).take(LOOKAHEAD);
+        let index = match next.position(|field| field.json_name.as_bytes() == name) {
+            Some(omitted) => *expected + omitted,
+            None => *self.names.get(name)?,
         };
         *expected = index + 1;
         self.fields.get(index)

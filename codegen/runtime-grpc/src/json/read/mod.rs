@@ -117,6 +117,8 @@ pub(crate) struct Encoder<'t> {
     pub(crate) deepest: usize,
     pub(crate) own_syntax: Option<Box<dyn OwnSyntax>>,
     tables: &'t Tables,
+    /// The fields so far of each unfinished message, outermost first.
+    placed: Vec<Placed>,
     order: Order,
     depth: usize,
     unknown: Unknown,
@@ -148,6 +150,7 @@ impl<'t> Encoder<'t> {
             deepest: 0,
             own_syntax: None,
             tables,
+            placed: Vec::new(),
             order: Order::AsWritten,
             depth: 0,
             unknown,
@@ -203,6 +206,7 @@ impl<'t> Encoder<'t> {
 
     fn restart(&mut self, order: Order) {
         self.bytes.clear();
+        self.placed.clear();
         self.is_cut = false;
         self.deepest = 0;
         self.depth = 0;
@@ -260,19 +264,20 @@ impl<'t> Encoder<'t> {
         properties: impl Iterator<Item = (impl AsRef<[u8]>, Json<'d>)>,
     ) -> Result<(), ReadError> {
         let start = self.bytes.len();
-        let mut placed = Vec::with_capacity(table.fields.len());
+        let first = self.placed.len();
         let mut expected = 0;
         for (name, json) in properties {
             let name = name.as_ref();
             let found = table.named(name, &mut expected).or_else(|| self.extension(table, name));
             let result = match (found, self.unknown) {
-                (Some(field), _) => self.property(table, field, &json, &placed),
+                (Some(field), _) => self.property(table, field, &json, first),
                 (None, Unknown::Ignore) => continue,
                 (None, Unknown::Reject) => Err(ReadError::new("unknown field")),
             };
-            placed.push(result.map_err(|error| error.inside(String::from_utf8_lossy(name)))?);
+            result.map_err(|error| error.inside(text(name)))?;
         }
 
+        let placed = &mut self.placed[first..];
         if !placed.is_sorted_by_key(|field| field.number) {
             placed.sort_unstable_by_key(|field| field.number);
             let unsorted = self.bytes.split_off(start);
@@ -281,6 +286,7 @@ impl<'t> Encoder<'t> {
                 self.bytes.extend_from_slice(records.unwrap_or_default());
             }
         }
+        self.placed.truncate(first);
         Ok(())
     }
 
@@ -289,15 +295,15 @@ impl<'t> Encoder<'t> {
         found.filter(|_| !self.is_lossless)
     }
 
-    /// Appends a field, unless it conflicts with an earlier one.
+    /// Appends a field, unless it conflicts with one in `placed`, from the index `first` on.
     fn property(
         &mut self,
         table: &Table,
         field: &Field,
         json: &Json<'_>,
-        earlier: &[Placed],
-    ) -> Result<Placed, ReadError> {
-        if earlier.iter().any(|other| other.number == field.number) {
+        first: usize,
+    ) -> Result<(), ReadError> {
+        if self.placed[first..].iter().any(|other| other.number == field.number) {
             return Err(ReadError::new("the field is given under both of its names"));
         }
 
@@ -308,7 +314,7 @@ impl<'t> Encoder<'t> {
         }
         let range = start..self.bytes.len();
 
-        let mut set = earlier.iter().filter(|other| !other.range.is_empty());
+        let mut set = self.placed[first..].iter().filter(|other| !other.range.is_empty());
         if let Some(oneof) = &field.oneof
             && !range.is_empty()
             && set.any(|other| field.alternatives.contains(&other.number))
@@ -316,7 +322,8 @@ impl<'t> Encoder<'t> {
             let name = oneof.name();
             return Err(ReadError::new(format_args!("another field of `{name}` is set already")));
         }
-        Ok(Placed { number: field.number, range })
+        self.placed.push(Placed { number: field.number, range });
+        Ok(())
     }
 
     /// Offers a string to `own_syntax`, if it stands for a message such as a `FieldMask`.

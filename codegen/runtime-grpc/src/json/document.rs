@@ -6,6 +6,7 @@
 
 use std::cmp::Reverse;
 use std::fmt;
+use std::ops::Range;
 
 use counterpart_formats::decimal::Decimal;
 use counterpart_formats::json_numbers;
@@ -58,7 +59,7 @@ pub(crate) struct Object<'d>(&'d [u8]);
 
 pub(crate) struct Properties<'d> {
     object: Object<'d>,
-    offsets: std::vec::IntoIter<usize>,
+    names: std::vec::IntoIter<Range<usize>>,
     /// The first name that the object has more than once.
     pub(crate) repeated: Option<&'d str>,
 }
@@ -135,8 +136,8 @@ impl<'d> Object<'d> {
 
     /// The last property with this name.
     pub(crate) fn get(self, name: &str) -> Option<Json<'d>> {
-        let found = self.offsets().filter(|offset| self.name_at(*offset) == name.as_bytes()).last();
-        self.property_at(found?).map(|(_, value)| value)
+        let found = self.names().filter(|range| self.slice(range) == name.as_bytes()).last();
+        self.value_after(&found?)
     }
 
     /// The properties in the order of the text, including repeated names. The names stay bytes,
@@ -151,37 +152,43 @@ impl<'d> Object<'d> {
 
     /// The properties, sorted by name. Of several with the same name, the last one counts.
     pub(crate) fn properties(self) -> Properties<'d> {
-        let mut offsets = Vec::with_capacity(self.offsets().count());
-        offsets.extend(self.offsets());
-        offsets.sort_unstable_by_key(|offset| (self.name_at(*offset), Reverse(*offset)));
+        let mut names = Vec::with_capacity(self.names().count());
+        names.extend(self.names());
+        names.sort_unstable_by_key(|range| (self.slice(range), Reverse(range.start)));
 
         let mut repeated = None;
-        offsets.dedup_by(|earlier, kept| {
-            let is_repeated = self.name_at(*earlier) == self.name_at(*kept);
-            repeated = repeated.or(is_repeated.then_some(*kept));
+        names.dedup_by(|earlier, kept| {
+            let is_repeated = self.slice(earlier) == self.slice(kept);
+            repeated = repeated.or(is_repeated.then(|| text(self.slice(kept))));
             is_repeated
         });
-        let repeated = repeated.and_then(|offset| self.property_at(offset)).map(|(name, _)| name);
-        Properties { object: self, offsets: offsets.into_iter(), repeated }
+        Properties { object: self, names: names.into_iter(), repeated }
     }
 
-    /// The start of each property.
-    fn offsets(self) -> impl Iterator<Item = usize> {
+    /// The place of each property's name.
+    fn names(self) -> impl Iterator<Item = Range<usize>> {
         let mut records = Records(self.0);
         std::iter::from_fn(move || {
-            let offset = self.0.len() - records.0.len();
-            records.nth(1).map(|_| offset)
+            let name = records.next()?.ok()?.content.message().ok()?;
+            let end = self.0.len() - records.0.len();
+            records.next().map(|_| end - name.len()..end)
         })
     }
 
-    fn name_at(self, offset: usize) -> &'d [u8] {
-        let name = Records::trusted(self.0.get(offset..).unwrap_or_default()).next();
-        name.and_then(|name| name.content.message().ok()).unwrap_or_default()
+    fn slice(self, range: &Range<usize>) -> &'d [u8] {
+        self.0.get(range.clone()).unwrap_or_default()
     }
 
-    fn property_at(self, offset: usize) -> Option<(&'d str, Json<'d>)> {
-        let (name, value) = Self(self.0.get(offset..)?).unsorted().next()?;
-        Some((str::from_utf8(name).ok()?, value))
+    fn value_after(self, name: &Range<usize>) -> Option<Json<'d>> {
+        Records::trusted(self.0.get(name.end..)?).next().map(Json::of)
+    }
+}
+
+impl<'d> Properties<'d> {
+    /// Like `next`, without checking the name's UTF-8 again.
+    pub(super) fn next_raw(&mut self) -> Option<(&'d [u8], Json<'d>)> {
+        let name = self.names.next()?;
+        Some((self.object.slice(&name), self.object.value_after(&name)?))
     }
 }
 
@@ -189,7 +196,7 @@ impl<'d> Iterator for Properties<'d> {
     type Item = (&'d str, Json<'d>);
 
     fn next(&mut self) -> Option<Self::Item> {
-        self.offsets.find_map(|offset| self.object.property_at(offset))
+        self.next_raw().map(|(name, value)| (text(name), value))
     }
 }
 

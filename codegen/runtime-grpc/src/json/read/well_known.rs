@@ -92,9 +92,9 @@ impl Encoder<'_> {
         let value = |encoder: &mut Self, number, json: &Json<'_>| {
             encoder.child(number, |encoder| encoder.untyped_value(json, level + 1))
         };
-        let entry = |encoder: &mut Self, name: &str, json: &Json<'_>| {
+        let entry = |encoder: &mut Self, name: &[u8], json: &Json<'_>| {
             if !name.is_empty() {
-                Content::Delimited(name.as_bytes()).push(1, &mut encoder.bytes);
+                Content::Delimited(name).push(1, &mut encoder.bytes);
             }
             value(encoder, 2, json)
         };
@@ -102,9 +102,13 @@ impl Encoder<'_> {
             Json::Array(array) => {
                 array.items().try_for_each(|item| self.item(|encoder| value(encoder, 1, &item)))
             }
-            Json::Object(object) => self.properties(*object)?.try_for_each(|(name, json)| {
-                self.item(|encoder| encoder.child(1, |encoder| entry(encoder, name, &json)))
-            }),
+            Json::Object(object) => {
+                let mut properties = self.properties(*object)?;
+                while let Some((name, json)) = properties.next_raw() {
+                    self.item(|encoder| encoder.child(1, |encoder| entry(encoder, name, &json)))?;
+                }
+                Ok(())
+            }
             _ => Ok(()),
         }
     }

@@ -188,6 +188,8 @@ impl<'w> Content<'w> {
             (Kind::String | Kind::Bytes, Self::Delimited(bytes)) => bytes.is_empty(),
             // Only an enum can have another default, and only longer varints are truncated.
             (_, Self::Varint(1..=0xffff_ffff)) if !matches!(kind, Kind::Enum(_)) => false,
+            // Without its sign, only zero is a default.
+            (_, Self::Fixed64(bits)) if bits << 1 != 0 => false,
             _ => self.decodes_to_default(kind),
         }
     }

@@ -1,12 +1,13 @@
 //! Writes the values that aren't messages: numbers, booleans, strings, bytes, enums and map keys.
 
+use base64::Engine as _;
 use base64::display::Base64Display;
 use base64::engine::general_purpose::STANDARD;
 use prost_reflect::{EnumDescriptor, Kind, Value};
 use serde::ser::Error;
 use serde::{Serialize, Serializer};
 
-use crate::json::document::IMPRECISE;
+use crate::json::document::{IMPRECISE, text};
 use crate::json::wire::{Content, Malformed, Scalar};
 
 /// A map key. Numbers sort by value, and are written as strings.
@@ -113,8 +114,17 @@ fn write_scalar<S: Serializer>(
         Scalar::F32(value) => serializer.serialize_str(non_finite_name(f64::from(value))),
         Scalar::F64(value) => serializer.serialize_str(non_finite_name(value)),
         Scalar::String(text) => serializer.serialize_str(text),
-        Scalar::Bytes(bytes) => serializer.collect_str(&Base64Display::new(bytes, &STANDARD)),
+        Scalar::Bytes(bytes) => write_base64(bytes, serializer),
         Scalar::EnumNumber(number) => write_enum(kind.as_enum(), number, serializer),
+    }
+}
+
+/// `Base64Display` clears a buffer of 1 KiB, which takes longer than encoding an ID or a hash.
+fn write_base64<S: Serializer>(bytes: &[u8], serializer: S) -> Result<S::Ok, S::Error> {
+    let mut short = [0; 88];
+    match STANDARD.encode_slice(bytes, &mut short) {
+        Ok(length) => serializer.serialize_str(text(&short[..length])),
+        Err(_) => serializer.collect_str(&Base64Display::new(bytes, &STANDARD)),
     }
 }
 

@@ -98,7 +98,7 @@ impl Document {
 }
 
 impl<'d> Json<'d> {
-    #[inline]
+    #[inline(always)]
     fn of(record: Record<'d>) -> Self {
         match (record.number, record.content) {
             (BOOLEAN, Content::Varint(bits)) => Self::Bool(bits != 0),
@@ -144,10 +144,13 @@ impl<'d> Object<'d> {
     /// which saves checking their UTF-8 again.
     pub(crate) fn unsorted(self) -> impl Iterator<Item = (&'d [u8], Json<'d>)> {
         let mut records = Records(self.0);
-        std::iter::from_fn(move || {
-            let name = records.next()?.ok()?.content.message().ok()?;
-            Some((name, Json::of(records.next()?.ok()?)))
-        })
+        std::iter::from_fn(
+            #[inline(always)]
+            move || {
+                let name = records.take_record()?.content.message().ok()?;
+                Some((name, Json::of(records.take_record()?)))
+            },
+        )
     }
 
     /// The properties, sorted by name. Of several with the same name, the last one counts.

@@ -71,16 +71,16 @@ impl<'w> Fields<'w> {
 
 impl<'w> Run<'w> {
     /// Takes the run at the start of a message. Returns `None` if there is no well-formed one.
-    #[inline]
+    #[inline(always)]
     pub(super) fn take(message: &mut &'w [u8]) -> Option<Self> {
         let mut records = Records(message);
-        let Record { number, content: mut last, bytes } = records.next()?.ok()?;
+        let Record { number, content: mut last, bytes } = records.take_record()?;
         let mut length = bytes.len();
         let mut count = 1;
         // A key's first byte has the lowest four bits of the number, so most runs end at once.
         let has_same_bits = |(next, first): (&u8, &u8)| (next ^ first) & 0b0111_1000 == 0;
         while records.0.first().zip(bytes.first()).is_some_and(has_same_bits)
-            && let Some(Ok(record)) = records.next()
+            && let Some(record) = records.take_record()
             && record.number == number
         {
             length += record.bytes.len();
@@ -103,6 +103,7 @@ impl<'w> Run<'w> {
 }
 
 impl<'f, 'w> FieldRecords<'f, 'w> {
+    #[inline]
     pub(super) fn new(run: Option<&'f Run<'w>>) -> Self {
         Self(run.map_or(&[], std::slice::from_ref))
     }
@@ -114,12 +115,15 @@ impl<'f, 'w> FieldRecords<'f, 'w> {
     pub(super) fn contents(self) -> impl Iterator<Item = Content<'w>> {
         let mut runs = self.0.iter();
         let mut records = Records(&[]);
-        std::iter::from_fn(move || {
-            if records.0.is_empty() {
-                records = Records(runs.next()?.bytes);
-            }
-            Some(records.next()?.ok()?.content)
-        })
+        std::iter::from_fn(
+            #[inline(always)]
+            move || {
+                if records.0.is_empty() {
+                    records = Records(runs.next()?.bytes);
+                }
+                Some(records.take_record()?.content)
+            },
+        )
     }
 
     /// The value of a scalar.
@@ -129,6 +133,7 @@ impl<'f, 'w> FieldRecords<'f, 'w> {
     }
 
     /// The encoding of a message, which may be spread over several records.
+    #[inline]
     pub(super) fn merged(self) -> Result<Cow<'w, [u8]>, Malformed> {
         if let [Run { count: 1, last, .. }] = self.0 {
             return last.message().map(Cow::Borrowed);
@@ -166,7 +171,7 @@ impl<'f, 'w> FieldRecords<'f, 'w> {
                     item => return Some(Ok(item)),
                 }
             }
-            let item = Content::take(&mut packed, 0, wire_type?);
+            let item = Content::take(&mut packed, wire_type? as u32);
             if item.is_none() {
                 packed = &[];
             }
@@ -197,16 +202,16 @@ pub(super) fn is_in_order(message: &[u8], mut fields: &[Field]) -> bool {
 }
 
 /// Returns the record of a message that has exactly one.
-#[inline]
+#[inline(always)]
 pub(super) fn only_record(message: &[u8]) -> Option<Record<'_>> {
-    Records(message).next()?.ok().filter(|record| record.bytes.len() == message.len())
+    Records(message).take_record().filter(|record| record.bytes.len() == message.len())
 }
 
 /// Returns the key of a map's entry, and a part of the entry with all records of its value.
 #[inline]
 pub(super) fn split_entry(entry: &[u8]) -> Result<(Option<Content<'_>>, &[u8]), Malformed> {
     let mut records = Records(entry);
-    if let Some(Ok(Record { number: 1, content, .. })) = records.next()
+    if let Some(Record { number: 1, content, .. }) = records.take_record()
         && only_record(records.0).is_some_and(|value| value.number == 2)
     {
         return Ok((Some(content), records.0));

@@ -16,6 +16,8 @@
 //! the specification in places; `tests.rs` has the cases. It only reads and writes `FieldMask`,
 //! and the timestamps and durations that `time.rs` leaves to it.
 
+#![expect(clippy::inline_always, reason = "records then stay in registers, and matches merge")]
+
 pub(crate) mod document;
 mod fields;
 mod macros;

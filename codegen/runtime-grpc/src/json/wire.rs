@@ -3,16 +3,17 @@
 
 use std::fmt;
 
-use prost::bytes::Buf as _;
 use prost::encoding::{
-    DecodeContext, WireType, decode_key, decode_varint, encode_varint, encoded_len_varint,
-    skip_field,
+    DecodeContext, WireType, decode_key, encode_varint, encoded_len_varint, skip_field,
 };
 use prost_reflect::{Kind, Value};
 
 // Wire types, as the lowest three bits of a record's key.
 const VARINT: u8 = WireType::Varint as u8;
 const DELIMITED: u8 = WireType::LengthDelimited as u8;
+const FIXED_32: u8 = WireType::ThirtyTwoBit as u8;
+const FIXED_64: u8 = WireType::SixtyFourBit as u8;
+const START_GROUP: u8 = WireType::StartGroup as u8;
 
 /// Bytes that are no encoding of their message.
 #[derive(Debug, Clone, Copy)]
@@ -82,62 +83,62 @@ pub(crate) struct Records<'w>(pub(crate) &'w [u8]);
 impl<'w> Records<'w> {
     /// For bytes that this crate has encoded itself, or has checked before.
     pub(crate) fn trusted(bytes: &'w [u8]) -> impl Iterator<Item = Record<'w>> {
-        Self(bytes).map_while(Result::ok)
+        let mut records = Self(bytes);
+        std::iter::from_fn(
+            #[inline(always)]
+            move || records.take_record(),
+        )
     }
 
-    /// Takes a record of any kind and length.
-    #[inline(never)]
-    fn take_general(&mut self) -> Option<Record<'w>> {
-        let all = std::mem::take(&mut self.0);
-        let mut rest = all;
-        let (number, wire_type) = decode_key(&mut rest).ok()?;
-        let content = Content::take(&mut rest, number, wire_type)?;
-        self.0 = rest;
-        Some(Record { number, content, bytes: all.get(..all.len() - rest.len())? })
-    }
-
-    /// Takes a record with a one-byte key and a one-byte length or value, as most have.
-    #[inline]
-    fn take_short(&mut self) -> Option<Record<'w>> {
-        let &[key @ 8..0x80, small @ ..0x80, ref rest @ ..] = self.0 else { return None };
-        let (content, length) = match key & 7 {
-            VARINT => (Content::Varint(small.into()), 0),
-            DELIMITED => (Content::Delimited(rest.get(..small.into())?), usize::from(small)),
-            _ => return None,
-        };
-        Some(Record {
-            number: u32::from(key >> 3),
-            content,
-            bytes: self.0.split_off(..2 + length)?,
-        })
+    /// Returns `None` at the end, and for a malformed record.
+    #[inline(always)]
+    pub(crate) fn take_record(&mut self) -> Option<Record<'w>> {
+        let mut rest = self.0;
+        let key = u32::try_from(take_varint(&mut rest)?).ok().filter(|key| *key >= 8)?;
+        let content = Content::take(&mut rest, key)?;
+        let bytes = self.0.split_off(..self.0.len() - rest.len())?;
+        Some(Record { number: key >> 3, content, bytes })
     }
 }
 
 impl<'w> Iterator for Records<'w> {
     type Item = Result<Record<'w>, Malformed>;
 
-    #[inline]
+    #[inline(always)]
     fn next(&mut self) -> Option<Self::Item> {
         if self.0.is_empty() {
             return None;
         }
-        Some(self.take_short().or_else(|| self.take_general()).ok_or(Malformed))
+        let record = self.take_record();
+        if record.is_none() {
+            self.0 = &[];
+        }
+        Some(record.ok_or(Malformed))
     }
 }
 
 impl<'w> Content<'w> {
-    /// Takes the content from the start of `bytes`. The number is that of the record.
-    pub(crate) fn take(bytes: &mut &'w [u8], number: u32, wire_type: WireType) -> Option<Self> {
-        match wire_type {
-            WireType::Varint => decode_varint(bytes).ok().map(Self::Varint),
-            WireType::ThirtyTwoBit => bytes.try_get_u32_le().ok().map(Self::Fixed32),
-            WireType::SixtyFourBit => bytes.try_get_u64_le().ok().map(Self::Fixed64),
-            WireType::LengthDelimited => {
-                let length = usize::try_from(decode_varint(bytes).ok()?).ok()?;
+    /// Takes the content that follows a record's key from the start of `bytes`.
+    #[inline(always)]
+    pub(crate) fn take(bytes: &mut &'w [u8], key: u32) -> Option<Self> {
+        match (key & 7) as u8 {
+            DELIMITED => {
+                let length = usize::try_from(take_varint(bytes)?).ok()?;
                 bytes.split_off(..length).map(Self::Delimited)
             }
-            WireType::StartGroup => take_group(bytes, number).map(Self::Group),
-            WireType::EndGroup => None,
+            VARINT => take_varint(bytes).map(Self::Varint),
+            FIXED_64 => {
+                Some(Self::Fixed64(u64::from_le_bytes(*bytes.split_off(..8)?.first_chunk()?)))
+            }
+            FIXED_32 => {
+                Some(Self::Fixed32(u32::from_le_bytes(*bytes.split_off(..4)?.first_chunk()?)))
+            }
+            START_GROUP => {
+                let (records, rest) = split_group(bytes, key >> 3)?;
+                *bytes = rest;
+                Some(Self::Group(records))
+            }
+            _ => None,
         }
     }
 
@@ -152,7 +153,6 @@ impl<'w> Content<'w> {
     /// The value of any kind but a message.
     #[expect(clippy::cast_possible_truncation, reason = "the encoding specifies it")]
     #[inline(always)]
-    #[expect(clippy::inline_always, reason = "callers match the result again")]
     pub(crate) fn scalar(self, kind: &Kind) -> Result<Scalar<'w>, Malformed> {
         Ok(match (kind, self) {
             (Kind::Bool, Self::Varint(bits)) => Scalar::Bool(bits != 0),
@@ -342,15 +342,42 @@ fn push_varint(value: u64, out: &mut Vec<u8>) {
     }
 }
 
-/// Takes the records of a group, and skips its end.
-fn take_group<'w>(bytes: &mut &'w [u8], number: u32) -> Option<&'w [u8]> {
-    let all = *bytes;
+#[inline(always)]
+fn take_varint(bytes: &mut &[u8]) -> Option<u64> {
+    let (value, length) = match **bytes {
+        [short @ ..0x80, ..] => (short.into(), 1),
+        [] => return None,
+        _ => long_varint(bytes),
+    };
+    *bytes = bytes.get(length..)?;
+    Some(value)
+}
+
+/// Returns a varint and its length, which is out of bounds if it's malformed. Unlike an `Option`,
+/// the pair is returned in registers.
+#[inline(never)]
+fn long_varint(bytes: &[u8]) -> (u64, usize) {
+    let mut value = 0;
+    for (index, byte) in bytes.iter().take(10).enumerate() {
+        value |= u64::from(byte & 0x7f) << (7 * index);
+        // The tenth byte only has room for one bit.
+        if *byte < if index == 9 { 2 } else { 0x80 } {
+            return (value, index + 1);
+        }
+    }
+    (0, usize::MAX)
+}
+
+/// Returns the records of a group, and what follows its end.
+#[cold]
+fn split_group(bytes: &[u8], number: u32) -> Option<(&[u8], &[u8])> {
+    let mut rest = bytes;
     loop {
-        let length = all.len() - bytes.len();
-        match decode_key(bytes).ok()? {
-            (ended, WireType::EndGroup) if ended == number => return all.get(..length),
+        let records = bytes.get(..bytes.len() - rest.len())?;
+        match decode_key(&mut rest).ok()? {
+            (ended, WireType::EndGroup) if ended == number => return Some((records, rest)),
             (inner, wire_type) => {
-                skip_field(wire_type, inner, bytes, DecodeContext::default()).ok()?;
+                skip_field(wire_type, inner, &mut rest, DecodeContext::default()).ok()?;
             }
         }
     }

@@ -97,7 +97,6 @@ pub(super) fn write_untyped_number<S: Serializer>(
 }
 
 #[inline(always)]
-#[expect(clippy::inline_always, reason = "the match then merges with that of `Content::scalar`")]
 fn write_scalar<S: Serializer>(
     value: Scalar<'_>,
     kind: &Kind,

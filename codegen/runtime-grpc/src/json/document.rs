@@ -235,6 +235,7 @@ struct Append<'r, 'j>(&'r mut Vec<u8>, &'r mut Spellings<'j>);
 
 impl Append<'_, '_> {
     #[expect(clippy::unnecessary_wraps, reason = "each method of the visitor ends with it")]
+    #[inline(always)]
     fn push<E>(self, number: u32, content: Content<'_>) -> Result<(), E> {
         content.push(number, self.0);
         Ok(())

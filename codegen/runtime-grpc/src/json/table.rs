@@ -176,10 +176,11 @@ impl Table {
     ///
     /// Most writers follow the order of the fields and omit a few, so this tries the fields from
     /// the index `expected` on before it hashes the name. It then moves `expected` past the result.
-    #[inline]
+    #[inline(always)]
     pub(super) fn named(&self, name: &[u8], expected: &mut usize) -> Option<&Field> {
         const LOOKAHEAD: usize = 8;
-        let mut next = self.fields.iter().skip(*expected).take(LOOKAHEAD);
+        let later = self.fields.get(*expected..)?;
+        let mut next = later.get(..LOOKAHEAD).unwrap_or(later).iter();
         let index = match next.position(|field| field.json_name.as_bytes() == name) {
             Some(omitted) => *expected + omitted,
             None => *self.names.get(name)?,

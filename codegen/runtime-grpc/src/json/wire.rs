@@ -224,7 +224,7 @@ impl<'w> Content<'w> {
     }
 
     /// Appends a record.
-    #[inline]
+    #[inline(always)]
     pub(crate) fn push(self, number: u32, out: &mut Vec<u8>) {
         // Most records are short strings, whose key and length take one byte each.
         if let Self::Delimited(bytes) = self
@@ -233,12 +233,9 @@ impl<'w> Content<'w> {
         {
             out.extend_from_slice(&[number << 3 | DELIMITED, length]);
             out.extend_from_slice(bytes);
-        } else {
-            self.push_general(number, out);
+            return;
         }
-    }
 
-    fn push_general(self, number: u32, out: &mut Vec<u8>) {
         let wire_type = match self {
             Self::Varint(_) => WireType::Varint,
             Self::Fixed32(_) => WireType::ThirtyTwoBit,
@@ -254,7 +251,7 @@ impl<'w> Content<'w> {
     }
 
     /// Appends the content without a number, as an item of a packed list.
-    #[inline]
+    #[inline(always)]
     pub(crate) fn push_bare(self, out: &mut Vec<u8>) {
         match self {
             Self::Varint(bits) => push_varint(bits, out),
@@ -277,7 +274,7 @@ pub(crate) enum OpenRecord {
 }
 
 impl OpenRecord {
-    #[inline]
+    #[inline(always)]
     pub(crate) fn delimited(number: u32, out: &mut Vec<u8>) -> Self {
         push_key(number, WireType::LengthDelimited, out);
         // Most lengths take one byte, and then nothing has to be moved.
@@ -297,25 +294,29 @@ impl OpenRecord {
         open(field.number(), out)
     }
 
+    #[inline(always)]
     pub(crate) fn close(self, out: &mut Vec<u8>) {
         match self {
             Self::Group { number } => push_key(number, WireType::EndGroup, out),
             Self::Delimited { start } => {
-                let length = out.len() - start;
-                if let (Ok(short @ ..0x80), Some(place)) =
-                    (u8::try_from(length), out.get_mut(start - 1))
-                {
-                    *place = short;
-                    return;
+                match (u8::try_from(out.len() - start), out.get_mut(start - 1)) {
+                    (Ok(short @ ..0x80), Some(place)) => *place = short,
+                    _ => insert_length(start, out),
                 }
-                let end = out.len();
-                let added = encoded_len_varint(length as u64) - 1;
-                out.resize(end + added, 0);
-                out.copy_within(start..end, start + added);
-                encode_varint(length as u64, &mut &mut out[start - 1..]);
             }
         }
     }
+}
+
+/// Moves the content at `start` to make room for a length of several bytes.
+#[inline(never)]
+fn insert_length(start: usize, out: &mut Vec<u8>) {
+    let end = out.len();
+    let length = (end - start) as u64;
+    let added = encoded_len_varint(length) - 1;
+    out.resize(end + added, 0);
+    out.copy_within(start..end, start + added);
+    encode_varint(length, &mut &mut out[start - 1..]);
 }
 
 /// The wire type of the items in a packed list; `None` if they cannot be packed.

@@ -237,7 +237,7 @@ impl<'t> Encoder<'t> {
     }
 
     /// Appends the records of one field.
-    #[inline]
+    #[inline(always)]
     fn field(&mut self, field: &Field, json: &Json<'_>) -> Result<(), ReadError> {
         match (field.shape, json) {
             (Shape::Implicit | Shape::Optional, Json::Null) if has_null(&field.kind) => {
@@ -258,6 +258,7 @@ impl<'t> Encoder<'t> {
         }
     }
 
+    #[inline(never)]
     fn fields<'d>(
         &mut self,
         table: &Table,
@@ -296,6 +297,7 @@ impl<'t> Encoder<'t> {
     }
 
     /// Appends a field, unless it conflicts with one in `placed`, from the index `first` on.
+    #[inline(always)]
     fn property(
         &mut self,
         table: &Table,
@@ -327,6 +329,7 @@ impl<'t> Encoder<'t> {
     }
 
     /// Offers a string to `own_syntax`, if it stands for a message such as a `FieldMask`.
+    #[inline]
     fn append_own_syntax(
         &mut self,
         table: &Table,
@@ -342,12 +345,22 @@ impl<'t> Encoder<'t> {
     }
 
     /// Appends one record, or none for a default or for the name of an enum value that is ignored.
+    #[inline(always)]
     fn single(&mut self, field: &Field, json: &Json<'_>) -> Result<(), ReadError> {
-        if let Some(table) = self.tables.nested(field) {
-            let open = if field.is_group { OpenRecord::group } else { OpenRecord::delimited };
-            let record = open(field.number, &mut self.bytes);
-            return self.nested(record, |encoder| encoder.message(table, json));
+        if let (Kind::String, Json::String(bytes)) = (&field.kind, json) {
+            self.content(field, Content::Delimited(bytes));
+            return Ok(());
         }
+        let Some(table) = self.tables.nested(field) else { return self.scalar(field, json) };
+        let record = if field.is_group {
+            OpenRecord::group(field.number, &mut self.bytes)
+        } else {
+            OpenRecord::delimited(field.number, &mut self.bytes)
+        };
+        self.nested(record, |encoder| encoder.message(table, json))
+    }
+
+    fn scalar(&mut self, field: &Field, json: &Json<'_>) -> Result<(), ReadError> {
         let mut buffer = Vec::new();
         match (read_scalar(&field.kind, json, self.unknown, &mut buffer), &field.kind, json) {
             (Ok(Some(content)), ..) => self.content(field, content),
@@ -364,7 +377,7 @@ impl<'t> Encoder<'t> {
         Ok(())
     }
 
-    #[inline]
+    #[inline(always)]
     fn content(&mut self, field: &Field, content: Content<'_>) {
         match field.shape {
             Shape::Implicit if content.is_default(&field.kind) => {}
@@ -439,6 +452,7 @@ impl<'t> Encoder<'t> {
     }
 
     /// Appends a record with a message that is no group.
+    #[inline(always)]
     fn child(
         &mut self,
         number: u32,
@@ -448,6 +462,7 @@ impl<'t> Encoder<'t> {
         self.nested(record, append)
     }
 
+    #[inline(always)]
     fn nested(
         &mut self,
         record: OpenRecord,

@@ -63,22 +63,22 @@ impl Encoder<'_> {
     /// the outermost `Value`, `Struct` or `ListValue`.
     pub(super) fn untyped_value(&mut self, json: &Json<'_>, level: usize) -> Result<(), ReadError> {
         check_level(level)?;
-        let (number, content) = match json {
-            Json::Null => (1, Content::Varint(0)),
+        let out = &mut self.bytes;
+        match json {
+            Json::Null => Content::Varint(0).push(1, out),
             Json::Number(number) => {
                 let double =
                     number.as_f64().ok_or_else(|| ReadError::new("number out of range"))?;
-                (2, Content::Fixed64(double.to_bits()))
+                Content::Fixed64(double.to_bits()).push(2, out);
             }
-            Json::Rounded(double) => (2, Content::Fixed64(double.to_bits())),
-            Json::String(bytes) => (3, Content::Delimited(bytes)),
-            Json::Bool(value) => (4, Content::Varint(u64::from(*value))),
+            Json::Rounded(double) => Content::Fixed64(double.to_bits()).push(2, out),
+            Json::String(bytes) => Content::Delimited(bytes).push(3, out),
+            Json::Bool(value) => Content::Varint(u64::from(*value)).push(4, out),
             Json::Object(_) | Json::Array(_) => {
                 let number = if matches!(json, Json::Object(_)) { 5 } else { 6 };
                 return self.child(number, |encoder| encoder.untyped_children(json, level + 1));
             }
-        };
-        content.push(number, &mut self.bytes);
+        }
         Ok(())
     }
 

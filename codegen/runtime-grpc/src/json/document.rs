@@ -4,9 +4,7 @@
 //! of protobuf's encoding for each name and value, whose number is its type. So a value that is not
 //! needed is skipped in one step, and the rest can be read in any order.
 
-use std::cmp::Reverse;
 use std::fmt;
-use std::ops::Range;
 
 use counterpart_formats::decimal::Decimal;
 use counterpart_formats::json_numbers;
@@ -59,9 +57,16 @@ pub(crate) struct Object<'d>(&'d [u8]);
 
 pub(crate) struct Properties<'d> {
     object: Object<'d>,
-    names: std::vec::IntoIter<Range<usize>>,
+    places: std::vec::IntoIter<Place>,
     /// The first name that the object has more than once.
     pub(crate) repeated: Option<&'d str>,
+}
+
+/// The start of a property in its object.
+struct Place {
+    /// The first bytes of the name, which decide most comparisons.
+    prefix: u32,
+    offset: usize,
 }
 
 impl Document {
@@ -136,8 +141,10 @@ impl<'d> Object<'d> {
 
     /// The last property with this name.
     pub(crate) fn get(self, name: &str) -> Option<Json<'d>> {
-        let found = self.names().filter(|range| self.slice(range) == name.as_bytes()).last();
-        self.value_after(&found?)
+        self.unsorted()
+            .filter(|(other, _)| *other == name.as_bytes())
+            .last()
+            .map(|(_, value)| value)
     }
 
     /// The properties in the order of the text, including repeated names. The names stay bytes,
@@ -155,43 +162,47 @@ impl<'d> Object<'d> {
 
     /// The properties, sorted by name. Of several with the same name, the last one counts.
     pub(crate) fn properties(self) -> Properties<'d> {
-        let mut names = Vec::with_capacity(self.names().count());
-        names.extend(self.names());
-        names.sort_unstable_by_key(|range| (self.slice(range), Reverse(range.start)));
+        // Counting pays off where a list that has doubled would waste much memory.
+        let capacity = if self.0.len() < 1000 { 16 } else { Records(self.0).count() / 2 };
+        let mut places = Vec::with_capacity(capacity);
+        let mut records = Records(self.0);
+        while let Some(Record { content: Content::Delimited(name), bytes, .. }) =
+            records.take_record()
+        {
+            let offset = self.0.len() - records.0.len() - bytes.len();
+            places.push(Place { prefix: prefix(name), offset });
+            records.take_record();
+        }
+
+        let compare = |left: &Place, right: &Place| {
+            let by_name = || self.name_at(left.offset).cmp(self.name_at(right.offset));
+            left.prefix.cmp(&right.prefix).then_with(by_name)
+        };
+        places.sort_unstable_by(|left, right| {
+            compare(left, right).then(right.offset.cmp(&left.offset))
+        });
 
         let mut repeated = None;
-        names.dedup_by(|earlier, kept| {
-            let is_repeated = self.slice(earlier) == self.slice(kept);
-            repeated = repeated.or(is_repeated.then(|| text(self.slice(kept))));
+        places.dedup_by(|earlier, kept| {
+            let is_repeated = compare(earlier, kept).is_eq();
+            repeated = repeated.or(is_repeated.then(|| text(self.name_at(kept.offset))));
             is_repeated
         });
-        Properties { object: self, names: names.into_iter(), repeated }
+        Properties { object: self, places: places.into_iter(), repeated }
     }
 
-    /// The place of each property's name.
-    fn names(self) -> impl Iterator<Item = Range<usize>> {
-        let mut records = Records(self.0);
-        std::iter::from_fn(move || {
-            let name = records.next()?.ok()?.content.message().ok()?;
-            let end = self.0.len() - records.0.len();
-            records.next().map(|_| end - name.len()..end)
-        })
-    }
-
-    fn slice(self, range: &Range<usize>) -> &'d [u8] {
-        self.0.get(range.clone()).unwrap_or_default()
-    }
-
-    fn value_after(self, name: &Range<usize>) -> Option<Json<'d>> {
-        Records::trusted(self.0.get(name.end..)?).next().map(Json::of)
+    #[inline(never)]
+    fn name_at(self, offset: usize) -> &'d [u8] {
+        let name = Records(self.0.get(offset..).unwrap_or_default()).take_record();
+        name.and_then(|name| name.content.message().ok()).unwrap_or_default()
     }
 }
 
 impl<'d> Properties<'d> {
     /// Like `next`, without checking the name's UTF-8 again.
+    #[inline(always)]
     pub(super) fn next_raw(&mut self) -> Option<(&'d [u8], Json<'d>)> {
-        let name = self.names.next()?;
-        Some((self.object.slice(&name), self.object.value_after(&name)?))
+        Object(self.object.0.get(self.places.next()?.offset..)?).unsorted().next()
     }
 }
 
@@ -379,6 +390,10 @@ impl Visitor<'_> for AppendName<'_> {
         Content::Delimited(name.as_bytes()).push(STRING, self.records);
         Ok(())
     }
+}
+
+fn prefix(name: &[u8]) -> u32 {
+    u32::from_be_bytes(std::array::from_fn(|index| name.get(index).copied().unwrap_or(0)))
 }
 
 /// The text of a name or a string in a document.

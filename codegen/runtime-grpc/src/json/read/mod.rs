@@ -411,8 +411,14 @@ impl<'t> Encoder<'t> {
     fn map(&mut self, field: &Field, object: Object<'_>) -> Result<(), ReadError> {
         let (key_field, value_field) = self.tables.key_and_value(field);
         let mut numbers = HashSet::new();
-        for (name, json) in self.properties(object)? {
-            let refusal = |reason| ReadError::new(reason).inside(name);
+        // Names differ, but `1` and `01` are the same number.
+        let is_padded = |name: &[u8]| matches!(name, [b'+', ..] | [b'0', _, ..] | [b'-', b'0', ..]);
+        let can_repeat = !matches!(key_field.kind, Kind::String)
+            && object.unsorted().any(|(name, _)| is_padded(name));
+
+        let mut properties = self.properties(object)?;
+        while let Some((name, json)) = properties.next_raw() {
+            let refusal = |reason| ReadError::new(reason).inside(text(name));
             let key = map_key(&key_field.kind, name).ok_or_else(|| refusal("invalid key"))?;
             if let (Kind::Enum(enumeration), Json::String(_)) = (&value_field.kind, &json)
                 && self.unknown == Unknown::Ignore
@@ -421,15 +427,14 @@ impl<'t> Encoder<'t> {
                 continue;
             }
 
-            // Names differ, but `1` and `01` are the same number.
-            let is_repeated = !matches!(key_field.kind, Kind::String) && !numbers.insert(key);
+            let is_repeated = can_repeat && !numbers.insert(key);
             let appended = self.item(|encoder| {
                 encoder.child(field.number, |encoder| {
                     encoder.content(key_field, key);
                     encoder.single(value_field, &json)
                 })
             });
-            appended.map_err(|error| error.inside(name))?;
+            appended.map_err(|error| error.inside(text(name)))?;
             if is_repeated {
                 return Err(refusal("the key is given twice"));
             }

@@ -67,14 +67,14 @@ pub(crate) fn enum_number(descriptor: &EnumDescriptor, json: &Json<'_>) -> Optio
     }
 }
 
-pub(super) fn map_key<'d>(kind: &Kind, text: &'d str) -> Option<Content<'d>> {
+pub(super) fn map_key<'d>(kind: &Kind, name: &'d [u8]) -> Option<Content<'d>> {
     Some(match MapKey::default_value(kind) {
-        MapKey::Bool(_) => Content::unsigned(text.parse::<bool>().ok()?, kind),
-        MapKey::I32(_) => Content::signed(text.parse::<i32>().ok()?, kind),
-        MapKey::I64(_) => Content::signed(text.parse::<i64>().ok()?, kind),
-        MapKey::U32(_) => Content::unsigned(text.parse::<u32>().ok()?, kind),
-        MapKey::U64(_) => Content::unsigned(text.parse::<u64>().ok()?, kind),
-        MapKey::String(_) => Content::Delimited(text.as_bytes()),
+        MapKey::Bool(_) => Content::unsigned(text(name).parse::<bool>().ok()?, kind),
+        MapKey::I32(_) => Content::signed(text(name).parse::<i32>().ok()?, kind),
+        MapKey::I64(_) => Content::signed(text(name).parse::<i64>().ok()?, kind),
+        MapKey::U32(_) => Content::unsigned(text(name).parse::<u32>().ok()?, kind),
+        MapKey::U64(_) => Content::unsigned(text(name).parse::<u64>().ok()?, kind),
+        MapKey::String(_) => Content::Delimited(name),
     })
 }
 

@@ -27,7 +27,7 @@ pub(super) struct Run<'w> {
 }
 
 /// The records of one field.
-#[derive(Clone, Copy)]
+#[derive(Clone, Copy, Default)]
 pub(super) struct FieldRecords<'f, 'w>(&'f [Run<'w>]);
 
 impl<'w> Fields<'w> {
@@ -104,8 +104,8 @@ impl<'w> Run<'w> {
 
 impl<'f, 'w> FieldRecords<'f, 'w> {
     #[inline]
-    pub(super) fn new(run: Option<&'f Run<'w>>) -> Self {
-        Self(run.map_or(&[], std::slice::from_ref))
+    pub(super) fn new(run: &'f Run<'w>) -> Self {
+        Self(std::slice::from_ref(run))
     }
 
     pub(super) fn is_empty(self) -> bool {

@@ -2,14 +2,23 @@
 //!
 //! Asking prost-reflect for every value would hash a name and clone several `Arc`s each time.
 
+use std::cmp::Ordering;
 use std::collections::HashMap;
 use std::sync::OnceLock;
 
 use prost_reflect::{DescriptorPool, FieldDescriptor, Kind, MessageDescriptor, OneofDescriptor};
 
-/// The table of each message in a pool, sorted by [`search_key`] and built on first use.
+/// The table of each message in a pool, sorted by name length and name, and built on first use.
 #[derive(Debug)]
-pub(crate) struct Tables(Vec<(MessageDescriptor, OnceLock<Table>)>);
+pub(crate) struct Tables(Vec<Entry>);
+
+#[derive(Debug)]
+struct Entry {
+    /// Full names share long prefixes, so their lengths tell them apart sooner.
+    name_length: usize,
+    message: MessageDescriptor,
+    table: OnceLock<Table>,
+}
 
 /// The fields of one message.
 #[derive(Debug)]
@@ -102,11 +111,14 @@ macro_rules! new_field {
 
 impl Tables {
     pub(crate) fn new(pool: &DescriptorPool) -> Self {
-        let mut messages: Vec<_> = pool.all_messages().collect();
-        messages.sort_unstable_by(|left, right| {
-            search_key(left.full_name()).cmp(&search_key(right.full_name()))
-        });
-        Self(messages.into_iter().map(|message| (message, OnceLock::new())).collect())
+        let entry = |message: MessageDescriptor| Entry {
+            name_length: message.full_name().len(),
+            message,
+            table: OnceLock::new(),
+        };
+        let mut entries: Vec<_> = pool.all_messages().map(entry).collect();
+        entries.sort_unstable_by(|left, right| left.compare(right.message.full_name()));
+        Self(entries)
     }
 
     pub(super) fn message(&self, message: &MessageDescriptor) -> &Table {
@@ -142,14 +154,19 @@ impl Tables {
     }
 
     fn index(&self, full_name: &str) -> Option<usize> {
-        let key = search_key(full_name);
-        self.0.binary_search_by_key(&key, |(message, _)| search_key(message.full_name())).ok()
+        self.0.binary_search_by(|entry| entry.compare(full_name)).ok()
     }
 
     #[inline]
     fn at(&self, index: usize) -> Option<&Table> {
-        let (message, table) = self.0.get(index)?;
+        let Entry { message, table, .. } = self.0.get(index)?;
         Some(table.get_or_init(|| Table::new(message, self)))
+    }
+}
+
+impl Entry {
+    fn compare(&self, full_name: &str) -> Ordering {
+        self.name_length.cmp(&full_name.len()).then_with(|| self.message.full_name().cmp(full_name))
     }
 }
 
@@ -168,8 +185,9 @@ impl Table {
         Self { descriptor: message.clone(), form: Form::of(message), fields, extensions, names }
     }
 
+    #[inline]
     pub(super) fn numbered(&self, number: u32) -> Option<&Field> {
-        self.fields.get(self.fields.binary_search_by_key(&number, |field| field.number).ok()?)
+        self.fields.iter().find(|field| field.number == number)
     }
 
     /// Finds a declared field by its JSON name or its proto name.
@@ -207,11 +225,6 @@ impl Form {
             _ => Self::Fields,
         }
     }
-}
-
-/// Full names share long prefixes, so their lengths tell them apart sooner.
-fn search_key(full_name: &str) -> (usize, &str) {
-    (full_name.len(), full_name)
 }
 
 fn declared_field(field: &FieldDescriptor, tables: &Tables) -> Field {

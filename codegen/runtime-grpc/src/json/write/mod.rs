@@ -110,6 +110,7 @@ impl<'a> EncodedJson<'a> {
     }
 
     /// Writes only the field with this number. If it is not set, it has its default value.
+    #[inline(never)]
     pub(crate) fn serialize_field<S: Serializer>(
         &self,
         number: u32,
@@ -117,7 +118,7 @@ impl<'a> EncodedJson<'a> {
     ) -> Result<S::Ok, S::Error> {
         let field = self.table.numbered(number).ok_or_else(|| Error::custom(Malformed))?;
         if let Some(run) = Run::only(self.bytes).filter(|run| run.number == number) {
-            let records = FieldRecords::new(Some(&run));
+            let records = FieldRecords::new(&run);
             return FieldJson { field, records, style: self.style }.serialize(serializer);
         }
 
@@ -140,22 +141,32 @@ impl<'a> EncodedJson<'a> {
         Self { style: Style { depth: self.style.depth + 1, ..self.style }, ..*self }
     }
 
+    #[inline(never)]
     fn write_fields<M: SerializeMap>(&self, map: &mut M) -> Result<(), M::Error> {
         if !is_in_order(self.bytes, &self.table.fields) {
             return self.write_unordered_fields(map);
         }
 
         let mut rest = self.bytes;
-        let mut next = Run::take(&mut rest);
-        for field in &self.table.fields {
-            if next.as_ref().is_some_and(|run| run.number == field.number) {
-                self.write_field(field, FieldRecords::new(next.as_ref()), map)?;
-                next = Run::take(&mut rest);
-            } else if self.style.unset == Unset::Write {
-                self.write_field(field, FieldRecords::new(None), map)?;
+        let mut fields = self.table.fields.iter();
+        while let Some(run) = Run::take(&mut rest) {
+            for field in fields.by_ref() {
+                if field.number == run.number {
+                    self.write_field(field, FieldRecords::new(&run), map)?;
+                    break;
+                }
+                self.write_unset(field, map)?;
             }
         }
-        Ok(())
+        fields.try_for_each(|field| self.write_unset(field, map))
+    }
+
+    #[inline(always)]
+    fn write_unset<M: SerializeMap>(&self, field: &Field, map: &mut M) -> Result<(), M::Error> {
+        match self.style.unset {
+            Unset::Omit => Ok(()),
+            Unset::Write => self.write_field(field, FieldRecords::default(), map),
+        }
     }
 
     #[inline(never)]
@@ -174,6 +185,7 @@ impl<'a> EncodedJson<'a> {
         Ok(())
     }
 
+    #[inline(always)]
     fn write_field<M: SerializeMap>(
         &self,
         field: &Field,
@@ -195,6 +207,7 @@ impl<'a> EncodedJson<'a> {
         }
     }
 
+    #[inline(never)]
     fn write_any<M: SerializeMap>(&self, map: &mut M) -> Result<(), M::Error> {
         let fields = Fields::new(self.bytes).map_err(Error::custom)?;
         let bytes_of =
@@ -219,6 +232,7 @@ impl<'a> EncodedJson<'a> {
     }
 
     /// Writes a `google.protobuf.Value`.
+    #[inline(always)]
     fn write_untyped<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
         if let Some(Record { number, content, .. }) = only_record(self.bytes)
             && let Some(field) = self.table.numbered(number)
@@ -231,7 +245,11 @@ impl<'a> EncodedJson<'a> {
                 _ => ItemJson { content, field, style: self.style }.serialize(serializer),
             };
         }
+        self.write_merged_untyped(serializer)
+    }
 
+    #[inline(never)]
+    fn write_merged_untyped<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
         let fields = Fields::new(self.bytes).map_err(Error::custom)?;
         let mut members = fields.numbers().filter_map(|number| self.table.numbered(number));
         let set = members.find_map(|member| {
@@ -249,6 +267,7 @@ impl<'a> EncodedJson<'a> {
     }
 
     /// Writes a `Timestamp` or a `Duration`.
+    #[inline(never)]
     fn write_time<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
         let is_timestamp = self.table.form == Form::Timestamp;
         let format = if is_timestamp { time::format_timestamp } else { time::format_duration };
@@ -265,6 +284,7 @@ impl<'a> EncodedJson<'a> {
     }
 
     /// prost-reflect needs 70 times the length of short paths, so it gets one at a time.
+    #[inline(never)]
     fn mask_text<E: Error>(&self) -> Result<String, E> {
         let mut text = String::new();
         for record in Records(self.bytes) {
@@ -333,7 +353,7 @@ impl<'a, 'w> FieldJson<'a, 'w> {
     }
 
     /// A malformed value counts as set, so that writing it reports the error.
-    #[inline]
+    #[inline(always)]
     fn is_set(&self) -> bool {
         let kind = &self.field.kind;
         match self.field.shape {
@@ -343,7 +363,7 @@ impl<'a, 'w> FieldJson<'a, 'w> {
         }
     }
 
-    #[inline(never)]
+    #[inline]
     fn write_message<S: Serializer>(
         &self,
         table: &Table,
@@ -423,6 +443,7 @@ struct ItemJson<'a> {
 }
 
 impl Serialize for ItemJson<'_> {
+    #[inline(always)]
     fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
         let Self { content, field, style } = *self;
         if let Some(table) = style.tables.nested(field) {

@@ -232,6 +232,18 @@ impl<'j> Spellings<'j> {
         Self { unscanned: json, visited: 0 }
     }
 
+    /// Skips the number that was visited last, if it's the next item of a list and ends in `.0`.
+    fn skip_whole_item(&mut self) -> bool {
+        let (1, [b',', item @ ..]) = (self.visited, self.unscanned) else { return false };
+        let mut rest = item.trim_ascii_start();
+        while let [b'-' | b'0'..=b'9', later @ ..] = rest {
+            rest = later;
+        }
+        let Some(after @ [b',', ..]) = rest.strip_prefix(b".0") else { return false };
+        *self = Self::new(after);
+        true
+    }
+
     /// Returns the text of the number that was visited last, if it is known.
     fn last(&mut self) -> Option<&'j str> {
         let index = std::mem::take(&mut self.visited).checked_sub(1)?;
@@ -321,11 +333,13 @@ impl<'de> Visitor<'de> for Append<'_, '_> {
         self.1.visited += 1;
         let bits = Content::Fixed64(value.to_bits());
         // An integer field would accept a whole number, so its digits matter.
-        let text = if value.fract() == 0.0 { self.1.last() } else { None };
-        // Python writes `12.0`, which is exact.
-        let doubtful = text.filter(|text| value.abs() >= IMPRECISE || !text.ends_with(".0"));
+        // Python writes `12.0`, which is exact unless it's large.
+        let is_small = value.abs() < IMPRECISE;
+        let needs_digits = value.fract() == 0.0 && !(is_small && self.1.skip_whole_item());
+        let text = if needs_digits { self.1.last() } else { None };
+        let doubtful = text.filter(|text| !(is_small && text.ends_with(".0")));
         match doubtful.map(|text| Decimal::parse(text).to_integer()) {
-            Some(Some(integer)) if value.abs() >= IMPRECISE => self.push_integer(integer),
+            Some(Some(integer)) if !is_small => self.push_integer(integer),
             Some(None) => self.push(ROUNDED, bits),
             _ => self.push(FLOAT, bits),
         }

@@ -158,7 +158,7 @@ fn a_long_mask_is_read_and_written_whole() {
 
 #[test]
 fn records_are_merged_as_a_decoder_merges_them() {
-    let cases: [(&str, &[u8], Option<&str>); 7] = [
+    let cases: [(&str, &[u8], Option<&str>); 12] = [
         ("Int32Value", b"\x08\x01\x08\x02", Some("2")),
         // The string replaces the first list, and the others are joined.
         ("Value", b"\x32\x02\x0a\x00\x1a\x00\x32\x02\x0a\x00\x32\x02\x0a\x00", Some("[null,null]")),
@@ -169,6 +169,21 @@ fn records_are_merged_as_a_decoder_merges_them() {
             b"\x08\x01\x7b\x7c\x0a\x02\x02\x03",
             Some(r#"{"path":[1,2,3]}"#),
         ),
+        // The second key has a needless byte.
+        (
+            "SourceCodeInfo.Location",
+            b"\x08\x01\x88\x00\x02\x1a\x01a",
+            Some(r#"{"path":[1,2],"leadingComments":"a"}"#),
+        ),
+        // The entries are unsorted, and one has its key last.
+        (
+            "Struct",
+            b"\x0a\x07\x0a\x01b\x12\x02\x20\x00\x0a\x07\x12\x02\x20\x01\x0a\x01a",
+            Some(r#"{"a":true,"b":false}"#),
+        ),
+        ("Value", b"\x1a\x00\x20\x01", Some("true")),
+        ("Int64Value", b"\x08\xff\xff\xff\xff\xff\xff\xff\xff\xff\x01", Some(r#""-1""#)),
+        ("Int64Value", b"\x08\xff\xff\xff\xff\xff\xff\xff\xff\xff\x02", None),
         ("SourceCodeInfo.Location", b"\x0a\x01\x80", None),
         ("StringValue", b"\x0a\x01\xff", None),
         ("StringValue", b"\x0a\x02a", None),

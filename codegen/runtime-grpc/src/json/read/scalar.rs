@@ -188,4 +188,27 @@ mod tests {
             assert_eq!(double(&last), number.parse().ok(), "{number}");
         }
     }
+
+    #[test]
+    fn each_item_of_a_list_is_judged_by_its_own_digits() {
+        let json = "[1.0,2.0, -3.0,4.000000000000000001,5.0,-0,6.0,7,8.0,9.0e-400,\
+                    9007199254740993.0,1.0]";
+        let document = Document::parse(json.as_bytes()).unwrap();
+        let Json::Array(array) = document.root() else { unreachable!() };
+
+        let integers: Vec<_> = array.items().map(|item| integer(&item).unwrap_or(-1)).collect();
+        assert_eq!(integers, [1, 2, -3, -1, 5, 0, 6, 7, 8, -1, 9_007_199_254_740_993_i64, 1]);
+    }
+
+    #[test]
+    fn floats_are_rounded_once() {
+        // The first two are halfway between two floats as an `f64`, but not as they're written.
+        for number in ["1.0000000596046448", "9007199791611905", "0.1", "1e-45", "3.4028235e38"] {
+            let document = Document::parse(number.as_bytes()).unwrap();
+            let expected = Content::Fixed32(number.parse::<f32>().unwrap().to_bits());
+            let mut buffer = Vec::new();
+            let read = read_scalar(&Kind::Float, &document.root(), Unknown::Reject, &mut buffer);
+            assert!(read == Ok(Some(expected)), "{number}");
+        }
+    }
 }

@@ -13,7 +13,7 @@ use serde::{Deserialize, Deserializer};
 use serde_json::Number;
 
 use super::USUAL_SIZE;
-use super::wire::{Content, OpenRecord, Record, Records};
+use super::wire::{Content, OpenRecord, take_delimited, take_varint};
 
 // The numbers of records.
 const NULL: u32 = 1;
@@ -54,6 +54,9 @@ pub(crate) struct Array<'d>(&'d [u8]);
 
 #[derive(Clone, Copy)]
 pub(crate) struct Object<'d>(&'d [u8]);
+
+/// The properties that are left of an object.
+struct Unsorted<'d>(&'d [u8]);
 
 pub(crate) struct Properties<'d> {
     object: Object<'d>,
@@ -98,29 +101,28 @@ impl Document {
     }
 
     pub(crate) fn root(&self) -> Json<'_> {
-        Records::trusted(&self.0).next().map_or(Json::Null, Json::of)
+        Json::take(&mut self.0.as_slice()).unwrap_or(Json::Null)
     }
 }
 
 impl<'d> Json<'d> {
+    /// Takes the value at the start of `records`. Its number implies its wire type.
     #[inline(always)]
-    fn of(record: Record<'d>) -> Self {
-        match (record.number, record.content) {
-            (BOOLEAN, Content::Varint(bits)) => Self::Bool(bits != 0),
-            (UNSIGNED, Content::Varint(bits)) => Self::Number(bits.into()),
-            (NEGATIVE, Content::Varint(bits)) => Self::Number((!bits).cast_signed().into()),
-            (FLOAT, Content::Fixed64(bits)) => {
-                Number::from_f64(f64::from_bits(bits)).map_or(Self::Null, Self::Number)
-            }
-            (ROUNDED, Content::Fixed64(bits)) => Self::Rounded(f64::from_bits(bits)),
-            (DIGITS, Content::Delimited(bytes)) => {
-                text(bytes).parse().map_or(Self::Null, Self::Number)
-            }
-            (STRING, Content::Delimited(bytes)) => Self::String(bytes),
-            (ARRAY, Content::Delimited(bytes)) => Self::Array(Array(bytes)),
-            (OBJECT, Content::Delimited(bytes)) => Self::Object(Object(bytes)),
-            _ => Self::Null,
-        }
+    fn take(records: &mut &'d [u8]) -> Option<Self> {
+        let double =
+            |records: &mut &[u8]| Some(f64::from_le_bytes(*records.split_off(..8)?.first_chunk()?));
+        Some(match u32::from(records.split_off_first()? >> 3) {
+            STRING => Self::String(take_delimited(records)?),
+            ARRAY => Self::Array(Array(take_delimited(records)?)),
+            OBJECT => Self::Object(Object(take_delimited(records)?)),
+            BOOLEAN => Self::Bool(take_varint(records)? != 0),
+            UNSIGNED => Self::Number(take_varint(records)?.into()),
+            NEGATIVE => Self::Number((!take_varint(records)?).cast_signed().into()),
+            FLOAT => Number::from_f64(double(records)?).map_or(Self::Null, Self::Number),
+            ROUNDED => Self::Rounded(double(records)?),
+            DIGITS => text(take_delimited(records)?).parse().map_or(Self::Null, Self::Number),
+            _ => take_varint(records).map(|_| Self::Null)?,
+        })
     }
 
     pub(crate) fn as_str(&self) -> Option<&'d str> {
@@ -129,8 +131,8 @@ impl<'d> Json<'d> {
 }
 
 impl<'d> Array<'d> {
-    pub(crate) fn items(self) -> impl Iterator<Item = Json<'d>> {
-        Records::trusted(self.0).map(Json::of)
+    pub(crate) fn items(mut self) -> impl Iterator<Item = Json<'d>> {
+        std::iter::from_fn(move || Json::take(&mut self.0))
     }
 }
 
@@ -150,28 +152,19 @@ impl<'d> Object<'d> {
     /// The properties in the order of the text, including repeated names. The names stay bytes,
     /// which saves checking their UTF-8 again.
     pub(crate) fn unsorted(self) -> impl Iterator<Item = (&'d [u8], Json<'d>)> {
-        let mut records = Records(self.0);
-        std::iter::from_fn(
-            #[inline(always)]
-            move || {
-                let name = records.take_record()?.content.message().ok()?;
-                Some((name, Json::of(records.take_record()?)))
-            },
-        )
+        Unsorted(self.0)
     }
 
     /// The properties, sorted by name. Of several with the same name, the last one counts.
     pub(crate) fn properties(self) -> Properties<'d> {
         // Counting pays off where a list that has doubled would waste much memory.
-        let capacity = if self.0.len() < 1000 { 16 } else { Records(self.0).count() / 2 };
+        let capacity = if self.0.len() < 1000 { 16 } else { self.unsorted().count() };
         let mut places = Vec::with_capacity(capacity);
-        let mut records = Records(self.0);
-        while let Some(Record { content: Content::Delimited(name), bytes, .. }) =
-            records.take_record()
-        {
-            let offset = self.0.len() - records.0.len() - bytes.len();
+        let mut rest = Unsorted(self.0);
+        let mut offset = 0;
+        while let Some((name, _)) = rest.next() {
             places.push(Place { prefix: prefix(name), offset });
-            records.take_record();
+            offset = self.0.len() - rest.0.len();
         }
 
         let compare = |left: &Place, right: &Place| {
@@ -193,8 +186,18 @@ impl<'d> Object<'d> {
 
     #[inline(never)]
     fn name_at(self, offset: usize) -> &'d [u8] {
-        let name = Records(self.0.get(offset..).unwrap_or_default()).take_record();
-        name.and_then(|name| name.content.message().ok()).unwrap_or_default()
+        self.0.get(offset + 1..).and_then(|mut name| take_delimited(&mut name)).unwrap_or_default()
+    }
+}
+
+impl<'d> Iterator for Unsorted<'d> {
+    type Item = (&'d [u8], Json<'d>);
+
+    #[inline(always)]
+    fn next(&mut self) -> Option<Self::Item> {
+        // The key of a name's record is always the same byte.
+        self.0.split_off_first()?;
+        Some((take_delimited(&mut self.0)?, Json::take(&mut self.0)?))
     }
 }
 
@@ -202,7 +205,7 @@ impl<'d> Properties<'d> {
     /// Like `next`, without checking the name's UTF-8 again.
     #[inline(always)]
     pub(super) fn next_raw(&mut self) -> Option<(&'d [u8], Json<'d>)> {
-        Object(self.object.0.get(self.places.next()?.offset..)?).unsorted().next()
+        Unsorted(self.object.0.get(self.places.next()?.offset..)?).next()
     }
 }
 

@@ -82,17 +82,24 @@ pub(crate) struct Records<'w>(pub(crate) &'w [u8]);
 
 impl<'w> Records<'w> {
     /// For bytes that this crate has encoded itself, or has checked before.
+    #[cfg(feature = "rest")]
     pub(crate) fn trusted(bytes: &'w [u8]) -> impl Iterator<Item = Record<'w>> {
         let mut records = Self(bytes);
-        std::iter::from_fn(
-            #[inline(always)]
-            move || records.take_record(),
-        )
+        std::iter::from_fn(move || records.take_record())
     }
 
     /// Returns `None` at the end, and for a malformed record.
     #[inline(always)]
     pub(crate) fn take_record(&mut self) -> Option<Record<'w>> {
+        // Most records are short strings and messages, whose key and length take one byte each.
+        if let [key @ 8..0x80, length @ ..0x80, ref rest @ ..] = *self.0
+            && key & 7 == DELIMITED
+        {
+            let content = Content::Delimited(rest.get(..length.into())?);
+            let bytes = self.0.split_off(..2 + usize::from(length))?;
+            return Some(Record { number: (key >> 3).into(), content, bytes });
+        }
+
         let mut rest = self.0;
         let key = u32::try_from(take_varint(&mut rest)?).ok().filter(|key| *key >= 8)?;
         let content = Content::take(&mut rest, key)?;
@@ -122,10 +129,7 @@ impl<'w> Content<'w> {
     #[inline(always)]
     pub(crate) fn take(bytes: &mut &'w [u8], key: u32) -> Option<Self> {
         match (key & 7) as u8 {
-            DELIMITED => {
-                let length = usize::try_from(take_varint(bytes)?).ok()?;
-                bytes.split_off(..length).map(Self::Delimited)
-            }
+            DELIMITED => take_delimited(bytes).map(Self::Delimited),
             VARINT => take_varint(bytes).map(Self::Varint),
             FIXED_64 => {
                 Some(Self::Fixed64(u64::from_le_bytes(*bytes.split_off(..8)?.first_chunk()?)))
@@ -343,13 +347,20 @@ fn push_varint(value: u64, out: &mut Vec<u8>) {
     }
 }
 
+/// Takes a length, and then as many bytes.
 #[inline(always)]
-fn take_varint(bytes: &mut &[u8]) -> Option<u64> {
-    let (value, length) = match **bytes {
-        [short @ ..0x80, ..] => (short.into(), 1),
-        [] => return None,
-        _ => long_varint(bytes),
-    };
+pub(super) fn take_delimited<'w>(bytes: &mut &'w [u8]) -> Option<&'w [u8]> {
+    let length = usize::try_from(take_varint(bytes)?).ok()?;
+    bytes.split_off(..length)
+}
+
+#[inline(always)]
+pub(super) fn take_varint(bytes: &mut &[u8]) -> Option<u64> {
+    if let [short @ ..0x80, ref rest @ ..] = **bytes {
+        *bytes = rest;
+        return Some(short.into());
+    }
+    let (value, length) = long_varint(bytes);
     *bytes = bytes.get(length..)?;
     Some(value)
 }
@@ -359,10 +370,11 @@ fn take_varint(bytes: &mut &[u8]) -> Option<u64> {
 #[inline(never)]
 fn long_varint(bytes: &[u8]) -> (u64, usize) {
     let mut value = 0;
-    for (index, byte) in bytes.iter().take(10).enumerate() {
+    for index in 0..10 {
+        let Some(&byte) = bytes.get(index) else { break };
         value |= u64::from(byte & 0x7f) << (7 * index);
         // The tenth byte only has room for one bit.
-        if *byte < if index == 9 { 2 } else { 0x80 } {
+        if byte < 0x80 && (index < 9 || byte < 2) {
             return (value, index + 1);
         }
     }

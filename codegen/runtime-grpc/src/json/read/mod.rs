@@ -119,6 +119,8 @@ pub(crate) struct Encoder<'t> {
     tables: &'t Tables,
     /// The fields so far of each unfinished message, outermost first.
     placed: Vec<Placed>,
+    /// The decoded value of the latest `bytes` field.
+    buffer: Vec<u8>,
     order: Order,
     depth: usize,
     unknown: Unknown,
@@ -151,6 +153,7 @@ impl<'t> Encoder<'t> {
             own_syntax: None,
             tables,
             placed: Vec::new(),
+            buffer: Vec::new(),
             order: Order::AsWritten,
             depth: 0,
             unknown,
@@ -348,7 +351,7 @@ impl<'t> Encoder<'t> {
     #[inline(always)]
     fn single(&mut self, field: &Field, json: &Json<'_>) -> Result<(), ReadError> {
         if let (Kind::String, Json::String(bytes)) = (&field.kind, json) {
-            self.content(field, Content::Delimited(bytes));
+            push_scalar(field, Content::Delimited(bytes), &mut self.bytes);
             return Ok(());
         }
         let Some(table) = self.tables.nested(field) else { return self.scalar(field, json) };
@@ -361,9 +364,8 @@ impl<'t> Encoder<'t> {
     }
 
     fn scalar(&mut self, field: &Field, json: &Json<'_>) -> Result<(), ReadError> {
-        let mut buffer = Vec::new();
-        match (read_scalar(&field.kind, json, self.unknown, &mut buffer), &field.kind, json) {
-            (Ok(Some(content)), ..) => self.content(field, content),
+        match (read_scalar(&field.kind, json, self.unknown, &mut self.buffer), &field.kind, json) {
+            (Ok(Some(content)), ..) => push_scalar(field, content, &mut self.bytes),
             (Ok(None), ..) => {}
             (Err(_), Kind::Enum(enumeration), Json::String(name)) if self.is_lossless => {
                 let enumeration = enumeration.name();
@@ -375,15 +377,6 @@ impl<'t> Encoder<'t> {
             (Err(error), ..) => return Err(error),
         }
         Ok(())
-    }
-
-    #[inline(always)]
-    fn content(&mut self, field: &Field, content: Content<'_>) {
-        match field.shape {
-            Shape::Implicit if content.is_default(&field.kind) => {}
-            Shape::Packed => content.push_bare(&mut self.bytes),
-            _ => content.push(field.number, &mut self.bytes),
-        }
     }
 
     #[inline(never)]
@@ -430,7 +423,7 @@ impl<'t> Encoder<'t> {
             let is_repeated = can_repeat && !numbers.insert(key);
             let appended = self.item(|encoder| {
                 encoder.child(field.number, |encoder| {
-                    encoder.content(key_field, key);
+                    push_scalar(key_field, key, &mut encoder.bytes);
                     encoder.single(value_field, &json)
                 })
             });
@@ -479,6 +472,15 @@ impl<'t> Encoder<'t> {
         self.depth -= 1;
         record.close(&mut self.bytes);
         Ok(())
+    }
+}
+
+#[inline(always)]
+fn push_scalar(field: &Field, content: Content<'_>, out: &mut Vec<u8>) {
+    match field.shape {
+        Shape::Implicit if content.is_default(&field.kind) => {}
+        Shape::Packed => content.push_bare(out),
+        _ => content.push(field.number, out),
     }
 }
 

@@ -155,8 +155,11 @@ fn decode_base64<'b>(text: &[u8], buffer: &'b mut Vec<u8>) -> Option<&'b [u8]> {
         .with_decode_padding_mode(DecodePaddingMode::Indifferent);
     const STANDARD: GeneralPurpose = GeneralPurpose::new(&base64::alphabet::STANDARD, LENIENT);
     const URL_SAFE: GeneralPurpose = GeneralPurpose::new(&base64::alphabet::URL_SAFE, LENIENT);
-    *buffer = STANDARD.decode(text).or_else(|_| URL_SAFE.decode(text)).ok()?;
-    Some(buffer)
+    let is_valid = [&STANDARD, &URL_SAFE].iter().any(|alphabet| {
+        buffer.clear();
+        alphabet.decode_vec(text, buffer).is_ok()
+    });
+    is_valid.then_some(buffer.as_slice())
 }
 
 #[cfg(test)]

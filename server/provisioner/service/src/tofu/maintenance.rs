@@ -41,7 +41,10 @@ impl Module {
             _ => {}
         }
         if state.resources().is_empty() {
-            return Err(Failure::new("the state has no resources"));
+            return Err(Failure::new(
+                "the state has no resources; add existing objects with `tofu import` first, or if \
+                 there are none, skip this command and apply",
+            ));
         }
         // The removal of either resource would delete the data of both.
         if let Some(folder) = self.instances.find_lineage(state)? {

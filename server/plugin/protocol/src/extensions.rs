@@ -51,7 +51,8 @@ pub const NATIVE_STATE: &str = "x-native-state";
 pub const RECOVERY: &str = "x-recovery";
 
 /// On `Status` together with [`RECOVERY`]: add a check for each import that can still be corrected,
-/// with this key as its `layer`. The host then accepts [`Resolution::Absent`] for these resources.
+/// and for each absence that can be repeated, with this key as its `layer`. The host then accepts
+/// [`Resolution::Absent`] for these resources.
 pub const CORRECTABLE_IMPORTS: &str = "x-correctable-imports";
 
 /// The `rule` of a problem in an error of `Apply` whose message says how to [recover](RECOVERY).

@@ -36,8 +36,8 @@ pub(crate) async fn list(call: &Call, stack: &mut Stack) -> Result<StatusRespons
     let mut checks: Vec<Check> = unrecorded.iter().map(to_check).collect();
 
     if Requests::from_call(call).correctable_imports {
-        let imports = stack.workspace.correctable_imports().await;
-        checks.extend(imports.map_err(unchanged::<StatusError>)?.into_iter().map(|address| {
+        let decided = stack.workspace.recent_decisions().await;
+        checks.extend(decided.map_err(unchanged::<StatusError>)?.into_iter().map(|address| {
             Check {
                 id: address.clone(),
                 layer: CORRECTABLE_IMPORTS.to_owned(),

@@ -34,7 +34,8 @@ const HISTORY: &str = "imports.json";
 pub struct DraftAbsence {
     address: String,
     /// The state without the imported object, if the decision corrects an import.
-    correction: Option<(State, History)>,
+    correction: Option<State>,
+    history: History,
 }
 
 /// What's needed to undo the imports since the latest interrupted apply.
@@ -50,6 +51,9 @@ pub(crate) struct History {
     originals: BTreeMap<String, Value>,
     /// Every address that was imported, even if its import can no longer be corrected.
     imported: BTreeSet<String>,
+    /// The addresses that were declared absent, so that this can be repeated.
+    #[serde(default)]
+    absent: BTreeSet<String>,
 }
 
 /// The starting point for a decision about one address.
@@ -57,7 +61,8 @@ pub(crate) struct Baseline {
     /// The state file, with any earlier import to the address undone.
     pub(crate) file: Option<Value>,
     pub(crate) history: History,
-    is_correction: bool,
+    /// The objects that this took out of the file. It's `None` if the import was already undone.
+    pub(crate) undone: Option<Value>,
 }
 
 impl DraftAbsence {
@@ -75,20 +80,20 @@ impl DraftAbsence {
 }
 
 impl Workspace {
-    /// Lists the addresses whose imports can still be replaced or declared absent. That ends when
-    /// anything but an import, a correction or a refresh in this directory changes the state.
-    pub async fn correctable_imports(&mut self) -> Result<Vec<String>, Error> {
-        self.settle().await?;
-        let history = self.folder.import_history()?;
-        let is_current = history.covers(self.state()?.as_ref());
-        Ok(history.originals.into_keys().filter(|_| is_current).collect())
+    /// Lists the addresses that were imported or declared absent, and so can be declared absent
+    /// again. That ends when anything but a decision or a refresh in this directory changes the
+    /// state. Until then, an import can also be replaced.
+    pub async fn recent_decisions(&mut self) -> Result<Vec<String>, Error> {
+        let History { originals, mut absent, .. } = self.current_history().await?;
+        absent.extend(originals.into_keys());
+        Ok(absent.into_iter().collect())
     }
 
     /// Takes an [unrecorded](Self::unrecorded) resource off the list because it doesn't exist. An
     /// object that was going to be replaced stays recorded.
     ///
-    /// For a [correctable import](Self::correctable_imports), it forgets the imported object and
-    /// restores what the address held before.
+    /// For a [recent import](Self::recent_decisions), it forgets the imported object and restores
+    /// what the address held before. Repeating it changes nothing.
     pub async fn declare_absent(&mut self, address: &str) -> Result<(), Error> {
         let draft = self.draft_absence(address).await?;
         self.finish_absence(&draft)
@@ -96,12 +101,21 @@ impl Workspace {
 
     /// Checks that [`declare_absent`](Self::declare_absent) would succeed. Changes nothing.
     pub async fn draft_absence(&mut self, address: &str) -> Result<DraftAbsence, Error> {
-        let Baseline { file, history, is_correction } = self.baseline(address).await?;
-        if !is_correction && !self.folder.is_unrecorded(address)? {
+        let draft =
+            |correction, history| DraftAbsence { address: address.to_owned(), correction, history };
+        let history = self.current_history().await?;
+        let is_imported = history.originals.contains_key(address);
+        if !is_imported && history.absent.contains(address) {
+            return Ok(draft(None, history));
+        }
+
+        let Baseline { file, mut history, undone } = self.baseline(address).await?;
+        if !is_imported && !self.folder.is_unrecorded(address)? {
             return Err(Error::State(format!("`{address}` isn't listed as unrecorded")));
         }
-        let Some(mut file) = file.filter(|_| is_correction) else {
-            return Ok(DraftAbsence { address: address.to_owned(), correction: None });
+        history.absent.insert(address.to_owned());
+        let Some(mut file) = file.filter(|_| undone.is_some()) else {
+            return Ok(draft(None, history));
         };
 
         // Replacing the old object would delete it from under the other address.
@@ -114,14 +128,14 @@ impl Workspace {
         }
 
         file["serial"] = file["serial"].as_u64().unwrap_or_default().saturating_add(1).into();
-        let correction = Some((to_state(&file)?, history));
-        Ok(DraftAbsence { address: address.to_owned(), correction })
+        Ok(draft(Some(to_state(&file)?), history))
     }
 
     /// Records an absence. The state must not have changed since the draft was made.
     pub fn finish_absence(&mut self, draft: &DraftAbsence) -> Result<(), Error> {
-        if let Some((state, history)) = &draft.correction {
-            self.store_decision(state, history)?;
+        match &draft.correction {
+            Some(state) => self.store_decision(state, &draft.history)?,
+            None => self.folder.write_import_history(&draft.history)?,
         }
         self.folder.remove_unrecorded(&draft.address)
     }
@@ -129,19 +143,18 @@ impl Workspace {
     /// Fails if a decision would replace an object that's neither being replaced by the
     /// interrupted apply, nor a correctable import.
     pub(crate) async fn baseline(&mut self, address: &str) -> Result<Baseline, Error> {
-        self.settle().await?;
+        let mut history = self.current_history().await?;
         let state = self.state()?;
         let mut file = state.as_ref().map(|state| parse(state.as_bytes())).transpose()?;
-        let history = self.folder.import_history()?;
-        let is_current = history.covers(state.as_ref());
 
-        if is_current && let Some(original) = history.originals.get(address) {
+        if let Some(original) = history.originals.get(address) {
+            let mut undone = None;
             if let Some(file) = &mut file {
-                take_objects(file, address);
+                undone = Some(take_objects(file, address)).filter(|objects| objects != original);
                 put_objects(file, original);
                 file["outputs"] = history.outputs.clone();
             }
-            return Ok(Baseline { file, history, is_correction: true });
+            return Ok(Baseline { file, history, undone });
         }
 
         // An imported address stays listed if its import was interrupted.
@@ -151,19 +164,33 @@ impl Workspace {
             return Err(Error::State(format!(
                 "`{address}` is already in the state, and `recover` can only correct its own \
                  imports, on the same machine and before an apply changes the state; to forget a \
-                 wrong object without deleting it, use `export-state`, `tofu state rm` and \
-                 `import-state`"
+                 wrong object without deleting it, follow \"Correcting an import\" in the \
+                 manual (`docs/reference/opentofu.md`)"
             )));
         }
 
-        let outputs = file.as_ref().map_or_else(|| json!({}), |file| file["outputs"].clone());
-        let history = if is_current { history } else { history.restart(state.as_ref(), outputs) };
-        Ok(Baseline { file, history, is_correction: false })
+        if history.originals.is_empty() {
+            history.outputs =
+                file.as_ref().map_or_else(|| json!({}), |file| file["outputs"].clone());
+        }
+        Ok(Baseline { file, history, undone: None })
     }
 
     pub(crate) fn store_decision(&mut self, state: &State, history: &History) -> Result<(), Error> {
         self.folder.extend_import_history(history.clone(), state)?;
         self.replace_state(state)
+    }
+
+    /// Returns the history, which starts over if it doesn't cover the state.
+    async fn current_history(&mut self) -> Result<History, Error> {
+        self.settle().await?;
+        let state = self.state()?;
+        let history = self.folder.import_history()?;
+        if history.covers(state.as_ref()) {
+            return Ok(history);
+        }
+        let states = [state_digest(state.as_ref())].into();
+        Ok(History { log: history.log, imported: history.imported, states, ..History::default() })
     }
 }
 
@@ -197,7 +224,11 @@ impl Folder {
 
     fn extend_import_history(&self, mut history: History, state: &State) -> Result<(), Error> {
         history.states.insert(state_digest(Some(state)));
-        self.write(HISTORY, &serde_json::to_vec(&history).expect("all keys are strings"))
+        self.write_import_history(&history)
+    }
+
+    fn write_import_history(&self, history: &History) -> Result<(), Error> {
+        self.write(HISTORY, &serde_json::to_vec(history).expect("all keys are strings"))
     }
 }
 
@@ -210,12 +241,6 @@ impl History {
 
     fn covers(&self, state: Option<&State>) -> bool {
         self.states.contains(&state_digest(state))
-    }
-
-    /// Starts over at a state that this history doesn't cover.
-    fn restart(self, state: Option<&State>, outputs: Value) -> Self {
-        let states = [state_digest(state)].into();
-        Self { states, outputs, originals: BTreeMap::new(), ..self }
     }
 }
 

@@ -13,7 +13,7 @@ use crate::corrections::{Baseline, History};
 use crate::error::Error;
 use crate::messages::{self, Creations};
 use crate::secrets::Secrets;
-use crate::state::{State, instance_address, text};
+use crate::state::{State, instance_address, items, text};
 use crate::state_file::{is_at, objects, parse, put_objects, take_objects, to_state};
 use crate::unrecorded::KEPT_LOG;
 use crate::variables::Variables;
@@ -40,6 +40,8 @@ pub struct DraftImport {
     object: ImportedObject,
     state: State,
     history: History,
+    /// Whether it takes the object of an earlier import out of the state.
+    forgets_object: bool,
 }
 
 /// Another instance whose state records an object with the same type and ID as an imported one.
@@ -102,10 +104,15 @@ impl DraftImport {
     /// Tells an operator what was imported, and how to check it. The text contains no IDs.
     pub fn note(&self) -> String {
         let ImportedObject { address, resource_type, .. } = &self.object;
+        let earlier = if self.forgets_object {
+            "; the object that you imported there earlier was forgotten and left untouched"
+        } else {
+            ""
+        };
         format!(
-            "imported `{address}` (type `{resource_type}`); before you apply, check that the plan \
-             doesn't rename or replace it, and if it's the wrong object, correct it with \
-             `--import` or `--absent`"
+            "imported `{address}` (type `{resource_type}`){earlier}; before you apply, check that \
+             the plan doesn't rename or replace the imported object, and if it's the wrong one, \
+             correct it with `--import` or `--absent`"
         )
     }
 }
@@ -130,7 +137,7 @@ impl Workspace {
     /// Looks up an [unrecorded](Self::unrecorded) resource by its import ID. Changes nothing.
     /// An address that the state doesn't record needn't be listed, so that an operator can correct
     /// a mistaken [`declare_absent`](Self::declare_absent). Neither does a
-    /// [correctable import](Self::correctable_imports), whose object is then forgotten.
+    /// [recent import](Self::recent_decisions), whose object is then forgotten.
     ///
     /// If the resource is a replacement, and the old object wasn't deleted yet, that object stays
     /// in the state as a deposed object, so the next plan deletes it.
@@ -140,7 +147,7 @@ impl Workspace {
         address: &str,
         id: &str,
     ) -> Result<DraftImport, Error> {
-        let Baseline { file, mut history, .. } = self.baseline(address).await?;
+        let Baseline { file, mut history, undone } = self.baseline(address).await?;
         self.prepare(variables).await?;
 
         // OpenTofu only imports to an address that's empty.
@@ -169,7 +176,8 @@ impl Workspace {
             depose(old_objects, &new_id);
         }
         put_objects(&mut file, &replaced);
-        Ok(DraftImport { object, state: to_state(&file)?, history })
+        let forgets_object = undone.is_some_and(|undone| is_forgotten(&undone, &file, address));
+        Ok(DraftImport { object, state: to_state(&file)?, history, forgets_object })
     }
 
     /// Records an import, and takes its resource off the unrecorded list. The state must not have
@@ -199,6 +207,14 @@ pub(crate) fn duplicates(file: &Value, address: &str, import_id: &str) -> Vec<St
     duplicates.map(|(resource, instance)| instance_address(resource, instance)).collect()
 }
 
+/// Returns true if the object that an `undone` import added is no longer at its address.
+fn is_forgotten(undone: &Value, file: &Value, address: &str) -> bool {
+    let earlier = items(&undone["instances"]).iter().find(|it| it["deposed"].is_null());
+    let Some(id) = earlier.map(|it| &it["attributes"]["id"]) else { return false };
+    let mut kept = objects(file).filter(|(resource, it)| is_at(resource, it, address));
+    !is_id(id) || kept.all(|(_, it)| it["attributes"]["id"] != *id)
+}
+
 /// Hides the import ID, which a provider can quote, and adds the way out if no ID would work.
 fn explain_failure(error: Error, import_id: &str) -> Error {
     let Error::Failed(diagnostics) = error else { return error };
@@ -212,8 +228,9 @@ fn explain_failure(error: Error, import_id: &str) -> Error {
     }
     Error::Failed(format!(
         "it can't import while a `for_each`, `count` or index in the module depends on resources \
-         that don't exist yet; delete the object that the interrupted apply created, declare it \
-         absent with `--absent`, and apply again; cause: {redacted}"
+         that don't exist yet; delete the object that the interrupted apply created (you lose \
+         whatever it holds, so back that up first), declare it absent with `--absent`, and apply \
+         again; cause: {redacted}"
     ))
 }
 

@@ -43,7 +43,7 @@ pub(super) async fn recover(project: &Project, arguments: &Recover) -> Result<()
     project.with_provider_of(&record.plan, &REFRESH, work).await
 }
 
-/// Returns the unrecorded resources, and the imports that can be corrected.
+/// Returns the unrecorded resources, and those that were recently imported or declared absent.
 async fn list(session: &Session<'_>, record: &Record, limit: Limit) -> Result<Vec<Check>, Failure> {
     let plan = &record.plan;
     let request = StatusRequest { envelope: plan.envelope.clone(), plan: Some(plan.clone()) };
@@ -67,9 +67,9 @@ fn resolutions(arguments: &Recover, checks: &[Check]) -> Result<Vec<Resolution>,
     let is_unknown = |address: &&String| checks.iter().all(|check| check.id != **address);
     if let Some(address) = arguments.absent.iter().find(is_unknown) {
         return Err(Failure::usage(format!(
-            "`{address}` isn't listed as unrecorded on this machine, and isn't an import that can \
-             still be corrected; nothing was changed\nif the state records a wrong object there, \
-             forget it with `export-state`, `tofu state rm` and `import-state`"
+            "`{address}` isn't listed as unrecorded on this machine; nothing was changed\ncheck \
+             the address; if it's too late to undo an import there, follow \"Correcting an \
+             import\" in the manual (`docs/reference/opentofu.md`)"
         )));
     }
 

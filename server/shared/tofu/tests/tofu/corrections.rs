@@ -94,9 +94,12 @@ fn change_elsewhere(workspace: &mut Workspace) {
 
 async fn assert_final(workspace: &mut Workspace) {
     let before = state(workspace);
-    assert_eq!(workspace.correctable_imports().await.unwrap(), [""; 0]);
+    assert_eq!(workspace.recent_decisions().await.unwrap(), [""; 0]);
     for result in [import(workspace, FIRST, "right").await, workspace.declare_absent(FIRST).await] {
-        assert!(matches!(&result, Err(Error::State(it)) if it.contains("state rm")), "{result:?}");
+        assert!(
+            matches!(&result, Err(Error::State(it)) if it.contains("Correcting an import")),
+            "{result:?}"
+        );
     }
     assert_eq!(state(workspace), before);
 }
@@ -107,13 +110,13 @@ async fn each_import_is_corrected_on_its_own_and_any_number_of_times() {
     let mut workspace = killed_creation(&fixture).await;
     import(&mut workspace, FIRST, "wrong").await.unwrap();
     import(&mut workspace, SECOND, "other").await.unwrap();
-    assert_eq!(workspace.correctable_imports().await.unwrap(), [FIRST, SECOND]);
+    assert_eq!(workspace.recent_decisions().await.unwrap(), [FIRST, SECOND]);
 
     // A failed correction changes nothing.
     import(&mut workspace, FIRST, "other").await.unwrap_err();
     assert_eq!(ids(&workspace, "first"), ["wrong"]);
 
-    for id in [Some("worse"), None, None, Some("right"), Some("right")] {
+    for id in [Some("worse"), None, Some("right"), Some("right")] {
         let before = state(&workspace);
         match id {
             Some(id) => import(&mut workspace, FIRST, id).await.unwrap(),
@@ -125,6 +128,47 @@ async fn each_import_is_corrected_on_its_own_and_any_number_of_times() {
         assert_eq!(after.outputs().get("first").and_then(|output| output.value.as_str()), id);
         assert_eq!(ids(&workspace, "second"), ["other"]);
         assert!(!fixture.path("instance/unrecorded.txt").exists());
+    }
+}
+
+#[tokio::test]
+async fn repeating_an_absence_changes_nothing() {
+    for is_replacement in [false, true] {
+        let Some(fixture) = Fixture::new(MODULE) else { return };
+        let mut workspace = if is_replacement {
+            killed_replacement(&fixture).await.0
+        } else {
+            killed_creation(&fixture).await
+        };
+        workspace.declare_absent(SECOND).await.unwrap();
+        import(&mut workspace, FIRST, "wrong").await.unwrap();
+        assert!(workspace.draft_absence(FIRST).await.unwrap().note().is_some());
+        workspace.declare_absent(FIRST).await.unwrap();
+
+        let before = state(&workspace);
+        for address in [FIRST, SECOND] {
+            let draft = workspace.draft_absence(address).await.unwrap();
+            workspace.finish_absence(&draft).unwrap();
+            assert_eq!(draft.note(), None);
+            assert_eq!(state(&workspace), before);
+        }
+        assert_eq!(ids(&workspace, "second").len(), usize::from(is_replacement));
+        workspace.declare_absent("terraform_data.secnod").await.unwrap_err();
+
+        apply(&mut workspace, "true").await.unwrap();
+        workspace.declare_absent(SECOND).await.unwrap_err();
+    }
+}
+
+#[tokio::test]
+async fn an_import_says_whether_it_forgets_an_earlier_one() {
+    let Some(fixture) = Fixture::new(&creating_first()) else { return };
+    let (mut workspace, old) = killed_replacement(&fixture).await;
+    // The old object isn't forgotten, but deposed.
+    for (id, forgets) in [(&*old, false), ("wrong", false), ("right", true), ("right", false)] {
+        let draft = workspace.draft_import(&values(KILL), FIRST, id).await.unwrap();
+        workspace.finish_import(&draft).unwrap();
+        assert_eq!(draft.note().contains("was forgotten"), forgets, "{id}");
     }
 }
 
@@ -237,7 +281,7 @@ async fn a_refresh_that_moves_an_object_makes_imports_final() {
     let mut workspace = fixture.open().await;
     refresh(&mut workspace).await;
     assert_eq!(ids(&workspace, "third"), ["wrong"]);
-    assert_eq!(workspace.correctable_imports().await.unwrap(), [""; 0]);
+    assert_eq!(workspace.recent_decisions().await.unwrap(), [""; 0]);
 }
 
 #[tokio::test]
@@ -283,6 +327,7 @@ async fn an_import_that_needs_missing_resources_gives_the_way_out() {
         let address = if chain.starts_with("output") { "terraform_data.net[\"a\"]" } else { FIRST };
         let error = import(&mut workspace, address, "right").await.unwrap_err().to_string();
         assert!(error.contains("declare it absent with `--absent`"), "{error}");
+        assert!(error.contains("you lose whatever it holds"), "{error}");
 
         for entry in workspace.unrecorded().await.unwrap() {
             workspace.declare_absent(entry.address()).await.unwrap();

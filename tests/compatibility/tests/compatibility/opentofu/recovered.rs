@@ -36,7 +36,11 @@ fn finish_recovery(sample: &Sample, recover: &str, owner: &str) {
     sample.run(&format!("{import} disk-2"));
 
     // The release didn't store what its import replaced, so that import can't be corrected.
-    check_failure(sample, &format!("{} disk-3", import.replace("half", "demo")), "tofu state rm");
+    check_failure(
+        sample,
+        &format!("{} disk-3", import.replace("half", "demo")),
+        "Correcting an import",
+    );
 }
 
 /// The module in `allowed` and `refused` has an `import` block for `disk-1`. The release stored

@@ -2,7 +2,7 @@
 
 use std::fs::{self, Permissions};
 use std::os::unix::fs::PermissionsExt;
-use std::process::Stdio;
+use std::process::{Command, Stdio};
 
 use counterpart_test_support::postgres::Postgres;
 use counterpart_test_support::tofu_kills::{KillableTofu, Victim, recommended_recovery};
@@ -13,6 +13,7 @@ use super::{Project, use_database_module};
 use crate::world::{World, signal};
 
 const DATABASE: &str = "postgresql_database.this";
+const MANUAL: &str = "Correcting an import";
 
 fn recover_database(victim: Victim) {
     let (Some(mut project), Some(postgres)) = (Project::new(), Postgres::start_with_tls()) else {
@@ -119,7 +120,10 @@ fn an_import_can_be_undone_until_another_machine_changes_the_state() {
     project.refuse(&["apply", "staging"], &["SIGKILL"]);
     let import = |id| ["recover", "staging", "--import", MAIN, id];
     let absent = ["recover", "staging", "--absent", MAIN];
-    project.world.succeed(&[&import("wrong")[..], &["--absent", "terraform_data.next"]].concat());
+    // The first command can be edited and repeated.
+    for id in ["wrong", "worse"] {
+        project.world.succeed(&[&import(id)[..], &["--absent", "terraform_data.next"]].concat());
+    }
     assert_eq!(project.result(&["recover", "staging"])["unrecorded"], serde_json::json!([]));
 
     let undone = project.world.run(&absent);
@@ -134,9 +138,55 @@ fn an_import_can_be_undone_until_another_machine_changes_the_state() {
     project.world.set("COUNTERPART_TOFU_ROOT", elsewhere.to_str().unwrap());
     project.world.succeed(&["apply", "staging"]);
     project.world.set("COUNTERPART_TOFU_ROOT", here.to_str().unwrap());
-    project.refuse(&import("wrong"), &["already in the state", "`tofu state rm`"]);
+    project.refuse(&import("wrong"), &["already in the state", MANUAL]);
     let refused = project.world.run(&absent);
-    assert!(refused.code == Some(2) && refused.stderr.contains("`tofu state rm`"), "{refused:?}");
+    assert!(refused.code == Some(2) && refused.stderr.contains(MANUAL), "{refused:?}");
+}
+
+#[test]
+fn the_manual_steps_correct_an_import_after_an_apply() {
+    const MAIN: &str = "terraform_data.main";
+    let module = |command: &str| {
+        format!(
+            "resource \"terraform_data\" \"main\" {{\ninput = 1\n\
+             provisioner \"local-exec\" {{ command = \"{command}\" }}\n}}"
+        )
+    };
+    for exists in [true, false] {
+        let Some(project) = Project::new() else { return };
+        project.write("main.tf", &module("kill -s KILL $PPID"));
+        project.refuse(&["apply", "staging"], &["SIGKILL"]);
+        project.world.succeed(&["recover", "staging", "--import", MAIN, "wrong"]);
+        project.write("main.tf", &module("true"));
+        project.world.succeed(&["apply", "staging"]);
+        project.refuse(&["recover", "staging", "--import", MAIN, "right"], &[MANUAL]);
+
+        let copy = tempfile::tempdir().unwrap();
+        fs::write(copy.path().join("main.tf"), module("true")).unwrap();
+        let state = copy.path().join("terraform.tfstate");
+        let file = state.to_str().unwrap();
+        let tofu = |arguments: &[&str]| {
+            let output = Command::new(&project.tofu).args(arguments).current_dir(&copy).output();
+            assert!(output.as_ref().unwrap().status.success(), "{output:?}");
+        };
+        project.world.succeed(&["refresh", "staging"]);
+        project.world.succeed(&["export-state", "staging", file]);
+        project.world.succeed(&["state", "forget", "staging", "--yes"]);
+        tofu(&["init"]);
+        tofu(&["state", "rm", MAIN]);
+        if exists {
+            tofu(&["import", MAIN, "right"]);
+        }
+        project.world.succeed(&["import-state", "staging", file]);
+        // The host asks before it applies to an empty state.
+        project.world.succeed(&["apply", "staging", "--yes"]);
+
+        fs::remove_file(&state).unwrap();
+        project.world.succeed(&["export-state", "staging", file]);
+        let text = fs::read_to_string(&state).unwrap();
+        assert!(text.contains("\"main\"") && !text.contains("wrong"), "{text}");
+        assert_eq!(text.contains("right"), exists, "{text}");
+    }
 }
 
 #[test]

@@ -1,5 +1,8 @@
 //! An operator recovers from an interrupted apply by following the messages.
 
+use std::fs;
+use std::process::Command;
+
 use counterpart_test_support::postgres::Postgres;
 use counterpart_test_support::tofu::{database_module, database_variables};
 use counterpart_test_support::tofu_kills::{KillableTofu, Victim, recommended_recovery};
@@ -8,6 +11,7 @@ use serde_json::{Map, json};
 use super::scene::{APPLICATION, Scene, assert_contains, protected, resource};
 
 const DATABASE: &str = "postgresql_database.this";
+const MANUAL: &str = "Correcting an import";
 
 /// Runs the command that a message recommends, with more arguments.
 #[track_caller]
@@ -71,7 +75,7 @@ fn recover_database(victim: Victim) {
 
     scene.expect(&["apply"], 0, "");
     assert_eq!(oid().unwrap(), created);
-    assert_contains(&follow(&scene, &refusal, &["--absent", DATABASE], false), "`tofu state rm`");
+    assert_contains(&follow(&scene, &refusal, &["--absent", DATABASE], false), MANUAL);
     scene.declare(&[]);
     scene.expect(&["apply", "--yes"], 0, &format!("delete {DATABASE}"));
     assert_eq!(oid().unwrap(), "");
@@ -86,6 +90,55 @@ fn a_database_is_recovered_after_tofu_is_killed() {
 #[test]
 fn a_database_is_recovered_after_its_provider_is_killed() {
     recover_database(Victim::Provider);
+}
+
+#[test]
+fn the_manual_steps_correct_an_import_after_an_apply() {
+    const MAIN: &str = "terraform_data.main";
+    const STATE: &str = "copy/terraform.tfstate";
+    const MODULE: &str = r#"
+        variable "command" {}
+        resource "terraform_data" "main" {
+          input = var.command
+          provisioner "local-exec" { command = var.command }
+        }"#;
+    for exists in [true, false] {
+        let Some(mut scene) = Scene::new() else { return };
+        scene.world.write("module/main.tf", MODULE);
+        scene.configure("module".as_ref(), "", &Map::new());
+        scene.declare(&[resource("one", &json!({ "command": "kill -s KILL $PPID" }))]);
+        let failure = scene.expect(&["apply"], 1, "SIGKILL");
+        follow(&scene, &failure, &["--import", MAIN, "wrong"], true);
+        scene.declare(&[resource("one", &json!({ "command": "true" }))]);
+        scene.expect(&["apply"], 0, "");
+        assert_contains(&follow(&scene, &failure, &["--import", MAIN, "right"], false), MANUAL);
+
+        fs::create_dir(scene.world.file("copy")).unwrap();
+        scene.world.write("copy/main.tf", MODULE);
+        let names =
+            ["--type=module", "--application", APPLICATION, "--environment=test", "--id=one"];
+        let operate = |arguments: &[&str]| scene.operate(&[arguments, &names].concat()).1;
+        let tofu = |arguments: &[&str]| {
+            let mut command = Command::new(&scene.tofu.program);
+            let output = command.args(arguments).current_dir(scene.world.file("copy")).output();
+            assert!(output.as_ref().unwrap().status.success(), "{output:?}");
+        };
+        let variables = "--variables-file=copy/terraform.tfvars.json";
+        assert_contains(&operate(&["export-state", STATE, "--release", variables]), "exported");
+        tofu(&["init"]);
+        tofu(&["state", "rm", MAIN]);
+        assert_contains(&operate(&["import-state", STATE]), "with `tofu import` first");
+        if exists {
+            tofu(&["import", MAIN, "right"]);
+            assert_contains(&operate(&["import-state", STATE]), "imported 1");
+        }
+        scene.expect(&["apply", "--yes"], 0, "");
+
+        operate(&["export-state", "after.tfstate"]);
+        let text = scene.world.read("after.tfstate");
+        assert!(text.contains("\"main\"") && !text.contains("wrong"), "{text}");
+        assert_eq!(text.contains("right"), exists, "{text}");
+    }
 }
 
 #[test]

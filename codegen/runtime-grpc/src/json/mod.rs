@@ -7,9 +7,10 @@
 //! JSON ── document.rs ──▶ Document ── read/ ──▶ encoding ── fields.rs, write/ ──▶ JSON
 //! ```
 //!
-//! Both directions look up fields in `table.rs`. The shortcuts for common values and the `inline`
-//! attributes save over a sixth of the instructions for reading, and over a quarter for writing.
-//! Check a change to them with `cargo xtask bench --part large-messages`.
+//! Both directions look up fields in `table.rs`. Shortcuts handle common values and the encodings
+//! that prost writes, and leave everything else to general code. They and the `inline` attributes
+//! save a fifth to two thirds of the instructions, so check a change to them with
+//! `cargo xtask bench --part large-messages`.
 //!
 //! Neither direction builds a tree of values: as dynamic messages of prost-reflect, the items of
 //! `[{"a":1},…]` would take about 90 times the memory of their text. That crate also departs from

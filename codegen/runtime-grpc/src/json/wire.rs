@@ -10,7 +10,7 @@ use prost_reflect::{Kind, Value};
 
 // Wire types, as the lowest three bits of a record's key.
 const VARINT: u8 = WireType::Varint as u8;
-const DELIMITED: u8 = WireType::LengthDelimited as u8;
+pub(super) const DELIMITED: u8 = WireType::LengthDelimited as u8;
 const FIXED_32: u8 = WireType::ThirtyTwoBit as u8;
 const FIXED_64: u8 = WireType::SixtyFourBit as u8;
 const START_GROUP: u8 = WireType::StartGroup as u8;

@@ -1,6 +1,7 @@
 //! Converts the encoding of a message to JSON.
 
 mod scalar;
+mod untyped;
 
 use std::cmp::Reverse;
 
@@ -9,7 +10,7 @@ use prost_reflect::{DynamicMessage, Kind, MessageDescriptor, ReflectMessage as _
 use serde::ser::{Error, SerializeMap, SerializeSeq as _};
 use serde::{Serialize, Serializer};
 
-use self::scalar::{Key, write_content, write_default, write_untyped_number};
+use self::scalar::{Key, write_content, write_default};
 use super::MAX_DEPTH;
 use super::fields::{FieldRecords, Fields, Run, is_in_order, only_record, split_entry};
 use super::table::{Field, Form, Shape, Table, Tables};
@@ -231,41 +232,6 @@ impl<'a> EncodedJson<'a> {
         }
     }
 
-    /// Writes a `google.protobuf.Value`.
-    #[inline(always)]
-    fn write_untyped<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
-        if let Some(Record { number, content, .. }) = only_record(self.bytes)
-            && let Some(field) = self.table.numbered(number)
-        {
-            return match (&field.kind, content) {
-                (Kind::Enum(_), _) => serializer.serialize_none(),
-                (Kind::Double, Content::Fixed64(bits)) => {
-                    write_untyped_number(f64::from_bits(bits), serializer)
-                }
-                _ => ItemJson { content, field, style: self.style }.serialize(serializer),
-            };
-        }
-        self.write_merged_untyped(serializer)
-    }
-
-    #[inline(never)]
-    fn write_merged_untyped<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
-        let fields = Fields::new(self.bytes).map_err(Error::custom)?;
-        let mut members = fields.numbers().filter_map(|number| self.table.numbered(number));
-        let set = members.find_map(|member| {
-            Some(FieldJson::new(&fields, member, self.style)).filter(FieldJson::is_set)
-        });
-        let Some(json) = set.filter(|json| json.field.kind.as_enum().is_none()) else {
-            return serializer.serialize_none();
-        };
-        match json.records.last() {
-            Some(Content::Fixed64(bits)) if json.field.kind == Kind::Double => {
-                write_untyped_number(f64::from_bits(bits), serializer)
-            }
-            _ => json.serialize(serializer),
-        }
-    }
-
     /// Writes a `Timestamp` or a `Duration`.
     #[inline(never)]
     fn write_time<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
@@ -323,7 +289,8 @@ impl Serialize for EncodedJson<'_> {
 
         let message = self.entered();
         match form {
-            Form::Wrapper | Form::Struct | Form::List => message.serialize_field(1, serializer),
+            Form::Wrapper | Form::List => message.serialize_field(1, serializer),
+            Form::Struct => message.write_struct(serializer),
             Form::Value => message.write_untyped(serializer),
             Form::Timestamp | Form::Duration => message.write_time(serializer),
             Form::FieldMask => serializer.serialize_str(&message.mask_text()?),

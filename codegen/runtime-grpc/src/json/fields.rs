@@ -133,7 +133,7 @@ impl<'f, 'w> FieldRecords<'f, 'w> {
     }
 
     /// The encoding of a message, which may be spread over several records.
-    #[inline]
+    #[inline(always)]
     pub(super) fn merged(self) -> Result<Cow<'w, [u8]>, Malformed> {
         if let [Run { count: 1, last, .. }] = self.0 {
             return last.message().map(Cow::Borrowed);

@@ -270,19 +270,31 @@ impl<'t> Encoder<'t> {
         let start = self.bytes.len();
         let first = self.placed.len();
         let mut expected = 0;
+        // While the numbers ascend, no field is repeated and nothing has to be sorted.
+        let mut previous = 0;
+        let mut ascends = true;
         for (name, json) in properties {
             let name = name.as_ref();
             let found = table.named(name, &mut expected).or_else(|| self.extension(table, name));
             let result = match (found, self.unknown) {
-                (Some(field), _) => self.property(table, field, &json, first),
+                (Some(field), _) => {
+                    ascends &= std::mem::replace(&mut previous, field.number) < field.number;
+                    if !ascends
+                        && self.placed[first..].iter().any(|other| other.number == field.number)
+                    {
+                        Err(ReadError::new("the field is given under both of its names"))
+                    } else {
+                        self.property(table, field, &json, first)
+                    }
+                }
                 (None, Unknown::Ignore) => continue,
                 (None, Unknown::Reject) => Err(ReadError::new("unknown field")),
             };
             result.map_err(|error| error.inside(text(name)))?;
         }
 
-        let placed = &mut self.placed[first..];
-        if !placed.is_sorted_by_key(|field| field.number) {
+        if !ascends {
+            let placed = &mut self.placed[first..];
             placed.sort_unstable_by_key(|field| field.number);
             let unsorted = self.bytes.split_off(start);
             for Placed { range, .. } in placed {
@@ -299,7 +311,7 @@ impl<'t> Encoder<'t> {
         found.filter(|_| !self.is_lossless)
     }
 
-    /// Appends a field, unless it conflicts with one in `placed`, from the index `first` on.
+    /// Appends a field, unless `placed` has another member of its `oneof`, from `first` on.
     #[inline(always)]
     fn property(
         &mut self,
@@ -308,10 +320,6 @@ impl<'t> Encoder<'t> {
         json: &Json<'_>,
         first: usize,
     ) -> Result<(), ReadError> {
-        if self.placed[first..].iter().any(|other| other.number == field.number) {
-            return Err(ReadError::new("the field is given under both of its names"));
-        }
-
         let start = self.bytes.len();
         match self.append_own_syntax(table, field, json) {
             Some(result) => result.map_err(ReadError::new)?,
@@ -319,10 +327,11 @@ impl<'t> Encoder<'t> {
         }
         let range = start..self.bytes.len();
 
-        let mut set = self.placed[first..].iter().filter(|other| !other.range.is_empty());
+        let is_set_alternative =
+            |other: &Placed| !other.range.is_empty() && field.alternatives.contains(&other.number);
         if let Some(oneof) = &field.oneof
             && !range.is_empty()
-            && set.any(|other| field.alternatives.contains(&other.number))
+            && self.placed[first..].iter().any(is_set_alternative)
         {
             let name = oneof.name();
             return Err(ReadError::new(format_args!("another field of `{name}` is set already")));
@@ -332,7 +341,7 @@ impl<'t> Encoder<'t> {
     }
 
     /// Offers a string to `own_syntax`, if it stands for a message such as a `FieldMask`.
-    #[inline]
+    #[inline(always)]
     fn append_own_syntax(
         &mut self,
         table: &Table,

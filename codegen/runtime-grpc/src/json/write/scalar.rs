@@ -48,6 +48,7 @@ impl Serialize for Key<'_> {
     }
 }
 
+#[inline(always)]
 pub(super) fn write_content<S: Serializer>(
     content: Content<'_>,
     kind: &Kind,
@@ -119,6 +120,7 @@ fn write_scalar<S: Serializer>(
 }
 
 /// `Base64Display` clears a buffer of 1 KiB, which takes longer than encoding an ID or a hash.
+#[inline(never)]
 fn write_base64<S: Serializer>(bytes: &[u8], serializer: S) -> Result<S::Ok, S::Error> {
     let mut short = [0; 88];
     match STANDARD.encode_slice(bytes, &mut short) {
@@ -127,6 +129,7 @@ fn write_base64<S: Serializer>(bytes: &[u8], serializer: S) -> Result<S::Ok, S::
     }
 }
 
+#[inline(never)]
 fn write_enum<S: Serializer>(
     descriptor: Option<&EnumDescriptor>,
     number: i32,

@@ -50,13 +50,13 @@ fn generated_crates_compile_against_0_1_5() {
 
 /// Runs `proto_json/main.rs`, which links both runtimes.
 #[test]
-fn proto_json_gives_the_same_results_as_0_1_8() {
+fn proto_json_gives_the_same_results_as_0_1_9() {
     if !soak_tests() {
         return;
     }
     let folder = Path::new(env!("CARGO_TARGET_TMPDIR")).join("older-runtimes/proto-json");
     let released =
-        export_runtime("7e8d2eb9", &folder.join("release")).with_file_name("runtime-grpc");
+        export_runtime("c0f39597", &folder.join("release")).with_file_name("runtime-grpc");
     let sources = root().join("tests/compatibility/tests/compatibility/older_runtimes/proto_json");
 
     let manifest = format!(

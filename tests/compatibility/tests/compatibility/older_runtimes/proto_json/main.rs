@@ -1,6 +1,7 @@
 //! Gives the same random input to ProtoJSON and REST in the `current` and the `released` runtime,
 //! and panics if a result or an error message differs.
 
+mod encodings;
 mod random;
 
 use std::convert::Infallible;
@@ -102,7 +103,14 @@ async fn main() {
             descriptors.deserialize("Sample", &mut serde_json::Deserializer::from_str(&json));
         let Encoded(encoded) = read.unwrap_or_else(|_| Encoded(previous.clone()));
         let merged = [previous, encoded.clone()].concat();
-        let encodings = [encoded.clone(), random::damage(&mut rng, &merged), merged];
+        let encodings = [
+            encoded.clone(),
+            encodings::damage(&mut rng, &merged),
+            encodings::rewrite(&mut rng, &encoded, 8),
+            encodings::rewrite(&mut rng, &encoded, 8),
+            encodings::deep_value(&mut rng),
+            merged,
+        ];
 
         let expected = released(&json, &encodings).await;
         assert_eq!(current(&json, &encodings).await, expected, "seed {seed}: {json}");

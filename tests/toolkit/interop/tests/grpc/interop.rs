@@ -37,7 +37,7 @@ fn generated_code_and_grpc_go_pass_all_cases_in_both_directions() {
     else {
         return;
     };
-    let ours = build_program("interop", api(&protos, "grpc-interop"));
+    let ours = build_program("interop", api(&protos, "grpc-interop"), &[]);
 
     let mut server = Program::start(Command::new(&ours).arg("serve").stdout(Stdio::piped()));
     let address = server.read_address().unwrap();

@@ -66,7 +66,7 @@ pub(crate) fn check_without_warnings(workspace: &Path, members: &[String]) {
 }
 
 /// Builds a program of `programs/` that depends on the generated crate `api`, and returns its path.
-pub(crate) fn build_program(name: &str, build: Build) -> PathBuf {
+pub(crate) fn build_program(name: &str, build: Build, features: &[&str]) -> PathBuf {
     let project = folder(name);
     write_generated(&as_crate(build, &format!("{name}-api")), &project.join("api"));
     let source =
@@ -74,7 +74,8 @@ pub(crate) fn build_program(name: &str, build: Build) -> PathBuf {
     let manifest = format!(
         "[package]\nname = \"grpc-{name}\"\nedition = \"2024\"\n[workspace]\n\
          [[bin]]\nname = \"grpc-{name}\"\npath = '{}'\n\
-         [dependencies]\napi = {{ package = \"{name}-api\", path = \"api\" }}\n\
+         [dependencies]\napi = {{ package = \"{name}-api\", path = \"api\", features = {features:?} }}\n\
+         prost = \"0.14\"\nserde_json = \"1\"\n\
          tokio = {{ version = \"1\", features = [\"macros\", \"rt-multi-thread\", \"sync\"] }}\ntokio-stream = \"0.1\"\n",
         source.display()
     );

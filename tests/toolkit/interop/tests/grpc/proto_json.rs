@@ -1,4 +1,4 @@
-//! The feature `serde`, and its comparison with Go's `protojson`.
+//! The feature `serde`, its comparison with Go's `protojson`, and Google's conformance suite.
 
 use std::path::Path;
 use std::process::Command;
@@ -9,7 +9,7 @@ use counterpart_build::Build;
 use counterpart_grpc::json::{MessageJson, Unknown, Unset, pool, read_message};
 use counterpart_interop_tests::library::WellKnown;
 use counterpart_interop_tests::library::types::library::v1::{Book, Fine, Genre};
-use counterpart_test_support::components::component;
+use counterpart_test_support::components::{component, soak_component};
 use counterpart_test_support::random::{sample_or_all, seed};
 use prost::Message as _;
 use prost_reflect::{DescriptorPool, DynamicMessage};
@@ -18,7 +18,7 @@ use serde::Serialize;
 use serde::de::DeserializeOwned;
 use serde_json::{Value, json};
 
-use crate::projects::{folder, generate};
+use crate::projects::{build_program, folder, generate};
 use crate::public::apis;
 
 #[track_caller]
@@ -123,4 +123,29 @@ fn go_and_we_read_each_others_json_for_random_messages_of_public_apis() {
             .stdin(std::fs::File::open(&lines).unwrap()));
         assert_eq!(checked.trim(), (2 * theirs.lines().count().max(1)).to_string(), "{}", api.name);
     }
+}
+
+/// The runner fails if a case's result differs from `failures.txt`, in either direction.
+#[test]
+fn the_json_cases_of_googles_conformance_suite_pass() {
+    let Some(package) = soak_component("COUNTERPART_PROTOBUF_CONFORMANCE") else { return };
+    let protocol = package.join("include/conformance");
+    // Under their full paths, the messages would count as well-known types.
+    let messages = package.join("include/google/protobuf");
+    let mut build = Build::new(protocol.join("conformance.proto"));
+    for syntax in ["proto2", "proto3", "proto3_editions"] {
+        build = build.input(messages.join(format!("test_messages_{syntax}.proto")));
+    }
+    let program =
+        build_program("conformance", build.include(protocol).include(messages), &["serde"]);
+
+    let sources = Path::new(env!("CARGO_MANIFEST_DIR")).join("../grpc/programs/conformance");
+    let mut runner = Command::new(package.join("conformance_test_runner.cjs"));
+    runner.args(["--enforce_recommended", "--maximum_edition", "2023", "--failure_list"]);
+    runner.arg(sources.join("failures.txt")).arg(program).current_dir(folder("conformance"));
+    let output = runner.output().unwrap();
+
+    // The count shows that the program doesn't skip what it should answer.
+    let report = String::from_utf8_lossy(&output.stderr);
+    assert!(output.status.success() && report.contains("PASSED: 2195 successes"), "{report}");
 }

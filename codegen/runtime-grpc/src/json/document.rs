@@ -65,12 +65,10 @@ pub(crate) struct Properties<'d> {
     pub(crate) repeated: Option<&'d str>,
 }
 
-/// The start of a property in its object.
-struct Place {
-    /// The first bytes of the name, which decide most comparisons.
-    prefix: u32,
-    offset: usize,
-}
+/// A property's offset in its object, below the first three bytes of its name. Those decide most
+/// comparisons, and a separate field would double the memory for sorting.
+#[derive(Clone, Copy)]
+struct Place(u64);
 
 impl Document {
     /// Parses a JSON text. Unlike `Deserialize`, this sees the digits that serde_json rounds away.
@@ -163,22 +161,20 @@ impl<'d> Object<'d> {
         let mut rest = Unsorted(self.0);
         let mut offset = 0;
         while let Some((name, _)) = rest.next() {
-            places.push(Place { prefix: prefix(name), offset });
+            places.push(Place::new(name, offset));
             offset = self.0.len() - rest.0.len();
         }
 
         let compare = |left: &Place, right: &Place| {
-            let by_name = || self.name_at(left.offset).cmp(self.name_at(right.offset));
-            left.prefix.cmp(&right.prefix).then_with(by_name)
+            let by_name = || self.name_at(left.offset()).cmp(self.name_at(right.offset()));
+            left.prefix().cmp(&right.prefix()).then_with(by_name)
         };
-        places.sort_unstable_by(|left, right| {
-            compare(left, right).then(right.offset.cmp(&left.offset))
-        });
+        places.sort_unstable_by(|left, right| compare(left, right).then(right.0.cmp(&left.0)));
 
         let mut repeated = None;
         places.dedup_by(|earlier, kept| {
             let is_repeated = compare(earlier, kept).is_eq();
-            repeated = repeated.or(is_repeated.then(|| text(self.name_at(kept.offset))));
+            repeated = repeated.or(is_repeated.then(|| text(self.name_at(kept.offset()))));
             is_repeated
         });
         Properties { object: self, places: places.into_iter(), repeated }
@@ -205,7 +201,7 @@ impl<'d> Properties<'d> {
     /// Like `next`, without checking the name's UTF-8 again.
     #[inline(always)]
     pub(super) fn next_raw(&mut self) -> Option<(&'d [u8], Json<'d>)> {
-        Unsorted(self.object.0.get(self.places.next()?.offset..)?).next()
+        Unsorted(self.object.0.get(self.places.next()?.offset()..)?).next()
     }
 }
 
@@ -409,8 +405,21 @@ impl Visitor<'_> for AppendName<'_> {
     }
 }
 
-fn prefix(name: &[u8]) -> u32 {
-    u32::from_be_bytes(std::array::from_fn(|index| name.get(index).copied().unwrap_or(0)))
+impl Place {
+    const OFFSET_BITS: u32 = 40;
+
+    fn new(name: &[u8], offset: usize) -> Self {
+        let byte = |index: usize| u64::from(name.get(index).copied().unwrap_or(0));
+        Self((byte(0) << 16 | byte(1) << 8 | byte(2)) << Self::OFFSET_BITS | offset as u64)
+    }
+
+    fn prefix(self) -> u64 {
+        self.0 >> Self::OFFSET_BITS
+    }
+
+    fn offset(self) -> usize {
+        usize::try_from(self.0 & ((1 << Self::OFFSET_BITS) - 1)).unwrap_or(usize::MAX)
+    }
 }
 
 /// The text of a name or a string in a document.

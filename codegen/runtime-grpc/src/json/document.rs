@@ -105,7 +105,7 @@ impl Document {
 
 impl<'d> Json<'d> {
     /// Takes the value at the start of `records`. Its number implies its wire type.
-    #[inline(always)]
+    #[cfg_attr(not(debug_assertions), inline(always))]
     fn take(records: &mut &'d [u8]) -> Option<Self> {
         let double =
             |records: &mut &[u8]| Some(f64::from_le_bytes(*records.split_off(..8)?.first_chunk()?));

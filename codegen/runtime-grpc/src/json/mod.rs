@@ -10,7 +10,8 @@
 //! Both directions look up fields in `table.rs`. Shortcuts handle common values and the encodings
 //! that prost writes, and leave everything else to general code. They and the `inline` attributes
 //! save a fifth to two thirds of the instructions, so check a change to them with
-//! `cargo xtask bench --part large-messages`.
+//! `cargo xtask bench --part large-messages`. Debug builds don't inline the largest functions,
+//! whose variables would otherwise fill the stack at each level of a deep message.
 //!
 //! Neither direction builds a tree of values: as dynamic messages of prost-reflect, the items of
 //! `[{"a":1},…]` would take about 90 times the memory of their text. That crate also departs from

@@ -89,7 +89,7 @@ impl<'w> Records<'w> {
     }
 
     /// Returns `None` at the end, and for a malformed record.
-    #[inline(always)]
+    #[cfg_attr(not(debug_assertions), inline(always))]
     pub(crate) fn take_record(&mut self) -> Option<Record<'w>> {
         // Most records are short strings and messages, whose key and length take one byte each.
         if let [key @ 8..0x80, length @ ..0x80, ref rest @ ..] = *self.0
@@ -228,7 +228,7 @@ impl<'w> Content<'w> {
     }
 
     /// Appends a record.
-    #[inline(always)]
+    #[cfg_attr(not(debug_assertions), inline(always))]
     pub(crate) fn push(self, number: u32, out: &mut Vec<u8>) {
         // Most records are short strings, whose key and length take one byte each.
         if let Self::Delimited(bytes) = self

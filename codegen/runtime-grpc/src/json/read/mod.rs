@@ -484,7 +484,7 @@ impl<'t> Encoder<'t> {
     }
 }
 
-#[inline(always)]
+#[cfg_attr(not(debug_assertions), inline(always))]
 fn push_scalar(field: &Field, content: Content<'_>, out: &mut Vec<u8>) {
     match field.shape {
         Shape::Implicit if content.is_default(&field.kind) => {}

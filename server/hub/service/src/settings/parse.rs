@@ -240,7 +240,7 @@ mod tests {
             ("public_url = 'https://example.com/hub'", "PUBLIC_URL"),
             ("public_url = 'hub.example.com'", "PUBLIC_URL"),
             ("problem_type_base = 'docs'", "PROBLEM_TYPE_BASE"),
-            ("provider_hosts = ['a', 'b']", "separated by commas"),
+            ("provider_hosts = ['a', 'b']", "separate them with commas"),
             ("provider_requests = '0'", "PROVIDER_REQUESTS"),
             ("tool_timeout = '10'", "TOOL_TIMEOUT"),
             ("pod_kubeconfig = 'cluster'", "POD_NAMESPACE"),

@@ -104,7 +104,7 @@ fn print_instructions(url: &str, token: &str, data: &Path) {
     println!("kubectl --kubeconfig '{data}/providers.kubeconfig' get providers");
     println!("kubectl --kubeconfig '{data}/shop.kubeconfig' get greetings -o yaml");
     println!("\nto add your own provider, see docs/hub/writing-a-provider.md");
-    println!("press Ctrl-C to stop everything; all objects will be discarded");
+    println!("Ctrl-C stops everything and discards all objects");
 }
 
 /// Writes a file that only its owner can read, and returns its path.

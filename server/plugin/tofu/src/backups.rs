@@ -25,10 +25,10 @@ pub(crate) async fn create(
 ) -> Result<BackupItem, BackupError> {
     let folder = folder(stack).and_then(|folder| create_private(&folder).map(|()| folder));
     let file =
-        folder.map_err(machine("create the backup directory"))?.join(Uuid::now_v7().to_string());
+        folder.map_err(machine("create the folder for backups"))?.join(Uuid::now_v7().to_string());
     let created = match run(stack, command, &file).await {
         Ok(()) => block_in_place(|| seal(&file)).map_err(|error| {
-            machine("read the file that `commands.backup` should have written")(error).into()
+            machine("use the file that `commands.backup` has to write")(error).into()
         }),
         Err(error) => Err(unchanged::<BackupError>(error)),
     };
@@ -41,8 +41,8 @@ pub(crate) async fn create(
 
 /// A warning for a team, if its other machines cannot restore the backups of this one.
 pub(crate) fn local_warning(stack: &Stack) -> Option<LogLine> {
-    let text = "this backup is only on this machine, but every machine that shares the state will \
-                list it; set `backup_folder` to a shared directory, and run `apply`";
+    let text = "this backup is only on this machine, although all that share the state will list \
+                it; set `backup_folder` to a folder that they share, and run `apply`";
     stack.state.settings.backup_folder.is_none().then(|| log(Level::Warn, "tofu", text))
 }
 
@@ -52,7 +52,7 @@ pub(crate) fn verify(stack: &Stack, id: &str) -> Result<BackupItem, BackupError>
     let folder = folder(stack).map_err(&failed)?;
     let file = folder.join(id);
     if Uuid::try_parse(id).is_err() || !digest_file(&file).exists() {
-        let message = format!("backup `{id}` not found in `{}`", folder.display());
+        let message = format!("there is no backup `{id}` in `{}`", folder.display());
         return Err(NotFound::new(Outcome::NothingChanged, message).into());
     }
     let item = block_in_place(|| describe(&file)).map_err(&failed)?;

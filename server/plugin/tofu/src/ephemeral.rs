@@ -78,10 +78,10 @@ impl Withheld {
         for (pointer, applied) in &self.0 {
             let refusal = |reason: &str| {
                 let name = pointer.trim_start_matches('/').replace('/', ".");
-                Error::Module(format!("`{name}` is ephemeral, so it isn't stored, and {reason}"))
+                Error::Module(format!("`{name}` is ephemeral, so the state lacks it, and {reason}"))
             };
             let value = supplied.lock().get(pointer).cloned().ok_or_else(|| {
-                refusal("it isn't set now; provide its `!env` variable or `!file`")
+                refusal("the configuration does not give it; provide its `!env` or `!file`")
             })?;
             if applied.as_ref().is_some_and(|applied| *applied != digest(&value)) {
                 return Err(refusal("it has changed since `apply`; restore it, or run `apply`"));

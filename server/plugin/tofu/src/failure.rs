@@ -38,9 +38,9 @@ pub(crate) fn failure<E: StackError>(outcome: Outcome, error: Error) -> E {
     }
 }
 
-/// `task` completes "failed to …".
+/// `task` completes "cannot …".
 pub(crate) fn machine(task: &'static str) -> impl Fn(io::Error) -> Upstream {
-    move |error| Upstream::new(Outcome::NothingChanged, format!("failed to {task}: {error}"))
+    move |error| Upstream::new(Outcome::NothingChanged, format!("cannot {task}: {error}"))
 }
 
 /// `Describe` cannot tell the host, since it does not receive the settings.

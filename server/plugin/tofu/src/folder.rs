@@ -39,11 +39,11 @@ impl Folder {
         if !name.starts_with(|first: char| first.is_ascii_alphanumeric())
             || !name.chars().all(is_allowed)
         {
-            let message = "a stack name must start with a letter or digit, and can only contain \
-                           letters, digits, `-`, `.` and `_`";
+            let message = "the name of a stack must begin with a letter or digit, and may also \
+                           contain `-`, `.` and `_`";
             return Err(Invalid::new(Outcome::NothingChanged, message).into());
         }
-        let failed = machine("open the stack's directory");
+        let failed = machine("use the folder of the stack");
         let path = Self::path_of(name).map_err(&failed)?;
         let lock = wait_for_lock(&path).await.map_err(&failed)?;
         Ok(Self { name: name.to_owned(), path, _lock: lock })
@@ -65,7 +65,7 @@ impl Folder {
     pub(crate) fn mark(&self) -> Result<(), Upstream> {
         let durable =
             File::create(self.path.join(MARK)).and_then(|_| File::open(&self.path)?.sync_all());
-        durable.map_err(machine("write to the stack's directory"))
+        durable.map_err(machine("write to the folder of the stack"))
     }
 
     /// Call it when the host has stored the state of the folder.

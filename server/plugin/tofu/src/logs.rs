@@ -61,7 +61,7 @@ pub(crate) async fn send(
     if !status.success() {
         return Err(Upstream::new(
             Outcome::NothingChanged,
-            format!("`commands.logs` failed ({status})"),
+            format!("`commands.logs` has ended with {status}"),
         )
         .into());
     }

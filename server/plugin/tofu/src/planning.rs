@@ -69,7 +69,7 @@ pub(crate) fn ignored(request: &PlanRequest) -> Option<Problem> {
     let names: Vec<&str> =
         settings.into_iter().filter(|(_, is_set)| *is_set).map(|(name, _)| name).collect();
     let message =
-        format!("this provider ignores {}; only `variables` is passed on", names.join(", "));
+        format!("this provider ignores {}; the module gets only `variables`", names.join(", "));
     (!names.is_empty()).then(|| warning("", "ignored", &message))
 }
 
@@ -120,8 +120,8 @@ async fn imported(request: &PlanRequest, file: &[u8]) -> Result<TofuState, PlanE
         && (present.lineage() != state.lineage() || present.serial() > state.serial())
     {
         return Err(refusal(format!(
-            "`{}` contains a newer or unrelated state that still has resources; if they're gone \
-             or managed elsewhere, move that directory away",
+            "`{}` has a newer or unrelated state with resources; move that folder away if they \
+             are gone or managed elsewhere",
             work.display()
         ))
         .into());

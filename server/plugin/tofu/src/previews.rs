@@ -107,14 +107,14 @@ impl Previews {
                 &format!("the saved plan is stale: its inputs have changed ({})", parts.join(", "))
             }
             Some(preview) if preview.digest != plan.digest() => {
-                way_out = "; if a value changes in every plan, wrap it in `sensitive(…)`";
+                way_out = "; a value that differs in every plan must be in `sensitive(…)`";
                 "the changes differ from their preview"
             }
             None if plan.effect() == Effect::DeletesData => {
                 "changes that delete data need a preview"
             }
             None if is_protected && !plan.vanished().is_empty() => {
-                "the protected stack has missing resources, and the changes weren't previewed"
+                "resources of the protected stack are missing, and the changes had no preview"
             }
             _ => return Ok(()),
         };
@@ -156,8 +156,8 @@ fn before_first_apply(fingerprint: &Fingerprint, key: &str, saved: Option<&str>)
 
 fn warning(argument: &str) -> LogLine {
     let text = format!(
-        "a saved plan cannot compare `{argument}`, because it depends on the plan's time or \
-         directory; the applied value may differ from the one you reviewed"
+        "a saved plan cannot compare `{argument}`, since it is computed from the time or the \
+         folder of the plan; another value than the reviewed one may be applied"
     );
     log(Level::Warn, "tofu", &text)
 }

@@ -306,7 +306,7 @@ impl Provider for TofuProvider {
             return Err(refusal("the first message must name a command").into());
         };
         if start.tty {
-            return Err(refusal("the provider doesn't support terminals").into());
+            return Err(refusal("the provider has no terminals").into());
         }
         let stack =
             Stack::open::<ExecError>(&call, start.envelope.as_ref(), start.plan.as_ref()).await?;
@@ -329,7 +329,7 @@ impl Provider for TofuProvider {
         events: BackupEventSender,
     ) -> Result<types::BackupResult, BackupError> {
         if request.classes != [i32::from(DataClass::Database)] {
-            return Err(refusal("the provider only backs up the `database` class").into());
+            return Err(refusal("the provider backs up only the class `database`").into());
         }
         let mut stack =
             Stack::open::<BackupError>(&call, request.envelope.as_ref(), request.plan.as_ref())
@@ -367,7 +367,7 @@ impl Provider for TofuProvider {
             if stack.collect_state().map_err(unchanged::<RestoreError>)? == 0 {
                 return Err(Conflict::new(
                     Outcome::NothingChanged,
-                    "the stack has no resources; run `apply` first",
+                    "the stack has no resources; first run `apply`",
                 )
                 .into());
             }
@@ -394,7 +394,7 @@ impl Provider for TofuProvider {
         _: Call,
         _: types::RefreshCredentialsRequest,
     ) -> Result<types::RefreshCredentialsResponse, RefreshCredentialsError> {
-        Err(refusal("the provider doesn't issue credentials; use the module's outputs").into())
+        Err(refusal("the provider has no credentials; use the outputs of the module").into())
     }
 }
 

@@ -33,7 +33,7 @@ impl Settings {
         (!names.is_empty()).then(|| {
             format!(
                 "a new stack would create the resources in {} a second time; move each state out \
-                 of the module `{}`, and import it with `import-state`",
+                 of the module `{}`, and take it in with `import-state`",
                 names.join(", "),
                 self.module.display()
             )
@@ -49,13 +49,13 @@ impl Settings {
                     1 => String::new(),
                     count => format!(" (and {} more)", count - 1),
                 };
-                format!("`{}`{others} has an unapplied edit", first.display())
+                format!("`{}`{others} has an edit that is not applied", first.display())
             }
             Err(cause) => cause.to_string(),
         };
         let message = format!(
             "{finding}; `destroy` uses the module as it was applied, so an edit such as \
-             `prevent_destroy` has no effect until you run `apply`"
+             `prevent_destroy` has no effect before `apply`"
         );
         Some(warning("/module", "unapplied", &message))
     }
@@ -138,7 +138,7 @@ fn read_module(folder: &Path) -> Result<Snapshot, Error> {
     if folder.join("terraform.tfstate").exists() {
         return Err(Error::Module(format!(
             "cannot use the module `{}`: the resources in its `terraform.tfstate` would be created \
-             a second time; move the file out of the module, and import it with `import-state`",
+             a second time; move the file out of the module, and take it in with `import-state`",
             folder.display()
         )));
     }
@@ -151,8 +151,8 @@ fn changed_numbers(declared: &[Variable], variables: &Variables) -> Vec<Problem>
     for variable in declared {
         let Some(value) = variables.get(&variable.name) else { continue };
         let message = format!(
-            "variable `{}`: the module expects a string, and a number loses its trailing zeros \
-             (15.10 becomes \"15.1\"); put the value in quotes",
+            "variable `{}`: the module expects a string, and gets this number without trailing \
+             zeros, as \"15.1\" for 15.10; put it in quotes",
             variable.name
         );
         for inner in variable.numbers_for_strings(value) {
@@ -169,8 +169,8 @@ fn left_out(module: &Snapshot) -> Option<Problem> {
     let names: Vec<String> =
         module.left_out().iter().map(|path| format!("`{}`", path.display())).collect();
     let message = format!(
-        "OpenTofu will not find {}, because only the module and its child modules are stored; \
-         move these files into the module's directory, or symlink them there",
+        "OpenTofu will not find {}, since only the module and those that it calls are stored; \
+         move these files into the module's folder, or put a link to them there",
         names.join(", ")
     );
     (!names.is_empty()).then(|| warning("/module", "outside", &message))
@@ -180,7 +180,7 @@ fn left_out(module: &Snapshot) -> Option<Problem> {
 async fn check_variables(module: &Path, variables: &Variables) -> Result<Vec<Variable>, Error> {
     // `ValidateConfig` names no stack whose folder could be used.
     let folder = tempfile::tempdir()
-        .map_err(|cause| Error::Io(format!("failed to create a temporary directory: {cause}")))?;
+        .map_err(|cause| Error::Io(format!("cannot create a temporary folder: {cause}")))?;
     let mut workspace = Tofu::find()?.open(module, folder.path()).await?;
     workspace.check(variables).await?;
     workspace.variables().await

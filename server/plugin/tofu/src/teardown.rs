@@ -29,7 +29,7 @@ pub(crate) async fn run(
         // After a success, the host may forget the only state that names them.
         if !request.dry_run {
             let message =
-                "OpenTofu's state on this machine still has resources; run `destroy` here first";
+                "OpenTofu's state on this machine still has resources; first run `destroy` here";
             return Err(Conflict::new(Outcome::NothingChanged, message).into());
         }
         let left = |id: &String| OwnedResource {
@@ -45,7 +45,7 @@ pub(crate) async fn run(
         let protected = name == BACKUPS && !request.delete_backups;
         if !protected && !request.dry_run {
             let failed =
-                |error: std::io::Error| format!("failed to delete `{}`: {error}", path.display());
+                |error: std::io::Error| format!("cannot delete `{}`: {error}", path.display());
             fs::remove_dir_all(&path)
                 .map_err(|error| Upstream::new(Outcome::PartlyChanged, failed(error)))?;
         }

@@ -66,7 +66,7 @@ impl Workspace {
         self.canceller.check()?;
         let program = Path::new(command.as_std().get_program()).display().to_string();
         let failed =
-            |error: std::io::Error| Error::Command(format!("failed to run `{program}`: {error}"));
+            |error: std::io::Error| Error::Command(format!("`{program}` cannot be run: {error}"));
         let child = command
             .stdout(Stdio::piped())
             .stderr(Stdio::piped())

@@ -15,7 +15,7 @@ impl State {
     /// saves the output of a command, and explains what is wrong with any other file.
     pub fn from_foreign(bytes: &[u8]) -> Result<Self, Error> {
         let refusal = |reason: &str| Error::State(format!("the file {reason}"));
-        let text = decode(bytes).ok_or_else(|| refusal(&format!("isn't text; {HOW_TO_GET}")))?;
+        let text = decode(bytes).ok_or_else(|| refusal(&format!("is no text; {HOW_TO_GET}")))?;
         if text.trim().is_empty() {
             return Err(refusal(&format!("is empty; {HOW_TO_GET}")));
         }
@@ -27,7 +27,7 @@ impl State {
             return Err(refusal(&reason));
         }
         Self::from_bytes(text.into_bytes()).map_err(|_| {
-            refusal(&format!("is missing `serial`, `lineage` or `resources`; {HOW_TO_GET}"))
+            refusal(&format!("lacks `serial`, `lineage` or `resources`; {HOW_TO_GET}"))
         })
     }
 }
@@ -38,7 +38,7 @@ fn mismatch(file: &Value) -> Option<String> {
         return Some("is an encrypted state; use the output of `tofu state pull`".to_owned());
     }
     if has("format_version") {
-        return Some(format!("is the output of `tofu show -json`, not a state; {HOW_TO_GET}"));
+        return Some(format!("is the output of `tofu show -json`, and no state; {HOW_TO_GET}"));
     }
     if has("backend") {
         return Some("only names a backend; use the output of `tofu state pull`".to_owned());
@@ -47,10 +47,10 @@ fn mismatch(file: &Value) -> Option<String> {
     match file["version"].as_u64() {
         Some(VERSION) => None,
         Some(version) if has("lineage") || has("modules") => Some(format!(
-            "uses state format version {version}, but only version {VERSION} is supported; use the \
+            "is a state of version {version}, and only version {VERSION} can be read; use the \
              output of `tofu state pull`"
         )),
-        _ => Some(format!("isn't an OpenTofu state; {HOW_TO_GET}")),
+        _ => Some(format!("is no state of OpenTofu; {HOW_TO_GET}")),
     }
 }
 

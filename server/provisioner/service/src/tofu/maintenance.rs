@@ -98,7 +98,7 @@ impl Module {
             files.push((path, serde_json::to_vec_pretty(&variables)?));
         }
         if let Some((path, _)) = files.iter().find(|(path, _)| path.exists()) {
-            return Err(Failure::new(format!("`{}` already exists", path.display())));
+            return Err(Failure::new(format!("`{}` exists already", path.display())));
         }
         write_all_or_none(&files)?;
 

@@ -88,14 +88,14 @@ fn a_foreign_state_is_read_as_windows_saves_it() {
 fn a_file_that_is_no_state_is_explained() {
     let cases: &[(&[u8], &str)] = &[
         (b"\n", "is empty"),
-        (b"PK\x03\x04\xff", "isn't text"),
+        (b"PK\x03\x04\xff", "is no text"),
         (b"{", "is not JSON"),
-        (b"[]", "isn't an OpenTofu state"),
+        (b"[]", "is no state"),
         (br#"{"serial":1,"lineage":"a","encrypted_data":"b"}"#, "encrypted"),
         (br#"{"format_version":"1.0","values":{}}"#, "`tofu show -json`"),
         (br#"{"version":3,"backend":{}}"#, "only names a backend"),
-        (br#"{"version":3,"modules":[]}"#, "format version 3"),
-        (br#"{"version":4}"#, "is missing `serial`"),
+        (br#"{"version":3,"modules":[]}"#, "of version 3"),
+        (br#"{"version":4}"#, "lacks `serial`"),
     ];
     for (bytes, expected) in cases {
         let error = State::from_foreign(bytes).unwrap_err().to_string();

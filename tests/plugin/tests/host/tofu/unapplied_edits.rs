@@ -23,7 +23,7 @@ fn check(project: &Project, arguments: &[&str], code: i32, finding: Option<&str>
 #[test]
 fn preview_and_destroy_warn_of_a_protection_that_is_not_applied() {
     let Some(project) = Project::new() else { return };
-    let warning = Some("`module/main.tf` has an unapplied edit");
+    let warning = Some("`module/main.tf` has an edit that is not applied");
     project.write("main.tf", DATA);
     check(&project, APPLY, 0, None);
     project.write("README.md", "new");
@@ -66,9 +66,9 @@ fn the_warning_covers_scripts_and_called_modules_and_needs_no_secret() {
     set_mode(0o775);
     check(&project, ASK_TO_DESTROY, 2, None);
     set_mode(0o644);
-    check(&project, ASK_TO_DESTROY, 2, Some("`module/bye.sh` has an unapplied edit"));
+    check(&project, ASK_TO_DESTROY, 2, Some("`module/bye.sh` has an edit that is not applied"));
     project.write("../called/main.tf", "");
-    let both = "`module/../called/main.tf` (and 1 more) has an unapplied edit";
+    let both = "`module/../called/main.tf` (and 1 more) has an edit that is not applied";
     check(&project, ASK_TO_DESTROY, 2, Some(both));
 
     fs::remove_dir_all(project.world.path("module")).unwrap();

@@ -68,7 +68,7 @@ fn a_database_is_taken_in_changed_and_given_back() {
 
     scene.expect(&["forget", "test/shop", "--yes"], 0, "");
     let export = |file| ["export-state", OLD_STATE, "--release", "--variables-file", file];
-    transfer(&scene, "shop", &export("before.json"), false, "`before.json` already exists");
+    transfer(&scene, "shop", &export("before.json"), false, "`before.json` exists already");
     transfer(&scene, "shop", &export("after.json"), true, "no longer manages");
     plain_tofu(&scene, &["plan", "-detailed-exitcode", "-var-file=../after.json"]);
     assert_eq!(databases("oid, datname"), before);
@@ -88,7 +88,7 @@ fn an_existing_state_is_not_passed_over_silently() {
     scene.expect(&["plan"], 0, "has a `terraform.tfstate`, which is ignored");
 
     transfer(&scene, "one", &["export-state", "out"], false, "has no state");
-    transfer(&scene, "one", &["import-state", "catalogue.yaml"], false, "isn't an OpenTofu state");
+    transfer(&scene, "one", &["import-state", "catalogue.yaml"], false, "is no state");
     transfer(&scene, "one", &["import-state", OLD_STATE], true, "imported");
     let mut other: serde_json::Value = serde_json::from_str(&scene.world.read(OLD_STATE)).unwrap();
     other["lineage"] = "other".into();

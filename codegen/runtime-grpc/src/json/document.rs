@@ -33,6 +33,16 @@ const ROUNDED: u32 = 10;
 /// From here on, an `f64` can't tell neighboring integers apart.
 pub(super) const IMPRECISE: f64 = 9_007_199_254_740_992.0;
 
+/// The fewest digits with which a fraction can be too close to a whole number for an `f64`.
+const ROUNDED_DIGITS: usize = 16;
+
+/// How many properties an object can have before a list of them has to grow.
+pub(super) const USUAL_PROPERTIES: usize = 16;
+
+/// From this many bytes on, an object's properties are counted before they are listed, because a
+/// list that has doubled would waste much memory.
+const LARGE_OBJECT: usize = 1000;
+
 pub(crate) struct Document(Vec<u8>);
 
 /// A value in a document.
@@ -118,13 +128,15 @@ impl<'d> Json<'d> {
             NEGATIVE => Self::Number((!take_varint(records)?).cast_signed().into()),
             FLOAT => Number::from_f64(double(records)?).map_or(Self::Null, Self::Number),
             ROUNDED => Self::Rounded(double(records)?),
-            DIGITS => text(take_delimited(records)?).parse().map_or(Self::Null, Self::Number),
+            DIGITS => {
+                checked_text(take_delimited(records)?).parse().map_or(Self::Null, Self::Number)
+            }
             _ => take_varint(records).map(|_| Self::Null)?,
         })
     }
 
     pub(crate) fn as_str(&self) -> Option<&'d str> {
-        if let Self::String(bytes) = self { Some(text(bytes)) } else { None }
+        if let Self::String(bytes) = self { Some(checked_text(bytes)) } else { None }
     }
 }
 
@@ -155,8 +167,8 @@ impl<'d> Object<'d> {
 
     /// The properties, sorted by name. Of several with the same name, the last one counts.
     pub(crate) fn properties(self) -> Properties<'d> {
-        // Counting pays off where a list that has doubled would waste much memory.
-        let capacity = if self.0.len() < 1000 { 16 } else { self.unsorted().count() };
+        let is_large = self.0.len() >= LARGE_OBJECT;
+        let capacity = if is_large { self.unsorted().count() } else { USUAL_PROPERTIES };
         let mut places = Vec::with_capacity(capacity);
         let mut rest = Unsorted(self.0);
         let mut offset = 0;
@@ -174,7 +186,7 @@ impl<'d> Object<'d> {
         let mut repeated = None;
         places.dedup_by(|earlier, kept| {
             let is_repeated = compare(earlier, kept).is_eq();
-            repeated = repeated.or(is_repeated.then(|| text(self.name_at(kept.offset()))));
+            repeated = repeated.or(is_repeated.then(|| checked_text(self.name_at(kept.offset()))));
             is_repeated
         });
         Properties { object: self, places: places.into_iter(), repeated }
@@ -209,7 +221,7 @@ impl<'d> Iterator for Properties<'d> {
     type Item = (&'d str, Json<'d>);
 
     fn next(&mut self) -> Option<Self::Item> {
-        self.next_raw().map(|(name, value)| (text(name), value))
+        self.next_raw().map(|(name, value)| (checked_text(name), value))
     }
 }
 
@@ -224,23 +236,18 @@ struct Spellings<'j> {
     unscanned: &'j [u8],
     /// How many numbers the deserializer has read from `unscanned`.
     visited: usize,
+    /// The result of [`may_round_to_whole`], once it was needed.
+    may_round: Option<bool>,
 }
 
 impl<'j> Spellings<'j> {
     fn new(json: &'j [u8]) -> Self {
-        Self { unscanned: json, visited: 0 }
+        Self { unscanned: json, visited: 0, may_round: None }
     }
 
-    /// Skips the number that was visited last, if it's the next item of a list and ends in `.0`.
-    fn skip_whole_item(&mut self) -> bool {
-        let (1, [b',', item @ ..]) = (self.visited, self.unscanned) else { return false };
-        let mut rest = item.trim_ascii_start();
-        while let [b'-' | b'0'..=b'9', later @ ..] = rest {
-            rest = later;
-        }
-        let Some(after @ [b',', ..]) = rest.strip_prefix(b".0") else { return false };
-        *self = Self::new(after);
-        true
+    /// Returns false if no fraction from here on is rounded to a whole number.
+    fn may_round(&mut self) -> bool {
+        *self.may_round.get_or_insert_with(|| may_round_to_whole(self.unscanned))
     }
 
     /// Returns the text of the number that was visited last, if it is known.
@@ -250,6 +257,29 @@ impl<'j> Spellings<'j> {
         self.unscanned = self.unscanned.get(offset + text.len()..)?;
         Some(text)
     }
+}
+
+/// Returns false if JSON has no fraction whose `f64` is whole. Such a fraction has a negative
+/// exponent, or a point and many digits. For speed, this doesn't tell strings from numbers.
+#[expect(clippy::needless_bitwise_bool, reason = "without branches, the loop is vectorized")]
+#[inline(never)]
+fn may_round_to_whole(json: &[u8]) -> bool {
+    let has_negative_exponent = json.windows(3).fold(false, |found, bytes| {
+        found | (bytes[0].is_ascii_digit() & (bytes[1] | 0x20 == b'e') & (bytes[2] == b'-'))
+    });
+
+    let is_in_decimal = |byte: &&u8| matches!(byte, b'0'..=b'9' | b'.');
+    let is_in_long_decimal = |index: usize| {
+        let (before, after) = json.split_at(index);
+        let start =
+            index - before.iter().rev().take(ROUNDED_DIGITS).take_while(is_in_decimal).count();
+        let end = index + after.iter().take(ROUNDED_DIGITS).take_while(is_in_decimal).count();
+        end - start >= ROUNDED_DIGITS && json[start..end].contains(&b'.')
+    };
+    // Steps of this size can't pass over a long decimal.
+    let mut samples = (0..json.len()).step_by(ROUNDED_DIGITS);
+    has_negative_exponent
+        || samples.any(|index| is_in_decimal(&&json[index]) && is_in_long_decimal(index))
 }
 
 /// Appends the record of one value. Like `serde_json::Value`, it also reads other formats.
@@ -334,7 +364,7 @@ impl<'de> Visitor<'de> for Append<'_, '_> {
         // An integer field would accept a whole number, so its digits matter.
         // Python writes `12.0`, which is exact unless it's large.
         let is_small = value.abs() < IMPRECISE;
-        let needs_digits = value.fract() == 0.0 && !(is_small && self.1.skip_whole_item());
+        let needs_digits = value.fract() == 0.0 && (!is_small || self.1.may_round());
         let text = if needs_digits { self.1.last() } else { None };
         let doubtful = text.filter(|text| !(is_small && text.ends_with(".0")));
         match doubtful.map(|text| Decimal::parse(text).to_integer()) {
@@ -422,8 +452,8 @@ impl Place {
     }
 }
 
-/// The text of a name or a string in a document.
-pub(super) fn text(bytes: &[u8]) -> &str {
+/// The text of bytes that are known to be UTF-8, such as a name or a string in a document.
+pub(super) fn checked_text(bytes: &[u8]) -> &str {
     str::from_utf8(bytes).unwrap_or_default()
 }
 
@@ -432,4 +462,50 @@ pub(super) fn text(bytes: &[u8]) -> &str {
 fn is_name_of_number(record: &[u8]) -> bool {
     let has_arbitrary_precision = || "1e999".parse::<Number>().is_ok();
     record.get(2..) == Some(b"$serde_json::private::Number") && has_arbitrary_precision()
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn short_whole_numbers_are_not_scanned_in_any_place() {
+        let texts = [
+            r#"[{"x":12.0}]"#,
+            "[[1.0,2.0],[3.0,4.0]]",
+            "[12.5,12.0]",
+            r#"{"time-out":0.0,"id":"1735689600104729000"}"#,
+        ];
+        for json in texts {
+            let mut spellings = Spellings::new(json.as_bytes());
+            Document::read(&mut serde_json::Deserializer::from_str(json), &mut spellings).unwrap();
+            assert_eq!(spellings.unscanned, json.as_bytes(), "{json}");
+        }
+    }
+
+    #[test]
+    fn a_rounded_fraction_is_noticed_at_any_offset() {
+        let cases = [
+            ("1.00000000000000000001", true),
+            ("-0.99999999999999999", true),
+            ("4503599627370496.5", true),
+            ("1.2000000000000000001e1", true),
+            ("100000000000000000001e-20", true),
+            ("1E-400", true),
+            ("1.00000000000000000000", false),
+            ("1.2e1", false),
+            ("120e-1", false),
+            ("-0", false),
+            ("9007199254740993.0", false),
+        ];
+        for (number, is_rounded) in cases {
+            for padding in 0..=2 * ROUNDED_DIGITS {
+                let json = format!("[12.0,{}{number}]", " ".repeat(padding));
+                let document = Document::parse(json.as_bytes()).unwrap();
+                let Json::Array(array) = document.root() else { unreachable!() };
+                let rounded = array.items().map(|item| matches!(item, Json::Rounded(_)));
+                assert_eq!(rounded.collect::<Vec<_>>(), [false, is_rounded], "{json}");
+            }
+        }
+    }
 }

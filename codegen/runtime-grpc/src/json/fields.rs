@@ -5,7 +5,7 @@ use std::borrow::Cow;
 
 use prost_reflect::Kind;
 
-use super::table::Field;
+use super::table::{Field, Table};
 use super::wire::{Content, Malformed, Record, Records, packed_wire_type};
 
 /// How many fields a message can set before its list of runs has to grow.
@@ -57,7 +57,37 @@ impl<'w> Fields<'w> {
 
     /// The records of a field, without those that a later member of its `oneof` replaces.
     pub(super) fn of(&self, field: &Field) -> FieldRecords<'_, 'w> {
-        let runs = self.numbered(field.number).0;
+        self.without_replaced(self.numbered(field.number).0, field)
+    }
+
+    /// Like [`of`](Self::of), in one pass over fields that are sorted by number.
+    #[inline]
+    pub(super) fn of_each<'f>(
+        &'f self,
+        fields: &'f [Field],
+    ) -> impl Iterator<Item = (&'f Field, FieldRecords<'f, 'w>)> {
+        let mut rest = self.runs.as_slice();
+        fields.iter().map(
+            #[inline(always)]
+            move |field| {
+                // Skip unknown fields and extensions.
+                while let [run, later @ ..] = rest
+                    && run.number < field.number
+                {
+                    rest = later;
+                }
+                let count = rest.iter().take_while(|run| run.number == field.number).count();
+                let (runs, later) = rest.split_at(count);
+                rest = later;
+                if runs.is_empty() || field.alternatives.is_empty() {
+                    return (field, FieldRecords(runs));
+                }
+                (field, self.without_replaced(runs, field))
+            },
+        )
+    }
+
+    fn without_replaced<'f>(&self, runs: &'f [Run<'w>], field: &Field) -> FieldRecords<'f, 'w> {
         if runs.is_empty() || runs.len() == self.runs.len() {
             return FieldRecords(runs);
         }
@@ -181,8 +211,13 @@ impl<'f, 'w> FieldRecords<'f, 'w> {
 }
 
 /// Returns true if a message can be written run by run, without [`Fields`]: its records are
-/// well-formed, belong to `fields` and are in their order, and none replaces a `oneof`'s member.
-pub(super) fn is_in_order(message: &[u8], mut fields: &[Field]) -> bool {
+/// well-formed and in the order of the table's fields, and none replaces a `oneof`'s member.
+/// Unknown fields may follow, if their numbers are higher.
+pub(super) fn is_in_order(message: &[u8], table: &Table) -> bool {
+    let is_added_field = |number| {
+        table.extensions.is_empty() && table.fields.last().is_none_or(|last| last.number < number)
+    };
+    let mut fields = table.fields.as_slice();
     let mut oneofs = 0;
     for record in Records(message) {
         let Ok(record) = record else { return false };
@@ -195,6 +230,7 @@ pub(super) fn is_in_order(message: &[u8], mut fields: &[Field]) -> bool {
             Some(field) if field.number == record.number && oneofs & field.oneof_bit == 0 => {
                 oneofs |= field.oneof_bit;
             }
+            None if is_added_field(record.number) => {}
             _ => return false,
         }
     }

@@ -198,6 +198,28 @@ fn records_are_merged_as_a_decoder_merges_them() {
 }
 
 #[test]
+fn unordered_fields_are_written_in_order_without_unknown_ones() {
+    let descriptor = types().get_message_by_name("google.rpc.ResourceInfo").unwrap();
+    let tables = Tables::new(descriptor.parent_pool());
+    // The numbers are 4, 9, 2 and 4; then 2, 9 and 4; then 2, 4 and 9.
+    let encodings: [&[u8]; 3] = [
+        b"\x22\x01a\x48\x01\x12\x01b\x22\x01c",
+        b"\x12\x01b\x48\x01\x22\x01c",
+        b"\x12\x01b\x22\x01c\x48\x01",
+    ];
+    for bytes in encodings {
+        let write = |unset| {
+            serde_json::to_string(&EncodedJson::new(&tables, &descriptor, bytes, unset)).unwrap()
+        };
+        assert_eq!(write(Unset::Omit), r#"{"resourceName":"b","description":"c"}"#);
+        assert_eq!(
+            write(Unset::Write),
+            r#"{"resourceType":"","resourceName":"b","owner":"","description":"c"}"#
+        );
+    }
+}
+
+#[test]
 fn the_largest_float_can_be_read() {
     let json = serde_json::to_value(3.402_823_5e38_f64).unwrap();
     let value: f32 = Descriptors::new(&[]).deserialize("google.protobuf.FloatValue", json).unwrap();

@@ -23,10 +23,15 @@ const POINT: usize = 19;
 /// Parses a time such as `2024-05-06T09:08:09.5+02:00` into `seconds` and `nanos`.
 pub(super) fn parse_timestamp(text: &str) -> Option<(i64, i32)> {
     let (seconds, nanos) = parse_date_time(text)?;
+    let [separator, _, _, _, _, _, _, tens_of_seconds, .., last] = *text.as_bytes().get(10..)?
+    else {
+        return None;
+    };
     // ProtoJSON has no lowercase letters, and prost reads a leap second as the one before it.
-    let is_ordinary =
-        matches!(text.as_bytes().get(10..)?, [b'T', _, _, _, _, _, _, b'0'..b'6', .., ..b'z']);
-    (is_ordinary && SECONDS.contains(&seconds)).then_some((seconds, nanos.cast_signed()))
+    let is_uppercase = separator == b'T' && last != b'z';
+    let is_leap_second = tens_of_seconds == b'6';
+    let is_ordinary = is_uppercase && !is_leap_second && SECONDS.contains(&seconds);
+    is_ordinary.then_some((seconds, nanos.cast_signed()))
 }
 
 /// Parses a duration such as `-1.5s` into `seconds` and `nanos`.

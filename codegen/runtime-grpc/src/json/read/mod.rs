@@ -18,7 +18,7 @@ pub(super) use self::scalar::enum_number;
 use self::scalar::{map_key, read_scalar};
 use self::well_known::outline;
 use super::USUAL_SIZE;
-use super::document::{Document, Json, Object, Properties, text};
+use super::document::{Document, Json, Object, Properties, checked_text};
 use super::table::{Field, Form, Shape, Table, Tables};
 use super::wire::{Content, OpenRecord};
 
@@ -200,11 +200,13 @@ impl<'t> Encoder<'t> {
         append: impl Fn(&mut Self) -> Result<(), ReadError>,
     ) -> Result<(), ReadError> {
         self.restart(Order::AsWritten);
-        if append(self).is_ok() && !self.is_cut && self.bytes.len() <= self.limit {
-            return Ok(());
+        let mut result = append(self);
+        if result.is_err() || self.is_cut || self.bytes.len() > self.limit {
+            self.restart(Order::ByName);
+            result = append(self);
         }
-        self.restart(Order::ByName);
-        append(self)
+        self.buffer = Vec::new();
+        result
     }
 
     fn restart(&mut self, order: Order) {
@@ -233,8 +235,10 @@ impl<'t> Encoder<'t> {
             (Form::Struct, Json::Object(_)) | (Form::List, Json::Array(_)) => {
                 self.untyped_children(json, 0)
             }
-            (Form::Timestamp | Form::Duration, Json::String(time)) => self.time(table, text(time)),
-            (Form::FieldMask, Json::String(paths)) => self.mask(descriptor, text(paths)),
+            (Form::Timestamp | Form::Duration, Json::String(time)) => {
+                self.time(table, checked_text(time))
+            }
+            (Form::FieldMask, Json::String(paths)) => self.mask(descriptor, checked_text(paths)),
             _ => self.delegate(descriptor, &outline(json)),
         }
     }
@@ -290,7 +294,7 @@ impl<'t> Encoder<'t> {
                 (None, Unknown::Ignore) => continue,
                 (None, Unknown::Reject) => Err(ReadError::new("unknown field")),
             };
-            result.map_err(|error| error.inside(text(name)))?;
+            result.map_err(|error| error.inside(checked_text(name)))?;
         }
 
         if !ascends {
@@ -353,7 +357,7 @@ impl<'t> Encoder<'t> {
         else {
             return None;
         };
-        own.append(&table.descriptor.get_field(field.number)?, text(bytes), &mut self.bytes)
+        own.append(&table.descriptor.get_field(field.number)?, checked_text(bytes), &mut self.bytes)
     }
 
     /// Appends one record, or none for a default or for the name of an enum value that is ignored.
@@ -378,7 +382,7 @@ impl<'t> Encoder<'t> {
             (Ok(None), ..) => {}
             (Err(_), Kind::Enum(enumeration), Json::String(name)) if self.is_lossless => {
                 let enumeration = enumeration.name();
-                let name = text(name);
+                let name = checked_text(name);
                 return Err(ReadError::new(format_args!(
                     "`{enumeration}` has no value `{name:.100}`"
                 )));
@@ -420,7 +424,7 @@ impl<'t> Encoder<'t> {
 
         let mut properties = self.properties(object)?;
         while let Some((name, json)) = properties.next_raw() {
-            let refusal = |reason| ReadError::new(reason).inside(text(name));
+            let refusal = |reason| ReadError::new(reason).inside(checked_text(name));
             let key = map_key(&key_field.kind, name).ok_or_else(|| refusal("invalid key"))?;
             if let (Kind::Enum(enumeration), Json::String(_)) = (&value_field.kind, &json)
                 && self.unknown == Unknown::Ignore
@@ -436,7 +440,7 @@ impl<'t> Encoder<'t> {
                     encoder.single(value_field, &json)
                 })
             });
-            appended.map_err(|error| error.inside(text(name)))?;
+            appended.map_err(|error| error.inside(checked_text(name)))?;
             if is_repeated {
                 return Err(refusal("the key is given twice"));
             }

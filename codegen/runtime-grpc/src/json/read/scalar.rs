@@ -9,7 +9,7 @@ use prost_reflect::{EnumDescriptor, Kind, MapKey};
 use serde_json::Number;
 
 use super::{ReadError, Unknown};
-use crate::json::document::{IMPRECISE, Json, text};
+use crate::json::document::{IMPRECISE, Json, checked_text};
 use crate::json::wire::Content;
 
 /// Returns `None` for the name of an enum value that is ignored. Bytes are decoded into `buffer`.
@@ -61,7 +61,9 @@ pub(super) fn read_scalar<'d>(
 /// The number for the name or number of a value. Numbers need not be declared.
 pub(crate) fn enum_number(descriptor: &EnumDescriptor, json: &Json<'_>) -> Option<i32> {
     match json {
-        Json::String(name) => descriptor.get_value_by_name(text(name)).map(|value| value.number()),
+        Json::String(name) => {
+            descriptor.get_value_by_name(checked_text(name)).map(|value| value.number())
+        }
         Json::Null if descriptor.full_name() == "google.protobuf.NullValue" => Some(0),
         other => integer(other),
     }
@@ -69,11 +71,11 @@ pub(crate) fn enum_number(descriptor: &EnumDescriptor, json: &Json<'_>) -> Optio
 
 pub(super) fn map_key<'d>(kind: &Kind, name: &'d [u8]) -> Option<Content<'d>> {
     Some(match MapKey::default_value(kind) {
-        MapKey::Bool(_) => Content::unsigned(text(name).parse::<bool>().ok()?, kind),
-        MapKey::I32(_) => Content::signed(text(name).parse::<i32>().ok()?, kind),
-        MapKey::I64(_) => Content::signed(text(name).parse::<i64>().ok()?, kind),
-        MapKey::U32(_) => Content::unsigned(text(name).parse::<u32>().ok()?, kind),
-        MapKey::U64(_) => Content::unsigned(text(name).parse::<u64>().ok()?, kind),
+        MapKey::Bool(_) => Content::unsigned(checked_text(name).parse::<bool>().ok()?, kind),
+        MapKey::I32(_) => Content::signed(checked_text(name).parse::<i32>().ok()?, kind),
+        MapKey::I64(_) => Content::signed(checked_text(name).parse::<i64>().ok()?, kind),
+        MapKey::U32(_) => Content::unsigned(checked_text(name).parse::<u32>().ok()?, kind),
+        MapKey::U64(_) => Content::unsigned(checked_text(name).parse::<u64>().ok()?, kind),
         MapKey::String(_) => Content::Delimited(name),
     })
 }
@@ -91,7 +93,9 @@ fn number(json: &Json<'_>) -> Option<Number> {
     match json {
         Json::Number(number) => Some(number.clone()),
         Json::Rounded(double) => Number::from_f64(*double),
-        Json::String(digits) => positive_integer(digits).or_else(|| text(digits).parse().ok()),
+        Json::String(digits) => {
+            positive_integer(digits).or_else(|| checked_text(digits).parse().ok())
+        }
         _ => None,
     }
 }
@@ -112,7 +116,7 @@ fn integer<T: TryFrom<i128>>(json: &Json<'_>) -> Option<T> {
     let number = number(json)?;
     let plain = number.as_i64().map(i128::from).or_else(|| number.as_u64().map(i128::from));
     let exact = plain.or_else(|| match json {
-        Json::String(digits) => Decimal::parse(text(digits)).to_integer(),
+        Json::String(digits) => Decimal::parse(checked_text(digits)).to_integer(),
         Json::Number(_) => {
             // Without the text, a large number is only trusted if it has at most 15 digits.
             let written = Decimal::parse(&number.to_string());

@@ -5,7 +5,7 @@ use prost_reflect::{DynamicMessage, MessageDescriptor};
 
 use super::{Encoder, ReadError, Unknown};
 use crate::json::MAX_DEPTH;
-use crate::json::document::{Json, Object, text};
+use crate::json::document::{Json, Object, checked_text};
 use crate::json::table::{Form, Table};
 use crate::json::time::{parse_duration, parse_timestamp};
 use crate::json::wire::{Content, OpenRecord};
@@ -19,7 +19,7 @@ impl Encoder<'_> {
         };
         let packed = self
             .tables
-            .packed_type(text(type_url))
+            .packed_type(checked_text(type_url))
             .ok_or_else(|| ReadError::new("unknown type").inside("@type"))?;
         Content::Delimited(type_url).push(1, &mut self.bytes);
 
@@ -170,7 +170,9 @@ pub(super) fn outline(json: &Json<'_>) -> serde_json::Value {
         Json::Bool(value) => (*value).into(),
         Json::Number(number) => number.clone().into(),
         Json::Rounded(double) => (*double).into(),
-        Json::String(bytes) => text(bytes).chars().take(LONGEST_QUOTE).collect::<String>().into(),
+        Json::String(bytes) => {
+            checked_text(bytes).chars().take(LONGEST_QUOTE).collect::<String>().into()
+        }
         Json::Array(_) => serde_json::Value::Array(Vec::new()),
         Json::Object(_) => serde_json::Map::new().into(),
     }

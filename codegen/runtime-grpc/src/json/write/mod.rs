@@ -17,6 +17,9 @@ use super::table::{Field, Form, Shape, Table, Tables};
 use super::time;
 use super::wire::{Content, Malformed, Record, Records};
 
+/// How many entries of a map are collected before those with repeated keys are first dropped.
+const FIRST_ENTRIES: usize = 1024;
+
 /// The treatment of fields that are not set.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Unset {
@@ -144,7 +147,7 @@ impl<'a> EncodedJson<'a> {
 
     #[inline(never)]
     fn write_fields<M: SerializeMap>(&self, map: &mut M) -> Result<(), M::Error> {
-        if !is_in_order(self.bytes, &self.table.fields) {
+        if !is_in_order(self.bytes, self.table) {
             return self.write_unordered_fields(map);
         }
 
@@ -173,8 +176,10 @@ impl<'a> EncodedJson<'a> {
     #[inline(never)]
     fn write_unordered_fields<M: SerializeMap>(&self, map: &mut M) -> Result<(), M::Error> {
         let fields = Fields::new(self.bytes).map_err(Error::custom)?;
-        for field in &self.table.fields {
-            self.write_field(field, fields.of(field), map)?;
+        for (field, records) in fields.of_each(&self.table.fields) {
+            if self.style.unset == Unset::Write || !records.is_empty() {
+                self.write_field(field, records, map)?;
+            }
         }
 
         for extension in &self.table.extensions {
@@ -372,16 +377,18 @@ impl<'a, 'w> FieldJson<'a, 'w> {
 
     /// The last entry for each key, sorted by key.
     fn entries(&self, key_kind: &Kind) -> Result<Vec<(Key<'w>, &'w [u8])>, Malformed> {
-        let mut entries = Vec::with_capacity(self.records.count_items(&self.field.kind));
-        for content in self.records.contents() {
+        let count = self.records.count_items(&self.field.kind);
+        let mut entries = Vec::with_capacity(count.min(FIRST_ENTRIES));
+        for (index, content) in self.records.contents().enumerate() {
+            // Only different keys get more room, since a repeated one can take just two bytes.
+            if entries.len() == entries.capacity() {
+                keep_last_entries(&mut entries);
+                entries.reserve_exact(entries.len().min(count - index));
+            }
             let (key, rest) = split_entry(content.message()?)?;
             entries.push((Key::new(key, key_kind)?, rest));
         }
-
-        if !entries.is_sorted_by(|(left, _), (right, _)| left < right) {
-            entries.sort_unstable_by_key(|&(key, rest)| (key, Reverse(rest.as_ptr())));
-            entries.dedup_by_key(|(key, _)| *key);
-        }
+        keep_last_entries(&mut entries);
         Ok(entries)
     }
 }
@@ -421,6 +428,14 @@ impl Serialize for ItemJson<'_> {
     }
 }
 
+/// Sorts the entries of one encoded map by key, and keeps the last one for each.
+fn keep_last_entries(entries: &mut Vec<(Key<'_>, &[u8])>) {
+    if !entries.is_sorted_by(|(left, _), (right, _)| left < right) {
+        entries.sort_unstable_by_key(|&(key, rest)| (key, Reverse(rest.as_ptr())));
+        entries.dedup_by_key(|(key, _)| *key);
+    }
+}
+
 /// prost-types would print such a `Timestamp` or `Duration` as another, valid one.
 fn has_invalid_nanos(message: &DynamicMessage) -> bool {
     let seconds = message.get_field_by_name("seconds").and_then(|value| value.as_i64());
@@ -430,5 +445,43 @@ fn has_invalid_nanos(message: &DynamicMessage) -> bool {
         !time::NANOS.contains(&nanos)
     } else {
         seconds.signum() * i64::from(nanos) < 0
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::json::pool;
+
+    /// Returns the JSON of an encoded `Struct`, and for how many entries its map gets room.
+    fn write_struct(bytes: &[u8]) -> (serde_json::Value, usize) {
+        let tables = Tables::new(&pool(&[]).unwrap());
+        let table = tables.named("google.protobuf.Struct").unwrap();
+        let json = EncodedJson::with_table(&tables, table, bytes, Unset::Omit);
+        let fields = Fields::new(bytes).unwrap();
+        let map = FieldJson::new(&fields, &table.fields[0], json.style);
+        (serde_json::to_value(&json).unwrap(), map.entries(&Kind::String).unwrap().capacity())
+    }
+
+    #[test]
+    fn repeated_keys_get_no_room() {
+        let written = write_struct(&b"\x0a\x00".repeat(10 * FIRST_ENTRIES));
+        assert_eq!(written, (serde_json::json!({ "": null }), FIRST_ENTRIES));
+    }
+
+    #[test]
+    fn a_large_map_has_the_last_entry_for_each_key() {
+        let keys = || (0..3000).map(|key| format!("{key:04}"));
+        let entries = |flag: char| -> String {
+            keys()
+                .map(|key| ["\n\n\n\x04", &key, "\x12\x02\x20", &flag.to_string()].concat())
+                .collect()
+        };
+        let expected: serde_json::Value = keys().map(|key| (key, true)).collect();
+        assert_eq!(write_struct(entries('\x01').as_bytes()), (expected.clone(), 3000));
+        let replaced = entries('\0').repeat(3) + &entries('\x01');
+        let (json, capacity) = write_struct(replaced.as_bytes());
+        assert_eq!(json, expected);
+        assert!(capacity <= 6000, "{capacity}");
     }
 }

@@ -7,7 +7,7 @@ use prost_reflect::{EnumDescriptor, Kind, Value};
 use serde::ser::Error;
 use serde::{Serialize, Serializer};
 
-use crate::json::document::{IMPRECISE, text};
+use crate::json::document::{IMPRECISE, checked_text};
 use crate::json::wire::{Content, Malformed, Scalar};
 
 /// A map key. Numbers sort by value, and are written as strings.
@@ -122,9 +122,11 @@ fn write_scalar<S: Serializer>(
 /// `Base64Display` clears a buffer of 1 KiB, which takes longer than encoding an ID or a hash.
 #[inline(never)]
 fn write_base64<S: Serializer>(bytes: &[u8], serializer: S) -> Result<S::Ok, S::Error> {
-    let mut short = [0; 88];
+    /// The length of 64 bytes, such as a SHA-512 hash, in base64.
+    const SHORT_LENGTH: usize = 88;
+    let mut short = [0; SHORT_LENGTH];
     match STANDARD.encode_slice(bytes, &mut short) {
-        Ok(length) => serializer.serialize_str(text(&short[..length])),
+        Ok(length) => serializer.serialize_str(checked_text(&short[..length])),
         Err(_) => serializer.collect_str(&Base64Display::new(bytes, &STANDARD)),
     }
 }

@@ -6,6 +6,7 @@ use serde::ser::{Error, Serialize as _};
 
 use super::scalar::write_untyped_number;
 use super::{EncodedJson, FieldJson, ItemJson};
+use crate::json::document::USUAL_PROPERTIES;
 use crate::json::fields::{Fields, only_record};
 use crate::json::wire::{Content, DELIMITED, Malformed, Records, take_delimited};
 
@@ -62,10 +63,12 @@ impl EncodedJson<'_> {
 
 /// Returns the keys and values of a `Struct`, if the keys ascend and each entry has just those two.
 fn sorted_entries(mut message: &[u8]) -> Option<Vec<(&str, &[u8])>> {
-    // Counting pays off where a list that has doubled would waste much memory.
-    let capacity = if message.len() < 1000 { 16 } else { Records(message).count() };
-    let mut entries: Vec<(&str, _)> = Vec::with_capacity(capacity);
+    let mut entries: Vec<(&str, _)> = Vec::with_capacity(USUAL_PROPERTIES);
     while !message.is_empty() {
+        // The list at most doubles, since the remaining records may all have the same key.
+        if entries.len() == entries.capacity() {
+            entries.reserve_exact(Records(message).take(entries.len()).count());
+        }
         let mut entry = take_field(&mut message, 1)?;
         let key = str::from_utf8(take_field(&mut entry, 1)?).ok()?;
         let value = take_field(&mut entry, 2)?;

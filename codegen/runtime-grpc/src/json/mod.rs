@@ -81,7 +81,9 @@ impl Descriptors {
         serializer: S,
     ) -> Result<S::Ok, S::Error> {
         let (table, tables) = self.message(name).map_err(ser::Error::custom)?;
-        let encoded = value.encode_to_vec();
+        // `encode_to_vec` would visit each field once more, only to find the capacity.
+        let mut encoded = Vec::with_capacity(USUAL_SIZE);
+        value.encode_raw(&mut encoded);
         EncodedJson::with_table(tables, table, &encoded, Unset::Omit).serialize(serializer)
     }
 

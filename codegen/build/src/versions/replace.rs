@@ -1,5 +1,8 @@
 //! Replaces a contract's only snapshot, which then works like a lock file: every edit has to be
 //! accepted, but the version stays the same.
+//!
+//! A snapshot doesn't record where it came from. It belongs to every contract that's compared with
+//! it, so it's only replaced if no other input could be.
 
 use std::path::{Path, PathBuf};
 use std::{fs, io};
@@ -88,6 +91,9 @@ impl Generation {
         if real_paths(&self.product.documents).any(|source| source.starts_with(&snapshot)) {
             return refuse(old, "is still used by the current contract");
         }
+        if let Some(link) = self.link_to(old) {
+            return refuse(link, "is a symbolic link, which may lead to another contract's files");
+        }
 
         // A document that has been split needs a directory in place of its file.
         let directory = old.with_file_name(version_of(old));
@@ -99,6 +105,13 @@ impl Generation {
             self.stray_file(old)?
         };
         foreign.map_or(Ok(()), |path| refuse(&path, "may belong to another contract"))
+    }
+
+    /// Finds a symbolic link between the contract's directory and its snapshot. Only the inputs'
+    /// neighbors are known, so there's no telling who else uses the link's target.
+    fn link_to<'s>(&self, snapshot: &'s Path) -> Option<&'s Path> {
+        let holds_input = |path: &Path| self.inputs.iter().any(|input| input.starts_with(path));
+        snapshot.ancestors().take_while(|path| !holds_input(path)).find(|path| path.is_symlink())
     }
 
     /// Returns true if other inputs publish to the same directory, unless the snapshot is named

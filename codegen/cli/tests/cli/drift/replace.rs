@@ -211,6 +211,31 @@ fn a_renamed_document_keeps_its_snapshot_unless_that_could_be_a_projects() {
     assert!(run(&folder, "publish openapi.yml --replace", 2).contains("another contract"));
 }
 
+#[cfg(unix)]
+#[test]
+fn a_snapshot_behind_a_symbolic_link_is_kept() {
+    let document = ORDERS.replace("{ $ref: 'order.yaml' }", "{}");
+    let links = ["published", "published/shop", "published/shop/1.0.0.yaml"];
+    for (index, link) in links.into_iter().enumerate() {
+        let root = folder(&format!("drift-replace-link-{index}"));
+        write_if_changed(&root.join("owner/shop.yaml"), &document);
+        write_if_changed(&root.join("other/shop.yaml"), &document.replace("Done.", "Over."));
+        run(&root, "publish owner/shop.yaml", 0);
+        let [target, link] = ["owner", "other"].map(|name| root.join(name).join(link));
+        fs::create_dir_all(link.parent().unwrap()).unwrap();
+        std::os::unix::fs::symlink(target, link).unwrap();
+
+        assert!(!run(&root, "publish other/shop.yaml", 1).contains("--replace"));
+        assert!(run(&root, "publish other/shop.yaml --replace", 2).contains("symbolic link"));
+        assert_eq!(read(&root, "owner/published/shop/1.0.0.yaml"), document);
+
+        // A link to the contract's own directory leads to its own snapshot.
+        std::os::unix::fs::symlink("owner", root.join("alias")).unwrap();
+        edit(&root.join("owner/shop.yaml"), "Done.", "Finished.");
+        run(&root, "publish alias/shop.yaml --replace", 0);
+    }
+}
+
 #[test]
 fn an_input_can_become_an_import() {
     let folder = project("replace-import", &["shop.proto"]);

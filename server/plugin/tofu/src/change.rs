@@ -4,9 +4,9 @@ use counterpart_plugin_sdk::event::{StepSender, Steps, log};
 use counterpart_plugin_sdk::operations::ApplyError;
 use counterpart_plugin_sdk::types::log_line::Level;
 use counterpart_plugin_sdk::{Call, Checkpoint, Outcome, checkpoint};
-use counterpart_tofu::{Event, Plan, Variables};
+use counterpart_tofu::{Error, Event, Plan, Variables};
 
-use crate::failure::failure;
+use crate::failure::{failure, interrupted};
 use crate::reports::action;
 use crate::stack::{Stack, StackState};
 
@@ -58,7 +58,13 @@ impl Change<'_> {
         if checkpoint(call, &stack.state).await? == Checkpoint::Stored {
             stack.folder.unmark();
         }
-        result.map_err(|error| failure(Outcome::PartlyChanged, error))
+
+        let Err(error) = result else { return Ok(()) };
+        let unrecorded = stack.workspace.unrecorded().await.unwrap_or_default();
+        Err(match error {
+            Error::Failed(_) | Error::Io(_) if !unrecorded.is_empty() => interrupted(&error).into(),
+            _ => failure(Outcome::PartlyChanged, error),
+        })
     }
 }
 

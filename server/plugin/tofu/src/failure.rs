@@ -28,14 +28,16 @@ pub(crate) fn failure<E: StackError>(outcome: Outcome, error: Error) -> E {
         Error::Settings(_) => Invalid { outcome, ..settings::invalid(problems(&error)) }.into(),
         Error::Module(message) => Invalid::new(outcome, message).into(),
         Error::State(_) | Error::OtherLineage => Integrity::new(outcome, error.to_string()).into(),
-        _ if error.is_interrupted_apply() => {
-            // Only hosts that don't know the rule print this message.
-            let message = "some resources may be unrecorded, so run `recover` first";
-            let problems = vec![settings::warning("/module", NEEDS_RECOVERY, message)];
-            Upstream { problems, ..Upstream::new(outcome, error.to_string()) }.into()
-        }
         _ => Upstream::new(outcome, error.to_string()).into(),
     }
+}
+
+/// Converts the error of an apply that left resources unrecorded, whose text says how to recover.
+pub(crate) fn interrupted(error: &Error) -> Upstream {
+    // Only hosts that don't know the rule print this message.
+    let message = "some resources may be unrecorded, so run `recover` first";
+    let problems = vec![settings::warning("/module", NEEDS_RECOVERY, message)];
+    Upstream { problems, ..Upstream::new(Outcome::PartlyChanged, error.to_string()) }
 }
 
 /// `task` completes "cannot …".

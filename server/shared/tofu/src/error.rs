@@ -3,8 +3,6 @@
 use std::path::Path;
 use std::{fmt, io};
 
-use crate::unrecorded::INTERRUPTED;
-
 /// Why an operation has failed. The text is complete, and contains no sensitive value.
 #[derive(Debug)]
 #[non_exhaustive]
@@ -46,12 +44,6 @@ impl Error {
     pub fn is_prevented_destroy(&self) -> bool {
         matches!(self, Self::Failed(text)
             if text.contains("cannot be destroyed") && text.contains("prevent_destroy"))
-    }
-
-    /// Returns true if this is the error of an apply that left resources unrecorded. Its text then
-    /// says how to recover.
-    pub fn is_interrupted_apply(&self) -> bool {
-        matches!(self, Self::Failed(text) | Self::Io(text) if text.contains(INTERRUPTED))
     }
 }
 

@@ -19,9 +19,6 @@ const NOT_STARTED: &str = " (no start logged)";
 /// The log that belongs to [`UNRECORDED`]. Its IDs stay out of messages, since they can be secret.
 pub(crate) const KEPT_LOG: &str = "killed-apply.log";
 
-/// Part of every error that reports the list.
-pub(crate) const INTERRUPTED: &str = "an apply was interrupted; to recover, ";
-
 /// The provisioner API cuts off the reason for an unknown state after 512 characters.
 const IN_REFUSAL: Room = Room { names: 5, characters: 512 };
 /// A failed job's log may be all that's left of a CI runner, so it names more resources. The
@@ -154,7 +151,8 @@ impl RecoveryCommand {
                 0 => String::new(),
                 more => format!(" and {more} more"),
             };
-            format!("{INTERRUPTED}{way_out}; {heading}: {}{rest}", names.join(", "))
+            let names = names.join(", ");
+            format!("an apply was interrupted; to recover, {way_out}; {heading}: {names}{rest}")
         };
 
         let mut candidates = (2..=room.names).rev().map(naming);
@@ -191,7 +189,8 @@ impl Folder {
         let resources = resources.join(", ");
         tracing::warn!(list = %list.display(), resources, "unrecorded resources block changes");
         let text = command.explain("these unrecorded resources may exist", &unrecorded, IN_REFUSAL);
-        Err(Error::State(format!("{text}; the full list is in `{}`", list.display())))
+        let list = list.display();
+        Err(Error::State(format!("{text}; the full list is only on this machine, in `{list}`")))
     }
 
     /// Adds the way out to an apply's error, if that apply left resources unrecorded.

@@ -119,7 +119,7 @@ async fn a_provider_error_allows_a_plain_retry() {
     let mut workspace = fixture.open().await;
     let error = apply(&mut workspace, "main.tf/file").await.unwrap_err();
     assert!(error.to_string().contains("not a directory"), "{error}");
-    assert!(!error.is_interrupted_apply(), "{error}");
+    assert!(!error.to_string().contains("to recover"), "{error}");
     apply(&mut workspace, "file").await.unwrap();
 }
 
@@ -225,7 +225,7 @@ async fn assert_kill_is_noticed(workspace: &mut Workspace) {
     // OpenTofu is the parent of a provisioner. The pause lets it print what it has done.
     let error = apply(workspace, "sleep 0.2; kill -s KILL $PPID").await.expect_err("a kill");
     let text = error.to_string();
-    assert!(matches!(error, Error::Failed(_)) && error.is_interrupted_apply(), "{text}");
+    assert!(matches!(error, Error::Failed(_)), "{text}");
     let parts = ["to recover", "only on this machine", "terraform_data.first", "SIGKILL"];
     let positions = parts.map(|part| text.find(part));
     assert!(positions[0].is_some() && positions.is_sorted(), "{text}");

@@ -49,6 +49,7 @@ fn recover_database(victim: Victim) {
     scene.expect(&["apply", "--yes"], 1, DATABASE);
     scene.declare(&[resource("shop", &json!({ "name": "shop" }))]);
     let refusal = scene.expect(&["apply"], 1, "unrecorded.txt");
+    assert_contains(&refusal, "only on this machine");
     assert_contains(&scene.world.read("serve.log"), "unrecorded resources block changes");
 
     let list = follow(&scene, &failure, &[], true);

@@ -22,6 +22,8 @@ pub(crate) struct CallFailure {
     pub(crate) retry_after: Option<Duration>,
     /// Message and details, without the fields above.
     pub(crate) detail: OperationError,
+    /// Whether the provider listed unrecorded resources after the call was cut short.
+    pub(crate) has_unrecorded: bool,
 }
 
 impl<E: MethodError> From<CallError<E>> for CallFailure {
@@ -46,7 +48,8 @@ impl<E: MethodError> From<CallError<E>> for CallFailure {
                 ("UNAVAILABLE", message("lost the connection to the provider"))
             }
         };
-        Self { method: E::METHOD, code, outcome, is_retryable, retry_after, detail }
+        let has_unrecorded = false;
+        Self { method: E::METHOD, code, outcome, is_retryable, retry_after, detail, has_unrecorded }
     }
 }
 
@@ -89,6 +92,7 @@ impl CallFailure {
             is_retryable: false,
             retry_after: None,
             detail: message(text),
+            has_unrecorded: false,
         }
     }
 
@@ -137,6 +141,8 @@ impl CallFailure {
             if self.outcome != Outcome::NothingChanged && !is_advised {
                 text.push_str(if operation == RECOVER {
                     ", so run `recover` again to see what's left"
+                } else if self.has_unrecorded {
+                    ", so run `recover` on this machine before you continue"
                 } else {
                     ", so run `refresh` before you continue"
                 });

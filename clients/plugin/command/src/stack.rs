@@ -136,11 +136,20 @@ impl Change<'_> {
             };
             self.stack.store.save(&self.stack.name, record).await.map_err(|error| error.to_string())
         };
-        let done = tokio::select! {
+        let mut done = tokio::select! {
             biased;
             never = watch => match never {},
-            done = Box::pin(session.follow_with_checkpoints(Box::pin(call), store)) => done?,
+            done = Box::pin(session.follow_with_checkpoints(Box::pin(call), store)) => done,
         };
+        if let Err(failure) = &mut done
+            && (failure.is_cancelled() || failure.is_cut_off())
+            && failure.outcome != Outcome::NothingChanged
+            && let Some(plan) = self.record.as_ref().and_then(|record| record.plans().nth(plan))
+        {
+            failure.has_unrecorded = Box::pin(session.has_unrecorded(plan)).await;
+        }
+
+        let done = done?;
         let state = state(&done);
         if !state.as_ref().is_none_or(is_intact) {
             return Err(CallFailure::violation(

@@ -227,7 +227,9 @@ fn the_state_reaches_the_host_after_an_interrupt_or_a_kill() {
         let finished = project.world.finish(host);
         project.remove_gate();
         if ending == Signal::SIGINT {
-            assert!(finished.stderr.contains("`apply` failed (CANCELLED)"), "{}", finished.text());
+            for expected in ["`apply` failed (CANCELLED)", "so run `refresh`"] {
+                assert!(finished.stderr.contains(expected), "{}", finished.text());
+            }
         } else {
             project.world.succeed(&["refresh", "staging"]);
         }

@@ -4,7 +4,10 @@ use std::time::Duration;
 
 use counterpart_clients::console::Failure;
 use counterpart_grpc::{Effect, Method};
+use counterpart_plugin_launcher::extensions::YES;
+use counterpart_plugin_launcher::internal::HostRequest;
 use plugin::method::{EXEC, LOGS};
+use plugin::types::{StatusRequest, StoredPlan};
 
 use super::Session;
 
@@ -21,6 +24,9 @@ const IDLE_AFTER_READ: Duration = Duration::from_millis(1500);
 /// Limit for `logs` and `exec`. Ctrl-C is their ordinary end, and input that the command of `exec`
 /// does not read can keep the cancellation from reaching the provider.
 const STREAM_LIMIT: Duration = Duration::from_secs(10);
+
+/// Limit for listing the unrecorded resources, which delays the exit that the user asked for.
+const LIST_LIMIT: Duration = Duration::from_secs(5);
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(super) enum Cleanup {
@@ -50,6 +56,19 @@ impl Session<'_> {
         self.reporter.note("killing the provider");
         self.provider.terminate().await;
         Cleanup::Killed
+    }
+
+    /// Asks whether a change has left resources unrecorded. Its own error would say so, but that
+    /// doesn't arrive once the call is dropped.
+    pub(crate) async fn has_unrecorded(&self, plan: &StoredPlan) -> bool {
+        let list = HostRequest::Recovery { value: YES };
+        if !self.has_capability(list.key()) || !self.provider.is_running() {
+            return false;
+        }
+
+        let request = StatusRequest { envelope: plan.envelope.clone(), plan: Some(plan.clone()) };
+        let client = self.client_for(&[list], Some(LIST_LIMIT));
+        client.status(request).await.is_ok_and(|status| !status.checks.is_empty())
     }
 
     async fn cleanup(&self, method: &Method) {

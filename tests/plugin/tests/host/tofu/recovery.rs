@@ -220,6 +220,7 @@ fn a_cancelled_apply_reports_unrecorded_resources_and_a_refused_destroy_changes_
     for expected in ["(CANCELLED)", "only on this machine: terraform_data.main"] {
         assert!(text.contains(expected), "{text}");
     }
+    assert!(text.contains("so run `recover` on this") && !text.contains("`refresh`"), "{text}");
 
     // Without this flag, the preview before the deletion is already refused.
     let refusal = project.world.run(&["destroy", "staging", "--yes", "--no-refresh"]).text();

@@ -16,7 +16,7 @@ use counterpart_conform::http::{
     self, Calls, Client, Document, Hints, Options, Outcome, Overlay, Plan, Report, Selection,
 };
 use counterpart_diagnostic::render::escape;
-use counterpart_model::{Content, Contract, Operation, PathPart, SchemeKind, Shape};
+use counterpart_model::{Content, Contract, Operation, PathPart, SchemeKind};
 use url::Url;
 
 use self::selection::select_operations;
@@ -306,10 +306,7 @@ fn is_declared(contract: &Contract, name: &str) -> bool {
             Content::Multipart(parts) => parts.iter().any(|part| part.name.wire == name),
             _ => false,
         })
-        || contract.types.iter().any(|(_, definition)| match &definition.shape {
-            Shape::Object(object) => object.members.iter().any(|member| member.name.wire == name),
-            _ => false,
-        })
+        || contract.types.all_members().any(|member| member.name.wire == name)
 }
 
 /// Reads the contract, with the crate `owner` if the user has chosen one.

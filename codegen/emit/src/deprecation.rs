@@ -5,7 +5,7 @@
 //! use them decide.
 
 use counterpart_model::interface::Difference;
-use counterpart_model::{Contract, Operation, Shape};
+use counterpart_model::{Contract, Operation};
 
 use crate::interface::Interface;
 use crate::print::Sheet;
@@ -32,8 +32,7 @@ pub(crate) fn needs_allowance(contract: &Contract, interface: Interface) -> bool
     let in_operation = |operation: &Operation| {
         operation.deprecated || operation.parameters.iter().any(|one| one.deprecated)
     };
-    let in_shape = |shape: &Shape| matches!(shape, Shape::Object(object) if object.members.iter().any(|one| one.deprecated));
     interface.has(Difference::Deprecations)
         && (contract.all_operations().any(in_operation)
-            || contract.types.iter().any(|(_, one)| in_shape(&one.shape)))
+            || contract.types.all_members().any(|member| member.deprecated))
 }

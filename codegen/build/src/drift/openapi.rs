@@ -6,7 +6,7 @@ use counterpart_check::lint::missing_statuses;
 use counterpart_check::verdict::{Change, NotCompared, Report, Side};
 use counterpart_diagnostic::{Diagnostics, LossKind, Span};
 use counterpart_emit::Sides;
-use counterpart_model::{Content, Contract, ErrorKind, MemberSource, Operation, Shape, Type};
+use counterpart_model::{Content, Contract, ErrorKind, MemberSource, Operation, Type};
 
 use super::advice::{ERROR_PROPERTY_ADDED, NOT_COMPARED, SECRECY_CHANGED, STATUS_MISSING};
 use super::{Crate, Damaged, arguments, credentials, foreign_types, reassigned, respelled};
@@ -169,10 +169,9 @@ fn error_properties(contract: &Contract) -> HashSet<Span> {
     for case in contract.operations.iter().flat_map(|operation| &operation.errors) {
         let ErrorKind::Codeless { media, .. } = &case.kind else { continue };
         for media in media {
-            if let Content::Json(Type::Named(id)) = &media.content
-                && let Shape::Object(object) = &contract.types.get(*id).shape
-            {
-                spans.extend(object.members.iter().map(|member| member.origin.span));
+            if let Content::Json(body @ Type::Named(_)) = &media.content {
+                let members = contract.types.members_of(body);
+                spans.extend(members.iter().map(|member| member.origin.span));
             }
         }
     }

@@ -8,10 +8,7 @@ use crate::operations::problem::fields_of;
 
 /// Returns the properties that are secret or contain secret strings, other than in a nested object.
 pub(super) fn secret_properties(contract: &Contract) -> BTreeSet<&str> {
-    let properties = contract.types.iter().flat_map(|(_, definition)| match &definition.shape {
-        Shape::Object(object) => object.members.as_slice(),
-        _ => &[],
-    });
+    let properties = contract.types.all_members();
     properties
         .chain(contract.problems.iter().flat_map(fields_of))
         .filter(|member| member.secret || holds_secret(&member.ty, contract, &mut BTreeSet::new()))

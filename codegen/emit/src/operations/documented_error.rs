@@ -81,7 +81,7 @@ impl Variant {
 /// Returns true if the contract has a type or trait with this name. Reusing the name would make it
 /// ambiguous in code that glob-imports both modules.
 fn declares(contract: &Contract, name: &str) -> bool {
-    let mut operations = contract.operations.iter().chain(&contract.webhooks.operations);
+    let mut operations = contract.all_operations();
     let mut services = contract.services.iter().chain(&contract.webhooks.services);
     contract.types.iter().any(|(_, definition)| definition.name.rust == name)
         || contract.problems.iter().any(|problem| problem.rust == name)

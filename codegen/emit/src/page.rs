@@ -2,7 +2,6 @@
 
 use counterpart_model::{
     Contract, Docs, ErrorKind, Gate, GateId, Operation, OutsideAnswer, Problem, ProblemId, Served,
-    Status,
 };
 
 /// Returns the page about a contract.
@@ -110,7 +109,7 @@ fn error_rows(contract: &Contract) -> Vec<Vec<String>> {
             operation.errors.iter().filter(|case| !matches!(case.kind, ErrorKind::Coded(_)));
         others.map(|case| {
             let meaning = meaning(&case.docs).unwrap_or_default();
-            vec![String::new(), status(case.status), code(&operation.names.wire), meaning]
+            vec![String::new(), case.status.key(), code(&operation.names.wire), meaning]
         })
     });
     coded.chain(others).collect()
@@ -118,14 +117,6 @@ fn error_rows(contract: &Contract) -> Vec<Vec<String>> {
 
 pub(crate) fn meaning(docs: &Docs) -> Option<String> {
     docs.description.as_deref().or(docs.summary.as_deref()).map(one_line)
-}
-
-fn status(status: Status) -> String {
-    match status {
-        Status::Exact(number) => number.to_string(),
-        Status::Range(hundreds) => format!("{hundreds}XX"),
-        Status::Default => "default".to_owned(),
-    }
 }
 
 /// The operations that document a problem.

@@ -6,8 +6,7 @@ use counterpart_model::Status;
 pub(crate) fn literal(status: Status) -> String {
     match status {
         Status::Exact(number) => number.to_string(),
-        Status::Range(hundreds) => format!("\"{hundreds}XX\""),
-        Status::Default => "\"default\"".to_owned(),
+        Status::Range(_) | Status::Default => format!("\"{}\"", status.key()),
     }
 }
 
@@ -17,8 +16,7 @@ pub(crate) fn sentence(status: Status) -> String {
         Status::Exact(number) => {
             phrase(number).map_or(number.to_string(), |phrase| format!("{number} {phrase}"))
         }
-        Status::Range(hundreds) => format!("{hundreds}XX"),
-        Status::Default => "default".to_owned(),
+        Status::Range(_) | Status::Default => status.key(),
     }
 }
 

@@ -1,6 +1,8 @@
 //! Descriptions for items that have none of their own, from their neighbors in the contract.
 
-use counterpart_model::{Content, Contract, Docs, ErrorKind, Media, Shape, Type, TypeId, Types};
+use counterpart_model::{Contract, Docs, ErrorKind, Media, Shape, Type, TypeId, Types};
+
+use crate::operations::value_type;
 
 /// Gives a property, parameter or body the description of the schema that it refers to, and tells
 /// of an inline schema where it is used.
@@ -12,7 +14,7 @@ pub(super) fn complete(contract: &mut Contract) {
             inherit(&mut parameter.docs, &parameter.ty, types);
         }
         if let Some(body) = &mut operation.body
-            && let Some(ty) = body.media.iter().find_map(value_of)
+            && let Some(ty) = body.media.iter().find_map(|media| value_type(&media.content))
         {
             inherit(&mut body.docs, ty, types);
         }
@@ -53,7 +55,7 @@ fn places(contract: &Contract) -> Vec<(Type, String)> {
     for operation in contract.all_operations() {
         let name = &operation.names.wire;
         let mut add = |media: &[Media], place: &str| {
-            let values = media.iter().filter_map(value_of);
+            let values = media.iter().filter_map(|media| value_type(&media.content));
             places.extend(values.map(|ty| (ty.clone(), format!("the `{name}` {place} body"))));
         };
         add(operation.body.as_ref().map_or(&[], |body| &body.media), "request");
@@ -96,17 +98,5 @@ fn locate(ty: &Type, place: &str, types: &mut Types) {
             }
         }
         _ => {}
-    }
-}
-
-fn value_of(media: &Media) -> Option<&Type> {
-    match &media.content {
-        Content::Json(ty)
-        | Content::Text(ty)
-        | Content::Form { ty, .. }
-        | Content::Xml { ty, .. }
-        | Content::EventStream(ty)
-        | Content::JsonLines(ty) => Some(ty),
-        Content::Multipart(_) | Content::Bytes | Content::Empty => None,
     }
 }

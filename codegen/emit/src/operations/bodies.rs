@@ -102,14 +102,9 @@ fn declare_multipart(name: &str, parts: &[Part], scope: &mut Scope<'_>) -> Decla
 }
 
 fn kind(part: &Part, scope: &Scope<'_>) -> Kind {
-    let kind = match &part.content {
-        Content::Text(ty)
-        | Content::Json(ty)
-        | Content::Form { ty, .. }
-        | Content::Xml { ty, .. }
-        | Content::EventStream(ty)
-        | Content::JsonLines(ty) => Kind::of(ty, scope),
-        Content::Bytes | Content::Multipart(_) | Content::Empty => Kind::file(),
+    let kind = match content::value_type(&part.content) {
+        Some(ty) => Kind::of(ty, scope),
+        None => Kind::file(),
     };
     if part.repeated { kind.repeated() } else { kind }
 }
@@ -121,16 +116,9 @@ fn settable<'p>(part: &'p Part, entry: &Entry, scope: &mut Scope<'_>) -> Option<
         let conversion = ".unwrap_or_default()".to_owned();
         return Some(Settable { conversion, ..Settable::plain(field, list.to_owned()) });
     }
-    Some(match &part.content {
-        Content::Text(ty)
-        | Content::Json(ty)
-        | Content::Form { ty, .. }
-        | Content::Xml { ty, .. }
-        | Content::EventStream(ty)
-        | Content::JsonLines(ty) => Settable::new(field, ty, scope),
-        Content::Bytes | Content::Multipart(_) | Content::Empty => {
-            Settable::plain(field, scope.import("counterpart::Body"))
-        }
+    Some(match content::value_type(&part.content) {
+        Some(ty) => Settable::new(field, ty, scope),
+        None => Settable::plain(field, scope.import("counterpart::Body")),
     })
 }
 

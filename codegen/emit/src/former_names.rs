@@ -9,7 +9,9 @@ use std::collections::BTreeMap;
 
 use counterpart_model::interface::Difference;
 use counterpart_model::references::in_type;
-use counterpart_model::{Contract, Definition, Shape, Type, TypeId, Types};
+use counterpart_model::{
+    Contract, Definition, Shape, TaggedUnion, Type, TypeId, Types, UntaggedUnion,
+};
 
 use crate::emit::arranged;
 use crate::options::{Settings, Sides};
@@ -26,8 +28,7 @@ pub fn keeps_items(
     sides: Sides,
 ) -> bool {
     let new = arranged(merged, settings, sides).types;
-    let plain = Settings { former_names: BTreeMap::new(), ..settings.clone() };
-    let old = arranged(unmerged, &plain, sides).types;
+    let old = arranged(unmerged, settings, sides).types;
 
     let mut by_name = BTreeMap::new();
     for (id, Definition { name, choices, .. }) in new.iter() {
@@ -53,11 +54,9 @@ fn items(types: &Types, id: TypeId, map: impl Fn(TypeId) -> TypeId) -> BTreeMap<
             object.members.iter().map(|one| (&*one.name.rust, one.ty.clone())).collect()
         }
         Shape::Enum(set) => set.variants.iter().map(|one| (&*one.rust, Type::Null)).collect(),
-        Shape::Tagged(union) => {
-            union.variants.iter().map(|one| (&*one.rust, one.ty.clone())).collect()
-        }
-        Shape::Untagged(union) => {
-            union.variants.iter().map(|one| (&*one.rust, one.ty.clone())).collect()
+        Shape::Tagged(TaggedUnion { variants, .. })
+        | Shape::Untagged(UntaggedUnion { variants, .. }) => {
+            variants.iter().map(|one| (&*one.rust, one.ty.clone())).collect()
         }
         Shape::Newtype(ty) | Shape::Alias(ty) => [("0", ty.clone())].into(),
     };

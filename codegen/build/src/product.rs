@@ -322,7 +322,7 @@ impl Product {
 
     /// Counts the diagnostics with the given severity.
     pub fn count(&self, severity: Severity) -> usize {
-        self.diagnostics.iter().filter(|diagnostic| diagnostic.severity == severity).count()
+        self.diagnostics.count(severity)
     }
 }
 

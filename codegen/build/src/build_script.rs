@@ -5,7 +5,7 @@ use std::path::{Path, PathBuf};
 
 use counterpart_diagnostic::Severity;
 use counterpart_diagnostic::codes;
-use counterpart_diagnostic::render::{self, Style};
+use counterpart_diagnostic::render;
 use counterpart_model::interface::Difference;
 
 use crate::build::Build;
@@ -66,7 +66,7 @@ impl Build {
         let product = generation.product();
         let input = self.first_input().display();
         if product.has_errors() {
-            let text = render::text(&product.diagnostics, &product.sources, Style::Plain);
+            let text = product.diagnostics_text();
             return Err(format!("{input} has errors\n{text}"));
         }
         let package = std::env::var_os("CARGO_MANIFEST_DIR").map(PathBuf::from);

@@ -5,6 +5,7 @@ use std::collections::BTreeSet;
 use std::io;
 use std::path::PathBuf;
 
+use counterpart_diagnostic::render::{self, Style};
 use counterpart_diagnostic::{Diagnostic, Diagnostics, Severity, Sources, Span, codes};
 use counterpart_emit::crate_root::RootAttributes;
 use counterpart_emit::outline::Outline;
@@ -323,6 +324,11 @@ impl Product {
     /// Counts the diagnostics with the given severity.
     pub fn count(&self, severity: Severity) -> usize {
         self.diagnostics.count(severity)
+    }
+
+    /// Renders the diagnostics without colors.
+    pub(crate) fn diagnostics_text(&self) -> String {
+        render::text(&self.diagnostics, &self.sources, Style::Plain)
     }
 }
 

@@ -4,8 +4,6 @@ use std::collections::BTreeMap;
 use std::fmt;
 use std::path::{Path, PathBuf};
 
-use counterpart_diagnostic::render::{self, Style};
-
 use crate::config::{
     PinChange, SavedCrate, check_saved_runtimes, mixed_runtimes_warning, runtime_warning,
     saved_crates, source_of_this_library,
@@ -163,7 +161,7 @@ impl GeneratedWorkspace {
         let sound = self.products().filter(|product| !product.is_faulty());
         let notes = self.notes.iter().map(|note| format!("note: {note}\n"));
         let warnings = self.warnings.iter().map(|warning| format!("warning: {warning}\n"));
-        sound.map(diagnostics_text).chain(notes).chain(warnings).collect()
+        sound.map(Product::diagnostics_text).chain(notes).chain(warnings).collect()
     }
 
     /// Returns the lines that `counterpart generate` prints about each contract's changes since its
@@ -196,7 +194,7 @@ impl GeneratedWorkspace {
                     if product.is_faulty() {
                         report(format!(
                             "the contract has errors\n{}",
-                            diagnostics_text(product).trim_end()
+                            product.diagnostics_text().trim_end()
                         ));
                     }
                     // A broken reference only skips a part, and the command writes the rest too.
@@ -228,7 +226,3 @@ impl fmt::Debug for WorkspaceError {
 }
 
 impl std::error::Error for WorkspaceError {}
-
-fn diagnostics_text(product: &Product) -> String {
-    render::text(&product.diagnostics, &product.sources, Style::Plain)
-}

@@ -1,6 +1,5 @@
 //! The errors that a contract declares, with the names that records and reports have for them.
 
-use counterpart_diagnostic::render::{self, Style};
 use counterpart_emit::Sides;
 use counterpart_model::{Contract, ErrorCase, ErrorKind, FaultAnswer, rpc};
 
@@ -40,7 +39,7 @@ impl Declared {
         let name = build.contract_name();
         let product = &generation.product;
         if product.has_errors() {
-            let text = render::text(&product.diagnostics, &product.sources, Style::Plain);
+            let text = product.diagnostics_text();
             return Err(UsageError(format!(
                 "the `{name}` contract has errors\n{}",
                 text.trim_end()

@@ -7,7 +7,6 @@ use std::collections::BTreeMap;
 use std::fs;
 use std::path::Path;
 
-use counterpart_diagnostic::render::{self, Style};
 use counterpart_emit::{File, Settings, Sides};
 use counterpart_model::{Contract, Shape, TypeId};
 
@@ -57,7 +56,7 @@ impl<'b> Lender<'b> {
         let dialect = generation.dialect;
         let mut product = generation.into_product();
         let Some(contract) = product.contract.take().filter(|_| !product.has_errors()) else {
-            let text = render::text(&product.diagnostics, &product.sources, Style::Plain);
+            let text = product.diagnostics_text();
             return Err(failure(text.trim_end()));
         };
         if !product.documents.iter().any(|document| real_path(document) == real_path(file)) {

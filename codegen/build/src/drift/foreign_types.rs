@@ -40,8 +40,7 @@ fn borrowed_properties(build: &Build, product: &Product, copy: &Contract) -> Opt
     let contract = product.contract.as_ref().filter(|_| !build.extern_schemas.is_empty())?;
     // The dialect only affects error messages, and generation has already succeeded.
     let source = (contract, Dialect::Swagger);
-    let (settings, _) =
-        extern_schemas::find(build, source, product, build.options(None).enums).ok()?;
+    let (settings, _) = extern_schemas::find(build, source, product).ok()?;
     let arranged = counterpart_emit::arranged(contract, &settings, build.sides);
     let imported = definitions(&arranged).filter(|one| one.choices.import.is_some());
     let imported: HashSet<Span> = imported.map(|one| one.origin.span).collect();

@@ -71,9 +71,8 @@ impl<'b> Lender<'b> {
             check_current(borrower, directory, &product.files, module)?;
         }
 
-        let enums = build.options(None).enums;
         let own_dialect = dialect.ok_or_else(|| failure("the document has no version"))?;
-        let (settings, _) = super::find(&build, (&contract, own_dialect), &product, enums)?;
+        let (settings, _) = super::find(&build, (&contract, own_dialect), &product)?;
         let schemas = named_schemas(&contract, &product.sources);
         Ok(Some(Self { module, build, contract, settings, dialect, schemas }))
     }

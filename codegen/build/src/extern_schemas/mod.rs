@@ -12,7 +12,7 @@ use std::path::{Path, PathBuf};
 
 use counterpart_diagnostic::{SourceId, Sources};
 use counterpart_document::load::Workspace;
-use counterpart_emit::{Enums, SchemaCrate, Settings};
+use counterpart_emit::{SchemaCrate, Settings};
 use counterpart_model::{Contract, Definition, TypeId};
 
 use self::contract_crate::Lender;
@@ -40,7 +40,6 @@ pub(crate) fn find(
     build: &Build,
     (contract, dialect): (&Contract, Dialect),
     product: &Product,
-    enums: Enums,
 ) -> Result<(Settings, Vec<String>), String> {
     let mut settings = build.settings();
     let mut notes = Vec::new();
@@ -86,6 +85,7 @@ pub(crate) fn find(
         notes.extend(note_on_local_types(&local, &unfit(file.module)));
         crates.push(SchemaCrate { module: file.module, contract: &file.contract, schemas });
     }
+    let enums = build.options(None).enums;
     settings.shared = counterpart_emit::shared_types(contract, &crates, &settings, enums).map_err(
         |mut messages| {
             messages.extend(files.iter().filter_map(|file| file.advice_on_dialect(dialect)));

@@ -230,7 +230,7 @@ impl Stages for OpenApi {
             return Outline::default();
         }
         let contract = (&self.model.contract, self.dialect);
-        let found = extern_schemas::find(build, contract, product, options.enums);
+        let found = extern_schemas::find(build, contract, product);
         let (mut settings, notes) = found.unwrap_or_else(|message| {
             self.refusal = Some(UsageError(message));
             (build.settings(), Vec::new())

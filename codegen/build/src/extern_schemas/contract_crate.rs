@@ -26,7 +26,7 @@ pub(super) struct Lender<'b> {
     build: Build,
     contract: Contract,
     settings: Settings,
-    dialect: Option<Dialect>,
+    dialect: Dialect,
     schemas: BTreeMap<Place, TypeId>,
 }
 
@@ -71,8 +71,8 @@ impl<'b> Lender<'b> {
             check_current(borrower, directory, &product.files, module)?;
         }
 
-        let own_dialect = dialect.ok_or_else(|| failure("the document has no version"))?;
-        let (settings, _) = super::find(&build, (&contract, own_dialect), &product)?;
+        let dialect = dialect.ok_or_else(|| failure("the document has no version"))?;
+        let (settings, _) = super::find(&build, (&contract, dialect), &product)?;
         let schemas = named_schemas(&contract, &product.sources);
         Ok(Some(Self { module, build, contract, settings, dialect, schemas }))
     }
@@ -89,7 +89,7 @@ impl<'b> Lender<'b> {
         let module = self.module;
         // Conversion moves the lender's `definitions`, but not ours. Matching them up would remove
         // types that released crates declare.
-        let is_moved = self.dialect == Some(Dialect::Swagger) && dialect != Dialect::Swagger;
+        let is_moved = self.dialect == Dialect::Swagger && dialect != Dialect::Swagger;
         let mut schemas = BTreeMap::new();
         let mut local = Vec::new();
         for (place, id) in places {
@@ -134,19 +134,20 @@ impl<'b> Lender<'b> {
 
     fn help(&self, borrower: &Build, of_borrower: Dialect) -> String {
         let module = self.module;
-        match self.dialect.filter(|own| *own != of_borrower) {
-            Some(own) => format!(
+        let own = self.dialect;
+        if own != of_borrower {
+            format!(
                 "\n  help: `{module}` reads its schemas as {own}, but this contract reads them as \
                  {of_borrower}; use the same version in both documents"
-            ),
-            None if self.build.merges_files != borrower.merges_files => {
-                format!("\n  help: {}", advice_on_merging(module))
-            }
-            None => format!(
+            )
+        } else if self.build.merges_files != borrower.merges_files {
+            format!("\n  help: {}", advice_on_merging(module))
+        } else {
+            format!(
                 "\n  help: give both crates the same `words`, and the same `formats` entries for \
                  this schema's formats; if an overlay of `{module}` changes the schema, make that \
                  change in the document instead"
-            ),
+            )
         }
     }
 }

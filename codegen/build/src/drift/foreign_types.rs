@@ -55,7 +55,7 @@ fn borrowed_properties(build: &Build, product: &Product, copy: &Contract) -> Opt
 
 /// Returns the positions of the schemas that custom types replace, and of everything inside them.
 fn custom_parts(build: &Build, copy: &Contract) -> Vec<Span> {
-    let custom = build.settings().schema_types;
+    let custom = &build.own.schemas;
     let mut spans = Vec::new();
     for schema in definitions(copy).filter(|one| custom.contains_key(&one.name.wire)) {
         let inside = format!("{}/", schema.origin.pointer);

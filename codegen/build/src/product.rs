@@ -211,12 +211,6 @@ impl Generation {
         &self.published_versions
     }
 
-    /// Returns true if the contract has published versions, but the current one isn't among them.
-    #[doc(hidden)]
-    pub fn is_unpublished(&self) -> bool {
-        !self.published_versions.is_empty() && !self.is_published
-    }
-
     /// Returns the verdict on the changes since the last published version. This requires a
     /// published version and a [`judged`](crate::Build::judged) build.
     pub fn verdict(&self) -> Option<&Verdict> {

@@ -88,8 +88,8 @@ impl Generation {
     /// has lapsed.
     #[doc(hidden)]
     pub fn unpublished_note(&self, folder: &Path) -> Option<String> {
-        let version =
-            self.version().filter(|_| self.is_unpublished() && !self.product.has_errors())?;
+        let is_unpublished = !self.published_versions.is_empty() && !self.is_published;
+        let version = self.version().filter(|_| is_unpublished && !self.product.has_errors())?;
         let mut files = self.product.files.clone();
         write::spare_inputs(folder, &mut files, &self.product.documents);
         let mut difference = write::compare(folder, &files).ok()?;

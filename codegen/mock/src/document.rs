@@ -10,9 +10,10 @@ use counterpart_build::{DocumentInput, LoadedDocument};
 use counterpart_diagnostic::codes::{load, resolve};
 use counterpart_diagnostic::render::{self, Style};
 use counterpart_diagnostic::{Diagnostic, Diagnostics, Severity};
-use counterpart_document::load::{Files, Node, Workspace};
+use counterpart_document::load::{Files, Node};
 use counterpart_document::resolve::Resolver;
 use counterpart_model::{Content, JsonForm, Media, Origin, RequestBody};
+use counterpart_openapi::node_at;
 
 use crate::check::DefinitionRules;
 use crate::gaps::{self, Gap};
@@ -103,11 +104,6 @@ impl Deref for Document {
 fn is_broken_reference(found: &Diagnostic) -> bool {
     found.severity == Severity::Skipped
         && [load::ALL, resolve::ALL].iter().any(|codes| codes.contains(&found.code))
-}
-
-/// The place in the document that a part of the model comes from.
-pub(crate) fn node_at<'w>(workspace: &'w Workspace, origin: &Origin) -> Option<Node<'w>> {
-    workspace.document(origin.span.source)?.root().at(&origin.pointer)
 }
 
 /// The target of the `$ref` in a node, if it has one.

@@ -10,11 +10,11 @@ use counterpart_model::{
     Additional, Content, Contract, ErrorKind, Media, Operation, Origin, Parameter, ParameterStyle,
     Shape, Type, Types,
 };
+use counterpart_openapi::node_at;
 use counterpart_values::resources::percent_decoded;
 use counterpart_values::{Side, Validator, Violation, json};
 use serde_json::Value;
 
-use crate::document::node_at;
 use crate::state::{typed, variant};
 use crate::values::examples_of;
 

@@ -101,9 +101,7 @@ fn complete(contract: &mut Contract, workspace: &Workspace) {
 fn identify(ty: &mut Type, origin: &Origin, workspace: &Workspace) {
     let ty = if let Type::Nullable(inner) = ty { &mut **inner } else { ty };
     let Type::Array(array) = ty else { return };
-    let schema = workspace
-        .document(origin.span.source)
-        .and_then(|document| document.root().at(&origin.pointer));
+    let schema = counterpart_openapi::node_at(workspace, origin);
     let get = |name: &str| schema.and_then(|schema| schema.get(name));
     let keys = get("x-kubernetes-list-map-keys").into_iter().flat_map(Node::items);
     array.unique_by = keys.filter_map(Node::as_str).map(str::to_owned).collect();

@@ -91,7 +91,7 @@ struct Reader<'r, 'w> {
 
 impl<'w> Reader<'_, 'w> {
     fn node(&self, origin: &Origin) -> Option<Node<'w>> {
-        self.resolver.workspace().document(origin.span.source)?.root().at(&origin.pointer)
+        crate::node_at(self.resolver.workspace(), origin)
     }
 
     fn keep(&mut self, origin: &Origin, details: Details) {

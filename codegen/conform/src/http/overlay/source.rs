@@ -104,7 +104,7 @@ impl<'w> Source<'w> {
     pub(super) fn step(&self, schema: Node<'w>) -> Option<Node<'w>> {
         let resolved =
             self.resolver.follow(schema, Position::Schema, &mut Diagnostics::default())?;
-        resolved.is_reference().then(|| resolved.through.get(1).copied().unwrap_or(resolved.node))
+        resolved.is_reference().then(|| resolved.direct_target())
     }
 
     /// Overlays do not reach the files to which the document refers.

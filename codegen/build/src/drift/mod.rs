@@ -28,6 +28,7 @@ use counterpart_emit::{File, Sides};
 
 use self::advice::{Outcome, RUN_DIFF};
 use crate::build::Build;
+use crate::language::count;
 use crate::output::generated_files::had_copy;
 use crate::product::{Generation, Product};
 use crate::write;
@@ -65,10 +66,7 @@ impl Build {
         };
         let (mut lines, counted) = lines(changes, self, product);
 
-        let subject = match counted {
-            1 => "1 change".to_owned(),
-            _ => format!("{counted} changes"),
-        };
+        let subject = count(counted, "change");
         // A published version has its own list of all changes.
         let is_counted = counted > 0 && product.changes.is_none();
         if lines.is_empty() {
@@ -198,8 +196,7 @@ impl Line {
         let sentence = self.sentences.first().map_or("", String::as_str);
         let places = match self.sentences.len() {
             0 | 1 => String::new(),
-            2 => " (and in 1 more place)".to_owned(),
-            count => format!(" (and in {} more places)", count - 1),
+            all => format!(" (and in {})", count(all - 1, "more place")),
         };
         let advice = self.advice.first().filter(|_| self.advice.len() == 1);
         let advice = advice.map_or("check the code that sends or receives it", String::as_str);

@@ -157,6 +157,6 @@ impl fmt::Display for Language {
 }
 
 /// `1 service`, `2 services`
-fn count(number: usize, noun: &str) -> String {
+pub(crate) fn count(number: usize, noun: &str) -> String {
     format!("{number} {noun}{}", if number == 1 { "" } else { "s" })
 }

@@ -10,6 +10,7 @@ use prost_reflect::{
 };
 
 use crate::lower::option_value;
+use crate::options::text;
 
 /// The full name of the option.
 pub(crate) const OPTION: &str = "google.api.http";
@@ -213,11 +214,4 @@ fn field(message: &MessageDescriptor, name: &str) -> Result<FieldDescriptor, Str
     message
         .get_field_by_name(name)
         .ok_or_else(|| format!("`{}` has no field `{name}`", message.full_name()))
-}
-
-fn text(message: &DynamicMessage, name: &str) -> String {
-    message
-        .get_field_by_name(name)
-        .and_then(|value| value.as_str().map(str::to_owned))
-        .unwrap_or_default()
 }

@@ -126,7 +126,7 @@ fn said(
     options.get_extension(extension).as_message().cloned()
 }
 
-fn text(said: &DynamicMessage, field: &str) -> String {
+pub(crate) fn text(said: &DynamicMessage, field: &str) -> String {
     said.get_field_by_name(field)
         .and_then(|value| value.as_str().map(str::to_owned))
         .unwrap_or_default()

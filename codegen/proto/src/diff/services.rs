@@ -12,7 +12,7 @@ use super::usage::Usage;
 use super::version::Version;
 use super::{Comparison, declared, rules};
 use crate::lower::option_value;
-use crate::options::flag;
+use crate::options::{flag, text};
 
 /// Groups of differences, each with the direction in which its data is sent.
 pub(super) fn differences(comparison: &Comparison<'_>) -> Vec<(Usage, Vec<Difference>)> {
@@ -211,12 +211,6 @@ fn routes(method: &MethodDescriptor) -> BTreeSet<String> {
 }
 
 fn route(rule: &DynamicMessage) -> String {
-    let text = |message: &DynamicMessage, name: &str| {
-        message
-            .get_field_by_name(name)
-            .and_then(|value| value.as_str().map(str::to_owned))
-            .unwrap_or_default()
-    };
     let mut target = String::new();
     let mut bodies = String::new();
     for (field, value) in rule.fields() {

@@ -96,8 +96,8 @@ pub fn served<'s>(services: impl IntoIterator<Item = &'s ServiceDescriptor>) -> 
 /// A method without the option has `POST /package.Service/Method`, with the whole request as its
 /// body.
 pub fn bindings(method: &MethodDescriptor) -> Vec<Result<Binding, String>> {
-    let options = method.options();
-    let Some(first) = option_value(&options, OPTION).and_then(Value::as_message) else {
+    let rules = http_rules(method);
+    if rules.is_empty() {
         let path = format!("/{}/{}", method.parent_service().full_name(), method.name());
         let rule = Rule {
             http_method: "POST".to_owned(),
@@ -106,6 +106,15 @@ pub fn bindings(method: &MethodDescriptor) -> Vec<Result<Binding, String>> {
             response_body: String::new(),
         };
         return vec![rule.resolve(method)];
+    }
+    rules.iter().map(|rule| Rule::read(rule)?.resolve(method)).collect()
+}
+
+/// Returns a method's `google.api.http` option, followed by its `additional_bindings`.
+pub(crate) fn http_rules(method: &MethodDescriptor) -> Vec<DynamicMessage> {
+    let options = method.options();
+    let Some(first) = option_value(&options, OPTION).and_then(Value::as_message) else {
+        return Vec::new();
     };
     let more = first.get_field_by_name("additional_bindings");
     let more = more
@@ -114,7 +123,7 @@ pub fn bindings(method: &MethodDescriptor) -> Vec<Result<Binding, String>> {
         .unwrap_or_default()
         .iter()
         .filter_map(Value::as_message);
-    std::iter::once(first).chain(more).map(|rule| Rule::read(rule)?.resolve(method)).collect()
+    std::iter::once(first).chain(more).cloned().collect()
 }
 
 /// A `google.api.HttpRule` as it is written.

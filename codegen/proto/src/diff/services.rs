@@ -11,7 +11,7 @@ use super::field_types::{Fit, fit};
 use super::usage::Usage;
 use super::version::Version;
 use super::{Comparison, declared, rules};
-use crate::lower::option_value;
+use crate::http::http_rules;
 use crate::options::{flag, text};
 
 /// Groups of differences, each with the direction in which its data is sent.
@@ -196,18 +196,7 @@ fn idempotency(method: &MethodDescriptor) -> (u8, &'static str) {
 
 /// The routes of `google.api.http`: `POST /v1/orders, body: *`.
 fn routes(method: &MethodDescriptor) -> BTreeSet<String> {
-    let options = method.options();
-    let Some(first) = option_value(&options, "google.api.http").and_then(Value::as_message) else {
-        return BTreeSet::new();
-    };
-    let more = first.get_field_by_name("additional_bindings");
-    let more = more
-        .as_deref()
-        .and_then(Value::as_list)
-        .unwrap_or_default()
-        .iter()
-        .filter_map(Value::as_message);
-    more.chain([first]).map(route).collect()
+    http_rules(method).iter().map(route).collect()
 }
 
 fn route(rule: &DynamicMessage) -> String {

@@ -22,13 +22,13 @@ pub(super) enum Family {
 pub(super) fn essence(text: &str) -> Option<String> {
     let essence = lowercase_essence(text);
     let (kind, subtype) = essence.split_once('/')?;
-    let token = |text: &str| {
-        !text.is_empty()
-            && text
-                .bytes()
-                .all(|byte| byte.is_ascii_alphanumeric() || b"!#$%&'*+-.^_`|~".contains(&byte))
-    };
-    (token(kind) && token(subtype)).then_some(essence)
+    (is_token(kind) && is_token(subtype)).then_some(essence)
+}
+
+/// Returns true for a token of RFC 9110.
+pub(super) fn is_token(text: &str) -> bool {
+    let is_allowed = |byte: u8| byte.is_ascii_alphanumeric() || b"!#$%&'*+-.^_`|~".contains(&byte);
+    !text.is_empty() && text.bytes().all(is_allowed)
 }
 
 pub(super) fn family(essence: &str) -> Family {

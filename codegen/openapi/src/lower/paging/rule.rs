@@ -1,6 +1,7 @@
 //! A rule for pages, as the user writes it.
 
 use super::fit::path_of;
+use crate::lower::media_type::is_token;
 use counterpart_formats::json_pointer::is_json_pointer;
 use counterpart_model::{ListEnd, PageInput};
 use serde::{Deserialize, Deserializer, Serialize};
@@ -299,7 +300,7 @@ impl PageRule {
         if self.next.is_some() && self.next_header.is_some() {
             faults.push("cannot set both `next` and `next-header`; remove one".to_owned());
         }
-        if let Some(name) = self.next_header.as_deref().filter(|name| !is_header_name(name)) {
+        if let Some(name) = self.next_header.as_deref().filter(|name| !is_token(name)) {
             faults.push(format!("`{name}` in `next-header` is not a valid header name"));
         }
         for (key, text) in self.texts() {
@@ -315,12 +316,6 @@ impl PageRule {
         }
         faults
     }
-}
-
-/// Returns true for a token of RFC 9110.
-fn is_header_name(name: &str) -> bool {
-    let is_allowed = |byte: u8| byte.is_ascii_alphanumeric() || b"!#$%&'*+-.^_`|~".contains(&byte);
-    !name.is_empty() && name.bytes().all(is_allowed)
 }
 
 /// The keys that a style has in addition to those of all styles.

@@ -80,10 +80,10 @@ fn both_values<'a>(
     }
 }
 
-fn extend_new<T: PartialEq + Copy>(into: &mut Vec<T>, from: &[T]) {
+fn extend_new<T: PartialEq + Clone>(into: &mut Vec<T>, from: &[T]) {
     for item in from {
         if !into.contains(item) {
-            into.push(*item);
+            into.push(item.clone());
         }
     }
 }
@@ -158,11 +158,7 @@ impl TextFacts<'_> {
 
 impl ArrayFacts<'_> {
     fn absorb(&mut self, other: &Self) {
-        for part in &other.parts {
-            if !self.parts.contains(part) {
-                self.parts.push(part.clone());
-            }
-        }
+        extend_new(&mut self.parts, &other.parts);
         self.min = higher(self.min, other.min);
         self.max = lower(self.max, other.max);
         self.unique |= other.unique;
@@ -172,11 +168,7 @@ impl ArrayFacts<'_> {
 
 impl ObjectFacts<'_> {
     fn absorb(&mut self, other: &Self) {
-        for part in &other.parts {
-            if !self.parts.contains(part) {
-                self.parts.push(part.clone());
-            }
-        }
+        extend_new(&mut self.parts, &other.parts);
         let known: HashSet<Node<'_>> = self.required.iter().copied().collect();
         self.required.extend(other.required.iter().filter(|node| !known.contains(node)));
         self.min = higher(self.min, other.min);

@@ -1,5 +1,6 @@
 //! The schemas that a part of a document refers to.
 
+use std::borrow::Borrow;
 use std::collections::BTreeSet;
 
 use openapiv3::{
@@ -58,17 +59,10 @@ fn of_media(media: &MediaType, found: &mut BTreeSet<String>) {
     }
 }
 
-fn of_reference_or(schema: &ReferenceOr<Schema>, found: &mut BTreeSet<String>) {
+fn of_reference_or(schema: &ReferenceOr<impl Borrow<Schema>>, found: &mut BTreeSet<String>) {
     match schema {
         ReferenceOr::Reference { reference } => of_reference(reference, found),
-        ReferenceOr::Item(schema) => of_schema(schema, found),
-    }
-}
-
-fn of_boxed(schema: &ReferenceOr<Box<Schema>>, found: &mut BTreeSet<String>) {
-    match schema {
-        ReferenceOr::Reference { reference } => of_reference(reference, found),
-        ReferenceOr::Item(schema) => of_schema(schema, found),
+        ReferenceOr::Item(schema) => of_schema(schema.borrow(), found),
     }
 }
 
@@ -79,13 +73,13 @@ fn of_reference(reference: &str, found: &mut BTreeSet<String>) {
 fn of_schema(schema: &Schema, found: &mut BTreeSet<String>) {
     match &schema.schema_kind {
         SchemaKind::Type(Type::Object(object)) => {
-            object.properties.values().for_each(|member| of_boxed(member, found));
+            object.properties.values().for_each(|member| of_reference_or(member, found));
             if let Some(AdditionalProperties::Schema(values)) = &object.additional_properties {
                 of_reference_or(values, found);
             }
         }
         SchemaKind::Type(Type::Array(array)) => {
-            array.items.iter().for_each(|items| of_boxed(items, found));
+            array.items.iter().for_each(|items| of_reference_or(items, found));
         }
         SchemaKind::OneOf { one_of: variants }
         | SchemaKind::AllOf { all_of: variants }

@@ -13,7 +13,7 @@ use prost_reflect::{
 use super::usage::Uses;
 use crate::Model;
 use crate::compile::is_own;
-use crate::lower::option_value;
+use crate::lower::{option_value, value_kind};
 use crate::place::FilePlaces;
 
 pub(super) struct Version<'m> {
@@ -159,14 +159,6 @@ fn closure(mut waiting: Vec<Type>) -> BTreeMap<String, Type> {
         }
     }
     types
-}
-
-/// The kind of a field, or of the values of a map.
-pub(super) fn value_kind(field: &FieldDescriptor) -> Kind {
-    match field.kind() {
-        Kind::Message(entry) if field.is_map() => entry.map_entry_value_field().kind(),
-        kind => kind,
-    }
 }
 
 impl Type {

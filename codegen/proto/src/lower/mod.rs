@@ -30,6 +30,7 @@ use self::paths::Paths;
 pub(crate) use self::rules::{is_output_only, option_value};
 use self::selection::{Entries, Selected};
 use self::service_names::{ServiceName, service_names};
+pub(crate) use self::types::value_kind;
 use crate::Request;
 use crate::compile::Compiled;
 use crate::declarations::Declarations;

@@ -149,6 +149,14 @@ fn is_recursive(field: &FieldDescriptor) -> bool {
     false
 }
 
+/// The kind of a field, or of the values of a map.
+pub(crate) fn value_kind(field: &FieldDescriptor) -> Kind {
+    match field.kind() {
+        Kind::Message(entry) if field.is_map() => entry.map_entry_value_field().kind(),
+        kind => kind,
+    }
+}
+
 fn lower_type(lowering: &Lowering<'_>, field: &FieldDescriptor) -> (Cardinality, FieldKind) {
     if field.is_map()
         && let Kind::Message(entry) = field.kind()

@@ -1,11 +1,12 @@
 //! Query parameters: the fields of a request that are neither in its path nor in its body, as in
 //! `author.givenName`.
 
-use prost_reflect::{FieldDescriptor, Kind, MessageDescriptor, OneofDescriptor};
+use prost_reflect::{FieldDescriptor, MessageDescriptor, OneofDescriptor};
 use serde_json::{Value, json};
 
 use super::schemas::{Schemas, Syntax, Use, exclusion, paths_below};
 use crate::http::has_text_form;
+use crate::lower::value_kind;
 
 /// Each level can multiply the number of parameters.
 const MAX_DEPTH: usize = 4;
@@ -85,12 +86,12 @@ impl Level<'_> {
         let omitted = paths_below(&self.omitted, field);
         let name = format!("{}{}", self.prefix, field.json_name());
         let is_required = self.is_required && schemas.is_required(field, self.usage);
-        let value_kind = match field.kind() {
-            _ if omitted.iter().any(|path| path.is_empty()) => return Vec::new(),
-            _ if schemas.is_never_sent(field, self.usage) => return Vec::new(),
-            Kind::Message(entry) if field.is_map() => entry.map_entry_value_field().kind(),
-            kind => kind,
-        };
+        let is_omitted = omitted.iter().any(|path| path.is_empty());
+        if is_omitted || schemas.is_never_sent(field, self.usage) {
+            return Vec::new();
+        }
+
+        let value_kind = value_kind(field);
         if let Some(inner) = value_kind.as_message().filter(|inner| !has_text_form(inner)) {
             let is_too_deep = self.messages.len() == MAX_DEPTH || self.messages.contains(inner);
             if field.is_list()

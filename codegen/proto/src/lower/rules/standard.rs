@@ -3,11 +3,12 @@
 use counterpart_diagnostic::{Diagnostic, codes};
 use counterpart_formats::re2;
 use counterpart_model::rpc::{Field, Literal, Rule, RuleGroup, Scalar};
-use prost_reflect::{DynamicMessage, FieldDescriptor, Kind, Value};
+use prost_reflect::{DynamicMessage, FieldDescriptor, Value};
 
 use super::choice;
 use super::field::group_of;
 use super::findings::{Findings, Gap};
+use crate::lower::value_kind;
 
 /// What a rule is set to.
 #[derive(Clone, Copy)]
@@ -223,10 +224,7 @@ fn join_bounds(rules: &mut Vec<Rule>) {
 
 /// The sorted numbers of the enum of a field, or of its items or values.
 fn defined_numbers(field: &FieldDescriptor) -> Literal {
-    let kind = match field.kind() {
-        Kind::Message(entry) if field.is_map() => entry.map_entry_value_field().kind(),
-        kind => kind,
-    };
+    let kind = value_kind(field);
     let values = kind.as_enum().into_iter().flat_map(prost_reflect::EnumDescriptor::values);
     let numbers: std::collections::BTreeSet<i32> = values.map(|value| value.number()).collect();
     Literal::List(numbers.into_iter().map(|number| Literal::Integer(number.into())).collect())

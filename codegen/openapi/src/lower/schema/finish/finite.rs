@@ -62,9 +62,9 @@ fn has_finite_value(shape: &Shape, finite: &[bool]) -> bool {
             .iter()
             .filter(|member| member.presence == Presence::Required)
             .all(|member| ends(&member.ty, finite)),
-        Shape::Tagged(union) => union.variants.iter().any(|variant| ends(&variant.ty, finite)),
-        Shape::Untagged(union) => union.variants.iter().any(|variant| ends(&variant.ty, finite)),
-        Shape::Newtype(ty) | Shape::Alias(ty) => ends(ty, finite),
+        Shape::Tagged(_) | Shape::Untagged(_) | Shape::Newtype(_) | Shape::Alias(_) => {
+            children(shape).any(|ty| ends(ty, finite))
+        }
         Shape::Enum(_) => true,
     }
 }

@@ -69,18 +69,10 @@ pub(super) fn named(assertion: &Assertion, found: &mut Vec<TypeId>) {
 
 /// Visits all definitions that a shape contains by value, which excludes arrays, maps and boxes.
 pub(super) fn by_value(shape: &Shape, visit: &mut impl FnMut(TypeId)) {
-    match shape {
-        Shape::Object(object) => {
-            object.members.iter().for_each(|member| type_by_value(&member.ty, visit));
-        }
-        Shape::Tagged(union) => {
-            union.variants.iter().for_each(|variant| type_by_value(&variant.ty, visit));
-        }
-        Shape::Untagged(union) => {
-            union.variants.iter().for_each(|variant| type_by_value(&variant.ty, visit));
-        }
-        Shape::Newtype(ty) | Shape::Alias(ty) => type_by_value(ty, visit),
-        Shape::Enum(_) => {}
+    if let Shape::Object(object) = shape {
+        object.members.iter().for_each(|member| type_by_value(&member.ty, visit));
+    } else {
+        children(shape).for_each(|ty| type_by_value(ty, visit));
     }
 }
 

@@ -1,5 +1,6 @@
 //! Finds inline schemas with the same content. They become one type, with a name for each place.
 
+use crate::lower::schema::finish::children;
 use crate::lower::schema::reading::facts::Facts;
 use crate::lower::schema::{Hint, Schemas};
 use counterpart_model::references::{in_assertions, in_shape, in_type};
@@ -150,13 +151,9 @@ fn hash_of(content: &Content) -> u64 {
         Shape::Enum(values) => {
             values.variants.iter().for_each(|variant| text_of(&variant.value).hash(&mut hasher));
         }
-        Shape::Tagged(union) => {
-            union.variants.iter().for_each(|variant| text_of(&variant.ty).hash(&mut hasher));
+        Shape::Tagged(_) | Shape::Untagged(_) | Shape::Newtype(_) | Shape::Alias(_) => {
+            children(&content.shape).for_each(|ty| text_of(ty).hash(&mut hasher));
         }
-        Shape::Untagged(union) => {
-            union.variants.iter().for_each(|variant| text_of(&variant.ty).hash(&mut hasher));
-        }
-        Shape::Newtype(ty) | Shape::Alias(ty) => text_of(ty).hash(&mut hasher),
     }
     content.assertions.len().hash(&mut hasher);
     hasher.finish()

@@ -86,7 +86,7 @@ fn one<'a>(
             None => answers.errors.push(open(lowering, site, answer)?),
         }
     } else {
-        answers.responses.push(success(lowering, site, answer)?);
+        answers.responses.push(with_content(lowering, site, answer)?);
     }
     Ok(())
 }
@@ -122,7 +122,8 @@ fn read<'a>(
     Ok(Answer { status, node, docs: resolved_docs(&resolved), origin: origin(node), headers, hint })
 }
 
-fn success<'a>(
+/// Completes a response by lowering its content.
+fn with_content<'a>(
     lowering: &mut Lowering<'a>,
     site: &Site<'a>,
     answer: Answer<'a>,
@@ -140,10 +141,8 @@ fn open<'a>(
     site: &Site<'a>,
     answer: Answer<'a>,
 ) -> Result<ErrorCase, Reported> {
-    let rust = status::variant(answer.status);
-    let media = contents(lowering, site, &answer)?;
-    let choice = choice(site, &rust, &media);
-    let Answer { status, docs, origin, headers, .. } = answer;
+    let Response { rust, status, docs, origin, headers, media, choice } =
+        with_content(lowering, site, answer)?;
     let kind = if media.is_empty() {
         ErrorKind::Bare { headers }
     } else {

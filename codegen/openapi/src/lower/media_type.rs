@@ -1,6 +1,7 @@
 //! Classifies media types.
 
 use counterpart_formats::media_type::lowercase_essence;
+use counterpart_model::{Content, Media};
 
 /// How a body is decoded.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -67,6 +68,14 @@ pub(super) fn words(essence: &str) -> String {
         ("text", "plain") => "text".to_owned(),
         (_, subtype) => subtype.to_owned(),
     }
+}
+
+/// Returns true for content that may be a stream, such as a file or events.
+pub(super) fn may_be_stream(media: &Media) -> bool {
+    matches!(
+        media.content,
+        Content::Bytes | Content::Multipart(_) | Content::EventStream(_) | Content::JsonLines(_)
+    )
 }
 
 #[cfg(test)]

@@ -2,6 +2,7 @@
 
 use super::super::body::{header, media};
 use super::super::context::{Lowering, Reported, origin, resolved_docs};
+use super::super::media_type::may_be_stream;
 use super::super::problem;
 use super::super::schema::Hint;
 use super::super::status;
@@ -10,8 +11,8 @@ use counterpart_diagnostic::{Diagnostic, codes};
 use counterpart_document::load::Node;
 use counterpart_model::interface::Difference;
 use counterpart_model::{
-    Content, Direction, Docs, ErrorCase, ErrorKind, HeaderField, Media, Method, Origin, Presence,
-    Response, Status,
+    Direction, Docs, ErrorCase, ErrorKind, HeaderField, Media, Method, Origin, Presence, Response,
+    Status,
 };
 
 const RESPONSE: &[&str] = &["description", "headers", "content", "links", "$ref", "summary"];
@@ -155,16 +156,7 @@ fn open<'a>(
 /// their own. Files and streams are left out: errors with such a body are reported as undocumented.
 fn as_error(site: &Site<'_>, response: &Response) -> Option<ErrorCase> {
     let Response { rust, status, docs, origin, headers, media: all, choice: _ } = response.clone();
-    let is_value = |media: &&Media| {
-        !matches!(
-            media.content,
-            Content::Bytes
-                | Content::Multipart(_)
-                | Content::EventStream(_)
-                | Content::JsonLines(_)
-        )
-    };
-    let media: Vec<Media> = all.iter().filter(is_value).cloned().collect();
+    let media: Vec<Media> = all.iter().filter(|media| !may_be_stream(media)).cloned().collect();
     let kind = match (all.is_empty(), media.is_empty()) {
         (true, _) => ErrorKind::Bare { headers },
         (false, true) => return None,

@@ -3,11 +3,12 @@
 use super::conventions::folded;
 use super::first::Hints;
 use super::rule::{PageRule, Style};
+use crate::lower::media_type::may_be_stream;
 use counterpart_diagnostic::nearest_name;
 use counterpart_formats::json_pointer::unescape;
 use counterpart_model::{
-    Content, Docs, HeaderField, Media, Member, Method, Operation, Origin, PageInput, Paging,
-    PagingStyle, Parameter, Place, Presence, PropertyPath, Type, Types,
+    Docs, HeaderField, Member, Method, Operation, Origin, PageInput, Paging, PagingStyle,
+    Parameter, Place, Presence, PropertyPath, Type, Types,
 };
 use std::collections::BTreeSet;
 
@@ -186,20 +187,11 @@ impl Trial<'_> {
         let method = self.operation.method;
         let follows_urls = matches!(self.rule.style, Style::Link | Style::NextUrl);
         let is_search = self.is_named || matches!(input, Some(PageInput::Body(_)));
-        let is_whole = |media: &Media| {
-            !matches!(
-                media.content,
-                Content::Bytes
-                    | Content::Multipart(_)
-                    | Content::EventStream(_)
-                    | Content::JsonLines(_)
-            )
-        };
         let reason = match method {
             _ if operation.policy.pass_through.is_some() => {
                 "it is a pass-through operation".to_owned()
             }
-            _ if !operation.body.iter().flat_map(|body| &body.media).all(is_whole) => {
+            _ if operation.body.iter().flat_map(|body| &body.media).any(may_be_stream) => {
                 "its request body may be a stream, which cannot be resent for each page".to_owned()
             }
             Method::Get => return Ok(()),

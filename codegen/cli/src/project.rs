@@ -3,7 +3,7 @@
 //! Cargo is not asked, because it fails as long as a member is missing, and may use the network.
 
 use std::collections::BTreeSet;
-use std::path::{Component, Path, PathBuf};
+use std::path::{Path, PathBuf};
 
 use counterpart_build::config::{self, Config, Owner, SavedCrate, Side, Workspace, is_boundary};
 
@@ -188,15 +188,7 @@ pub(crate) fn is_member_of_workspace(folder: &Path) -> bool {
 
 /// The absolute path without `..`. The folder need not exist.
 pub(crate) fn normalized(path: &Path) -> PathBuf {
-    let mut normal = PathBuf::new();
-    for component in std::path::absolute(path).unwrap_or_default().components() {
-        if component == Component::ParentDir {
-            normal.pop();
-        } else {
-            normal.push(component);
-        }
-    }
-    normal
+    counterpart_document::load::normalize(&std::path::absolute(path).unwrap_or_default())
 }
 
 fn names(path: &Path) -> Vec<String> {

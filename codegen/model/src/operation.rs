@@ -228,6 +228,21 @@ pub enum Content {
     Empty,
 }
 
+impl Content {
+    /// The type of the value, or of each value in a stream.
+    pub fn value_type(&self) -> Option<&Type> {
+        match self {
+            Self::Json(ty)
+            | Self::Text(ty)
+            | Self::Form { ty, .. }
+            | Self::Xml { ty, .. }
+            | Self::EventStream(ty)
+            | Self::JsonLines(ty) => Some(ty),
+            Self::Multipart(_) | Self::Bytes | Self::Empty => None,
+        }
+    }
+}
+
 /// A property of a form, with the serialization that `encoding` defines for it.
 #[derive(Debug, Clone, PartialEq)]
 pub struct Field {

@@ -2,8 +2,6 @@
 
 use counterpart_model::{Contract, Docs, ErrorKind, Media, Shape, Type, TypeId, Types};
 
-use crate::operations::value_type;
-
 /// Gives a property, parameter or body the description of the schema that it refers to, and tells
 /// of an inline schema where it is used.
 pub(super) fn complete(contract: &mut Contract) {
@@ -14,7 +12,7 @@ pub(super) fn complete(contract: &mut Contract) {
             inherit(&mut parameter.docs, &parameter.ty, types);
         }
         if let Some(body) = &mut operation.body
-            && let Some(ty) = body.media.iter().find_map(|media| value_type(&media.content))
+            && let Some(ty) = body.media.iter().find_map(|media| media.content.value_type())
         {
             inherit(&mut body.docs, ty, types);
         }
@@ -55,7 +53,7 @@ fn places(contract: &Contract) -> Vec<(Type, String)> {
     for operation in contract.all_operations() {
         let name = &operation.names.wire;
         let mut add = |media: &[Media], place: &str| {
-            let values = media.iter().filter_map(|media| value_type(&media.content));
+            let values = media.iter().filter_map(|media| media.content.value_type());
             places.extend(values.map(|ty| (ty.clone(), format!("the `{name}` {place} body"))));
         };
         add(operation.body.as_ref().map_or(&[], |body| &body.media), "request");

@@ -102,7 +102,7 @@ fn declare_multipart(name: &str, parts: &[Part], scope: &mut Scope<'_>) -> Decla
 }
 
 fn kind(part: &Part, scope: &Scope<'_>) -> Kind {
-    let kind = match content::value_type(&part.content) {
+    let kind = match part.content.value_type() {
         Some(ty) => Kind::of(ty, scope),
         None => Kind::file(),
     };
@@ -116,7 +116,7 @@ fn settable<'p>(part: &'p Part, entry: &Entry, scope: &mut Scope<'_>) -> Option<
         let conversion = ".unwrap_or_default()".to_owned();
         return Some(Settable { conversion, ..Settable::plain(field, list.to_owned()) });
     }
-    Some(match content::value_type(&part.content) {
+    Some(match part.content.value_type() {
         Some(ty) => Settable::new(field, ty, scope),
         None => Settable::plain(field, scope.import("counterpart::Body")),
     })

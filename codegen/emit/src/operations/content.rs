@@ -75,19 +75,6 @@ pub(super) fn body_type(
     choice.cloned().or_else(|| content_type(&first.content, &multipart_name(stem), scope))
 }
 
-/// Returns the type of a content's value, or of each value in a stream.
-pub(crate) fn value_type(content: &Content) -> Option<&Type> {
-    match content {
-        Content::Json(ty)
-        | Content::Text(ty)
-        | Content::Form { ty, .. }
-        | Content::Xml { ty, .. }
-        | Content::EventStream(ty)
-        | Content::JsonLines(ty) => Some(ty),
-        Content::Multipart(_) | Content::Bytes | Content::Empty => None,
-    }
-}
-
 /// The Rust type of one content. `multipart` is the name of its struct, if it has parts.
 fn content_type(content: &Content, multipart: &str, scope: &mut Scope<'_>) -> Option<String> {
     Some(match content {

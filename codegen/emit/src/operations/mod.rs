@@ -22,7 +22,6 @@ mod traits;
 mod xml;
 
 pub(crate) use any_problem::declare_any_problem;
-pub(crate) use content::value_type;
 pub use conversions::missing_conversions;
 pub(crate) use documented_error::documented_error_file;
 pub(crate) use policy::{audit_context_name, is_recorded};

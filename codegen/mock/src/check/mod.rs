@@ -132,7 +132,7 @@ fn read_parts(reader: &mut Reader<'_>) -> Option<serde_json::Value> {
 /// Checks a part. Returns its value, unless it is a file.
 fn read_part(reader: &mut Reader<'_>, part: &Part) -> Option<serde_json::Value> {
     let is_required = part.presence == Presence::Required;
-    let Some(ty) = crate::values::content_type(&part.content) else {
+    let Some(ty) = part.content.value_type() else {
         match (part.repeated, is_required) {
             (true, true) => drop(reader.some_bytes()),
             (true, false) => drop(reader.repeated_bytes()),

@@ -14,7 +14,7 @@ use super::offer::Offer;
 use crate::state::Effect;
 use crate::statics::text;
 use crate::surface::format;
-use crate::values::{Composer, Example, Examples, Place, content_type};
+use crate::values::{Composer, Example, Examples, Place};
 
 /// A stream without an example has this many items.
 const STREAM_ITEMS: usize = 3;
@@ -151,7 +151,7 @@ fn part<'d>(
     body: Option<Node<'d>>,
 ) -> Result<(&'static str, Payload), String> {
     let media_type = text(part.media_type.split(',').next().unwrap_or_default());
-    let payload = match content_type(&part.content) {
+    let payload = match part.content.value_type() {
         Some(ty) => {
             let format = if matches!(part.content, Content::Text(_)) {
                 Format::text()

@@ -11,7 +11,7 @@ use super::pairing::{Pairing, is_placeholder};
 use crate::document::Document;
 use crate::prefer::{Preferences, quoted};
 use crate::statics::text;
-use crate::values::{Example, content_type, examples_of};
+use crate::values::{Example, examples_of};
 
 /// One response with one media type.
 #[derive(Clone)]
@@ -224,7 +224,7 @@ impl<'d> Offer<'d> {
 
     /// The type of the values in the body.
     pub(super) fn value_type(&self) -> Option<&'d Type> {
-        if let OfferedBody::Media(media) = self.body { content_type(&media.content) } else { None }
+        if let OfferedBody::Media(media) = self.body { media.content.value_type() } else { None }
     }
 
     pub(super) fn media_node(&self) -> Option<Node<'d>> {

@@ -12,7 +12,7 @@ use serde_json::Value;
 use crate::digits::constant;
 use crate::document::Document;
 use crate::sent::{Sent, SentBody};
-use crate::values::{Example, content_type, examples_of};
+use crate::values::{Example, examples_of};
 
 /// The comparison of a request with the examples of its parameters and its body, by the names of
 /// the examples.
@@ -94,7 +94,7 @@ fn body_examples<'d>(
     let mut examples = named(examples_of(resolver, node));
     if let Content::Multipart(parts) = &media.content {
         let kept =
-            parts.iter().filter(|part| !part.repeated && content_type(&part.content).is_some());
+            parts.iter().filter(|part| !part.repeated && part.content.value_type().is_some());
         let kept: Vec<&String> = kept.map(|part| &part.name.wire).collect();
         examples.retain_mut(|(_, example)| {
             let Value::Object(properties) = example else { return false };

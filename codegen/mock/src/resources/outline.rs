@@ -9,8 +9,6 @@ use counterpart_values::names::stem;
 use counterpart_values::resources::{Identifier, Identity, ItemPath, id_in, lists_in, resource_in};
 use serde_json::Value;
 
-use crate::values::content_type;
-
 /// The number of nested objects that an outline shows.
 const DEPTH: usize = 2;
 
@@ -83,7 +81,7 @@ fn value_type<'m>(media: impl Iterator<Item = &'m Media> + Clone) -> Option<&'m 
     let is_stream =
         |media: &&Media| matches!(media.content, Content::EventStream(_) | Content::JsonLines(_));
     let json = media.clone().find_map(Media::json);
-    json.or_else(|| media.filter(|one| !is_stream(one)).find_map(|one| content_type(&one.content)))
+    json.or_else(|| media.filter(|one| !is_stream(one)).find_map(|one| one.content.value_type()))
 }
 
 fn outline(types: &Types, ty: &Type, place: &[&str]) -> Value {

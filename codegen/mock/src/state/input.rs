@@ -8,7 +8,6 @@ use serde_json::{Map, Value};
 use super::{Refusal, Request, declared};
 use crate::digits::constant;
 use crate::resources::Kind;
-use crate::values::content_type;
 
 const JSON_PATCH: &str = "application/json-patch+json";
 
@@ -31,7 +30,7 @@ impl<'d> Request<'_, 'd> {
             return Input { value: self.query_values(kind), ty: None };
         };
         let media = self.operation.body.as_ref().and_then(|own| own.media.get(body.media));
-        let Some(ty) = media.and_then(|media| content_type(&media.content)) else {
+        let Some(ty) = media.and_then(|media| media.content.value_type()) else {
             return Input { value: body.value.clone(), ty: None };
         };
 

@@ -12,7 +12,7 @@ mod scalars;
 
 use counterpart_document::load::Node;
 use counterpart_document::resolve::Resolver;
-use counterpart_model::{Content, Literal, Member, Type, TypeId, Types};
+use counterpart_model::{Literal, Member, Type, TypeId, Types};
 use counterpart_values::build::{self, Policy};
 use counterpart_values::json::{constant, literal as from_json};
 use counterpart_values::{Random, Sampler, Side, Validator, Violation};
@@ -317,19 +317,6 @@ impl<'r, 'd> Composer<'r, 'd> {
 
     pub(crate) fn types(&self) -> &'d Types {
         &self.document.contract.types
-    }
-}
-
-/// The type of the values in a body.
-pub(crate) fn content_type(content: &Content) -> Option<&Type> {
-    match content {
-        Content::Json(ty)
-        | Content::Text(ty)
-        | Content::Form { ty, .. }
-        | Content::Xml { ty, .. }
-        | Content::EventStream(ty)
-        | Content::JsonLines(ty) => Some(ty),
-        Content::Bytes | Content::Multipart(_) | Content::Empty => None,
     }
 }
 

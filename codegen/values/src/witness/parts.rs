@@ -165,24 +165,12 @@ fn of_contents<'a>(
     let encoding = if is_json { Encoding::Json } else { Encoding::Text };
     Pair {
         part,
-        old: old.and_then(type_of),
-        new: type_of(new),
+        old: old.and_then(Content::value_type),
+        new: new.value_type(),
         encoding,
         became_required,
         definition: None,
         path: &[],
-    }
-}
-
-fn type_of(content: &Content) -> Option<&Type> {
-    match content {
-        Content::Json(ty)
-        | Content::Text(ty)
-        | Content::EventStream(ty)
-        | Content::JsonLines(ty)
-        | Content::Form { ty, .. }
-        | Content::Xml { ty, .. } => Some(ty),
-        Content::Multipart(_) | Content::Bytes | Content::Empty => None,
     }
 }
 

@@ -182,7 +182,7 @@ impl Walk<'_> {
                 }
             }
         }
-        if let (Some(ty), Some(before)) = (value(content), value(before)) {
+        if let (Some(ty), Some(before)) = (content.value_type(), before.value_type()) {
             self.ty(ty, before);
         }
     }
@@ -322,19 +322,6 @@ pub(super) fn corresponding(variants: &[Outlined], earlier: &[Outlined]) -> Vec<
         }
     }
     found
-}
-
-/// The type of a media type that is one value.
-fn value(content: &Content) -> Option<&Type> {
-    match content {
-        Content::Json(ty)
-        | Content::Form { ty, .. }
-        | Content::Xml { ty, .. }
-        | Content::Text(ty)
-        | Content::EventStream(ty)
-        | Content::JsonLines(ty) => Some(ty),
-        Content::Multipart(_) | Content::Bytes | Content::Empty => None,
-    }
 }
 
 /// Describes the content of a type without names of types: its properties, values or items.

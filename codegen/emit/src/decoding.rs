@@ -236,7 +236,7 @@ fn is_plain(ty: &Type, scope: &Scope<'_>) -> bool {
             false
         }
         Type::Integer(integer) => {
-            let (least, greatest) = range(integer.repr);
+            let (least, greatest) = integer.repr.range();
             integer.minimum <= least && integer.maximum >= greatest && integer.multiple_of.is_none()
         }
         Type::Number(number) => {
@@ -272,19 +272,9 @@ fn decode_plain(ty: &Type, scope: &Scope<'_>) -> Decoding {
     }
 }
 
-/// The smallest and the largest value of an integer type.
-pub(crate) fn range(repr: IntegerRepr) -> (i128, i128) {
-    match repr {
-        IntegerRepr::I32 => (i32::MIN.into(), i32::MAX.into()),
-        IntegerRepr::I64 => (i64::MIN.into(), i64::MAX.into()),
-        IntegerRepr::U32 => (u32::MIN.into(), u32::MAX.into()),
-        IntegerRepr::U64 => (u64::MIN.into(), u64::MAX.into()),
-    }
-}
-
 fn decode_integer(number: &Integer) -> Decoding {
     let name = repr(number.repr);
-    let (least, greatest) = range(number.repr);
+    let (least, greatest) = number.repr.range();
     let minimum = number.minimum.clamp(least, greatest);
     let maximum = number.maximum.clamp(least, greatest);
     let minimum =

@@ -77,6 +77,18 @@ pub enum IntegerRepr {
     U64,
 }
 
+impl IntegerRepr {
+    /// The smallest and the largest value of the type.
+    pub fn range(self) -> (i128, i128) {
+        match self {
+            Self::I32 => (i32::MIN.into(), i32::MAX.into()),
+            Self::I64 => (i64::MIN.into(), i64::MAX.into()),
+            Self::U32 => (0, u32::MAX.into()),
+            Self::U64 => (0, u64::MAX.into()),
+        }
+    }
+}
+
 /// An integer with its limits. Both limits are inclusive and within the range of `repr`.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Integer {

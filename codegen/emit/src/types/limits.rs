@@ -4,7 +4,6 @@ use counterpart_model::interface::Difference;
 use counterpart_model::{Bound, Integer, Number, Presence, Text, Type, Types};
 
 use super::code;
-use crate::decoding::range;
 use crate::print::docs::Paragraphs;
 use crate::scope::Scope;
 
@@ -61,7 +60,7 @@ fn rules(ty: &Type, types: &Types) -> Vec<String> {
 }
 
 fn integer_rules(integer: &Integer) -> Vec<Option<String>> {
-    let (least, greatest) = range(integer.repr);
+    let (least, greatest) = integer.repr.range();
     let minimum = Some(integer.minimum).filter(|minimum| *minimum > least);
     let maximum = Some(integer.maximum).filter(|maximum| *maximum < greatest);
     vec![between(minimum, maximum), integer.multiple_of.map(|of| format!("a multiple of {of}"))]

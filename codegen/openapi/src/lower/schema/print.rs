@@ -202,7 +202,7 @@ fn counts(min: Option<u64>, max: Option<u64>) -> String {
 }
 
 fn print_integer(integer: &Integer) -> String {
-    let (least, greatest) = super::shapes::limits::range(integer.repr);
+    let (least, greatest) = integer.repr.range();
     let mut text = format!("{:?}", integer.repr).to_lowercase();
     if integer.minimum != least || integer.maximum != greatest {
         let end =

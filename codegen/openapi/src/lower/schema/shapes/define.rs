@@ -241,7 +241,7 @@ const STRUCTURE: &[&str] = &[
 fn is_limited(ty: &Type) -> bool {
     match ty {
         Type::Integer(integer) => {
-            let (least, greatest) = super::limits::range(integer.repr);
+            let (least, greatest) = integer.repr.range();
             integer.minimum != least || integer.maximum != greatest || integer.multiple_of.is_some()
         }
         Type::Number(number) => {

@@ -10,16 +10,6 @@ use counterpart_model::interface::Difference;
 use counterpart_model::{Assertion, Bound, Integer, IntegerRepr, Number, OwnType, Type};
 use std::cmp::Ordering;
 
-/// The range of a Rust type.
-pub(crate) fn range(repr: IntegerRepr) -> (i128, i128) {
-    match repr {
-        IntegerRepr::I32 => (i32::MIN.into(), i32::MAX.into()),
-        IntegerRepr::I64 => (i64::MIN.into(), i64::MAX.into()),
-        IntegerRepr::U32 => (0, u32::MAX.into()),
-        IntegerRepr::U64 => (0, u64::MAX.into()),
-    }
-}
-
 impl<'a> SchemaReader<'a> {
     pub(crate) fn integer(&mut self, facts: &Facts<'a>) -> LoweredSchema {
         let stated_least = facts.number.minimum.map_or(i128::MIN, least);
@@ -69,7 +59,7 @@ impl<'a> SchemaReader<'a> {
         let is_large = limits.into_iter().flatten().any(|limit| limit > i64::MAX.into());
         let repr =
             if unsigned || is_natural && is_large { IntegerRepr::U64 } else { IntegerRepr::I64 };
-        let (least, greatest) = range(repr);
+        let (least, greatest) = repr.range();
         (repr, least, greatest)
     }
 

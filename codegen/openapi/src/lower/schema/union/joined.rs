@@ -5,7 +5,6 @@ use super::super::reading::literal::key;
 use super::super::reading::type_set::TypeSet;
 use super::super::shapes::enumeration::enum_of;
 use super::super::shapes::format;
-use super::super::shapes::limits::range;
 use super::super::shapes::shape::{Form, LoweredSchema};
 use super::super::{SchemaReader, Schemas};
 use super::variants::VariantFacts;
@@ -88,7 +87,7 @@ fn checked(facts: &Facts<'_>) -> impl Iterator<Item = Format> {
 }
 
 fn widest() -> Integer {
-    let (minimum, maximum) = range(IntegerRepr::I64);
+    let (minimum, maximum) = IntegerRepr::I64.range();
     Integer {
         repr: IntegerRepr::I64,
         minimum,

@@ -6,7 +6,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use counterpart_diagnostic::{Code, Diagnostic, Diagnostics, codes};
 use counterpart_model::interface::Difference;
 use counterpart_model::references::{in_media, in_shape, in_type};
-use counterpart_model::{Contract, Definition, Member, OneWay, Origin, Presence, Shape, TypeId};
+use counterpart_model::{Contract, Definition, Member, OneWay, Origin, Presence, TypeId};
 
 use crate::arrange::{arrange_for, loose_objects};
 use crate::operations::problem::fields_of;
@@ -137,7 +137,7 @@ fn dropped_properties(contract: &Contract, in_requests: &[Definition]) -> Vec<Pl
     let dropped = in_requests.iter().flat_map(|arranged| {
         let is_dropped = |member: &Member| {
             matches!(member.one_way, Some(OneWay::WriteOnly { .. }))
-                && members(arranged).iter().all(|kept| kept.name != member.name)
+                && arranged.members().iter().all(|kept| kept.name != member.name)
         };
         properties(originals.get(arranged.name.rust.as_str()).copied(), is_dropped)
     });
@@ -164,17 +164,10 @@ fn properties<'d>(
 ) -> Vec<Place> {
     let mut places = Vec::new();
     for definition in definitions {
-        let found = members(definition).iter().filter(|member| applies(member));
+        let found = definition.members().iter().filter(|member| applies(member));
         places.extend(found.map(|member| place(&definition.name.rust, member)));
     }
     places
-}
-
-fn members(definition: &Definition) -> &[Member] {
-    match &definition.shape {
-        Shape::Object(object) => &object.members,
-        _ => &[],
-    }
 }
 
 fn place(owner: &str, member: &Member) -> Place {

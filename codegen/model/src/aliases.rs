@@ -42,12 +42,12 @@ impl Types {
 
     /// The members of the object that a type refers to directly. Empty for any other type.
     pub fn members_of(&self, ty: &Type) -> &[Member] {
-        self.definition_of(ty).map(members).unwrap_or_default()
+        self.definition_of(ty).map(Definition::members).unwrap_or_default()
     }
 
     /// The members of every object.
     pub fn all_members(&self) -> impl Iterator<Item = &Member> {
-        self.iter().flat_map(|(_, definition)| members(definition))
+        self.iter().flat_map(|(_, definition)| definition.members())
     }
 
     fn named_by(&self, ty: &Type) -> Option<&Type> {
@@ -56,8 +56,4 @@ impl Types {
             _ => None,
         }
     }
-}
-
-fn members(definition: &Definition) -> &[Member] {
-    if let Shape::Object(object) = &definition.shape { &object.members } else { &[] }
 }

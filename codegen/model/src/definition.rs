@@ -93,6 +93,13 @@ pub struct Definition {
     pub secret: bool,
 }
 
+impl Definition {
+    /// The members of an object. Empty for any other shape.
+    pub fn members(&self) -> &[Member] {
+        if let Shape::Object(object) = &self.shape { &object.members } else { &[] }
+    }
+}
+
 /// The Rust type of a definition.
 #[derive(Debug, Clone, PartialEq)]
 pub enum Shape {

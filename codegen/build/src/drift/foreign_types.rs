@@ -7,7 +7,7 @@ use std::collections::HashSet;
 
 use counterpart_check::verdict::Change;
 use counterpart_diagnostic::Span;
-use counterpart_model::{Contract, Definition, Member, Shape};
+use counterpart_model::{Contract, Definition};
 
 use super::advice::{BORROWED_INPUT_ADDED, BORROWED_OUTPUT_ADDED, CUSTOM_TYPE_CHANGED};
 use crate::build::Build;
@@ -46,11 +46,12 @@ fn borrowed_properties(build: &Build, product: &Product, copy: &Contract) -> Opt
     let imported: HashSet<Span> = imported.map(|one| one.origin.span).collect();
 
     // The copy may rename a schema from another file, so it's recognized by its properties.
-    let names = |one| members(one).iter().map(|member| &member.name.wire).collect::<Vec<_>>();
+    let names =
+        |one| Definition::members(one).iter().map(|member| &member.name.wire).collect::<Vec<_>>();
     let borrowed = definitions(contract).filter(|one| imported.contains(&one.origin.span));
     let borrowed: HashSet<_> = borrowed.map(names).collect();
     let copied = definitions(copy).filter(|one| borrowed.contains(&names(one)));
-    Some(copied.flat_map(members).map(|member| member.origin.span).collect())
+    Some(copied.flat_map(Definition::members).map(|member| member.origin.span).collect())
 }
 
 /// Returns the positions of the schemas that custom types replace, and of everything inside them.
@@ -62,7 +63,7 @@ fn custom_parts(build: &Build, copy: &Contract) -> Vec<Span> {
         let parts = definitions(copy).filter(|one| one.origin.pointer.starts_with(&inside));
         for part in parts.chain([schema]) {
             spans.push(part.origin.span);
-            spans.extend(members(part).iter().map(|member| member.origin.span));
+            spans.extend(part.members().iter().map(|member| member.origin.span));
         }
     }
     spans
@@ -70,8 +71,4 @@ fn custom_parts(build: &Build, copy: &Contract) -> Vec<Span> {
 
 fn definitions(contract: &Contract) -> impl Iterator<Item = &Definition> {
     contract.types.iter().map(|(_, definition)| definition)
-}
-
-fn members(definition: &Definition) -> &[Member] {
-    if let Shape::Object(object) = &definition.shape { &object.members } else { &[] }
 }

@@ -52,10 +52,7 @@ pub(super) fn members<'t, 'd: 't>(
     value: &Value,
 ) -> &'t [Member] {
     let (variant, _) = variant(composer.validator(), ty, value);
-    match composer.types().definition_of(variant).map(|definition| &definition.shape) {
-        Some(Shape::Object(object)) => &object.members,
-        _ => &[],
-    }
+    composer.types().members_of(variant)
 }
 
 /// `None` if the type is no object.

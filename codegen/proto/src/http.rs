@@ -10,7 +10,7 @@ use prost_reflect::{
 };
 
 use crate::lower::option_value;
-use crate::options::text;
+use crate::options::{list, text};
 
 /// The full name of the option.
 pub(crate) const OPTION: &str = "google.api.http";
@@ -116,13 +116,8 @@ pub(crate) fn http_rules(method: &MethodDescriptor) -> Vec<DynamicMessage> {
     let Some(first) = option_value(&options, OPTION).and_then(Value::as_message) else {
         return Vec::new();
     };
-    let more = first.get_field_by_name("additional_bindings");
-    let more = more
-        .as_deref()
-        .and_then(Value::as_list)
-        .unwrap_or_default()
-        .iter()
-        .filter_map(Value::as_message);
+    let more = list(first, "additional_bindings");
+    let more = more.iter().filter_map(Value::as_message);
     std::iter::once(first).chain(more).cloned().collect()
 }
 

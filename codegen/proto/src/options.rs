@@ -132,11 +132,15 @@ pub(crate) fn text(said: &DynamicMessage, field: &str) -> String {
         .unwrap_or_default()
 }
 
+pub(crate) fn list(said: &DynamicMessage, field: &str) -> Vec<Value> {
+    said.get_field_by_name(field).as_deref().and_then(Value::as_list).unwrap_or_default().to_vec()
+}
+
 fn number(said: &DynamicMessage, field: &str) -> u32 {
     said.get_field_by_name(field).and_then(|value| value.as_u32()).unwrap_or_default()
 }
 
-fn choice(said: &DynamicMessage, field: &str) -> i32 {
+pub(crate) fn choice(said: &DynamicMessage, field: &str) -> i32 {
     said.get_field_by_name(field).and_then(|value| value.as_enum_number()).unwrap_or_default()
 }
 

@@ -12,7 +12,7 @@ use super::usage::Usage;
 use super::version::Version;
 use super::{Comparison, declared, rules};
 use crate::http::http_rules;
-use crate::options::{flag, text};
+use crate::options::{choice, flag, text};
 
 /// Groups of differences, each with the direction in which its data is sent.
 pub(super) fn differences(comparison: &Comparison<'_>) -> Vec<(Usage, Vec<Difference>)> {
@@ -183,13 +183,9 @@ fn default_route(method: &MethodDescriptor, version: &Version<'_>) -> Option<Str
 
 /// The level, and a rank that grows with what it promises.
 fn idempotency(method: &MethodDescriptor) -> (u8, &'static str) {
-    match method
-        .options()
-        .get_field_by_name("idempotency_level")
-        .and_then(|level| level.as_enum_number())
-    {
-        Some(1) => (2, "NO_SIDE_EFFECTS"),
-        Some(2) => (1, "IDEMPOTENT"),
+    match choice(&method.options(), "idempotency_level") {
+        1 => (2, "NO_SIDE_EFFECTS"),
+        2 => (1, "IDEMPOTENT"),
         _ => (0, "IDEMPOTENCY_UNKNOWN"),
     }
 }

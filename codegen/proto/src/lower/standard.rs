@@ -13,7 +13,7 @@ use super::scope::Scope;
 use super::{Lowering, bindings};
 use crate::declarations::Detail;
 use crate::name;
-use crate::options::flag;
+use crate::options::{choice, flag};
 
 pub(super) fn lower_service(
     lowering: &Lowering<'_>,
@@ -113,9 +113,7 @@ fn lower_method(lowering: &Lowering<'_>, method: &MethodDescriptor) -> StandardM
 
 /// Returns true for the `NO_SIDE_EFFECTS` and `IDEMPOTENT` levels.
 fn is_idempotent(method: &MethodDescriptor) -> bool {
-    let options = method.options();
-    let level = options.get_field_by_name("idempotency_level");
-    matches!(level.and_then(|level| level.as_enum_number()), Some(1 | 2))
+    matches!(choice(&method.options(), "idempotency_level"), 1 | 2)
 }
 
 pub(super) fn lower_errors(lowering: &Lowering<'_>) -> Vec<DeclaredError> {

@@ -11,6 +11,7 @@ use super::findings::{Findings, Gap};
 use super::option;
 use crate::documents::CelRules;
 use crate::lower::Lowering;
+use crate::options::{list, text};
 
 /// What `this` is in a rule.
 #[derive(Clone, Copy)]
@@ -159,8 +160,7 @@ fn compile(_: &str, _: Subject<'_>, _: Option<Predefined<'_>>) -> Result<(), Fau
 
 /// The items of a list in an option, each with its index.
 fn items(options: &DynamicMessage, name: &str) -> impl Iterator<Item = (usize, Value)> + use<> {
-    let list = options.get_field_by_name(name);
-    list.as_deref().and_then(Value::as_list).unwrap_or_default().to_vec().into_iter().enumerate()
+    list(options, name).into_iter().enumerate()
 }
 
 /// Reads a `buf.validate.Rule`, or an expression that is its own id.
@@ -170,14 +170,10 @@ fn expression(rule: &Value, origin: ExpressionOrigin) -> Option<Expression> {
         return Some(Expression { origin, id, message: String::new(), source });
     }
     let rule = rule.as_message()?;
-    let text = |name: &str| {
-        let value = rule.get_field_by_name(name);
-        value.as_deref().and_then(Value::as_str).unwrap_or_default().to_owned()
-    };
     Some(Expression {
         origin,
-        id: text("id"),
-        message: text("message"),
-        source: text("expression"),
+        id: text(rule, "id"),
+        message: text(rule, "message"),
+        source: text(rule, "expression"),
     })
 }

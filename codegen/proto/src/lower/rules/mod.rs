@@ -27,6 +27,7 @@ use self::field::{FieldReader, Ignore};
 use self::findings::{Findings, Gap};
 use super::Lowering;
 use super::selection::Entries;
+use crate::options::{flag, list};
 
 /// Lowers the rules of the contract's own messages, and of those in other crates that these or the
 /// requests contain.
@@ -154,10 +155,8 @@ impl MessageReader<'_> {
     }
 
     fn exclusive(&mut self, rule: &DynamicMessage, span: Span) -> Option<ExclusiveFields> {
-        let required =
-            rule.get_field_by_name("required").is_some_and(|value| value.as_bool() == Some(true));
-        let names = rule.get_field_by_name("fields");
-        let names = names.as_deref().and_then(Value::as_list).unwrap_or_default();
+        let required = flag(rule, "required");
+        let names = list(rule, "fields");
         self.positions(names.iter().filter_map(Value::as_str))
             .map(|fields| ExclusiveFields { fields, required })
             .map_err(|fault| {

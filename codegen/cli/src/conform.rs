@@ -23,6 +23,7 @@ use self::selection::select_operations;
 use crate::diff::accepted::Accepted;
 use crate::exit_status::ExitStatus;
 use crate::remote;
+use crate::report::counted;
 use crate::source::{self, Command, Location, Source};
 
 const CONFORM_HELP: &str =
@@ -462,8 +463,8 @@ fn write_overlay(overlay: &Overlay, path: &Path) -> Result<(), String> {
     for omission in &written.omissions {
         anstream::eprintln!("warning: not added to the overlay: {}", escape(omission));
     }
-    let noun = if written.actions == 1 { "action" } else { "actions" };
-    anstream::eprintln!("wrote {} {noun} to {}", written.actions, path.display());
+    let actions = counted(written.actions, "action", "actions");
+    anstream::eprintln!("wrote {actions} to {}", path.display());
     Ok(())
 }
 

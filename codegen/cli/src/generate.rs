@@ -136,11 +136,10 @@ fn update(target: &Target, generation: &Generation, arguments: &Generate) -> std
         return compare(&target.folder, &files);
     }
     let done = write::write(&target.folder, &files)?;
-    let noun = if done.written.len() == 1 { "file" } else { "files" };
+    let written = report::counted(done.written.len(), "file", "files");
     anstream::eprintln!(
-        "`{}`: {} {noun} written, {} unchanged",
+        "`{}`: {written} written, {} unchanged",
         target.folder.display(),
-        done.written.len(),
         done.unchanged
     );
     done.removed.iter().for_each(|path| anstream::eprintln!("removed {}", path.display()));

@@ -76,7 +76,7 @@ pub(crate) fn print_losses(product: &Product) {
     let checks = product.diagnostics.losses().checks;
     let parts = [
         untyped_schemas(product),
-        counted(checks, "check is not enforced", "checks are not enforced"),
+        counted_if_any(checks, "check is not enforced", "checks are not enforced"),
     ];
     let parts: Vec<String> = parts.into_iter().flatten().collect();
     if !parts.is_empty() && !product.has_errors() {
@@ -88,20 +88,21 @@ pub(crate) fn print_losses(product: &Product) {
 }
 
 fn untyped_schemas(product: &Product) -> Option<String> {
-    counted(
+    counted_if_any(
         product.diagnostics.losses().types,
         "schema fell back to `Json`",
         "schemas fell back to `Json`",
     )
 }
 
+/// A number with its words: `1 file`, `2 files`.
+pub(crate) fn counted(count: usize, one: &str, many: &str) -> String {
+    format!("{count} {}", if count == 1 { one } else { many })
+}
+
 /// A number with its words, or `None` for zero.
-fn counted(count: usize, one: &str, many: &str) -> Option<String> {
-    match count {
-        0 => None,
-        1 => Some(format!("1 {one}")),
-        _ => Some(format!("{count} {many}")),
-    }
+fn counted_if_any(count: usize, one: &str, many: &str) -> Option<String> {
+    (count > 0).then(|| counted(count, one, many))
 }
 
 /// Prints why a command fails although it has done its work. The summary alone would not tell,
@@ -111,15 +112,11 @@ pub(crate) fn print_failure(product: &Product) {
         return;
     }
     let mut codes: Vec<&str> = product.faults().map(|fault| fault.code.id).collect();
-    let subject = match codes.len() {
-        0 => return,
-        1 => "failed to resolve 1 reference".to_owned(),
-        count => format!("failed to resolve {count} references"),
-    };
+    let Some(references) = counted_if_any(codes.len(), "reference", "references") else { return };
     codes.sort_unstable();
     codes.dedup();
     anstream::eprintln!(
-        "error: {subject} ({}); fix the document, or patch it with an overlay",
+        "error: failed to resolve {references} ({}); fix the document, or patch it with an overlay",
         codes.join(", ")
     );
 }
@@ -217,7 +214,7 @@ fn failing_operations(diagnostics: &Diagnostics) -> String {
         diagnostics.lost_parts().filter(|loss| loss.kind == kind).map(|loss| &loss.name).collect()
     };
     let failing = names(LossKind::Success).difference(&names(LossKind::Operation)).count();
-    let text = counted(failing, "operation always fails", "operations always fail");
+    let text = counted_if_any(failing, "operation always fails", "operations always fail");
     text.map(|text| format!("; {text}")).unwrap_or_default()
 }
 

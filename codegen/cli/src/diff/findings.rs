@@ -10,6 +10,7 @@ use counterpart_values::witness::Search;
 use super::accepted::Accepted;
 use super::example::Example;
 use super::exemption::{self, Moment};
+use crate::report::counted;
 
 /// The number of operations that a sentence names.
 const NAMED_OPERATIONS: usize = 3;
@@ -305,10 +306,6 @@ pub(super) fn verdict(breaks: Breaks) -> String {
     });
     let words: Vec<&str> = words.collect();
     if words.is_empty() { "compatible".to_owned() } else { format!("breaks {}", words.join(", ")) }
-}
-
-pub(super) fn counted(count: usize, one: &str, many: &str) -> String {
-    format!("{count} {}", if count == 1 { one } else { many })
 }
 
 impl fmt::Display for Location {

@@ -5,7 +5,8 @@
 
 use counterpart_diagnostic::render::escape;
 
-use super::findings::{Finding, Findings, Group, counted};
+use super::findings::{Finding, Findings, Group};
+use crate::report::counted;
 
 /// GitHub rejects comments of more than 65,536 characters. The rest is left for the end of the
 /// report and for text that a workflow adds.

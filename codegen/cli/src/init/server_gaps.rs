@@ -11,6 +11,7 @@ use counterpart_check::lint;
 use counterpart_diagnostic::Span;
 use counterpart_diagnostic::render::escape;
 
+use crate::report::counted;
 use crate::target::Target;
 
 const OVERLAY: &str = "errors.overlay.yaml";
@@ -33,10 +34,9 @@ pub(super) fn print(target: &Target, generation: &Generation) -> Result<(), Stri
         return Ok(());
     }
 
-    let counts = gaps
-        .statuses
-        .iter()
-        .map(|(status, count)| format!("{status} ({})", counted(*count, "operation")));
+    let counts = gaps.statuses.iter().map(|(status, count)| {
+        format!("{status} ({})", counted(*count, "operation", "operations"))
+    });
     eprintln!(
         "note: handlers can only send statuses that the document declares, and these are missing: {}",
         counts.collect::<Vec<_>>().join(", ")
@@ -55,7 +55,7 @@ fn print_media_types(verb: &str, noun: &str, dropped: &BTreeMap<String, usize>) 
         eprintln!(
             "note: the server doesn't {verb} `{}` for {} where the document lists it",
             escape(name),
-            counted(*count, noun)
+            counted(*count, noun, &format!("{noun}s"))
         );
     }
 }
@@ -89,8 +89,4 @@ fn print_edits(product: &Product, edits: &BTreeMap<Span, Vec<String>>) {
         eprintln!("    {}:{}", escape(&path.to_string_lossy()), source.position(span.start).line);
         eprintln!("      {}", entries.join("\n      "));
     }
-}
-
-fn counted(count: usize, noun: &str) -> String {
-    format!("{count} {noun}{}", if count == 1 { "" } else { "s" })
 }

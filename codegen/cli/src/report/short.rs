@@ -107,7 +107,7 @@ pub(crate) fn print(generation: &Generation, settings: &Path) {
     super::print_history(generation, Format::Text);
 
     let counts = [
-        super::counted(
+        super::counted_if_any(
             remarks.len(),
             "minor diagnostic is not shown",
             "minor diagnostics are not shown",
@@ -132,7 +132,9 @@ fn print_errors(generation: &Generation) {
     super::print_history(generation, Format::Text);
 
     let others = product.diagnostics.len() - errors.len();
-    if let Some(count) = super::counted(others, "other diagnostic is", "other diagnostics are") {
+    if let Some(count) =
+        super::counted_if_any(others, "other diagnostic is", "other diagnostics are")
+    {
         anstream::eprintln!("note: {count} not shown; fix the errors first");
     }
 }

@@ -39,10 +39,7 @@ pub(super) fn print_conversion(operation: &Operation, scope: &mut Scope<'_>, she
 
 /// Returns the JSON's struct and a match arm for each variant, if they can all be converted.
 fn conversion(media: &[Media], scope: &mut Scope<'_>) -> Option<(String, Vec<String>)> {
-    let json = media.iter().find_map(|media| match &media.content {
-        Content::Json(ty) => Some(ty),
-        _ => None,
-    })?;
+    let json = media.iter().find_map(Media::json)?;
     let &Type::Named(id) = scope.resolved(json) else { return None };
     let definition = scope.contract.types.get(id);
     let Shape::Object(object) = &definition.shape else { return None };

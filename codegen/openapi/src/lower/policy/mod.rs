@@ -19,7 +19,7 @@ use super::operation::Site;
 use super::x_counterpart::OperationNotation;
 use counterpart_diagnostic::{Diagnostic, codes};
 use counterpart_document::load::Node;
-use counterpart_model::{Content, Operation, Parameter, Type};
+use counterpart_model::{Operation, Parameter, Type};
 
 /// Policies that need the types or operations of the whole document.
 #[derive(Debug, Default)]
@@ -104,10 +104,7 @@ fn bodyless(lowering: &mut Lowering<'_>, node: Node<'_>) {
 /// The type of the request body, if JSON is its only media type.
 fn json_body(operation: &Operation) -> Option<&Type> {
     match operation.body.as_ref()?.media.as_slice() {
-        [only] => match &only.content {
-            Content::Json(ty) => Some(ty),
-            _ => None,
-        },
+        [only] => only.json(),
         _ => None,
     }
 }

@@ -6,7 +6,7 @@ use counterpart_diagnostic::nearest_name;
 use counterpart_diagnostic::{Diagnostic, codes};
 use counterpart_document::load::Node;
 use counterpart_formats::json_pointer;
-use counterpart_model::{Content, Member, Object, Operation, Shape, Status, Type, TypeId};
+use counterpart_model::{Media, Member, Object, Operation, Shape, Status, Type, TypeId};
 
 pub(super) fn object<'s>(schemas: &'s Schemas<'_>, ty: &Type) -> Option<(TypeId, &'s Object)> {
     match schemas.target(ty) {
@@ -33,10 +33,7 @@ pub(super) fn answer<'a>(
         (None, Status::Range(hundreds)) => hundreds == 2,
         (None, Status::Default) => true,
     });
-    let json = wanted.flat_map(|response| &response.media).find_map(|media| match &media.content {
-        Content::Json(ty) => Some(ty.clone()),
-        _ => None,
-    });
+    let json = wanted.flat_map(|response| &response.media).find_map(Media::json).cloned();
     if json.is_none() {
         let message = format!("`{}` has no suitable JSON response", operation.names.wire);
         lowering.diagnostics.push(

@@ -74,29 +74,25 @@ pub(super) fn derived_arguments(plan: &Value, flow: &Flow) -> Vec<String> {
 /// The addresses of the arguments that have a sensitive part, and of those of providers.
 pub(super) fn secret_arguments(plan: &Value, flow: &Flow) -> Vec<String> {
     let mut arguments = flow.provider_arguments();
-    for entry in items(&plan["resource_changes"]) {
-        let block = block_of(text(&entry["address"]));
-        let marked = properties(&entry["change"]["after_sensitive"]).filter(|it| has_mark(it.1));
-        arguments.extend(marked.map(|(name, _)| format!("{block}{name}.")));
-    }
-    for (name, change) in properties(&plan["output_changes"]) {
-        if has_mark(&change["after_sensitive"]) {
-            arguments.push(format!("output.{name}."));
-        }
-    }
+    arguments.extend(marked_arguments(plan, "after_sensitive"));
     arguments
 }
 
 /// The addresses of the arguments that OpenTofu evaluates again during the apply.
 pub(super) fn unknown_arguments(plan: &Value) -> Vec<String> {
+    marked_arguments(plan, "after_unknown")
+}
+
+/// The addresses of the arguments and outputs that are marked in the `marks` property of a change.
+fn marked_arguments(plan: &Value, marks: &str) -> Vec<String> {
     let mut arguments = Vec::new();
     for entry in items(&plan["resource_changes"]) {
         let block = block_of(text(&entry["address"]));
-        let marked = properties(&entry["change"]["after_unknown"]).filter(|it| has_mark(it.1));
+        let marked = properties(&entry["change"][marks]).filter(|it| has_mark(it.1));
         arguments.extend(marked.map(|(name, _)| format!("{block}{name}.")));
     }
     for (name, change) in properties(&plan["output_changes"]) {
-        if has_mark(&change["after_unknown"]) {
+        if has_mark(&change[marks]) {
             arguments.push(format!("output.{name}."));
         }
     }

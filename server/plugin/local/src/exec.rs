@@ -1,7 +1,6 @@
 //! Runs a command in the application's folder, with its input and output sent over the network.
 
 use std::os::unix::process::ExitStatusExt;
-use std::process::Stdio;
 
 use counterpart_plugin_sdk::events::ExecEventSender;
 use counterpart_plugin_sdk::operations::ExecError;
@@ -9,7 +8,7 @@ use counterpart_plugin_sdk::problem::{Invalid, NotFound};
 use counterpart_plugin_sdk::types::exec_input::Input;
 use counterpart_plugin_sdk::types::{ExecDone, ExecInput, ExecStart};
 use counterpart_plugin_sdk::{Call, Interrupted, Outcome, Receiver};
-use rustix::process::{Pid, Signal, kill_process};
+use rustix::process::{Signal, kill_process};
 use tokio::io::{AsyncRead, AsyncReadExt, AsyncWriteExt};
 use tokio::process::{ChildStdin, Command};
 
@@ -48,12 +47,9 @@ pub(crate) async fn run(
     input: Receiver<ExecInput>,
     events: &ExecEventSender,
 ) -> Result<ExecDone, ExecError> {
-    command.stdin(Stdio::piped()).stdout(Stdio::piped()).stderr(Stdio::piped()).process_group(0);
-    let mut child = command.spawn().map_err(|error| {
+    let (mut child, group) = Group::spawn(&mut command).map_err(|error| {
         NotFound::new(Outcome::NothingChanged, format!("the command cannot be started: {error}"))
     })?;
-    let leader = child.id().and_then(|id| Pid::from_raw(id.cast_signed()));
-    let group = Group::new(leader.expect("the child has not been waited for"), Stdio::null());
     let stdin = child.stdin.take();
     let stdout = child.stdout.take();
     let stderr = child.stderr.take();

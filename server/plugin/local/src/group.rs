@@ -1,5 +1,6 @@
 //! The processes of a command, which end with the process that has started them.
 
+use std::io;
 use std::os::unix::process::CommandExt;
 use std::process::{Child, Command, Stdio};
 
@@ -27,6 +28,17 @@ impl Group {
         guard.args(["-c", GUARD]).env_clear().current_dir("/").process_group(leader.as_raw_pid());
         let guard = guard.stdin(Stdio::piped()).stdout(Stdio::null()).stderr(held).spawn();
         Self { leader, guard: guard.ok(), is_released: false }
+    }
+
+    /// Starts a command as the leader of a new group, with pipes for its standard streams.
+    pub(crate) fn spawn(
+        command: &mut tokio::process::Command,
+    ) -> io::Result<(tokio::process::Child, Self)> {
+        command.stdin(Stdio::piped()).stdout(Stdio::piped()).stderr(Stdio::piped());
+        let child = command.process_group(0).spawn()?;
+        let leader = child.id().and_then(|id| Pid::from_raw(id.cast_signed()));
+        let group = Self::new(leader.expect("the child has not been waited for"), Stdio::null());
+        Ok((child, group))
     }
 
     pub(crate) fn signal(&self, signal: Signal) {

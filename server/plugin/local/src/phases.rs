@@ -1,14 +1,14 @@
 //! Steps of a deployment: named commands that run like the application, with the inputs as their
 //! standard input.
 
-use std::process::{ExitStatus, Stdio};
+use std::process::ExitStatus;
 
 use counterpart_plugin_sdk::deploy::{Deploy, Phase, PhaseError, PhaseEventSender};
 use counterpart_plugin_sdk::event::{Steps, log};
 use counterpart_plugin_sdk::problem::{Invalid, NotFound, Upstream};
 use counterpart_plugin_sdk::types::{log_line::Level, progress::Action};
 use counterpart_plugin_sdk::{Call, Interrupted, Outcome};
-use rustix::process::{Pid, Signal};
+use rustix::process::Signal;
 use tokio::io::{AsyncBufReadExt, AsyncRead, AsyncReadExt, AsyncWriteExt, BufReader};
 use tokio::process::Command;
 
@@ -73,12 +73,9 @@ async fn run(
     phase: &Phase,
     steps: &Steps<PhaseEventSender>,
 ) -> Result<ExitStatus, PhaseError> {
-    command.stdin(Stdio::piped()).stdout(Stdio::piped()).stderr(Stdio::piped()).process_group(0);
-    let mut child = command.spawn().map_err(|error| {
+    let (mut child, group) = Group::spawn(&mut command).map_err(|error| {
         Invalid::new(Outcome::NothingChanged, format!("the phase cannot be started: {error}"))
     })?;
-    let leader = child.id().and_then(|id| Pid::from_raw(id.cast_signed()));
-    let group = Group::new(leader.expect("the child has not been waited for"), Stdio::null());
     let stdin = child.stdin.take();
     let stdout = child.stdout.take();
     let stderr = child.stderr.take();

@@ -52,7 +52,7 @@ async fn serve(site: Site) -> io::Result<()> {
     // Locked until the process ends.
     let _lock = lock(&site).await?;
     let settings: SiteSettings = read(&site.settings())?.ok_or(io::ErrorKind::NotFound)?;
-    let listener = listen(&settings, read(&site.process())?.unwrap_or_default()).await?;
+    let listener = listen(&settings, site.last_process()?).await?;
     let process =
         Process { id: Some(std::process::id().cast_signed()), port: listener.local_addr()?.port() };
     let router = Router::new()

@@ -13,8 +13,7 @@ use tokio::io::{AsyncRead, AsyncReadExt, AsyncWriteExt};
 use tokio::process::{ChildStdin, Command};
 
 use crate::group::Group;
-use crate::process::Process;
-use crate::site::{Site, read};
+use crate::site::Site;
 use crate::stack::{StackState, machine};
 
 /// Largest piece of output that is sent as one event.
@@ -31,8 +30,7 @@ pub(crate) fn command(
     };
     let mut command = Command::new(program);
     if let Some(application) = &state.command {
-        let process: Process =
-            read(&site.process()).map_err(machine(Outcome::NothingChanged))?.unwrap_or_default();
+        let process = site.last_process().map_err(machine(Outcome::NothingChanged))?;
         command = application.launch(site, process.port, &state.password).command(program).into();
     } else {
         command.current_dir(&site.folder).env("DATABASE", site.database());

@@ -14,8 +14,7 @@ use tokio::process::Command;
 
 use crate::group::Group;
 use crate::local::{Local, PROFILE, WORKLOAD, check_workload};
-use crate::process::Process;
-use crate::site::{Site, read};
+use crate::site::Site;
 use crate::stack::{StackState, machine};
 
 /// Bytes that are read of a line. It exceeds what an event keeps, so that the cut does not split a
@@ -51,8 +50,7 @@ impl Deploy for Local {
 }
 
 fn command(site: &Site, state: &StackState, name: &str) -> Result<Command, PhaseError> {
-    let process: Process =
-        read(&site.process()).map_err(machine(Outcome::NothingChanged))?.unwrap_or_default();
+    let process = site.last_process().map_err(machine(Outcome::NothingChanged))?;
     let Some(phase) = state.command.as_ref().and_then(|application| application.phase(name)) else {
         let message = format!(
             "there is no phase `{}`; add it to `phases`, and run `apply`",

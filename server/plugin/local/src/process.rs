@@ -44,6 +44,11 @@ impl Site {
         }
     }
 
+    /// The process of the last start, which may have ended. Its port is zero if there was none.
+    pub(crate) fn last_process(&self) -> io::Result<Process> {
+        Ok(read(&self.process())?.unwrap_or_default())
+    }
+
     /// Stops the application. Returns whether it was running.
     pub(crate) async fn stop(&self) -> io::Result<bool> {
         let Some(process) = self.running()? else { return Ok(false) };

@@ -25,10 +25,9 @@ use crate::changes::Changes;
 use crate::data::remove_folder;
 use crate::health::Probe;
 use crate::local::{Local, PROFILE, WORKLOAD, check_owner, check_workload, owned_folder};
-use crate::process::Process;
 use crate::restore::Restore;
 use crate::settings::{Settings, ignored};
-use crate::site::{Token, blocking, read};
+use crate::site::{Token, blocking};
 use crate::stack::{Stack, StackState, machine};
 use crate::{backups, exec, logs};
 
@@ -218,9 +217,7 @@ impl Provider for Local {
     ) -> Result<types::OutputsResponse, OutputsError> {
         let (stack, state) = self.open(request.envelope.as_ref(), request.plan.as_ref())?;
         check_workload(&stack, WORKLOAD)?;
-        let process: Process = read(&stack.site().process())
-            .map_err(machine(Outcome::NothingChanged))?
-            .unwrap_or_default();
+        let process = stack.site().last_process().map_err(machine(Outcome::NothingChanged))?;
         let data =
             if state.command.is_some() { stack.site().data() } else { stack.site().database() };
         let mut outputs = vec![

@@ -16,7 +16,7 @@ use tokio::time::{Instant, sleep};
 use crate::command::UserCommand;
 use crate::health::Probe;
 use crate::process::{PATIENCE, PAUSE, Process};
-use crate::site::{Site, read, write};
+use crate::site::{Site, write};
 use crate::stack::{StackState, machine};
 use crate::{application, logs, supervisor};
 
@@ -58,7 +58,7 @@ impl Site {
 
     async fn start_either(&self, program: &Path, state: &StackState) -> io::Result<Process> {
         write(&self.settings(), &state.site_settings())?;
-        let last: Process = read(&self.process())?.unwrap_or_default();
+        let last = self.last_process()?;
         write(&self.process(), &Process { id: None, ..last })?;
         let log = OpenOptions::new().append(true).create(true).open(self.log())?;
         let mut own = Command::new(program);

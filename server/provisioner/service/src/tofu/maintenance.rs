@@ -111,8 +111,7 @@ impl Module {
     /// Downloads the newest modules and providers that the module allows, and returns a line for
     /// each that differs. The resources then have drift, until they are applied.
     pub(crate) async fn upgrade(&self) -> Result<Vec<String>, Failure> {
-        let mut workspace =
-            self.tofu.open(&self.declaration.folder, &self.instances.scratch()).await?;
+        let mut workspace = self.open_scratch().await?;
         let earlier = self.instances.pins.read()?.unwrap_or_default();
         let newest = workspace.upgrade(&self.declaration.fixed("name")).await?;
         self.instances.pins.write(&newest)?;

@@ -121,8 +121,7 @@ impl DynamicResource for Module {
 
     async fn sensitive_settings(&self) -> Result<Vec<String>, Failure> {
         self.instances.check_folder().await?;
-        let mut workspace =
-            self.tofu.open(&self.declaration.folder, &self.instances.scratch()).await?;
+        let mut workspace = self.open_scratch().await?;
         Ok(self.sensitive_names(workspace.variables().await?))
     }
 
@@ -133,8 +132,7 @@ impl DynamicResource for Module {
     ) -> Result<Option<Vec<String>>, Failure> {
         let instance = self.instances.find(target).await?;
         let known = self.declaration.complete(&instance.name, known)?;
-        let mut workspace =
-            self.tofu.open(&self.declaration.folder, &self.instances.scratch()).await?;
+        let mut workspace = self.open_scratch().await?;
         let declared = declarations(&mut workspace, &known).await?;
         Ok(declared.map(|declared| {
             // A plan with unresolved settings succeeds without checking their names.
@@ -146,8 +144,7 @@ impl DynamicResource for Module {
     }
 
     async fn undeclared_settings(&self, given: Vec<String>) -> Result<Vec<String>, Failure> {
-        let mut workspace =
-            self.tofu.open(&self.declaration.folder, &self.instances.scratch()).await?;
+        let mut workspace = self.open_scratch().await?;
         let mut declared = workspace.variables().await?;
         declared.retain(|variable| !self.declaration.fixes(&variable.name));
         Ok(undeclared(given, &declared))
@@ -282,6 +279,11 @@ impl Module {
     fn sensitive_names(&self, mut declared: Vec<Variable>) -> Vec<String> {
         declared.retain(|variable| variable.sensitive && !self.declaration.fixes(&variable.name));
         declared.into_iter().map(|variable| variable.name).collect()
+    }
+
+    /// Locks the scratch workspace, for work that needs the module but no resource's state.
+    async fn open_scratch(&self) -> Result<Workspace, Error> {
+        self.tofu.open(&self.declaration.folder, &self.instances.scratch()).await
     }
 
     /// A resource whose first apply was refused has a folder without a state. Its downloads can be

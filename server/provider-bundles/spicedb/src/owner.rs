@@ -6,7 +6,7 @@
 use spicedb::types::authzed::api::v1 as api;
 
 use crate::client::{Client, Error, ErrorKind};
-use crate::copy::marker::{ID, TYPE};
+use crate::copy::marker;
 use crate::messages;
 
 pub(crate) const RELATION: &str = "installation";
@@ -35,8 +35,11 @@ async fn try_claim(client: &Client, installation: &str) -> Result<(), Error> {
 
 /// Fails if the owner is another installation.
 pub(crate) async fn is_claimed(client: &Client, installation: &str) -> Result<bool, Error> {
-    let request =
-        api::ReadRequest { freshness: Some(messages::newest()), filter: Some(filter()), limit: 1 };
+    let request = api::ReadRequest {
+        freshness: Some(messages::newest()),
+        filter: Some(marker::filter(RELATION, None)),
+        limit: 1,
+    };
     match client.read(request).await?.pop().and_then(messages::target) {
         None => Ok(false),
         Some(owner) if owner.id == installation => Ok(true),
@@ -49,27 +52,14 @@ pub(crate) async fn is_claimed(client: &Client, installation: &str) -> Result<bo
 }
 
 fn first_claim(installation: &str) -> api::WriteRequest {
-    let object = |id: &str| Some(api::Object { object_type: TYPE.to_owned(), id: id.to_owned() });
-    let subject = Some(api::Subject { object: object(installation), relation: String::new() });
-    let relationship =
-        api::Relationship { object: object(ID), relation: RELATION.to_owned(), subject };
     api::WriteRequest {
         updates: vec![api::Update {
             action: api::Action::Touch.into(),
-            relationship: Some(relationship),
+            relationship: Some(marker::relationship(RELATION, installation)),
         }],
         conditions: vec![api::Condition {
             expectation: api::Expectation::None.into(),
-            filter: Some(filter()),
+            filter: Some(marker::filter(RELATION, None)),
         }],
-    }
-}
-
-fn filter() -> api::Filter {
-    api::Filter {
-        object_type: TYPE.to_owned(),
-        object_id: ID.to_owned(),
-        relation: RELATION.to_owned(),
-        subject: None,
     }
 }

@@ -26,7 +26,7 @@ impl Marker {
     pub(crate) async fn read(client: &Client) -> Result<Self, Error> {
         let request = api::ReadRequest {
             freshness: Some(messages::newest()),
-            filter: Some(filter(None)),
+            filter: Some(filter(RELATION, None)),
             limit: 1,
         };
         let found = client.read(request).await?.pop().and_then(messages::target);
@@ -63,14 +63,16 @@ impl Marker {
                 Some(api::SubjectFilter { object_type: TYPE.to_owned(), id: self.0.clone() }),
             )
         };
-        let condition =
-            api::Condition { expectation: expectation.into(), filter: Some(filter(subject)) };
+        let condition = api::Condition {
+            expectation: expectation.into(),
+            filter: Some(filter(RELATION, subject)),
+        };
         api::WriteRequest { updates, conditions: vec![condition] }
     }
 
     /// A check that is granted at exactly those revisions at which SpiceDB has this marker.
     pub(crate) fn check(&self) -> api::Check {
-        let api::Relationship { object, relation, subject } = self.relationship();
+        let api::Relationship { object, relation, subject } = relationship(RELATION, &self.0);
         api::Check { object, permission: relation, subject }
     }
 
@@ -79,22 +81,23 @@ impl Marker {
     }
 
     fn update(&self, action: api::Action) -> api::Update {
-        api::Update { action: action.into(), relationship: Some(self.relationship()) }
-    }
-
-    fn relationship(&self) -> api::Relationship {
-        let object =
-            |id: &str| Some(api::Object { object_type: TYPE.to_owned(), id: id.to_owned() });
-        let subject = Some(api::Subject { object: object(&self.0), relation: String::new() });
-        api::Relationship { object: object(ID), relation: RELATION.to_owned(), subject }
+        api::Update { action: action.into(), relationship: Some(relationship(RELATION, &self.0)) }
     }
 }
 
-fn filter(subject: Option<api::SubjectFilter>) -> api::Filter {
+/// A relationship from the copy's object to the subject with the ID `subject_id`.
+pub(crate) fn relationship(relation: &str, subject_id: &str) -> api::Relationship {
+    let object = |id: &str| Some(api::Object { object_type: TYPE.to_owned(), id: id.to_owned() });
+    let subject = Some(api::Subject { object: object(subject_id), relation: String::new() });
+    api::Relationship { object: object(ID), relation: relation.to_owned(), subject }
+}
+
+/// Selects the relationships of the copy's object that have `relation`.
+pub(crate) fn filter(relation: &str, subject: Option<api::SubjectFilter>) -> api::Filter {
     api::Filter {
         object_type: TYPE.to_owned(),
         object_id: ID.to_owned(),
-        relation: RELATION.to_owned(),
+        relation: relation.to_owned(),
         subject,
     }
 }

@@ -1,10 +1,10 @@
 //! Storing the checkpoints of a provider while a call runs.
 
 use plugin::types::ProviderState;
-use sha2::{Digest, Sha256};
 use tokio::sync::watch;
 
 use super::Session;
+use crate::stack::is_intact;
 
 impl Session<'_> {
     /// Runs `work`, and meanwhile passes each checkpoint to `store`, which is never dropped
@@ -27,9 +27,10 @@ impl Session<'_> {
         // It owns the stream, so that the provider notices when no more checkpoints are stored.
         let storing = async move {
             while let Some(Some(checkpoint)) = until(&mut end, checkpoints.receive()).await {
-                let stored = match intact(checkpoint.state()) {
-                    Ok(state) => store(state).await,
-                    Err(reason) => Err(reason),
+                let stored = if is_intact(checkpoint.state()) {
+                    store(checkpoint.state().clone()).await
+                } else {
+                    Err("the state does not match its digest".to_owned())
                 };
                 if let Err(reason) = &stored {
                     self.reporter.note(&format!(
@@ -40,15 +41,6 @@ impl Session<'_> {
             }
         };
         tokio::join!(work, storing).0
-    }
-}
-
-fn intact(state: &ProviderState) -> Result<ProviderState, String> {
-    let is_intact = Sha256::digest(&state.content).as_slice() == state.sha256;
-    if is_intact {
-        Ok(state.clone())
-    } else {
-        Err("the state does not match its digest".to_owned())
     }
 }
 

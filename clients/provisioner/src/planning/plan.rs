@@ -387,31 +387,20 @@ fn remove_after_dependents(
     changes: &mut BTreeMap<ResourceKey, PlannedChange>,
     records: &BTreeMap<ResourceKey, Record>,
 ) {
-    let removed: Vec<ResourceKey> = changes
-        .values()
-        .filter(|change| change.action == Action::Removed)
-        .map(|change| change.key.clone())
-        .collect();
-    let mut users: BTreeMap<&str, Vec<&ResourceKey>> = BTreeMap::new();
+    let mut users: BTreeMap<String, Vec<&ResourceKey>> = BTreeMap::new();
     for record in records.values().filter(|record| changes.contains_key(&record.key)) {
         let mut visit = |_: &str, text: &str| {
             for reference in references(text).unwrap_or_default() {
-                let target = removed.iter().find(|key| key.id == reference.id);
-                target
-                    .into_iter()
-                    .for_each(|key| users.entry(key.id.as_str()).or_default().push(&record.key));
+                users.entry(reference.id.to_owned()).or_default().push(&record.key);
             }
         };
         record.settings.values().for_each(|value| visit_texts(value, "", &mut visit));
     }
-    for key in &removed {
-        let users = users.get(key.id.as_str()).into_iter().flatten();
+
+    for (key, change) in changes.iter_mut().filter(|(_, change)| change.action == Action::Removed) {
+        let users = users.get(&key.id).into_iter().flatten();
         let users =
             users.filter(|user| key.environment.is_none() || key.environment == user.environment);
-        let users: BTreeSet<ResourceKey> =
-            users.filter(|user| **user != key).map(|user| (*user).clone()).collect();
-        if let Some(change) = changes.get_mut(key) {
-            change.after = users;
-        }
+        change.after = users.filter(|user| **user != key).map(|user| (*user).clone()).collect();
     }
 }

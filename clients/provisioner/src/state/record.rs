@@ -70,11 +70,12 @@ pub enum Progress {
 }
 
 impl Progress {
-    const ALL: [(Self, &'static str); 3] =
-        [(Self::Running, "running"), (Self::Applied, "applied"), (Self::Failed, "failed")];
-
     pub fn as_str(self) -> &'static str {
-        Self::ALL.iter().find(|(progress, _)| *progress == self).map_or("", |(_, name)| name)
+        match self {
+            Self::Running => "running",
+            Self::Applied => "applied",
+            Self::Failed => "failed",
+        }
     }
 }
 
@@ -147,8 +148,11 @@ impl Record {
             None => key.clone(),
         };
         let imported = row.text("progress")? == IMPORTED;
-        let progress = if imported { Progress::Applied.as_str() } else { row.text("progress")? };
-        let progress = Progress::ALL.iter().find(|(_, name)| *name == progress);
+        let progress = match row.text("progress")? {
+            "running" => Progress::Running,
+            "applied" | IMPORTED => Progress::Applied,
+            _ => Progress::Failed,
+        };
         let operation = row.optional_text("operation")?.map(|id| serde_json::from_value(id.into()));
         // Exports and kept states of earlier releases lack the column.
         let has_sensitive = row.optional_text("sensitive").is_ok();
@@ -156,7 +160,7 @@ impl Record {
             key,
             known_as,
             action: row.text("action")?.parse().map_err(damaged("action"))?,
-            progress: progress.map_or(Progress::Failed, |(progress, _)| *progress),
+            progress,
             imported,
             protection: parse(row, "protection")?,
             settings: parse(row, "settings")?,

@@ -206,6 +206,12 @@ impl Generation {
         self.version.as_ref()
     }
 
+    /// Returns false for protos and CRDs whose [`version`](Self::version) is only a default.
+    #[doc(hidden)]
+    pub fn declares_version(&self) -> bool {
+        self.version_place.is_some()
+    }
+
     /// Returns the published versions that the contract was compared with, oldest first.
     pub fn published_versions(&self) -> &[PathBuf] {
         &self.published_versions

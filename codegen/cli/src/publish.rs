@@ -17,8 +17,10 @@ pub(crate) fn run(arguments: &Publish) -> Result<ExitStatus, String> {
     source::print_note(&[&source]);
     let build = arguments.version.iter().fold(source.build_to_inspect()?, Build::version);
     let mut generation = report::with_progress(&build.clone().judged())?;
-    let is_allowed = !arguments.replace || generation.can_replace();
-    let publication = if arguments.replace && is_allowed {
+    // Without a version, a plain `publish` fails too, and says how to declare one.
+    let is_replacing = arguments.replace && generation.declares_version();
+    let is_allowed = !is_replacing || generation.can_replace();
+    let publication = if is_replacing && is_allowed {
         let compared = generation;
         generation = report::with_progress(&build.published(Vec::new()).judged())?;
         generation.replace(&compared)
@@ -31,7 +33,7 @@ pub(crate) fn run(arguments: &Publish) -> Result<ExitStatus, String> {
         publication.map_err(|error| format!("failed to publish the contract: {error}"))?;
     report::print(&generation, arguments.format);
     match publication {
-        Publication::New(path) if arguments.replace => {
+        Publication::New(path) if is_replacing => {
             anstream::eprintln!("replaced {}", path.display());
         }
         Publication::New(path) => {
@@ -48,7 +50,7 @@ pub(crate) fn run(arguments: &Publish) -> Result<ExitStatus, String> {
             let mut diagnostics = generation.product().diagnostics.iter();
             let is_damaged =
                 diagnostics.any(|found| found.code == codes::evolution::PUBLISHED_BROKEN);
-            if !is_allowed && !is_damaged && generation.version().is_some() {
+            if !is_allowed && !is_damaged {
                 anstream::eprintln!(
                     "error: `--replace` only works if the contract has a single snapshot, and it \
                      has the current version\n  \

@@ -99,7 +99,8 @@ const OPTIONAL_INPUTS: &[&str] =
     &["request-parameter-added", "request-body-added", "request-property-added"];
 const ADDED_ERRORS: &[&str] = &["response-error-added", "response-error-code-added", "error-added"];
 
-pub(super) const RUN_DIFF: &str = "run `counterpart diff HEAD:` to compare with the last commit";
+pub(super) const RUN_DIFF: &str =
+    "to compare with the last commit, run `counterpart diff HEAD:` in the crate's directory";
 const UNREAD_INPUT: &str = "handlers ignore it unless they read NAME";
 const CHECK_ARGUMENTS: &str = "check the arguments of each call";
 const CHECK_PEERS: &str = "its Rust name may be the same, so compare both definitions, and check the code and peers that use it";

@@ -92,12 +92,20 @@ impl Generation {
         write::spare_inputs(folder, &mut files, &self.product.documents);
         let mut difference = write::compare(folder, &files).ok()?;
         difference.foreign.clear();
-        (!difference.is_empty()).then(|| {
+        if difference.is_empty() {
+            return None;
+        }
+
+        Some(if self.declares_version() {
             format!(
                 "note: version {} isn't published, so further edits won't fail the build until it \
                  is; run `counterpart publish` when it's ready\n",
                 escape(&version.text)
             )
+        } else {
+            "note: the contract doesn't declare a version, so edits won't fail the build even though \
+             it has been published; `counterpart publish` shows how to declare one\n"
+                .to_owned()
         })
     }
 }

@@ -415,6 +415,30 @@ fn a_published_version_keeps_its_list_and_names_read_only_properties() {
     assert!(output.contains(&format!("may still compile:{change}; check")), "{output}");
 }
 
+/// The FAQ names these among the changes that publishing doesn't turn into errors.
+#[test]
+fn write_only_properties_and_overlay_edits_are_only_listed_after_publishing() {
+    let overlay = "overlay: 1.0.0
+info: { title: Limits, version: '1' }
+actions: [{ target: $.components.schemas.Order.properties.note, update: { maxLength: 100 } }]
+";
+    let response = "description: Done., content: { application/json: { schema: \
+                    { $ref: '#/components/schemas/Order' } } }";
+    let document = ORDERS.replace("'204'", "'200'").replace("description: Done.", response);
+    let folder = project("published-exceptions", &["openapi.yaml"]);
+    let document = format!("{document}components:\n  schemas:\n    Order:\n      {ORDER}");
+    fs::write(folder.join("openapi.yaml"), document).unwrap();
+    fs::write(folder.join("overlay.yaml"), overlay).unwrap();
+    run(&folder, "generate --output api --overlay overlay.yaml", 0);
+    run(&folder, "publish", 0);
+    run(&folder, "generate --output api", 0);
+
+    edit(&folder.join("overlay.yaml"), "100", "5");
+    assert!(notes(&folder, &[]).contains("from 100 to 5"));
+    edit(&folder.join("openapi.yaml"), "type: integer", "type: integer, writeOnly: true");
+    assert!(notes(&folder, &[]).contains("write-only"));
+}
+
 #[test]
 fn a_change_to_an_unpublished_version_gets_a_note() {
     let note = "note: version 1.1.0 isn't published, so further edits won't fail the build";

@@ -55,6 +55,23 @@ fn an_edit_stops_generate_until_it_is_accepted() {
 }
 
 #[test]
+fn a_contract_without_a_version_is_told_to_declare_one() {
+    let folder = folder("drift-replace-unversioned");
+    let generate = "generate crds.yaml --output api";
+    fs::write(folder.join("crds.yaml"), CRD).unwrap();
+    run(&folder, "publish crds.yaml --version 1.0.0", 0);
+
+    edit(&folder.join("crds.yaml"), "size", "width");
+    assert!(run(&folder, generate, 0).contains("doesn't declare a version"));
+    let printed = run(&folder, "publish crds.yaml --replace", 1);
+    assert!(printed.contains("CP5006") && !printed.contains("only works if"), "{printed}");
+
+    let labels = "metadata: { labels: { app.kubernetes.io/version: 1.0.0 },";
+    edit(&folder.join("crds.yaml"), "metadata: {", labels);
+    assert!(run(&folder, generate, 1).contains("`counterpart publish --replace`"));
+}
+
+#[test]
 fn a_contract_with_releases_is_never_replaced() {
     let folder = project("replace-releases", &["openapi.yaml"]);
     let assert_refused = || {

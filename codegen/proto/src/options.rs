@@ -1,4 +1,4 @@
-//! Reads the options that `counterpart/v1/options.proto` defines.
+//! Reads the options that `counterpart/v1/options.proto` defines, and the fields of any option.
 
 use counterpart_model::rpc::{Effect, RetryRule, Validation};
 use prost_reflect::{DescriptorPool, DynamicMessage, ExtensionDescriptor, Value};

@@ -6,7 +6,7 @@ use crate::client::{Client, Error};
 use crate::{messages, owner};
 
 pub(crate) const TYPE: &str = "counterpart_copy";
-pub(crate) const ID: &str = "relationships";
+const ID: &str = "relationships";
 const RELATION: &str = "last_write";
 const PARTIAL: &str = "partial_";
 

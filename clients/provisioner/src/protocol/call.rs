@@ -181,7 +181,12 @@ pub(crate) async fn wait(
         match progress {
             Ok(Progress::Finished(outcome)) => return Ok(outcome),
             Ok(Progress::Running(description)) => show(&description),
-            Err(reason) if polling.on_failure == OnFailure::Fail => return Err(reason),
+            Err(reason) if polling.on_failure == OnFailure::Fail => {
+                return Err(format!(
+                    "{reason}; the provisioner had already accepted the operation, so it may still \
+                     be running, or resume after a restart"
+                ));
+            }
             Err(reason) => show(&reason),
         }
         if started.elapsed().saturating_add(polling.interval) > polling.limit {

@@ -97,6 +97,7 @@ async fn c_26_any_other_response_to_a_poll_fails_the_operation() {
         scene.respond(on_poll(move |_| reply(status, &finished())));
         let reason = scene.failure().await;
         assert!(reason.starts_with("the call failed: "), "{reason}");
+        assert!(reason.contains("had already accepted the operation"), "{reason}");
         assert_eq!(polls(&scene), [10]);
     }
 }

@@ -23,7 +23,7 @@ pub(crate) struct CallFailure {
     /// Message and details, without the fields above.
     pub(crate) detail: OperationError,
     /// Whether the provider listed unrecorded resources after the call was cut short.
-    pub(crate) has_unrecorded: bool,
+    has_unrecorded: bool,
 }
 
 impl<E: MethodError> From<CallError<E>> for CallFailure {
@@ -94,6 +94,12 @@ impl CallFailure {
             detail: message(text),
             has_unrecorded: false,
         }
+    }
+
+    /// Adds that the stack has unrecorded resources, which changes the advice.
+    pub(crate) fn note_unrecorded(&mut self) {
+        self.has_unrecorded = true;
+        self.detail.message.push_str(", and some resources may be unrecorded");
     }
 
     pub(crate) fn is_cancelled(&self) -> bool {

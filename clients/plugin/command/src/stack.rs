@@ -145,8 +145,9 @@ impl Change<'_> {
             && (failure.is_cancelled() || failure.is_cut_off())
             && failure.outcome != Outcome::NothingChanged
             && let Some(plan) = self.record.as_ref().and_then(|record| record.plans().nth(plan))
+            && Box::pin(session.has_unrecorded(plan)).await
         {
-            failure.has_unrecorded = Box::pin(session.has_unrecorded(plan)).await;
+            failure.note_unrecorded();
         }
 
         let done = done?;

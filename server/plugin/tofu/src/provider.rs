@@ -219,6 +219,10 @@ impl Provider for TofuProvider {
             return Box::pin(recovery::resolve(&call, &mut stack, &self.supplied, &steps)).await;
         }
         steps.next(Action::Read, "resources", "").await?;
+        // A refresh can't find unrecorded resources, so its success would look like an all-clear.
+        if let Err(refusal) = stack.workspace.check_recorded().await {
+            steps.log(log(Level::Warn, "tofu", &refusal.to_string())).await?;
+        }
         let Some(before) = stack.workspace.state().map_err(failed)? else {
             return Ok(types::StackResult::default());
         };

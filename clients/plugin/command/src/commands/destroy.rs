@@ -63,8 +63,8 @@ async fn show_losses(
     if arguments.no_refresh {
         lines.push("  skipped checking which resources still exist (`--no-refresh`)".to_owned());
     } else if session.offers(&PREVIEW) {
-        let preview = Preview::read(session, client, record).await;
-        let preview = preview.map_err(|failure| with_way_on(session, failure))?;
+        let preview = Preview::try_read(session, client, record).await;
+        let preview = preview.map_err(|failure| with_way_on(session, &failure))?;
         let count = renames::existing_resources(&preview.changes);
         lines.push(format!("  resources found by the provider: {count}"));
         if count == 0 && record.has_resources() {
@@ -101,8 +101,10 @@ async fn show_losses(
     Ok(())
 }
 
-fn with_way_on(session: &Session<'_>, failure: Failure) -> Failure {
-    if !session.has_capability(HostRequest::NoRefresh.key()) {
+fn with_way_on(session: &Session<'_>, cause: &CallFailure) -> Failure {
+    let failure = consent::failed_check(&session.reporter.failed(cause));
+    // A problem with the state, such as unrecorded resources, stops the deletion either way.
+    if cause.code == "INTEGRITY" || !session.has_capability(HostRequest::NoRefresh.key()) {
         return failure;
     }
     Failure::work(format!(

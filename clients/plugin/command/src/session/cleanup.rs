@@ -68,7 +68,11 @@ impl Session<'_> {
 
         let request = StatusRequest { envelope: plan.envelope.clone(), plan: Some(plan.clone()) };
         let client = self.client_for(&[list], Some(LIST_LIMIT));
-        client.status(request).await.is_ok_and(|status| !status.checks.is_empty())
+        tokio::select! {
+            status = client.status(request) => status.is_ok_and(|status| !status.checks.is_empty()),
+            // Otherwise, Ctrl-C would end the process before the failure is stored.
+            () = self.interrupt.next_ctrl_c() => false,
+        }
     }
 
     async fn cleanup(&self, method: &Method) {

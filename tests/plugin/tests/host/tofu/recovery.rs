@@ -222,6 +222,12 @@ fn a_cancelled_apply_reports_unrecorded_resources_and_a_refused_destroy_changes_
     }
     assert!(text.contains("so run `recover` on this") && !text.contains("`refresh`"), "{text}");
 
+    let refreshed = project.world.run(&["refresh", "staging"]);
+    assert_eq!(refreshed.code, Some(0), "{}", refreshed.text());
+    assert_eq!(recommended_recovery(&refreshed.stderr), ["recover", "shop.staging"]);
+    let refusal = project.world.run(&["destroy", "staging", "--yes"]).text();
+    assert!(refusal.contains("to recover") && !refusal.contains("--no-refresh"), "{refusal}");
+
     // Without this flag, the preview before the deletion is already refused.
     let refusal = project.world.run(&["destroy", "staging", "--yes", "--no-refresh"]).text();
     assert!(refusal.contains("`destroy` failed (INTEGRITY)"), "{refusal}");

@@ -81,8 +81,8 @@ impl DraftAbsence {
 
 impl Workspace {
     /// Lists the addresses that were imported or declared absent, and so can be declared absent
-    /// again. That ends when anything but a decision or a refresh in this directory changes the
-    /// state. Until then, an import can also be replaced.
+    /// again. That ends when an apply succeeds, or when anything but a decision or a refresh in
+    /// this directory changes the state. Until then, an import can also be replaced.
     pub async fn recent_decisions(&mut self) -> Result<Vec<String>, Error> {
         let History { originals, mut absent, .. } = self.current_history().await?;
         absent.extend(originals.into_keys());
@@ -212,6 +212,11 @@ impl Folder {
     pub(crate) fn expire_import_history(&self) -> Result<(), Error> {
         let state = State::read(&self.root)?;
         if self.import_history()?.covers(state.as_ref()) { Ok(()) } else { self.remove(HISTORY) }
+    }
+
+    /// Makes the imports so far final.
+    pub(crate) fn remove_import_history(&self) -> Result<(), Error> {
+        self.remove(HISTORY)
     }
 
     /// Returns an empty history if the file is missing, damaged or about an earlier apply.

@@ -79,6 +79,8 @@ impl Folder {
         if unrecorded.is_empty() {
             restore_state()?;
         } else {
+            // Two applies that logged nothing can't be told apart by their logs.
+            self.remove_import_history()?;
             self.write_unrecorded(unrecorded)?;
             restore_state()?;
             self.rename(APPLY_LOG, KEPT_LOG)?;

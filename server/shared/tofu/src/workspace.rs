@@ -445,8 +445,11 @@ impl Workspace {
 
     async fn change(&mut self, flags: &[&str], creations: &[&str]) -> Result<(), Error> {
         let result = self.run_apply(flags, creations).await;
-        // A history that stays behind doesn't cover the new state, so it allows nothing.
-        _ = self.folder.expire_import_history();
+        // A history that stays behind allows nothing, unless the state is still the same.
+        _ = match result {
+            Ok(()) => self.folder.remove_import_history(),
+            Err(_) => self.folder.expire_import_history(),
+        };
         result.map_err(|error| self.folder.report_unrecorded(error, &self.tofu.recovery_command))
     }
 

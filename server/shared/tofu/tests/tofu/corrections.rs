@@ -236,6 +236,44 @@ async fn an_apply_makes_an_import_final() {
 }
 
 #[tokio::test]
+async fn an_apply_without_changes_makes_an_import_final() {
+    let module = r#"
+variable "script" {}
+resource "terraform_data" "first" {
+  provisioner "local-exec" { command = var.script }
+}"#;
+    let Some(fixture) = Fixture::new(module) else { return };
+    let mut workspace = killed_creation(&fixture).await;
+    import(&mut workspace, FIRST, "one").await.unwrap();
+    refresh(&mut workspace).await;
+    let before = state(&workspace);
+
+    apply(&mut workspace, KILL).await.unwrap();
+    assert_eq!(state(&workspace), before);
+    assert_final(&mut workspace).await;
+}
+
+#[tokio::test]
+async fn an_interruption_without_a_log_keeps_the_imported_object() {
+    let Some(fixture) = Fixture::new(MODULE) else { return };
+    let mut workspace = killed_creation(&fixture).await;
+    fixture.write("instance/killed-apply.log", "");
+    import(&mut workspace, FIRST, "right").await.unwrap();
+    workspace.declare_absent(SECOND).await.unwrap();
+    drop(workspace);
+
+    // This is all that's left of a replacement whose log never reached the disk.
+    let imported = fs::read_to_string(fixture.path("instance/terraform.tfstate")).unwrap();
+    fixture.write("instance/previous.tfstate", &imported);
+    fixture.write("instance/planned-creations.txt", FIRST);
+    fixture.write("instance/.terraform.tfstate.lock.info", "{}");
+
+    let mut workspace = fixture.open().await;
+    workspace.declare_absent(FIRST).await.unwrap();
+    assert_eq!(ids(&workspace, "first"), ["right"]);
+}
+
+#[tokio::test]
 async fn an_unknown_change_makes_an_import_final_even_if_it_is_still_listed() {
     let Some(fixture) = Fixture::new(&creating_first()) else { return };
     let mut workspace = killed_creation(&fixture).await;

@@ -430,7 +430,7 @@ actions: [{ target: $.components.schemas.Order.properties.note, update: { maxLen
     fs::write(folder.join("openapi.yaml"), document).unwrap();
     fs::write(folder.join("overlay.yaml"), overlay).unwrap();
     run(&folder, "generate --output api --overlay overlay.yaml", 0);
-    run(&folder, "publish", 0);
+    run(&folder, "publish openapi.yaml", 0);
     run(&folder, "generate --output api", 0);
 
     edit(&folder.join("overlay.yaml"), "100", "5");

@@ -429,14 +429,14 @@ actions: [{ target: $.components.schemas.Order.properties.note, update: { maxLen
     let document = format!("{document}components:\n  schemas:\n    Order:\n      {ORDER}");
     fs::write(folder.join("openapi.yaml"), document).unwrap();
     fs::write(folder.join("overlay.yaml"), overlay).unwrap();
-    run(&folder, "generate --output api --overlay overlay.yaml", 0);
+    let generate = || notes(&folder, &["--overlay", "overlay.yaml"]);
     run(&folder, "publish openapi.yaml", 0);
-    run(&folder, "generate --output api", 0);
+    generate();
 
     edit(&folder.join("overlay.yaml"), "100", "5");
-    assert!(notes(&folder, &[]).contains("from 100 to 5"));
+    assert!(generate().contains("from 100 to 5"));
     edit(&folder.join("openapi.yaml"), "type: integer", "type: integer, writeOnly: true");
-    assert!(notes(&folder, &[]).contains("write-only"));
+    assert!(generate().contains("write-only"));
 }
 
 #[test]

@@ -81,8 +81,9 @@ impl DraftAbsence {
 
 impl Workspace {
     /// Lists the addresses that were imported or declared absent, and so can be declared absent
-    /// again. That ends when an apply succeeds, or when anything but a decision or a refresh in
-    /// this directory changes the state. Until then, an import can also be replaced.
+    /// again. That ends when an apply succeeds or is interrupted, or when anything but a decision
+    /// or a refresh in this directory changes the state. Until then, an import can also be
+    /// replaced.
     pub async fn recent_decisions(&mut self) -> Result<Vec<String>, Error> {
         let History { originals, mut absent, .. } = self.current_history().await?;
         absent.extend(originals.into_keys());
@@ -163,9 +164,9 @@ impl Workspace {
         if is_recorded && (is_imported || !self.folder.is_unrecorded(address)?) {
             return Err(Error::State(format!(
                 "`{address}` is already in the state, and `recover` can only correct its own \
-                 imports, on the same machine and before an apply changes the state; to forget a \
-                 wrong object without deleting it, follow \"Correcting an import\" in the \
-                 manual (`docs/reference/opentofu.md`)"
+                 imports, on the same machine and before the next apply; to forget a wrong object \
+                 without deleting it, follow \"Correcting an import\" in the manual \
+                 (`docs/reference/opentofu.md`)"
             )));
         }
 

@@ -212,10 +212,13 @@ impl Folder {
     /// doesn't revive it.
     pub(crate) fn expire_import_history(&self) -> Result<(), Error> {
         let state = State::read(&self.root)?;
-        if self.import_history()?.covers(state.as_ref()) { Ok(()) } else { self.remove(HISTORY) }
+        if self.import_history()?.covers(state.as_ref()) {
+            return Ok(());
+        }
+        self.remove_import_history()
     }
 
-    /// Makes the imports so far final.
+    /// Deletes the history, so earlier imports can no longer be corrected.
     pub(crate) fn remove_import_history(&self) -> Result<(), Error> {
         self.remove(HISTORY)
     }

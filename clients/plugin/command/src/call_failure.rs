@@ -22,7 +22,7 @@ pub(crate) struct CallFailure {
     pub(crate) retry_after: Option<Duration>,
     /// Message and details, without the fields above.
     pub(crate) detail: OperationError,
-    /// Whether the provider listed unrecorded resources after the call was cut short.
+    /// Set if a cancelled or timed-out call left unrecorded resources behind.
     has_unrecorded: bool,
 }
 
@@ -96,7 +96,7 @@ impl CallFailure {
         }
     }
 
-    /// Adds that the stack has unrecorded resources, which changes the advice.
+    /// Mentions the unrecorded resources in the message, and suggests `recover`, not `refresh`.
     pub(crate) fn note_unrecorded(&mut self) {
         self.has_unrecorded = true;
         self.detail.message.push_str(", and some resources may be unrecorded");

@@ -32,7 +32,7 @@ pub(crate) fn failure<E: StackError>(outcome: Outcome, error: Error) -> E {
     }
 }
 
-/// Converts the error of an apply that left resources unrecorded, whose text says how to recover.
+/// Converts an interrupted apply's error, and tells the host that it already explains recovery.
 pub(crate) fn interrupted(error: &Error) -> Upstream {
     // Only hosts that don't know the rule print this message.
     let message = "some resources may be unrecorded, so run `recover` first";

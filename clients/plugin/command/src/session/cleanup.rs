@@ -25,7 +25,7 @@ const IDLE_AFTER_READ: Duration = Duration::from_millis(1500);
 /// does not read can keep the cancellation from reaching the provider.
 const STREAM_LIMIT: Duration = Duration::from_secs(10);
 
-/// Limit for listing the unrecorded resources, which delays the exit that the user asked for.
+/// Timeout for listing unrecorded resources. It's short because the user is waiting to exit.
 const LIST_LIMIT: Duration = Duration::from_secs(5);
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -58,8 +58,8 @@ impl Session<'_> {
         Cleanup::Killed
     }
 
-    /// Asks whether a change has left resources unrecorded. Its own error would say so, but that
-    /// doesn't arrive once the call is dropped.
+    /// Returns true if the provider reports unrecorded resources. This takes a separate call,
+    /// because the host never receives a cancelled call's error.
     pub(crate) async fn has_unrecorded(&self, plan: &StoredPlan) -> bool {
         let list = HostRequest::Recovery { value: YES };
         if !self.has_capability(list.key()) || !self.provider.is_running() {

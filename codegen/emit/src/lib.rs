@@ -27,80 +27,74 @@
 //! This crate is a part of Counterpart's code generator. To generate code, use the command
 //! `counterpart` or the library `counterpart-build`.
 
+// How the files fit together, in the order in which a contract passes through them:
+//
+// - `options.rs` holds the caller's choices, and `interface.rs` the differences between interfaces.
+// - `driver.rs` runs the following steps for an OpenAPI contract.
+// - `custom_types/` applies the user's own types and derives (`[formats]` and `[schemas]`).
+//   `extern_types/` finds the types that come from other generated crates (`[extern-schemas]`).
+// - `arrange/` adapts the types to Rust, for example by splitting request and response types.
+// - `context/` decides which file and feature an item belongs to, and tracks each file's imports.
+// - `types/`, `operations/`, `server/`, `client/` and `webhooks.rs` each print the generated module
+//   of the same name. `operations/errors/` prints the error enums and the `problem` module.
+// - `package/` adds `Cargo.toml`, `lib.rs`, the `prelude` and `version` modules, and the extra
+//   files of an SDK.
+//
+// All of them write through `print/`, which knows Rust syntax, doc comments and line breaks.
+//
+// `rpc/` generates everything for protos, with a driver of its own. `inspect/` reports on a
+// contract instead of generating code. `legacy/` keeps the first interface and the old entry points
+// working. `testing/` has the contracts that the snapshot tests use.
+
 mod arrange;
 mod client;
-#[doc(hidden)]
-pub mod crate_root;
-mod decoding;
-mod deprecation;
-mod emit;
-mod example;
-mod features;
-mod former_names;
-mod forwarding;
-mod front_page;
-mod gate;
+mod context;
+mod custom_types;
+mod driver;
+mod extern_types;
+mod inspect;
 mod interface;
-mod layout;
 mod legacy;
-mod losses;
-mod manifest;
-mod module_names;
 mod operations;
 mod options;
-#[doc(hidden)]
-pub mod outline;
-mod own;
-mod page;
-mod patterns;
-mod prelude;
+mod package;
 mod print;
-#[doc(hidden)]
-pub mod required_runtime;
 pub mod rpc;
-mod scope;
-mod sdk;
-mod served;
 mod server;
-mod signatures;
-mod status;
-mod surface;
-mod taxonomy;
 #[cfg(test)]
 mod testing;
 #[cfg(test)]
 mod tests;
 mod types;
-mod version;
 mod webhooks;
 
 pub use arrange::skipped_operations_change_types;
+pub use client::example::{example_call, example_request};
 pub use client::unknown_idempotent_operations;
-pub use emit::emit_with_settings;
-pub use example::{example_call, example_request};
+pub use custom_types::{refused_choices, secret_aliases, unknown_choices};
+pub use driver::emit_with_settings;
+pub use extern_types::{Lender, SchemaCrate, SharedTypes, borrow_types, shared_types};
+pub use inspect::losses::lost_data;
+pub use inspect::page::page;
 pub use interface::Interface;
-pub use losses::lost_data;
-pub use manifest::Manifest;
-pub use operations::missing_conversions;
+pub use operations::errors::missing_conversions;
 pub use options::{
     Acceptance, EarlierVersion, Enums, Evolution, File, Layout, Membership, Options, Package,
     Runtime, Settings, Sides, header,
 };
-pub use own::{
-    Lender, SchemaCrate, SharedTypes, borrow_types, refused_choices, secret_aliases, shared_types,
-    unknown_choices,
-};
-pub use page::page;
+pub use package::manifest::Manifest;
+pub use package::sdk::HANDWRITTEN_MODULE;
 pub use print::doc_comment;
-pub use sdk::HANDWRITTEN_MODULE;
 
 #[doc(hidden)]
 pub use {
-    emit::{arranged, emit_resource_types, emit_with_outline},
-    example::example_credentials,
-    former_names::keeps_items,
-    legacy::{emit, emit_types},
+    arrange::{arranged, former_names::keeps_items},
+    client::example::example_credentials,
+    context::outline,
+    driver::{emit_resource_types, emit_with_outline},
+    inspect::{required_runtime, signatures::signatures},
+    legacy::entry_points::{emit, emit_types},
+    package::crate_root,
     print::identifier::identifier,
     server::{RouterOutline, router_outline},
-    signatures::signatures,
 };

@@ -9,7 +9,7 @@ use counterpart_model::{OwnType, Version};
 
 use crate::interface::Interface;
 
-use crate::own::SharedTypes;
+use crate::extern_types::SharedTypes;
 
 /// A generated file.
 #[derive(Debug, Clone, PartialEq, Eq)]

@@ -7,15 +7,15 @@
 use counterpart_model::interface::Difference;
 use counterpart_model::{Contract, Operation, SchemeId, Webhooks};
 
+use crate::arrange::served::served;
 use crate::client::sender_file;
-use crate::layout::Modules;
+use crate::context::layout::Modules;
+use crate::context::outline::Outline;
+use crate::operations;
 use crate::options::{Enums, File, Layout, Options};
-use crate::outline::Outline;
 use crate::print::Sheet;
 use crate::print::docs::Paragraphs;
-use crate::served::served;
-use crate::server::{self, ServerModule};
-use crate::{operations, surface};
+use crate::server::{self, ServerModule, surface};
 
 /// `webhooks.rs` and the files below it. `api` has the modules of the contract's operations, and
 /// `siblings` its files.

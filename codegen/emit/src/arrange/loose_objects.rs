@@ -7,7 +7,7 @@ use counterpart_model::{
     Additional, Content, Contract, Definition, Origin, Shape, Text, Type, Types,
 };
 
-use crate::own::Own;
+use crate::custom_types::Own;
 use crate::types::is_alias;
 
 /// Makes such objects any JSON value, and returns the name and place of each.

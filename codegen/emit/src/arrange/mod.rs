@@ -8,19 +8,24 @@
 //! - The discriminator could contradict the variant of the enum. [`discriminators`] removes the
 //!   field.
 //!
+//! [`arranged`] runs all the steps, and each file implements one. [`served`] is separate: it
+//! removes the operations that only clients have.
+//!
 //! The model itself stays as it is, since versions of a contract are compared by what they mean in
 //! JSON.
 
 mod descriptions;
 mod directions;
 mod discriminators;
+pub(crate) mod former_names;
 mod listed_strings;
 pub(crate) mod loose_objects;
 mod nulls;
 mod response_nulls;
+pub(crate) mod served;
 #[cfg(test)]
 mod tests;
-pub(crate) mod undeclared;
+mod undeclared;
 
 pub use discriminators::skipped_operations_change_types;
 pub(crate) use discriminators::{Discriminator, discriminator_of};
@@ -29,8 +34,29 @@ pub(crate) use listed_strings::lists_strings;
 use counterpart_model::Contract;
 use counterpart_model::interface::Difference;
 
+use crate::custom_types;
+use crate::extern_types::shared;
 use crate::interface::Interface;
-use crate::options::Sides;
+use crate::options::{Settings, Sides};
+
+/// Returns the contract with the types that its generated code has.
+#[doc(hidden)]
+pub fn arranged(contract: &Contract, settings: &Settings, sides: Sides) -> Contract {
+    let interface = settings.interface;
+    let shared = shared::with_shared(contract, settings);
+    let mut chosen = custom_types::with_choices(&shared, settings);
+    if settings.keeps_undeclared {
+        // This comes first, because the arrangement opens closed types that lose a property.
+        undeclared::keep(chosen.to_mut());
+    }
+
+    let mut contract = arrange_for(&chosen, interface, sides);
+    if interface.has(Difference::LooseObjects) && settings.is_tolerant && !sides.server() {
+        loose_objects::loosen(&mut contract);
+    }
+    former_names::add(&mut contract.types, &chosen.types, settings);
+    shared::with_imports(contract, &settings.shared)
+}
 
 /// Returns the contract with the types that generated code of an interface has.
 pub(crate) fn arrange_for(contract: &Contract, interface: Interface, sides: Sides) -> Contract {

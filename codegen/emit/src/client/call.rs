@@ -13,12 +13,12 @@ use super::list::PagedList;
 use super::method_docs::method_docs;
 use super::names::{method_name, setter_name};
 use super::wait::Polling;
-use crate::deprecation;
+use crate::context::deprecation;
+use crate::context::scope::Scope;
 use crate::operations::{Input, InputKind, Output, inputs, output, request_fields};
 use crate::print::docs::one_line;
 use crate::print::literal::joined;
 use crate::print::{NO_WRAP, Sheet, template};
-use crate::scope::Scope;
 
 /// The limit for Clippy's `too_many_arguments` lint, including `self`.
 const MAX_PARAMETERS: usize = 7;

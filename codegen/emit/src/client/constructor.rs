@@ -2,12 +2,12 @@
 
 use super::idempotent::idempotent_requests;
 use super::secrets::secret_properties;
-use crate::layout::Modules;
+use crate::context::layout::Modules;
+use crate::context::scope::Scope;
+use crate::package::version::version_parameter_docs;
 use crate::print::docs::Paragraphs;
 use crate::print::literal::{list, string};
 use crate::print::{NO_WRAP, Sheet, template};
-use crate::scope::Scope;
-use crate::version::version_parameter_docs;
 
 /// The parts of `Client::new` that differ between interfaces.
 pub(super) struct Constructor {

@@ -6,10 +6,10 @@ use counterpart_model::interface::Difference;
 use counterpart_model::{ApiKeyPlace, Contract, Operation, Scheme, SchemeKind};
 
 use super::names::credential_setter_name;
+use crate::context::scope::Scope;
 use crate::print::docs::Paragraphs;
 use crate::print::literal::{list, string};
 use crate::print::{Sheet, template};
-use crate::scope::Scope;
 
 const TOKEN_SOURCE: &str = "counterpart::client::TokenSource";
 

@@ -8,13 +8,13 @@ use std::collections::BTreeSet;
 use counterpart_model::Operation;
 
 use super::names::method_name;
-use crate::layout::Modules;
+use crate::context::layout::Modules;
+use crate::context::scope::Scope;
 use crate::operations::{inputs, request_fields};
 use crate::options::File;
 use crate::print::docs::Paragraphs;
 use crate::print::literal::string;
 use crate::print::{NO_WRAP, Sheet, template};
-use crate::scope::Scope;
 
 pub(super) fn disabled_file(modules: &Modules<'_>) -> File {
     let lead = "Placeholders for disabled operations, so that the compiler can name the missing \

@@ -4,10 +4,10 @@ use counterpart_model::{
     ListEnd, Operation, OperationNames, Page, PageInput, Paging, PagingStyle, Place, Type,
 };
 
-use crate::decoding::decode_value;
+use crate::context::scope::Scope;
 use crate::print::literal::{integer, list, string};
 use crate::print::{Sheet, template};
-use crate::scope::Scope;
+use crate::types::decoding::decode_value;
 
 pub(super) struct PagedList<'c> {
     operation: &'c Operation,

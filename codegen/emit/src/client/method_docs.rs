@@ -4,9 +4,9 @@
 
 use counterpart_model::{Operation, Status};
 
+use crate::context::scope::Scope;
 use crate::operations::{Input, output, request_fields};
 use crate::print::docs::Paragraphs;
-use crate::scope::Scope;
 use crate::server::operation_docs;
 
 /// Returns the operation's description, its arguments, and links to its result and errors.

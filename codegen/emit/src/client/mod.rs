@@ -9,6 +9,8 @@
 //! | `method_docs.rs` | That method's documentation |
 //! | `list.rs`, `wait.rs` | A call's `items`, `pages` and `wait` methods |
 //! | `credential.rs`, `servers.rs` | Setters for credentials and operation-specific servers |
+//! | `forwarding.rs` | Methods that forward a handler's deadline and token, also for gRPC |
+//! | `example.rs` | Example calls for the docs and for `init` |
 //! | `disabled.rs` | Placeholders for operations whose feature is off |
 //! | `legacy/` | `Client` and `Sender` in the interfaces before `v4` |
 //!
@@ -18,6 +20,8 @@ mod call;
 mod constructor;
 mod credential;
 mod disabled;
+pub(crate) mod example;
+pub(crate) mod forwarding;
 mod idempotent;
 mod legacy;
 mod list;
@@ -38,16 +42,14 @@ use counterpart_model::{Contract, Docs};
 
 use self::constructor::Constructor;
 use self::credential::print_credential_setters;
+use self::forwarding::{Protocol, print_forwarding_methods, print_forwarding_traits, schemes_call};
 use self::servers::ServerConstant;
-use crate::forwarding::{
-    Protocol, print_forwarding_methods, print_forwarding_traits, schemes_call,
-};
-use crate::layout::{Modules, Part};
+use crate::context::layout::{Modules, Part};
+use crate::context::scope::Scope;
 use crate::options::File;
 use crate::print::docs::{Paragraphs, one_line};
 use crate::print::literal::string;
 use crate::print::{Sheet, template};
-use crate::scope::Scope;
 
 const CREDENTIAL_SELECTION: &str = "Each request includes every credential listed in its \
                                     operation's `security`. If the operation doesn't declare \

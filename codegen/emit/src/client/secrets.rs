@@ -4,7 +4,7 @@ use std::collections::BTreeSet;
 
 use counterpart_model::{Contract, Shape, Type, TypeId};
 
-use crate::operations::problem::fields_of;
+use crate::operations::errors::fields_of;
 
 /// Returns the properties that are secret or contain secret strings, other than in a nested object.
 pub(super) fn secret_properties(contract: &Contract) -> BTreeSet<&str> {

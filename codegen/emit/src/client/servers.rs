@@ -4,11 +4,11 @@ use std::collections::BTreeSet;
 
 use counterpart_model::Contract;
 
+use crate::context::scope::Scope;
 use crate::print::docs::one_line;
 use crate::print::free_name::with_suffix;
 use crate::print::literal::{list, string};
 use crate::print::{Sheet, template};
-use crate::scope::Scope;
 
 pub(super) struct ServerConstant {
     name: String,

@@ -4,11 +4,11 @@ use counterpart_model::{
     Content, Format, Literal, LongRunning, Operation, Presence, Response, Shape, Status, Type,
 };
 
+use crate::context::scope::Scope;
 use crate::operations::{has_named_fields, response_variant};
 use crate::print::docs::one_line;
 use crate::print::literal::{integer, string};
 use crate::print::{NO_WRAP, Sheet, template};
-use crate::scope::Scope;
 
 /// How a client polls a long-running operation.
 pub(super) struct Polling<'c> {

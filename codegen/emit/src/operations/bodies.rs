@@ -5,13 +5,13 @@ use counterpart_model::interface::Difference;
 use counterpart_model::{Content, Docs, Media, Part, Presence};
 
 use super::{content, parameter, traits};
-use crate::decoding::decode_value;
-use crate::own::Declared;
+use crate::context::scope::Scope;
+use crate::custom_types::Declared;
 use crate::print::declaration::{Declaration, Entry};
 use crate::print::docs::{Paragraphs, abridged};
 use crate::print::literal::string;
-use crate::scope::Scope;
 use crate::types::building::{self, Settable};
+use crate::types::decoding::decode_value;
 use crate::types::limits::with_limits;
 use crate::types::named_arguments::{Kind, fields_struct};
 

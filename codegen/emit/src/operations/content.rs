@@ -4,10 +4,10 @@ use counterpart_model::runtime::Capability;
 use counterpart_model::{Content, Field, Kind, Media, RequestBody, Shape, Type};
 
 use super::parameter;
-use crate::decoding::decode_value;
-use crate::own::Declared;
+use crate::context::scope::Scope;
+use crate::custom_types::Declared;
 use crate::print::literal::{list, string};
-use crate::scope::Scope;
+use crate::types::decoding::decode_value;
 
 /// A body in a declaration.
 #[derive(Debug, Clone)]

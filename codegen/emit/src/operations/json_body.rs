@@ -8,10 +8,10 @@ use counterpart_model::{
     Additional, Content, Media, Member, Object, Operation, Part, Presence, Shape, Type,
 };
 
+use crate::context::scope::Scope;
 use crate::print::Sheet;
 use crate::print::docs::Paragraphs;
 use crate::print::literal::joined;
-use crate::scope::Scope;
 
 pub(super) fn print_conversion(operation: &Operation, scope: &mut Scope<'_>, sheet: &mut Sheet) {
     if scope.sides.server()

@@ -1,31 +1,33 @@
-//! The modules `operations` and `problem`: types of requests, responses and errors.
+//! The `operations` module: the request, response and error types of each operation.
+//!
+//! | File | Subject |
+//! |---|---|
+//! | `request.rs`, `responses.rs`, `errors/` | Those three types |
+//! | `parameter.rs` | Parameters, headers and form fields |
+//! | `content.rs`, `bodies.rs`, `json_body.rs`, `xml.rs` | Bodies |
+//! | `results.rs`, `signature.rs` | What a handler returns, and what a caller passes and receives |
+//! | `rivals.rs` | Paths that take precedence over an operation's own |
+//! | `policy.rs` | Audit contexts |
+//! | `status.rs`, `traits.rs` | Statuses and derives, which those types share |
 
-mod any_problem;
 pub(crate) mod bodies;
 mod content;
-mod conversions;
-mod documented_error;
+pub(crate) mod errors;
 mod json_body;
 mod parameter;
 mod policy;
-pub(crate) mod problem;
-mod problem_methods;
-mod problems;
 mod request;
 mod responses;
 mod results;
 mod rivals;
 mod signature;
+pub(crate) mod status;
 #[cfg(test)]
 mod tests;
 mod traits;
 mod xml;
 
-pub(crate) use any_problem::declare_any_problem;
-pub use conversions::missing_conversions;
-pub(crate) use documented_error::documented_error_file;
 pub(crate) use policy::{audit_context_name, is_recorded};
-pub(crate) use problems::problem_bodies;
 pub(crate) use request::{place_in_request, request_fields};
 pub(crate) use responses::{has_named_fields, response_variant};
 pub(crate) use results::{plain_success, result_name};
@@ -35,11 +37,11 @@ use std::collections::BTreeSet;
 
 use counterpart_model::{Contract, ErrorKind, Operation};
 
-use crate::layout::Modules;
+use crate::context::layout::Modules;
+use crate::context::scope::Scope;
 use crate::options::File;
 use crate::print::Sheet;
 use crate::print::declaration::Declaration;
-use crate::scope::Scope;
 use rivals::Rivals;
 
 /// `operations.rs`, and a file for each part if there are many operations.
@@ -71,7 +73,7 @@ pub(crate) fn operation_files(contract: &Contract, modules: &Modules<'_>) -> Vec
     // The first file is the module itself, which has the enums of all parts in scope.
     let mut scope =
         Scope::beside_types(contract, BTreeSet::new()).with_interface(modules.interface);
-    let conversions = conversions::conversions_text(modules.features, &mut scope);
+    let conversions = errors::conversions_text(modules.features, &mut scope);
     if let Some((module, conversions)) = files.first_mut().zip(conversions) {
         module.text.push('\n');
         module.text.push_str(&conversions);
@@ -123,7 +125,7 @@ fn declarations<'c>(
             scope,
         ));
     }
-    all.extend(problems::declare_errors(operation, scope));
+    all.extend(errors::declare_errors(operation, scope));
     for case in &operation.errors {
         if let ErrorKind::Codeless { media, choice, .. } = &case.kind {
             let stem = format!("{stem}{}", case.rust);

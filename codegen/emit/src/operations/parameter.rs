@@ -5,12 +5,12 @@ use counterpart_model::{
     HeaderField, Kind, Operation, Parameter, ParameterStyle, Place, Presence, Type,
 };
 
-use crate::decoding::{decode_value, text_literal};
-use crate::own::{Declared, shows_secret};
+use crate::context::scope::Scope;
+use crate::custom_types::{Declared, shows_secret};
 use crate::print::declaration::Entry;
 use crate::print::docs::Paragraphs;
 use crate::print::literal::{joined, list, string};
-use crate::scope::Scope;
+use crate::types::decoding::{decode_value, text_literal};
 use crate::types::limits::{default_value, with_limits};
 use crate::types::{self, named_docs};
 
@@ -62,7 +62,8 @@ pub(super) fn parameter(
     let docs = parameter_docs(parameter, scope);
     let left = left(&parameter.name.rust, &parameter.ty, &parameter.presence, scope);
     let required = parameter.presence == Presence::Required;
-    let deprecated = parameter.deprecated && !required && crate::deprecation::marks_fields(scope);
+    let deprecated =
+        parameter.deprecated && !required && crate::context::deprecation::marks_fields(scope);
     Entry { required, deprecated, ..Entry::new(docs, left, right) }
 }
 

@@ -2,9 +2,9 @@
 
 use counterpart_model::{AuditPlace, Operation};
 
+use crate::context::scope::Scope;
 use crate::print::declaration::Declaration;
 use crate::print::docs::Paragraphs;
-use crate::scope::Scope;
 use crate::types;
 
 /// Declares the context of an operation's audit records, if they have any.

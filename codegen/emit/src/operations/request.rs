@@ -3,10 +3,10 @@
 use counterpart_model::{Operation, PathTemplate, Place, Presence, RequestBody, Scheme};
 
 use super::{content, parameter, traits};
+use crate::context::scope::Scope;
 use crate::print::declaration::{Declaration, Entry};
 use crate::print::docs::Paragraphs;
 use crate::print::literal::{joined, string};
-use crate::scope::Scope;
 use crate::types::building::constructor;
 use crate::types::named_arguments::{Kind, fields_struct};
 

@@ -3,11 +3,10 @@
 use counterpart_model::interface::Difference;
 use counterpart_model::{Docs, HeaderField, Media, Operation, Response, Status};
 
-use super::{content, parameter, traits};
+use super::{content, parameter, status, traits};
+use crate::context::scope::Scope;
 use crate::print::declaration::{Declaration, Entry};
 use crate::print::docs::Paragraphs;
-use crate::scope::Scope;
-use crate::status;
 
 /// Returns a path such as `SignResponse::Created`.
 pub(crate) fn response_variant(operation: &Operation, response: &Response) -> String {

@@ -3,13 +3,12 @@
 use counterpart_model::interface::Difference;
 use counterpart_model::{Operation, Response};
 
-use super::{content, has_named_fields, is_recorded};
+use super::{content, has_named_fields, is_recorded, status};
+use crate::context::layout::Modules;
+use crate::context::scope::Scope;
 use crate::interface::Interface;
-use crate::layout::Modules;
 use crate::print::Sheet;
 use crate::print::docs::Paragraphs;
-use crate::scope::Scope;
-use crate::status;
 
 /// `SignResult`. No other type of an operation has this suffix.
 pub(crate) fn result_name(operation: &Operation) -> String {

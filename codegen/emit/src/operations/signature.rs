@@ -5,8 +5,8 @@ use counterpart_model::{Content, Operation, Presence, RequestBody, Response, Sta
 use super::content::body_type;
 use super::parameter::parameter_docs;
 use super::{place_in_request, request_fields};
+use crate::context::scope::Scope;
 use crate::print::docs::Paragraphs;
-use crate::scope::Scope;
 
 /// A parameter or the body.
 pub(crate) struct Input<'c> {

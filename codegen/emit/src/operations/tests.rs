@@ -5,10 +5,11 @@ use counterpart_model::{
     ParameterStyle, Part, Place, Presence, Shape, Status, Text, Type,
 };
 
-use crate::layout::Modules;
+use crate::context::layout::Modules;
 use crate::testing::bundles::{body, bundles, case, json, media, operation, parameter, response};
-use crate::testing::pets;
-use crate::testing::{contract, define, described, integer, object, options, required, string};
+use crate::testing::{
+    contract, define, described, integer, object, options, pets, required, string,
+};
 
 /// The generated module `operations`, with one operation that `fill` completes.
 fn check(fill: impl FnOnce(&mut Contract, &mut Operation)) -> String {
@@ -173,7 +174,7 @@ fn problem_types() {
         runtime: counterpart_model::runtime::TargetRuntime::Current,
     };
     insta::assert_snapshot!(
-        super::problem::problem_files(&bundles(), "crate", around).remove(0).text
+        super::errors::problem_files(&bundles(), "crate", around).remove(0).text
     );
 }
 

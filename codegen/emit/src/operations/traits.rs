@@ -3,7 +3,7 @@
 use counterpart_model::interface::Difference;
 use counterpart_model::{Content, Media, Part};
 
-use crate::scope::Scope;
+use crate::context::scope::Scope;
 
 /// The attributes of a type with these bodies. Files and streams can be read only once, so they
 /// rule out all traits.

@@ -3,8 +3,8 @@
 use counterpart_model::{Xml, XmlForm, XmlMember, XmlName, XmlOthers, XmlPlace};
 
 use super::parameter::kind_value;
+use crate::context::scope::Scope;
 use crate::print::literal::{list, string};
-use crate::scope::Scope;
 
 /// `&xml::Document(xml::Name::new("pet"), &[xml::Form::Text(Kind::Text)])`
 pub(super) fn document(document: &Xml, scope: &mut Scope<'_>) -> String {

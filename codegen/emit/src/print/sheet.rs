@@ -4,7 +4,7 @@ use std::fmt::Display;
 
 use super::docs::Paragraphs;
 use super::layout;
-use crate::outline::{MethodOutline, ModuleOutline, TraitOutline};
+use crate::context::outline::{MethodOutline, ModuleOutline, TraitOutline};
 
 /// Lines of Rust, and the number of blocks that are open.
 #[derive(Debug, Default)]

@@ -6,10 +6,10 @@ use super::error::error_type;
 use super::folder::{ServiceFolder, sheet};
 use super::{Input, rust_type, transport};
 use crate::options::File;
+use crate::package::version::version_parameter_docs;
 use crate::print::docs::{Paragraphs, one_line};
 use crate::print::uses::Uses;
 use crate::print::{NO_WRAP, Sheet, template};
-use crate::version::version_parameter_docs;
 
 pub(super) fn client_file(input: Input<'_>, folder: &ServiceFolder<'_>) -> File {
     let mut sheet =

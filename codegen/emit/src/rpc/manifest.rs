@@ -5,8 +5,8 @@ use counterpart_model::runtime::Capability;
 
 use super::Input;
 use super::descriptors::serves_rest;
-use crate::manifest::{Manifest, source};
 use crate::options::{File, Layout, Package, Runtime};
+use crate::package::manifest::{Manifest, source};
 use crate::print::literal::{joined, toml};
 
 /// Returns `None` for build script output.

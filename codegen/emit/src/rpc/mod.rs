@@ -40,16 +40,16 @@ use prost::Message;
 use prost_types::FileDescriptorSet;
 
 use self::folder::ServiceFolder;
+use crate::context::outline::Outline;
 use crate::interface::Interface;
 use crate::options::{Evolution, File, Options};
-use crate::outline::Outline;
-use crate::version::{self, Versioned};
+use crate::package::version::{self, Versioned};
 
 pub use page::page;
 pub use settings::{malformed_settings, unfitting_settings};
 
 #[doc(hidden)]
-pub use crate::legacy::emit_rpc as emit;
+pub use crate::legacy::entry_points::emit_rpc as emit;
 
 /// The input of [`emit_with_interface`].
 #[derive(Debug, Clone, Copy)]

@@ -2,7 +2,7 @@
 
 use counterpart_model::rpc::{Contract, Input, Output, Service, StandardMethod, StandardService};
 
-use crate::page::{meaning, table};
+use crate::inspect::page::{meaning, table};
 use crate::print::literal::joined;
 
 /// Returns the page about a contract.

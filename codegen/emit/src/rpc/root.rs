@@ -9,8 +9,8 @@ use super::folder::{
 use super::{Input, descriptors, redacted, standard};
 use crate::interface::Interface;
 use crate::options::{File, Layout};
+use crate::package::version::runtime_check;
 use crate::print::{Sheet, template};
-use crate::version::runtime_check;
 
 /// A module's name, and the feature that it requires.
 type Module<'a> = (&'a str, Option<&'a str>);

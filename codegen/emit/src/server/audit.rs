@@ -4,10 +4,10 @@
 use counterpart_model::{AuditPlace, Operation, OperationNames};
 
 use super::own_name;
+use crate::context::scope::Scope;
 use crate::operations::audit_context_name;
 use crate::print::docs::Paragraphs;
 use crate::print::{NO_WRAP, Sheet, template};
-use crate::scope::Scope;
 
 /// Returns true if the router, rather than the handler, writes the operation's audit records.
 pub(super) fn writes_audit(operation: &Operation) -> bool {

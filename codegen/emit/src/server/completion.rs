@@ -16,9 +16,9 @@
 use counterpart_model::{Content, Member, Name, Operation, Presence, Rows, Shape, Type, TypeId};
 
 use super::audit::{has_context_method, writes_audit};
+use crate::context::scope::Scope;
 use crate::operations::{has_named_fields, plain_success, response_variant};
 use crate::print::{Sheet, template};
-use crate::scope::Scope;
 
 /// Prints the closure. `audit` is the expression for the `Audit` implementation.
 pub(super) fn print_completion(

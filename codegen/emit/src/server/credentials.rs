@@ -3,13 +3,13 @@
 use counterpart_model::interface::Difference;
 use counterpart_model::{Scheme, SchemeKind};
 
+use super::failure::{handler_call, handler_error};
 use super::fields::field_name;
 use super::{has_scopes, own_name};
-use crate::legacy;
+use crate::context::scope::Scope;
 use crate::print::docs::Paragraphs;
 use crate::print::literal::{joined, string};
 use crate::print::{NO_WRAP, Sheet, template};
-use crate::scope::Scope;
 
 pub(super) fn print_credentials(scope: &mut Scope<'_>, sheet: &mut Sheet) {
     let credentials = own_name("Credentials", scope.contract);
@@ -39,7 +39,7 @@ pub(super) fn print_authenticator_trait(scope: &mut Scope<'_>, sheet: &mut Sheet
     let credentials = own_name("Credentials", scope.contract);
     let requirement = scope.server_item("SecurityRequirement");
     let caller = scope.server_item("Caller");
-    let error = legacy::handler_error(&scope.server_item("Unauthenticated"), scope);
+    let error = handler_error(&scope.server_item("Unauthenticated"), scope);
 
     sheet.blank();
     sheet.record_trait(&authenticator);
@@ -68,7 +68,7 @@ pub(super) fn print_authenticate(scope: &mut Scope<'_>, sheet: &mut Sheet) {
     let credentials = own_name("Credentials", scope.contract);
     let fields = joined(scope.contract.schemes.iter().map(field_initializer));
     let authenticator = field_name("authenticator", scope.contract);
-    let authenticate = legacy::handler_call(
+    let authenticate = handler_call(
         format!("self.{authenticator}.authenticate(credentials, presented.requirement())"),
         scope,
     );

@@ -9,15 +9,15 @@ use counterpart_model::{Contract, Operation, Service};
 
 use super::audit::{has_context_method, writes_audit};
 use super::completion::print_completion;
+use super::failure::handler_call;
 use super::fields::field_name;
 use super::service::{handler_types, operations};
 use super::{free_name, own_name};
-use crate::layout::Modules;
-use crate::legacy;
+use crate::context::layout::Modules;
+use crate::context::scope::Scope;
 use crate::operations::{plain_success, response_variant};
 use crate::print::literal::string;
 use crate::print::{Sheet, template};
-use crate::scope::Scope;
 
 /// The expressions and paths that match arms use.
 struct Targets<'a> {
@@ -187,7 +187,7 @@ fn handler_closure(operation: &Operation, handlers: &str, scope: &mut Scope<'_>)
     } else {
         "call, request"
     };
-    let call = legacy::handler_call(format!("{handlers}.{method}({arguments})"), scope);
+    let call = handler_call(format!("{handlers}.{method}({arguments})"), scope);
     format!("|{arguments}| {call}")
 }
 

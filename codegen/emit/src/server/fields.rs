@@ -3,9 +3,9 @@
 use counterpart_model::{Contract, Service};
 
 use super::{Needs, free_name, own_name};
+use crate::context::scope::Scope;
 use crate::print::literal::joined;
 use crate::print::{Sheet, template};
-use crate::scope::Scope;
 
 pub(super) struct Field {
     pub name: String,

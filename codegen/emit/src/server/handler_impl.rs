@@ -2,9 +2,9 @@
 
 use super::fields::field_name;
 use super::{Needs, credentials, dispatch};
-use crate::layout::Modules;
+use crate::context::layout::Modules;
+use crate::context::scope::Scope;
 use crate::print::{Sheet, template};
-use crate::scope::Scope;
 
 /// Prints `call`, and a method for each policy that the contract uses.
 pub(super) fn print_methods(modules: &Modules<'_>, scope: &mut Scope<'_>, sheet: &mut Sheet) {

@@ -1,15 +1,29 @@
 //! The `server` module: handler traits, and the router that calls them.
+//!
+//! | File | Prints |
+//! |---|---|
+//! | `service.rs` | The handler traits |
+//! | `credentials.rs`, `audit.rs` | The `Authenticator` and `Audit` traits |
+//! | `failure.rs`, `problem.rs` | The error types in handlers' signatures |
+//! | `router.rs`, `fields.rs`, `handler_impl.rs` | The `Router` struct and its methods |
+//! | `dispatch.rs`, `completion.rs` | The code around each handler call |
+//! | `selectors.rs` | Constants for operation IDs and tags |
+//! | `gate.rs` | The `gate` module, with permissions |
+//! | `surface/` | The private tables by which the runtime routes and checks requests |
 
 mod audit;
 mod completion;
 mod credentials;
 mod dispatch;
+mod failure;
 mod fields;
+pub(crate) mod gate;
 mod handler_impl;
 mod problem;
 mod router;
 mod selectors;
 mod service;
+pub(crate) mod surface;
 #[cfg(test)]
 mod tests;
 
@@ -23,15 +37,15 @@ use std::collections::BTreeSet;
 
 use counterpart_model::{Contract, Operation};
 
-use crate::gate::GateChecks;
-use crate::layout::Modules;
-use crate::module_names::{ModuleNames, file_stem};
+use self::gate::GateChecks;
+use crate::context::layout::Modules;
+use crate::context::module_names::{ModuleNames, file_stem};
+use crate::context::outline::Outline;
+use crate::context::scope::Scope;
 use crate::options::File;
-use crate::outline::Outline;
 use crate::print::Sheet;
 use crate::print::docs::Paragraphs;
 use crate::print::free_name::with_suffix;
-use crate::scope::Scope;
 
 /// The policies that a router needs in addition to handlers.
 #[derive(Debug, Clone, Copy)]

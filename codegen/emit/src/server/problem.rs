@@ -6,12 +6,12 @@ use counterpart_model::interface::Difference;
 use counterpart_model::{Contract, TypeId};
 
 use super::own_name;
-use crate::layout::Modules;
-use crate::operations::{declare_any_problem, problem_bodies};
+use crate::context::layout::Modules;
+use crate::context::scope::Scope;
+use crate::operations::errors::{declare_any_problem, problem_bodies};
 use crate::options::File;
 use crate::print::docs::Paragraphs;
 use crate::print::{Sheet, template};
-use crate::scope::Scope;
 
 /// Returns the name of the `Problem` enum.
 pub(crate) fn problem_name(contract: &Contract) -> String {

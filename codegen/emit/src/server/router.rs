@@ -9,13 +9,13 @@ use super::fields::{
 use super::{
     Needs, dispatch, free_name, handler_impl, has_scopes, own_name, problem_name, server_scope,
 };
+use crate::arrange::served::served;
+use crate::context::layout::Modules;
+use crate::context::scope::Scope;
 use crate::interface::Interface;
-use crate::layout::Modules;
 use crate::print::docs::Paragraphs;
 use crate::print::literal::joined;
 use crate::print::{NO_WRAP, Sheet, template};
-use crate::scope::Scope;
-use crate::served::served;
 
 /// A description of the generated router, for code that constructs one.
 #[derive(Debug)]

@@ -8,7 +8,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use counterpart_model::interface::Difference;
 use counterpart_model::{Contract, Operation, Service};
 
-use crate::layout::Modules;
+use crate::context::layout::Modules;
 use crate::options::File;
 use crate::print::docs::Paragraphs;
 use crate::print::free_name::first_free;

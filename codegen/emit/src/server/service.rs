@@ -4,12 +4,12 @@ use counterpart_model::interface::Difference;
 use counterpart_model::{Contract, Operation, Served};
 
 use super::audit::print_record_impl;
-use crate::layout::Modules;
-use crate::legacy;
+use super::failure::handler_result;
+use crate::context::layout::Modules;
+use crate::context::scope::Scope;
 use crate::operations::{is_recorded, result_name};
 use crate::print::docs::Paragraphs;
 use crate::print::{Sheet, template};
-use crate::scope::Scope;
 
 /// Returns the operations of the service at `index`.
 pub(crate) fn operations(contract: &Contract, index: usize) -> impl Iterator<Item = &Operation> {
@@ -125,7 +125,7 @@ pub(super) fn handler_types(
 ) -> (String, String) {
     let request = &operation.names.request;
     if !scope.interface.has(Difference::HandlerResults) {
-        return (request.clone(), legacy::handler_result(operation, scope));
+        return (request.clone(), handler_result(operation, scope));
     }
     (
         operation_type(request, operation, root, scope.contract),

@@ -2,9 +2,9 @@
 
 use counterpart_model::runtime::{Release, TargetRuntime};
 
+use crate::context::layout::Modules;
+use crate::context::outline::Outline;
 use crate::interface::Interface;
-use crate::layout::Modules;
-use crate::outline::Outline;
 use crate::testing::bundles::bundles;
 use crate::testing::options;
 
@@ -42,7 +42,7 @@ fn handlers_are_called_through_adapters_if_the_runtime_has_them() {
 fn surface() {
     let contract = bundles();
     let modules = Modules::new(&contract, &options(), HEADER);
-    let text: String = crate::surface::surface_files(&contract, &modules)
+    let text: String = crate::server::surface::surface_files(&contract, &modules)
         .into_iter()
         .map(|file| file.text)
         .collect();
@@ -53,7 +53,8 @@ fn surface() {
 fn gate() {
     let contract = bundles();
     let modules = Modules::new(&contract, &options(), HEADER);
-    let file = crate::gate::gate_file(&contract, &modules, &mut Outline::default()).unwrap();
+    let file =
+        crate::server::gate::gate_file(&contract, &modules, &mut Outline::default()).unwrap();
     insta::assert_snapshot!(file.text);
 }
 

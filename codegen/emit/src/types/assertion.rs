@@ -2,10 +2,10 @@
 
 use counterpart_model::{Assertion, Bound, JsonType, Pattern, Type};
 
-use crate::decoding::{decode_value, length_limit};
-use crate::own::needs_view;
+use super::decoding::{decode_value, length_limit};
+use crate::context::scope::Scope;
+use crate::custom_types::needs_view;
 use crate::print::literal::{list, string};
-use crate::scope::Scope;
 
 /// The rules of a definition. Most assertions of the model are one of the runtime, some are
 /// several.

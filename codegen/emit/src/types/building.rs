@@ -15,12 +15,12 @@ use counterpart_model::{Member, Type};
 
 use super::limits::with_limits;
 use super::named_docs;
-use crate::own::Own;
+use crate::context::scope::Scope;
+use crate::custom_types::Own;
 use crate::print::declaration::Entry;
 use crate::print::docs::{Paragraphs, abridged};
 use crate::print::free_name::with_suffix;
 use crate::print::literal::joined;
-use crate::scope::Scope;
 
 /// An optional field, as its setter sees it.
 #[derive(Debug)]

@@ -2,10 +2,10 @@
 
 use counterpart_model::{Literal, Shape, Type, TypeId};
 
-use crate::decoding::decode_value;
-use crate::own::needs_view;
+use super::decoding::decode_value;
+use crate::context::scope::{Scope, repr};
+use crate::custom_types::needs_view;
 use crate::print::literal::{integer, string};
-use crate::scope::{Scope, repr};
 
 /// The value as an expression, and the type of that expression: `i32` and `50`, `&str` and `"asc"`.
 pub(crate) fn typed_value(value: &Literal, ty: &Type, scope: &mut Scope<'_>) -> (String, String) {

@@ -3,11 +3,11 @@
 use counterpart_model::{Definition, Enum, Literal, Type, UntaggedUnion};
 
 use super::{assertion, definition_docs, value_docs};
+use crate::context::scope::Scope;
 use crate::options::Enums;
 use crate::print::declaration::{Declaration, Entry};
 use crate::print::free_name::with_suffix;
 use crate::print::literal::{integer, string};
-use crate::scope::Scope;
 
 /// Declares an enumeration of strings, of integers, or of any JSON values. The last kind is always
 /// closed.

@@ -2,14 +2,14 @@
 
 use counterpart_model::{Definition, Text, Type, UntaggedUnion};
 
+use super::decoding::decode_value;
 use super::union::free_name;
 use super::{definition_docs, variant_docs};
-use crate::decoding::decode_value;
+use crate::context::scope::Scope;
+use crate::custom_types::Declared;
 use crate::options::Enums;
-use crate::own::Declared;
 use crate::print::declaration::{Declaration, Entry};
 use crate::print::literal::string;
-use crate::scope::Scope;
 
 /// Declares a union whose variant is chosen by the name of the event.
 pub(super) fn declare_events(

@@ -4,8 +4,8 @@ use counterpart_model::interface::Difference;
 use counterpart_model::{Bound, Integer, Number, Presence, Text, Type, Types};
 
 use super::code;
+use crate::context::scope::Scope;
 use crate::print::docs::Paragraphs;
-use crate::scope::Scope;
 
 /// Longer patterns and defaults would hide the description.
 const MOST_QUOTED: usize = 200;

@@ -1,8 +1,18 @@
 //! The module `types`: a declaration for each named schema.
+//!
+//! | File | Prints |
+//! |---|---|
+//! | `object.rs`, `union.rs`, `enumeration.rs`, `events.rs`, `newtype.rs` | The declarations |
+//! | `building.rs`, `named_arguments.rs` | A struct's `new` function and setters |
+//! | `traits.rs` | Derives and trait implementations |
+//! | `decoding.rs`, `assertion.rs`, `asserted.rs` | How a value is decoded and validated |
+//! | `default.rs` | Defaults and constants, as expressions |
+//! | `limits.rs` | Doc comment sentences about limits, formats and defaults |
 
 mod asserted;
 mod assertion;
 pub(crate) mod building;
+pub(crate) mod decoding;
 mod default;
 mod enumeration;
 mod events;
@@ -25,7 +35,8 @@ use counterpart_model::{
 };
 
 use crate::arrange::lists_strings;
-use crate::features::{Features, Grouping, print_groups};
+use crate::context::features::{Features, Grouping, print_groups};
+use crate::context::scope::Scope;
 use crate::interface::Interface;
 use crate::options::{Enums, File, Sides};
 use crate::print::Sheet;
@@ -33,7 +44,6 @@ use crate::print::declaration::Declaration;
 use crate::print::docs::Paragraphs;
 use crate::print::free_name::with_suffix;
 use crate::print::literal::joined;
-use crate::scope::Scope;
 use traits::Implementations;
 
 pub(crate) use default::{owned_value, pinned_value, typed_value};
@@ -162,7 +172,7 @@ fn print_definitions(
     let mut implementations = Implementations::default();
     for definition in definitions {
         if let Some(import) = &definition.choices.import {
-            crate::own::shared::print_import(import, &definition.name.rust, around, sheet);
+            crate::extern_types::shared::print_import(import, &definition.name.rust, around, sheet);
             continue;
         }
         scope.name_patterns_after(&definition.name.rust);
@@ -175,7 +185,7 @@ fn print_definitions(
         declaration.print(sheet);
     }
     for definition in definitions {
-        crate::former_names::print(definition, scope, sheet);
+        crate::arrange::former_names::print(definition, scope, sheet);
     }
     implementations.print(sheet);
     implementations.print_serde(around.serde, sheet);

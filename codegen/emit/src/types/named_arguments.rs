@@ -12,8 +12,8 @@ use std::collections::BTreeSet;
 
 use counterpart_model::Type;
 
+use crate::context::scope::Scope;
 use crate::print::free_name::with_suffix;
-use crate::scope::Scope;
 
 /// Lists and maps that are nested more deeply are all alike. Aliases can nest them without end.
 const MOST_LEVELS: usize = 8;

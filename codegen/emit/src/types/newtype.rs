@@ -3,13 +3,13 @@
 use counterpart_model::interface::Difference;
 use counterpart_model::{Assertion, Definition, Format, OwnType, Shape, Tuple, Type};
 
+use super::decoding::{decode_rest, decode_value};
 use super::{assertion, definition_docs};
-use crate::decoding::{decode_rest, decode_value};
-use crate::own::{Declared, shows_secret};
+use crate::context::scope::Scope;
+use crate::custom_types::{Declared, shows_secret};
 use crate::print::Sheet;
 use crate::print::declaration::{Declaration, Entry};
 use crate::print::docs::Paragraphs;
-use crate::scope::Scope;
 
 /// Declares a type whose values are checked when they are made.
 pub(crate) fn declare_newtype(

@@ -5,16 +5,16 @@ use counterpart_model::{Additional, Assertion, Definition, Member, Object, Prese
 
 use super::asserted::asserted;
 use super::building::{self, Settable};
+use super::decoding::{decode_member, decode_rest, length_limit};
 use super::default::{pinned_value, typed_value};
 use super::limits::{default_value, with_limits};
 use super::named_arguments::{Kind, fields_struct};
 use super::{assertion, definition_docs, named_docs};
-use crate::decoding::{decode_member, decode_rest, length_limit};
-use crate::own::{Declared, shows_secret};
+use crate::context::scope::Scope;
+use crate::custom_types::{Declared, shows_secret};
 use crate::print::declaration::{Declaration, Entry};
 use crate::print::docs::Paragraphs;
 use crate::print::literal::{joined, string};
-use crate::scope::Scope;
 
 /// Returns the name of the struct that `new` takes, if the object `name` needs one.
 pub(crate) fn arguments_struct(name: &str, object: &Object, scope: &Scope<'_>) -> Option<String> {
@@ -47,7 +47,7 @@ pub(crate) fn declare_object(
         // A caller cannot leave out a required property of a request.
         let is_avoidable = !(entry.required && definition.direction.request);
         entry.deprecated =
-            member.deprecated && is_avoidable && crate::deprecation::marks_fields(scope);
+            member.deprecated && is_avoidable && crate::context::deprecation::marks_fields(scope);
         if let Some(value) = default_value(&member.presence, scope)
             && building::has_accessor(&member.name.rust, scope)
         {

@@ -7,10 +7,10 @@ use counterpart_model::interface::Difference;
 use counterpart_model::{Contract, Definition, OwnType, Shape, Type, Types};
 
 use super::Serde;
-use crate::own::Own;
+use crate::context::scope::Scope;
+use crate::custom_types::Own;
 use crate::print::Sheet;
 use crate::print::declaration::Declaration;
-use crate::scope::Scope;
 
 /// The traits that a type has from `serde_bridge!`. A derive would neither know the names in JSON
 /// nor check values.

@@ -5,16 +5,16 @@ use counterpart_model::{
     Definition, Selector, TaggedUnion, UnionRule, UnionVariant, UntaggedUnion,
 };
 
+use super::decoding::decode_value;
 use super::{assertion, definition_docs, variant_docs};
 use crate::arrange::{Discriminator, discriminator_of};
-use crate::decoding::decode_value;
+use crate::context::scope::Scope;
+use crate::custom_types::Declared;
 use crate::interface::Interface;
 use crate::options::Enums;
-use crate::own::Declared;
 use crate::print::declaration::{Declaration, Entry};
 use crate::print::free_name::with_suffix;
 use crate::print::literal::{list, string};
-use crate::scope::Scope;
 
 /// Declares a union whose variant is chosen by the value of one property.
 pub(crate) fn declare_tagged_union(

@@ -13,11 +13,11 @@ use super::client_docs;
 use super::constructor::Constructor;
 use super::credential::print_credential_setters;
 use super::wait::Polling;
-use crate::deprecation;
-use crate::layout::{Modules, Part};
+use crate::context::deprecation;
+use crate::context::layout::{Modules, Part};
+use crate::context::scope::Scope;
 use crate::print::docs::{Paragraphs, one_line};
 use crate::print::{Sheet, template};
-use crate::scope::Scope;
 use crate::server::operation_docs;
 
 const CREDENTIAL_SELECTION: &str = "If an operation declares `security`, the client only sends \

@@ -4,12 +4,12 @@ use counterpart_model::Operation;
 
 use crate::client::names::is_from_document;
 use crate::client::servers;
-use crate::layout::Modules;
+use crate::context::layout::Modules;
+use crate::context::scope::Scope;
 use crate::print::docs::Paragraphs;
 use crate::print::free_name::with_suffix;
 use crate::print::literal::string;
 use crate::print::{NO_WRAP, Sheet, template};
-use crate::scope::Scope;
 
 /// Prints the server constants and the methods that use them, if any operation has its own server.
 pub(super) fn print_servers(modules: &Modules<'_>, scope: &mut Scope<'_>, sheet: &mut Sheet) {

@@ -4,13 +4,13 @@ use counterpart_model::{Member, Name, Operation, OperationNames, Presence, Shape
 
 use crate::client::list::PagedList;
 use crate::client::names::is_from_document;
-use crate::decoding::decode_value;
-use crate::deprecation;
+use crate::context::deprecation;
+use crate::context::scope::Scope;
 use crate::print::docs::one_line;
 use crate::print::free_name::first_free;
 use crate::print::{Sheet, template};
-use crate::scope::Scope;
 use crate::server::page_pattern;
+use crate::types::decoding::decode_value;
 
 /// Prints the `_pager` method, if a pagination rule covers the operation.
 pub(super) fn print_pager_method(operation: &Operation, scope: &mut Scope<'_>, sheet: &mut Sheet) {

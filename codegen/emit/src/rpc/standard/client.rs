@@ -5,7 +5,7 @@ use counterpart_model::rpc::{Input as Sent, Output, StandardMethod, StandardServ
 use super::paging::print_pagers;
 use super::retries::{print_method_names, print_with_retries};
 use super::{Input, call_kind, has_upstream_calls, method_docs, rust_type, shared_uses, sheet};
-use crate::forwarding::{Protocol, print_forwarding_methods, print_forwarding_traits};
+use crate::client::forwarding::{Protocol, print_forwarding_methods, print_forwarding_traits};
 use crate::interface::Interface;
 use crate::print::docs::Paragraphs;
 use crate::print::free_name::with_suffix;

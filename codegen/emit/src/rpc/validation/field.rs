@@ -7,7 +7,7 @@ use counterpart_model::rpc::{
 
 use super::rule::{self, pascal};
 use super::{cel, is_missing};
-use crate::patterns::Patterns;
+use crate::context::patterns::Patterns;
 use crate::print::{Sheet, literal, template};
 use crate::rpc::rust_type;
 

@@ -27,8 +27,8 @@ use prost_types::FileDescriptorSet;
 use self::field::FieldPrinter;
 use super::folder::{file, sheet};
 use super::{Input, rust_type};
+use crate::context::patterns::Patterns;
 use crate::options::File;
-use crate::patterns::Patterns;
 use crate::print::{Sheet, literal, template};
 
 /// How a server validates a method's request.

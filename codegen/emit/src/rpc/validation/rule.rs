@@ -6,7 +6,7 @@ use std::fmt::Debug;
 use counterpart_model::Pattern;
 use counterpart_model::rpc::{Literal, Rule, RuleGroup, Scalar};
 
-use crate::patterns::Patterns;
+use crate::context::patterns::Patterns;
 use crate::print::literal;
 
 /// Returns a statement such as `at.string(value, Text::MinLen(3));` or

@@ -76,6 +76,17 @@ fn the_quick_checks_call_only_cargo_and_need_no_material() {
 }
 
 #[test]
+fn only_the_checks_job_skips_the_tests_with_default_features() {
+    let machine = Machine::new("ci-default-features");
+    let runs_them = |command: &mut Command| output(command).contains("\ncargo test ");
+
+    assert!(runs_them(&mut machine.ci()));
+    assert!(runs_them(machine.ci().arg("--all")));
+    assert!(runs_them(machine.ci().arg("--quick").env("GITHUB_ACTIONS", "true")));
+    assert!(!runs_them(machine.ci().arg("--all").env("GITHUB_ACTIONS", "true")));
+}
+
+#[test]
 fn only_a_plain_run_that_is_late_takes_a_sample() {
     let machine = Machine::new("ci-sample");
     for printed in

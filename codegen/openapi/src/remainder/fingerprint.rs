@@ -1,13 +1,16 @@
 //! Hashes of parts of a document, which show whether a part changed that cannot be lowered.
+//!
+//! The `diff` IDs that users store contain the hashes of unenforced keywords, so **the bytes that
+//! are hashed must not change**.
 
 use std::collections::HashMap;
-use std::hash::{DefaultHasher, Hash, Hasher};
 use std::rc::Rc;
 
 use counterpart_diagnostic::Diagnostics;
 use counterpart_document::load::{Identity, Member, Node};
 use counterpart_document::resolve::{Position, Resolver};
 
+use super::stable_hasher::StableHasher;
 use super::targets;
 use crate::files::own_name;
 
@@ -39,7 +42,7 @@ pub(super) struct Fingerprints<'r, 'w> {
 pub(super) enum References {
     /// Only the target, so that moving it is no change.
     Target,
-    /// Its text too. Stored IDs contain these hashes.
+    /// Its text too. IDs use these hashes, unless only the other kind shows a change.
     Text,
 }
 
@@ -56,7 +59,7 @@ impl<'r, 'w> Fingerprints<'r, 'w> {
 
     /// The hash of some values and of everything that they refer to.
     pub(super) fn of(&mut self, nodes: &[Node<'w>]) -> u64 {
-        let mut hasher = DefaultHasher::new();
+        let mut hasher = StableHasher::default();
         let mut seen = HashMap::new();
         let mut waiting = nodes.to_vec();
         while let Some(node) = waiting.pop() {
@@ -64,11 +67,11 @@ impl<'r, 'w> Fingerprints<'r, 'w> {
             let number = *seen.entry(node.identity()).or_insert(next);
             if self.references == References::Target {
                 // This tells references to values that were already hashed apart.
-                number.hash(&mut hasher);
+                hasher.write_usize(number);
             }
             if number == next {
                 let local = self.local(node);
-                local.hash.hash(&mut hasher);
+                hasher.write_u64(local.hash);
                 waiting.extend(&local.targets);
             }
         }
@@ -79,7 +82,7 @@ impl<'r, 'w> Fingerprints<'r, 'w> {
         if let Some(known) = self.known.get(&node.identity()) {
             return Rc::clone(known);
         }
-        let mut hasher = DefaultHasher::new();
+        let mut hasher = StableHasher::default();
         let mut targets = Vec::new();
         self.write(node, &mut hasher, &mut targets);
         let local = Rc::new(Local { hash: hasher.finish(), targets });
@@ -88,12 +91,14 @@ impl<'r, 'w> Fingerprints<'r, 'w> {
     }
 
     /// The loader limits the depth of a document, and with it this recursion.
-    fn write(&self, node: Node<'w>, hasher: &mut DefaultHasher, found: &mut Vec<Node<'w>>) {
+    fn write(&self, node: Node<'w>, hasher: &mut StableHasher, found: &mut Vec<Node<'w>>) {
         if self.references == References::Target && self.write_reference(node, hasher, found) {
             return;
         }
-        (node.is_object(), node.is_array(), node.as_str().is_some(), node.scalar_text())
-            .hash(hasher);
+        hasher.write_bool(node.is_object());
+        hasher.write_bool(node.is_array());
+        hasher.write_bool(node.as_str().is_some());
+        hasher.write_optional_str(node.scalar_text());
         if node.get("$ref").is_some() {
             let mut targets = targets(self.resolver, node, Position::Schema);
             if self.references == References::Target {
@@ -105,9 +110,10 @@ impl<'r, 'w> Fingerprints<'r, 'w> {
         let counts = |member: &Member<'_>| is_map || has_effect(member.name);
         let mut members: Vec<Member<'w>> = node.members().filter(counts).collect();
         members.sort_by_key(|member| member.name);
-        (members.len(), node.items().count()).hash(hasher);
+        hasher.write_usize(members.len());
+        hasher.write_usize(node.items().count());
         for member in members {
-            member.name.hash(hasher);
+            hasher.write_str(member.name);
             self.write(member.value, hasher, found);
         }
         node.items().for_each(|item| self.write(item, hasher, found));
@@ -118,7 +124,7 @@ impl<'r, 'w> Fingerprints<'r, 'w> {
     fn write_reference(
         &self,
         text: Node<'w>,
-        hasher: &mut DefaultHasher,
+        hasher: &mut StableHasher,
         found: &mut Vec<Node<'w>>,
     ) -> bool {
         let Some(holder) = text.parent().filter(|_| text.as_str().is_some()) else { return false };
@@ -138,7 +144,8 @@ impl<'r, 'w> Fingerprints<'r, 'w> {
         // A variant's name is its discriminator value.
         let union = outer.filter(|list| matches!(list.key(), Some("oneOf" | "anyOf")));
         if union.and_then(|list| list.parent()?.get("discriminator")).is_some() {
-            own_name(self.resolver.workspace(), resolved.direct_target()).hash(hasher);
+            let name = own_name(self.resolver.workspace(), resolved.direct_target());
+            hasher.write_optional_str(name);
         }
         true
     }

@@ -3,6 +3,7 @@
 mod fingerprint;
 mod keywords;
 mod operations;
+mod stable_hasher;
 
 use std::collections::{BTreeMap, BTreeSet, HashSet};
 

@@ -77,6 +77,8 @@ fn a_valid_file_of_another_version_is_not_blamed() {
         ("3.1.0", "openapi: 3.0.3", "type: strng", None),
         ("3.1.0", "openapi: 3.0.3", "type: file", None),
         ("3.0.3", "openapi: 3.1.0", "type: 'null'", Some("OpenAPI 3.1")),
+        // Only the value counts, not how its message ends.
+        ("3.0.3", "openapi: 3.1.0", "type: 'not `null'", None),
         ("3.1.0", "", "type: string, nullable: true", None),
     ] {
         let root = folder("mixed-versions");

@@ -3,8 +3,8 @@
 //! All schemas are read in the root document's version, so a valid file can get diagnostics. Their
 //! usual advice would break that file.
 
-use counterpart_diagnostic::{Code, Diagnostics, codes};
-use counterpart_document::load::Version;
+use counterpart_diagnostic::{Code, Diagnostics, Span, codes};
+use counterpart_document::load::{Document, Version};
 use counterpart_document::resolve::Resolver;
 
 /// The diagnostics for keywords that can be valid in another version.
@@ -27,14 +27,19 @@ pub(super) fn explain(resolver: &Resolver<'_>, diagnostics: &mut Diagnostics) {
 
     diagnostics.amend(|found| {
         let place = found.labels.first().filter(|_| VERSION_DEPENDENT.contains(&found.code))?;
-        let root = workspace.document(place.span.source)?.root();
+        let document = workspace.document(place.span.source)?;
+        let root = document.root();
         let declared = match root.get("swagger") {
             Some(_) => "Swagger 2.0",
             None => name(Version::of(root, &mut Diagnostics::default())?),
         };
-        let is_mistake =
-            found.code == codes::lower::UNKNOWN_TYPE && !is_valid_type(&found.message, declared);
-        (declared != read_as && root != workspace.root() && !is_mistake).then(|| {
+        if declared == read_as || root == workspace.root() {
+            return None;
+        }
+
+        let is_mistake = found.code == codes::lower::UNKNOWN_TYPE
+            && !is_valid_type(document, place.span, declared);
+        (!is_mistake).then(|| {
             found.clone().help(format!(
                 "this file is {declared}, but the contract reads its schemas as {read_as}; use the \
                  same version in both documents"
@@ -43,11 +48,12 @@ pub(super) fn explain(resolver: &Resolver<'_>, diagnostics: &mut Diagnostics) {
     });
 }
 
-/// Returns true if the `type` that a message refuses is valid in the file's own version.
-fn is_valid_type(message: &str, version: &str) -> bool {
-    match version {
-        "Swagger 2.0" => message.ends_with("`file`"),
-        "OpenAPI 3.1" => message.ends_with("`null`") || message.ends_with("an array"),
+/// Returns true if the `type` at `place` is valid in the file's own version.
+fn is_valid_type(document: &Document, place: Span, version: &str) -> bool {
+    let mut values = document.nodes().filter(|node| node.place() == place);
+    values.any(|value| match version {
+        "Swagger 2.0" => value.as_str() == Some("file"),
+        "OpenAPI 3.1" => value.is_array() || value.scalar_text() == Some("null"),
         _ => false,
-    }
+    })
 }

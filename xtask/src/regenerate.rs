@@ -6,8 +6,8 @@ use std::path::{MAIN_SEPARATOR, Path};
 use counterpart_build::diagnostic::render::{self, Style};
 use counterpart_build::write::{self, File};
 use counterpart_build::{
-    Build, Interface, Language, Layout, Package, Product, Project, ProjectKind, Publication,
-    Severity,
+    Build, Generation, Interface, Language, Layout, Package, Product, Project, ProjectKind,
+    Publication, Severity,
 };
 
 use crate::workspace::{Outcome, root};
@@ -95,7 +95,7 @@ fn objects(project: &Project) -> Outcome<Option<(String, Vec<File>)>> {
     let build =
         Build::new(&folder).name(&name).layout(layout).shown(shown(&folder)).command(COMMAND);
     let build = project.interface().into_iter().fold(build, Build::interface);
-    let files = complete(&build, &name)?.files;
+    let files = complete(&build, &name)?.into_product().files;
     Ok(Some((name, files)))
 }
 
@@ -156,11 +156,11 @@ fn is_kept(path: &Path) -> bool {
 /// changed since the crate was written.
 pub(crate) fn product(project: &Project) -> Outcome<(Vec<File>, String)> {
     let build = build(project)?;
-    let product = complete(&build, &project.name)?;
+    let generation = complete(&build, &project.name)?;
     let folder = root().join("generated").join(&project.name);
-    eprint!("{}", build.changes_since_generated(&folder, &product));
+    eprint!("{}", build.drift_note(&folder, &generation));
 
-    let Product { files, page, .. } = product;
+    let Product { files, page, .. } = generation.into_product();
     let page = match schema_file(project) {
         Some(file) => schema_page(&project.name, file)?,
         None => page.unwrap_or_default(),
@@ -186,14 +186,15 @@ fn schema_page(name: &str, file: &Path) -> Outcome<String> {
 }
 
 /// Generates a contract and prints its diagnostics. Fails if a part of it was not generated.
-fn complete(build: &Build, name: &str) -> Outcome<Product> {
-    let product = build.generate(&mut |_| ())?.into_product();
+fn complete(build: &Build, name: &str) -> Outcome<Generation> {
+    let generation = build.generate(&mut |_| ())?;
+    let product = generation.product();
     let text = render::text(&product.diagnostics, &product.sources, Style::Plain);
     if product.has_errors() || product.count(Severity::Skipped) > 0 {
         return Err(format!("{text}the contract `{name}` cannot be generated completely"));
     }
     eprint!("{text}");
-    Ok(product)
+    Ok(generation)
 }
 
 /// The build of a contract of this repository.

@@ -91,6 +91,8 @@ pub struct Build {
     pub(crate) vendor_directory: Option<counterpart_proto::VendorDirectory>,
     /// Codes of diagnostics that are not reported.
     pub(crate) accepted: Vec<String>,
+    /// The keys of `counterpart.toml` that weren't applied, although they can affect a report.
+    pub(crate) ignored_keys: Vec<&'static str>,
     pub(crate) interface: Interface,
     pub(crate) client: Client,
     #[cfg(feature = "progenitor")]
@@ -175,6 +177,7 @@ impl Build {
             idempotent: Vec::new(),
             vendor_directory: None,
             accepted: Vec::new(),
+            ignored_keys: Vec::new(),
             interface: Interface::default(),
             client: Client::Counterpart,
             #[cfg(feature = "progenitor")]

@@ -7,12 +7,14 @@ use counterpart_document::load::Files;
 use counterpart_emit::{Enums, Interface, Layout, Sides};
 
 use crate::build::Build;
+use crate::document::dialect::Dialect;
 use crate::document::{DocumentInput, LoadedDocument};
 use crate::language::Language;
 use crate::output::reserved_names::{SUFFIX, module_name};
 use crate::product::{Product, Stage};
 use crate::project::Project;
 use crate::versions::directory::published_versions;
+use crate::{drift, extern_schemas};
 
 /// Input and options of [`generate`].
 #[derive(Debug, Clone)]
@@ -150,4 +152,16 @@ fn build(settings: &Settings) -> Build {
 pub fn module_names(path: &str) -> Vec<&str> {
     let moved = path.strip_suffix("/mod").filter(|folder| folder.ends_with(SUFFIX));
     moved.unwrap_or(path).split('/').map(module_name).collect()
+}
+
+impl Build {
+    /// Its successor is `drift_note`, which doesn't have to regenerate the crates that lend types.
+    #[doc(hidden)]
+    pub fn changes_since_generated(&self, folder: &Path, product: &Product) -> String {
+        // The dialect only affects error messages, and generation has already succeeded.
+        let find =
+            |contract| extern_schemas::find(self, (contract, Dialect::Swagger), product).ok();
+        let settings = product.contract.as_ref().and_then(find).map(|(settings, _)| settings);
+        self.drift_note_for(&drift::Crate { folder, product, settings: settings.as_ref() })
+    }
 }

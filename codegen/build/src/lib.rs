@@ -60,6 +60,7 @@
 //
 // - A run starts in `build_script.rs` (`Build::compile`), in `workspace.rs` (every crate in a
 //   workspace) or in the CLI. `config/` reads `counterpart.toml`, and `project.rs` `contract.toml`.
+//   `config/keys.rs` decides which commands follow each key.
 // - `runtime_pin/` finds out which runtime release the generated crate will use.
 // - `build.rs` holds the resulting options, and the simplest builder methods. `options/` has a file
 //   for each feature, with its methods and the checks that refuse it. `options/checks.rs` only

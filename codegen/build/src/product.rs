@@ -9,7 +9,7 @@ use counterpart_diagnostic::render::{self, Style};
 use counterpart_diagnostic::{Diagnostic, Diagnostics, Severity, Sources, Span, codes};
 use counterpart_emit::crate_root::RootAttributes;
 use counterpart_emit::outline::Outline;
-use counterpart_emit::{File, Runtime};
+use counterpart_emit::{File, Runtime, Settings};
 use counterpart_model::runtime::TargetRuntime;
 use counterpart_model::{Contract, Version};
 use counterpart_openapi::PageReport;
@@ -27,6 +27,9 @@ pub struct Generation {
     pub(crate) root_attributes: RootAttributes,
     pub(crate) uses_recursive_types: bool,
     pub(crate) merge_advice: merging::Advice,
+    /// The emitter's settings, with the types that come from other crates. It's kept because
+    /// finding those types regenerates their crates. `None` unless an OpenAPI document was emitted.
+    pub(crate) settings: Option<Settings>,
     pub(crate) language: Language,
     pub(crate) target_runtime: TargetRuntime,
     pub(crate) runtime_source: Option<Runtime>,
@@ -80,6 +83,7 @@ impl Generation {
             root_attributes: RootAttributes::default(),
             uses_recursive_types: false,
             merge_advice: merging::Advice::default(),
+            settings: None,
             language,
             target_runtime: TargetRuntime::Current,
             runtime_source: None,

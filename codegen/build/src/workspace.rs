@@ -58,8 +58,7 @@ pub fn generate_workspace(folder: impl AsRef<Path>) -> Result<GeneratedWorkspace
         }
         let product = build.and_then(|build| {
             let generation = build.generate(&mut |_| ())?;
-            workspace.changes +=
-                &build.changes_since_generated(&saved.folder, generation.product());
+            workspace.changes += &build.drift_note(&saved.folder, &generation);
             workspace.changes.extend(generation.unpublished_note(&saved.folder));
 
             let mut product = generation.into_product();

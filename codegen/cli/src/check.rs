@@ -3,8 +3,8 @@
 
 use std::collections::HashSet;
 
-use counterpart_build::config::InterfaceName;
-use counterpart_build::{Build, Generation};
+use counterpart_build::config::{self, InterfaceName};
+use counterpart_build::{Build, Generation, Product};
 use counterpart_diagnostic::{Diagnostic, Sources};
 
 use crate::arguments::{Check, Format, Input};
@@ -32,10 +32,13 @@ pub(crate) fn run(check: &Check) -> Result<ExitStatus, String> {
 
 fn inspect(source: &Source, check: &Check) -> Result<ExitStatus, String> {
     source::print_note(&[source]);
-    let build = source.build_to_inspect()?.judged().with_lint(counterpart_mock::invalid_examples);
-    let build = check.accept.iter().fold(build.without_code(), Build::accept);
+    let build = for_check(source.build_to_inspect()?, check);
     let mut generation = report::with_progress(&build)?;
-    let note = if source.owner.is_none() { as_for_init(&mut generation, build) } else { None };
+    let note = if source.owner.is_none() {
+        as_for_init(&mut generation, build)
+    } else {
+        note_on_ignored_keys(source, check, config::ignored_keys(&build), &generation)
+    };
     let product = generation.product();
 
     // The rules for pages are long, so they must not come between a failure and the result.
@@ -68,6 +71,38 @@ fn inspect(source: &Source, check: &Check) -> Result<ExitStatus, String> {
         return Ok(ExitStatus::Failure);
     }
     Ok(ExitStatus::Success)
+}
+
+fn for_check(build: Build, check: &Check) -> Build {
+    let build = build.judged().with_lint(counterpart_mock::invalid_examples).without_code();
+    check.accept.iter().fold(build, Build::accept)
+}
+
+/// Returns a note if following the `ignored` keys would change the report.
+///
+/// Most of them only matter for some documents, so the contract is checked again with all keys.
+fn note_on_ignored_keys(
+    source: &Source,
+    check: &Check,
+    ignored: &[&str],
+    reported: &Generation,
+) -> Option<String> {
+    let owner = source.owner.as_ref().filter(|_| !ignored.is_empty())?;
+    let complete = report::with_progress(&for_check(source.build_to_generate()?, check)).ok()?;
+
+    let [reported, complete] = [reported, &complete].map(|generation| {
+        let Product { diagnostics, sources, .. } = generation.product();
+        let found = diagnostics.iter().map(|one| (one.severity, code_and_place(one, sources)));
+        (found.collect::<HashSet<_>>(), generation.summary(), generation.notes())
+    });
+    (reported != complete).then(|| {
+        format!(
+            "`counterpart generate` reports different results, because `check` doesn't follow \
+             `{}` in `{}`",
+            ignored.join("` or `"),
+            owner.folder.join(config::FILE).display()
+        )
+    })
 }
 
 /// Replaces the result for a document without a crate by the one that a crate from `init` would

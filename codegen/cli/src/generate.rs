@@ -44,7 +44,7 @@ fn generate_selected(arguments: &Generate) -> Result<ExitStatus, String> {
         arguments.format,
     )?;
     let target = Target::new(&arguments.options)?;
-    let is_earlier = !target.config.is_present() && target.has_own_client();
+    let is_earlier = !target.config.is_present() && target.config.has_own_client();
     generate_crate(&target, arguments, &mut Surveys::default(), &|| {
         anstream::eprintln!(
             "use it in your crate with `cargo add --path {}`",
@@ -88,7 +88,7 @@ pub(crate) fn generate_crate(
     };
     let pin_change = PinChange::find(&target.folder, &generation.product().files);
     // Writing replaces the crate's copy of the old contract.
-    let changes = target.build.changes_since_generated(&target.folder, generation.product());
+    let changes = target.build.drift_note(&target.folder, &generation);
     let moved_schema = generation.moved_schema_note(&target.folder);
     let unpublished = generation.unpublished_note(&target.folder).unwrap_or_default();
     // A search from before the crate existed doesn't know its manifest.

@@ -6,7 +6,7 @@
 use std::path::{Path, PathBuf};
 
 use counterpart_build::config::{
-    self, ClientInterface, Config, Contract, InterfaceName, Paths, RuntimeSource, SavedCrate, Side,
+    self, Config, Contract, InterfaceName, Paths, Purpose, RuntimeSource, SavedCrate, Side,
     for_crate, package_name,
 };
 use counterpart_build::{Build, Generation, Membership, Package};
@@ -65,7 +65,7 @@ impl Target {
             note_unsaved_options(arguments, &options, &saved);
         }
 
-        let build = for_crate(config::with_options(build, &options)?, package)?;
+        let build = for_crate(options.apply(build, Purpose::Generate)?, package)?;
         let build = config::with_pinned_runtime(build, &folder);
         Ok(Self { folder, build, config: options, is_new })
     }
@@ -77,11 +77,6 @@ impl Target {
             installation::warn_unless_published();
         }
         Ok(Self { folder: saved.folder.clone(), build, config, is_new: false })
-    }
-
-    /// Returns false for a client with the interface of progenitor.
-    pub(crate) fn has_own_client(&self) -> bool {
-        matches!(self.config.client, None | Some(ClientInterface::Counterpart))
     }
 
     /// Returns true for the text about a client of another party's API.

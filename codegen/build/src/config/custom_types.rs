@@ -1,12 +1,13 @@
-//! The tables `formats` and `schemas` of `counterpart.toml`, and the key `derive`.
+//! The tables `formats` and `schemas` of `counterpart.toml`.
 
+use std::collections::BTreeMap;
 use std::fmt;
 
 use serde::de::value::MapAccessDeserializer;
 use serde::de::{MapAccess, Visitor};
 use serde::{Deserialize, Deserializer, Serialize};
 
-use crate::config::{self, Config, Paths};
+use crate::config::{self, Paths};
 use crate::{Build, RustType};
 
 /// The value for a format or a schema: a table, or only its `type`.
@@ -68,11 +69,15 @@ impl Table {
     }
 }
 
-pub(crate) fn apply(mut build: Build, options: &Config) -> Result<Build, String> {
+pub(super) fn apply(
+    mut build: Build,
+    formats: &BTreeMap<String, Choice>,
+    schemas: &BTreeMap<String, Choice>,
+) -> Result<Build, String> {
     let wrong = |table: &str, name: &str, problem: &str| {
         format!("{}: `{name}` in `[{table}]` {problem}", config::FILE)
     };
-    for (format, Choice(table)) in &options.formats {
+    for (format, Choice(table)) in formats {
         let ty =
             table.rust_type().filter(|_| table.derive.0.is_empty() && table.attribute.0.is_empty());
         let ty = ty.ok_or_else(|| {
@@ -80,7 +85,7 @@ pub(crate) fn apply(mut build: Build, options: &Config) -> Result<Build, String>
         })?;
         build = build.format_type(format, ty);
     }
-    for (schema, Choice(table)) in &options.schemas {
+    for (schema, Choice(table)) in schemas {
         match table.rust_type() {
             Some(ty) => build = build.schema_type(schema, ty),
             None if table.via.is_some() => {
@@ -92,5 +97,5 @@ pub(crate) fn apply(mut build: Build, options: &Config) -> Result<Build, String>
         let attributes = table.attribute.0.iter();
         build = attributes.fold(build, |build, text| build.schema_attribute(schema, text));
     }
-    Ok(options.derive.0.iter().fold(build, Build::derive))
+    Ok(build)
 }

@@ -6,9 +6,8 @@ use std::path::{Path, PathBuf};
 
 use super::git::parse_our_side;
 use super::search::root_around;
-use super::{Config, Contract, Inputs, Side, for_crate, package_name};
-use super::{with_options, with_pinned_runtime};
-use crate::{Build, Membership, Package};
+use super::{Config, Contract, Inputs, Owner, Side, with_pinned_runtime};
+use crate::Build;
 
 /// Returns the directory of each crate that's a path dependency, by its Rust path.
 pub(super) fn directories(saved: &Config, folder: &Path) -> BTreeMap<String, PathBuf> {
@@ -45,9 +44,7 @@ pub(crate) fn build_in(folder: &Path) -> Result<Option<Build>, String> {
     let Some(saved) = saved else { return Ok(None) };
     let Some(contract) = Contract::new(Inputs::default(), &saved, folder) else { return Ok(None) };
 
-    let name = saved.name.clone().unwrap_or_else(|| package_name(folder));
-    let runtime = super::saved_crate::own_version();
-    let package = Package { name, runtime, membership: Membership::Plain };
-    let build = for_crate(with_options(contract.build(), &saved)?, package)?;
+    let build =
+        Owner { folder: folder.to_owned(), options: saved }.for_generation(contract.build())?;
     Ok(Some(with_pinned_runtime(build, folder)))
 }

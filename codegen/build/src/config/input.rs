@@ -1,20 +1,15 @@
-//! From arguments and `counterpart.toml` to a [`Build`].
+//! Finds a contract's files from the arguments and `counterpart.toml`.
 
 use std::collections::BTreeMap;
 use std::path::{Path, PathBuf};
 
-use counterpart_diagnostic::codes;
 use counterpart_document::load::normalize;
-use counterpart_model::interface::Difference;
 use counterpart_proto::VendorDirectory;
 
 use super::path::with_stored_names;
-use super::{
-    ClientInterface, Config, FILE, IMPORTS, InterfaceName, Owner, Side, custom_types,
-    extern_crates, is_boundary,
-};
+use super::{Config, FILE, IMPORTS, Owner, extern_crates, is_boundary};
+use crate::Build;
 use crate::options::extern_schemas::ExternCrate;
-use crate::{Build, Enums};
 
 /// Paths from the command line. Each list that is not empty replaces the saved one.
 #[derive(Debug, Default, Clone, Copy)]
@@ -114,89 +109,4 @@ fn vendor_directory(saved: &Config, folder: &Path) -> Option<VendorDirectory> {
         options_file: shown(FILE),
         new_include: existing.is_none().then(|| toml::Value::from(includes).to_string()),
     })
-}
-
-/// Gives the build of `check` or `publish` the options of the contract's crate, if it has one.
-pub fn for_inspection(build: Build, options: Option<&Config>) -> Result<Build, String> {
-    let Some(saved) = options else {
-        let released = InterfaceName::for_new_crate(build.language()?);
-        return Ok(build.suggest_pages().interface(released.into()));
-    };
-    let interface = saved.interface();
-    let build = custom_types::apply(saved.with_names(build), saved)?;
-    let build = saved.accept.0.iter().fold(build, Build::accept);
-    let build = saved.pages.iter().cloned().fold(build, Build::pages);
-    let has_pagers = matches!(saved.client, None | Some(ClientInterface::Counterpart));
-    let mut build = if has_pagers { build.suggest_pages() } else { build };
-    // The whole document is checked, but a rule has to fit an operation that the crate has.
-    build.pages.generated.tags.clone_from(&saved.tag.0);
-    build.pages.generated.operations.clone_from(&saved.operation.0);
-    // The rest of tolerance would hide mistakes of the document, and changes of it.
-    build.reconciles_properties =
-        saved.is_tolerant_client() && interface.has(Difference::LooseObjects);
-    build.keeps_undeclared = saved.keep_undeclared_properties;
-    let build = if saved.only == Some(Side::Types) { build.only_types() } else { build };
-    Ok(build.sides(saved.sides()).interface(interface))
-}
-
-/// Applies the options that shape the generated code.
-pub fn with_options(build: Build, options: &Config) -> Result<Build, String> {
-    let build = if options.sdk { build.sdk() } else { build };
-    let build = if options.only == Some(Side::Types) { build.only_types() } else { build };
-    let build = options
-        .package
-        .iter()
-        .fold(build, |build, (key, value)| build.package_key(key, value.to_string()));
-    let build =
-        custom_types::apply(build, options)?.sides(options.sides()).interface(options.interface());
-    let build = options.enums.map(Enums::from).into_iter().fold(build, Build::enums);
-    let build = if options.tolerant { build.tolerant() } else { build };
-    let build =
-        if options.keep_undeclared_properties { build.keep_undeclared_properties() } else { build };
-    let build = if options.is_tolerant_client() && options.is_present() {
-        build.advise(codes::lint::UNDESCRIBED_BODY)
-    } else {
-        build
-    };
-    let build = options.kubernetes_version.into_iter().fold(build, Build::kubernetes_version);
-    let build = options.idempotent.0.iter().fold(build, Build::idempotent);
-    let build = options.with_names(build);
-    let build = options.accept.0.iter().fold(build, Build::accept);
-    let build = options.tag.0.iter().fold(build, Build::tag);
-    let build = options.operation.0.iter().fold(build, Build::operation);
-    let build = options.pages.iter().cloned().fold(build, Build::pages);
-    let build = options.prost.iter().cloned().fold(build, Build::prost);
-    let packages = options.extern_package.iter();
-    let build =
-        packages.fold(build, |build, (package, module)| build.extern_package(package, module));
-    let build = options
-        .dependencies
-        .iter()
-        .fold(build, |build, (name, value)| build.dependency(name, value.to_string()));
-    #[cfg(feature = "progenitor")]
-    let build = options.progenitor.iter().cloned().fold(build, Build::progenitor_options);
-    match options.client {
-        None | Some(ClientInterface::Counterpart) => Ok(build),
-        Some(ClientInterface::Progenitor | ClientInterface::ProgenitorBuilder) => {
-            for_progenitor(build, options)
-        }
-    }
-}
-
-#[cfg(feature = "progenitor")]
-fn for_progenitor(build: Build, options: &Config) -> Result<Build, String> {
-    let is_builder = options.client == Some(ClientInterface::ProgenitorBuilder);
-    let style =
-        if is_builder { crate::InterfaceStyle::Builder } else { crate::InterfaceStyle::Positional };
-    // These clients are not closed either, so the library's default is no choice here.
-    if options.enums.is_some() {
-        return Err("`--enums` has no effect on progenitor-style clients; remove it".to_owned());
-    }
-    Ok(build.progenitor(style))
-}
-
-#[cfg(not(feature = "progenitor"))]
-fn for_progenitor(_: Build, _: &Config) -> Result<Build, String> {
-    Err("progenitor-style clients require the `progenitor` feature of `counterpart-build`"
-        .to_owned())
 }

@@ -9,6 +9,7 @@ mod custom_types;
 mod extern_crates;
 mod git;
 mod input;
+mod keys;
 mod owner;
 mod package;
 mod pages;
@@ -29,7 +30,8 @@ use self::custom_types::Choice;
 pub(crate) use self::extern_crates::build_in;
 pub use self::git::git_command;
 pub(crate) use self::git::{our_lines, read_toml};
-pub use self::input::{Contract, Inputs, for_inspection, with_options};
+pub use self::input::{Contract, Inputs};
+pub use self::keys::{Purpose, ignored_keys};
 pub use self::owner::{Owner, owners, owners_in_workspace};
 pub use self::package::{for_crate, package_name};
 pub use self::pages::SavedPages;
@@ -39,7 +41,7 @@ pub use self::saved_crate::SavedCrate;
 pub use self::search::{Workspace, is_boundary, root_around, saved_crates, search_crates};
 pub use self::unreadable::Unreadable;
 pub use crate::runtime_pin::*;
-use crate::{Build, Include, Interface, KubernetesVersion, PageRule, Prost, Sides};
+use crate::{Include, Interface, KubernetesVersion, PageRule, Prost, Sides};
 
 pub const FILE: &str = "counterpart.toml";
 
@@ -47,7 +49,7 @@ pub const FILE: &str = "counterpart.toml";
 pub const IMPORTS: &str = "imports";
 
 /// Content of the file. Paths are relative to it. A field is public if the command has a flag for
-/// it.
+/// it. [`apply`](Self::apply) decides which commands follow a key.
 #[derive(Debug, Default, Clone, Serialize, Deserialize)]
 #[serde(deny_unknown_fields, rename_all = "kebab-case")]
 #[expect(clippy::struct_excessive_bools, reason = "each is a key of the file")]
@@ -235,12 +237,9 @@ impl Config {
         self.interface.map_or(default, Interface::from)
     }
 
-    /// Applies the keys that choose names.
-    pub fn with_names(&self, build: Build) -> Build {
-        let mut build = self.words.0.iter().fold(build, Build::word);
-        build.recursive_types = self.recursive_types.or(build.recursive_types);
-        build.merges_files |= self.merge_files;
-        self.keep_repeated_ids.iter().fold(build, Build::keep_repeated_ids)
+    /// Returns false for a progenitor-style client.
+    pub fn has_own_client(&self) -> bool {
+        matches!(self.client, None | Some(ClientInterface::Counterpart))
     }
 
     /// Returns true if the crate has the interface of `counterpart init`.

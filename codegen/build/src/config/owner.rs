@@ -8,10 +8,10 @@ use counterpart_document::load::normalize;
 use super::path::is_same_file;
 use super::saved_crate::own_version;
 use super::{
-    ClientInterface, Config, Contract, FILE, Inputs, Paths, Side, Unreadable, for_crate,
-    package_name, search_crates, with_options,
+    Config, Contract, FILE, Inputs, Paths, Purpose, Side, Unreadable, for_crate, package_name,
+    search_crates,
 };
-use crate::{Membership, Package, Sides};
+use crate::{Build, Membership, Package, Sides};
 
 /// A crate that is generated from a contract.
 #[derive(Debug, Clone)]
@@ -58,26 +58,21 @@ impl Owner {
     pub fn has_server(&self) -> bool {
         self.options.sides() != Sides::Client
             && self.options.only != Some(Side::Types)
-            && matches!(self.options.client, None | Some(ClientInterface::Counterpart))
+            && self.options.has_own_client()
     }
 
-    /// The options without those that refer to operations, schemas and formats, which may exist
-    /// only after the crate's overlays.
-    pub fn general_options(&self) -> Config {
-        let mut options = self.options.clone();
-        options.pages.clear();
-        options.schemas.clear();
-        options.formats.clear();
-        options
+    /// Makes a build generate this crate, except that its manifest names the generator's own
+    /// runtime version.
+    pub fn for_generation(&self, build: Build) -> Result<Build, String> {
+        let name = self.options.name.clone().unwrap_or_else(|| package_name(&self.folder));
+        let package = Package { name, runtime: own_version(), membership: Membership::Plain };
+        for_crate(self.options.apply(build, Purpose::Generate)?, package)
     }
 
     /// Fails if `generate` refuses the options of the crate.
     pub fn check_options(&self) -> Result<(), String> {
         let Some(files) = Contract::of_owner(Inputs::default(), self) else { return Ok(()) };
-        let name = self.options.name.clone().unwrap_or_else(|| package_name(&self.folder));
-        let package = Package { name, runtime: own_version(), membership: Membership::Plain };
-        let build = for_crate(with_options(files.build(), &self.options)?, package)?;
-        Ok(build.without_code().check_options()?)
+        Ok(self.for_generation(files.build())?.without_code().check_options()?)
     }
 
     fn paths(&self, saved: &Paths) -> Vec<PathBuf> {

@@ -3,7 +3,7 @@
 use counterpart_model::interface::Difference;
 use counterpart_openapi::{Settings, lower_with_options};
 
-use super::{Owner, with_options};
+use super::{Owner, Purpose};
 use crate::document::{errors, lowering_options};
 use crate::{Build, LoadedDocument};
 
@@ -20,7 +20,7 @@ impl SavedPages {
                 "no `[[pages]]` rules found; run `counterpart check` for suggestions".to_owned()
             );
         }
-        Ok(Self { build: with_options(Build::new("api"), &owner.options)? })
+        Ok(Self { build: owner.options.apply(Build::new("api"), Purpose::Generate)? })
     }
 
     /// Returns true if the crate's client is tolerant.

@@ -2,10 +2,7 @@
 
 use std::path::{Path, PathBuf};
 
-use super::{
-    ClientInterface, Config, Contract, FILE, Inputs, for_crate, package_name, relative,
-    with_options,
-};
+use super::{Config, Contract, FILE, Inputs, Purpose, for_crate, package_name, relative};
 use crate::runtime_pin::{OlderRuntime, RUNTIMES, VersionCaps, is_held_back};
 use crate::write::path_below;
 use crate::{Build, Language, Membership, Package, Runtime};
@@ -52,7 +49,7 @@ impl SavedCrate {
         };
         let name = saved.name.as_ref().unwrap_or(&self.default_name).clone();
         let package = Package { name, runtime, membership: Membership::Plain };
-        let mut build = for_crate(with_options(build, &saved)?, package)?;
+        let mut build = for_crate(saved.apply(build, Purpose::Generate)?, package)?;
         build.older_runtime = OlderRuntime::find(&build, folder, caps);
         Ok(build)
     }
@@ -74,9 +71,7 @@ fn present_runtime(
         Some(Runtime::Version(_)) if !is_held_back(folder, language, caps) => Ok(own_version()),
         Some(runtime) => Ok(runtime),
         // A client of progenitor does not depend on the runtime.
-        None if saved.client.is_some_and(|client| client != ClientInterface::Counterpart) => {
-            Ok(own_version())
-        }
+        None if !saved.has_own_client() => Ok(own_version()),
         None => Err(format!(
             "neither `{FILE}` nor `Cargo.toml` specifies the runtime's source; set `runtime`, or \
              run `counterpart generate` in that directory once"

@@ -19,12 +19,10 @@ use counterpart_openapi::{Lowered, Options, Settings};
 use counterpart_proto::openapi::{Forms, MARKER};
 
 use crate::build::Build;
+use crate::config::{Config, Purpose};
 
 /// The name that diagnostics give to the document of protos, which is in no file.
 const REST_DOCUMENT: &str = "openapi-of-protos.json";
-
-/// How tools read a document of which no crate is known.
-const FOR_TOOLS: Reading = Reading { interface: Interface::V2, merges_files: false };
 
 /// The input files for a tool that reads a contract: a YAML or JSON OpenAPI document, or protos.
 ///
@@ -38,14 +36,7 @@ pub struct DocumentInput {
     path: PathBuf,
     includes: Vec<PathBuf>,
     overlays: Vec<PathBuf>,
-    reading: Reading,
-}
-
-/// The settings of a crate that affect what its document means.
-#[derive(Debug, Clone, Copy)]
-struct Reading {
-    interface: Interface,
-    merges_files: bool,
+    lowering: Options,
 }
 
 impl DocumentInput {
@@ -55,7 +46,7 @@ impl DocumentInput {
             path: path.as_ref().to_owned(),
             includes: Vec::new(),
             overlays: Vec::new(),
-            reading: FOR_TOOLS,
+            lowering: lowering_options(&build_for_tools()),
         }
     }
 
@@ -77,15 +68,22 @@ impl DocumentInput {
     /// [`Interface::V2`].
     #[must_use]
     pub fn interface(mut self, interface: Interface) -> Self {
-        self.reading.interface = interface;
+        self.lowering.differences = interface.differences().collect();
         self
     }
 
     /// Interprets the document the way the generator does with [`Build::merge_files`].
     #[must_use]
     pub fn merge_files(mut self) -> Self {
-        self.reading.merges_files = true;
+        self.lowering.merges_files = true;
         self
+    }
+
+    /// Interprets the document with a crate's options, for the CLI.
+    #[doc(hidden)]
+    pub fn with_config(mut self, config: &Config, purpose: Purpose) -> Result<Self, String> {
+        self.lowering = lowering_options(&config.apply(build_for_tools(), purpose)?);
+        Ok(self)
     }
 }
 
@@ -101,7 +99,7 @@ impl<P: AsRef<Path>> From<P> for DocumentInput {
 pub struct LoadedDocument {
     workspace: Workspace,
     version: Version,
-    reading: Reading,
+    lowering: Options,
     /// The model, without webhooks.
     pub contract: Contract,
     /// The source files that positions and diagnostics refer to.
@@ -120,14 +118,14 @@ impl LoadedDocument {
     ///
     /// Returns the formatted errors if no model could be built.
     pub fn open(input: impl Into<DocumentInput>, files: &dyn Files) -> Result<Self, String> {
-        let DocumentInput { path, includes, overlays, reading } = &input.into();
+        let DocumentInput { path, includes, overlays, lowering } = &input.into();
         let is_proto = counterpart_proto::is_proto_file(path)
             || (path.is_dir() && counterpart_proto::has_protos(path));
         if !is_proto {
             if !includes.is_empty() {
                 return Err("`-I` has no effect on OpenAPI documents; remove it".to_owned());
             }
-            return Self::read_for(path, overlays, *reading, files);
+            return Self::read_for(path, overlays, lowering, files);
         }
         let mut protos = Vec::new();
         let text = includes
@@ -139,7 +137,7 @@ impl LoadedDocument {
         Self::read_for(
             REST_DOCUMENT.as_ref(),
             overlays,
-            *reading,
+            lowering,
             &WithRestDocument { text: text?, others: files },
         )
     }
@@ -155,13 +153,13 @@ impl LoadedDocument {
         overlays: &[PathBuf],
         files: &dyn Files,
     ) -> Result<Self, String> {
-        Self::read_for(path, overlays, FOR_TOOLS, files)
+        Self::read_for(path, overlays, &lowering_options(&build_for_tools()), files)
     }
 
     fn read_for(
         path: &Path,
         overlays: &[PathBuf],
-        reading: Reading,
+        lowering: &Options,
         files: &dyn Files,
     ) -> Result<Self, String> {
         let mut sources = Sources::default();
@@ -176,11 +174,11 @@ impl LoadedDocument {
         };
         let contract = {
             let resolver = Resolver::new(&workspace, version);
-            let (lowered, found) = lower_for_tools(&resolver, reading);
+            let (lowered, found) = lower_for_tools(&resolver, lowering.clone());
             diagnostics.extend(found);
             lowered.ok_or_else(|| errors(&diagnostics, &sources))?.contract
         };
-        Ok(Self { workspace, version, reading, contract, sources, diagnostics })
+        Ok(Self { workspace, version, lowering: lowering.clone(), contract, sources, diagnostics })
     }
 
     /// Returns the formatted error diagnostics, if there are any.
@@ -210,9 +208,10 @@ impl LoadedDocument {
     #[doc(alias = "bundle")]
     pub fn expanded(&self) -> Option<String> {
         let resolver = self.resolver();
-        let mut lowered = lower_for_tools(&resolver, self.reading).0?;
-        if self.workspace.is_split() && !self.reading.merges_files {
-            let merged = Reading { merges_files: true, ..self.reading };
+        let mut lowered = lower_for_tools(&resolver, self.lowering.clone()).0?;
+        if self.workspace.is_split() && !self.lowering.merges_files {
+            let mut merged = self.lowering.clone();
+            merged.merges_files = true;
             lowered.compare_with_merged(&lower_for_tools(&resolver, merged).0?);
         }
         Some(counterpart_openapi::expand(&lowered))
@@ -238,13 +237,15 @@ pub(crate) fn lowering_options(build: &Build) -> Options {
     options
 }
 
+/// Returns the options with which tools read a document that has no known crate.
+fn build_for_tools() -> Build {
+    Build::new("api").interface(Interface::V2)
+}
+
 fn lower_for_tools<'w>(
     resolver: &'w Resolver<'w>,
-    reading: Reading,
+    mut options: Options,
 ) -> (Option<Lowered<'w>>, Diagnostics) {
-    let build = Build::new("api").interface(reading.interface);
-    let mut options = lowering_options(&build);
-    options.merges_files = reading.merges_files;
     options.has_no_server = true;
     options.has_no_client = true;
     // Webhooks are neither served nor called, so their faults must not be reported.
@@ -252,7 +253,7 @@ fn lower_for_tools<'w>(
     options.differences.extend(Options::WITHOUT_CODE);
     counterpart_openapi::lower_with_options(
         resolver,
-        &Settings { name: build.contract_name(), version: None },
+        &Settings { name: build_for_tools().contract_name(), version: None },
         &options,
     )
 }

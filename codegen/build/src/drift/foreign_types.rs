@@ -9,19 +9,17 @@ use counterpart_check::verdict::Change;
 use counterpart_diagnostic::Span;
 use counterpart_model::{Contract, Definition};
 
+use super::Crate;
 use super::advice::{BORROWED_INPUT_ADDED, BORROWED_OUTPUT_ADDED, CUSTOM_TYPE_CHANGED};
 use crate::build::Build;
-use crate::document::dialect::Dialect;
-use crate::extern_schemas;
-use crate::product::Product;
 
 pub(super) fn refine(
     changes: &mut [Change],
     build: &Build,
-    product: &Product,
+    generated: &Crate<'_>,
     copies @ [_, new]: [&Contract; 2],
 ) {
-    let borrowed = borrowed_properties(build, product, new).unwrap_or_default();
+    let borrowed = borrowed_properties(build, generated, new).unwrap_or_default();
     let custom: HashSet<Span> = copies.iter().flat_map(|copy| custom_parts(build, copy)).collect();
     for change in changes {
         let Some(span) = change.position.map(|position| position.span) else { continue };
@@ -36,12 +34,14 @@ pub(super) fn refine(
 }
 
 /// Returns the positions in `copy` of the properties whose structs come from other crates.
-fn borrowed_properties(build: &Build, product: &Product, copy: &Contract) -> Option<HashSet<Span>> {
-    let contract = product.contract.as_ref().filter(|_| !build.extern_schemas.is_empty())?;
-    // The dialect only affects error messages, and generation has already succeeded.
-    let source = (contract, Dialect::Swagger);
-    let (settings, _) = extern_schemas::find(build, source, product).ok()?;
-    let arranged = counterpart_emit::arranged(contract, &settings, build.sides);
+fn borrowed_properties(
+    build: &Build,
+    generated: &Crate<'_>,
+    copy: &Contract,
+) -> Option<HashSet<Span>> {
+    let contract = generated.product.contract.as_ref()?;
+    let settings = generated.settings.filter(|_| !build.extern_schemas.is_empty())?;
+    let arranged = counterpart_emit::arranged(contract, settings, build.sides);
     let imported = definitions(&arranged).filter(|one| one.choices.import.is_some());
     let imported: HashSet<Span> = imported.map(|one| one.origin.span).collect();
 

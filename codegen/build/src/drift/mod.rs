@@ -24,7 +24,7 @@ use std::path::{Path, PathBuf};
 
 use counterpart_check::verdict::Change;
 use counterpart_diagnostic::render::escape;
-use counterpart_emit::{File, Sides};
+use counterpart_emit::{File, Settings, Sides};
 
 use self::advice::{Outcome, RUN_DIFF};
 use crate::build::Build;
@@ -37,17 +37,22 @@ use crate::write;
 const MAX_NAMES: usize = 3;
 
 impl Build {
-    /// Returns a note about the changes between the crate in `folder` and `product`, which must not
-    /// have been written yet. It's empty if nothing changed, or if the crate never had a copy of
-    /// its contract.
+    /// Returns a note about the changes between the crate in `folder` and `generation`, which must
+    /// not have been written yet. It's empty if nothing changed, or if the crate never had a copy
+    /// of its contract.
     #[doc(hidden)]
-    pub fn changes_since_generated(&self, folder: &Path, product: &Product) -> String {
+    pub fn drift_note(&self, folder: &Path, generation: &Generation) -> String {
+        let Generation { product, settings, .. } = generation;
+        self.drift_note_for(&Crate { folder, product, settings: settings.as_ref() })
+    }
+
+    pub(crate) fn drift_note_for(&self, generated: &Crate<'_>) -> String {
+        let Crate { folder, product, .. } = generated;
         let since = format!("since `{}` was last generated", folder.display());
-        let generated = Crate { folder, product };
         let changes = match product.contract {
             _ if self.is_for_progenitor() => Ok(Vec::new()),
-            Some(_) => openapi::changes(self, &generated),
-            None => proto::changes(self, &generated),
+            Some(_) => openapi::changes(self, generated),
+            None => proto::changes(self, generated),
         };
         let changes = match changes {
             Ok(changes) => changes,
@@ -129,9 +134,11 @@ fn first_few(names: &[String]) -> String {
 }
 
 /// A generated crate's directory, and the product that's about to be written there.
-struct Crate<'c> {
-    folder: &'c Path,
-    product: &'c Product,
+pub(crate) struct Crate<'c> {
+    pub(crate) folder: &'c Path,
+    pub(crate) product: &'c Product,
+    /// The settings that the product was emitted with.
+    pub(crate) settings: Option<&'c Settings>,
 }
 
 /// A file of the old crate that's missing, or can't be read back.

@@ -63,7 +63,7 @@ pub(super) fn changes(build: &Build, generated: &Crate<'_>) -> Result<Vec<Change
         }
     }
 
-    foreign_types::refine(&mut changes, build, generated.product, [old, new]);
+    foreign_types::refine(&mut changes, build, generated, [old, new]);
     changes.extend(reassigned::changes(old, new));
     changes.extend(arguments::changes(build, old, new));
     if build.sides != Sides::Client {

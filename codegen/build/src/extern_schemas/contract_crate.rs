@@ -19,6 +19,7 @@ use crate::document::dialect::Dialect;
 use crate::language::Language;
 use crate::options::extern_schemas::{ExternCrate, KEY};
 use crate::options::undeclared_properties;
+use crate::product::Generation;
 
 /// Another contract's crate, as its options generate it.
 pub(super) struct Lender<'b> {
@@ -53,9 +54,9 @@ impl<'b> Lender<'b> {
 
         let failure = |cause: &str| format!("failed to generate `{module}` in `{KEY}`\n{cause}");
         let generation = build.generate(&mut |_| ()).map_err(|error| failure(&error.0))?;
-        let dialect = generation.dialect;
-        let mut product = generation.into_product();
-        let Some(contract) = product.contract.take().filter(|_| !product.has_errors()) else {
+        let Generation { mut product, dialect, settings, .. } = generation;
+        let emitted = product.contract.take().zip(settings);
+        let Some((contract, settings)) = emitted.filter(|_| !product.has_errors()) else {
             let text = product.diagnostics_text();
             return Err(failure(text.trim_end()));
         };
@@ -72,7 +73,6 @@ impl<'b> Lender<'b> {
         }
 
         let dialect = dialect.ok_or_else(|| failure("the document has no version"))?;
-        let (settings, _) = super::find(&build, (&contract, dialect), &product)?;
         let schemas = named_schemas(&contract, &product.sources);
         Ok(Some(Self { module, build, contract, settings, dialect, schemas }))
     }

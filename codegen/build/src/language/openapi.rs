@@ -10,7 +10,7 @@ use counterpart_diagnostic::Diagnostics;
 use counterpart_document::load::{Disk, Files as _, MAX_BYTES, Node, Version, Workspace};
 use counterpart_document::resolve::{Position, Resolver};
 use counterpart_emit::outline::Outline;
-use counterpart_emit::{File, Layout, Options, Sides, skipped_operations_change_types};
+use counterpart_emit::{File, Layout, Options, Settings, Sides, skipped_operations_change_types};
 use counterpart_model::interface::Difference;
 use counterpart_model::{Contract, Member, Method, Operation, Remainder};
 use counterpart_openapi::{
@@ -35,6 +35,7 @@ pub(super) struct OpenApi {
     dialect: Dialect,
     uses_recursive_types: bool,
     merge_advice: merging::Advice,
+    settings: Option<Settings>,
     /// The number of operations in the code. progenitor can skip some that the model has.
     generated: usize,
     /// The words of the summary that follow this number, unless the crate has only types.
@@ -236,6 +237,7 @@ impl Stages for OpenApi {
             (build.settings(), Vec::new())
         });
         self.notes.extend(notes);
+        self.settings = Some(settings.clone());
         if let Some(other) = self.model.other_reading.as_ref().filter(|_| !build.omits_code) {
             let (own, other) = (&self.model.contract, &other.contract);
             if self.model.is_merged {
@@ -284,6 +286,7 @@ impl Stages for OpenApi {
         generation.refusal = self.refusal;
         generation.notes = self.notes;
         generation.merge_advice = self.merge_advice;
+        generation.settings = self.settings;
     }
 }
 
@@ -434,6 +437,7 @@ fn lower(
         },
         uses_recursive_types: options.finite_cycles,
         merge_advice,
+        settings: None,
         unselected,
         selected_webhooks,
         unknown_selections,

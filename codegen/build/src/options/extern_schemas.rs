@@ -7,7 +7,7 @@ use counterpart_emit::{Layout, Sides};
 use super::rust_path::{self, Kind};
 use super::{UsageError, without_effect};
 use crate::build::Build;
-use crate::config::{self, Config};
+use crate::config::{Config, Purpose};
 use crate::language::Language;
 
 pub(crate) const KEY: &str = "extern-schemas";
@@ -78,7 +78,7 @@ impl Build {
         match self.extern_crates.get(module)? {
             ExternCrate::Build(build) => Some(Self::clone(build)),
             ExternCrate::Directory(path) => {
-                config::with_options(Self::new(path), &Config::read(path).ok()??).ok()
+                Config::read(path).ok()??.apply(Self::new(path), Purpose::Generate).ok()
             }
         }
     }

@@ -1,5 +1,7 @@
 //! Decides which operations a run may call, from `--only`, `--skip` and the overlays.
 
+use std::cell::LazyCell;
+
 use counterpart_conform::http::{Document, Hints, Selection, Topic};
 use counterpart_diagnostic::nearest_name;
 use counterpart_diagnostic::render::escape;
@@ -20,7 +22,8 @@ pub(super) fn select_operations(
         [tested, other].iter().any(|(view, hints)| Selection::new(view, hints, &only, &[]).is_ok())
     };
     let skip = skip_patterns(&arguments.skip, is_known)?;
-    let mut selection = Selection::across_overlays(tested, other, &arguments.only, &skip)?;
+    let only = only_patterns(&arguments.only, source, tested.0, is_known);
+    let mut selection = Selection::across_overlays(tested, other, &only, &skip)?;
 
     if arguments.all && !source.omitted_overlays.is_empty() {
         let withheld = selection.withhold_removed_writes(tested.0, other.0);
@@ -61,6 +64,31 @@ fn other_view(arguments: &Conform, source: &Source) -> Result<Option<(Document, 
             Ok(None)
         }
     }
+}
+
+/// The values of `--only`, with each ID that `keep-repeated-ids` keeps replaced by the name that
+/// its operation has in `tested`.
+///
+/// The run itself doesn't follow the key, because scripts may use the names that it would replace.
+fn only_patterns(
+    values: &[String],
+    source: &Source,
+    tested: &Document,
+    is_known: impl Fn(&str) -> bool,
+) -> Vec<String> {
+    let named = LazyCell::new(|| source.load_with_crate_names());
+    let tested_name = |id: &String| {
+        let kept = named.as_ref()?.contract.operations.iter().find(|one| one.names.wire == *id)?;
+        let mut operations = tested.contract.operations.iter();
+        let same =
+            operations.find(|one| one.method == kept.method && one.path.text == kept.path.text)?;
+        Some(&same.names.wire)
+    };
+    let pattern = |value: &String| {
+        let replacement = if is_known(value) { None } else { tested_name(value) };
+        replacement.unwrap_or(value).clone()
+    };
+    values.iter().map(pattern).collect()
 }
 
 /// The values of `--skip` that refer to operations. The flag also takes the names of checks, which

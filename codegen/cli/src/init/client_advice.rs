@@ -17,7 +17,7 @@ use crate::target::Target;
 pub(super) fn print(target: &Target, generation: &Generation) {
     let Some(contract) = &generation.product().contract else { return };
     let side = target.config.only.or(target.config.sdk.then_some(Side::Client));
-    if !matches!(side, None | Some(Side::Client)) || !target.has_own_client() {
+    if !matches!(side, None | Some(Side::Client)) || !target.config.has_own_client() {
         return;
     }
 

@@ -43,7 +43,7 @@ pub(crate) fn run(arguments: &Init) -> Result<ExitStatus, String> {
     options.output = Some(place.folder.clone());
     options.name = Some(place.name.clone());
     let mut target = Target::new(&options)?;
-    if target.has_own_client() {
+    if target.config.has_own_client() {
         target.build = target.build.suggest_pages().advise(codes::lint::HASHED_OPERATION_ID);
     }
     if language == Language::OpenApi {
@@ -109,7 +109,7 @@ pub(crate) fn run(arguments: &Init) -> Result<ExitStatus, String> {
         service::warn_of_local_runtime(options.runtime.as_ref());
         warn_of_misplaced_workflow();
     }
-    if let Some(note) = generation.unused_codes().filter(|_| target.has_own_client()) {
+    if let Some(note) = generation.unused_codes().filter(|_| target.config.has_own_client()) {
         anstream::eprintln!("note: {}", escape(&note));
     }
     server_gaps::print(&target, &generation)?;

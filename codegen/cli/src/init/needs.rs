@@ -70,7 +70,7 @@ impl Needs {
         let files = &generation.product().files;
         let has_file = |name: &str| files.iter().any(|file| file.path.ends_with(name));
         let is_types = target.config.only == Some(Side::Types);
-        let has_client = !is_types && (has_file("/client.rs") || !target.has_own_client());
+        let has_client = !is_types && (has_file("/client.rs") || !target.config.has_own_client());
         let has_server = !is_types && has_file("/server.rs");
         let interface = target.config.interface.unwrap_or(InterfaceName::PRESENT).into();
         let has_rest = generation.grpc_contract().is_some_and(|one| serves_rest(one, interface));

@@ -24,7 +24,7 @@ use std::fs::File;
 use std::io::{self, Read};
 use std::path::{Path, PathBuf};
 
-use counterpart_build::config::{self, Config, Contract, Inputs, InterfaceName, Owner};
+use counterpart_build::config::{Config, Contract, Inputs, InterfaceName, Owner, Purpose};
 use counterpart_build::{Build, DocumentInput, Include, Language, LoadedDocument};
 use counterpart_document::load::{Disk, MAX_BYTES};
 use tempfile::TempDir;
@@ -134,12 +134,21 @@ impl Source {
 
     /// The build of `check` and `publish`.
     pub(crate) fn build_to_inspect(&self) -> Result<Build, String> {
-        let client = self.owner.as_ref().filter(|_| self.skips_client_overlays());
-        let general = client.map(Owner::general_options);
-        let options = general.as_ref().or(self.options());
-        let build = config::for_inspection(self.build(&self.files), options)?;
-        // The published versions of the working tree do not belong to a copy.
-        Ok(if self.copy.is_some() { build.published(Vec::new()) } else { build })
+        let build = self.build_with_history();
+        if let Some(client) = self.owner.as_ref().filter(|_| self.skips_client_overlays()) {
+            client.options.apply(build, Purpose::InspectUnpatched)
+        } else if let Some(options) = self.options() {
+            options.apply(build, Purpose::Inspect)
+        } else {
+            let released = InterfaceName::for_new_crate(build.language()?);
+            Ok(build.suggest_pages().interface(released.into()))
+        }
+    }
+
+    /// Like [`build_to_inspect`](Self::build_to_inspect), with the keys that only `generate`
+    /// follows. Returns `None` without a crate, or if its options are invalid.
+    pub(crate) fn build_to_generate(&self) -> Option<Build> {
+        self.owner.as_ref()?.for_generation(self.build_with_history()).ok()
     }
 
     /// The reason why `generate` refuses the options of the crate. The build of `check` lacks some
@@ -164,31 +173,36 @@ impl Source {
                 return Err("`-I` has no effect when the document is a URL; remove it".to_owned());
             }
             Some(download) => download.load(overlays),
-            None => LoadedDocument::open(self.input_with(overlays)?, &Disk),
+            None => LoadedDocument::open(self.input_with(overlays, Purpose::Read)?, &Disk),
         };
         loaded.map_err(|errors| self.refusal(&errors))
+    }
+
+    /// Loads the contract with its crate's overlays and operation names. Returns `None` for a
+    /// download, without a crate, or if the contract is invalid.
+    pub(crate) fn load_with_crate_names(&self) -> Option<LoadedDocument> {
+        self.options().filter(|_| self.download.is_none())?;
+        let omitted = &self.omitted_overlays;
+        let overlays = if omitted.is_empty() { &self.files.overlays } else { omitted };
+        LoadedDocument::open(self.input_with(overlays, Purpose::Compare).ok()?, &Disk).ok()
     }
 
     /// What [`load`](Self::load) reads, for a caller that reads it again after a change. It does
     /// not suit a [`download`](Self::download), whose references must not reach the disk.
     pub(crate) fn input(&self) -> Result<DocumentInput, String> {
-        self.input_with(&self.files.overlays)
+        self.input_with(&self.files.overlays, Purpose::Read)
     }
 
-    fn input_with(&self, overlays: &[PathBuf]) -> Result<DocumentInput, String> {
+    fn input_with(&self, overlays: &[PathBuf], purpose: Purpose) -> Result<DocumentInput, String> {
         let Contract { first, others, includes, .. } = &self.files;
         if !others.is_empty() {
             return Err(project::several_documents(std::iter::once(first).chain(others)));
         }
-        let mut input = DocumentInput::new(first).includes(includes).overlays(overlays);
-        if self.present_options().is_some() {
-            input = input.interface(InterfaceName::PRESENT.into());
+        let input = DocumentInput::new(first).includes(includes).overlays(overlays);
+        match self.options() {
+            Some(options) => input.with_config(options, purpose),
+            None => Ok(input),
         }
-        Ok(if self.merges_files() { input.merge_files() } else { input })
-    }
-
-    fn merges_files(&self) -> bool {
-        self.options().is_some_and(|options| options.merge_files)
     }
 
     pub(crate) fn download(&self) -> Option<&Download> {
@@ -294,6 +308,13 @@ impl Source {
 
     fn present_options(&self) -> Option<&Config> {
         self.options().filter(|options| options.is_present())
+    }
+
+    /// A build without options that's compared with the contract's published versions.
+    fn build_with_history(&self) -> Build {
+        let build = self.build(&self.files);
+        // The published versions of the working tree do not belong to a copy.
+        if self.copy.is_some() { build.published(Vec::new()) } else { build }
     }
 
     /// A build without options, for these files of the contract.

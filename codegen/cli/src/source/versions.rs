@@ -2,7 +2,7 @@
 
 use std::path::{Path, PathBuf};
 
-use counterpart_build::config::{Contract, InterfaceName, Owner};
+use counterpart_build::config::{Contract, InterfaceName, Owner, Purpose};
 use counterpart_build::{Build, Diff, Include};
 
 use super::overlay_rules::{Decision, Role, Situation, decide};
@@ -77,11 +77,12 @@ fn build_to_compare(version: &Source, other: &Source) -> Result<Build, String> {
     }
 
     let mut build = version.build(&files);
-    if version.merges_files() || other.merges_files() {
-        build = build.merge_files();
+    // A key that changes what a document means applies to both versions if either one sets it.
+    for options in [version, other].into_iter().filter_map(Source::options) {
+        build = options.apply(build, Purpose::Read)?;
     }
     if let Some(options) = version.present_options().or(other.present_options()) {
-        return Ok(options.with_names(build).interface(InterfaceName::PRESENT.into()));
+        return options.apply(build, Purpose::Compare);
     }
     let released = InterfaceName::for_new_crate(build.language()?);
     Ok(build.interface(released.into()))

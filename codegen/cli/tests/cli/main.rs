@@ -17,6 +17,7 @@ mod first_messages;
 mod foreign;
 mod handlers;
 mod hostile;
+mod ignored_keys;
 mod init;
 mod layouts;
 mod losses;

@@ -98,6 +98,23 @@ fn a_comparison_has_the_names_of_the_crate() {
 }
 
 #[test]
+fn conform_selects_the_operation_that_keeps_a_repeated_id() {
+    let root = project("names-conform", "keep-repeated-ids = '/api/v1'");
+    let conform = |pattern: &str, code| {
+        // A dry run sends nothing.
+        run(&root, &format!("conform http://127.0.0.1:0 --all --dry-run --only {pattern}"), code)
+    };
+
+    let by_route = conform("/api/v1/signal", 0);
+    assert_ne!(by_route, conform("/signal", 0));
+    assert_eq!(conform("SendSignal", 0), by_route);
+    assert_eq!(conform("postApiV1Signal", 0), by_route);
+
+    project("names-conform", "");
+    assert!(conform("SendSignal", 2).contains("no operation matches `SendSignal`"));
+}
+
+#[test]
 fn a_key_that_would_have_no_effect_is_refused() {
     for (keys, expected) in [
         ("words = ['ids']", "`ids` in `words` has no effect"),

@@ -105,16 +105,17 @@ fn generate_lists_the_changes_that_may_still_compile() {
     let build = crate_build(&document, "vault".to_owned(), Interface::V4);
     let generate = |text: &str| {
         write_if_changed(&document, text);
-        build.generate(&mut |_| ()).unwrap().into_product()
+        build.generate(&mut |_| ()).unwrap()
     };
     let base = folder.join("vault");
-    write::write(&base, &generate(BASE).files).unwrap();
+    write::write(&base, &generate(BASE).product().files).unwrap();
 
     let mut wrong = Vec::new();
     for row in selected_rows() {
-        let product = generate(&row.edit(BASE));
+        let generation = generate(&row.edit(BASE));
+        let product = generation.product();
         assert!(!product.has_errors(), "{}: {:?}", row.name, product.diagnostics);
-        let notes = |side| build.clone().sides(side).changes_since_generated(&base, &product);
+        let notes = |side| build.clone().sides(side).drift_note(&base, &generation);
         wrong.extend(row.check_notes([Sides::Server, Sides::Client].map(notes)));
     }
     assert!(wrong.is_empty(), "{}", wrong.join("\n"));

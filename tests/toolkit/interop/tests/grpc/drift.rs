@@ -5,7 +5,7 @@ use counterpart_build::{Build, Sides};
 use counterpart_test_support::drift::Expected::{Code, Listed, Nothing};
 use counterpart_test_support::drift::{Row, VersionError, Workspace};
 
-use crate::projects::{as_crate, folder, generate, write_files, write_generated};
+use crate::projects::{as_crate, folder, write_files, write_generated};
 
 /// The proto and its declarations, so that a row can edit either.
 const BASE: &str = r#"syntax = "proto3";
@@ -239,9 +239,10 @@ fn generate_lists_the_changes_that_may_still_compile() {
     let mut wrong = Vec::new();
     for row in ROWS {
         let build = build(&row.edit(BASE), "vault");
-        let product = generate(&build);
+        let generation = build.generate(&mut |_| ()).unwrap();
+        let product = generation.product();
         assert!(!product.has_errors(), "{}: {:?}", row.name, product.diagnostics);
-        let notes = |side| build.clone().sides(side).changes_since_generated(&base, &product);
+        let notes = |side| build.clone().sides(side).drift_note(&base, &generation);
         wrong.extend(row.check_notes([Sides::Server, Sides::Client].map(notes)));
     }
     assert!(wrong.is_empty(), "{}", wrong.join("\n"));

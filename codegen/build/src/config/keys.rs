@@ -1,0 +1,192 @@
+//! What each command does with each key of `counterpart.toml`.
+
+use counterpart_diagnostic::codes;
+use counterpart_model::interface::Difference;
+
+use super::{ClientInterface, Config, Side, custom_types};
+use crate::{Build, Enums};
+
+/// The reason for reading a contract. Each purpose follows more keys than the one before it.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub enum Purpose {
+    /// `mock` and `conform`, which only need to know what the document means.
+    Read,
+    /// `diff`, which also needs the crate's names. `conform --only` looks up names this way too.
+    Compare,
+    /// Like `Inspect`, for a document that's read without its crate's overlays.
+    InspectUnpatched,
+    /// `check` and `publish`, which judge the whole contract strictly.
+    Inspect,
+    /// `generate` and `init`, and whatever needs their exact result, such as `conform --pages`.
+    Generate,
+}
+
+impl Config {
+    /// Applies the keys that `purpose` follows.
+    ///
+    /// This reads from top to bottom, and each purpose returns once it has all of its keys. Moving
+    /// a released key up changes a command's results, and can make it reject files that it accepts.
+    pub fn apply(&self, mut build: Build, purpose: Purpose) -> Result<Build, String> {
+        // There's no `..`, so that a new key doesn't compile until it has a place below.
+        let Self {
+            // `Contract::new` finds the files. Only `Inspect` and `Generate` borrow types.
+            document: _,
+            include: _,
+            overlay: _,
+            extern_schemas: _,
+            // These two make up the `Package` that `for_crate` takes.
+            name: _,
+            runtime: _,
+            // `Self::interface` reads this, since its default depends on `sdk`.
+            interface: _,
+            accept,
+            client,
+            dependencies,
+            derive,
+            enums,
+            extern_package,
+            formats,
+            idempotent,
+            keep_repeated_ids,
+            keep_undeclared_properties,
+            kubernetes_version,
+            merge_files,
+            only,
+            operation,
+            package,
+            pages,
+            progenitor,
+            prost,
+            recursive_types,
+            schemas,
+            sdk,
+            tag,
+            tolerant,
+            words,
+        } = self;
+
+        // Every command follows the keys that change what a document means. `mock`, `conform` and
+        // `diff` were released without regard to the earlier interfaces.
+        build.merges_files |= merge_files;
+        if self.is_present() {
+            build.interface = self.interface();
+        }
+        if purpose == Purpose::Read {
+            return Ok(build);
+        }
+
+        // `diff`, `check`, `publish` and `generate` follow the keys that choose names.
+        build.naming.words.clone_from(&words.0);
+        build.naming.keep_repeated_ids.clone_from(keep_repeated_ids);
+        build.recursive_types = *recursive_types;
+        if purpose == Purpose::Compare {
+            return Ok(build);
+        }
+
+        // `check`, `publish` and `generate` follow the keys that shape types and diagnostics.
+        build.interface = self.interface();
+        build.sides = self.sides();
+        build.only_types = *only == Some(Side::Types);
+        build.keeps_undeclared = *keep_undeclared_properties;
+        build.accepted.clone_from(&accept.0);
+        build = derive.0.iter().fold(build, Build::derive);
+        if purpose == Purpose::InspectUnpatched {
+            // What these keys refer to may only exist after the overlays.
+            build.ignored_keys.extend(set_keys([
+                ("formats", !formats.is_empty()),
+                ("pages", !pages.is_empty()),
+                ("schemas", !schemas.is_empty()),
+            ]));
+        } else {
+            build = custom_types::apply(build, formats, schemas)?;
+            build.pages.rules.clone_from(pages);
+        }
+        if purpose != Purpose::Generate {
+            // The keys below this block that can change the diagnostics or the summary.
+            build.ignored_keys.extend(set_keys([
+                ("client", !self.has_own_client()),
+                ("enums", enums.is_some()),
+                ("extern-package", !extern_package.is_empty()),
+                ("operation", !operation.is_empty()),
+                ("prost", prost.is_some()),
+                ("sdk", *sdk),
+                ("tag", !tag.is_empty()),
+                ("tolerant", *tolerant),
+            ]));
+            return Ok(self.with_partial_keys(build));
+        }
+
+        // Only `generate` follows the rest.
+        build.is_sdk = *sdk;
+        build.is_tolerant = *tolerant || *sdk;
+        if self.is_tolerant_client() && self.is_present() {
+            build = build.advise(codes::lint::UNDESCRIBED_BODY);
+        }
+        build.enums = enums.map(Enums::from);
+        build.selection.tags.clone_from(&tag.0);
+        build.selection.operations.clone_from(&operation.0);
+        build.idempotent.clone_from(&idempotent.0);
+        build.kubernetes_version = *kubernetes_version;
+        build = prost.iter().cloned().fold(build, Build::prost);
+        build = extern_package.iter().fold(build, |all, (name, to)| all.extern_package(name, to));
+        build = package.iter().fold(build, |all, (key, to)| all.package_key(key, to.to_string()));
+        for (name, value) in dependencies {
+            build = build.dependency(name, value.to_string());
+        }
+        with_client(build, *client, progenitor.as_ref())
+    }
+
+    /// Gives `check` and `publish` the side effects of the keys that they don't follow.
+    fn with_partial_keys(&self, mut build: Build) -> Build {
+        // The whole document is checked, but a rule has to fit an operation that the crate has.
+        build.pages.generated.tags.clone_from(&self.tag.0);
+        build.pages.generated.operations.clone_from(&self.operation.0);
+        // The rest of tolerance would hide the document's mistakes and changes.
+        build.reconciles_properties =
+            self.is_tolerant_client() && build.interface.has(Difference::LooseObjects);
+        // Progenitor-style clients have no pagers.
+        if self.has_own_client() { build.suggest_pages() } else { build }
+    }
+}
+
+/// Returns the keys that are set and can affect a report, but that `check` doesn't follow in this
+/// build.
+pub fn ignored_keys(build: &Build) -> &[&'static str] {
+    &build.ignored_keys
+}
+
+fn set_keys<const N: usize>(keys: [(&'static str, bool); N]) -> impl Iterator<Item = &'static str> {
+    keys.into_iter().filter(|(_, is_set)| *is_set).map(|(key, _)| key)
+}
+
+#[cfg(feature = "progenitor")]
+fn with_client(
+    build: Build,
+    client: Option<ClientInterface>,
+    settings: Option<&crate::ProgenitorOptions>,
+) -> Result<Build, String> {
+    let build = settings.into_iter().cloned().fold(build, Build::progenitor_options);
+    let style = match client {
+        None | Some(ClientInterface::Counterpart) => return Ok(build),
+        Some(ClientInterface::Progenitor) => crate::InterfaceStyle::Positional,
+        Some(ClientInterface::ProgenitorBuilder) => crate::InterfaceStyle::Builder,
+    };
+    // These clients are not closed either, so the library's default is no choice here.
+    if build.enums.is_some() {
+        return Err("`--enums` has no effect on progenitor-style clients; remove it".to_owned());
+    }
+    Ok(build.progenitor(style))
+}
+
+#[cfg(not(feature = "progenitor"))]
+fn with_client(
+    build: Build,
+    client: Option<ClientInterface>,
+    _settings: Option<&toml::Table>,
+) -> Result<Build, String> {
+    if matches!(client, None | Some(ClientInterface::Counterpart)) {
+        return Ok(build);
+    }
+    Err("progenitor-style clients require the `progenitor` feature of `counterpart-build`"
+        .to_owned())
+}

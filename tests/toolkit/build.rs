@@ -34,6 +34,7 @@ fn openapi() {
     construct("habits", "habits").sides(Sides::Client).tolerant().compile();
     construct("kennel", "kennel").compile();
     construct("keys", "keys").sides(Sides::Server).compile();
+    construct("misdescribed", "misdescribed").sides(Sides::Client).tolerant().compile();
     construct("notations", "notations").compile();
     construct("notes", "notes").compile();
     construct("oauth", "invoices").compile();

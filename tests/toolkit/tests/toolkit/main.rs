@@ -40,6 +40,7 @@ mod json_forms;
 #[cfg(feature = "full")]
 mod languages;
 mod long_chains;
+mod misdescribed;
 #[cfg(feature = "full")]
 mod mock;
 mod notations;

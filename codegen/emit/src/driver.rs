@@ -1,6 +1,6 @@
 //! The driver, which arranges a contract and collects each generated module's files.
 //!
-//! It imports every other part of the crate, so only `lib.rs` and the old entry points import it.
+//! To avoid import cycles, only `lib.rs` and `legacy/entry_points.rs` may import it.
 
 use counterpart_model::Contract;
 use counterpart_model::interface::Difference;

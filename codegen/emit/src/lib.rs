@@ -31,8 +31,8 @@
 //
 // - `options.rs` holds the caller's choices, and `interface.rs` the differences between interfaces.
 // - `driver.rs` runs the following steps for an OpenAPI contract.
+// - `extern_types/` finds the types that come from other generated crates (`[extern-schemas]`).
 // - `custom_types/` applies the user's own types and derives (`[formats]` and `[schemas]`).
-//   `extern_types/` finds the types that come from other generated crates (`[extern-schemas]`).
 // - `arrange/` adapts the types to Rust, for example by splitting request and response types.
 // - `context/` decides which file and feature an item belongs to, and tracks each file's imports.
 // - `types/`, `operations/`, `server/`, `client/` and `webhooks.rs` each print the generated module

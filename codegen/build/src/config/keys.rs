@@ -22,7 +22,8 @@ pub enum Purpose {
 }
 
 impl Config {
-    /// Applies the keys that `purpose` follows.
+    /// Applies the keys that `purpose` follows. Most of them replace the value in `build`, so add
+    /// flags such as `--accept` afterwards.
     ///
     /// This reads from top to bottom, and each purpose returns once it has all of its keys. Moving
     /// a released key up changes a command's results, and can make it reject files that it accepts.
@@ -102,7 +103,8 @@ impl Config {
             build.pages.rules.clone_from(pages);
         }
         if purpose != Purpose::Generate {
-            // The keys below this block that can change the diagnostics or the summary.
+            // List each key below this block that can change the diagnostics or the summary.
+            // `check` only compares its report with `generate`'s if one of these keys is set.
             build.ignored_keys.extend(set_keys([
                 ("client", !self.has_own_client()),
                 ("enums", enums.is_some()),

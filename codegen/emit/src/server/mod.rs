@@ -4,7 +4,8 @@
 //! |---|---|
 //! | `service.rs` | The handler traits |
 //! | `credentials.rs`, `audit.rs` | The `Authenticator` and `Audit` traits |
-//! | `failure.rs`, `problem.rs` | The error types in handlers' signatures |
+//! | `failure.rs` | The `Failure` wrapper in handlers' signatures |
+//! | `problem.rs` | The `Problem` enum's file, and the `problem_bodies!` list |
 //! | `router.rs`, `fields.rs`, `handler_impl.rs` | The `Router` struct and its methods |
 //! | `dispatch.rs`, `completion.rs` | The code around each handler call |
 //! | `selectors.rs` | Constants for operation IDs and tags |

@@ -58,6 +58,10 @@ impl Future for Exchange<'_> {
         loop {
             this.state = match &mut this.state {
                 State::Written(request) => {
+                    if let Some(request) = request {
+                        ready!(request.body_mut().poll_empty(context))
+                            .map_err(|error| Failure::Transport(TransportError::not_sent(error)))?;
+                    }
                     State::Sent(this.transport.send(request.take().unwrap_or_default()))
                 }
                 State::Sent(sending) => {
@@ -157,7 +161,9 @@ fn limit_pauses(mut incoming: Incoming, timeouts: Timeouts) -> Incoming {
         && let Some(body) = incoming.message.received.stream()
     {
         let media_type = body.media_type().map(str::to_owned);
-        let paced = Body::of(Box::pin(Paced::new(Box::pin(body), longest)));
+        let length = body.length();
+        let paced =
+            Body::of(Box::pin(Paced::new(Box::pin(body), longest))).with_known_length(length);
         incoming.message.received = Received::streamed(paced, media_type.as_deref());
     }
     incoming

@@ -67,7 +67,7 @@ impl Outgoing {
             headers.entry(ACCEPT_ENCODING).or_insert(HeaderValue::from_static("identity"));
         }
         let payload = std::mem::take(&mut draft.payload);
-        if matches!(payload, Payload::None)
+        if payload.length() == Some(0)
             && matches!(method, Method::POST | Method::PUT | Method::PATCH)
         {
             headers.insert(CONTENT_LENGTH, HeaderValue::from_static("0"));
@@ -142,7 +142,7 @@ impl Outgoing {
     }
 
     pub(super) fn is_upload(&self) -> bool {
-        is_upload(self.payload.length())
+        matches!(self.payload, Payload::Stream(_)) || is_upload(self.payload.length())
     }
 
     pub(super) fn method(&self) -> &Method {
@@ -196,11 +196,14 @@ fn http_request(
     mut headers: http::HeaderMap,
     payload: Payload,
 ) -> http::Request<Body> {
-    correct_length(&mut headers, payload.length());
-    let body = match payload {
-        Payload::None => Body::empty(),
-        Payload::Whole(bytes) => Body::from(bytes),
-        Payload::Stream(body) => body,
+    let length = payload.length();
+    correct_length(&mut headers, length);
+    let body = match (payload, length) {
+        (Payload::None, _) => Body::empty(),
+        (Payload::Whole(bytes), _) => Body::from(bytes),
+        // The length may come from another library's size hint, which nothing has checked.
+        (Payload::Stream(body), Some(length)) => body.with_length(length),
+        (Payload::Stream(body), None) => body,
     };
     let mut request = http::Request::new(body);
     *request.method_mut() = method;
@@ -209,7 +212,7 @@ fn http_request(
     request
 }
 
-/// Whether sending a body takes a time that no timeout can foresee. A stream has no length.
+/// Whether sending a body takes a time that no timeout can foresee. `None` stands for a stream.
 pub(super) fn is_upload(length: Option<u64>) -> bool {
     length.is_none_or(|length| length > LARGE as u64)
 }

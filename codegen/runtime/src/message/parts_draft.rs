@@ -87,8 +87,10 @@ impl PartsDraft {
     pub(crate) fn payload(mut self) -> Payload {
         self.pieces.push_back(Payload::Whole(format!("--{}--\r\n", self.boundary).into()));
         if self.pieces.iter().any(|piece| matches!(piece, Payload::Stream(_))) {
+            let length =
+                self.pieces.iter().try_fold(0_u64, |sum, piece| sum.checked_add(piece.length()?));
             let stream: ByteStream = Box::pin(Chain(self.pieces));
-            return Payload::Stream(Body::of(stream));
+            return Payload::Stream(Body::of(stream).with_known_length(length));
         }
         let mut whole = Vec::new();
         for piece in &self.pieces {

@@ -7,6 +7,7 @@ use crate::client::misconfiguration::misconfiguration;
 use crate::client::server_message::one_line;
 use crate::json::{DecodeError, Tape, Value};
 use crate::message::body::BodyError;
+use crate::message::body::length::WrongLength;
 use crate::message::media::essence;
 use crate::message::plain_text;
 use crate::message::show::{HeaderNames, Length};
@@ -90,14 +91,17 @@ impl TransportError {
         }
     }
 
-    /// Explains a fault in the settings of the transport, which every further attempt would have
-    /// too.
+    /// Explains a fault in the transport's settings or in an upload's stated length, which every
+    /// further attempt would have too.
     pub(crate) fn misconfiguration(&self) -> Option<&str> {
-        std::iter::successors(self.source(), |&cause| cause.source()).find_map(|cause| match cause
-            .downcast_ref::<NotSent>(
-        ) {
-            Some(NotSent(inner)) => misconfiguration(&**inner),
-            None => misconfiguration(cause),
+        std::iter::successors(self.source(), |&cause| cause.source()).find_map(|cause| {
+            if let (Self::Failed(_), Some(WrongLength(message))) = (self, cause.downcast_ref()) {
+                return Some(message.as_str());
+            }
+            match cause.downcast_ref::<NotSent>() {
+                Some(NotSent(inner)) => misconfiguration(&**inner),
+                None => misconfiguration(cause),
+            }
         })
     }
 }

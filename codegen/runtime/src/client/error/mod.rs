@@ -99,7 +99,9 @@ pub enum ErrorKind {
     InvalidResponse,
     /// The response body or its decoded values exceeded one of the client's limits.
     TooLarge,
-    /// The request was not sent, because it violates the contract or the base URL is invalid.
+    /// The request was not sent, because it violates the contract or the base URL is invalid. An
+    /// upload that doesn't have its [stated length](crate::Body::with_length) may have been sent in
+    /// part.
     InvalidRequest,
     /// Timed out waiting for the response, or for a long-running operation to finish.
     TimedOut,

@@ -80,14 +80,17 @@ where
     let body = match body.whole() {
         Some(bytes) if bytes.is_empty() => None,
         Some(bytes) if bytes.len() <= LARGE => Some(bytes.into()),
-        Some(_) => Some(::reqwest::Body::wrap(body)),
-        None => Some(::reqwest::Body::wrap_stream(body)),
+        _ => Some(::reqwest::Body::wrap(body)),
     };
     let sending = execute(parts, body);
     Box::pin(async move {
         let response = sending.await.map_err(failure)?;
-        let mut response =
-            with_body(response, |response| Body::from_stream(response.bytes_stream()));
+        let mut response = with_body(response, |response| {
+            // With HTTP/2, hyper reports the `Content-Length` of these, although they have no body.
+            let has_body = !matches!(response.status().as_u16(), 204 | 304);
+            let length = response.content_length().filter(|_| has_body);
+            Body::from_stream(response.bytes_stream()).with_known_length(length)
+        });
         if !response.headers().contains_key(CONTENT_ENCODING) {
             return Ok(response);
         }

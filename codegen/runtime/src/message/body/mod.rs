@@ -1,9 +1,11 @@
 //! Bodies of requests and responses, complete or as streams.
 
+pub(crate) mod length;
 pub(crate) mod watch;
 
 use crate::json::DecodeError;
 use crate::json::decoding::meter::Room;
+use crate::message::body::length::ExactLength;
 use crate::message::body::watch::Watch;
 use bytes::Bytes;
 use futures_core::Stream;
@@ -95,7 +97,11 @@ impl Error for NoRoom {}
 
 enum Source {
     Whole(Bytes),
-    Stream(ByteStream),
+    Stream {
+        chunks: ByteStream,
+        /// The number of bytes that are still to come, if it's known.
+        unread: Option<u64>,
+    },
     /// Kept as it is, so that converting it back loses neither its trailers nor its length.
     #[cfg(feature = "server")]
     Axum(axum::body::Body),
@@ -136,6 +142,9 @@ impl Body {
     }
 
     /// Creates a body from a byte stream. It can only be sent once.
+    ///
+    /// If you know the stream's length, state it with [`with_length`](Self::with_length). Some
+    /// servers reject a request without `Content-Length`, and others treat it as empty.
     pub fn from_stream<E: Into<Box<dyn Error + Send + Sync>> + 'static>(
         stream: impl Stream<Item = Result<Bytes, E>> + Send + 'static,
     ) -> Self {
@@ -143,16 +152,75 @@ impl Body {
     }
 
     pub(crate) fn of(stream: ByteStream) -> Self {
-        Self::new(Source::Stream(stream))
+        Self::new(Source::Stream { chunks: stream, unread: None })
     }
 
-    /// Wraps a body from another HTTP library.
+    /// Wraps a body from another HTTP library, keeping its length if its size hint is exact.
     pub fn from_http<B>(body: B) -> Self
     where
         B: http_body::Body<Data = Bytes> + Send + 'static,
         B::Error: Into<Box<dyn Error + Send + Sync>>,
     {
-        Self::of(Box::pin(Frames { body }))
+        let length = body.size_hint().exact();
+        Self::of(Box::pin(Frames { body })).with_known_length(length)
+    }
+
+    /// States how many bytes are left in the stream, so that a client or a server sends it with
+    /// `Content-Length`. A multipart body has a length if all of its parts do.
+    ///
+    /// ```
+    /// # use counterpart::Body;
+    /// # let chunks = tokio_stream::iter(["GIF", "89a"].map(|text| std::io::Result::Ok(text.into())));
+    /// let body = Body::from_stream(chunks).with_length(6);
+    /// ```
+    ///
+    /// If the stream turns out to be shorter or longer, the transfer fails, and the recipient never
+    /// gets a complete body. To ensure that, the last chunk is only sent once the stream has ended.
+    ///
+    /// You don't need this for a body that was created from bytes, or for a file that you received
+    /// in a multipart request. Other uploads and downloads that you pass on keep the length that
+    /// they arrived with, unless they were decompressed.
+    #[doc(alias = "content_length", alias = "with_size")]
+    #[must_use]
+    pub fn with_length(mut self, length: u64) -> Self {
+        if self.whole().is_none_or(|bytes| bytes.len() as u64 != length) {
+            let source = self.source_mut();
+            let unchecked = Self::new(std::mem::replace(source, Source::Sent));
+            let chunks = Box::pin(ExactLength::new(unchecked, length));
+            *source = Source::Stream { chunks, unread: Some(length) };
+        }
+        self
+    }
+
+    /// Like [`with_length`](Self::with_length), for a stream whose source ensures the length.
+    pub(crate) fn with_known_length(mut self, length: Option<u64>) -> Self {
+        if let Source::Stream { unread, .. } = self.source_mut() {
+            *unread = length;
+        }
+        self
+    }
+
+    /// The number of bytes that haven't been read yet, if it's known.
+    pub(crate) fn length(&self) -> Option<u64> {
+        match &*self.source.lock().unwrap_or_else(PoisonError::into_inner) {
+            Source::Whole(bytes) => Some(bytes.len() as u64),
+            Source::Stream { unread, .. } => *unread,
+            #[cfg(feature = "server")]
+            Source::Axum(body) => http_body::Body::size_hint(body).exact(),
+            Source::Sent => None,
+        }
+    }
+
+    /// Waits for the end of a stream whose [stated length](Self::with_length) is 0. Such a request
+    /// has no last chunk to withhold, since its headers complete it.
+    #[cfg(feature = "client")]
+    pub(crate) fn poll_empty(&mut self, context: &mut Context<'_>) -> Poll<Result<(), BodyError>> {
+        let source = self.source_mut();
+        if let Source::Stream { chunks, unread: Some(0) } = source {
+            ready!(chunks.as_mut().poll_next(context)).transpose()?;
+            *source = Source::Whole(Bytes::new());
+        }
+        Poll::Ready(Ok(()))
     }
 
     /// Sets the media type.
@@ -323,7 +391,12 @@ impl Stream for Body {
                 Poll::Ready(Some(Ok(bytes.split_to(PIECE))))
             }
             Source::Whole(bytes) => Poll::Ready(Some(Ok(std::mem::take(bytes)))),
-            Source::Stream(stream) => stream.as_mut().poll_next(context),
+            Source::Stream { chunks, unread } => {
+                chunks.as_mut().poll_next(context).map_ok(|chunk| {
+                    *unread = unread.and_then(|unread| unread.checked_sub(chunk.len() as u64));
+                    chunk
+                })
+            }
             #[cfg(feature = "server")]
             Source::Axum(body) => Pin::new(&mut Frames { body }).poll_next(context),
             source @ Source::Sent => {
@@ -354,8 +427,9 @@ impl http_body::Body for Body {
     }
 
     fn size_hint(&self) -> SizeHint {
-        self.whole()
-            .map_or_else(SizeHint::default, |bytes| SizeHint::with_exact(bytes.len() as u64))
+        // hyper never polls a stream whose length is 0, so it would miss the stream's error.
+        let length = self.length().filter(|length| *length > 0 || self.is_end_stream());
+        length.map_or_else(SizeHint::default, SizeHint::with_exact)
     }
 }
 

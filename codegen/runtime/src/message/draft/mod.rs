@@ -39,13 +39,12 @@ impl fmt::Debug for Payload {
 }
 
 impl Payload {
-    /// The number of bytes; `None` if only the stream knows it.
-    #[cfg(feature = "client")]
+    /// The number of bytes, if it's known.
     pub(crate) fn length(&self) -> Option<u64> {
         match self {
             Self::None => Some(0),
             Self::Whole(bytes) => Some(bytes.len() as u64),
-            Self::Stream(_) => None,
+            Self::Stream(body) => body.length(),
         }
     }
 }

@@ -184,10 +184,15 @@ pub(crate) fn limit(context: &Context, options: &Options) -> u64 {
 
 /// A body that is passed on while it is still arriving.
 pub(crate) fn streamed(body: axum::body::Body, context: &Context, options: &Options) -> Body {
-    let stream = Paced::new(Box::pin(Body::from_http(body)), options.body_timeout);
+    // `Content-Length` would be wrong if a layer has decompressed the body.
+    let body = Body::from_http(body);
+    let length = body.length();
+    let stream = Paced::new(Box::pin(body), options.body_timeout);
     let limit = limit(context, options);
     let watch = context.watch_body();
-    Body::of(Box::pin(Limited { stream, left: limit, limit, watch: watch.clone() })).watched(watch)
+    Body::of(Box::pin(Limited { stream, left: limit, limit, watch: watch.clone() }))
+        .with_known_length(length)
+        .watched(watch)
 }
 
 /// The response to a streamed body that has failed.

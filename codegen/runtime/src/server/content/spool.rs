@@ -43,7 +43,9 @@ impl Spool {
     }
 
     pub(crate) fn read(&self, range: Range<u64>) -> Body {
+        let length = range.end - range.start;
         Body::from_stream(Reading { file: self.file.clone(), range, block: None })
+            .with_known_length(Some(length))
     }
 }
 

@@ -36,6 +36,7 @@ pub(crate) fn prepare_stream(
         // nginx would hold items back until its buffer is full.
         draft.headers.entry("x-accel-buffering").or_insert(HeaderValue::from_static("no"));
     }
+    let length = body.length();
     *body = Body::of(Box::pin(ResponseStream {
         body: std::mem::take(body),
         span: tracing::Span::current(),
@@ -43,7 +44,8 @@ pub(crate) fn prepare_stream(
         request_body: context.body_watch.get().cloned(),
         heartbeat: heartbeat.filter(|interval| draft.has_events && !interval.is_zero()),
         next_heartbeat: None,
-    }));
+    }))
+    .with_known_length(length);
 }
 
 struct ResponseStream {

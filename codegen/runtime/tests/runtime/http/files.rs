@@ -32,7 +32,7 @@ request! { pub struct Put: PUT "/files" { pub body: Upload = choice => required,
 request! { pub struct Get: GET "/files" {} }
 responses! { pub enum Stored { 200 Ok(Body) = bytes("application/pdf"), } }
 
-static SURFACE: Surface = Surface {
+pub static SURFACE: Surface = Surface {
     contract: "files",
     version: "1.0.0",
     phases: &[Phase::TooLarge, Phase::MediaType],

@@ -28,6 +28,7 @@ mod harness;
 mod headers;
 mod hostile;
 mod labels;
+mod lengths;
 mod memory;
 #[cfg(target_os = "linux")]
 mod memory_cap;

@@ -36,6 +36,9 @@ mod release_7e8d2eb9 {
 mod release_c0f39597 {
     include!("fixtures/c0f39597/programs/build.rs");
 }
+mod release_5ef1a01e {
+    include!("fixtures/5ef1a01e/programs/build.rs");
+}
 
 fn main() -> Result<(), Box<dyn std::error::Error>> {
     release_58d03e5::main();
@@ -48,6 +51,7 @@ fn main() -> Result<(), Box<dyn std::error::Error>> {
     release_38fd8646::main();
     release_7e8d2eb9::main();
     release_c0f39597::main();
+    release_5ef1a01e::main();
 
     let out = PathBuf::from(std::env::var("OUT_DIR")?);
     let project = projects("fixtures/58d03e5/data/contracts".as_ref())?.remove(0);
@@ -68,7 +72,7 @@ fn main() -> Result<(), Box<dyn std::error::Error>> {
 
     for release in [
         "50d1d47", "29a69570", "6d36906d", "b3994ddc", "73bfd134", "38fd8646", "7e8d2eb9",
-        "c0f39597",
+        "c0f39597", "5ef1a01e",
     ] {
         let crates = format!("fixtures/{release}/crates");
         println!("cargo::rerun-if-changed={crates}");

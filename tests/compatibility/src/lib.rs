@@ -172,3 +172,17 @@ pub mod release_c0f39597 {
 pub mod crates_c0f39597 {
     include!(concat!(env!("OUT_DIR"), "/crates_c0f39597.rs"));
 }
+
+/// The code that the current generator writes for the build script of `5ef1a01e`.
+#[allow(rustdoc::all)]
+pub mod release_5ef1a01e {
+    generated!(narrator, "5ef1a01e/narrator");
+    generated!(shelter, "5ef1a01e/shelter");
+}
+
+/// The crates that `5ef1a01e` generated.
+#[allow(rustdoc::all)]
+#[allow(unused_attributes, reason = "they allow lints that only apply to a whole crate")]
+pub mod crates_5ef1a01e {
+    include!(concat!(env!("OUT_DIR"), "/crates_5ef1a01e.rs"));
+}

@@ -46,8 +46,9 @@ fn variable_of<'h>(flag: &str, help: &'h str) -> Option<&'h str> {
 
 #[test]
 fn released_command_lines_are_accepted() {
-    for release in ["58d03e5", "f3c8d93", "50d1d47", "29a69570", "6d36906d", "38fd8646", "c0f39597"]
-    {
+    for release in [
+        "58d03e5", "f3c8d93", "50d1d47", "29a69570", "6d36906d", "38fd8646", "c0f39597", "5ef1a01e",
+    ] {
         let table = std::fs::read_to_string(fixture(release).join("command-lines.tsv")).unwrap();
         let failures: Vec<String> = table.lines().filter_map(|row| check(row).err()).collect();
         assert!(failures.is_empty(), "{release}:\n{}", failures.join("\n"));

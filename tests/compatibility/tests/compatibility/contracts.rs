@@ -123,6 +123,22 @@ fn versions_that_the_command_published_are_compared() {
     assert!(String::from_utf8_lossy(&refused.stderr).contains("from 200 to 100"));
 }
 
+/// `init` set `merge-files`, and the snapshot includes a file from above the project's directory.
+#[test]
+fn a_split_snapshot_is_compared_with_merged_files() {
+    let sample = Sample::open("5ef1a01e", "generator");
+    let generate = "counterpart generate --output service/shelter";
+    sample.run(generate);
+    let types = sample.read("service/shelter/src/types.rs");
+    assert!(types.contains(r#"enum Animal by "kind""#), "{types}");
+
+    replace(&sample, "common/Size.yaml", "small, large", "small");
+    let refused = sample.command(generate).output().unwrap();
+    let text = String::from_utf8_lossy(&refused.stderr);
+    assert_eq!(refused.status.code(), Some(1), "{text}");
+    assert!(text.contains("CP3001") && text.contains(r#""large" was removed"#), "{text}");
+}
+
 fn product(project: &Project) -> Product {
     match &project.kind {
         ProjectKind::OpenApi { document } => generate(&Settings::new(document), &mut |_| ()),
@@ -162,6 +178,21 @@ fn accepted_changes_stay_accepted() {
             assert_eq!(report["unused_entries"], json!([]), "{release}: {file}");
         }
     }
+}
+
+/// These IDs contain hashes of the keywords' values.
+#[test]
+fn changes_to_unenforced_keywords_keep_their_ids() {
+    let sample = Sample::open("5ef1a01e", "diff");
+    let diff = "counterpart diff old/openapi.yaml new/openapi.yaml --format accepted";
+    let printed = sample.command(diff).output().unwrap().stdout;
+
+    let entries = |text: &str| -> Vec<String> {
+        text.lines().filter(|line| !line.starts_with('#')).map(str::to_owned).collect()
+    };
+    let stored = entries(&sample.read("openapi.yaml.accepted"));
+    assert_eq!(stored.len(), 4);
+    assert_eq!(entries(&String::from_utf8(printed).unwrap()), stored);
 }
 
 /// `conform --format accepted` wrote the file for a mock of another document.

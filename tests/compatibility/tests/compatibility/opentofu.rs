@@ -10,6 +10,7 @@ mod interrupted;
 mod recovered;
 mod table;
 mod unchanged_outputs;
+mod wrong_imports;
 
 use counterpart_test_support::tofu::offline;
 use serde_json::Value;
@@ -27,6 +28,14 @@ fn with_tofu(mut sample: Sample) -> Option<Sample> {
         sample = sample.with_variable(&name, &value);
     }
     Some(sample)
+}
+
+/// Runs a command that must fail for this reason.
+fn check_failure(sample: &Sample, line: &str, reason: &str) {
+    let output = sample.command(line).output().unwrap();
+    let text = String::from_utf8([output.stdout, output.stderr].concat()).unwrap();
+    assert_eq!(output.status.code(), Some(1), "{line}\n{text}");
+    assert!(text.contains(reason), "{line}\n{text}");
 }
 
 fn check_replacement(before: &Value, after: &Value) {

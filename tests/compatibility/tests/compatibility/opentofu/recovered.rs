@@ -3,20 +3,12 @@
 //! OpenTofu was killed in `demo` and `half`. In `demo`, the release then imported the disk `disk-1`
 //! and declared the rest absent. In `half`, it only declared `terraform_data.record` absent.
 
-use super::{stack_outputs, with_tofu};
+use super::{check_failure, stack_outputs, with_tofu};
 use crate::sample::Sample;
 use crate::stored_data::{PLUGIN_HOST, check_state, imported, install_provider};
 
 const RELEASE: &str = "c0f39597";
 const APPLICATION: &str = "3fa85f64-5717-4562-b3fc-2c963f66afa6";
-
-/// Runs a command that must fail for this reason.
-fn check_failure(sample: &Sample, line: &str, reason: &str) {
-    let output = sample.command(line).output().unwrap();
-    let text = String::from_utf8([output.stdout, output.stderr].concat()).unwrap();
-    assert_eq!(output.status.code(), Some(1), "{line}\n{text}");
-    assert!(text.contains(reason), "{line}\n{text}");
-}
 
 /// Runs a command that must fail because `owner` already manages the object to import.
 fn check_refusal(sample: &Sample, line: &str, owner: &str) {

@@ -70,7 +70,7 @@ impl Surroundings<'_> {
                 "has a different path, and the transport has no base URL to compare it with";
             return self.below_base(&path).ok_or_else(|| unknown.to_owned());
         };
-        if named != own {
+        if named != own && !self.base.is_some_and(|base| only_lacks_tls(&url, base)) {
             return Err(format!("is on `{}`, but the base URL is on `{own}`", echo(&named)));
         }
         self.below_base(&path).ok_or_else(|| OUTSIDE.to_owned())
@@ -141,6 +141,14 @@ fn origin(url: &Uri) -> Option<String> {
     Some(format!("{scheme}://{host}:{port}").to_ascii_lowercase())
 }
 
+/// Returns true if a URL would have the base URL's origin with `https` in place of `http`. A server
+/// behind a TLS-terminating proxy writes such URLs.
+fn only_lacks_tls(url: &Uri, base: &Uri) -> bool {
+    let port = url.port_u16().filter(|port| *port != 80).unwrap_or(443);
+    let secure = url.host().map(|host| format!("https://{host}:{port}").to_ascii_lowercase());
+    url.scheme_str() == Some("http") && secure == origin(base)
+}
+
 /// Servers put filters into their URLs as they decoded them, with spaces and quotes.
 fn escaped(url: &str) -> String {
     let mut out = String::new();
@@ -190,13 +198,30 @@ mod tests {
     }
 
     #[test]
+    fn a_url_may_lack_the_tls_of_the_base() {
+        for (base, url, is_followed) in [
+            ("https://api.example/v1", "http://API.example/v1/lists", true),
+            ("https://api.example/v1", "http://api.example:443/v1/lists", true),
+            ("https://api.example:443/v1", "http://api.example/v1/lists", true),
+            ("https://api.example:8443/v1", "http://api.example:8443/v1/lists", true),
+            ("https://api.example:8443/v1", "http://api.example/v1/lists", false),
+            ("https://api.example/v1", "ftp://api.example/v1/lists", false),
+            ("http://api.example/v1", "https://api.example/v1/lists", false),
+        ] {
+            assert_eq!(target(Some(base), url) == "/lists", is_followed, "{base}: {url}");
+        }
+    }
+
+    #[test]
     fn other_urls_are_refused() {
         let on = |origin: &str| {
             format!("is on `{origin}`, but the base URL is on `https://api.example:443`")
         };
         for (url, expected) in [
             ("https://other.example/v1/a/pets", on("https://other.example:443")),
-            ("http://api.example/v1/a/pets", on("http://api.example:80")),
+            ("http://other.example/v1/a/pets", on("http://other.example:80")),
+            ("http://api.example:8080/v1/a/pets", on("http://api.example:8080")),
+            ("http://api.example/admin", OUTSIDE.to_owned()),
             ("https://api.example:8443/v1/a/pets", on("https://api.example:8443")),
             ("https://api.example@other.example/v1/a/pets", on("https://other.example:443")),
             ("//other.example/v1/a/pets", on("https://other.example:443")),

@@ -1,5 +1,6 @@
 //! The error of a request for a token.
 
+use super::OAuth2;
 use crate::client::TransportError;
 use ::oauth2::basic::BasicErrorResponse;
 use http::StatusCode;
@@ -11,7 +12,7 @@ use std::time::Duration;
 /// Anything longer is a sentence, which can quote the request.
 const LONGEST_CODE: usize = 64;
 
-/// The error returned when [`OAuth2`](super::OAuth2) fails to obtain a token. Neither `Display` nor
+/// The error returned when [`OAuth2`] fails to obtain a token. Neither `Display` nor
 /// `Debug` reveals secrets or tokens.
 ///
 /// ```
@@ -48,6 +49,8 @@ pub(super) struct Refusal {
     description: Option<String>,
     /// The scopes of the request, separated by spaces.
     scopes: String,
+    /// True if URL-encoding changed the client's ID or secret in the `Authorization` header.
+    has_encoded_credentials: bool,
 }
 
 /// What the errors of the crate `oauth2` lack.
@@ -55,6 +58,14 @@ pub(super) struct Refusal {
 pub(super) struct Head {
     pub(super) status: StatusCode,
     pub(super) retry_after: Option<Duration>,
+}
+
+/// What a refused request contained.
+pub(super) struct TokenRequest<'r> {
+    pub(super) settings: &'r OAuth2,
+    pub(super) refresh_token: Option<&'r str>,
+    /// Separated by spaces.
+    pub(super) scopes: String,
 }
 
 impl OAuth2Error {
@@ -94,12 +105,12 @@ impl OAuth2Error {
         }
     }
 
-    pub(super) fn refused<'s>(
+    pub(super) fn refused(
         Head { status, retry_after }: Head,
-        scopes: String,
         response: Option<&BasicErrorResponse>,
-        mut secrets: impl Iterator<Item = &'s str>,
+        TokenRequest { settings, refresh_token, scopes }: TokenRequest<'_>,
     ) -> Self {
+        let mut secrets = [settings.client_secret.as_deref(), refresh_token].into_iter().flatten();
         let code = response.map(|response| response.error().to_string()).filter(|code| {
             let is_word =
                 code.bytes().all(|byte| byte.is_ascii_alphanumeric() || b"_-.".contains(&byte));
@@ -108,7 +119,15 @@ impl OAuth2Error {
                 && !secrets.any(|secret| !secret.is_empty() && code.contains(secret))
         });
         let description = response.and_then(BasicErrorResponse::error_description).cloned();
-        Self(Cause::Refused(Box::new(Refusal { status, retry_after, code, description, scopes })))
+        let has_encoded_credentials = settings.has_encoded_credentials();
+        Self(Cause::Refused(Box::new(Refusal {
+            status,
+            retry_after,
+            code,
+            description,
+            scopes,
+            has_encoded_credentials,
+        })))
     }
 }
 
@@ -141,6 +160,10 @@ impl fmt::Display for Refusal {
             ("invalid_scope", scopes) => {
                 write!(f, " for the scopes `{scopes}`, which `OAuth2::with_scopes` replaces")
             }
+            ("invalid_client", _) if self.has_encoded_credentials => f.write_str(
+                "; the client ID and secret were URL-encoded, which some servers don't undo, so \
+                 try `OAuth2::with_secret_in_body`",
+            ),
             _ => Ok(()),
         }
     }

@@ -1,13 +1,14 @@
 //! One request for a token, which the crate `oauth2` encodes and a [`Transport`] sends.
 
 use super::OAuth2;
-use super::error::{Cause, Head, OAuth2Error};
+use super::error::{Cause, Head, OAuth2Error, TokenRequest};
 use crate::client::renewal::Scopes;
 use crate::client::retry::retry_after;
 use crate::client::transport::Destination;
 use crate::client::{AccessToken, OAuth2Flows, Transport, TransportError};
 use crate::message::body::Body;
 use ::oauth2::basic::{BasicErrorResponse, BasicTokenIntrospectionResponse, BasicTokenType};
+use ::oauth2::url::form_urlencoded::byte_serialize;
 use ::oauth2::url::{Position, Url};
 use ::oauth2::{
     AsyncHttpClient, AuthType, ClientId, ClientSecret, EndpointNotSet, EndpointSet, HttpRequest,
@@ -136,9 +137,22 @@ impl TokenEndpoint {
             Ok(_) | Err(RequestTokenError::Other(_)) => None,
         };
         let head = *sender.head.get().ok_or(Cause::Settings(INVALID_URL))?;
-        let secrets = [settings.client_secret.as_deref(), refresh_token];
         let scopes = scopes.iter().map(|scope| scope.as_str()).collect::<Vec<_>>().join(" ");
-        Err(OAuth2Error::refused(head, scopes, refusal.as_ref(), secrets.into_iter().flatten()))
+        Err(OAuth2Error::refused(
+            head,
+            refusal.as_ref(),
+            TokenRequest { settings, refresh_token, scopes },
+        ))
+    }
+}
+
+impl OAuth2 {
+    /// Returns true if the client's ID or secret changes in the `Authorization` header, for which
+    /// RFC 6749 (2.3.1) requires URL-encoding.
+    pub(super) fn has_encoded_credentials(&self) -> bool {
+        let changes = |text: &str| byte_serialize(text.as_bytes()).collect::<String>() != text;
+        let in_header = self.client_secret.as_ref().filter(|_| !self.sends_secret_in_body);
+        in_header.is_some_and(|secret| changes(&self.client_id) || changes(secret))
     }
 }
 

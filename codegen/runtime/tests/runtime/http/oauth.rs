@@ -189,6 +189,20 @@ async fn errors_name_the_code_and_no_secret() {
 }
 
 #[tokio::test(start_paused = true)]
+async fn invalid_client_names_the_alternative_if_encoding_changed_the_credentials() {
+    for (settings, is_named) in [
+        (OAuth2::client_credentials("app", "ab+cd/ef="), true),
+        (OAuth2::client_credentials("urn:app", "abcdef"), true),
+        (OAuth2::client_credentials("app", "a-b_c.d*"), false),
+        (OAuth2::client_credentials("app", "ab+cd/ef=").with_secret_in_body(), false),
+    ] {
+        let issuer = Script::new(&[(401, r#"{"error":"invalid_client"}"#)]);
+        let text = failure(&Script::default().client(issuer.issuing(settings))).await.to_string();
+        assert_eq!(text.ends_with("try `OAuth2::with_secret_in_body`"), is_named, "{text}");
+    }
+}
+
+#[tokio::test(start_paused = true)]
 async fn refused_credentials_are_not_sent_again() {
     for (status, requests, verdict) in
         [(401, 1, Verdict::Final), (429, 3, Verdict::Repeat), (500, 3, Verdict::Repeat)]

@@ -115,8 +115,9 @@ impl<Q: Operation> PendingCall<Q> {
         let State::Sent(sending) = &mut self.0 else {
             unreachable!("a future is not polled after it has returned")
         };
-        let ended = ready!(sending.as_mut().poll(context));
+        let mut ended = ready!(sending.as_mut().poll(context));
         self.0 = State::Ended;
+        ended.reject_hidden_redirect::<Q>();
         Poll::Ready(ended.into_value::<Q>().map(Q::CONVERSIONS.into_output))
     }
 

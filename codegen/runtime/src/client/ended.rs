@@ -1,14 +1,19 @@
 //! From the start of a call to its decoded result.
 
-use super::error::{Error, Report, StoredProblem};
-use super::incoming::{ExpectedResponses, Failure, Incoming, Side};
+use super::closest::Mismatch;
+use super::error::{
+    DecodeFailure, Error, Report, StoredProblem, UndocumentedResponse, overlay_for_untyped_json,
+};
+use super::incoming::{ExpectedResponses, Failure, Head, Incoming, Side};
 use super::reply::{RawResponse, Reply};
 use super::send::{Outcome, UnsentCall};
 use super::span::{self, CallName};
 use super::verdict::{Attempt, History, Idempotence};
 use super::{Client, Operation};
-use crate::message::InternalCause;
 use crate::message::body::Body;
+use crate::message::{InternalCause, Response, Statuses};
+use http::StatusCode;
+use std::any::TypeId;
 use std::pin::{Pin, pin};
 use tracing::Instrument;
 
@@ -30,6 +35,7 @@ struct Circumstances {
     history: History,
     idempotence: Idempotence,
     internal_cause: Option<InternalCause>,
+    unfinished_head: Option<Box<Head>>,
 }
 
 impl UnsentCall<'static> {
@@ -63,6 +69,7 @@ impl UnsentCall<'static> {
                 history,
                 idempotence,
                 internal_cause: self.internal_cause,
+                unfinished_head: self.unfinished_head,
             };
             EndedCall { outcome, circumstances }
         })
@@ -70,6 +77,28 @@ impl UnsentCall<'static> {
 }
 
 impl EndedCall {
+    /// Turns a [redirected write](Circumstances::is_redirected_write) into an error, unless the
+    /// operation's output shows its status to the caller.
+    pub(super) fn reject_hidden_redirect<Q: Operation>(&mut self) {
+        if TypeId::of::<Q::Output>() != TypeId::of::<Q::Response>() {
+            self.reject_redirected_write();
+        }
+    }
+
+    fn reject_redirected_write(&mut self) {
+        if let Ok(Incoming { side: Side::Response, spec, head, body, .. }) = &mut self.outcome
+            && self.circumstances.is_redirected_write(head.status)
+            && !spec.fields.iter().any(|field| field.is_passed)
+        {
+            let response = UndocumentedResponse {
+                status: head.status,
+                headers: std::mem::take(&mut head.headers),
+                body: std::mem::take(body),
+            };
+            self.outcome = Err(Failure::Undocumented(Box::new(response)));
+        }
+    }
+
     /// Decodes the response as one of the operation's successes or documented errors.
     pub(super) fn into_value<Q: Operation>(self) -> Result<Q::Response, Error<Q::Problem>> {
         let Self { outcome, circumstances } = self;
@@ -95,7 +124,7 @@ impl EndedCall {
             Err(failure) => failure,
         };
 
-        let report = circumstances.report_failure(&failure);
+        let report = circumstances.report_failure(&failure, Q::Response::FIELD_TYPES);
         Err(Error::from_failure(failure, report))
     }
 
@@ -113,7 +142,7 @@ impl EndedCall {
             }
             Err(Failure::Undocumented(other)) => (other.status, other.headers, other.body.into()),
             Err(failure) => {
-                let report = self.circumstances.report_failure(&failure);
+                let report = self.circumstances.report_failure(&failure, &[]);
                 return Err(Error::from_failure(failure, report));
             }
         };
@@ -125,12 +154,57 @@ impl EndedCall {
 }
 
 impl Circumstances {
-    fn report_failure(self, failure: &Failure) -> Report {
-        let expected = self.expected;
-        let mut report = self.report(RawResponse::of_failure(failure));
-        if let Failure::Undocumented(response) = failure {
-            report.mismatch = expected.mismatch(response);
-        }
+    /// Returns true if the server asks for a write to be sent elsewhere, and the contract doesn't
+    /// expect that. A 302 or 303 doesn't count, since it can follow a success (RFC 9110, 15.4).
+    fn is_redirected_write(&self, status: StatusCode) -> bool {
+        matches!(status.as_u16(), 301 | 307 | 308)
+            && self.idempotence != Idempotence::ReadOnly
+            && self.has_only_default(status)
+    }
+
+    /// Returns true for an error without the body that `default` promises for every status.
+    fn is_bare_error(&self, DecodeFailure { status, body, .. }: &DecodeFailure) -> bool {
+        let mut media = self.expected.covering(status.as_u16()).flat_map(|one| one.spec.media());
+        status.as_u16() >= 400
+            && body.is_empty()
+            && self.has_only_default(*status)
+            && media.any(|media| !media.format.is_streamed())
+    }
+
+    fn has_only_default(&self, status: StatusCode) -> bool {
+        self.expected.covering(status.as_u16()).all(|one| one.spec.statuses == Statuses::Default)
+    }
+
+    /// `field_types` are [those](Response::FIELD_TYPES) of the operation's successes.
+    fn report_failure(mut self, failure: &Failure, field_types: &[&[&str]]) -> Report {
+        let mismatch = match failure {
+            Failure::Undocumented(response) if self.is_redirected_write(response.status) => {
+                Mismatch::Status
+            }
+            Failure::Undocumented(response) => self.expected.mismatch(response),
+            _ => Mismatch::Label,
+        };
+        let is_bare_error =
+            matches!(failure, Failure::Decode(failure) if self.is_bare_error(failure));
+
+        let response = RawResponse::of_failure(failure);
+        let head = match &response {
+            Some(response) if response.body.is_empty() => None,
+            Some(response) => Some(Head::new(response.status, response.headers.clone())),
+            // An endless stream times out. Without a media type, it could be slow JSON.
+            None => self
+                .unfinished_head
+                .take()
+                .map(|head| *head)
+                .filter(|head| head.media_type().is_some()),
+        };
+        let overlay =
+            head.and_then(|head| overlay_for_untyped_json(&head, self.expected, field_types));
+
+        let mut report = self.report(response);
+        report.mismatch = mismatch;
+        report.is_bare_error = is_bare_error;
+        report.hints.extend(overlay);
         report
     }
 

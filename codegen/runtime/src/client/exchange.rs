@@ -4,7 +4,7 @@
 //! value that they move. They are part of every call.
 
 use super::error::TransportError;
-use super::incoming::{Arrived, Awaited, ExpectedResponses, Failure, Incoming, arrived};
+use super::incoming::{Arrived, Awaited, ExpectedResponses, Failure, Head, Incoming, arrived};
 use super::outgoing::is_upload;
 use super::transport::{Transport, TransportFuture};
 use crate::clock::Sleep;
@@ -124,6 +124,12 @@ impl<'c> Timed<'c> {
 
     pub(super) fn take_internal_cause(self: Pin<&mut Self>) -> Option<InternalCause> {
         self.project().exchange.internal_cause.take()
+    }
+
+    /// Takes the status and headers of a response whose body didn't arrive in full.
+    pub(super) fn take_unfinished_head(self: Pin<&mut Self>) -> Option<Box<Head>> {
+        let State::Arriving(awaited, _) = &mut self.project().exchange.state else { return None };
+        Some(Box::new(awaited.take()?.head))
     }
 }
 

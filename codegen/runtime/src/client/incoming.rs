@@ -200,7 +200,7 @@ pub(crate) enum Arrived {
 
 /// The part of a match that is known before the body has arrived.
 pub(crate) struct Awaited {
-    head: Head,
+    pub(super) head: Head,
     expected: ExpectedResponses,
     /// The response and the index of its media type, unless they depend on a code in the body.
     settled: Option<(Candidate, usize)>,

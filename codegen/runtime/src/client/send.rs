@@ -4,7 +4,7 @@
 use super::credential::RenewableHeader;
 use super::error::TransportError;
 use super::exchange::{Exchange, Timed, Timeouts};
-use super::incoming::{ExpectedResponses, Failure, Incoming, Side};
+use super::incoming::{ExpectedResponses, Failure, Head, Incoming, Side};
 use super::outgoing::{Outgoing, header_field};
 use super::repetition::TEMPORARY_STATUSES;
 use super::span::CallName;
@@ -39,6 +39,8 @@ pub(crate) struct UnsentCall<'c> {
     pub(crate) is_declared_idempotent: bool,
     /// What a server in this process has logged about the failure of the last attempt.
     pub(super) internal_cause: Option<InternalCause>,
+    /// The last attempt's status and headers, if its body didn't arrive in full.
+    pub(super) unfinished_head: Option<Box<Head>>,
 }
 
 /// The time at which a call ends, if there is one.
@@ -61,6 +63,7 @@ impl<'c> UnsentCall<'c> {
             deadline: None,
             is_declared_idempotent: false,
             internal_cause: None,
+            unfinished_head: None,
             client,
         }
     }
@@ -158,6 +161,7 @@ impl<'c> UnsentCall<'c> {
                     None => exchange.as_mut().await,
                     limit => within(limit, exchange.as_mut()).await,
                 };
+                self.unfinished_head = exchange.as_mut().take_unfinished_head();
                 self.internal_cause = exchange.take_internal_cause();
                 let attempt = Attempt::new(&outcome, self.expected.problems, statuses);
                 may_have_effect |= attempt.effect != Effect::None;

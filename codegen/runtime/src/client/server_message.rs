@@ -7,7 +7,7 @@ use crate::json::{Kind, Mode, Value};
 use crate::message::media::essence;
 use crate::message::plain_text;
 use http::header::CONTENT_TYPE;
-use http::{HeaderMap, HeaderValue};
+use http::{HeaderMap, HeaderValue, StatusCode};
 
 /// The properties that hold a message, or an object or array with one, in lower case and without
 /// separators. The more specific ones come first.
@@ -15,7 +15,7 @@ const NAMES: [&str; 8] =
     ["message", "detail", "errordescription", "errormessage", "msg", "error", "errors", "title"];
 
 /// The maximum number of characters that are taken from a message.
-const LONGEST: usize = 200;
+pub(super) const LONGEST: usize = 200;
 
 /// The message in the body of an error response. It never comes from one of the
 /// `secret_properties`.
@@ -52,6 +52,13 @@ pub(super) fn one_line(text: &str, longest: usize) -> String {
     line
 }
 
+/// Returns true for a text such as `Not found.` or `404: Not Found`, which adds nothing to its
+/// status.
+pub(super) fn repeats_status(text: &str, status: StatusCode) -> bool {
+    let words = text.strip_prefix(status.as_str()).unwrap_or(text).trim_matches([' ', ':', '.']);
+    words.is_empty() || status.canonical_reason().is_some_and(|own| own.eq_ignore_ascii_case(words))
+}
+
 /// The tape limits the depth of the recursion.
 fn in_json(value: Value<'_>, secret_properties: &[&str]) -> Option<String> {
     match value.kind() {
@@ -79,13 +86,26 @@ fn by_suffix(root: Value<'_>, secret_properties: &[&str]) -> Option<String> {
 
 /// The properties of an object that are not secret, with names that are spelled like [`NAMES`].
 fn properties<'t>(value: Value<'t>, secret_properties: &[&str]) -> Vec<(String, Value<'t>)> {
+    let public = public_properties(value, secret_properties);
+    public.map(|(name, value)| (normalized(&name), value)).collect()
+}
+
+/// The properties of an object that are not secret. Other values have none.
+pub(super) fn public_properties<'t>(
+    value: Value<'t>,
+    secret_properties: &[&str],
+) -> impl Iterator<Item = (String, Value<'t>)> {
     let keys = (value.kind() == Kind::Object).then(|| value.tape.keys(value.node));
-    let public = keys.into_iter().flatten().filter_map(|key| {
+    keys.into_iter().flatten().filter_map(move |key| {
         let name = value.tape.str(key);
         let is_secret = secret_properties.iter().any(|secret| secret.eq_ignore_ascii_case(&name));
-        (!is_secret).then(|| (name.to_ascii_lowercase().replace(['_', '-'], ""), value.at(key + 1)))
-    });
-    public.collect()
+        (!is_secret).then(|| (name.into_owned(), value.at(key + 1)))
+    })
+}
+
+/// A property's name in lowercase and without separators.
+pub(super) fn normalized(name: &str) -> String {
+    name.to_ascii_lowercase().replace(['_', '-'], "")
 }
 
 /// The first line of a body that is no JSON, unless it is markup, broken JSON or binary. Servers

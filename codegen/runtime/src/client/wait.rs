@@ -133,7 +133,9 @@ impl<Q: Operation, P: Operation> Wait<Q, P> {
         loop {
             match &mut self.step {
                 Step::Starting(sending) => {
-                    let response = ready!(sending.as_mut().poll(context)).into_value::<Q>()?;
+                    let mut ended = ready!(sending.as_mut().poll(context));
+                    ended.reject_hidden_redirect::<Q>();
+                    let response = ended.into_value::<Q>()?;
                     self.poll_request = (self.poll_request_of)(&response);
                     if self.poll_request.is_none() {
                         let output = (Q::CONVERSIONS.into_output)(response);

@@ -4,7 +4,7 @@ use super::report::LONGEST_VIOLATIONS;
 use crate::client::closest::Mismatch;
 #[cfg(any(feature = "plain-http", feature = "reqwest-no-tls"))]
 use crate::client::misconfiguration::misconfiguration;
-use crate::client::server_message::one_line;
+use crate::client::server_message::{one_line, repeats_status};
 use crate::json::{DecodeError, Tape, Value};
 use crate::message::body::BodyError;
 use crate::message::body::length::WrongLength;
@@ -196,7 +196,7 @@ impl UndocumentedResponse {
         };
 
         write!(f, "the contract does not document the response {}", self.status)?;
-        match (problem_code(&self.body), media_type) {
+        match (problem_code(&self.body, self.status), media_type) {
             (Some(code), _) if !self.status.is_success() => {
                 write!(f, " with the code `{}`", printable(&code))
             }
@@ -211,14 +211,14 @@ impl UndocumentedResponse {
 impl Error for UndocumentedResponse {}
 
 /// The code in a body, under one of the names that contracts give it.
-fn problem_code(body: &[u8]) -> Option<String> {
+fn problem_code(body: &[u8], status: StatusCode) -> Option<String> {
     let tape = Tape::new(body).ok()?;
     let root = Value::root(&tape);
     let names = ["code", "errorCode", "error_code", "type", "error", "kind", "reason"];
     names
         .into_iter()
         .filter_map(|name| root.get(name).and_then(plain_text))
-        .find(|code| code != "about:blank")
+        .find(|code| code != "about:blank" && !repeats_status(code, status))
 }
 
 /// The start of a server's text, without control characters.

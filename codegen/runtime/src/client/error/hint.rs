@@ -1,13 +1,16 @@
-//! Likely mistakes in the setup of a client, which the server's response alone does not reveal.
+//! Likely mistakes in the setup of a client or in its document, which the server's response
+//! alone does not reveal.
 
 use crate::client::Client;
 use crate::client::credential::WITHOUT_SCHEME;
 use crate::client::forwarding::FORWARDED;
+use crate::client::incoming::{Candidate, ExpectedResponses, Head, Side};
 use crate::client::reply::RawResponse;
 use crate::client::server_message::one_line;
-use crate::message::RequestSpec;
+use crate::message::media::{essence, is_json};
+use crate::message::{Format, Place, RequestSpec};
 use http::HeaderMap;
-use http::header::LOCATION;
+use http::header::{CONTENT_DISPOSITION, LOCATION};
 
 /// The maximum number of characters that are shown of a redirect's target.
 const LONGEST_TARGET: usize = 200;
@@ -25,6 +28,35 @@ pub(super) fn hint(client: &Client, spec: &RequestSpec, response: &RawResponse) 
         }
         _ => None,
     }
+}
+
+/// Names the overlay for a file or a stream that arrived in place of JSON without a schema, which
+/// is how frameworks describe a handler that they know nothing about. `field_types` are
+/// [those](crate::message::Response::FIELD_TYPES) of the operation's successes.
+pub(in crate::client) fn overlay_for_untyped_json(
+    head: &Head,
+    expected: ExpectedResponses,
+    field_types: &[&[&str]],
+) -> Option<String> {
+    let Candidate { side, variant, spec, .. } =
+        expected.covering(head.status.as_u16()).min_by_key(Candidate::rank)?;
+    let body = spec.fields.iter().position(|field| field.place == Place::Body)?;
+    let is_untyped = side == Side::Response
+        && spec.media().iter().all(|media| matches!(media.format, Format::Json))
+        && field_types.get(variant)?.get(body)?.rsplit([':', ' ']).next() == Some("Json");
+
+    let label = essence(head.media_type().unwrap_or_default()).to_ascii_lowercase();
+    // This is more likely a proxy's sign-in page than a file.
+    let is_page = label == "text/html" && !head.headers.contains_key(CONTENT_DISPOSITION);
+    if !is_untyped || !head.status.is_success() || is_json(&label) || is_page {
+        return None;
+    }
+
+    let content = if label == "text/event-stream" { "text/event-stream" } else { "'*/*'" };
+    Some(format!(
+        "the document describes this response as untyped JSON, so if it's a file or a stream, use \
+         an overlay to replace its `content` with `{{ {content}: {{}} }}`"
+    ))
 }
 
 /// The text omits the password and the query of the target, which can be a signature, and the path

@@ -2,14 +2,17 @@
 //!
 //! `report.rs` has the response and the attempts of a failed call, and writes its text. `causes.rs`
 //! has the failures that are no problem of the contract, and `hint.rs` names likely mistakes.
-//! `problem.rs` stores a documented error.
+//! `problem.rs` stores a documented error, and `validation_message.rs` finds the field that a
+//! server has rejected.
 
 mod causes;
 mod hint;
 mod problem;
 mod report;
+mod validation_message;
 
 pub use causes::{DecodeFailure, TransportError, UndocumentedResponse};
+pub(super) use hint::overlay_for_untyped_json;
 pub use problem::StoredProblem;
 pub(crate) use report::{Reason, Report};
 
@@ -65,6 +68,9 @@ const UNSHARED: &str = "an error's details are only shared while it's borrowed";
 /// ```text
 /// gitea: CreateRepo (POST /user/repos) failed: the server responded with 422 Unprocessable Entity: [Name]: AlphaDashDot
 /// ```
+///
+/// For a 400 or 422, it adds the body's first validation message and that message's field, but not
+/// the rejected value.
 ///
 /// For connection failures, it also includes the server's scheme, host and port. `Debug` output
 /// contains the same message, but omits header values and the body.

@@ -1,10 +1,11 @@
 //! What is known about a failed call, and the text that says it.
 
 use super::hint::hint;
+use super::validation_message::ValidationMessage;
 use super::{DecodeFailure, TransportError, UNSENDABLE, UndocumentedResponse};
 use crate::client::closest::Mismatch;
 use crate::client::reply::RawResponse;
-use crate::client::server_message::{one_line, server_message};
+use crate::client::server_message::{one_line, repeats_status, server_message};
 use crate::client::span::CallName;
 use crate::client::verdict::{History, Idempotence, Verdict};
 use crate::client::{Client, Transport};
@@ -24,12 +25,15 @@ pub(crate) struct Report {
     /// The response to the last attempt.
     response: Option<RawResponse>,
     server_message: Option<String>,
+    validation_message: Option<ValidationMessage>,
     /// The scheme, host and port of a server whose response did not arrive.
     origin: Option<String>,
     internal_cause: Option<InternalCause>,
-    hint: Option<String>,
+    pub(in crate::client) hints: Vec<String>,
     /// Only used if the response is undocumented.
     pub(in crate::client) mismatch: Mismatch,
+    /// True if an error response is invalid because it's empty, and only `default` covers it.
+    pub(in crate::client) is_bare_error: bool,
     history: History,
     pub(crate) verdict: Verdict,
 }
@@ -58,16 +62,23 @@ impl Report {
         let server_message = refusal.and_then(|response| {
             server_message(&response.headers, &response.body, client.0.secret_properties)
         });
+        let rejection = refusal.filter(|response| matches!(response.status.as_u16(), 400 | 422));
+        let validation_message = rejection.and_then(|response| {
+            ValidationMessage::find(&response.body, client.0.secret_properties)
+                .filter(|message| !repeats_status(&message.text, response.status))
+        });
         let origin = if response.is_none() { origin(client.transport()) } else { None };
         let verdict = history.verdict(idempotence);
         Self {
             name,
             response,
             server_message,
+            validation_message,
             origin,
             internal_cause: None,
-            hint: None,
+            hints: Vec::new(),
             mismatch: Mismatch::Label,
+            is_bare_error: false,
             history,
             verdict,
         }
@@ -77,7 +88,7 @@ impl Report {
     pub(in crate::client) fn with_hint(self, client: &Client) -> Self {
         let hint =
             self.response.as_ref().and_then(|response| hint(client, self.name.spec, response));
-        Self { hint, ..self }
+        Self { hints: hint.into_iter().collect(), ..self }
     }
 
     /// Adds what a server in this process has logged, so that a failing test shows the cause.
@@ -130,9 +141,7 @@ impl Report {
 
         f.write_str(": ")?;
         self.write_reason(reason, f)?;
-        if let Some(message) = &self.server_message {
-            write!(f, ": {message}")?;
-        }
+        self.write_messages(f)?;
         if let Reason::Undocumented(response) = reason
             && response.status.as_u16() >= 400
         {
@@ -140,8 +149,20 @@ impl Report {
             response.write(&self.mismatch, f)?;
             f.write_str(")")?;
         }
-        self.hint.iter().try_for_each(|hint| write!(f, "; {hint}"))?;
+        self.hints.iter().try_for_each(|hint| write!(f, "; {hint}"))?;
         self.internal_cause.iter().try_for_each(|cause| write!(f, "; the server logged: {cause}"))
+    }
+
+    /// Quotes the server, without repeating the status or a message.
+    fn write_messages(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        let validation = self.validation_message.as_ref();
+        if let (Some(message), Some(status)) = (&self.server_message, self.status())
+            && !repeats_status(message, status)
+            && validation.is_none_or(|validation| validation.text != *message)
+        {
+            write!(f, ": {message}")?;
+        }
+        validation.map_or(Ok(()), |validation| write!(f, ": {validation}"))
     }
 
     fn write_reason(&self, reason: Reason<'_>, f: &mut fmt::Formatter<'_>) -> fmt::Result {
@@ -159,6 +180,9 @@ impl Report {
                 Some(cause) => write!(f, "{UNSENDABLE}: {cause}"),
                 None => write!(f, "{error}"),
             },
+            Reason::Decode(failure) if self.is_bare_error => {
+                write!(f, "the server responded with {} and no body", failure.status)
+            }
             Reason::Decode(failure) => {
                 f.write_str(&one_line(&failure.to_string(), LONGEST_VIOLATIONS))
             }

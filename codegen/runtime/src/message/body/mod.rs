@@ -170,7 +170,7 @@ impl Body {
     ///
     /// ```
     /// # use counterpart::Body;
-    /// # let chunks = tokio_stream::iter(["GIF", "89a"].map(|text| std::io::Result::Ok(text.into())));
+    /// # let chunks = Body::from("GIF89a");
     /// let body = Body::from_stream(chunks).with_length(6);
     /// ```
     ///

@@ -20,6 +20,7 @@ mod debug_output;
 mod decoded_responses;
 mod detailed;
 mod encoded_paths;
+mod failure_advice;
 mod faulty_proxy;
 mod files;
 mod gate;

@@ -20,6 +20,10 @@ impl Client {
         Self(self.0.tolerant())
     }
 
+    pub fn with_secrets(self, names: &'static [&'static str]) -> Self {
+        Self(self.0.with_secret_properties(names))
+    }
+
     pub fn with_scheme(self, scheme: &'static str, credential: Credential) -> Self {
         Self(self.0.with_credential(scheme, credential))
     }

@@ -27,11 +27,13 @@ fn album(files: impl Into<Vec<Body>>) -> Upload {
     Upload::Album(Album { title: Some("Sea".into()), files: files.into() })
 }
 
+/// The `Content-Length` and the size of a complete upload.
+type Lengths = (Option<usize>, usize);
+
 /// A server that stores uploads, and has a download of 1,000 bytes that it compresses on request.
 struct Storage {
     url: String,
-    /// The `Content-Length` and the size of each complete upload.
-    uploads: Arc<Mutex<Vec<(Option<usize>, usize)>>>,
+    uploads: Arc<Mutex<Vec<Lengths>>>,
 }
 
 impl Storage {
@@ -71,7 +73,7 @@ impl Storage {
     }
 
     #[track_caller]
-    fn last_upload(&self) -> (Option<usize>, usize) {
+    fn last_upload(&self) -> Lengths {
         self.uploads.lock().unwrap().pop().unwrap()
     }
 }

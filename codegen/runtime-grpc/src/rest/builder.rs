@@ -60,6 +60,7 @@ macro_rules! rest_settings {
 
 impl<L, F> Builder<L, F> {
     rest_settings! {
+        accept_connect(),
         body_timeout(body_timeout: Duration),
         ignore_parameter(name: impl Into<String>),
         lenient(),

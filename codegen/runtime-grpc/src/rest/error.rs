@@ -10,6 +10,7 @@ use prost::Message as _;
 use prost_types::Any;
 use serde_json::{Value as Json, json};
 use tonic::body::Body;
+use tonic::codegen::StdError;
 use tonic::codegen::http::{HeaderValue, Response, StatusCode, header};
 use tonic::{Code, Status};
 
@@ -79,6 +80,11 @@ pub(super) fn to_json(status: &Status, route: &Route, spelling: Spelling) -> Jso
 /// The details of a status. Those that are no `google.rpc.Status` have no form in JSON.
 pub(super) fn details(status: &Status) -> Vec<Any> {
     tonic_types::pb::Status::decode(status.details()).unwrap_or_default().details
+}
+
+/// Converts the error of a later layer, such as one that sheds load.
+pub(super) fn of_layer(error: StdError) -> Status {
+    Status::try_from_error(error).unwrap_or_else(internal)
 }
 
 /// Logs the reason, and hides it from the caller.

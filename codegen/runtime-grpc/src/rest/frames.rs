@@ -1,13 +1,14 @@
-//! The framing of gRPC: each message follows a flag for compression and its length.
+//! The framing of gRPC and of Connect's streams: each message follows a byte of flags and its
+//! length.
 
 use std::pin::Pin;
 use std::task::{Context, Poll, ready};
 
 use bytes::{Buf as _, Bytes, BytesMut};
-use tonic::Status;
 use tonic::body::Body;
 use tonic::codegen::Body as _;
 use tonic::codegen::http::HeaderMap;
+use tonic::{Code, Status};
 
 use super::error::internal;
 use super::request::too_large;
@@ -28,13 +29,33 @@ pub(super) fn append(
     Ok(())
 }
 
+/// Returns one frame with these flags.
+pub(super) fn encode(flags: u8, message: &[u8]) -> Result<Bytes, Status> {
+    let length = u32::try_from(message.len()).map_err(|_| too_large(u32::MAX as usize))?;
+    Ok([&[flags][..], &length.to_be_bytes(), message].concat().into())
+}
+
 pub(super) enum Received {
     Message(Bytes),
     /// The status of the call, which may be `OK`. Its metadata are the trailers.
     End(Status),
 }
 
-/// The body of a gRPC response. Dropping it cancels the handler of a stream.
+/// The next part of a framed body.
+pub(super) enum Framed {
+    Message {
+        flags: u8,
+        bytes: Bytes,
+    },
+    /// The header of a message that exceeds the limit.
+    TooLarge,
+    /// The end of the body, with its trailers.
+    End(HeaderMap),
+    Failed(Status),
+}
+
+/// The body of a gRPC response, or of a Connect request stream. Dropping a response cancels the
+/// handler of a stream.
 pub(super) struct Messages {
     body: Body,
     buffer: BytesMut,
@@ -49,10 +70,40 @@ impl Messages {
         std::future::poll_fn(|context| self.poll_receive(context)).await
     }
 
+    /// Returns the message and the `OK` status of a unary response that begins with `first`.
+    pub(super) async fn only_message(mut self, first: Received) -> Result<(Bytes, Status), Status> {
+        let message = match first {
+            Received::Message(message) => message,
+            Received::End(status) if status.code() == Code::Ok => {
+                return Err(internal("the response has no message"));
+            }
+            Received::End(status) => return Err(status),
+        };
+        match self.receive().await {
+            Received::End(status) if status.code() == Code::Ok => Ok((message, status)),
+            Received::End(status) => Err(status),
+            Received::Message(_) => Err(internal("the response has more than one message")),
+        }
+    }
+
+    /// Reads the next part of a response.
     pub(super) fn poll_receive(&mut self, context: &mut Context<'_>) -> Poll<Received> {
+        Poll::Ready(match ready!(self.poll_framed(context, usize::MAX)) {
+            Framed::Message { bytes, .. } => Received::Message(bytes),
+            Framed::TooLarge => Received::End(internal("a response message is too large")),
+            Framed::End(trailers) => Received::End(
+                Status::from_header_map(&trailers)
+                    .unwrap_or_else(|| internal("the response has no status")),
+            ),
+            Framed::Failed(status) => Received::End(status),
+        })
+    }
+
+    /// Reads the next part, without waiting for a message of more than `limit` bytes.
+    pub(super) fn poll_framed(&mut self, context: &mut Context<'_>, limit: usize) -> Poll<Framed> {
         loop {
-            if let Some(message) = self.take_message() {
-                return Poll::Ready(Received::Message(message));
+            if let Some(framed) = self.take_message(limit) {
+                return Poll::Ready(framed);
             }
             let trailers = match ready!(Pin::new(&mut self.body).poll_frame(context)) {
                 Some(Ok(frame)) => match frame.into_data() {
@@ -62,22 +113,28 @@ impl Messages {
                     }
                     Err(frame) => frame.into_trailers().unwrap_or_default(),
                 },
-                Some(Err(status)) => return Poll::Ready(Received::End(status)),
+                Some(Err(status)) => return Poll::Ready(Framed::Failed(status)),
                 None => HeaderMap::new(),
             };
-            let status = Status::from_header_map(&trailers)
-                .unwrap_or_else(|| internal("the response has no status"));
-            return Poll::Ready(Received::End(status));
+            return Poll::Ready(Framed::End(trailers));
         }
     }
 
-    fn take_message(&mut self) -> Option<Bytes> {
-        let [_, length @ ..] = *self.buffer.first_chunk::<HEADER_SIZE>()?;
+    /// Returns true if a body that has ended did so in the middle of a frame.
+    pub(super) fn is_truncated(&self) -> bool {
+        !self.buffer.is_empty()
+    }
+
+    fn take_message(&mut self, limit: usize) -> Option<Framed> {
+        let [flags, length @ ..] = *self.buffer.first_chunk::<HEADER_SIZE>()?;
         let length = usize::try_from(u32::from_be_bytes(length)).ok()?;
+        if length > limit {
+            return Some(Framed::TooLarge);
+        }
         if self.buffer.len() - HEADER_SIZE < length {
             return None;
         }
         self.buffer.advance(HEADER_SIZE);
-        Some(self.buffer.split_to(length).freeze())
+        Some(Framed::Message { flags, bytes: self.buffer.split_to(length).freeze() })
     }
 }

@@ -45,6 +45,9 @@ pub(super) struct MaskReader {
     pub(super) is_strict: bool,
 }
 
+/// Refuses the paths that a [`MaskReader`] refuses, but leaves their conversion to ProtoJSON.
+pub(super) struct MaskCheck(pub(super) MaskReader);
+
 impl Masks {
     /// Returns `None` if the request has no mask.
     pub(super) fn new(clues: &Clues<'_>) -> Option<Self> {
@@ -159,6 +162,17 @@ impl OwnSyntax for MaskReader {
         });
         record.close(out);
         Some(result)
+    }
+}
+
+impl OwnSyntax for MaskCheck {
+    fn append(
+        &self,
+        field: &FieldDescriptor,
+        text: &str,
+        _: &mut Vec<u8>,
+    ) -> Option<Result<(), String>> {
+        self.0.read(field, text)?.find_map(Result::err).map(Err)
     }
 }
 

@@ -18,7 +18,7 @@ use super::settings::Settings;
 use super::update_mask::Keys;
 use super::{frames, losses, parameters, update_mask};
 use crate::json::document::{Document, Json};
-use crate::json::{Encoder, MAX_DEPTH, Unknown};
+use crate::json::{Encoder, MAX_DEPTH};
 
 pub(super) struct Source<'a> {
     pub(super) matched: &'a Matched,
@@ -86,12 +86,7 @@ impl Source<'_> {
     }
 
     fn encoder(&self) -> Encoder<'_> {
-        let tables = &self.matched.route.tables;
-        if self.is_strict() {
-            Encoder::lossless(tables, self.limit)
-        } else {
-            Encoder::new(tables, Unknown::Ignore, self.limit)
-        }
+        self.settings.encoder(&self.matched.route, self.limit)
     }
 
     fn read_raw(&self, part: &Part, body: Vec<u8>) -> Encoder<'_> {
@@ -144,15 +139,10 @@ impl Source<'_> {
         parameters::apply_path(self.matched, &body.bytes, &mut message)?;
         let derived_mask = self.derive_mask(json, &mut message)?;
 
-        // The service would report more levels as an internal error.
-        if body.deepest > MAX_DEPTH
-            || message.fields().any(|(_, value)| is_deeper_than(value, MAX_DEPTH))
-        {
+        if message.fields().any(|(_, value)| is_deeper_than(value, MAX_DEPTH)) {
             return Err(nested_too_deeply());
         }
-        if body.is_cut {
-            return Err(too_large(self.limit));
-        }
+        check_limits(body, self.limit)?;
 
         let parameters = message.encode_to_vec();
         if self.is_strict() && json.is_some() {
@@ -198,6 +188,18 @@ impl Source<'_> {
         let keys = if self.settings.keeps_keys(route) { Keys::Quoted } else { Keys::Bare };
         update_mask::derive(&route.tables, mask, body, json, keys, self.limit)
     }
+}
+
+/// Refuses an encoded body that is nested too deeply, or that the encoder cut off at `limit`.
+pub(super) fn check_limits(body: &Encoder<'_>, limit: usize) -> Result<(), Status> {
+    // The service would report more levels as an internal error.
+    if body.deepest > MAX_DEPTH {
+        return Err(nested_too_deeply());
+    }
+    if body.is_cut {
+        return Err(too_large(limit));
+    }
+    Ok(())
 }
 
 fn is_deeper_than(value: &Value, levels: usize) -> bool {

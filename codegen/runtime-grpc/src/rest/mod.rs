@@ -19,20 +19,21 @@
 //! | Request | Result |
 //! |---|---|
 //! | gRPC or gRPC-Web | Calls the service |
+//! | Connect, with [`accept_connect`](RestLayer::accept_connect) | Calls the method |
 //! | Matches a binding | Calls the method, or 400 if input would be [dropped](RestLayer::strict) |
 //! | Matches a binding's path, but not its HTTP method | 405 |
 //! | Anything else | Falls through to your own routes in tonic's `Routes`, if any |
 //!
-//! Connect clients receive errors in Connect's format. Only unary JSON calls are supported, and
-//! only for methods without a custom route. Other Connect calls are rejected with an error that
-//! points to gRPC-Web.
+//! Without `accept_connect`, Connect clients still receive errors in Connect's format, and can make
+//! unary JSON calls to methods without a custom route. Their other calls are rejected with an error
+//! that points to gRPC-Web.
 //!
 //! Crates generated with an interface before `v4` use grpc-gateway's defaults instead.
 
 // A request finds its method in `routes`, or else goes to `own_routes`. `request` and `message`
 // build the call from the body and the `parameters`, with `losses` for a strict server, `masks`
 // for the masks that are sent, and `update_mask` for one that is not. `response` and `error`
-// convert the result, with `connect` for the clients of that protocol.
+// convert the result. `connect` serves that protocol with the same pieces.
 mod builder;
 mod connect;
 mod error;
@@ -56,6 +57,7 @@ use std::task::{Context, Poll};
 use std::time::Duration;
 
 use bytes::Bytes;
+use tokio::time::Instant;
 use tonic::Status;
 use tonic::body::Body;
 use tonic::codegen::{Body as HttpBody, Service, StdError, http};
@@ -63,7 +65,7 @@ use tonic_web::GrpcWebLayer;
 use tower_layer::Layer;
 
 pub use self::builder::{Builder, server};
-use self::connect::ConnectCall;
+use self::connect::{ConnectCall, Protocol};
 pub(crate) use self::request::BodyLimit;
 use self::response::Reply;
 use self::routes::{Matched, Routes, Unmatched};
@@ -106,6 +108,39 @@ impl RestLayer {
     pub fn with_bindings(mut self, bindings: RestBindings) -> Self {
         Arc::make_mut(&mut self.routes).add(bindings);
         self
+    }
+
+    /// Also serves the [Connect protocol](https://connectrpc.com/docs/protocol) for every method in
+    /// the bindings: binary and JSON messages, `GET`, and all kinds of streams.
+    ///
+    /// The service sees each call as gRPC, so errors, validation, authentication, deadlines and
+    /// metrics work the same way. These rules apply to a request for `/package.Service/Method`:
+    ///
+    /// | Request | Result |
+    /// |---|---|
+    /// | Has `Connect-Protocol-Version` | Connect |
+    /// | `application/proto` or `application/connect+…` | Connect |
+    /// | `GET` with an `encoding` or `connect` parameter | Connect |
+    /// | Any other `POST` of JSON, or of an `HttpBody` | REST |
+    /// | Any other `POST` that isn't gRPC or gRPC-Web | 415 |
+    ///
+    /// A page on another site can send a `GET` or a form without a CORS preflight. So `GET` is
+    /// refused with 405 unless the method is unary and its `idempotency_level` is
+    /// `NO_SIDE_EFFECTS`. REST routes on other paths and `HttpBody` uploads still accept any media
+    /// type, so an authenticator that accepts cookies must check `Origin`.
+    ///
+    /// - JSON requests follow [`strict`](Self::strict) and [`lenient`](Self::lenient). Use
+    ///   `lenient` if clients may have newer protos than the server. Responses omit default values.
+    /// - With the `gzip` feature, requests may be compressed. Responses never are.
+    /// - The service's `max_decoding_message_size` limits each message, both before and after
+    ///   decompression. A larger one fails with `out_of_range`.
+    /// - A request stream reaches the handler as it arrives, and has no
+    ///   [`body_timeout`](Self::body_timeout).
+    /// - If a call fails before its response starts, its trailers are sent as headers.
+    /// - Services that aren't in the bindings, such as health checks, need gRPC or gRPC-Web.
+    #[must_use]
+    pub fn accept_connect(self) -> Self {
+        self.with(|settings| settings.accepts_connect = true)
     }
 
     /// Sets the timeout for receiving a request body. The default is 30 seconds.
@@ -226,8 +261,24 @@ where
             let responding = GrpcWebLayer::new().layer(inner).call(request);
             return Box::pin(async { responding.await.map(response::for_grpc_web) });
         }
-        if is_grpc(request.headers()) {
+        // tonic would call a handler whatever the HTTP method is.
+        let accepts_connect = layer.settings.accepts_connect;
+        if is_grpc(request.headers())
+            && (request.method() == http::Method::POST || !accepts_connect)
+        {
             return inner.call(request);
+        }
+
+        if accepts_connect && let Some(route) = layer.routes.find_by_grpc_path(request.uri().path())
+        {
+            match connect::negotiate(&request, route) {
+                Protocol::Connect(codec) => {
+                    let call = connect::Call::new(route, &layer.settings, codec);
+                    return call.serve(request, inner);
+                }
+                Protocol::Refused(response) => return respond(response),
+                Protocol::Rest => {}
+            }
         }
 
         let unmatched = match layer.routes.find(request.method(), request.uri().path()) {
@@ -287,12 +338,15 @@ fn translate<E: Into<StdError> + Send + 'static>(
             let response = responding.await.map_err(Into::<StdError>::into);
             reply.convert(response).await
         };
-        let Some(deadline) = deadline else { return Ok(converting.await) };
-        let response = tokio::time::timeout_at(deadline, converting).await;
-        Ok(response.unwrap_or_else(|_| {
-            reply.failure(&Status::deadline_exceeded("the deadline has passed"))
-        }))
+        Ok(until(deadline, converting).await.unwrap_or_else(|status| reply.failure(&status)))
     })
+}
+
+/// Waits for `work`, but no longer than the caller's deadline.
+async fn until<T>(deadline: Option<Instant>, work: impl Future<Output = T>) -> Result<T, Status> {
+    let Some(deadline) = deadline else { return Ok(work.await) };
+    let result = tokio::time::timeout_at(deadline, work).await;
+    result.map_err(|_| Status::deadline_exceeded("the deadline has passed"))
 }
 
 fn respond<E: Send + 'static>(response: http::Response<Body>) -> Responding<E> {

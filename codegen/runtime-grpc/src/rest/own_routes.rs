@@ -11,7 +11,7 @@ use tonic::{Code, Status};
 use tower_layer::Layer;
 
 use super::connect::ConnectCall;
-use super::error::{self, internal};
+use super::error;
 
 /// Gives the refusals of the router, its services and the layers the form of REST or Connect.
 pub(super) fn convert(
@@ -20,12 +20,7 @@ pub(super) fn convert(
 ) -> Response<Body> {
     let response = match response {
         Ok(response) => response,
-        Err(error) => {
-            return error::refusal(
-                &Status::try_from_error(error).unwrap_or_else(internal),
-                connect,
-            );
-        }
+        Err(error) => return error::refusal(&error::of_layer(error), connect),
     };
     let is_bare = !response.headers().contains_key(header::CONTENT_TYPE);
     match Status::from_header_map(response.headers()) {

@@ -1,6 +1,7 @@
 //! Turns an HTTP request into a gRPC request.
 
 use std::sync::{Arc, OnceLock};
+use std::time::Duration;
 
 use bytes::Bytes;
 use http_body::Frame;
@@ -9,11 +10,12 @@ use tokio::time::Instant;
 use tonic::Status;
 use tonic::body::Body;
 use tonic::codegen::Body as _;
-use tonic::codegen::http::{HeaderMap, HeaderValue, Method, Request, Version, header};
+use tonic::codegen::http::request::Parts;
+use tonic::codegen::http::{HeaderMap, HeaderValue, Method, Request, Uri, Version, header};
 use tonic::codegen::tokio_stream::{self, StreamExt as _};
 
 use super::message::Source;
-use super::routes::Matched;
+use super::routes::{Matched, Route};
 use super::settings::Settings;
 use crate::timeout::parse_timeout;
 
@@ -29,6 +31,18 @@ impl BodyLimit {
     pub(crate) fn set(&self, limit: usize) {
         self.0.get_or_init(|| limit);
     }
+
+    /// Returns the limit, which is only final once the service polls the body.
+    pub(super) fn get(&self) -> usize {
+        self.0.get().copied().unwrap_or(DEFAULT_LIMIT)
+    }
+}
+
+/// What's needed to read a request after [`rewrite_head`] has changed it.
+pub(super) struct Original {
+    pub(super) uri: Uri,
+    pub(super) content_type: Option<HeaderValue>,
+    pub(super) limit: BodyLimit,
 }
 
 pub(super) fn deadline(headers: &HeaderMap) -> Result<Option<Instant>, Status> {
@@ -47,26 +61,12 @@ pub(super) fn to_grpc(
     settings: Arc<Settings>,
 ) -> Request<Body> {
     let (mut parts, body) = request.into_parts();
-    let uri = std::mem::replace(&mut parts.uri, matched.route.grpc_uri.clone());
-    let content_type =
-        parts.headers.insert(header::CONTENT_TYPE, HeaderValue::from_static("application/grpc"));
-    // The messages between this layer and the service are never compressed.
-    for name in ["content-length", "grpc-encoding", "grpc-accept-encoding"] {
-        parts.headers.remove(name);
-    }
-    parts.method = Method::POST;
-    // gRPC needs HTTP/2, and later layers such as tonic-web refuse it with another version.
-    parts.version = Version::HTTP_2;
-    let limit = BodyLimit::default();
-    parts.extensions.insert(limit.clone());
+    let Original { uri, content_type, limit } = rewrite_head(&mut parts, &matched.route);
 
     let reading = async move {
-        let limit = limit.0.get().copied().unwrap_or(DEFAULT_LIMIT);
+        let limit = limit.get();
         let body = if matched.route.body.is_some() || settings.is_strict(&matched.route) {
-            let timed = tokio::time::timeout(settings.body_timeout, read_body(body, limit)).await;
-            timed.map_err(|_| {
-                Status::deadline_exceeded("the request body did not arrive in time")
-            })??
+            read_body(body, limit, settings.body_timeout).await?
         } else {
             Vec::new()
         };
@@ -79,22 +79,52 @@ pub(super) fn to_grpc(
             content_type,
             limit,
         };
-        source.encode(body).map(|frames| Frame::data(Bytes::from(frames)))
+        source.encode(body).map(Bytes::from)
     };
-    Request::from_parts(
-        parts,
-        Body::new(StreamBody::new(tokio_stream::once(reading).then(std::convert::identity))),
-    )
+    Request::from_parts(parts, lazy_body(reading))
 }
 
-async fn read_body(mut body: Body, limit: usize) -> Result<Vec<u8>, Status> {
+/// Turns a request's head into the head of a gRPC call to the route's method.
+pub(super) fn rewrite_head(parts: &mut Parts, route: &Route) -> Original {
+    let uri = std::mem::replace(&mut parts.uri, route.grpc_uri.clone());
+    let content_type =
+        parts.headers.insert(header::CONTENT_TYPE, HeaderValue::from_static("application/grpc"));
+    // The messages between this layer and the service are never compressed.
+    for name in ["content-length", "grpc-encoding", "grpc-accept-encoding"] {
+        parts.headers.remove(name);
+    }
+    parts.method = Method::POST;
+    // gRPC needs HTTP/2, and later layers such as tonic-web refuse it with another version.
+    parts.version = Version::HTTP_2;
+
+    let limit = BodyLimit::default();
+    parts.extensions.insert(limit.clone());
+    Original { uri, content_type, limit }
+}
+
+/// Returns a body that only starts `reading` when the service polls it, after authentication.
+pub(super) fn lazy_body(
+    reading: impl Future<Output = Result<Bytes, Status>> + Send + 'static,
+) -> Body {
+    let frames = tokio_stream::once(reading).then(std::convert::identity);
+    Body::new(StreamBody::new(frames.map(|frames| frames.map(Frame::data))))
+}
+
+pub(super) async fn read_body(
+    body: Body,
+    limit: usize,
+    timeout: Duration,
+) -> Result<Vec<u8>, Status> {
+    tokio::time::timeout(timeout, collect(body, limit)).await.map_err(|_| too_slow())?
+}
+
+async fn collect(mut body: Body, limit: usize) -> Result<Vec<u8>, Status> {
     if !usize::try_from(body.size_hint().lower()).is_ok_and(|announced| announced <= limit) {
         return Err(too_large(limit));
     }
     let mut bytes = Vec::new();
     while let Some(frame) = body.frame().await {
-        // tonic would take the status `CANCELLED` for the regular end of a request stream.
-        let frame = frame.map_err(|_| Status::aborted("the request body was cut off"))?;
+        let frame = frame.map_err(|_| cut_off())?;
         let Some(data) = frame.data_ref() else { continue };
         if data.len() > limit - bytes.len() {
             return Err(too_large(limit));
@@ -102,6 +132,15 @@ async fn read_body(mut body: Body, limit: usize) -> Result<Vec<u8>, Status> {
         bytes.extend_from_slice(data);
     }
     Ok(bytes)
+}
+
+/// Replaces a body's own error. tonic would take `CANCELLED` for the regular end of a stream.
+pub(super) fn cut_off() -> Status {
+    Status::aborted("the request body was cut off")
+}
+
+pub(super) fn too_slow() -> Status {
+    Status::deadline_exceeded("the request body did not arrive in time")
 }
 
 /// The code is the one that a gRPC caller receives for a message that is too large.

@@ -88,9 +88,7 @@ impl Reply {
             Ok(response) if super::is_grpc(response.headers()) => response.into_parts(),
             // A layer in front of the service has responded in its own way.
             Ok(response) => return response,
-            Err(error) => {
-                return self.failure(&Status::try_from_error(error).unwrap_or_else(internal));
-            }
+            Err(error) => return self.failure(&error::of_layer(error)),
         };
         let mut messages = Messages::new(body);
         let (first, headers) = match Status::from_header_map(&parts.headers) {
@@ -132,23 +130,8 @@ impl Reply {
         }
     }
 
-    async fn single(
-        &self,
-        first: Received,
-        mut messages: Messages,
-    ) -> Result<Response<Body>, Status> {
-        let message = match first {
-            Received::Message(message) => message,
-            Received::End(status) if status.code() == Code::Ok => {
-                return Err(internal("the response has no message"));
-            }
-            Received::End(status) => return Err(status),
-        };
-        let status = match messages.receive().await {
-            Received::End(status) if status.code() == Code::Ok => status,
-            Received::End(status) => return Err(status),
-            Received::Message(_) => return Err(internal("the response has more than one message")),
-        };
+    async fn single(&self, first: Received, messages: Messages) -> Result<Response<Body>, Status> {
+        let (message, status) = messages.only_message(first).await?;
         let Content { media_type, bytes } = content(self, message)?;
         Ok(self.finish(success(media_type), bytes, &status))
     }
@@ -249,15 +232,18 @@ impl Stream for Chunks {
 }
 
 /// Adjusts a gRPC-Web response's headers for HTTP clients and proxies.
-///
-/// Metadata that HTTP would read as describing the body or connection is removed, since a handler
-/// that sets it for REST doesn't know which protocol the caller uses.
 pub(super) fn for_grpc_web(mut response: Response<Body>) -> Response<Body> {
-    for name in CONNECTION_FIELDS.into_iter().chain(["content-encoding", "content-length"]) {
-        response.headers_mut().remove(name);
-    }
+    remove_transport_fields(response.headers_mut());
     disable_buffering(response.headers_mut());
     response
+}
+
+/// Removes metadata that HTTP would read as describing the body or connection, since a handler that
+/// sets it for REST doesn't know which protocol the caller uses.
+pub(super) fn remove_transport_fields(metadata: &mut HeaderMap) {
+    for name in CONNECTION_FIELDS.into_iter().chain(["content-encoding", "content-length"]) {
+        metadata.remove(name);
+    }
 }
 
 fn content(reply: &Reply, encoded: Bytes) -> Result<Content, Status> {
@@ -335,7 +321,10 @@ fn success(media_type: HeaderValue) -> Response<()> {
 }
 
 /// The metadata of the handler, each name with its prefix, and without the headers of the protocol.
-fn header_fields(metadata: &HeaderMap, prefix: impl Fn(&str) -> &'static str) -> HeaderMap {
+pub(super) fn header_fields<'m>(
+    metadata: impl IntoIterator<Item = (&'m HeaderName, &'m HeaderValue)>,
+    prefix: impl Fn(&str) -> &'static str,
+) -> HeaderMap {
     let mut fields = HeaderMap::new();
     for (name, value) in metadata {
         let name = name.as_str();

@@ -1,6 +1,6 @@
 //! Finds the method that an HTTP request calls.
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
 use counterpart_formats::path_template::PathTemplate;
@@ -14,9 +14,13 @@ use crate::json::Tables;
 /// The `kind` of a custom rule that accepts every HTTP method.
 const ANY_METHOD: &str = "*";
 
-/// All routes, the more specific ones first.
 #[derive(Debug, Clone, Default)]
-pub(super) struct Routes(Vec<Arc<Route>>);
+pub(super) struct Routes {
+    /// All routes, the more specific ones first.
+    sorted: Vec<Arc<Route>>,
+    /// The first route of each method. Unlike the descriptors, this excludes strict services.
+    by_grpc_path: BTreeMap<&'static str, Arc<Route>>,
+}
 
 /// A binding whose names are resolved.
 #[derive(Debug)]
@@ -62,23 +66,29 @@ impl Routes {
         let pool = crate::json::pool(contract.file_descriptor_set)
             .expect("the generator has compiled the protos");
         let tables = Arc::new(Tables::new(&pool));
-        let route = |binding| {
+        for binding in contract.bindings {
             let route = Route::new(binding, &pool, Arc::clone(&tables), contract.defaults);
-            Arc::new(route.expect("the generator has checked the rule"))
-        };
-        self.0.extend(contract.bindings.iter().map(route));
-        self.0.sort_by_cached_key(|route| {
+            let route = Arc::new(route.expect("the generator has checked the rule"));
+            self.by_grpc_path.entry(binding.grpc_path).or_insert_with(|| Arc::clone(&route));
+            self.sorted.push(route);
+        }
+        self.sorted.sort_by_cached_key(|route| {
             (route.template.precedence(), route.http_method == ANY_METHOD)
         });
+    }
+
+    /// Returns a route of the method at `/package.Service/Method`.
+    pub(super) fn find_by_grpc_path(&self, path: &str) -> Option<&Arc<Route>> {
+        self.by_grpc_path.get(path)
     }
 
     pub(super) fn find(&self, method: &Method, path: &str) -> Result<Matched, Unmatched> {
         // The verb in `GET /books/1:lend` is no part of a name, also if only `POST` has it. Routes
         // with a verb are sorted first.
-        let mut with_verb = self.0.iter().take_while(|route| route.template.verb.is_some());
+        let mut with_verb = self.sorted.iter().take_while(|route| route.template.verb.is_some());
         let has_verb =
             path.contains(':') && with_verb.any(|route| route.template.capture(path).is_some());
-        let candidates = self.0.iter().filter(|route| {
+        let candidates = self.sorted.iter().filter(|route| {
             !has_verb || route.template.verb.is_some() || route.defaults == Defaults::Gateway
         });
 

@@ -4,10 +4,11 @@ use std::time::Duration;
 
 use super::routes::Route;
 use crate::bindings::Defaults;
-use crate::json::{Names, Spelling};
+use crate::json::{Encoder, Names, Spelling, Unknown};
 
 #[derive(Debug, Clone)]
 pub(super) struct Settings {
+    pub(super) accepts_connect: bool,
     pub(super) body_timeout: Duration,
     pub(super) timeout: Option<Duration>,
     /// `None` leaves it to the contract of each route.
@@ -32,6 +33,15 @@ impl Settings {
         }
     }
 
+    /// Returns an encoder for a JSON request whose encoding may take `limit` bytes.
+    pub(super) fn encoder<'r>(&self, route: &'r Route, limit: usize) -> Encoder<'r> {
+        if self.is_strict(route) {
+            Encoder::lossless(&route.tables, limit)
+        } else {
+            Encoder::new(&route.tables, Unknown::Ignore, limit)
+        }
+    }
+
     /// Returns true if a map's key in a `FieldMask`, such as `myKey` in `labels.myKey`, reaches the
     /// handler unchanged. Otherwise it is converted to snake case, like the name of a field.
     pub(super) fn keeps_keys(&self, route: &Route) -> bool {
@@ -52,6 +62,7 @@ impl Settings {
 impl Default for Settings {
     fn default() -> Self {
         Self {
+            accepts_connect: false,
             body_timeout: Duration::from_secs(30),
             timeout: None,
             reading: None,

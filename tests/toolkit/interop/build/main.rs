@@ -48,6 +48,11 @@ fn grpc() {
         .include("../protos")
         .interface(Interface::V4)
         .compile();
+    Build::new("../grpc/connect/chat.proto")
+        .include("../grpc/connect")
+        .include("../protos")
+        .interface(Interface::V4)
+        .compile();
 }
 
 /// A client from the OpenAPI document of protos. `compile` would make cargo watch that file, which

@@ -9,6 +9,8 @@
 pub mod archive;
 pub mod billing;
 #[cfg(not(test))]
+pub mod chat;
+#[cfg(not(test))]
 pub mod fastapi;
 #[cfg(not(test))]
 pub mod library;

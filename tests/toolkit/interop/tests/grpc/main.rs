@@ -3,6 +3,7 @@
 #![expect(clippy::panic, clippy::unwrap_used, reason = "a test fails by a panic")]
 
 mod archive;
+mod connect;
 mod declarations;
 mod drift;
 mod etcd;

@@ -75,7 +75,7 @@ pub(crate) fn build_program(name: &str, build: Build, features: &[&str]) -> Path
         "[package]\nname = \"grpc-{name}\"\nedition = \"2024\"\n[workspace]\n\
          [[bin]]\nname = \"grpc-{name}\"\npath = '{}'\n\
          [dependencies]\napi = {{ package = \"{name}-api\", path = \"api\", features = {features:?} }}\n\
-         prost = \"0.14\"\nserde_json = \"1\"\n\
+         prost = \"0.14\"\nprost-types = \"0.14\"\nserde_json = \"1\"\ntonic-types = \"0.14\"\n\
          tokio = {{ version = \"1\", features = [\"macros\", \"rt-multi-thread\", \"sync\"] }}\ntokio-stream = \"0.1\"\n",
         source.display()
     );

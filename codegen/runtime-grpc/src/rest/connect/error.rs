@@ -1,8 +1,8 @@
-//! Errors for the clients of [Connect](https://connectrpc.com/docs/protocol).
+//! Errors in Connect's format, and the refusal of calls that aren't served as Connect.
 //!
-//! A unary call of Connect in JSON is also a valid request for the default route of its method, so
-//! it succeeds. But the client cannot read an error of REST, and would guess a wrong code from the
-//! HTTP status. All other calls of Connect are refused.
+//! Without `accept_connect`, a unary JSON call still succeeds, because it's a valid request for its
+//! method's default route. But the client can't read a REST error, and would guess a wrong code
+//! from the HTTP status. All other Connect calls are refused.
 
 use base64::Engine as _;
 use base64::engine::general_purpose::STANDARD_NO_PAD;
@@ -10,17 +10,17 @@ use bytes::Bytes;
 use http_body_util::Full;
 use serde_json::{Value as Json, json};
 use tonic::body::Body;
-use tonic::codegen::http::{HeaderValue, Method, Request, Response, StatusCode, header};
+use tonic::codegen::http::{HeaderMap, HeaderValue, Method, Request, Response, StatusCode, header};
 use tonic::{Code, Status};
 
-use super::error;
+use crate::rest::{error, frames};
 use crate::span::code_name;
 
 /// The flag of the last frame of a stream, which has its error.
 const END_OF_STREAM: u8 = 2;
 
 /// The kind of a request that names Connect's protocol.
-pub(super) enum ConnectCall {
+pub(crate) enum ConnectCall {
     /// A unary call that REST can serve.
     Json,
     /// A unary call whose message is binary, compressed, or in the query.
@@ -31,7 +31,7 @@ pub(super) enum ConnectCall {
 
 impl ConnectCall {
     /// Returns `None` for an ordinary request of REST.
-    pub(super) fn of_request(request: &Request<Body>) -> Option<Self> {
+    pub(crate) fn of_request(request: &Request<Body>) -> Option<Self> {
         let headers = request.headers();
         let media_type = |prefix: &[u8]| {
             headers.get(header::CONTENT_TYPE).filter(|value| value.as_bytes().starts_with(prefix))
@@ -53,7 +53,7 @@ impl ConnectCall {
     }
 
     /// The response to a call that only a server of Connect could serve.
-    pub(super) fn unsupported(&self, http_status: StatusCode) -> Response<Body> {
+    pub(crate) fn unsupported(&self, http_status: StatusCode) -> Response<Body> {
         let mut response = self.refusal(&Status::unimplemented(
             "this server does not serve this call with the Connect protocol; use gRPC-Web or gRPC",
         ));
@@ -65,23 +65,35 @@ impl ConnectCall {
 
     /// The response to a call that reaches no service. The client of a stream reads the message
     /// only from a last frame, and only with the HTTP status 200.
-    pub(super) fn refusal(&self, status: &Status) -> Response<Body> {
-        let body = |bytes: Vec<u8>| Body::new(Full::new(Bytes::from(bytes)));
+    pub(crate) fn refusal(&self, status: &Status) -> Response<Body> {
+        let body = |bytes: Bytes| Body::new(Full::new(bytes));
         let Self::Stream(media_type) = self else {
             return error::head(status).map(|()| body(error_json(status).to_string().into()));
         };
 
-        let end = json!({ "error": error_json(status) }).to_string();
-        let length = u32::try_from(end.len()).unwrap_or(u32::MAX).to_be_bytes();
-        let mut response =
-            Response::new(body([&[END_OF_STREAM][..], &length, end.as_bytes()].concat()));
+        let mut response = Response::new(body(end_of_stream(status, &HeaderMap::new())));
         response.headers_mut().insert(header::CONTENT_TYPE, media_type.clone());
         response
     }
 }
 
+/// Returns the last envelope of a response stream. The status may be `OK`.
+pub(super) fn end_of_stream(status: &Status, trailers: &HeaderMap) -> Bytes {
+    let mut end = json!({});
+    if status.code() != Code::Ok {
+        end["error"] = error_json(status);
+    }
+    for name in trailers.keys() {
+        let values = trailers.get_all(name).iter();
+        end["metadata"][name.as_str()] =
+            values.map(|value| String::from_utf8_lossy(value.as_bytes())).collect();
+    }
+    // A client takes a stream without its last envelope for a failure.
+    frames::encode(END_OF_STREAM, end.to_string().as_bytes()).unwrap_or_default()
+}
+
 /// A status in Connect's form, which has the name of the code, and binary details.
-pub(super) fn error_json(status: &Status) -> Json {
+pub(crate) fn error_json(status: &Status) -> Json {
     let code = match status.code() {
         // gRPC spells it `CANCELLED`.
         Code::Cancelled => "canceled".to_owned(),

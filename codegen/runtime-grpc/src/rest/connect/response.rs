@@ -1,0 +1,128 @@
+//! Turns a gRPC response into a Connect response.
+
+use std::pin::Pin;
+use std::task::{Context, Poll, ready};
+
+use bytes::Bytes;
+use futures_core::Stream;
+use http_body::Frame;
+use http_body_util::{Full, StreamBody};
+use tonic::body::Body;
+use tonic::codegen::StdError;
+use tonic::codegen::http::{HeaderMap, HeaderValue, Response, header};
+use tonic::{Code, Status};
+
+use super::error::end_of_stream;
+use super::{Call, Codec, ConnectCall, has_envelopes};
+use crate::json::{EncodedJson, Spelling, Unset};
+use crate::proxies::disable_buffering;
+use crate::rest::error::{internal, of_layer};
+use crate::rest::frames::{self, Messages, Received};
+use crate::rest::response::{header_fields, remove_transport_fields};
+use crate::shared_port::is_grpc;
+
+pub(super) async fn convert(
+    call: &Call,
+    response: Result<Response<Body>, StdError>,
+) -> Response<Body> {
+    let (mut parts, body) = match response {
+        Ok(response) if is_grpc(response.headers()) => response.into_parts(),
+        // A layer in front of the service has responded in its own way.
+        Ok(response) => return response,
+        Err(error) => return failure(call, &of_layer(error)),
+    };
+
+    // If the call ends at once, gRPC mixes its trailers with its headers. They all stay headers,
+    // so that `Set-Cookie` works and stays hidden from scripts.
+    let mut response = match Status::from_header_map(&parts.headers) {
+        Some(status) => failure(call, &status),
+        None if has_envelopes(&call.route) => stream(call, Messages::new(body)),
+        None => unary(call, Messages::new(body)).await,
+    };
+    remove_transport_fields(&mut parts.headers);
+    response.headers_mut().extend(metadata(&parts.headers, ""));
+    *response.extensions_mut() = parts.extensions;
+    response
+}
+
+/// Returns a response without messages or metadata. For a stream, the status may be `OK`.
+pub(super) fn failure(call: &Call, status: &Status) -> Response<Body> {
+    if has_envelopes(&call.route) {
+        success(call, Body::new(Full::new(end_of_stream(status, &HeaderMap::new()))))
+    } else if status.code() == Code::Ok {
+        ConnectCall::Json.refusal(&internal("the response has no message"))
+    } else {
+        ConnectCall::Json.refusal(status)
+    }
+}
+
+async fn unary(call: &Call, mut messages: Messages) -> Response<Body> {
+    let first = messages.receive().await;
+    let result = messages.only_message(first).await;
+    let (mut response, status) =
+        match result.and_then(|(message, status)| Ok((encode(call, message)?, status))) {
+            Ok((message, status)) => (success(call, Body::new(Full::new(message))), status),
+            Err(status) => (failure(call, &status), status),
+        };
+    response.headers_mut().extend(metadata(status.metadata().as_ref(), "trailer-"));
+    response
+}
+
+fn stream(call: &Call, messages: Messages) -> Response<Body> {
+    let envelopes = Envelopes { call: call.clone(), messages: Some(messages) };
+    let mut response = success(call, Body::new(StreamBody::new(envelopes)));
+    disable_buffering(response.headers_mut());
+    response
+}
+
+fn success(call: &Call, body: Body) -> Response<Body> {
+    let media_type = HeaderValue::from_static(call.codec.media_type(&call.route));
+    let mut response = Response::new(body);
+    response.headers_mut().insert(header::CONTENT_TYPE, media_type);
+    response
+}
+
+/// Converts a binary message to the call's codec.
+fn encode(call: &Call, message: Bytes) -> Result<Bytes, Status> {
+    if call.codec == Codec::Proto {
+        return Ok(message);
+    }
+    let descriptor = call.route.method.output();
+    // Generated clients can only read the mask paths that ProtoJSON defines.
+    let spelling = Spelling { names: call.settings.names, writes_any_path: false };
+    let json = EncodedJson::new(&call.route.tables, &descriptor, &message, Unset::Omit);
+    serde_json::to_vec(&json.with_spelling(spelling)).map(Bytes::from).map_err(internal)
+}
+
+/// Returns a handler's metadata with a prefix, and without the names that gRPC or Connect reserve.
+fn metadata(fields: &HeaderMap, prefix: &'static str) -> HeaderMap {
+    let own = fields.iter().filter(|(name, _)| !name.as_str().starts_with("connect-"));
+    header_fields(own, |_| prefix)
+}
+
+/// A response stream, which always ends with an envelope for the status and trailers.
+struct Envelopes {
+    call: Call,
+    /// It's dropped when the stream ends.
+    messages: Option<Messages>,
+}
+
+impl Stream for Envelopes {
+    type Item = Result<Frame<Bytes>, Status>;
+
+    fn poll_next(self: Pin<&mut Self>, context: &mut Context<'_>) -> Poll<Option<Self::Item>> {
+        let this = self.get_mut();
+        let Some(messages) = &mut this.messages else { return Poll::Ready(None) };
+        let envelope = match ready!(messages.poll_receive(context)) {
+            Received::Message(message) => {
+                encode(&this.call, message).and_then(|message| frames::encode(0, &message))
+            }
+            Received::End(status) => Err(status),
+        };
+        let envelope = envelope.unwrap_or_else(|status| {
+            this.messages = None;
+            end_of_stream(&status, &metadata(status.metadata().as_ref(), ""))
+        });
+        Poll::Ready(Some(Ok(Frame::data(envelope))))
+    }
+}

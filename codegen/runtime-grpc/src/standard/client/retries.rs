@@ -1,6 +1,7 @@
 //! A client's retry policy and retry budget.
 
 use std::collections::BTreeSet;
+use std::error::Error;
 use std::hash::{BuildHasher, RandomState};
 use std::sync::{Mutex, MutexGuard, PoisonError};
 use std::time::{Duration, SystemTime};
@@ -19,8 +20,9 @@ const RETRY_COST: u32 = 5;
 ///
 /// A failed call may already have taken effect, so the policy only applies to methods whose
 /// `idempotency_level` is `IDEMPOTENT` or `NO_SIDE_EFFECTS`, and to methods that you list with
-/// [`idempotent`](Self::idempotent). A response stream is only retried until its headers arrive,
-/// and a request stream is never retried.
+/// [`idempotent`](Self::idempotent). The exception is a failure to connect, if you enable
+/// [`on_connect_error`](Self::on_connect_error). A response stream is only retried until its
+/// headers arrive, and a request stream is never retried.
 ///
 /// All attempts share the call's deadline. If the next delay would outlast the deadline, the call
 /// returns its last error right away. Each retry is logged as a warning.
@@ -46,6 +48,7 @@ pub struct Retries {
     codes: Vec<Code>,
     budget: u32,
     idempotent_paths: BTreeSet<&'static str>,
+    on_connect_error: bool,
 }
 
 /// Identifies a method for [`Retries::idempotent`].
@@ -64,6 +67,7 @@ impl Default for Retries {
             codes: vec![Code::Unavailable],
             budget: 100,
             idempotent_paths: BTreeSet::new(),
+            on_connect_error: false,
         }
     }
 }
@@ -111,6 +115,16 @@ impl Retries {
         self.idempotent_paths.extend(methods.into_iter().map(|method| method.0));
         self
     }
+
+    /// Also retries methods that aren't idempotent if the channel fails to connect, since nothing
+    /// was sent. On a balanced channel, this lets a call move on from a server that has stopped.
+    ///
+    /// A connection that breaks later doesn't count, because the handler may have started. A call
+    /// with a request stream is never retried.
+    #[must_use]
+    pub fn on_connect_error(self) -> Self {
+        Self { on_connect_error: true, ..self }
+    }
 }
 
 /// A policy and its remaining budget, shared by a client's clones.
@@ -128,7 +142,9 @@ impl SharedPolicy {
     pub(super) fn allows(&self, path: &str, error: &CallError<StatusError>, attempts: u32) -> bool {
         let settings = &self.settings;
         let spent_retries = self.spent_points().div_ceil(RETRY_COST);
-        settings.idempotent_paths.contains(path)
+        let is_safe = settings.idempotent_paths.contains(path)
+            || (settings.on_connect_error && is_connect_error(error));
+        is_safe
             && (error.is_connection_failure() || settings.codes.contains(&error.code()))
             && attempts < settings.attempts
             && spent_retries < settings.budget
@@ -163,6 +179,13 @@ impl SharedPolicy {
     fn spent_points(&self) -> MutexGuard<'_, u32> {
         self.spent_points.lock().unwrap_or_else(PoisonError::into_inner)
     }
+}
+
+/// Returns true if no connection was established, so the request can't have been sent.
+fn is_connect_error(error: &CallError<StatusError>) -> bool {
+    let CallError::Transport(status) = error else { return false };
+    std::iter::successors(status.source(), |error| (*error).source())
+        .any(<dyn Error>::is::<tonic::ConnectError>)
 }
 
 fn retry_info_delay(status: &Status) -> Option<prost_types::Duration> {

@@ -4,6 +4,7 @@
 
 mod archive;
 mod connect;
+mod connect_errors;
 mod declarations;
 mod drift;
 mod etcd;

@@ -2,12 +2,15 @@
 //! script runs, and its tests pass without warnings.
 
 use std::collections::BTreeMap;
+use std::path::Path;
 use std::process::Command;
 
-use counterpart_test_support::components::slow_tests;
+use counterpart_test_support::cargo::shared_target;
+use counterpart_test_support::components::{skip, slow_tests};
 use counterpart_test_support::dependencies::{manifest_table, reusing_cargo};
 use counterpart_test_support::drift::write_if_changed;
 use counterpart_test_support::markdown::blocks;
+use counterpart_test_support::namespace::Namespace;
 use counterpart_test_support::programs::program;
 use counterpart_test_support::random::is_soak_run;
 use counterpart_test_support::root;
@@ -42,6 +45,8 @@ fn the_code_of_the_pages_works() {
     for (file, text) in &files {
         write_if_changed(&project.join(file), text);
     }
+    let balancing = include_str!("../../../grpc/programs/balancing/main.rs");
+    write_if_changed(&project.join("examples/balancing.rs"), balancing);
     let rules = include_str!("../../../protos/buf/validate/validate.proto");
     write_if_changed(&project.join("imports/buf/validate/validate.proto"), rules);
 
@@ -59,8 +64,8 @@ fn the_code_of_the_pages_works() {
          [workspace]\n[lib]\nname = \"my_service\"\n\
          [build-dependencies]\ncounterpart-build.path = '{0}/build'\n\
          [dependencies]\napi = {{ package = \"grpc-guide-api\", path = \"api\", \
-         features = [\"metrics\", \"tls\"] }}\n\
-         prost = \"0.14\"\n\
+         features = [\"metrics\", \"rest\", \"tls\"] }}\n\
+         prost = \"0.14\"\ntower-http = {{ version = \"0.6\", features = [\"cors\"] }}\n\
          counterpart-grpc = {{ path = '{0}/runtime-grpc', features = [\"client\", \"server\"] }}\n\
          counterpart-oidc = {{ path = '{0}/runtime-oidc', features = [\"grpc\"] }}\n\
          reqwest = {{ version = \"0.13\", default-features = false }}\ntonic-web = \"0.14\"\n\
@@ -74,4 +79,25 @@ fn the_code_of_the_pages_works() {
     assert!(output.status.success() && !text.contains("warning: "), "{text}");
     let tests: usize = files.values().map(|code| code.matches("#[tokio::test]").count()).sum();
     assert_eq!(text.matches("1 passed").count(), tests, "{text}");
+
+    check_balancing(&project);
+}
+
+/// Runs the `balancing` example with a hosts file that only it can see.
+fn check_balancing(project: &Path) {
+    let build = ["build", "--quiet", "--example", "balancing"];
+    let output = reusing_cargo(project).args(build).output().unwrap();
+    assert!(output.status.success(), "{}", String::from_utf8_lossy(&output.stderr));
+
+    let directory = tempfile::tempdir().unwrap();
+    let Some(mut namespace) = Namespace::with_disk(directory.path(), 4) else {
+        return skip("`unshare` from util-linux, and user namespaces");
+    };
+    let hosts = "127.0.0.1 shop.test\n127.0.0.2 shop.test\n127.0.0.3 shop.test\n";
+    std::fs::write(directory.path().join("hosts"), hosts).unwrap();
+    assert!(namespace.run("mount --bind hosts /etc/hosts"));
+
+    let example = Command::new(shared_target().join("debug/examples/balancing"));
+    let output = namespace.within(&example).output().unwrap();
+    assert!(output.status.success(), "{}", String::from_utf8_lossy(&output.stderr));
 }

@@ -167,7 +167,10 @@ impl Compression {
     }
 
     /// Stops as soon as the result exceeds `limit`. An empty message is never compressed.
-    #[cfg_attr(not(feature = "gzip"), allow(unused_variables, reason = "only gzip can expand"))]
+    #[cfg_attr(
+        not(feature = "gzip"),
+        allow(unused_variables, clippy::unnecessary_wraps, reason = "only gzip can fail")
+    )]
     fn decompress(self, message: Bytes, limit: usize) -> Result<Bytes, Status> {
         match self {
             #[cfg(feature = "gzip")]

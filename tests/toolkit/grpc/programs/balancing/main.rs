@@ -1,4 +1,4 @@
-//! Calls three servers behind one name through the guide's `balanced_client`, and stops one of them.
+//! Calls three servers behind one name with the guide's `balanced_client`, and stops one.
 //!
 //! The test runs this where `shop.test` resolves to [`HOSTS`].
 

@@ -27,6 +27,7 @@ impl Config {
     ///
     /// This reads from top to bottom, and each purpose returns once it has all of its keys. Moving
     /// a released key up changes a command's results, and can make it reject files that it accepts.
+    #[expect(clippy::too_many_lines, reason = "one function has to see every key")]
     pub fn apply(&self, mut build: Build, purpose: Purpose) -> Result<Build, String> {
         // There's no `..`, so that a new key doesn't compile until it has a place below.
         let Self {

@@ -142,17 +142,22 @@ enum Readings {
     /// Only as it was sent.
     Literal,
     /// Also with the repairs of `decoding.rs`, and as the only body of its status.
+    Repaired,
+    /// Also with the second pass.
     All,
 }
 
 impl Unlisted<'_> {
-    /// A response that can be read literally is never taken for another one.
+    /// A response that earlier readings can decode is never taken for another one.
     pub(super) fn closest(&self) -> Option<Match> {
-        let by = |readings| self.other_success(readings).or_else(|| self.mislabelled(readings));
-        let is_settled = || self.is_readable_default(Readings::Literal);
-        by(Readings::Literal)
-            .or_else(|| if is_settled() { None } else { by(Readings::All) })
-            .or(self.default)
+        let by = |readings| {
+            let is_settled =
+                |_: &Match| readings == Readings::All || self.is_readable_default(readings);
+            self.other_success(readings)
+                .or_else(|| self.mislabelled(readings))
+                .or_else(|| self.default.filter(is_settled))
+        };
+        [Readings::Literal, Readings::Repaired, Readings::All].into_iter().find_map(by)
     }
 
     /// The violations of the response that this one would be taken for. A body that does not even
@@ -177,6 +182,9 @@ impl Unlisted<'_> {
             let found = match (success.spec.media().is_empty(), self.body.is_empty()) {
                 (true, is_empty) => (is_empty || may_drop_body).then_some((success, 0)),
                 (false, false) => self.with_media_type(success),
+                (false, true) if self.head.status == StatusCode::NO_CONTENT => json_index(success)
+                    .filter(|_| readings == Readings::All)
+                    .map(|it| (success, it)),
                 (false, true) => None,
             };
             found.filter(|found| self.can_decode(*found, readings))
@@ -199,7 +207,7 @@ impl Unlisted<'_> {
         if self.default.is_some_and(|(default, _)| default.fit == candidate.fit) {
             return None;
         }
-        let only = || self.as_only_body(candidate).filter(|_| readings == Readings::All);
+        let only = || self.as_only_body(candidate).filter(|_| readings != Readings::Literal);
         self.with_media_type(candidate)
             .or_else(only)
             .filter(|found| self.can_decode(*found, readings))
@@ -215,9 +223,8 @@ impl Unlisted<'_> {
     /// replaced.
     fn with_media_type(&self, candidate: Candidate) -> Option<Match> {
         let sent = self.head.media_type();
-        let media = candidate.spec.media();
-        let json = media.iter().position(|media| matches!(media.format, Format::Json));
-        let index = choose_lenient(sent, media).or(json.filter(|_| !sent.is_some_and(is_json)))?;
+        let json = json_index(candidate).filter(|_| !sent.is_some_and(is_json));
+        let index = choose_lenient(sent, candidate.spec.media()).or(json)?;
         Some((candidate, index))
     }
 
@@ -264,6 +271,7 @@ impl Unlisted<'_> {
         };
         let visit = &mut |reader: &mut Reader<'_>| reads(reader).is_some();
         let decoding = Decoding {
+            side: candidate.side,
             spec: candidate.spec,
             head,
             body,
@@ -272,11 +280,17 @@ impl Unlisted<'_> {
         };
         let outcome = match readings {
             Readings::Literal => decoding.read_as_it_is(&message, visit),
+            Readings::Repaired => decoding.first_pass(&mut message, visit),
             Readings::All => decoding.read(&mut message, visit),
         };
         let Err(Refusal::Invalid(faults)) = outcome else { return None };
         Some((faults, message.received))
     }
+}
+
+/// The index of a response's first JSON media type.
+fn json_index(candidate: Candidate) -> Option<usize> {
+    candidate.spec.media().iter().position(|media| matches!(media.format, Format::Json))
 }
 
 /// The body of a response with a listed status, if it has no choice between different ones.
@@ -288,18 +302,18 @@ fn only_body(candidate: Candidate) -> Option<&'static Media> {
 }
 
 /// Returns true if the response calls itself an error, as in RFC 9457.
-fn is_problem(head: &Head) -> bool {
-    has_label(head, ["application/problem+json", "application/problem+xml"])
+pub(super) fn is_problem(head: &Head) -> bool {
+    has_label(head, &["application/problem+json", "application/problem+xml"])
 }
 
 /// A proxy sends its sign-in page with the status 200, and so does a web server for a wrong path.
 /// Only the body tells, because PHP labels everything as HTML. A download has a disposition.
 fn may_be_web_page(head: &Head) -> bool {
-    has_label(head, ["text/html", "application/xhtml+xml"])
+    has_label(head, &["text/html", "application/xhtml+xml"])
         && !head.headers.contains_key(CONTENT_DISPOSITION)
 }
 
-fn has_label(head: &Head, media_types: [&str; 2]) -> bool {
+pub(super) fn has_label(head: &Head, media_types: &[&str]) -> bool {
     let label = head.media_type().map_or("", essence);
     media_types.iter().any(|media_type| label.eq_ignore_ascii_case(media_type))
 }

@@ -5,11 +5,13 @@
 //!
 //! - A tolerant client repairs the header fields that it cannot read, or goes without them.
 //! - A string that the contract describes as JSON can arrive as bare text.
+//!
+//! If they fail too, a tolerant client makes the second pass of `second_pass.rs`.
 
 use super::decoded_limit::{DecodedLimit, Exceeded, within};
-use super::incoming::Head;
+use super::incoming::{Head, Side};
 use crate::json::{DecodeError, Mode};
-use crate::message::fields::{Fields, Sources};
+use crate::message::fields::{Fields, json_object};
 use crate::message::media::{essence, is_json};
 use crate::message::reader::Faults;
 use crate::message::received::{Message, Received};
@@ -29,6 +31,7 @@ pub(super) enum Refusal {
 /// A response, and the settings with which it is decoded.
 #[derive(Clone, Copy)]
 pub(super) struct Decoding<'r> {
+    pub(super) side: Side,
     pub(super) spec: &'static ResponseSpec,
     pub(super) head: &'r Head,
     /// Empty for a stream.
@@ -38,9 +41,25 @@ pub(super) struct Decoding<'r> {
 }
 
 impl Decoding<'_> {
-    /// Tries all readings. The faults are those of the response as it was sent.
+    /// Tries all readings.
     pub(super) fn read(self, message: &mut Message, visit: Visit<'_>) -> Result<(), Refusal> {
+        match self.first_pass(message, visit) {
+            Err(Refusal::Invalid(faults)) if self.mode.is_tolerant() => {
+                self.second_pass(message, faults, visit)
+            }
+            outcome => outcome,
+        }
+    }
+
+    /// Tries the readings of this file. The faults are those of the response as it was sent.
+    #[inline]
+    pub(super) fn first_pass(self, message: &mut Message, visit: Visit<'_>) -> Result<(), Refusal> {
         if self.mode.is_tolerant() {
+            let (fields, headers) = (self.spec.fields, &self.head.headers);
+            // Split at its commas, JSON would be a valid object without any known property.
+            if fields.iter().any(|field| json_object(field, headers).is_some()) {
+                message.fields = Fields::read_tolerantly(fields, headers);
+            }
             message.fields.unpad();
             if let Some(media) = self.spec.media().get(message.media) {
                 message.received.unpad(media);
@@ -125,9 +144,12 @@ impl Decoding<'_> {
             }
             _ => self.mode.is_tolerant() && is_no_json_value(self.body) && !is_web_page(self.body),
         };
+        if is_text { self.as_text() } else { None }
+    }
+
+    pub(super) fn as_text(self) -> Option<Received> {
         let text = Media::new("text/plain", Format::text());
-        is_text
-            .then(|| Received::whole(self.body.clone(), &text, label.unwrap_or_default()).ok())?
+        Received::whole(self.body.clone(), &text, self.head.media_type().unwrap_or_default()).ok()
     }
 
     /// Rewrites the header fields that cannot be read, and removes those for which that does not
@@ -138,11 +160,7 @@ impl Decoding<'_> {
             return;
         }
 
-        let fields_of = |headers: &HeaderMap| {
-            let mut fields = Fields::read(self.spec.fields, &Sources::of_headers(headers));
-            fields.unpad();
-            fields
-        };
+        let fields_of = |headers: &HeaderMap| Fields::read_tolerantly(self.spec.fields, headers);
         let mut headers = self.head.headers.clone();
         let remove: fn(&mut HeaderMap, &HeaderName) = |headers, name| drop(headers.remove(name));
         for repair in [rewrite, remove] {
@@ -196,7 +214,7 @@ pub(super) fn is_web_page(body: &[u8]) -> bool {
 }
 
 /// Returns false for what begins like a string, an array or an object, and for no value at all.
-fn is_no_json_value(body: &[u8]) -> bool {
+pub(super) fn is_no_json_value(body: &[u8]) -> bool {
     !matches!(body.trim_ascii(), [] | b"null" | [b'"' | b'[' | b'{', ..])
 }
 

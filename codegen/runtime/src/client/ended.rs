@@ -103,16 +103,17 @@ impl EndedCall {
     pub(super) fn into_value<Q: Operation>(self) -> Result<Q::Response, Error<Q::Problem>> {
         let Self { outcome, circumstances } = self;
         let mode = circumstances.client.mode();
+        let name = circumstances.name;
         // Only an error keeps the header fields, so a success is spared their copy.
         let failure = match outcome {
-            Ok(success) if success.side == Side::Response => match success.read(mode) {
+            Ok(success) if success.side == Side::Response => match success.read(mode, name) {
                 Ok(value) => return Ok(value),
                 Err(failure) => failure,
             },
             Ok(problem) => {
                 let response = RawResponse::of_incoming(&problem);
                 let statuses = problem.spec.statuses;
-                match problem.read(mode) {
+                match problem.read(mode, name) {
                     Ok(problem) => {
                         let problem = StoredProblem::new::<Q>(problem, statuses);
                         let report = circumstances.report(Some(response));

@@ -7,6 +7,7 @@ use super::decoding::{Decoding, Refusal, Visit, sentences};
 use super::error::{DecodeFailure, TransportError, UndocumentedResponse};
 use crate::json::{Mode, Value, error_text};
 use crate::message::body::{Body, BodyError};
+use crate::message::call_name::CallName;
 use crate::message::fields::{Fields, Sources};
 use crate::message::media::{choose, choose_lenient, field_text, is_json};
 use crate::message::reader::Faults;
@@ -373,7 +374,7 @@ fn too_large(head: Head, exceeded: Exceeded, body: Bytes) -> Failure {
 
 impl Incoming {
     /// Decodes the response.
-    pub(crate) fn read<T: Read>(mut self, mode: Mode) -> Result<T, Failure> {
+    pub(crate) fn read<T: Read>(mut self, mode: Mode, call: CallName) -> Result<T, Failure> {
         let mut value = None;
         let mut visit = |reader: &mut Reader<'_>| {
             // The value of an earlier attempt must not take memory during this one.
@@ -381,20 +382,33 @@ impl Incoming {
             value = T::read(reader);
             value.is_some()
         };
-        match self.decode(mode, &mut visit) {
+        match self.decode(mode, call, &mut visit) {
             Ok(()) => value.ok_or_else(|| self.failure(Faults::default(), None)),
             Err(refusal) => Err(self.explain(refusal, mode, &mut visit)),
         }
     }
 
-    fn decode(&mut self, mode: Mode, visit: Visit<'_>) -> Result<(), Refusal> {
+    fn decode(&mut self, mode: Mode, call: CallName, visit: Visit<'_>) -> Result<(), Refusal> {
         if self.spec.fields.first().is_some_and(|field| field.is_passed) {
             self.keep_whole();
         } else if matches!(self.message.received, Received::Stream(_)) {
             self.limit_items();
         }
-        let Self { spec, head, body, limit, message, .. } = self;
-        Decoding { spec, head, body, mode, limit: *limit }.read(message, visit)
+
+        let mut is_foreign = false;
+        let visit = &mut |reader: &mut Reader<'_>| {
+            reader.call = Some(call);
+            let has_value = visit(reader);
+            is_foreign = reader.has_foreign_content();
+            has_value
+        };
+        let Self { side, spec, head, body, limit, message } = self;
+        let decoding = Decoding { side: *side, spec, head, body, mode, limit: *limit };
+        let outcome = decoding.read(message, visit);
+        if is_foreign && outcome.is_ok() {
+            call.warn_of_foreign_object();
+        }
+        outcome
     }
 
     #[cold]
@@ -404,8 +418,8 @@ impl Incoming {
             Refusal::TooLarge(exceeded) => return too_large(self.head, exceeded, self.body),
         };
 
-        let Self { spec, head, body, limit, message, .. } = &mut self;
-        let trial = Decoding { spec, head, body, mode: Mode::Trial, limit: *limit };
+        let Self { side, spec, head, body, limit, message } = &mut self;
+        let trial = Decoding { side: *side, spec, head, body, mode: Mode::Trial, limit: *limit };
         let is_tolerable = !mode.is_tolerant() && trial.read(message, visit).is_ok();
         self.failure(faults, is_tolerable.then_some(error_text::TOLERABLE))
     }

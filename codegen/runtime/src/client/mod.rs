@@ -75,6 +75,7 @@ pub(crate) mod reply;
 #[cfg(feature = "reqwest-no-tls")]
 mod reqwest;
 mod retry;
+mod second_pass;
 pub(crate) mod send;
 mod server_message;
 mod servers;

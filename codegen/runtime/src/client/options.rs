@@ -110,11 +110,29 @@ pub enum Tolerance {
     /// - If a status has only one documented body, any media type is accepted, and a string may be
     ///   unquoted. Web pages and problem documents are never treated as that body.
     /// - Headers may be ISO-8859-1, or duplicated with equal values. An optional header that can't
-    ///   be parsed is treated as absent.
+    ///   be parsed is treated as absent. An object header may be a JSON object.
     /// - An unlisted 2xx status other than 206 or 207 is decoded as a documented success response
     ///   that fits its body.
     ///
-    /// Accepting unlisted enum values requires open enums, which `--tolerant` generates.
+    /// If a response or an event still fails, the client reads what can only mean one thing. Except
+    /// in unions, and in data whose schema describes a whole event:
+    ///
+    /// - A 204 is `null`, if the body has no schema or allows `null`.
+    /// - A number may be in a string, unless the Rust type would round it. A plain string may be a
+    ///   number.
+    /// - A date or time may be an array such as `[2026, 3, 4, 6, 6, 7, 123000000]`, which has no
+    ///   offset and ends with nanoseconds. It may also be seconds since 1970, with nine decimals.
+    /// - A missing list or map is empty, if it may be and no request contains its object's type.
+    ///   The object must have no undeclared property, and report no failure in `error`, `errors`,
+    ///   `ok`, `success` or `status`.
+    /// - A body that's a plain string may be `text/html` without tags.
+    /// - A body that's Base64 may be raw bytes, unless it's labeled as JSON, a problem, a web page
+    ///   or `text/plain`.
+    /// - If a stream's schema is an array, an event or line may be one of its items, unless those
+    ///   describe whole events. An event may have a string item without quotes.
+    /// - An unnamed event with empty data is skipped where JSON is expected. Its ID still counts.
+    ///
+    /// Accepting unlisted enum values and missing lists requires code generated with `--tolerant`.
     ///
     /// An unlisted 2xx status is still an error if it's ambiguous: that is, if its body fits
     /// success responses of different types, or fits the `default` error.

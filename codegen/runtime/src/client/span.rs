@@ -4,27 +4,14 @@ use super::error::TransportError;
 use super::incoming::Failure;
 use super::send::{Outcome, UnsentCall, head};
 use super::verdict::History;
-use crate::message::RequestSpec;
 use crate::message::body::BodyError;
+pub(crate) use crate::message::call_name::CallName;
 use crate::propagation;
 use crate::propagation::{CallEnd, OutgoingCall};
 use std::error::Error;
-use std::fmt;
 use tracing::Span;
 
-/// Identifies the operation of a call in errors and spans.
-#[derive(Clone, Copy)]
-pub(crate) struct CallName {
-    pub(crate) contract: Option<&'static str>,
-    pub(crate) spec: &'static RequestSpec,
-}
-
 impl CallName {
-    /// The name with which the generated types of the operation begin.
-    fn operation(&self) -> &'static str {
-        self.spec.name.strip_suffix("Request").unwrap_or(self.spec.name)
-    }
-
     pub(crate) fn span(&self) -> Span {
         tracing::info_span!(
             "call",
@@ -35,16 +22,6 @@ impl CallName {
             path = self.spec.path,
             status = tracing::field::Empty
         )
-    }
-}
-
-/// `pets: DeletePet (DELETE /pets/{id})`
-impl fmt::Display for CallName {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        if let Some(contract) = self.contract {
-            write!(f, "{contract}: ")?;
-        }
-        write!(f, "{} ({} {})", self.operation(), self.spec.method, self.spec.path)
     }
 }
 

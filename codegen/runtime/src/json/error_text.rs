@@ -16,6 +16,8 @@ pub(crate) const NOT_ALLOWED: &str = "is not allowed";
 pub(crate) const UNDECLARED: &str = "is not a property of this object";
 pub(crate) const ADDITIONAL_ITEM: &str = "is an additional item, which is not allowed";
 pub(crate) const OUT_OF_RANGE: &str = "is out of range";
+#[cfg(any(feature = "client", feature = "server"))]
+pub(crate) const FOREIGN: &str = "has none of the declared properties";
 pub(crate) const TOO_PRECISE: &str = "has more digits than are supported";
 pub(crate) const UNSUPPORTED_VALUE: &str = "is not a supported value";
 #[cfg(any(feature = "client", feature = "server"))]

@@ -199,6 +199,27 @@ impl Fields {
         fields
     }
 
+    /// Reads the headers of a response as a tolerant client does.
+    #[cfg(feature = "client")]
+    pub(crate) fn read_tolerantly(parameters: &'static [Parameter], headers: &HeaderMap) -> Self {
+        let mut fields = Self::with(Cow::Borrowed(parameters));
+        for parameter in parameters {
+            fields.push(|out| match json_object(parameter, headers) {
+                Some(json) => {
+                    out.push_str(json);
+                    Ok(true)
+                }
+                None if parameter.place == Place::Header => {
+                    header(out, parameter, &headers.get_all(parameter.name))
+                }
+                None => Ok(false),
+            });
+        }
+        fields.close();
+        fields.unpad();
+        fields
+    }
+
     /// Closes the JSON array.
     pub(crate) fn close(&mut self) {
         self.text.push(']');
@@ -360,6 +381,20 @@ fn header(out: &mut String, parameter: &Parameter, lines: &GetAll<'_, HeaderValu
         );
     }
     push_text(out, parameter, &joined)
+}
+
+/// Returns the value of an object header that was sent as JSON, although its style is a list with
+/// commas.
+#[cfg(feature = "client")]
+#[inline]
+pub(crate) fn json_object<'h>(parameter: &Parameter, headers: &'h HeaderMap) -> Option<&'h str> {
+    if !matches!(parameter.kind, super::Kind::Object(..)) || parameter.place != Place::Header {
+        return None;
+    }
+    let mut lines = headers.get_all(parameter.name).into_iter();
+    let first = lines.next().filter(|first| lines.all(|other| other == *first))?;
+    let text = std::str::from_utf8(first.as_bytes()).ok()?;
+    (text.starts_with('{') && super::kind::is_json(text)).then_some(text)
 }
 
 /// All fields with cookies as a list, or the first one if the contract declares a single cookie.

@@ -26,6 +26,7 @@ pub(crate) mod body;
 mod brackets;
 #[cfg(test)]
 mod brackets_tests;
+pub(crate) mod call_name;
 mod charset;
 mod controls;
 mod deep;

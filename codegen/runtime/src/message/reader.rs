@@ -1,6 +1,7 @@
 //! Reading a message field by field, then its content, in the order of the fields of the Rust type.
 
 use super::Parameter;
+use super::call_name::CallName;
 use super::fields::{FieldFault, Fields, State};
 use super::received::{Message, Received};
 use crate::json::decoding::meter::AnyMeter;
@@ -8,7 +9,7 @@ use crate::json::decoding::notes::Undeclared;
 use crate::json::decoding::tolerance::Excuse;
 use crate::json::{DecodeError, Invalid, Mode, Tape, Value, ViolationKind, error_text};
 use crate::message::body::{Body, PassedResponse};
-use crate::message::streams::{Events, Framing, Lines};
+use crate::message::streams::{Events, Framing, Lines, ReadItem};
 
 /// A message that is being read. Generated code asks for one field after the other.
 pub struct Reader<'t> {
@@ -17,6 +18,8 @@ pub struct Reader<'t> {
     content: Option<Value<'t>>,
     variant: usize,
     mode: Mode,
+    /// Set if a client reads the response to this call.
+    pub(crate) call: Option<CallName>,
 }
 
 /// The fields that have not been read yet.
@@ -161,6 +164,12 @@ impl<'t> Reader<'t> {
             .map_or(0, |content| content.tape.notes.replace_undeclared(Undeclared::default()).nodes)
     }
 
+    /// Returns true if the content that was read [is foreign](Value::is_foreign).
+    #[cfg(feature = "client")]
+    pub(crate) fn has_foreign_content(&self) -> bool {
+        self.content.is_some_and(Value::is_foreign)
+    }
+
     /// The content, decoded as a named type.
     pub fn value<T: crate::json::Decode>(&mut self) -> Option<T> {
         T::decode(self.content()?)
@@ -201,12 +210,28 @@ impl<'t> Reader<'t> {
         framing: Framing<T>,
         read: fn(Value<'_>) -> Option<T>,
     ) -> Option<Events<T>> {
-        self.bytes().map(|body| Events::read(body, framing, (read, self.mode)))
+        self.bytes().map(|body| Events::read(body, framing, self.items(read)))
     }
 
     /// The content as JSON lines.
     pub fn lines<T: 'static>(&mut self, read: fn(Value<'_>) -> Option<T>) -> Option<Lines<T>> {
-        self.bytes().map(|body| Lines::read(body, (read, self.mode)))
+        self.framed_lines(&Framing::json(), read)
+    }
+
+    /// The content as JSON lines, which `framing` may describe as lists.
+    pub fn framed_lines<T: 'static>(
+        &mut self,
+        framing: &Framing<T>,
+        read: fn(Value<'_>) -> Option<T>,
+    ) -> Option<Lines<T>> {
+        self.bytes().map(|body| Lines::read(body, framing.list, self.items(read)))
+    }
+
+    /// An item of a stream has no other reading that conversions could preempt, so a client needs
+    /// no second pass for them.
+    fn items<T>(&self, read: fn(Value<'_>) -> Option<T>) -> ReadItem<T> {
+        let mode = if self.call.is_some() { self.mode.converting() } else { self.mode };
+        ReadItem { read, mode, call: self.call }
     }
 
     /// The content as an enum over its media types.
@@ -362,6 +387,7 @@ impl Message {
             content: content_tape.as_ref().map(Value::root),
             variant: self.variant,
             mode,
+            call: None,
         };
         visit(&mut reader);
         reader.fields.excuse = None;

@@ -104,10 +104,10 @@ const ID: &str = r#""0190c6f0-a2b3-7c4d-8e5f-0123456789ab""#;
 /// Values for the properties of `Record`, in their order.
 #[rustfmt::skip]
 const CASES: &[(&str, &[(&str, Verdict)])] = &[
-    ("text", &[(r#""abc""#, Valid), (r#""abcd""#, Kept), (r#""""#, Kept), (r#""a\ud83d""#, Becomes(r#""a�""#)), ("null", Dropped), ("7", Refused)]),
+    ("text", &[(r#""abc""#, Valid), (r#""abcd""#, Kept), (r#""""#, Kept), (r#""a\ud83d""#, Becomes(r#""a�""#)), ("null", Dropped), ("7", Becomes(r#""7""#)), ("true", Refused)]),
     ("slug", &[(r#""a""#, Valid), (r#""A""#, Kept), (r#""abcd""#, Kept)]),
     ("mail", &[(r#""a@b.example""#, Valid), (r#""Ada <a@b>""#, Kept)]),
-    ("count", &[("4", Valid), ("0", Kept), ("3", Kept), ("11", Kept), ("-2", Refused), ("2.5", Refused), (r#""4""#, Refused)]),
+    ("count", &[("4", Valid), ("0", Kept), ("3", Kept), ("11", Kept), ("-2", Refused), ("2.5", Refused), (r#""4""#, Becomes("4")), (r#""four""#, Refused)]),
     ("ratio", &[("0.5", Valid), ("1", Kept), ("0.25", Kept), ("1e999", Refused)]),
     ("set", &[("[1]", Valid), ("[]", Kept), ("[1,1]", Kept), ("[1,2,3,4,5,1]", Kept), ("null", Dropped), ("[null]", Refused)]),
     ("map", &[(r#"{"a":true}"#, Valid), (r#"{"a":true,"bc":true}"#, Kept), (r#"{"a":null}"#, Becomes("{}")), (r#"{"a":true,"a":true}"#, Becomes(r#"{"a":true}"#)), (r#"{"a":1}"#, Refused)]),

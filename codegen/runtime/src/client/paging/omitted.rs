@@ -8,6 +8,7 @@ use std::collections::BTreeSet;
 use super::rule::Paging;
 use crate::client::incoming::{Arrived, ExpectedResponses, arrived};
 use crate::client::server_message::one_line;
+use crate::json::decoding::conversion::{failure_property, has_content};
 use crate::json::{Json, JsonObject, Kind, Mode, Value};
 use crate::message::body::Body;
 use crate::message::{Read, Reader, Response};
@@ -179,25 +180,4 @@ pub(super) fn check_omitted_array(
         return Err("has no items, and only properties that the contract does not declare".into());
     }
     Ok(())
-}
-
-/// The property by which an object reports a failure in one of the usual ways. Some documents
-/// declare these next to the items. The property `list` leads to the items, whatever its name is.
-fn failure_property(object: Value<'_>, list: &str) -> Option<&'static str> {
-    ["error", "errors", "ok", "success", "status"].into_iter().filter(|name| *name != list).find(
-        |name| {
-            object.get(name).is_some_and(|value| match *name {
-                "ok" | "success" => value.is_text("false"),
-                "status" => value.is_text(r#""error""#),
-                _ => has_content(value),
-            })
-        },
-    )
-}
-
-fn has_content(value: Value<'_>) -> bool {
-    match value.kind() {
-        Kind::Array | Kind::Object => value.nodes() > 1,
-        _ => !matches!(value.tape.raw(value.node), "null" | "false" | "0" | r#""""#),
-    }
 }

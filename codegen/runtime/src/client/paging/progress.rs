@@ -213,7 +213,8 @@ impl Progress {
         let json = received.as_ref().ok().and_then(Received::json).unwrap_or_default();
         let repaired = mode.repaired(json);
         let json = repaired.as_deref().unwrap_or(json);
-        let tape = mode.tape(json).map_err(|_| no_page("is not JSON"))?;
+        // The call has decoded this page, and may have needed conversions for its items.
+        let tape = mode.converting().tape(json).map_err(|_| no_page("is not JSON"))?;
         let root = Value::root(&tape);
 
         let array = at(root, self.paging.items);

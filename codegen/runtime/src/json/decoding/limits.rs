@@ -57,6 +57,11 @@ impl Limits {
         self.exceeded_at.get()
     }
 
+    /// Returns true while a [`Level`] is open.
+    pub(crate) fn has_levels(&self) -> bool {
+        self.levels.get() > 0
+    }
+
     #[inline]
     pub(crate) fn has_stack(&self) -> bool {
         stack::position() > self.stack_floor.get() || self.has_further_stack()

@@ -87,7 +87,7 @@ impl Mode {
     pub(super) fn without_nulls<T>(
         self,
         json: &[u8],
-        read: fn(Value<'_>) -> Option<T>,
+        read: impl Fn(Value<'_>) -> Option<T>,
         meter: AnyMeter<'_>,
     ) -> Option<String> {
         if self != Self::Lenient || !json.windows(4).any(|four| four == b"null") {

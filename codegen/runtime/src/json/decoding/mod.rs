@@ -6,13 +6,14 @@
 //!
 //! `value.rs` has the scalars; `array.rs`, `map.rs`, `object/`, `enumeration.rs` and `union/` have
 //! the other kinds of schema. [`Mode`] selects how closely a value has to follow its schema, with
-//! the allowances of `tolerance.rs` and `repair.rs` for clients, and of `marking.rs` for servers.
-//! `limits.rs` and `stack.rs` bound the work that one text can cause, and `meter.rs` counts the
-//! memory of its values.
+//! the allowances of `tolerance.rs`, `repair.rs` and `conversion.rs` for clients, and of
+//! `marking.rs` for servers. `limits.rs` and `stack.rs` bound the work that one text can cause, and
+//! `meter.rs` counts the memory of its values.
 //!
 //! This file has the entry points for a whole text, and `Decode` for types without constraints.
 
 pub(crate) mod array;
+pub(crate) mod conversion;
 pub(crate) mod enumeration;
 pub(crate) mod limits;
 pub(crate) mod map;
@@ -67,7 +68,7 @@ pub fn decode<T: Decode>(bytes: &[u8]) -> Result<T, DecodeError> {
 /// # Ok::<(), counterpart::DecodeError>(())
 /// ```
 pub fn decode_tolerantly<T: Decode>(bytes: &[u8]) -> Result<T, DecodeError> {
-    Mode::Tolerant.read(bytes, T::decode)
+    Mode::Converting.read(bytes, T::decode)
 }
 
 /// Decodes a JSON text with a function.
@@ -105,6 +106,9 @@ pub(crate) enum Mode {
     Marking,
     /// Like `Response`, and with [tolerance](crate::json::decoding::tolerance).
     Tolerant,
+    /// Like `Tolerant`, and with [conversions](conversion). Only clients use it, and not webhook
+    /// receivers.
+    Converting,
     /// Finds out whether a client that is generated with `--tolerant` would accept the value. Its
     /// enumerations would be open, so closed ones yield a substitute, and the result must be
     /// discarded.
@@ -114,7 +118,13 @@ pub(crate) enum Mode {
 impl Mode {
     #[inline]
     pub(crate) fn is_tolerant(self) -> bool {
-        matches!(self, Self::Tolerant | Self::Trial)
+        matches!(self, Self::Tolerant | Self::Converting | Self::Trial)
+    }
+
+    /// Adds conversions to a tolerant mode.
+    #[cfg(any(feature = "client", feature = "server"))]
+    pub(crate) fn converting(self) -> Self {
+        if self == Self::Tolerant { Self::Converting } else { self }
     }
 
     /// Returns true for the modes of a server, which accepts no unlisted values.
@@ -159,7 +169,7 @@ impl Mode {
     pub(crate) fn read_metered<T>(
         self,
         bytes: &[u8],
-        read: fn(Value<'_>) -> Option<T>,
+        read: impl Fn(Value<'_>) -> Option<T> + Copy,
         meter: AnyMeter<'_>,
     ) -> Result<T, DecodeError> {
         if self.is_exact() {
@@ -180,7 +190,7 @@ impl Mode {
     fn read_as_sent<T>(
         self,
         bytes: &[u8],
-        read: fn(Value<'_>) -> Option<T>,
+        read: impl Fn(Value<'_>) -> Option<T>,
         meter: AnyMeter<'_>,
     ) -> Result<T, DecodeError> {
         let tape = self.scan(bytes).map_err(DecodeError::Syntax)?.into_tape(self, meter);

@@ -142,6 +142,12 @@ impl Notes {
         });
     }
 
+    /// The number of nodes that have been dropped.
+    #[cfg(any(feature = "client", feature = "server"))]
+    pub(crate) fn lost(&self) -> u32 {
+        self.undeclared.get().lost
+    }
+
     #[inline]
     pub(crate) fn replace_undeclared(&self, undeclared: Undeclared) -> Undeclared {
         self.undeclared.replace(undeclared)

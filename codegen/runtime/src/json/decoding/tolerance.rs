@@ -84,7 +84,8 @@ impl<'t> Value<'t> {
     /// allows it.
     #[inline]
     pub(crate) fn is_excusable_null(self) -> bool {
-        matches!(self.tape.mode.get(), Mode::Marking | Mode::Tolerant | Mode::Trial)
+        let mode = self.tape.mode.get();
+        matches!(mode, Mode::Marking | Mode::Tolerant | Mode::Converting | Mode::Trial)
             && self.is_null()
     }
 

@@ -214,7 +214,12 @@ impl<'t> Value<'t> {
 
     /// A string.
     pub fn string(self) -> Option<String> {
-        if let Some(text) = self.plain() { Some(owned(text)) } else { self.unescaped() }
+        if let Some(text) = self.plain() { Some(owned(text)) } else { self.any_plain_string() }
+    }
+
+    #[inline(never)]
+    fn any_plain_string(self) -> Option<String> {
+        self.str_or_digits().map(Cow::into_owned)
     }
 
     /// A string with a minimum and maximum number of characters.
@@ -237,7 +242,7 @@ impl<'t> Value<'t> {
 
     #[inline(never)]
     fn any_boxed_text(self, min: usize, max: usize) -> Option<Box<str>> {
-        let text = self.str()?;
+        let text = self.str_or_digits()?;
         let fits = crate::json::rules::pattern::fits(&text, min, max)
             || self.tolerates_or_notes(&error_text::characters(min, max));
         fits.then(|| text.into())
@@ -278,7 +283,7 @@ impl<'t> Value<'t> {
             }
             _ => {}
         }
-        self.shape(&error_text::NUMBER)
+        self.converted_digits()
     }
 
     integers! {
@@ -330,13 +335,13 @@ impl<'t> Value<'t> {
     #[inline(never)]
     fn any_f64(self, number: &Number) -> Option<f64> {
         let digits = self.digits()?;
-        let value = digits.parse().unwrap_or(f64::INFINITY);
+        let value = self.unless_rounded(digits.parse().unwrap_or(f64::INFINITY))?;
         if number.holds(self, digits, value) { Some(value) } else { None }
     }
 
     /// A number that fits into an `f32`, with inclusive limits.
     pub fn f32(self, minimum: f32, maximum: f32) -> Option<f32> {
-        let value: f32 = self.digits()?.parse().unwrap_or(f32::INFINITY);
+        let value = self.unless_rounded(self.digits()?.parse().unwrap_or(f32::INFINITY))?;
         if minimum < value && value < maximum {
             return Some(value);
         }
@@ -346,7 +351,7 @@ impl<'t> Value<'t> {
 
     /// A number that fits into an `f32`, with constraints.
     pub fn f32_where(self, number: &Number) -> Option<f32> {
-        let value: f32 = self.digits()?.parse().unwrap_or(f32::INFINITY);
+        let value = self.unless_rounded(self.digits()?.parse().unwrap_or(f32::INFINITY))?;
         if value.is_infinite() {
             return self.constraint(&error_text::OUT_OF_RANGE);
         }

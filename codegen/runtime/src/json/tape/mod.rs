@@ -79,6 +79,8 @@ pub struct Tape<'a> {
     /// True if the text is read tolerantly, even while `mode` is stricter for a part of it.
     pub(crate) has_tolerance: Cell<bool>,
     pub(crate) listing: Cell<Listing>,
+    /// True if the outermost object has none of the properties that some type has asked for.
+    pub(crate) has_unmatched_object: Cell<bool>,
 }
 
 /// A text and its nodes. It is a quarter of the size of a [`Tape`], so a caller that moves this and
@@ -120,6 +122,7 @@ impl<'a> Scanned<'a> {
             mode: Cell::new(mode),
             has_tolerance: Cell::new(mode.is_tolerant()),
             listing: Cell::new(Listing::Optional),
+            has_unmatched_object: Cell::new(false),
         }
     }
 }

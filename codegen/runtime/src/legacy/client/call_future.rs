@@ -225,16 +225,20 @@ impl<R: Read, E: Read> Future for CallFuture<'_, R, E> {
 
     fn poll(mut self: Pin<&mut Self>, context: &mut Context<'_>) -> Poll<Self::Output> {
         let client = self.call.client;
-        self.call.poll(context).map(|outcome| decode(outcome, client.mode()))
+        self.call.poll(context).map(|outcome| decode(outcome, client.mode(), self.call.name))
     }
 }
 
 #[inline]
-pub(super) fn decode<R: Read, E: Read>(outcome: Outcome, mode: Mode) -> Result<R, CallError<E>> {
+pub(super) fn decode<R: Read, E: Read>(
+    outcome: Outcome,
+    mode: Mode,
+    name: CallName,
+) -> Result<R, CallError<E>> {
     let incoming = outcome?;
     match incoming.side {
-        Side::Response => Ok(incoming.read(mode)?),
-        Side::Problem => Err(CallError::Problem(incoming.read(mode)?)),
+        Side::Response => Ok(incoming.read(mode, name)?),
+        Side::Problem => Err(CallError::Problem(incoming.read(mode, name)?)),
     }
 }
 

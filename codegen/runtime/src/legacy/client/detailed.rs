@@ -58,7 +58,7 @@ impl<R: Read, E: Response + Read> Future for DetailedFuture<'_, R, E> {
             Ok(incoming) => Some(RawResponse::of_incoming(incoming)),
             Err(failure) => RawResponse::of_failure(failure),
         };
-        Poll::Ready(match decode(outcome, call.client.mode()) {
+        Poll::Ready(match decode(outcome, call.client.mode(), call.name) {
             Ok(value) => Ok(Reply::new(value, response)),
             Err(error) => {
                 let report = Report::new(call.client, call.name, response, history, idempotence);

@@ -1,7 +1,7 @@
 //! Server-sent events (WHATWG HTML, section 9.2).
 
 use super::buffer::{LineEnds, LineReader, MAX_LINE};
-use super::framing::{DONE, Fields, Framing};
+use super::framing::{DONE, Fields, Framing, Payload};
 use super::{Fine, Inner, Once, ReadItem, WithEnd, body, is_final};
 use crate::json::Encode;
 use crate::message::body::{Body, BodyError};
@@ -321,9 +321,13 @@ impl<T> Reading<T> {
         let data = block.data?;
         let data = data.strip_suffix('\n').unwrap_or(&data);
         let meter = self.lines.meter();
-        let Some(read) = self.framing.read(block.name.as_deref(), data, self.read, meter) else {
-            self.position.lock().is_done = true;
-            return None;
+        let read = match self.framing.read(block.name.as_deref(), data, &self.read, meter) {
+            Payload::Item(read) => read,
+            Payload::Heartbeat => return None,
+            Payload::Done => {
+                self.position.lock().is_done = true;
+                return None;
+            }
         };
         let Block { id, name, retry, .. } = block;
         Some(read.map(|data| Event { id, name, retry, data }))
@@ -351,10 +355,10 @@ impl<T> Stream for Reading<T> {
             match event {
                 Some(event) => {
                     let event = event.map_err(|error| self.lines.blame(error));
-                    self.ended = event.as_ref().is_err_and(|error| is_final(error, self.read.1));
+                    self.ended = event.as_ref().is_err_and(|error| is_final(error, self.read.mode));
                     return Poll::Ready(Some(event));
                 }
-                None => self.ended = has_data,
+                None => self.ended = has_data && self.position.lock().is_done,
             }
         }
         self.ended = true;
@@ -380,8 +384,11 @@ mod tests {
         let body = Body::from(b": K\xf6ln\r\ndata: K\xf6ln\r\r".to_vec());
         let read: fn(crate::json::Value<'_>) -> Option<String> =
             <String as crate::json::Decode>::decode;
-        let mut events =
-            Events::read(body, Framing::json().plain(), (read, crate::json::Mode::Response));
+        let mut events = Events::read(
+            body,
+            Framing::json().plain(),
+            ReadItem { read, mode: crate::json::Mode::Response, call: None },
+        );
         let polled =
             Pin::new(&mut events).poll_next(&mut Context::from_waker(std::task::Waker::noop()));
         assert!(matches!(polled, Poll::Ready(Some(Ok(event))) if event.data == "K\u{fffd}ln"));
@@ -392,8 +399,11 @@ mod tests {
         let body = Body::from(b"id: 7\nretry: 250\ndata: a\n".to_vec());
         let read: fn(crate::json::Value<'_>) -> Option<String> =
             <String as crate::json::Decode>::decode;
-        let mut events =
-            Events::read(body, Framing::json().plain(), (read, crate::json::Mode::Response));
+        let mut events = Events::read(
+            body,
+            Framing::json().plain(),
+            ReadItem { read, mode: crate::json::Mode::Response, call: None },
+        );
         let polled =
             Pin::new(&mut events).poll_next(&mut Context::from_waker(std::task::Waker::noop()));
 

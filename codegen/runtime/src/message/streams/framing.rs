@@ -1,8 +1,9 @@
 //! Converts between values and the fields `event` and `data` of server-sent events.
 
-use super::{ReadItem, json, read_item};
+use super::item::ListOf;
+use super::{ReadItem, json};
 use crate::json::decoding::meter::AnyMeter;
-use crate::json::{Encode, Mode, Value, Writer, encode};
+use crate::json::{Encode, Kind, Mode, Value, Writer, encode};
 use crate::message::body::BodyError;
 use crate::message::draft::Direction;
 use crate::types::named_event::{DataOf, NamedEvent, decode_event, kind};
@@ -15,17 +16,31 @@ const UNNAMED: &str = "message";
 
 /// The way in which a contract puts values into events. By default, the data is JSON and the name
 /// has no meaning.
+#[expect(clippy::struct_excessive_bools, reason = "they are independent calls in generated code")]
 pub struct Framing<T> {
     /// True if the data is text. With `by_name`, this only applies to events without a name.
     is_plain: bool,
+    /// True if a client removes the quotes from text that is a JSON string.
+    is_quoted: bool,
+    is_wrapper: bool,
     pub(super) ends_with_done: bool,
+    pub(crate) list: Option<ListOf>,
     by_name: Option<ByName<T>>,
 }
 
 /// The functions for a `T` that implements [`NamedEvent`].
 struct ByName<T> {
-    read: fn(&str, &str, Mode, AnyMeter<'_>) -> Result<T, BodyError>,
+    read: fn(&str, &str, &ReadItem<T>, AnyMeter<'_>) -> Result<T, BodyError>,
     write: fn(&T, Direction) -> Result<Fields, BodyError>,
+}
+
+/// The meaning of a received event's data.
+pub(super) enum Payload<T> {
+    Item(Result<T, BodyError>),
+    /// The event only keeps the connection open, or sets the ID.
+    Heartbeat,
+    /// The stream is complete.
+    Done,
 }
 
 /// The fields of an event that is about to be sent.
@@ -37,13 +52,52 @@ pub(super) struct Fields {
 impl<T> Framing<T> {
     /// The data of all events is JSON.
     pub fn json() -> Self {
-        Self { is_plain: false, ends_with_done: false, by_name: None }
+        Self {
+            is_plain: false,
+            is_quoted: false,
+            is_wrapper: false,
+            ends_with_done: false,
+            list: None,
+            by_name: None,
+        }
     }
 
     /// The data of all events is a string, which is sent without the quotes of JSON.
     #[must_use]
     pub fn plain(self) -> Self {
         Self { is_plain: true, ..self }
+    }
+
+    /// The contract describes the plain strings as JSON. Servers still send them without quotes,
+    /// which deployed clients expect.
+    #[must_use]
+    pub fn quoted(self) -> Self {
+        Self { is_quoted: true, ..self }
+    }
+
+    /// `T` has the fields of a whole event. Conversions don't apply, since they would let the
+    /// data's own `id` pass for the event's, and drop the rest.
+    #[must_use]
+    pub fn wrapper(self) -> Self {
+        Self { is_wrapper: true, ..self }
+    }
+
+    /// `T` is a list, and a tolerant client also accepts one of its items.
+    #[must_use]
+    pub fn list(self) -> Self {
+        Self { list: Some(ListOf::Others), ..self }
+    }
+
+    /// Like [`list`](Self::list), for strings, which an event may have without quotes.
+    #[must_use]
+    pub fn list_of_strings(self) -> Self {
+        Self { list: Some(ListOf::Strings), ..self }
+    }
+
+    /// Like [`list`](Self::list), for items that are lists themselves.
+    #[must_use]
+    pub fn list_of_lists(self) -> Self {
+        Self { list: Some(ListOf::Lists), ..self }
     }
 
     /// The stream ends with the data `[DONE]`.
@@ -66,24 +120,50 @@ impl<T> Framing<T> {
         }
     }
 
-    /// Returns `None` for the event that ends the stream.
     pub(super) fn read(
         &self,
         name: Option<&str>,
         data: &str,
-        read: ReadItem<T>,
+        read: &ReadItem<T>,
         meter: AnyMeter<'_>,
-    ) -> Option<Result<T, BodyError>> {
-        let name = name.filter(|name| !name.is_empty()).unwrap_or(UNNAMED);
+    ) -> Payload<T> {
+        let sent_name = name.filter(|name| !name.is_empty());
+        let name = sent_name.unwrap_or(UNNAMED);
         let can_end =
             (self.ends_with_done || !self.is_plain) && (self.by_name.is_none() || name == UNNAMED);
         if can_end && data.trim() == DONE {
-            return None;
+            return Payload::Done;
         }
-        Some(match &self.by_name {
-            Some(by_name) => (by_name.read)(name, data, read.1, meter),
-            None => read_data(data, self.is_plain, read, meter),
-        })
+
+        let item = if let Some(by_name) = &self.by_name {
+            (by_name.read)(name, data, read, meter)
+        } else if self.is_wrapper && read.mode == Mode::Converting {
+            ReadItem { mode: Mode::Tolerant, ..*read }.decode(data.as_bytes(), meter)
+        } else {
+            let is_json =
+                self.is_quoted && read.call.is_some() && kind_of(data) == Some(Kind::String);
+            read_data(data, self.is_plain && !is_json, read, meter)
+        };
+        let item = item.or_else(|error| self.read_as_list(data, read, meter).unwrap_or(Err(error)));
+
+        let may_be_heartbeat = read.mode == Mode::Converting && !self.is_plain;
+        if item.is_err() && may_be_heartbeat && sent_name.is_none() && data.trim().is_empty() {
+            return Payload::Heartbeat;
+        }
+        Payload::Item(item)
+    }
+
+    fn read_as_list(
+        &self,
+        data: &str,
+        read: &ReadItem<T>,
+        meter: AnyMeter<'_>,
+    ) -> Option<Result<T, BodyError>> {
+        let list = self.list?;
+        if list == ListOf::Strings && !matches!(kind_of(data), Some(Kind::String | Kind::Array)) {
+            return read.decode_as_list(&encode(data), list, meter);
+        }
+        read.decode_as_list(data.as_bytes(), list, meter)
     }
 
     /// `name` is the one that the handler has given the event. The name of a variant replaces it.
@@ -103,17 +183,18 @@ impl<T> Framing<T> {
     }
 }
 
+/// The type of the JSON value that the data is, if it's one.
+fn kind_of(data: &str) -> Option<Kind> {
+    Mode::Response.tape(data.as_bytes()).ok().map(|tape| Value::root(&tape).kind())
+}
+
 fn read_data<T>(
     data: &str,
     is_text: bool,
-    read: ReadItem<T>,
+    read: &ReadItem<T>,
     meter: AnyMeter<'_>,
 ) -> Result<T, BodyError> {
-    if is_text {
-        read_item(&encode(data), read, meter)
-    } else {
-        read_item(data.as_bytes(), read, meter)
-    }
+    if is_text { read.decode(&encode(data), meter) } else { read.decode(data.as_bytes(), meter) }
 }
 
 fn write_data(
@@ -128,15 +209,15 @@ fn write_data(
 fn read_named<T: NamedEvent>(
     name: &str,
     data: &str,
-    mode: Mode,
+    read: &ReadItem<T>,
     meter: AnyMeter<'_>,
 ) -> Result<T, BodyError> {
     if let Some(kind) = kind::<T>(name) {
-        return read_data(data, kind.is_text, (kind.read, mode), meter);
+        return read_data(data, kind.is_text, &ReadItem { read: kind.read, ..*read }, meter);
     }
     // The decoder of the enum keeps the event, or reports the names that are allowed.
-    let read: fn(Value<'_>) -> Option<T> = decode_event::<T>;
-    read_item(&encode(&UnlistedEvent { name, data }), (read, mode), meter)
+    ReadItem { read: decode_event::<T>, ..*read }
+        .decode(&encode(&UnlistedEvent { name, data }), meter)
 }
 
 fn write_named<T: NamedEvent>(event: &T, direction: Direction) -> Result<Fields, BodyError> {

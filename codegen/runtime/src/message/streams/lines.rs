@@ -2,8 +2,9 @@
 //! separator.
 
 use super::buffer::RECORD_SEPARATOR;
+use super::item::ListOf;
 use super::texts::TextReader;
-use super::{Fine, Once, ReadItem, body, is_final, json, read_item};
+use super::{Fine, Once, ReadItem, body, is_final, json};
 use crate::json::Encode;
 use crate::message::body::{Body, BodyError};
 use crate::message::charset;
@@ -33,8 +34,8 @@ impl<T: Send + 'static> Lines<T> {
 }
 
 impl<T: 'static> Lines<T> {
-    pub(crate) fn read(body: Body, read: ReadItem<T>) -> Self {
-        Self(Once::new(Reading { texts: TextReader::new(body), read, ended: false }))
+    pub(crate) fn read(body: Body, list: Option<ListOf>, read: ReadItem<T>) -> Self {
+        Self(Once::new(Reading { texts: TextReader::new(body), list, read, ended: false }))
     }
 }
 
@@ -65,8 +66,19 @@ impl<T> Stream for Lines<T> {
 
 struct Reading<T> {
     texts: TextReader,
+    list: Option<ListOf>,
     read: ReadItem<T>,
     ended: bool,
+}
+
+impl<T> Reading<T> {
+    fn decode(&self, json: &[u8]) -> Result<T, BodyError> {
+        let meter = self.texts.lines.meter();
+        self.read.decode(json, meter).or_else(|error| {
+            let as_list = self.list.and_then(|list| self.read.decode_as_list(json, list, meter));
+            as_list.unwrap_or(Err(error))
+        })
+    }
 }
 
 impl<T> Stream for Reading<T> {
@@ -78,12 +90,10 @@ impl<T> Stream for Reading<T> {
             match text {
                 Ok(text) if text.trim_ascii().is_empty() => self.texts.lines.end_item(),
                 text => {
-                    let meter = self.texts.lines.meter();
-                    let value =
-                        text.and_then(|text| read_item(text.trim_ascii(), self.read, meter));
+                    let value = text.and_then(|text| self.decode(text.trim_ascii()));
                     self.texts.lines.end_item();
                     let value = value.map_err(|error| self.texts.lines.blame(error));
-                    self.ended = value.as_ref().is_err_and(|error| is_final(error, self.read.1));
+                    self.ended = value.as_ref().is_err_and(|error| is_final(error, self.read.mode));
                     return Poll::Ready(Some(value));
                 }
             }
@@ -119,7 +129,8 @@ mod tests {
     fn items(body: Body) -> Vec<String> {
         let read: fn(crate::json::Value<'_>) -> Option<crate::json::Json> =
             <crate::json::Json as crate::json::Decode>::decode;
-        let mut lines = Lines::read(body, (read, Mode::Response));
+        let mut lines =
+            Lines::read(body, None, ReadItem { read, mode: Mode::Response, call: None });
         let mut items = Vec::new();
         while let Poll::Ready(Some(item)) =
             Pin::new(&mut lines).poll_next(&mut Context::from_waker(Waker::noop()))

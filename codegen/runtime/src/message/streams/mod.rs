@@ -3,6 +3,7 @@
 mod buffer;
 mod events;
 mod framing;
+mod item;
 mod lines;
 #[cfg(feature = "server")]
 mod relay;
@@ -10,11 +11,11 @@ mod texts;
 
 pub use events::{Event, Events};
 pub use framing::Framing;
+pub(crate) use item::ReadItem;
 pub use lines::Lines;
 
-use crate::json::decoding::meter::AnyMeter;
 use crate::json::encoding::written;
-use crate::json::{DecodeError, Encode, Mode, Value};
+use crate::json::{Encode, Mode};
 use crate::message::body::{Body, BodyError};
 use crate::message::draft::Direction;
 use futures_core::Stream;
@@ -22,26 +23,6 @@ use std::fmt;
 use std::pin::Pin;
 use std::sync::{Mutex, PoisonError};
 use std::task::{Context, Poll, ready};
-
-/// Decodes an item of a stream.
-type ReadItem<T> = (fn(Value<'_>) -> Option<T>, Mode);
-
-/// For an invalid item of a response, this also finds out whether tolerance would help.
-fn read_item<T>(
-    json: &[u8],
-    (read, mode): ReadItem<T>,
-    meter: AnyMeter<'_>,
-) -> Result<T, BodyError> {
-    mode.read_metered(json, read, meter).map_err(|mut error| {
-        if let (Mode::Response | Mode::Tolerant, DecodeError::Invalid(invalid)) = (mode, &mut error)
-        {
-            invalid.name_arrived_types(json);
-            invalid.is_tolerable =
-                mode == Mode::Response && Mode::Trial.read_metered(json, read, meter).is_ok();
-        }
-        BodyError::Decode(error)
-    })
-}
 
 /// Returns true if reading ends with this error. Only a client may skip an item that violates the
 /// contract.

@@ -20,7 +20,7 @@ macro_rules! __rule {
     ($presence:ident $type:ty; xml($media:literal, $document:expr $(,)?)) => { $crate::__rule!(@ $presence $media $crate::message::Format::Xml($document)) };
     ($presence:ident $type:ty; text($media:literal) $(.$how:ident())*) => { $crate::__rule!(@ $presence $media $crate::message::Format::text()$(.$how())*) };
     ($presence:ident $type:ty; bytes($media:literal)) => { $crate::__rule!(@ $presence $media $crate::message::Format::Bytes) };
-    ($presence:ident $type:ty; lines($media:literal)) => { $crate::__rule!(@ $presence $media $crate::message::Format::Lines) };
+    ($presence:ident $type:ty; lines($media:literal) $(.$how:ident())*) => { $crate::__rule!(@ $presence $media $crate::message::Format::Lines) };
     ($presence:ident $type:ty; empty($media:literal)) => { $crate::__rule!(@ $presence $media $crate::message::Format::Empty) };
     ($presence:ident $type:ty; events($media:literal)) => { $crate::__rule!(@ $presence $media $crate::message::Format::Events { plain: false }) };
     ($presence:ident $type:ty; events($media:literal).plain()) => { $crate::__rule!(@ $presence $media $crate::message::Format::Events { plain: true }) };
@@ -51,7 +51,7 @@ macro_rules! __media {
     ($($type:ty)?; xml($media:literal, $document:expr $(,)?)) => { $crate::message::Media::new($media, $crate::message::Format::Xml($document)) };
     ($($type:ty)?; text($media:literal) $(.$how:ident())*) => { $crate::message::Media::new($media, $crate::message::Format::text()$(.$how())*) };
     ($($type:ty)?; bytes($media:literal)) => { $crate::message::Media::new($media, $crate::message::Format::Bytes) };
-    ($($type:ty)?; lines($media:literal)) => { $crate::message::Media::new($media, $crate::message::Format::Lines) };
+    ($($type:ty)?; lines($media:literal) $(.$how:ident())*) => { $crate::message::Media::new($media, $crate::message::Format::Lines) };
     ($($type:ty)?; empty($media:literal)) => { $crate::message::Media::new($media, $crate::message::Format::Empty) };
     ($($type:ty)?; events($media:literal)) => { $crate::message::Media::new($media, $crate::message::Format::Events { plain: false }) };
     ($($type:ty)?; events($media:literal).plain()) => { $crate::message::Media::new($media, $crate::message::Format::Events { plain: true }) };
@@ -75,6 +75,9 @@ macro_rules! __read {
     ($r:ident $presence:ident; text $at:tt $(.$how:ident())*; $read:ident $(($($arg:tt)*))?) => { $crate::__read!(@ $r content $read $(($($arg)*))?) };
     ($r:ident $presence:ident; bytes $at:tt;) => { $r.bytes() };
     ($r:ident $presence:ident; lines $at:tt; $read:ident $(($($arg:tt)*))?) => { $r.lines(|value| value.$read($($($arg)*)?)) };
+    ($r:ident $presence:ident; lines $at:tt $(.$how:ident())+; $read:ident $(($($arg:tt)*))?) => {
+        $r.framed_lines(&$crate::message::Framing::json()$(.$how())+, |value| value.$read($($($arg)*)?))
+    };
     ($r:ident $presence:ident; events $at:tt; $read:ident $(($($arg:tt)*))?) => { $r.events(false, |value| value.$read($($($arg)*)?)) };
     ($r:ident $presence:ident; events $at:tt.plain(); $read:ident $(($($arg:tt)*))?) => { $r.events(true, |value| value.$read($($($arg)*)?)) };
     ($r:ident $presence:ident; events $at:tt $(.$how:ident())+; $read:ident $(($($arg:tt)*))?) => {
@@ -126,7 +129,7 @@ macro_rules! __write {
     ($w:ident required; xml($media:literal, $document:expr $(,)?); $value:expr) => { $w.xml($media, const { $document }, $value) };
     ($w:ident required; text($media:literal) $(.$how:ident())*; $value:expr) => { $w.text($media, $value) };
     ($w:ident required; bytes($media:literal); $value:expr) => { $w.bytes($media, $value) };
-    ($w:ident required; lines($media:literal); $value:expr) => { $w.lines($media, $value) };
+    ($w:ident required; lines($media:literal) $(.$how:ident())*; $value:expr) => { $w.lines($media, $value) };
     ($w:ident required; events($media:literal); $value:expr) => { $w.events($media, false, $value) };
     ($w:ident required; events($media:literal).plain(); $value:expr) => { $w.events($media, true, $value) };
     ($w:ident required; events($media:literal) $(.$how:ident())+; $value:expr) => {

@@ -300,6 +300,9 @@ macro_rules! __take {
             None => return None,
         }
     };
+    (with_or_empty $slot:ident) => {
+        $crate::__take!(with $slot)
+    };
     ($read:ident $slot:ident) => {
         $slot
     };

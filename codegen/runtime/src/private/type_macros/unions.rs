@@ -233,7 +233,9 @@ macro_rules! __read_union {
     }};
     ($value:ident $schema:ident $rule:ident $variants:ident [$selector:expr]) => {{
         let variants: &[$crate::__private::ReadVariant<'_, _>] = $variants;
-        $value.selected_or($selector, variants, || $value.untagged($schema, $rule, variants))
+        let selector = $selector;
+        let by_trying = || $value.untagged_by(Some(selector), $schema, $rule, variants);
+        $value.selected_or(selector, variants, by_trying)
     }};
     ($value:ident $schema:ident $rule:ident $variants:ident [] $other:expr) => {
         $value.open_union(

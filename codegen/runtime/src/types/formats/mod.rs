@@ -8,6 +8,7 @@ mod date_time;
 mod decimal;
 mod duration;
 mod external;
+mod numeric_times;
 mod spellings;
 mod uri;
 
@@ -75,7 +76,10 @@ macro_rules! string_traits {
             fn decode(value: crate::json::Value<'_>) -> Option<Self> {
                 let parse: fn(&str) -> Option<Self> = $parse;
                 let parse_tolerantly: fn(&str) -> Option<Self> = $parse_tolerantly;
-                let text = value.str()?;
+                let text = match value.plain() {
+                    Some(text) => std::borrow::Cow::Borrowed(text),
+                    None => value.str_or_numeric_time($format)?,
+                };
                 parse(&text).or_else(|| value.respelled($format, || parse_tolerantly(&text)))
             }
         }

@@ -61,6 +61,8 @@ impl Value<'_> {
         self,
         check: fn(Self) -> Option<C>,
     ) -> Option<T> {
+        // The type gets the JSON as it was sent, so the check must not convert any of it.
+        let _level = self.descend()?;
         check(self)?;
         self.converted(serde_json::from_str(self.tape.raw(self.node)).ok())
     }

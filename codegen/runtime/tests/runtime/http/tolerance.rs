@@ -114,9 +114,13 @@ async fn a_problem_is_found_after_a_byte_order_mark() {
 
 #[tokio::test]
 async fn the_advice_is_only_given_if_the_whole_response_is_tolerable() {
-    for (body, is_tolerable) in
-        [(r#"{"text":"a"}"#, true), (r#"{"text":7}"#, false), ("{", false), ("", false)]
-    {
+    for (body, is_tolerable) in [
+        (r#"{"text":"a"}"#, true),
+        (r#"{"text":7}"#, true),
+        (r#"{"text":[]}"#, false),
+        ("{", false),
+        ("", false),
+    ] {
         let reply = Reply {
             status: 200,
             headers: &[("x-request-id", "a"), ("content-length", "100")],

@@ -42,6 +42,8 @@ pub struct Members<'t> {
     /// The keys that were read before that run.
     earlier: KeySet,
     index: Option<Box<Index>>,
+    /// A missing list that was read as empty. Any undeclared property may be its new name.
+    omitted: Option<&'static str>,
 }
 
 impl<'t> Value<'t> {
@@ -51,6 +53,15 @@ impl<'t> Value<'t> {
             return self.unusual_object();
         }
         Members::new(self, self.tape.end(self.node))
+    }
+
+    /// Returns true if decoding has kept nothing of a whole body or event, because it's a nonempty
+    /// object with none of the properties that its type declares.
+    #[cfg(any(feature = "client", feature = "server"))]
+    #[inline]
+    pub(crate) fn is_foreign(self) -> bool {
+        // In a union, the flag may come from a variant that wasn't chosen.
+        self.tape.has_unmatched_object.get() && self.tape.notes.lost() as usize == self.nodes() - 1
     }
 
     /// A value of another type, one that is too deep for the stack, or a variant whose
@@ -93,6 +104,7 @@ impl<'t> Members<'t> {
             run_start: 0,
             earlier: KeySet::default(),
             index: None,
+            omitted: None,
         }
     }
 
@@ -219,6 +231,32 @@ impl<'t> Members<'t> {
         found.filter(|value| !value.is_null())
     }
 
+    /// A required list or map, decoded by `read`. A tolerant client reads a missing one as empty,
+    /// unless the object has undeclared properties or reports a failure.
+    pub fn with_or_empty<T>(
+        &mut self,
+        name: &'static str,
+        read: fn(Value<'_>) -> Option<T>,
+    ) -> Option<T> {
+        if let Some(value) = self.take(name) {
+            return read(value);
+        }
+
+        let empty = if self.end == 0 { None } else { self.object.omitted(name, read) };
+        match empty {
+            Some(_) => self.omitted = Some(name),
+            None => self.note_missing(name),
+        }
+        empty
+    }
+
+    /// Records that a list is missing after all, since the object has undeclared properties.
+    fn refuse_omitted(&self) {
+        if let Some(name) = self.omitted {
+            self.note_missing(name);
+        }
+    }
+
     /// Checks a constant property. Returns `false` if decoding can stop.
     pub fn pinned(&mut self, name: &'static str, pin: impl Into<Pin>) -> bool {
         let pinned = self.require(name).is_some_and(|value| pin.into().holds_as_tag(value));
@@ -264,6 +302,12 @@ impl<'t> Members<'t> {
     #[inline(never)]
     fn look_over(&self, open: bool) {
         let tape = self.object.tape;
+        self.refuse_omitted();
+        // Node 1 is the item in a list of one. Only a declared property starts a search.
+        if self.object.node <= 1 && self.count > 0 && self.those(true).next().is_none() {
+            tape.has_unmatched_object.set(true);
+        }
+
         let mut seen = self.names_if_repeated();
         for key in self.those(false) {
             self.object.drop_property(key);
@@ -300,6 +344,7 @@ impl<'t> Members<'t> {
         if self.is_all_read() {
             return rest;
         }
+        self.refuse_omitted();
         let mut seen = self.names_if_repeated();
         for key in self.those(false) {
             tape.notes.count_undeclared(1);

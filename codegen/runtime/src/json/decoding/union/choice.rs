@@ -97,6 +97,9 @@ impl<'t> Value<'t> {
         let outline = union.outline();
         let search = Search { union, outline, is_second_look: false, excluded: None };
         let mut chosen = self.search(&search)?;
+        if let Some(preferred) = outline.preferred {
+            chosen = self.break_tie(preferred.into(), chosen, &search)?;
+        }
         if outline.is_open && self.may_have_other_tag(&chosen, union) {
             chosen = self.search_by_tags(chosen, &search)?;
         }
@@ -127,6 +130,26 @@ impl<'t> Value<'t> {
         let best = || self.best_match(search);
         self.tracking_for(rule, || self.listed_first(|| self.exact_first(best)))
             .ok_or(Mismatch::NoVariant)
+    }
+
+    /// Chooses the preferred variant instead, if it declares at least as much of the value.
+    #[cold]
+    fn break_tie(
+        self,
+        preferred: usize,
+        chosen: Choice,
+        search: &Search<'_, 't>,
+    ) -> Result<Choice, Mismatch> {
+        if chosen.first.variant == preferred {
+            return Ok(chosen);
+        }
+
+        let others = (0..search.outline.variants).filter(|other| *other != preferred).collect();
+        let alone = Search { excluded: Some(&others), ..*search };
+        match self.search(&Search { is_second_look: true, ..alone }) {
+            Ok(rival) if rival.rank() <= chosen.rank() => self.search(&alone),
+            _ => Ok(chosen),
+        }
     }
 
     /// Returns true if the choice needed unlisted values, or has dropped all properties.

@@ -81,6 +81,17 @@ impl Selector {
     pub(crate) fn variant_for(self, found: Value<'_>) -> Option<usize> {
         self.values.iter().position(|values| values.iter().any(|text| found.is_tag_value(text)))
     }
+
+    /// In a response, returns the only variant whose value differs from the object's discriminator
+    /// just by letter case.
+    fn namesake(self, object: Value<'_>) -> Option<u16> {
+        let is_response = !object.tape.mode.get().is_for_requests();
+        let found = object.get(self.property).filter(|_| is_response)?.plain()?.to_lowercase();
+        let is_named = |values: &[&str]| values.iter().any(|text| text.to_lowercase() == found);
+        let mut named = (0..).zip(self.values).filter(|(_, values)| is_named(values));
+        let (variant, _) = named.next()?;
+        named.next().is_none().then_some(variant)
+    }
 }
 
 /// What a [`Selector`] tells about a value.

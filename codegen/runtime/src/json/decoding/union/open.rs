@@ -85,7 +85,7 @@ impl<'t> Value<'t> {
     where
         T: Clone + 'static,
     {
-        let by_trying = || self.untagged(schema, rule, union);
+        let by_trying = || self.untagged_by(union.selector, schema, rule, union);
         let Some(selector) = union.selector else { return by_trying() };
         let step = match self.selection(selector, union.variants.len()) {
             Selection::Variant(_) => self.known_variant(),

@@ -22,6 +22,8 @@ pub(super) struct Outline {
     pub(super) rule: Rule,
     pub(super) variants: usize,
     pub(super) is_open: bool,
+    /// The variant that wins a tie.
+    pub(super) preferred: Option<u16>,
 }
 
 /// A union of any type, with room for the variant that was read last and for the result.
@@ -61,6 +63,7 @@ pub(super) trait UnionWithPlaceholders<'t>: Union<'t> {
 pub(super) struct Slots<'v, T, V: ?Sized> {
     rule: UnionRule<T>,
     variants: &'v V,
+    preferred: Option<u16>,
     latest: Cell<Option<T>>,
     result: Cell<Option<T>>,
 }
@@ -68,7 +71,13 @@ pub(super) struct Slots<'v, T, V: ?Sized> {
 impl<'v, T, V: ?Sized> Slots<'v, T, V> {
     #[inline]
     pub(super) fn new(rule: UnionRule<T>, variants: &'v V) -> Self {
-        Self { rule, variants, latest: Cell::new(None), result: Cell::new(None) }
+        Self { rule, variants, preferred: None, latest: Cell::new(None), result: Cell::new(None) }
+    }
+
+    #[inline]
+    pub(super) fn preferring(mut self, variant: Option<u16>) -> Self {
+        self.preferred = variant;
+        self
     }
 
     #[inline]
@@ -96,6 +105,7 @@ impl<'t, T, V: Variants<'t, T> + ?Sized> Union<'t> for Slots<'_, T, V> {
             rule,
             variants: self.variants.count(),
             is_open: self.variants.unrecognized().is_some(),
+            preferred: self.preferred,
         }
     }
 

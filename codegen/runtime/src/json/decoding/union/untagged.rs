@@ -1,11 +1,11 @@
 //! The schemas that can be applied to a value many times: unions without a discriminator, and
 //! asserted types.
 
-use super::ReadVariant;
 use super::cache::{Purpose, Verdict};
 use super::choice::Choice;
 use super::slots::{Slots, Union, UnionWithPlaceholders};
 use super::visit::SchemaId;
+use super::{ReadVariant, Selector};
 use crate::json::{Json, Value, error_text};
 
 /// Which of the matching variants hold a value.
@@ -68,7 +68,26 @@ impl<'t> Value<'t> {
         T: Clone + 'static,
         V: Variants<'t, T> + ?Sized,
     {
-        let slots = Slots::new(rule, variants);
+        self.untagged_by(None, schema, rule, variants)
+    }
+
+    /// Like [`untagged`](Self::untagged), after `selector` has selected no variant. Its value may
+    /// still break a tie.
+    #[doc(hidden)]
+    #[inline]
+    pub fn untagged_by<T, V>(
+        self,
+        selector: Option<Selector>,
+        schema: SchemaId,
+        rule: UnionRule<T>,
+        variants: &V,
+    ) -> Option<T>
+    where
+        T: Clone + 'static,
+        V: Variants<'t, T> + ?Sized,
+    {
+        let namesake = selector.and_then(|selector| selector.namesake(self));
+        let slots = Slots::new(rule, variants).preferring(namesake);
         self.try_variants(schema, &slots)?;
         slots.take_result()
     }

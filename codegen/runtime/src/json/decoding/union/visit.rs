@@ -44,6 +44,13 @@ impl Default for Visits {
     }
 }
 
+impl Visits {
+    /// Returns true while a [`Visit`] lasts.
+    pub(crate) fn is_open(&self) -> bool {
+        self.innermost.get().node != Frame::NONE.node
+    }
+}
+
 /// The application of a union or an asserted type to a value. It lasts until it is dropped.
 pub(super) struct Visit<'t> {
     value: Value<'t>,

@@ -57,7 +57,7 @@ impl Text {
     /// Reads a string that has escapes, is trimmed, or is invalid.
     #[inline(never)]
     fn read_unusual(&self, value: Value<'_>) -> Option<String> {
-        let mut text = value.str()?;
+        let mut text = if self.format.is_none() { value.str_or_digits() } else { value.str() }?;
         if self.trim {
             text = Cow::Owned(text.trim().to_owned());
         }

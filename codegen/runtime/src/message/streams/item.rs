@@ -1,0 +1,79 @@
+//! Decoding one event or line.
+
+use crate::json::decoding::meter::AnyMeter;
+use crate::json::{DecodeError, Kind, Mode, Value, error_text};
+use crate::message::body::BodyError;
+use crate::message::call_name::CallName;
+use std::cell::Cell;
+
+/// Decodes the items of a stream.
+pub(crate) struct ReadItem<T> {
+    pub(crate) read: fn(Value<'_>) -> Option<T>,
+    pub(crate) mode: Mode,
+    /// Set if the stream is the response to this call.
+    pub(crate) call: Option<CallName>,
+}
+
+/// The kind of list that a stream's schema describes. Many documents mean the whole stream by it,
+/// so that each event or line is one item of the list.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(crate) enum ListOf {
+    Strings,
+    Lists,
+    Others,
+}
+
+impl<T> ReadItem<T> {
+    /// Decodes a JSON text. If one in a response is invalid, this also finds out whether tolerance
+    /// would help.
+    pub(super) fn decode(&self, json: &[u8], meter: AnyMeter<'_>) -> Result<T, BodyError> {
+        let is_foreign = Cell::new(false);
+        let read = |value: Value<'_>| {
+            let item = (self.read)(value);
+            is_foreign.set(value.is_foreign());
+            item
+        };
+        let item = self.mode.read_metered(json, read, meter);
+        if is_foreign.get()
+            && item.is_ok()
+            && let Some(call) = self.call
+        {
+            call.warn_of_foreign_object();
+        }
+
+        item.map_err(|mut error| {
+            if let DecodeError::Invalid(invalid) = &mut error
+                && !self.mode.is_for_requests()
+            {
+                invalid.name_arrived_types(json);
+                invalid.is_tolerable = self.mode == Mode::Response
+                    && Mode::Trial.read_metered(json, read, meter).is_ok();
+            }
+            BodyError::Decode(error)
+        })
+    }
+
+    /// For a tolerant client, decodes a JSON text as the only item of a list. Returns `None` if it
+    /// can't be one.
+    #[cold]
+    pub(super) fn decode_as_list(
+        &self,
+        json: &[u8],
+        list: ListOf,
+        meter: AnyMeter<'_>,
+    ) -> Option<Result<T, BodyError>> {
+        let tape = self.mode.tape(json).ok().filter(|_| self.mode == Mode::Converting)?;
+        if Value::root(&tape).kind() == Kind::Array && list != ListOf::Lists {
+            return None;
+        }
+
+        let json = format!("[{}]", tape.raw(0));
+        let read = |list: Value<'_>| {
+            let found = (self.read)(list);
+            // An error in the stream must not become an item without properties.
+            let item = list.at(1);
+            if item.is_foreign() { item.shape(&error_text::FOREIGN) } else { found }
+        };
+        Some(self.mode.read_metered(json.as_bytes(), read, meter).map_err(BodyError::Decode))
+    }
+}

@@ -34,7 +34,8 @@ fn openapi() {
     construct("habits", "habits").sides(Sides::Client).tolerant().compile();
     construct("kennel", "kennel").compile();
     construct("keys", "keys").sides(Sides::Server).compile();
-    construct("misdescribed", "misdescribed").sides(Sides::Client).tolerant().compile();
+    let misdescribed = construct("misdescribed", "misdescribed").sides(Sides::Client).tolerant();
+    misdescribed.pages(PageRule::cursor("after", "/next").items("/items")).compile();
     construct("notations", "notations").compile();
     construct("notes", "notes").compile();
     construct("oauth", "invoices").compile();

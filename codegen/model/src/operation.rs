@@ -193,6 +193,9 @@ pub struct Media {
     /// True for an event stream whose schema lists the data `[DONE]` as its end. The type of the
     /// events excludes it.
     pub ends_with_done: bool,
+    /// True for an event stream of strings whose `contentMediaType` is JSON. Clients remove their
+    /// quotes, but servers don't add any.
+    pub has_quoted_strings: bool,
     /// True for a multipart body in which a server refuses undeclared parts.
     pub refuses_other_parts: bool,
 }

@@ -41,6 +41,9 @@ pub struct Choices {
     pub import: Option<Import>,
     /// The names that the type has unless files are merged. They become hidden aliases.
     pub former_names: Vec<String>,
+    /// True if a tolerant client reads the object's required lists and maps as empty if they're
+    /// missing.
+    pub may_omit_lists: bool,
 }
 
 /// A type in another generated crate.

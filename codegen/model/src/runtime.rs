@@ -64,6 +64,10 @@ capabilities! {
     ExactBounds = Release(0, 1, 9),
     /// `Serve::with_readiness`.
     Readiness = Release(0, 1, 9),
+    /// `Members::with_or_empty`.
+    OmittedLists = Release(0, 1, 11),
+    /// `Framing::quoted`, `Framing::wrapper`, and `Framing::list` with its variants.
+    StreamItems = Release(0, 1, 11),
 
     // The `counterpart-oidc` crate.
 

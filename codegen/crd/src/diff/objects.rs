@@ -89,6 +89,7 @@ fn operation(index: usize, object: Type, origin: &Origin) -> Operation {
             rust: "Json".to_owned(),
             content: Content::Json(object),
             ends_with_done: false,
+            has_quoted_strings: false,
             refuses_other_parts: false,
         }],
         json_form: None,

@@ -576,6 +576,19 @@ crate::code::codes! {
     ///   properties: { code: { enum: [not_found] } }
     /// ```
     VOCABULARY = "CP1555" "problem codes are not assigned to a status";
+    /// An event's `data` is described as a JSON string, so it should be sent as `"Hello"`. A
+    /// generated server and `mock` send `Hello`, which the clients of earlier releases expect.
+    /// Generated clients read both forms, but other clients may fail to parse the text.
+    ///
+    /// ```yaml
+    /// itemSchema:
+    ///   properties:
+    ///     data: { type: string, contentMediaType: application/json, contentSchema: { type: string } }
+    /// ```
+    ///
+    /// To send JSON, remove `contentSchema`. Each event is then a `Json`, such as
+    /// `Json::of("Hello")`. To keep sending text, remove `contentMediaType` too.
+    UNQUOTED_EVENTS = "CP1559" "event strings are sent without quotes";
 
     /// An operation requires a security scheme that `components.securitySchemes` does not define.
     /// The operation is skipped, since the server could not authenticate its callers.

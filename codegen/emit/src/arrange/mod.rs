@@ -21,6 +21,7 @@ pub(crate) mod former_names;
 mod listed_strings;
 pub(crate) mod loose_objects;
 mod nulls;
+mod omitted_lists;
 mod response_nulls;
 pub(crate) mod served;
 #[cfg(test)]
@@ -33,6 +34,7 @@ pub(crate) use listed_strings::lists_strings;
 
 use counterpart_model::Contract;
 use counterpart_model::interface::Difference;
+use counterpart_model::runtime::Capability;
 
 use crate::custom_types;
 use crate::extern_types::shared;
@@ -53,6 +55,9 @@ pub fn arranged(contract: &Contract, settings: &Settings, sides: Sides) -> Contr
     let mut contract = arrange_for(&chosen, interface, sides);
     if interface.has(Difference::LooseObjects) && settings.is_tolerant && !sides.server() {
         loose_objects::loosen(&mut contract);
+    }
+    if settings.is_tolerant && settings.runtime.has(Capability::OmittedLists) {
+        omitted_lists::allow(&mut contract.types);
     }
     former_names::add(&mut contract.types, &chosen.types, settings);
     shared::with_imports(contract, &settings.shared)

@@ -1,7 +1,7 @@
 //! Contents of bodies: the Rust type of a media type, and its declaration.
 
 use counterpart_model::runtime::Capability;
-use counterpart_model::{Content, Field, Kind, Media, RequestBody, Shape, Type};
+use counterpart_model::{Content, Definition, Field, Kind, Media, RequestBody, Shape, Type, Types};
 
 use super::parameter;
 use crate::context::scope::Scope;
@@ -109,7 +109,7 @@ pub(super) fn one_media_type(media: &Media, multipart: &str, scope: &mut Scope<'
         Content::EventStream(ty) => {
             (format!("events({wire}){}", framing(media, ty, scope)), Some(ty))
         }
-        Content::JsonLines(ty) => (format!("lines({wire})"), Some(ty)),
+        Content::JsonLines(ty) => (format!("lines({wire}){}", list_call(ty, scope)), Some(ty)),
         Content::Bytes => (format!("bytes({wire})"), None),
         Content::Multipart(_) => (format!("multipart({wire})"), None),
         Content::Empty => (format!("empty({wire})"), None),
@@ -133,8 +133,53 @@ fn framing(media: &Media, ty: &Type, scope: &Scope<'_>) -> String {
     let is_named =
         matches!(types.behind(ty), Type::Named(id) if is_of_events(&types.get(*id).shape));
     let is_text = matches!(types.behind(ty), Type::Text(_));
-    let calls = [(".plain()", is_text), (".named()", is_named), (".done()", media.ends_with_done)];
+    let is_quoted = is_text && media.has_quoted_strings && has_item_calls(scope);
+    let is_wrapper = describes_whole_events(types.behind(ty), types) && has_item_calls(scope);
+    let calls = [
+        (".plain()", is_text),
+        (".quoted()", is_quoted),
+        (".named()", is_named),
+        (".wrapper()", is_wrapper && !is_named),
+        (".done()", media.ends_with_done),
+        (list_call(ty, scope), true),
+    ];
     calls.into_iter().filter(|(_, applies)| *applies).map(|(call, _)| call).collect()
+}
+
+/// Returns true if the calls that only affect a client's items are needed and available.
+fn has_item_calls(scope: &Scope<'_>) -> bool {
+    scope.sides.client() && scope.runtime.has(Capability::StreamItems)
+}
+
+/// The call that lets a tolerant client read one item as a list of type `ty`, if that's a list.
+fn list_call(ty: &Type, scope: &Scope<'_>) -> &'static str {
+    let types = &scope.contract.types;
+    let Type::Array(array) = types.behind(ty) else { return "" };
+    match types.behind(&array.items) {
+        _ if !has_item_calls(scope) => "",
+        Type::Text(_) => ".list_of_strings()",
+        Type::Array(_) => ".list_of_lists()",
+        items if describes_whole_events(items, types) => "",
+        _ => ".list()",
+    }
+}
+
+/// Returns true if a type, or one of its variants, has the fields of an event. Decoding an event's
+/// data as that type would lose it.
+fn describes_whole_events(ty: &Type, types: &Types) -> bool {
+    const FIELDS: [&str; 6] = ["data", "id", "event", "name", "retry", "comment"];
+
+    let is_event = |ty: &Type| {
+        let members = types.definition_of(types.behind(ty)).map_or(&[][..], Definition::members);
+        let mut names = members.iter().map(|member| member.name.wire.as_str());
+        names.clone().any(|name| name == "data") && names.all(|name| FIELDS.contains(&name))
+    };
+    let variants = match types.definition_of(ty).map(|definition| &definition.shape) {
+        Some(Shape::Tagged(union)) => &union.variants,
+        Some(Shape::Untagged(union)) => &union.variants,
+        _ => return is_event(ty),
+    };
+    variants.iter().any(|variant| is_event(&variant.ty))
 }
 
 /// Numbers and booleans are written without quotes.

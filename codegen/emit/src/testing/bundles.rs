@@ -245,6 +245,7 @@ pub(crate) fn media(media_type: &str, rust: &str, content: Content) -> Media {
         rust: rust.to_owned(),
         content,
         ends_with_done: false,
+        has_quoted_strings: false,
         refuses_other_parts: false,
     }
 }

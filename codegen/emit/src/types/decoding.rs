@@ -116,6 +116,15 @@ pub(crate) fn decode_member(member: &Member, scope: &mut Scope<'_>) -> String {
     })
 }
 
+/// Like [`decode_member`], in an object that may omit its required lists and maps.
+pub(crate) fn decode_omissible_member(member: &Member, scope: &mut Scope<'_>) -> String {
+    let is_list = matches!(scope.contract.types.target(&member.ty), Type::Array(_) | Type::Map(_));
+    if is_list && member.presence == Presence::Required {
+        return decode_value(&member.ty, scope).with("_or_empty");
+    }
+    decode_member(member, scope)
+}
+
 /// Decodes the properties or items that have no declaration of their own.
 pub(crate) fn decode_rest(ty: &Type, scope: &mut Scope<'_>) -> String {
     if is_plain(ty, scope) {

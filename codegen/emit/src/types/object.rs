@@ -5,7 +5,7 @@ use counterpart_model::{Additional, Assertion, Definition, Member, Object, Prese
 
 use super::asserted::asserted;
 use super::building::{self, Settable};
-use super::decoding::{decode_member, decode_rest, length_limit};
+use super::decoding::{decode_member, decode_omissible_member, decode_rest, length_limit};
 use super::default::{pinned_value, typed_value};
 use super::limits::{default_value, with_limits};
 use super::named_arguments::{Kind, fields_struct};
@@ -41,8 +41,10 @@ pub(crate) fn declare_object(
         let max = length_limit(object.max_members, "usize::MAX");
         head = format!("{head}, members({min}, {max})");
     }
+    let decode =
+        if definition.choices.may_omit_lists { decode_omissible_member } else { decode_member };
     let mut entries: Vec<Entry> =
-        object.members.iter().map(|member| property(member, scope)).collect();
+        object.members.iter().map(|member| property_with(member, decode, scope)).collect();
     for (entry, member) in entries.iter_mut().zip(&object.members) {
         // A caller cannot leave out a required property of a request.
         let is_avoidable = !(entry.required && definition.direction.request);
@@ -131,8 +133,16 @@ fn assertions(definition: &Definition, object: &Object) -> Vec<Assertion> {
 
 /// Declares a field: `pub limit: Option<i32> = optional "limit" i32_if(1, 200) default i32 = 50`.
 pub(crate) fn property(member: &Member, scope: &mut Scope<'_>) -> Entry {
+    property_with(member, decode_member, scope)
+}
+
+fn property_with(
+    member: &Member,
+    decode: fn(&Member, &mut Scope<'_>) -> String,
+    scope: &mut Scope<'_>,
+) -> Entry {
     let ty = Declared::of_field(&member.ty, &member.presence, scope);
-    let decoding = decode_member(member, scope);
+    let decoding = decode(member, scope);
     let mut right = format!("{} {} {decoding}", presence(member, scope), string(&member.name.wire));
     if let Presence::Defaulted(value) = &member.presence
         && building::has_accessor(&member.name.rust, scope)

@@ -87,7 +87,15 @@ impl<'c> Builder<'c, '_> {
 
     /// Adds the media types of a request body, response or error.
     pub(super) fn media(&mut self, node: &mut Node, media: &'c [Media]) {
-        for Media { media_type, content, ends_with_done, refuses_other_parts, rust: _ } in media {
+        for media in media {
+            let Media {
+                media_type,
+                content,
+                ends_with_done,
+                refuses_other_parts,
+                rust: _,
+                has_quoted_strings: _,
+            } = media;
             let mut content =
                 Node { role: Role::Media(media_type.clone()), ..self.content(content) };
             if *ends_with_done {

@@ -107,6 +107,7 @@ fn content(sampler: &mut Sampler<'_>, media: &Media) -> Option<(String, String)>
                     rust: String::new(),
                     content: part.content.clone(),
                     ends_with_done: false,
+                    has_quoted_strings: false,
                     refuses_other_parts: false,
                 };
                 let name = &part.name.wire;

@@ -141,6 +141,7 @@ fn json_field(lowering: &Lowering<'_>, name: &str, ty: &Type, kind: Option<Kind>
         rust: "Json".to_owned(),
         content: Content::Json(ty.clone()),
         ends_with_done: false,
+        has_quoted_strings: false,
         refuses_other_parts: false,
     };
     Field {

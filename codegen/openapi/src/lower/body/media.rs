@@ -88,10 +88,19 @@ fn lower_each<'a>(
             let rust = pascal(&words(&essence.unwrap_or_default()));
             let ends_with_done = matches!(content, Content::EventStream(_))
                 && events::ends_with_done(lowering, node);
+            let has_quoted_strings = matches!(&content, Content::EventStream(ty)
+                if events::has_quoted_strings(lowering, &medium, ty));
             let refuses_other_parts = matches!(content, Content::Multipart(_))
                 && multipart::refuses_other_parts(lowering, &medium);
             let media_type = member.name.to_owned();
-            media.push(Media { media_type, rust, content, ends_with_done, refuses_other_parts });
+            media.push(Media {
+                media_type,
+                rust,
+                content,
+                ends_with_done,
+                has_quoted_strings,
+                refuses_other_parts,
+            });
         } else {
             skipped.push((member.name, node));
         }
@@ -326,6 +335,7 @@ pub(in super::super) fn of_parameter<'a>(
             rust: pascal(&words(&essence)),
             content,
             ends_with_done: false,
+            has_quoted_strings: false,
             refuses_other_parts: false,
         },
         ty,

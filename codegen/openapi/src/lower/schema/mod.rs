@@ -257,6 +257,11 @@ impl<'a> Schemas<'a> {
         self.types.target(ty)
     }
 
+    /// Resolves aliases, newtypes and `null`.
+    pub(crate) fn behind<'t>(&'t self, ty: &'t Type) -> &'t Type {
+        self.types.behind(ty)
+    }
+
     /// Returns all definitions.
     pub(crate) fn finish(mut self, diagnostics: &mut Diagnostics) -> FinishedSchemas<'a> {
         self.settle();

@@ -213,6 +213,7 @@ fn media(contract: &Contract, media: &Media) -> String {
                         rust: String::new(),
                         content: part.content.clone(),
                         ends_with_done: false,
+                        has_quoted_strings: false,
                         refuses_other_parts: false,
                     };
                     let repeated = if part.repeated { " repeated" } else { "" };

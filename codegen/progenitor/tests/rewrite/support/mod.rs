@@ -145,6 +145,7 @@ pub(crate) fn media(media_type: &str, content: Content) -> Media {
         rust: "Body".to_owned(),
         content,
         ends_with_done: false,
+        has_quoted_strings: false,
         refuses_other_parts: false,
     }
 }

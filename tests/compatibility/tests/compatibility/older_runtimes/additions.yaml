@@ -39,6 +39,22 @@ paths:
           multipart/form-data: *filter
       responses:
         '204': { description: Nothing matches. }
+  /items/changes:
+    get:
+      operationId: watchItems
+      tags: [items]
+      responses:
+        '200':
+          description: The changed items.
+          content:
+            application/json:
+              schema: { required: [ids], properties: { ids: { type: array, items: { type: string } } } }
+            application/jsonl:
+              schema: { type: array, items: { type: string } }
+            text/event-stream:
+              itemSchema:
+                properties:
+                  data: { contentMediaType: application/json, contentSchema: { type: string } }
 components:
   securitySchemes:
     user: { type: http, scheme: bearer }

@@ -18,7 +18,7 @@ use crate::sample::output;
 
 /// The arguments of `counterpart generate` for each crate, with paths relative to this package.
 const CRATES: [&str; 10] = [
-    "tests/compatibility/older_runtimes/additions.yaml --interface v4",
+    "tests/compatibility/older_runtimes/additions.yaml --interface v4 --tolerant",
     "tests/compatibility/older_runtimes/additions.proto --interface v4",
     "fixtures/6d36906d/programs/tracker.yaml --interface v4",
     "fixtures/29a69570/programs/orchard.yaml --interface v4 --sdk",

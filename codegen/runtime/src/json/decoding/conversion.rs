@@ -46,6 +46,11 @@ impl<'t> Value<'t> {
     /// Servers put a number in quotes so that it isn't rounded.
     #[inline]
     pub(super) fn unless_rounded<F: LowerExp + Into<f64> + Copy>(self, float: F) -> Option<F> {
+        if self.byte() == b'"' { self.unless_string_is_rounded(float) } else { Some(float) }
+    }
+
+    #[cold]
+    fn unless_string_is_rounded<F: LowerExp + Into<f64> + Copy>(self, float: F) -> Option<F> {
         let Some(digits) = self.plain().filter(|_| !self.tape.lax.get()) else {
             return Some(float);
         };

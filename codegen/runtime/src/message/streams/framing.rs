@@ -147,7 +147,8 @@ impl<T> Framing<T> {
         let item = item.or_else(|error| self.read_as_list(data, read, meter).unwrap_or(Err(error)));
 
         let may_be_heartbeat = read.mode == Mode::Converting && !self.is_plain;
-        if item.is_err() && may_be_heartbeat && sent_name.is_none() && data.trim().is_empty() {
+        if item.is_err() && may_be_heartbeat && sent_name.is_none() && data.trim_ascii().is_empty()
+        {
             return Payload::Heartbeat;
         }
         Payload::Item(item)

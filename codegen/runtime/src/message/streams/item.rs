@@ -24,8 +24,7 @@ pub(crate) enum ListOf {
 }
 
 impl<T> ReadItem<T> {
-    /// Decodes a JSON text. If one in a response is invalid, this also finds out whether tolerance
-    /// would help.
+    #[inline]
     pub(super) fn decode(&self, json: &[u8], meter: AnyMeter<'_>) -> Result<T, BodyError> {
         let is_foreign = Cell::new(false);
         let read = |value: Value<'_>| {
@@ -40,17 +39,20 @@ impl<T> ReadItem<T> {
         {
             call.warn_of_foreign_object();
         }
+        item.map_err(|error| self.explain(error, json, meter))
+    }
 
-        item.map_err(|mut error| {
-            if let DecodeError::Invalid(invalid) = &mut error
-                && !self.mode.is_for_requests()
-            {
-                invalid.name_arrived_types(json);
-                invalid.is_tolerable = self.mode == Mode::Response
-                    && Mode::Trial.read_metered(json, read, meter).is_ok();
-            }
-            BodyError::Decode(error)
-        })
+    /// For an invalid item of a response, this also finds out whether tolerance would help.
+    #[cold]
+    fn explain(&self, mut error: DecodeError, json: &[u8], meter: AnyMeter<'_>) -> BodyError {
+        if let DecodeError::Invalid(invalid) = &mut error
+            && !self.mode.is_for_requests()
+        {
+            invalid.name_arrived_types(json);
+            invalid.is_tolerable = self.mode == Mode::Response
+                && Mode::Trial.read_metered(json, self.read, meter).is_ok();
+        }
+        BodyError::Decode(error)
     }
 
     /// For a tolerant client, decodes a JSON text as the only item of a list. Returns `None` if it

@@ -233,15 +233,25 @@ impl<'t> Members<'t> {
 
     /// A required list or map, decoded by `read`. A tolerant client reads a missing one as empty,
     /// unless the object has undeclared properties or reports a failure.
+    #[inline]
     pub fn with_or_empty<T>(
         &mut self,
         name: &'static str,
         read: fn(Value<'_>) -> Option<T>,
     ) -> Option<T> {
-        if let Some(value) = self.take(name) {
-            return read(value);
+        match self.take(name) {
+            Some(value) => read(value),
+            None => self.empty_or_missing(name, read),
         }
+    }
 
+    #[cold]
+    #[inline(never)]
+    fn empty_or_missing<T>(
+        &mut self,
+        name: &'static str,
+        read: fn(Value<'_>) -> Option<T>,
+    ) -> Option<T> {
         let empty = if self.end == 0 { None } else { self.object.omitted(name, read) };
         match empty {
             Some(_) => self.omitted = Some(name),

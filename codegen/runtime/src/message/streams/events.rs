@@ -132,10 +132,11 @@ impl<T> Events<T> {
     /// With the `v3` interface, this happens automatically if the stream's schema lists `[DONE]`.
     ///
     /// If your handler forwards a stream from an OpenAI-compatible server, that stream may be cut
-    /// off before `[DONE]`. If you return its `Events` or pass them to
-    /// [`relay_events`](Self::relay_events), your server then omits `[DONE]` too, so the client can
-    /// tell that the stream is incomplete. Don't call this method on a forwarded stream, since it
-    /// sends `[DONE]` whenever the stream ends without an error.
+    /// off before `[DONE]`. If you return its `Events`, your server then omits `[DONE]` too, so the
+    /// client can tell that the stream is incomplete. [`relay_events`](Self::relay_events) only
+    /// does the same if the upstream's schema lists `[DONE]`, which an overlay can add. Don't call
+    /// this method on a forwarded stream, since it sends `[DONE]` whenever the stream ends without
+    /// an error.
     #[must_use]
     pub fn with_done(self) -> Self {
         Self { ending: Ending::Done, ..self }

@@ -19,6 +19,7 @@ counterpart_check::rules! {
     ALTERNATIVE_REMOVED = "security-alternative-removed", Breaks::CALLERS, "A security alternative was removed, and the others are unchanged.";
     NOW_PUBLIC = "security-removed", Breaks::IMPLEMENTATIONS, "An operation no longer requires credentials.";
     SCOPE_REQUIRED = "security-scope-required", Breaks::CALLERS, "A security alternative requires another scope.";
+    SCOPE_REPLACED = "security-scope-replaced", Breaks::CALLERS, "A security alternative requires a scope in place of another.";
     BORROWED_INPUT_ADDED = "borrowed-input-added", Breaks::IMPLEMENTATIONS, "Another crate's type gained a request property.";
     BORROWED_OUTPUT_ADDED = "borrowed-output-added", Breaks::IMPLEMENTATIONS, "Another crate's type gained a response property.";
     BORROWED_FIELD_ADDED = "borrowed-field-added", Breaks::IMPLEMENTATIONS, "Another crate's message gained a field.";
@@ -45,7 +46,8 @@ const ADVICE: &[(&[&str], Sides, &str)] = &[
     (&["security-removed"], Server, "anyone can now call it, so check that it's meant to be public"),
     (&["security-removed"], Client, "anyone can now call it, so check whether the client needs credentials"),
     (&["security-scope-required"], Server, "check that the authenticator verifies scopes, and that callers are granted them"),
-    (&["security-scope-required"], Client, "check the scopes of the client's credentials"),
+    (&["security-scope-replaced"], Server, "check who can now call it"),
+    (&["security-scope-required", "security-scope-replaced"], Client, "check the scopes of the client's credentials"),
     (&["security-tightened"], Server, "check that the authenticator verifies NAME"),
     (&["security-tightened"], Client, "check that the client sends NAME"),
     (&["security-alternative-removed"], Server, CHECK_CALLERS),

@@ -2,10 +2,10 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use counterpart_check::verdict::Change;
+use counterpart_check::verdict::{Change, Rule};
 use counterpart_model::{Contract, Operation, SchemeKind};
 
-use super::advice::{ALTERNATIVE_REMOVED, NOW_PUBLIC, SCOPE_REQUIRED};
+use super::advice::{ALTERNATIVE_REMOVED, NOW_PUBLIC, SCOPE_REPLACED, SCOPE_REQUIRED};
 use super::openapi::Operations;
 
 /// The kind and scopes of each scheme that an alternative requires, by its field in `Credentials`.
@@ -38,8 +38,8 @@ fn describe(mut change: Change, old: &[Alternative<'_>], new: &[Alternative<'_>]
     let is_public = |all: &[Alternative<'_>]| all.is_empty() || all.iter().any(BTreeMap::is_empty);
     if is_public(new) && !is_public(old) {
         change.rule = &NOW_PUBLIC;
-    } else if let Some(sentence) = added_scopes(old, new) {
-        (change.rule, change.sentence) = (&SCOPE_REQUIRED, sentence);
+    } else if let Some(described) = changed_scopes(old, new) {
+        (change.rule, change.sentence) = described;
     } else if change.rule.id == "security-tightened" {
         let changed = new.iter().filter(|one| !one.is_empty() && !old.contains(one));
         let choices: BTreeSet<String> = changed.map(|one| new_schemes(one, old)).collect();
@@ -66,11 +66,15 @@ fn alternatives<'c>(contract: &'c Contract, operation: &'c Operation) -> Vec<Alt
     all.collect()
 }
 
-/// Names the scopes that callers now need. Returns `None` unless each changed alternative has a new
-/// scope, and keeps its schemes.
-fn added_scopes(old: &[Alternative<'_>], new: &[Alternative<'_>]) -> Option<String> {
+/// Names the scopes that callers no longer need, and then those that they now need. Returns `None`
+/// unless each changed alternative has a new scope, and keeps its schemes.
+fn changed_scopes(
+    old: &[Alternative<'_>],
+    new: &[Alternative<'_>],
+) -> Option<(&'static Rule, String)> {
     let mut gone: Vec<_> = old.iter().filter(|one| !new.contains(one)).collect();
     let mut choices = BTreeSet::new();
+    let mut removed = BTreeSet::new();
     for after in new.iter().filter(|one| !old.contains(one)) {
         let is_alike = |other: &Alternative<'_>| other.keys().eq(after.keys());
         // Callers can avoid a scope if another alternative has the same schemes.
@@ -84,16 +88,25 @@ fn added_scopes(old: &[Alternative<'_>], new: &[Alternative<'_>]) -> Option<Stri
             if kind != old_kind {
                 return None;
             }
-            let added = scopes.difference(old_scopes);
-            needs.extend(added.map(|scope| format!("the `{scope}` scope for `{name}`")));
+            let words = |scope| format!("the `{scope}` scope for `{name}`");
+            needs.extend(scopes.difference(old_scopes).map(words));
+            removed.extend(old_scopes.difference(scopes).map(words));
         }
         if needs.is_empty() {
             return None;
         }
         choices.insert(needs.join(" and "));
     }
-    (gone.is_empty() && !choices.is_empty())
-        .then(|| format!("callers now need {}", Vec::from_iter(choices).join(", or ")))
+    if !gone.is_empty() || choices.is_empty() {
+        return None;
+    }
+
+    let added = Vec::from_iter(choices).join(", or ");
+    if removed.is_empty() {
+        return Some((&SCOPE_REQUIRED, format!("callers now need {added}")));
+    }
+    let removed = Vec::from_iter(removed).join(" or ");
+    Some((&SCOPE_REPLACED, format!("callers no longer need {removed}, and now need {added}")))
 }
 
 /// Names the schemes that no old alternative had. If there are none, the scopes or the combination

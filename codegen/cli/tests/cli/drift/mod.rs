@@ -187,6 +187,12 @@ fn a_public_operation_and_a_new_scope_get_one_line_each() {
         ("{ a: [] }", "{ a: [] }, {}", public),
         ("{ a: [] }, {}", "", "expect these callers"),
         ("{ a: [] }", "{ a: [admin] }", scope),
+        (
+            "{ a: [admin] }",
+            "{ a: [read] }",
+            "no longer need the `admin` scope for `a`, and now need the `read` scope for `a`; \
+             check who can now call it",
+        ),
         ("{ a: [] }, { b: [] }", "{ a: [admin] }, { b: [] }", scope),
         ("{ a: [] }, { b: [] }", "{ a: [x] }, { b: [y] }", "for `a`, or the `y` scope for `b`;"),
     ] {

@@ -90,6 +90,7 @@ pub(crate) fn generate_crate(
     // Writing replaces the crate's copy of the old contract.
     let changes = target.build.drift_note(&target.folder, &generation);
     let moved_schema = generation.moved_schema_note(&target.folder);
+    let merge_change = generation.merge_change_note(&target.folder);
     let unpublished = generation.unpublished_note(&target.folder).unwrap_or_default();
     // A search from before the crate existed doesn't know its manifest.
     if !target.folder.join("Cargo.toml").exists() {
@@ -98,8 +99,8 @@ pub(crate) fn generate_crate(
     let is_current = update(target, &generation, arguments)
         .map_err(|error| format!("`{}`: {error}", target.folder.display()))?;
     anstream::eprint!("{changes}{unpublished}");
-    if let Some(note) = moved_schema {
-        anstream::eprintln!("note: {note}");
+    for note in moved_schema.iter().chain(&merge_change) {
+        anstream::eprintln!("note: {}", counterpart_diagnostic::render::escape(note));
     }
     if let Some(change) = pin_change {
         anstream::eprintln!("note: {}", change.message(&installation::generator()));
@@ -108,6 +109,9 @@ pub(crate) fn generate_crate(
         after_creation();
     }
     target.print_notes(&generation, surveys, arguments.format);
+    if arguments.dry_run && !arguments.handlers && arguments.format == Format::Text {
+        crate::init::server_gaps::print_all_edits(&generation);
+    }
 
     if arguments.handlers {
         let mode = if arguments.dry_run { handlers::Mode::Print } else { handlers::Mode::Write };

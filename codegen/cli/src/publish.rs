@@ -56,6 +56,9 @@ pub(crate) fn run(arguments: &Publish) -> Result<ExitStatus, String> {
                      has the current version\n  \
                      help: publish a new version without `--replace`"
                 );
+                if let Some(help) = generation.single_snapshot_help() {
+                    anstream::eprintln!("  help: {help}");
+                }
             }
             anstream::eprintln!("nothing was published");
             return Ok(ExitStatus::Failure);

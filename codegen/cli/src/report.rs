@@ -115,8 +115,14 @@ pub(crate) fn print_failure(product: &Product) {
     let Some(references) = counted_if_any(codes.len(), "reference", "references") else { return };
     codes.sort_unstable();
     codes.dedup();
+
+    // Overlays only reach the root document.
+    let root = product.contract.as_ref().map(|contract| contract.origin.span.source);
+    let is_in_root = |fault: &Diagnostic| fault.labels.first().map(|at| at.span.source) == root;
+    let overlay =
+        if product.faults().any(is_in_root) { ", or patch it with an overlay" } else { "" };
     anstream::eprintln!(
-        "error: failed to resolve {references} ({}); fix the document, or patch it with an overlay",
+        "error: failed to resolve {references} ({}); fix the document{overlay}",
         codes.join(", ")
     );
 }
@@ -146,10 +152,10 @@ fn print_verdict(verdict: &Verdict, product: &Product, format: Format) {
             let note = |finding: &Finding<'_>| {
                 format!("{} [{}]", finding.with_operations(), finding.verdict())
             };
-            anstream::eprint!(
-                "{}",
-                changes(&Changes { since, notes: findings.changes.iter().map(note).collect() })
-            );
+            let notes: Vec<String> = findings.changes.iter().map(note).collect();
+            if !notes.is_empty() || !findings.has_changed_gaps {
+                anstream::eprint!("{}", changes(&Changes { since, notes }));
+            }
             if !findings.gaps.is_empty() {
                 anstream::eprintln!(
                     "parts that were not compared: {}; run `counterpart diff` to list them",

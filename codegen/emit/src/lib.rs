@@ -68,7 +68,7 @@ mod tests;
 mod types;
 mod webhooks;
 
-pub use arrange::skipped_operations_change_types;
+pub use arrange::{keep_types, skipped_operations_change_types};
 pub use client::example::{example_call, example_request};
 pub use client::unknown_idempotent_operations;
 pub use custom_types::{refused_choices, secret_aliases, unknown_choices};

@@ -60,6 +60,7 @@ mod security;
 mod types;
 mod visit;
 pub mod wildcard;
+mod written;
 mod xml;
 
 pub use assertion::{Assertion, JsonType};
@@ -96,4 +97,5 @@ pub use types::{
     has_own_type,
 };
 pub use visit::Node;
+pub use written::{Treatment, WrittenDocument, WrittenEntry, WrittenValue};
 pub use xml::{Xml, XmlForm, XmlMember, XmlName, XmlOthers, XmlPlace};

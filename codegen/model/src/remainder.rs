@@ -7,6 +7,8 @@ use std::collections::{BTreeMap, BTreeSet, HashMap};
 
 use counterpart_diagnostic::Span;
 
+use crate::WrittenDocument;
+
 /// The parts of a document that its contract lacks.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
 #[non_exhaustive]
@@ -25,6 +27,10 @@ pub struct Remainder {
     /// Parts that are in neither the contract nor the other fields, each with the message of its
     /// diagnostic.
     pub gaps: Vec<(Span, String)>,
+    /// Everything that the document says, if changes that nothing else shows are to be found.
+    pub written: Option<WrittenDocument>,
+    /// The same before a conversion from Swagger 2.0, which drops some values.
+    pub swagger: Option<WrittenDocument>,
 }
 
 /// An operation or webhook that is not generated.

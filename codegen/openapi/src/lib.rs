@@ -43,12 +43,12 @@ pub use lower::names::keep::keep_names;
 pub use lower::paging::{PageOptions, PageReport, PageRule, PageSuggestion, Suggestions};
 pub use lower::schema::literal;
 pub use lower::{Lowered, Options, Selection, Settings, lower_with_options};
-pub use remainder::remainder;
+pub use remainder::{add_written_values, remainder};
 
 #[doc(hidden)]
 pub use {
     expand::expand_for_progenitor,
-    files::MergeEffect,
+    files::{DiscriminatorValues, MergeEffect},
     legacy::{load, lower, resolve},
     lower::lower_with_patterns,
     lower::names::keep::renamed_types,
@@ -56,5 +56,6 @@ pub use {
     lower::paging::{
         CURSOR_PARAMETERS, LAST_ITEM_PARAMETERS, OFFSET_PARAMETERS, PAGE_PARAMETERS, is_remark,
     },
+    lower::path_item::declared_operations,
     lower::server_gaps::ServerGaps,
 };

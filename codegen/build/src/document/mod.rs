@@ -164,8 +164,15 @@ impl LoadedDocument {
     ) -> Result<Self, String> {
         let mut sources = Sources::default();
         let mut diagnostics = Diagnostics::default();
-        let workspace =
+        let mut workspace =
             Workspace::load_with_overlays(path, overlays, files, &mut sources, &mut diagnostics);
+        let mut lowering = lowering.clone();
+        if let Some(mut followed) = workspace.as_mut().and_then(Workspace::take_followed) {
+            followed.diagnostics.retain(|found| diagnostics.iter().all(|known| known != found));
+            diagnostics.extend(followed.diagnostics);
+            lowering.merges_files |= followed.supplies_all_schemas;
+            workspace = Some(followed.workspace);
+        }
         let version = workspace
             .as_ref()
             .and_then(|workspace| Version::of(workspace.root(), &mut diagnostics));
@@ -178,7 +185,7 @@ impl LoadedDocument {
             diagnostics.extend(found);
             lowered.ok_or_else(|| errors(&diagnostics, &sources))?.contract
         };
-        Ok(Self { workspace, version, lowering: lowering.clone(), contract, sources, diagnostics })
+        Ok(Self { workspace, version, lowering, contract, sources, diagnostics })
     }
 
     /// Returns the formatted error diagnostics, if there are any.

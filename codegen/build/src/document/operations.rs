@@ -3,9 +3,11 @@
 use std::collections::{HashMap, HashSet};
 
 use counterpart_diagnostic::{Diagnostic, Diagnostics, Severity, Span};
+use counterpart_document::load::place::ADDITIONAL_OPERATIONS;
 use counterpart_document::load::{Member, Node};
 use counterpart_document::resolve::{MAX_CHAIN, Resolver};
 use counterpart_model::{Method, Operation};
+use counterpart_openapi::declared_operations;
 
 use crate::LoadedDocument;
 use crate::product::is_fault;
@@ -63,10 +65,16 @@ impl LoadedDocument {
         let paths = self.workspace().root().get("paths").into_iter().flat_map(Node::members);
         for path in paths.filter(|path| !path.name.starts_with("x-")) {
             let item = followed(&resolver, path.value);
-            let operations = Method::KEYS.into_iter().chain(["query"]).filter_map(|name| {
-                let node = path.value.get(name).or_else(|| item.get(name))?;
-                Some((Some(name.to_uppercase()), followed(&resolver, node)))
+            let mut operations = [path.value, item].map(declared_operations).concat();
+            let mut seen = HashSet::new();
+            operations.retain(|(method, _)| seen.insert(method.clone()));
+            operations.sort_by_key(|(method, _)| {
+                let index = Method::KEYS.iter().position(|key| key.eq_ignore_ascii_case(method));
+                index.unwrap_or(usize::MAX)
             });
+            let operations = operations
+                .into_iter()
+                .map(|(method, node)| (Some(method), followed(&resolver, node)));
             let broken_item = item.get("$ref").map(|_| (None, path.value));
 
             for (method, node) in operations.chain(broken_item) {
@@ -100,6 +108,11 @@ impl LoadedDocument {
         // Operations refer to security schemes by name.
         let schemes = self.workspace().root().at("/components/securitySchemes");
         places.push(path.name_span);
+        places.extend(
+            node.parent()
+                .filter(|list| list.key().is_some_and(|key| ADDITIONAL_OPERATIONS.contains(&key)))
+                .map(Node::place),
+        );
         places.extend(schemes.map(Node::span));
         let cause = broken.or_else(|| self.skipping_in(&places).next());
 

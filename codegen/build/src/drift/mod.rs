@@ -125,7 +125,7 @@ pub(crate) fn with_operations(operations: &[String], sentence: &str) -> String {
 }
 
 /// Joins the first few names, and counts the rest.
-fn first_few(names: &[String]) -> String {
+pub(crate) fn first_few(names: &[String]) -> String {
     let shown = names.get(..MAX_NAMES).unwrap_or(names).join(", ");
     match names.len().saturating_sub(MAX_NAMES) {
         0 => shown,

@@ -4,6 +4,7 @@ mod crd;
 pub(crate) mod merging;
 mod openapi;
 mod proto;
+mod sections;
 mod unrolled;
 
 use std::fmt;

@@ -17,13 +17,13 @@ use counterpart_openapi::{
     Lowered, PageReport, ServerGaps, expand, expand_for_progenitor, lower_with_options,
 };
 
-use super::{merging, unrolled};
+use super::{merging, sections, unrolled};
 use crate::build::Build;
 use crate::document::dialect::Dialect;
 use crate::options::UsageError;
 use crate::pipeline::Stages;
 use crate::product::{Generation, Product, Stage};
-use crate::versions::directory::published_versions;
+use crate::versions::directory::{ignored_snapshots, published_versions};
 use crate::versions::publish::Publisher;
 use crate::{drift, extern_schemas};
 
@@ -57,6 +57,8 @@ pub(crate) struct Model {
     /// A split document as it's read with the opposite `merge-files` setting.
     other_reading: Option<Box<Model>>,
     is_merged: bool,
+    /// A document whose references to sections were followed, as it's read without them.
+    unfollowed: Option<Box<Model>>,
 }
 
 impl Model {
@@ -99,6 +101,12 @@ impl Model {
             let unmerged = judge([old, self].map(|model| model.unmerged().unwrap_or(model)));
             report.adopt_ids(&unmerged);
         }
+
+        // They also keep matching now that references to sections are followed.
+        if (old.unfollowed.is_some() || self.unfollowed.is_some()) && !report.changes.is_empty() {
+            let [old, new] = [old, self].map(|model| model.unfollowed.as_deref().unwrap_or(model));
+            report.adopt_ids(&new.judge_since(old));
+        }
         report
     }
 
@@ -107,10 +115,45 @@ impl Model {
         self.other_reading.as_deref().filter(|_| self.is_merged)
     }
 
-    fn new(lowered: Lowered<'_>, is_judged: bool, is_merged: bool) -> Self {
-        let remainder =
-            if is_judged { counterpart_openapi::remainder(&lowered) } else { Remainder::default() };
-        Self { contract: lowered.contract, remainder, other_reading: None, is_merged }
+    fn new(lowered: Lowered<'_>, detail: Detail, is_merged: bool) -> Self {
+        let mut remainder = Remainder::default();
+        if detail >= Detail::Remainder {
+            remainder = counterpart_openapi::remainder(&lowered);
+        }
+        if detail == Detail::WrittenValues {
+            counterpart_openapi::add_written_values(&lowered, &mut remainder);
+        }
+        Self {
+            contract: lowered.contract,
+            remainder,
+            other_reading: None,
+            is_merged,
+            unfollowed: None,
+        }
+    }
+}
+
+/// How much of a document is kept for comparing it. Each level includes the earlier ones.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+enum Detail {
+    Contract,
+    Remainder,
+    WrittenValues,
+}
+
+impl Detail {
+    fn needed(build: &Build, subject: Subject<'_>) -> Self {
+        let has_history = || match &build.published {
+            Some(versions) => !versions.is_empty(),
+            None => !published_versions(build.first_input()).is_empty(),
+        };
+        match subject {
+            Subject::Compared => Self::WrittenValues,
+            Subject::Copy(_) => Self::Remainder,
+            _ if !build.is_judged => Self::Contract,
+            _ if has_history() => Self::WrittenValues,
+            _ => Self::Remainder,
+        }
     }
 }
 
@@ -206,6 +249,7 @@ impl Stages for OpenApi {
             return Diagnostics::default();
         }
         let mut diagnostics = lint::errors_without_codes(&self.model.contract);
+        diagnostics.extend(ignored_snapshots(build, &self.model.contract));
         let published = published.map(|model| &model.contract);
         diagnostics.extend(build.naming.numbered_problems(&self.model.contract, published));
         if build.sides != Sides::Client {
@@ -245,6 +289,12 @@ impl Stages for OpenApi {
             } else {
                 self.merge_advice.add_names(build, other, own);
             }
+        }
+        if let Some(earlier) = self.model.unfollowed.as_ref().filter(|_| !build.omits_code) {
+            let contract = &mut self.model.contract;
+            let renamed =
+                counterpart_emit::keep_types(contract, &earlier.contract, options, &settings);
+            self.notes.extend(sections::renamed_types_note(&renamed));
         }
         settings.is_swagger = self.dialect == Dialect::Swagger;
         let lost = counterpart_emit::lost_data(&self.model.contract, options.sides, &settings);
@@ -359,26 +409,76 @@ fn lower(
     product: &mut Product,
     progress: &mut dyn FnMut(Stage),
 ) -> Option<OpenApi> {
-    let workspace = read_files(build, path, subject, product)?;
+    let mut workspace = read_files(build, path, subject, product)?;
     progress(Stage::Lower);
+    let Some(followed) = workspace.take_followed().filter(|_| !build.only_types) else {
+        return lower_workspace(build, &workspace, subject, product);
+    };
+
+    // A crate with webhooks works without its operations, and new ones would break it.
+    let mut apart = Product::default();
+    let unfollowed = lower_workspace(build, &workspace, subject, &mut apart);
+    let can_follow = |one: &OpenApi| {
+        subject == Subject::Compared || one.model.contract.webhooks.operations.is_empty()
+    };
+    if !unfollowed.as_ref().is_some_and(can_follow) {
+        product.diagnostics.extend(apart.diagnostics);
+        product.declared = apart.declared;
+        return unfollowed;
+    }
+    let mut unfollowed = unfollowed?.model;
+    (unfollowed.remainder.written, unfollowed.remainder.swagger) = (None, None);
+
+    let known = std::mem::take(&mut product.diagnostics);
+    product.diagnostics = followed.diagnostics;
+    product.diagnostics.retain(|found| known.iter().all(|other| other != found));
+    // No type exists yet that merging could rename.
+    let merges_files = build.merges_files || followed.supplies_all_schemas;
+    let build = &Build { merges_files, ..build.clone() };
+    let loaded = lower_workspace(build, &followed.workspace, subject, product);
+    let mut found = std::mem::replace(&mut product.diagnostics, known);
+    let gaps = sections::demote_new_faults(&mut found, &apart.diagnostics);
+    product.diagnostics.extend(found);
+
+    let mut loaded = loaded?;
+    let model = &mut loaded.model;
+    if followed.supplies_all_schemas {
+        model.other_reading = None;
+        loaded.merge_advice = merging::Advice::default();
+    }
+    if subject != Subject::Compared {
+        OpenApi::keep_names(build, model, &unfollowed);
+    }
+    model.remainder.gaps.retain(|gap| !gaps.contains(gap));
+    model.remainder.gaps.extend(gaps);
+    model.unfollowed = Some(Box::new(unfollowed));
+    Some(loaded)
+}
+
+fn lower_workspace(
+    build: &Build,
+    workspace: &Workspace,
+    subject: Subject<'_>,
+    product: &mut Product,
+) -> Option<OpenApi> {
     let is_bare = build.only_types && workspace.root().get("openapi").is_none();
     let version = if is_bare {
-        crate::document::dialect::of_schema_file(&workspace, build.interface)
+        crate::document::dialect::of_schema_file(workspace, build.interface)
     } else {
         Version::of(workspace.root(), &mut product.diagnostics)?
     };
     let fresh;
-    let mut resolver = &Resolver::new(&workspace, version);
+    let mut resolver = &Resolver::new(workspace, version);
     let version = build.version.clone().filter(|_| subject != Subject::Published);
     let settings = counterpart_openapi::Settings { name: build.contract_name(), version };
-    let mut options = options_for(subject, build, &workspace);
+    let mut options = options_for(subject, build, workspace);
     let (mut lowered, mut diagnostics) = lower_with_options(resolver, &settings, &options);
     if let Some(Lowered { contract, .. }) = &lowered
         && let Some(revised) = revised_options(build, &options, contract, &diagnostics)
     {
         options = revised;
         // A resolver reports each broken reference only once.
-        fresh = Resolver::new(&workspace, resolver.version());
+        fresh = Resolver::new(workspace, resolver.version());
         resolver = &fresh;
         (lowered, diagnostics) = lower_with_options(resolver, &settings, &options);
     }
@@ -392,6 +492,7 @@ fn lower(
         (Some(lowered), Some((Some(merged), found))) if !options.merges_files => {
             merging::Advice::new(lowered, (merged, found), &mut diagnostics)
         }
+        (Some(merged), Some((Some(unmerged), _))) => merging::Advice::of_merged(merged, unmerged),
         _ => merging::Advice::default(),
     };
     product.diagnostics.extend(diagnostics);
@@ -409,7 +510,6 @@ fn lower(
     let expands = subject == Subject::Present && (writes_crate || build.is_for_progenitor());
     let expand = if build.is_for_progenitor() { expand_for_progenitor } else { expand };
     let expanded = (expands && !build.only_types).then(|| expand(&lowered));
-    let is_judged = build.is_judged || matches!(subject, Subject::Compared | Subject::Copy(_));
     let server_gaps = (expands && !options.has_no_server).then(|| {
         ServerGaps::new(&lowered, build.target_runtime(), |operation| {
             lint::missing_statuses(&lowered.contract, operation)
@@ -420,11 +520,13 @@ fn lower(
     let pages = std::mem::take(&mut lowered.pages);
     let selected_webhooks = lowered.selected_webhooks;
     let is_merged = options.merges_files;
-    let mut model = Model::new(lowered, is_judged, is_merged);
+    let detail = Detail::needed(build, subject);
+    let mut model = Model::new(lowered, detail, is_merged);
     // Only an unmerged reading is ever compared.
+    let detail = detail.min(if is_merged { Detail::Remainder } else { Detail::Contract });
     model.other_reading = other
         .and_then(|(other, _)| other)
-        .map(|other| Box::new(Model::new(other, is_judged && is_merged, !is_merged)));
+        .map(|other| Box::new(Model::new(other, detail, !is_merged)));
     Some(OpenApi {
         generated: count_supported(&model.contract.operations),
         summary_end: None,

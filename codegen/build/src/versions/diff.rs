@@ -85,6 +85,9 @@ pub struct Compared {
     pub faults: Diagnostics,
     /// The OpenAPI document's model, or the CRD schemas in the same form.
     pub contract: Option<Contract>,
+    /// How `merge-files` changes the accepted values, if it's set and does.
+    #[doc(hidden)]
+    pub merge_effect: Option<String>,
 }
 
 impl Build {
@@ -141,7 +144,7 @@ fn unused_actions(old: &Generation, new: &Generation, sources: &Sources) -> Diag
 
     let mut unused = Diagnostics::default();
     for found in &new.product.diagnostics {
-        if found.code == codes::load::OVERLAY_COMPARISON
+        if [codes::load::OVERLAY_COMPARISON, codes::load::OVERLAY_OTHER_FILE].contains(&found.code)
             || place(found).is_some_and(|place| unused_in_old.contains(&place))
         {
             unused.push(found.clone());
@@ -197,6 +200,7 @@ impl<S: Stages> Loaded<S> {
             .filter(|found| is_fault(found))
             .for_each(|found| faults.push(found.clone()));
         let version = version.filter(|_| generation.version_place.is_some());
-        Compared { version, faults, contract: generation.product.contract }
+        let merge_effect = generation.merge_advice.effect_on_values();
+        Compared { version, faults, contract: generation.product.contract, merge_effect }
     }
 }

@@ -4,17 +4,24 @@
 //! `published/1.1.0.yaml`. A document of any other name has a folder of its own,
 //! `published/petstore/1.0.0.yaml`, so that several documents can share a folder. A version of
 //! several files is a folder that keeps their relative paths: `published/1.0.0/openapi.yaml` and
-//! `published/1.0.0/schemas/pet.yaml`.
+//! `published/1.0.0/schemas/pet.yaml`. If the root isn't at the top of that folder, its path
+//! contains names that a checkout can change, so [`ROOT_FILE`] records it.
 //!
 //! Protos and CustomResourceDefinitions follow the same rule, for a file or a folder, and each
 //! version is a [`Snapshot`](super::snapshot::Snapshot).
 
 use std::path::{Component, Path, PathBuf};
 
+use counterpart_diagnostic::{Diagnostic, Diagnostics, codes};
 use counterpart_document::load::normalize;
+use counterpart_model::Contract;
 
 use super::snapshot;
+use crate::build::Build;
 use crate::project::{self, is_project_document};
+
+/// The file in a version's folder that has the relative path of its root document.
+pub(super) const ROOT_FILE: &str = "published-root.txt";
 
 /// Returns the root document path for each published version, oldest first.
 pub fn published_versions(document: &Path) -> Vec<PathBuf> {
@@ -24,6 +31,52 @@ pub fn published_versions(document: &Path) -> Vec<PathBuf> {
             |entry| if entry.is_dir() { root_document(&entry, document) } else { Some(entry) },
         )
         .collect()
+}
+
+/// Warns about each folder that looks like a version of a build's document, but has no root.
+pub(crate) fn ignored_snapshots(build: &Build, contract: &Contract) -> Diagnostics {
+    let document = build.first_input();
+    let mut warnings = Diagnostics::default();
+    if build.published.as_ref().is_some_and(|given| *given != published_versions(document)) {
+        return warnings;
+    }
+
+    for version in entries(&published_folder(document)) {
+        let name = version_of(&version);
+        let is_of_protos = version.join(snapshot::MANIFEST).exists();
+        if !version.is_dir() || is_of_protos || root_document(&version, document).is_some() {
+            continue;
+        }
+        let mut files = crate::write::files_below(&version).unwrap_or_default();
+        files.retain(|file| is_document(file) && file.file_stem() == document.file_stem());
+        // Other contracts keep their versions here too, in folders that are named after them.
+        let has_stem = !files.is_empty() && name.contains(|c: char| c.is_ascii_digit());
+        if !has_stem && name != contract.version.text {
+            continue;
+        }
+
+        files.sort_by_key(|file| (file.file_name() != document.file_name(), file.iter().count()));
+        let help = files.first().and_then(|root| rename(&version, root, document));
+        let help = help.unwrap_or_else(|| {
+            let expected = version.join(document.file_name().unwrap_or_default());
+            format!("rename its root document to `{}`", expected.display())
+        });
+        let message = format!("no root document was found in `{}`", version.display());
+        warnings.push(
+            Diagnostic::warning(codes::evolution::ROOT_NOT_FOUND, message)
+                .at(contract.origin.span, "not compared with that published version")
+                .help(help),
+        );
+    }
+    warnings
+}
+
+/// Advises renaming the outermost part of a snapshot's `root` that differs from the document's path.
+fn rename(version: &Path, root: &Path, document: &Path) -> Option<String> {
+    let document = normalize(&std::path::absolute(document).ok()?);
+    let names = root.ancestors().take_while(|path| *path != version).zip(document.iter().rev());
+    let (path, name) = names.filter(|(path, name)| path.file_name() != Some(*name)).last()?;
+    Some(format!("rename `{}` to `{}`", path.display(), path.with_file_name(name).display()))
 }
 
 /// The folder that holds the published versions of a document.
@@ -113,7 +166,16 @@ pub(crate) fn version_of(entry: &Path) -> String {
 /// The root document in the folder of a version. Its path there is the end of its path here; how
 /// much of the end depends on the other files: with `../common.yaml` next to it, `api/openapi.yaml`
 /// stays in its folder `api`.
-fn root_document(version: &Path, document: &Path) -> Option<PathBuf> {
+pub(super) fn root_document(version: &Path, document: &Path) -> Option<PathBuf> {
+    let recorded = std::fs::read_to_string(version.join(ROOT_FILE)).unwrap_or_default();
+    let recorded = Path::new(recorded.trim());
+    // `api.yaml` and `api.json` publish to the same folder.
+    if recorded.file_name() == document.file_name()
+        && recorded.components().all(|part| matches!(part, Component::Normal(_)))
+    {
+        return Some(version.join(recorded)).filter(|root| root.is_file());
+    }
+
     let document = normalize(&std::path::absolute(document).ok()?);
     let names: Vec<Component<'_>> =
         document.components().filter(|part| matches!(part, Component::Normal(_))).collect();

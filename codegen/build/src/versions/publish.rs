@@ -5,7 +5,7 @@ use std::path::{Path, PathBuf};
 
 use counterpart_diagnostic::{Diagnostic, Span, codes};
 
-use super::directory::{entries, published_folder, version_of};
+use super::directory::{ROOT_FILE, entries, published_folder, root_document, version_of};
 use super::snapshot::Snapshot;
 use crate::product::{Generation, Product};
 use crate::project::{Project, ProjectKind};
@@ -101,6 +101,13 @@ pub(super) struct Draft {
 enum Content {
     File(String),
     Directory(Snapshot),
+    /// An OpenAPI document of several files.
+    Split {
+        snapshot: Snapshot,
+        /// The root document's path in the snapshot.
+        root: PathBuf,
+        document: PathBuf,
+    },
 }
 
 fn draft_document(document: &Path, product: &mut Product) -> io::Result<Option<Draft>> {
@@ -124,14 +131,17 @@ fn draft_document(document: &Path, product: &mut Product) -> io::Result<Option<D
             (Content::File(std::fs::read_to_string(single)?), format!("{version}.{extension}"))
         }
         several => {
-            let files = write::with_relative_paths(several)?
-                .into_iter()
-                .map(|file| (file.path, file.text.into()));
-            (Content::Directory(files.collect()), version)
+            let mut files = write::with_relative_paths(several)?;
+            let root = files.first().map(|file| file.path.clone()).unwrap_or_default();
+            if root.contains('/') {
+                files.push(write::File { path: ROOT_FILE.to_owned(), text: format!("{root}\n") });
+            }
+            let snapshot = files.into_iter().map(|file| (file.path, file.text.into())).collect();
+            (Content::Split { snapshot, root: root.into(), document: document.to_owned() }, version)
         }
     };
     let target = folder.join(name);
-    let is_taken = matches!(content, Content::Directory(_)) && target.exists();
+    let is_taken = matches!(content, Content::Split { .. }) && target.exists();
     let existing = existing.or_else(|| is_taken.then(|| target.clone()));
     Ok(Some(Draft { content, target, existing, place }))
 }
@@ -179,6 +189,11 @@ impl Draft {
                         == text.replace("\r\n", "\n")
             }
             Content::Directory(snapshot) => published.is_dir() && snapshot.equals(published)?,
+            Content::Split { snapshot, root, document } => match root_document(published, document)
+            {
+                Some(found) => snapshot.equals_around(published, [root, &found])?,
+                None => false,
+            },
         })
     }
 
@@ -186,7 +201,9 @@ impl Draft {
     pub(super) fn write(&self, product: &Product) -> io::Result<Publication> {
         match &self.content {
             Content::File(text) => write::replace(&self.target, text)?,
-            Content::Directory(snapshot) => snapshot.store(&self.target)?,
+            Content::Directory(snapshot) | Content::Split { snapshot, .. } => {
+                snapshot.store(&self.target)?;
+            }
         }
         if let Some(document) = product.documents.first() {
             // Build scripts watch the document, but cannot watch a folder that did not exist. A

@@ -10,7 +10,7 @@ use std::{fs, io};
 use counterpart_diagnostic::Diagnostics;
 use counterpart_proto::is_proto_file;
 
-use super::directory::{is_document, published_folder, version_of};
+use super::directory::{ROOT_FILE, is_document, published_folder, version_of};
 use super::publish::Publication;
 use super::snapshot::{MANIFEST, Manifest};
 use crate::language::Language;
@@ -26,6 +26,24 @@ impl Generation {
     #[doc(hidden)]
     pub fn can_replace(&self) -> bool {
         self.sole_snapshot().is_some()
+    }
+
+    /// Explains how to get back to a single snapshot, if there are some with other versions.
+    #[doc(hidden)]
+    pub fn single_snapshot_help(&self) -> Option<String> {
+        let current = &self.version.as_ref()?.text;
+        let snapshots = self.published_versions.iter().filter_map(|path| self.snapshot_of(path));
+        let (own, others): (Vec<_>, Vec<_>) =
+            snapshots.partition(|path| version_of(path) == *current);
+        let others: Vec<String> =
+            others.iter().map(|path| format!("`{}`", path.display())).collect();
+        let flag = if own.is_empty() { "" } else { " --replace" };
+        (!others.is_empty()).then(|| {
+            format!(
+                "if this contract has no releases, delete {}, and run `counterpart publish{flag}`",
+                others.join(", ")
+            )
+        })
     }
 
     /// Returns the help for an unchanged version, if [`replace`](Self::replace) would work.
@@ -70,16 +88,20 @@ impl Generation {
     /// Returns the file or directory of the only snapshot, if that has the current version.
     fn sole_snapshot(&self) -> Option<&Path> {
         let [path] = self.published_versions.as_slice() else { return None };
-        let snapshot = if self.language == Language::OpenApi {
-            // For a split document, the path is that of the root file inside the snapshot.
-            let folder = published_folder(self.inputs.first()?);
-            path.ancestors().find(|entry| entry.parent() == Some(&folder))?
-        } else {
-            Some(path.as_path()).filter(|path| path.join(MANIFEST).is_file())?
-        };
+        let snapshot = self.snapshot_of(path)?;
         // An overlay that sets the version also applies to snapshots, so the name must match too.
         (self.is_published && version_of(snapshot) == self.version.as_ref()?.text)
             .then_some(snapshot)
+    }
+
+    /// Returns the file or directory that holds a published version.
+    fn snapshot_of<'p>(&self, version: &'p Path) -> Option<&'p Path> {
+        if self.language != Language::OpenApi {
+            return Some(version).filter(|path| path.join(MANIFEST).is_file());
+        }
+        // For a split document, the path is that of the root file inside the snapshot.
+        let folder = published_folder(self.inputs.first()?);
+        version.ancestors().find(|entry| entry.parent() == Some(&folder))
     }
 
     /// Fails if replacing `old` would affect anything but this contract's snapshot.
@@ -184,8 +206,9 @@ impl Generation {
                 }
                 continue;
             }
+            let index = if self.language == Language::OpenApi { ROOT_FILE } else { MANIFEST };
             let is_own = path.canonicalize().is_ok_and(|path| loaded.contains(&path))
-                || (self.language != Language::OpenApi && path == snapshot.join(MANIFEST));
+                || path == snapshot.join(index);
             if !is_own {
                 return Ok(Some(path));
             }

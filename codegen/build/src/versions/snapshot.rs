@@ -9,9 +9,11 @@ use std::path::{Path, PathBuf};
 use std::{fs, io};
 
 use counterpart_diagnostic::{Diagnostic, Diagnostics, codes};
+use counterpart_document::load::normalize;
 use counterpart_proto::Role;
 use serde::{Deserialize, Serialize};
 
+use super::directory::ROOT_FILE;
 use crate::product::ContractFile;
 
 pub(crate) const MANIFEST: &str = "published.toml";
@@ -99,15 +101,40 @@ impl Snapshot {
         })
     }
 
-    /// Line ends do not count, because a checkout can change them.
     pub(crate) fn equals(&self, folder: &Path) -> io::Result<bool> {
+        self.matches(folder, |path| folder.join(path))
+    }
+
+    /// Like [`equals`](Self::equals), but finds each file by its path from the root document, since
+    /// the directories above that depend on the checkout and on the release that published it.
+    /// `own` is the root's path in this snapshot, and `published` is the root in `folder`.
+    pub(crate) fn equals_around(
+        &self,
+        folder: &Path,
+        [own, published]: [&Path; 2],
+    ) -> io::Result<bool> {
+        self.matches(folder, |path| {
+            let shared = own.iter().zip(path).take_while(|(one, other)| one == other).count();
+            let up = own.iter().skip(shared).map(|_| "..".as_ref());
+            published.iter().chain(up).chain(path.iter().skip(shared)).collect()
+        })
+    }
+
+    /// Returns true if `folder` has each file where `locate` says, and no other. Line ends do not
+    /// count, because a checkout can change them.
+    fn matches(&self, folder: &Path, locate: impl Fn(&Path) -> PathBuf) -> io::Result<bool> {
+        let files = self.0.iter().filter(|(path, _)| *path != ROOT_FILE);
+        let files: BTreeMap<PathBuf, &Vec<u8>> =
+            files.map(|(path, bytes)| (normalize(&locate(path.as_ref())), bytes)).collect();
+
         let lines =
             |bytes: &[u8]| bytes.iter().copied().filter(|byte| *byte != b'\r').collect::<Vec<u8>>();
-        let is_same = |(path, bytes): (&String, &Vec<u8>)| {
-            fs::read(folder.join(path)).is_ok_and(|present| lines(&present) == lines(bytes))
+        let is_same = |(path, bytes): (&PathBuf, &&Vec<u8>)| {
+            fs::read(path).is_ok_and(|present| lines(&present) == lines(bytes))
         };
-        let is_known =
-            |path: &PathBuf| self.0.contains_key(&crate::write::path_below(path, folder));
-        Ok(self.0.iter().all(is_same) && crate::write::files_below(folder)?.iter().all(is_known))
+        let is_known = |path: &PathBuf| {
+            files.contains_key(&normalize(path)) || *path == folder.join(ROOT_FILE)
+        };
+        Ok(files.iter().all(is_same) && crate::write::files_below(folder)?.iter().all(is_known))
     }
 }

@@ -32,6 +32,8 @@ pub struct Report {
     pub changes: Vec<Change>,
     /// Parts of either version that couldn't be compared, and may contain more changes.
     pub not_compared: Vec<NotCompared>,
+    /// True if one of those parts is known to have changed.
+    pub has_uncompared_changes: bool,
     /// Every scope in either version, whether or not it changed. May contain duplicates.
     pub scopes: Vec<Scope>,
 }

@@ -24,6 +24,8 @@ pub(crate) struct Findings<'a> {
     pub(crate) changes: Vec<Finding<'a>>,
     /// The parts that were not compared.
     pub(crate) gaps: Vec<Gap>,
+    /// True if one of those parts is known to have changed.
+    pub(crate) has_changed_gaps: bool,
     pub(super) unused: Vec<UnusedEntry>,
     pub(super) step: &'a VersionStep,
 }
@@ -92,6 +94,7 @@ impl<'a> Findings<'a> {
         let mut findings = Self {
             changes: changes.collect(),
             gaps: gaps.collect(),
+            has_changed_gaps: verdict.report.has_uncompared_changes,
             unused: Vec::new(),
             step: &verdict.step,
         };
@@ -206,6 +209,9 @@ impl<'a> Findings<'a> {
             part(Group::Compatible, "is compatible", "are compatible"),
         ];
         let mut text = match self.changes.len() {
+            0 if self.has_changed_gaps => {
+                "only parts that can't be compared have changed".to_owned()
+            }
             0 => "no changes".to_owned(),
             count => format!(
                 "{}: {}",

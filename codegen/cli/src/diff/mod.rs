@@ -107,7 +107,7 @@ pub(crate) struct Diff {
     /// `--format json` prints a single object with `changes`, `not_compared`, `unused_entries`,
     /// `fails` and `version`. Each change contains `id`, `rule`, `place`, `operations`, `message`,
     /// `position`, `breaks`, `step`, `example`, `accepted`, `exempt_by` and `reason`. The exit code
-    /// doesn't tell you whether anything changed; check whether `changes` is empty instead.
+    /// doesn't tell you whether anything changed; check `changes` and `not_compared` instead.
     #[arg(long, value_enum, default_value_t = Format::Text)]
     format: Format,
     /// List the rules used to classify changes, then exit.

@@ -10,7 +10,7 @@ mod imports;
 mod manifest;
 mod needs;
 mod place;
-mod server_gaps;
+pub(crate) mod server_gaps;
 
 use std::path::{Path, PathBuf};
 

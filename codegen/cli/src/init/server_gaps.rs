@@ -16,6 +16,9 @@ use crate::target::Target;
 
 const OVERLAY: &str = "errors.overlay.yaml";
 
+/// The number of operations whose manual edits `init` lists.
+const SHOWN_EDITS: usize = 5;
+
 /// Removes the warnings about missing statuses, which [`print`] names along with their fix.
 pub(super) fn remove_repeated_warnings(generation: &mut Generation) {
     let product = generation.product();
@@ -45,9 +48,17 @@ pub(super) fn print(target: &Target, generation: &Generation) -> Result<(), Stri
         print_overlay(target, &gaps.actions)?;
     }
     if !gaps.edits.is_empty() {
-        print_edits(generation.product(), &gaps.edits);
+        print_edits(generation.product(), &gaps.edits, SHOWN_EDITS);
     }
     Ok(())
+}
+
+/// Lists all manual edits, if there are more than `init` shows.
+pub(crate) fn print_all_edits(generation: &Generation) {
+    if let Some(gaps) = generation.server_gaps().filter(|gaps| gaps.edits.len() > SHOWN_EDITS) {
+        eprintln!("note: handlers can only send statuses that the document declares");
+        print_edits(generation.product(), &gaps.edits, usize::MAX);
+    }
 }
 
 fn print_media_types(verb: &str, noun: &str, dropped: &BTreeMap<String, usize>) {
@@ -76,17 +87,21 @@ fn print_overlay(target: &Target, actions: &[String]) -> Result<(), String> {
 }
 
 /// Prints paths relative to the main document, so that they also apply to a copy of the contract.
-fn print_edits(product: &Product, edits: &BTreeMap<Span, Vec<String>>) {
+fn print_edits(product: &Product, edits: &BTreeMap<Span, Vec<String>>, shown: usize) {
     eprintln!(
         "  help: an overlay can't reach the following operations, so add these lines to their \
          `responses`, and run `counterpart generate`"
     );
     let directory = product.documents.first().and_then(|main| main.parent());
-    for (span, entries) in edits {
+    for (span, entries) in edits.iter().take(shown) {
         let source = product.sources.get(span.source);
         let path = Path::new(source.name());
         let path = directory.and_then(|main| path.strip_prefix(main).ok()).unwrap_or(path);
         eprintln!("    {}:{}", escape(&path.to_string_lossy()), source.position(span.start).line);
         eprintln!("      {}", entries.join("\n      "));
+    }
+    if edits.len() > shown {
+        let rest = counted(edits.len() - shown, "more operation", "more operations");
+        eprintln!("    and {rest}; run `counterpart generate --dry-run` to list them all");
     }
 }

@@ -3,6 +3,7 @@
 use std::path::{Path, PathBuf};
 
 use counterpart_build::config::{Contract, InterfaceName, Owner, Purpose};
+use counterpart_build::verdict::NotCompared;
 use counterpart_build::{Build, Diff, Include};
 
 use super::overlay_rules::{Decision, Role, Situation, decide};
@@ -43,7 +44,21 @@ impl Versions {
 
     pub(crate) fn compare(&self) -> Result<Diff, String> {
         let new = build_to_compare(&self.new, &self.old)?;
-        Ok(new.diff(&build_to_compare(&self.old, &self.new)?)?)
+        let mut diff = new.diff(&build_to_compare(&self.old, &self.new)?)?;
+
+        // Both versions were read with the key, which hides what setting it changes.
+        let [before, after] = [&self.old, &self.new]
+            .map(|version| version.options().map(|options| options.merge_files));
+        let effect = diff.new.merge_effect.as_ref().or(diff.old.merge_effect.as_ref());
+        if let (Some(before), Some(after), Some(effect), Some(verdict)) =
+            (before, after, effect, &mut diff.verdict)
+            && before != after
+        {
+            let sentence = format!("turning {} {effect}", if after { "on" } else { "off" });
+            verdict.report.not_compared.push(NotCompared { sentence, position: None });
+            verdict.report.has_uncompared_changes = true;
+        }
+        Ok(diff)
     }
 
     /// Like [`Source::shown`], for both versions.

@@ -53,4 +53,16 @@ crate::code::codes! {
     /// The contract is always compared with the highest published version. Bump the version, unless
     /// you're deliberately maintaining an older release line.
     VERSION_LOWER = "CP3007" "version is lower than a published one";
+    /// A published version is a directory, but it has no root document at the expected path, so the
+    /// contract isn't compared with it. This happens when you rename the document. If an earlier
+    /// release published files from outside the document's directory, renaming that directory has
+    /// the same effect.
+    ///
+    /// ```text
+    /// openapi.yaml
+    /// published/1.0.0/openapi.yml
+    /// ```
+    ///
+    /// Rename the file or directory in the snapshot to match.
+    ROOT_NOT_FOUND = "CP3008" "published version is ignored";
 }

@@ -301,6 +301,25 @@ crate::code::codes! {
     ///
     /// Update the path in the target, or remove it from the list.
     OVERLAY_PATH = "CP0043" "overlay target names a missing path";
+    /// Overlays only change the root document. This action's `target` also describes values in
+    /// another file, which stay as they are.
+    ///
+    /// ```yaml
+    /// target: "$.paths.*[?@['x-internal'] == true]"   # `/admin` refers to admin.yaml
+    /// remove: true
+    /// ```
+    ///
+    /// Make the same edit in that file, or bundle the contract into one file first.
+    OVERLAY_OTHER_FILE = "CP0044" "overlay target also matches in another file";
+    /// A `description` can refer to a Markdown file, but this file is missing or isn't UTF-8. The
+    /// description is left empty.
+    ///
+    /// ```yaml
+    /// description: { $ref: intro.md }
+    /// ```
+    ///
+    /// Correct the path, which is relative to the file that contains the reference.
+    DESCRIPTION_FILE = "CP0045" "description file cannot be read";
     /// Swagger 2.0 is converted to OpenAPI 3.0, which can't express these array formats:
     ///
     /// - `tsv`

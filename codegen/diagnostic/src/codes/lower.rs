@@ -230,8 +230,9 @@ crate::code::codes! {
     /// ```
     PROPERTIES = "CP1113" "reference in place of `properties`";
     /// Individual schemas can be references, but `components.schemas` itself can't, so the
-    /// reference is ignored. Types are still generated for schemas that operations reference by
-    /// file. Interfaces before `v3` also generate a useless `Ref` type.
+    /// reference is ignored, unless `paths` is a reference too. Types are still generated for
+    /// schemas that operations reference by file. Interfaces before `v3` also generate a useless
+    /// `Ref` type.
     ///
     /// ```yaml
     /// components:

@@ -76,7 +76,7 @@ pub(super) struct Name {
 ///
 /// Nodes refer to each other by index, so that reading and dropping a deeply nested document needs
 /// no recursion.
-#[derive(Debug)]
+#[derive(Debug, Clone)]
 pub struct Document {
     pub(super) source: SourceId,
     pub(super) text: Arc<str>,

@@ -15,14 +15,19 @@
 //! ```
 
 mod builder;
+mod descriptions;
 mod document;
+mod edit;
 mod files;
 mod findings;
 mod json;
 mod names;
 mod node;
 mod overlay;
+#[doc(hidden)]
+pub mod place;
 pub(crate) mod reference;
+mod sections;
 mod stream;
 mod swagger;
 mod version;
@@ -34,6 +39,7 @@ pub use files::{Disk, Files};
 pub use node::{Items, Kind, Member, Members, Node};
 #[doc(hidden)]
 pub use reference::{normalize, with_base};
+pub use sections::FollowedSections;
 pub use stream::yaml_documents;
 pub use version::Version;
 pub(crate) use workspace::Lookup;

@@ -4,10 +4,11 @@ use super::document::Document;
 use super::files::Files;
 use super::node::Node;
 use super::reference::{Base, Reference, is_reference, join, normalize};
+use super::sections::{self, FollowedSections};
 use super::swagger::{self, Targets};
-use super::{Format, MAX_NODES, parse};
+use super::{Format, MAX_NODES, descriptions, overlay, parse};
 use counterpart_diagnostic::{Code, Diagnostic, Diagnostics, SourceId, Sources, Span, codes};
-use std::collections::{BTreeMap, HashMap, VecDeque};
+use std::collections::{BTreeMap, HashMap, HashSet, VecDeque};
 use std::io::{self, ErrorKind};
 use std::path::{Path, PathBuf};
 
@@ -24,17 +25,22 @@ pub const MAX_BYTES: u64 = 64 * 1024 * 1024;
 ///
 /// If the root document is Swagger 2.0, all documents are converted to OpenAPI 3.0. Their values
 /// keep the positions that they have in the files.
-#[derive(Debug)]
+#[derive(Debug, Clone)]
 pub struct Workspace {
     files: Vec<Loaded>,
     by_path: BTreeMap<PathBuf, Entry>,
     by_source: HashMap<SourceId, usize>,
     /// Empty unless the documents were converted from Swagger 2.0.
     targets: Targets,
-    is_converted: bool,
+    /// The documents before that conversion.
+    swagger: Option<Box<Self>>,
+    /// See [`take_followed`](Self::take_followed).
+    followed: Option<Box<FollowedSections>>,
+    /// The positions of the sections whose references were followed.
+    pub(super) followed_sections: HashSet<Span>,
 }
 
-#[derive(Debug)]
+#[derive(Debug, Clone)]
 struct Loaded {
     path: PathBuf,
     source: SourceId,
@@ -43,7 +49,7 @@ struct Loaded {
 }
 
 /// The result of reading a file.
-#[derive(Debug)]
+#[derive(Debug, Clone)]
 enum Entry {
     Read(usize),
     Failed(Failure),
@@ -82,16 +88,39 @@ impl Workspace {
     ) -> Option<Self> {
         let mut workspace = Self::load_unconverted(path, overlays, files, sources, diagnostics)?;
         workspace.name_minified_parts(sources);
-        if swagger::is_swagger_2(workspace.root()) {
-            let mut converted = swagger::convert(&workspace, diagnostics)?;
-            workspace
-                .files
-                .iter_mut()
-                .for_each(|file| file.document = converted.documents.remove(&file.source));
-            workspace.targets = converted.targets;
-            workspace.is_converted = true;
-        }
+        let followed = sections::follow(&workspace).and_then(|mut followed| {
+            followed.workspace = followed.workspace.converted(&mut followed.diagnostics)?;
+            Some(Box::new(followed))
+        });
+        workspace = workspace.converted(diagnostics)?;
+        workspace.followed = followed;
         Some(workspace)
+    }
+
+    /// Converts the documents if they're Swagger 2.0.
+    fn converted(self, diagnostics: &mut Diagnostics) -> Option<Self> {
+        if !swagger::is_swagger_2(self.root()) {
+            return Some(self);
+        }
+        let mut converted = swagger::convert(&self, diagnostics)?;
+        let mut workspace = Self { targets: converted.targets, ..self.clone() };
+        for file in &mut workspace.files {
+            file.document = converted.documents.remove(&file.source);
+        }
+        workspace.swagger = Some(Box::new(self));
+        Some(workspace)
+    }
+
+    /// Takes the other way to read a contract whose `paths` is only a reference. This workspace
+    /// leaves references to whole sections as they are.
+    pub fn take_followed(&mut self) -> Option<FollowedSections> {
+        self.followed.take().map(|followed| *followed)
+    }
+
+    /// Returns true if a value is part of a section that the files only have a reference to.
+    pub fn is_in_followed_section(&self, node: Node<'_>) -> bool {
+        let mut outwards = std::iter::successors(Some(node), |inner| inner.parent());
+        outwards.any(|outer| self.followed_sections.contains(&outer.place()))
     }
 
     /// Like [`load_with_overlays`](Self::load_with_overlays), but leaves Swagger 2.0 as it is,
@@ -112,21 +141,29 @@ impl Workspace {
                 by_path: BTreeMap::new(),
                 by_source: HashMap::new(),
                 targets: Targets::new(),
-                is_converted: false,
+                swagger: None,
+                followed: None,
+                followed_sections: HashSet::new(),
             },
+            applied: Vec::new(),
             queue: VecDeque::new(),
             bytes_left: MAX_BYTES,
             nodes_left: MAX_NODES,
         };
         loader.request(normalize(path));
         loader.run();
-        let workspace = loader.workspace;
+        let Loader { mut workspace, applied, sources, .. } = loader;
+        descriptions::inline(&mut workspace, sources);
         if let Some(Entry::Failed(failure)) = workspace.by_path.get(&normalize(path)) {
             diagnostics.push(failure.diagnostic(None));
             return None;
         }
         let root = workspace.files.first()?;
-        diagnostics.extend(root.diagnostics.clone());
+        let mut found = root.diagnostics.clone();
+        for overlay in applied.iter().filter(|_| root.document.is_some() && workspace.is_split()) {
+            overlay::other_files::report(overlay.root(), &workspace, &mut found);
+        }
+        diagnostics.extend(found);
         root.document.is_some().then_some(workspace)
     }
 
@@ -170,7 +207,18 @@ impl Workspace {
 
     /// Returns true if the documents were converted from Swagger 2.0.
     pub fn is_converted(&self) -> bool {
-        self.is_converted
+        self.swagger.is_some()
+    }
+
+    /// Returns the Swagger 2.0 documents that these were converted from.
+    pub fn swagger(&self) -> Option<&Self> {
+        self.swagger.as_deref()
+    }
+
+    /// Returns a document to change, and the problems that were found while it was read.
+    pub(super) fn edit(&mut self, source: SourceId) -> Option<(&mut Document, &mut Diagnostics)> {
+        let file = self.files.get_mut(*self.by_source.get(&source)?)?;
+        Some((file.document.as_mut()?, &mut file.diagnostics))
     }
 
     /// The problems that were found while a file was read.
@@ -227,6 +275,7 @@ struct Loader<'a> {
     files: &'a dyn Files,
     /// Those that are not applied yet.
     overlays: &'a [PathBuf],
+    applied: Vec<Document>,
     sources: &'a mut Sources,
     workspace: Workspace,
     queue: VecDeque<PathBuf>,
@@ -313,7 +362,10 @@ impl Loader<'_> {
                 diagnostic
             });
         }
-        super::overlay::apply(overlay?.root(), &mut document, diagnostics).then_some(document)
+        let overlay = overlay?;
+        let is_valid = overlay::apply(overlay.root(), &mut document, diagnostics);
+        self.applied.push(overlay);
+        is_valid.then_some(document)
     }
 }
 

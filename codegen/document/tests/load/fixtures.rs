@@ -148,6 +148,17 @@ fn load() -> Vec<Fixture> {
     ]
 }
 
+fn split() -> Vec<Fixture> {
+    let mut missed =
+        overlaid(codes::load::OVERLAY_OTHER_FILE, "{ target: $.paths.*.get, remove: true }");
+    let document = "openapi: 3.1.0\npaths: { /a: { get: {} }, /b: { $ref: b.yaml } }\n";
+    missed.files[0] = ("openapi.yaml", bytes(document));
+    missed.files.push(("b.yaml", bytes("get: {}")));
+
+    let described = "openapi: 3.1.0\ninfo: { description: { $ref: intro.md } }\n";
+    vec![missed, one(codes::load::DESCRIPTION_FILE, "openapi.yaml", described)]
+}
+
 fn swagger() -> Vec<Fixture> {
     use codes::load::{COLLECTION_FORMAT, NO_SCHEME, NOT_CONVERTED};
     let document =
@@ -249,7 +260,8 @@ fn run(fixture: &Fixture) -> (Vec<&'static str>, String) {
 
 #[test]
 fn every_code_has_a_document() {
-    let fixtures: Vec<Fixture> = load().into_iter().chain(swagger()).chain(resolve()).collect();
+    let fixtures: Vec<Fixture> =
+        [load(), split(), swagger(), resolve()].into_iter().flatten().collect();
     for code in codes::load::ALL.iter().chain(codes::resolve::ALL) {
         let mut all = String::new();
         for fixture in fixtures.iter().filter(|fixture| fixture.code == *code) {

@@ -48,7 +48,11 @@ pub fn keeps_items(
 }
 
 /// Returns a definition's fields or variants, with `map` applied to the IDs in their types.
-fn items(types: &Types, id: TypeId, map: impl Fn(TypeId) -> TypeId) -> BTreeMap<&str, Type> {
+pub(super) fn items(
+    types: &Types,
+    id: TypeId,
+    map: impl Fn(TypeId) -> TypeId,
+) -> BTreeMap<&str, Type> {
     let mut items: BTreeMap<&str, Type> = match &types.get(id).shape {
         Shape::Object(object) => {
             object.members.iter().map(|one| (&*one.name.rust, one.ty.clone())).collect()

@@ -18,6 +18,7 @@ mod descriptions;
 mod directions;
 mod discriminators;
 pub(crate) mod former_names;
+mod kept_types;
 mod listed_strings;
 pub(crate) mod loose_objects;
 mod nulls;
@@ -30,6 +31,7 @@ mod undeclared;
 
 pub use discriminators::skipped_operations_change_types;
 pub(crate) use discriminators::{Discriminator, discriminator_of};
+pub use kept_types::keep_types;
 pub(crate) use listed_strings::lists_strings;
 
 use counterpart_model::Contract;

@@ -1,11 +1,11 @@
 //! Copies the files of a contract into a single document, without `x-counterpart`.
 
 use super::json::{entry, object, string};
-use super::place::{Kind, Place};
 use crate::Lowered;
 use crate::files::{Entries, Family, FamilyMember, fragment};
 use crate::lower::schema::literal;
 use counterpart_diagnostic::Diagnostics;
+use counterpart_document::load::place::{Kind, Place};
 use counterpart_document::load::{Identity, Node};
 use counterpart_document::resolve::{Position, Resolver};
 use counterpart_model::Literal;

@@ -7,7 +7,6 @@
 
 mod bundle;
 mod json;
-mod place;
 mod problems;
 
 use crate::lower::Lowered;

@@ -2,9 +2,9 @@
 
 use super::bundle::{Bundle, add, to_component};
 use super::json::{entry, get, object, string};
-use super::place::{Kind, Place};
 use crate::lower::path;
 use crate::lower::x_counterpart::{CodeEntry, Registry};
+use counterpart_document::load::place::{Kind, Place};
 use counterpart_document::load::{Node, Version};
 use counterpart_model::{Contract, ErrorKind, Literal, MemberSource, Operation, Presence, Problem};
 

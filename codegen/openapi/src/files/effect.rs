@@ -1,6 +1,6 @@
 //! Finds out what merging a document's files would change about its discriminators.
 
-use std::collections::{BTreeSet, HashMap};
+use std::collections::{BTreeSet, HashMap, HashSet};
 
 use counterpart_diagnostic::{Diagnostic, Diagnostics, Span, codes::lower as codes};
 use counterpart_document::load::{Node, Workspace};
@@ -53,7 +53,32 @@ pub struct MergeEffect {
     pub loses_discriminator: bool,
 }
 
+/// The values that a discriminator only accepts in one of a document's two readings.
+#[derive(Debug, Clone)]
+pub struct DiscriminatorValues {
+    pub property: String,
+    pub values: Vec<String>,
+}
+
 impl<'w> Lowered<'w> {
+    /// Returns the discriminator values that this reading accepts, and the other one doesn't.
+    #[doc(hidden)]
+    pub fn values_missing_from(&self, other: &Self) -> Vec<DiscriminatorValues> {
+        let known = other
+            .families
+            .iter()
+            .flat_map(|family| family.values().into_iter().map(|value| (family.owner, value)));
+        let known: HashSet<(Node<'w>, &str)> = known.collect();
+        let missing = self.families.iter().filter_map(|family| {
+            let values = family.values().into_iter();
+            let values = values.filter(|value| !known.contains(&(family.owner, *value)));
+            let values: Vec<String> = values.map(str::to_owned).collect();
+            let property = family.discriminator.get("propertyName")?.as_str()?.to_owned();
+            (!values.is_empty()).then_some(DiscriminatorValues { property, values })
+        });
+        missing.collect()
+    }
+
     /// Compares this unmerged reading with the merged one. It also takes over that reading's
     /// discriminator values, so that [`expand`](crate::expand()) can preserve them.
     #[doc(hidden)]

@@ -8,7 +8,7 @@
 mod effect;
 mod entries;
 
-pub use effect::MergeEffect;
+pub use effect::{DiscriminatorValues, MergeEffect};
 pub(crate) use effect::{Family, FamilyMember, MERGE_HELP, MERGE_NOTE};
 pub(crate) use entries::Entries;
 

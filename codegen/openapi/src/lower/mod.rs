@@ -16,11 +16,13 @@ pub(crate) mod overlay;
 pub(crate) mod paging;
 mod parameter;
 pub(crate) mod path;
+pub(crate) mod path_item;
 pub(crate) mod pattern;
 mod policy;
 mod problem;
 pub(crate) mod schema;
 mod schema_file;
+mod sections;
 mod security;
 mod selection;
 pub(crate) mod server_gaps;
@@ -448,6 +450,7 @@ fn finish<'a>(
     }
     faults::report_gaps(&prepared.gaps, &mut diagnostics);
     mixed_versions::explain(lowering.resolver, &mut diagnostics);
+    sections::explain(lowering.resolver, &mut diagnostics);
     lowering.skipped.report(lowering.resolver, &mut diagnostics);
     diagnostics.sort();
     let answers = prepared.all;

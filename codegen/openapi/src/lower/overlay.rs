@@ -73,7 +73,7 @@ pub fn node_at<'w>(workspace: &'w Workspace, origin: &Origin) -> Option<Node<'w>
 /// The JSONPath of a value. `None` if it is in another file, which overlays do not change, or if
 /// its place in a document of Swagger 2.0 is unknown.
 pub(super) fn target(workspace: &Workspace, node: Node<'_>) -> Option<String> {
-    if node.source() != workspace.root().source() {
+    if node.source() != workspace.root().source() || workspace.is_in_followed_section(node) {
         return None;
     }
 

@@ -7,10 +7,11 @@
 use super::context::Lowering;
 use super::operation::Site;
 use super::overlay;
+use super::path_item::declared_operations;
 use counterpart_diagnostic::{Diagnostic, Diagnostics, LossKind, Severity, Span, codes};
+use counterpart_document::load::place::ADDITIONAL_OPERATIONS;
 use counterpart_document::load::{Node, Workspace};
 use counterpart_document::resolve::{Position, Resolver};
-use counterpart_model::Method;
 use std::collections::{HashMap, HashSet};
 
 /// What lowering has skipped so far.
@@ -92,23 +93,21 @@ pub(super) fn add_unread_operations<'a>(lowering: &mut Lowering<'a>, read: &[Sit
                 continue;
             };
 
-            for member in item.siblings().chain([item.node]).flat_map(Node::members) {
-                let operations = match member.name {
-                    "additionalOperations" => member.value.members().collect(),
-                    name if name == "query" || Method::KEYS.contains(&name) => vec![member],
-                    _ => continue,
-                };
-                for operation in operations {
-                    let target = lowering.silent.follow(operation.value, Position::Object, ignored);
-                    let node = target.map_or(operation.value, |target| target.node);
-                    if read.contains(&(path.name, node.identity())) {
-                        continue;
-                    }
-                    let name = operation_name(node, operation.name, path.name);
-                    let own = lowering.silent.broken_link(node).unwrap_or(node).span();
-                    let causes = vec![own, member.name_span, path.name_span, section.place()];
-                    lowering.skipped.add(LossKind::Operation, name, causes);
+            for (method, value) in item.siblings().chain([item.node]).flat_map(declared_operations)
+            {
+                let target = lowering.silent.follow(value, Position::Object, ignored);
+                let node = target.map_or(value, |target| target.node);
+                if read.contains(&(path.name, node.identity())) {
+                    continue;
                 }
+                let name = operation_name(node, &method, path.name);
+                let own = lowering.silent.broken_link(node).unwrap_or(node).span();
+                let list = value.parent().filter(|list| {
+                    list.key().is_some_and(|key| ADDITIONAL_OPERATIONS.contains(&key))
+                });
+                let causes =
+                    vec![own, list.unwrap_or(value).place(), path.name_span, section.place()];
+                lowering.skipped.add(LossKind::Operation, name, causes);
             }
         }
     }

@@ -4,6 +4,7 @@ mod fingerprint;
 mod keywords;
 mod operations;
 mod stable_hasher;
+mod written;
 
 use std::collections::{BTreeMap, BTreeSet, HashSet};
 
@@ -14,6 +15,7 @@ use counterpart_model::{Contract, Details, MemberSource, Origin, Remainder};
 
 use crate::Lowered;
 use fingerprint::{Fingerprints, References};
+pub use written::add_written_values;
 
 /// The codes of diagnostics about parts that neither the contract nor a fingerprint covers.
 const GAPS: &[&Code] = &[
@@ -36,6 +38,8 @@ pub(crate) struct Omissions {
     /// The positions of each `oneOf` whose identical schemas were treated as one.
     merged_unions: HashSet<Span>,
     gaps: Vec<(Span, String)>,
+    /// The positions of unknown keys, and of those that a `$ref` overrides.
+    ignored: HashSet<Span>,
     /// False if only some operations were selected.
     is_whole: bool,
 }
@@ -53,7 +57,12 @@ impl Omissions {
         let merged =
             diagnostics.iter().filter(|found| found.code.id == codes::lower::IDENTICAL_VARIANTS.id);
         let merged_unions = merged.filter_map(|found| Some(found.labels.first()?.span)).collect();
-        Self { unenforced, merged_unions, gaps: gaps.collect(), is_whole }
+        let ignored = diagnostics.iter().filter(|found| {
+            [codes::operation::UNKNOWN_MEMBER, codes::resolve::IGNORED_SIBLINGS]
+                .contains(&found.code)
+        });
+        let ignored = ignored.flat_map(|found| &found.labels).map(|label| label.span).collect();
+        Self { unenforced, merged_unions, gaps: gaps.collect(), ignored, is_whole }
     }
 }
 

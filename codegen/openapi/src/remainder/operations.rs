@@ -6,12 +6,12 @@ use counterpart_diagnostic::Span;
 use counterpart_document::load::Node;
 use counterpart_document::resolve::Position;
 use counterpart_model::{
-    Content, Details, ErrorKind, Fingerprint, HeaderField, Media, Method, Operation, Origin,
-    PathPart, SkippedOperation, Type, UnreadPart,
+    Content, Details, ErrorKind, Fingerprint, HeaderField, Media, Operation, Origin, PathPart,
+    SkippedOperation, Type, UnreadPart,
 };
 
 use super::{Reader, entries, servers, targets, text};
-use crate::literal;
+use crate::{declared_operations, literal};
 
 const RESTRICTIONS: &[&str] = &[
     "properties",
@@ -39,25 +39,18 @@ impl<'w> Reader<'_, 'w> {
         let generated: HashSet<Span> =
             self.contract.all_operations().map(|operation| operation.origin.span).collect();
         let webhooks = if root.get("webhooks").is_some() { "webhooks" } else { "x-webhooks" };
-        for (section, is_webhook) in [("paths", false), (webhooks, true)] {
+        for (section, is_webhook) in [("paths", false), ("x-ms-paths", false), (webhooks, true)] {
             for item in entries(root, section) {
                 let key = item.key().unwrap_or_default();
                 let path = if is_webhook { format!("/{key}") } else { key.to_owned() };
                 let items = targets(self.resolver, item, Position::PathItem);
-                let members = items
-                    .iter()
-                    .flat_map(|item| item.members())
-                    .filter(|_| !path.starts_with("x-"));
-                let operations = members
-                    .filter(|member| Method::KEYS.contains(&member.name) || member.name == "query");
-                for member in operations {
-                    let node = member.value;
+                let operations = items.iter().copied().flat_map(declared_operations);
+                for (method, node) in operations.filter(|_| !path.starts_with("x-")) {
                     // The origin of an operation that's a `$ref` is its target.
                     let mut places = targets(self.resolver, node, Position::Object).into_iter();
                     if places.any(|target| generated.contains(&target.place())) {
                         continue;
                     }
-                    let method = member.name.to_ascii_uppercase();
                     let name = text(node, "operationId")
                         .map_or_else(|| format!("{method} {key}"), str::to_owned);
                     let content = self.operation_fingerprint(node, &items);

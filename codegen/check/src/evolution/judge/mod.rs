@@ -20,6 +20,7 @@ mod listed;
 mod operation;
 mod rules;
 mod structure;
+mod uncompared;
 
 use std::collections::HashSet;
 
@@ -77,6 +78,7 @@ pub fn judge(old: Document<'_>, new: Document<'_>) -> Report {
             .not_compared
             .extend(gaps.map(|(sentence, position)| NotCompared { sentence, position }));
     }
+    uncompared::add(&mut report, [old, new]);
     report
 }
 

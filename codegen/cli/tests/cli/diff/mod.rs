@@ -7,12 +7,14 @@ mod crd;
 mod edits;
 mod examples;
 mod exemptions;
+mod keywords;
 mod openapi;
 mod properties;
 mod proto;
 mod pull_requests;
 pub(crate) mod revisions;
 mod sources;
+mod uncompared;
 
 use std::path::{Path, PathBuf};
 

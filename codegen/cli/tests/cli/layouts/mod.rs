@@ -4,6 +4,8 @@
 
 mod public;
 mod refile;
+mod sections;
+mod snapshots;
 
 use std::fs;
 use std::path::{Path, PathBuf};

@@ -9,15 +9,16 @@
 //! ```
 
 mod comparison;
-mod edit;
 mod missing_paths;
+pub(super) mod other_files;
 mod parse;
 mod query;
 
 use super::document::{Document, NodeId};
+use super::edit::Value;
 use super::node::Node;
 use counterpart_diagnostic::{Diagnostic, Diagnostics, Span, codes};
-use edit::Value;
+use query::Scope;
 
 /// The properties of an action.
 const ACTION: &[&str] = &["target", "description", "update", "remove", "copy"];
@@ -120,12 +121,7 @@ fn idle_target(target: Node<'_>, document: &Document) -> Diagnostic {
         Some(reference) if reference.starts_with('#') => {
             format!("overlays do not follow references; target `{reference}` directly")
         }
-        Some(reference) => {
-            format!(
-                "overlays cannot modify other files; edit `{reference}`, or bundle the document \
-                 into one file"
-            )
-        }
+        Some(reference) => other_files::help(reference),
         None => "fix the path; to add a property, `update` its parent object".to_owned(),
     };
     Diagnostic::warning(codes::load::OVERLAY_TARGET, "`target` doesn't match anything")
@@ -148,7 +144,8 @@ fn select(
         diagnostics.push(comparison.warning(path.span()));
     }
 
-    let mut ids: Vec<NodeId> = query.select(document.root()).into_iter().map(Node::id).collect();
+    let found = query.select(document.root(), Scope::plain(document.root()));
+    let mut ids: Vec<NodeId> = found.into_iter().map(Node::id).collect();
     ids.sort_unstable();
     ids.dedup();
     Ok(ids)

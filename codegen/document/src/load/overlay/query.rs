@@ -1,5 +1,6 @@
 //! Evaluates JSONPath (RFC 9535), without slices and functions.
 
+use crate::load::edit::children;
 use crate::load::node::{Kind, Node};
 use std::cmp::Ordering;
 use std::collections::HashSet;
@@ -49,10 +50,41 @@ pub(super) enum Operand {
     Null,
 }
 
+/// The document that a query is evaluated in.
+#[derive(Clone, Copy)]
+pub(super) struct Scope<'s, 'a> {
+    pub(super) root: Node<'a>,
+    /// Returns the target of a reference that the query should look behind.
+    pub(super) target: &'s dyn Fn(Node<'a>) -> Option<Node<'a>>,
+}
+
+impl<'a> Scope<'_, 'a> {
+    /// A scope in which `$ref` is an ordinary property, as it is for an overlay's actions.
+    pub(super) fn plain(root: Node<'a>) -> Self {
+        Self { root, target: &|_| None }
+    }
+
+    fn with_targets(self, nodes: Vec<Node<'a>>) -> Vec<Node<'a>> {
+        nodes.into_iter().flat_map(|node| [Some(node), (self.target)(node)]).flatten().collect()
+    }
+
+    fn with_descendants(self, mut waiting: Vec<Node<'a>>) -> Vec<Node<'a>> {
+        let mut found = Vec::new();
+        let mut seen = HashSet::new();
+        while let Some(node) = waiting.pop() {
+            if !node.is_empty() && seen.insert(node) {
+                found.push(node);
+                waiting.extend(children(node).chain((self.target)(node)));
+            }
+        }
+        found
+    }
+}
+
 impl Query {
-    pub(super) fn select<'a>(&self, current: Node<'a>) -> Vec<Node<'a>> {
-        let start = if self.is_absolute { current.document().root() } else { current };
-        self.segments.iter().fold(vec![start], |nodes, segment| segment.select(nodes))
+    pub(super) fn select<'a>(&self, current: Node<'a>, scope: Scope<'_, 'a>) -> Vec<Node<'a>> {
+        let start = if self.is_absolute { scope.root } else { current };
+        self.segments.iter().fold(vec![start], |nodes, segment| segment.select(nodes, scope))
     }
 
     /// The `$ref` of an object in which the next segment finds nothing, if the query ends in this
@@ -60,7 +92,7 @@ impl Query {
     pub(super) fn reference_in_the_way<'a>(&self, root: Node<'a>) -> Option<&'a str> {
         let mut nodes = vec![root];
         for segment in &self.segments {
-            let next = segment.select(nodes.clone());
+            let next = segment.select(nodes.clone(), Scope::plain(root));
             if next.is_empty() {
                 return nodes.into_iter().find_map(|node| node.get("$ref")?.as_str());
             }
@@ -76,18 +108,19 @@ impl Segment {
         !self.is_deep && matches!(self.selectors[..], [Selector::Name(_) | Selector::Index(_)])
     }
 
-    fn select<'a>(&self, nodes: Vec<Node<'a>>) -> Vec<Node<'a>> {
-        let parents = if self.is_deep { with_descendants(nodes) } else { nodes };
+    fn select<'a>(&self, nodes: Vec<Node<'a>>, scope: Scope<'_, 'a>) -> Vec<Node<'a>> {
+        let parents =
+            if self.is_deep { scope.with_descendants(nodes) } else { scope.with_targets(nodes) };
         let mut found = Vec::new();
         for parent in parents {
-            self.selectors.iter().for_each(|selector| selector.select(parent, &mut found));
+            self.selectors.iter().for_each(|selector| selector.select(parent, scope, &mut found));
         }
         found
     }
 }
 
 impl Selector {
-    fn select<'a>(&self, parent: Node<'a>, found: &mut Vec<Node<'a>>) {
+    fn select<'a>(&self, parent: Node<'a>, scope: Scope<'_, 'a>, found: &mut Vec<Node<'a>>) {
         match self {
             Self::Name(name) => found.extend(parent.get(name)),
             Self::Index(index) => {
@@ -101,30 +134,30 @@ impl Selector {
             }
             Self::All => found.extend(children(parent)),
             Self::Filter(filter) => {
-                found.extend(children(parent).filter(|child| filter.holds(*child)));
+                found.extend(children(parent).filter(|child| filter.holds(*child, scope)));
             }
         }
     }
 }
 
 impl Filter {
-    fn holds(&self, current: Node<'_>) -> bool {
+    fn holds<'a>(&self, current: Node<'a>, scope: Scope<'_, 'a>) -> bool {
         match self {
-            Self::Or(all) => all.iter().any(|filter| filter.holds(current)),
-            Self::And(all) => all.iter().all(|filter| filter.holds(current)),
-            Self::Not(filter) => !filter.holds(current),
-            Self::Exists(query) => !query.select(current).is_empty(),
+            Self::Or(all) => all.iter().any(|filter| filter.holds(current, scope)),
+            Self::And(all) => all.iter().all(|filter| filter.holds(current, scope)),
+            Self::Not(filter) => !filter.holds(current, scope),
+            Self::Exists(query) => !query.select(current, scope).is_empty(),
             Self::Compare(left, orders, right) => {
-                orders.contains(&order(left.value(current), right.value(current)))
+                orders.contains(&order(left.value(current, scope), right.value(current, scope)))
             }
         }
     }
 }
 
 impl Operand {
-    fn value<'v>(&'v self, current: Node<'v>) -> Option<Kind<'v>> {
+    fn value<'v, 'a: 'v>(&'v self, current: Node<'a>, scope: Scope<'_, 'a>) -> Option<Kind<'v>> {
         Some(match self {
-            Self::Query(query) => query.select(current).first()?.kind(),
+            Self::Query(query) => query.select(current, scope).first()?.kind(),
             Self::String(text) => Kind::String(text),
             Self::Number(text) => Kind::Number(text),
             Self::Bool(value) => Kind::Bool(*value),
@@ -143,20 +176,4 @@ fn order(left: Option<Kind<'_>>, right: Option<Kind<'_>>) -> Option<Ordering> {
         (Some(Kind::Array | Kind::Object), _) => None,
         _ => (left == right).then_some(Ordering::Equal),
     }
-}
-
-pub(super) fn children(parent: Node<'_>) -> impl Iterator<Item = Node<'_>> {
-    parent.items().chain(parent.members().map(|member| member.value))
-}
-
-fn with_descendants(mut waiting: Vec<Node<'_>>) -> Vec<Node<'_>> {
-    let mut found = Vec::new();
-    let mut seen = HashSet::new();
-    while let Some(node) = waiting.pop() {
-        if !node.is_empty() && seen.insert(node.id()) {
-            found.push(node);
-            waiting.extend(children(node));
-        }
-    }
-    found
 }

@@ -177,7 +177,9 @@ impl<'a> Walk<'_, 'a> {
         let keywords = ["additionalProperties", "unevaluatedProperties"];
         let found = keywords.iter().find_map(|keyword| self.lowering.keyword(schema, keyword));
         if *values == Type::Json {
-            return Err(ANY.to_owned());
+            return Err(format!(
+                "{ANY}; if the object has no other properties, add `additionalProperties: false`"
+            ));
         }
         let node = found
             .filter(|node| node.is_object())

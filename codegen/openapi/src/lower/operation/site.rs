@@ -9,6 +9,7 @@ use super::webhook::Webhook;
 use super::{naming, overloads};
 use counterpart_diagnostic::{Diagnostic, Span, codes};
 use counterpart_document::load::Node;
+use counterpart_document::load::place::ADDITIONAL_OPERATIONS;
 use counterpart_document::resolve::Position;
 use counterpart_model::interface::Difference;
 use counterpart_model::{Method, OperationNames, Origin, PathTemplate, Served, Server};
@@ -240,7 +241,7 @@ pub(super) fn path_item<'a>(
 
 /// Reports operations of OpenAPI 3.2.
 fn newer<'a>(lowering: &mut Lowering<'a>, item: Node<'a>) {
-    for name in ["query", "additionalOperations"] {
+    for name in ["query"].into_iter().chain(ADDITIONAL_OPERATIONS) {
         let Some(node) = item.get(name) else { continue };
         lowering.diagnostics.push(
             Diagnostic::skipped(

@@ -61,6 +61,7 @@ mod unheld;
 mod union;
 
 pub(crate) use hint::Hint;
+pub(crate) use reading::keywords::is_keyword;
 pub use reading::literal::literal;
 pub(crate) use shapes::members::name_fields;
 

@@ -138,6 +138,11 @@ keywords! {
     Xml = "xml", Always, Unsupported;
 }
 
+/// Returns true if some version of OpenAPI has this schema keyword.
+pub(crate) fn is_keyword(name: &str) -> bool {
+    Keyword::named(name).is_some()
+}
+
 /// Supported extensions.
 pub(super) mod extension {
     /// With the properties `trim`, `secret` and `unique-by`.

@@ -1,8 +1,12 @@
-//! The structure of OpenAPI documents, as far as it is needed to copy references.
+//! The structure of OpenAPI documents, as far as it is needed to find and copy references.
+
+/// The keys of a path item that map other HTTP methods to operations. Documents before OpenAPI 3.2
+/// use the extension.
+pub const ADDITIONAL_OPERATIONS: [&str; 2] = ["additionalOperations", "x-oai-additionalOperations"];
 
 /// The kind of value at a position of the document.
-#[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub(super) enum Place {
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
+pub enum Place {
     Root,
     Components,
     /// A map or list of objects.
@@ -14,8 +18,9 @@ pub(super) enum Place {
     Data,
 }
 
-#[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub(super) enum Kind {
+/// A type of object that OpenAPI defines.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
+pub enum Kind {
     Callback,
     Discriminator,
     Encoding,
@@ -34,7 +39,7 @@ pub(super) enum Kind {
 
 impl Kind {
     /// The section of `components` for this kind.
-    pub(super) const fn section(self) -> Option<&'static str> {
+    pub const fn section(self) -> Option<&'static str> {
         Some(match self {
             Self::Callback => "callbacks",
             Self::Example => "examples",
@@ -56,7 +61,8 @@ impl Kind {
 
 impl Place {
     /// The kind of an entry of this value.
-    pub(super) fn member(self, name: &str) -> Self {
+    #[must_use]
+    pub fn member(self, name: &str) -> Self {
         match self {
             Self::Root => match name {
                 "paths" | "x-ms-paths" | "webhooks" | "x-webhooks" => Self::All(Kind::PathItem),
@@ -71,8 +77,25 @@ impl Place {
         }
     }
 
+    /// Like [`member`](Self::member), but also knows the keywords that only Swagger 2.0 and older
+    /// JSON Schema drafts have.
+    #[must_use]
+    pub fn member_in_any_version(self, name: &str) -> Self {
+        match (self, name) {
+            (Self::Root, "definitions") | (Self::One(Kind::Schema), "dependencies") => {
+                Self::All(Kind::Schema)
+            }
+            (Self::Root, "parameters" | "responses") => component(name),
+            (Self::Root, "securityDefinitions") => Self::All(Kind::SecurityScheme),
+            (Self::One(Kind::Response), "schema")
+            | (Self::One(Kind::Parameter | Kind::Header), "items") => Self::One(Kind::Schema),
+            _ => self.member(name),
+        }
+    }
+
     /// The kind of an array item of this value.
-    pub(super) const fn item(self) -> Self {
+    #[must_use]
+    pub const fn item(self) -> Self {
         match self {
             // Before OpenAPI 3.1, tools also accepted an array in `items`.
             Self::All(kind) | Self::One(kind) => Self::One(kind),
@@ -119,6 +142,9 @@ impl Kind {
         match (self, name) {
             (Self::PathItem | Self::Operation, "parameters") => Place::All(Self::Parameter),
             (Self::PathItem, "summary" | "description" | "servers") => Place::Prose,
+            (Self::PathItem, name) if ADDITIONAL_OPERATIONS.contains(&name) => {
+                Place::All(Self::Operation)
+            }
             (_, name) if name.starts_with("x-") => Place::Data,
             (Self::PathItem, _) => Place::One(Self::Operation),
             (Self::Callback, _) => Place::One(Self::PathItem),

@@ -1,7 +1,6 @@
 //! Changes a document in memory. Its values keep their positions, and added ones are at the start
 //! of their parent.
 
-use super::query::children;
 use crate::load::builder::LARGE;
 use crate::load::document::{Document, NONE, Name, NodeId, Raw, Tag, Text};
 use crate::load::node::{Kind, Node};
@@ -18,8 +17,26 @@ pub(super) struct Value {
 }
 
 impl Value {
+    pub(super) fn string(text: String) -> Self {
+        Self { tag: Tag::StringOwned, text, children: Vec::new() }
+    }
+
+    /// Returns `{ $ref: text }`.
+    pub(super) fn reference(text: String) -> Self {
+        let children = vec![(Some("$ref".to_owned()), Self::string(text))];
+        Self { tag: Tag::Object, text: String::new(), children }
+    }
+
     /// The depth of documents limits the recursion.
     pub(super) fn of(node: Node<'_>) -> Self {
+        Self::mapped(node, &|_, child| Some(Self::of(child)))
+    }
+
+    /// Copies a value. `map` replaces or omits each child, given its index.
+    pub(super) fn mapped<'a>(
+        node: Node<'a>,
+        map: &dyn Fn(usize, Node<'a>) -> Option<Self>,
+    ) -> Self {
         let (tag, text) = match node.kind() {
             Kind::Null => (Tag::Null, ""),
             Kind::Bool(value) => (if value { Tag::True } else { Tag::False }, ""),
@@ -28,9 +45,10 @@ impl Value {
             Kind::Array => (Tag::Array, ""),
             Kind::Object => (Tag::Object, ""),
         };
-        let children =
-            children(node).map(|child| (child.key().map(str::to_owned), Self::of(child))).collect();
-        Self { tag, text: text.to_owned(), children }
+        let children = children(node).enumerate().filter_map(|(index, child)| {
+            Some((child.key().map(str::to_owned), map(index, child)?))
+        });
+        Self { tag, text: text.to_owned(), children: children.collect() }
     }
 }
 
@@ -55,7 +73,7 @@ impl Document {
     /// Merges a value into an object, appends it or its items to an array, or replaces another
     /// value with it.
     pub(super) fn update(&mut self, target: NodeId, value: &Value) -> Edited {
-        let depth = std::iter::successors(Some(self.node(target)), |node| node.parent()).count();
+        let depth = self.depth(target);
         match (self.raw(target.0).tag, value.tag) {
             (Tag::Array, tag) if tag != Tag::Array => {
                 self.append(target.0, [(None, value)].into_iter(), depth)
@@ -65,6 +83,18 @@ impl Document {
             }
             _ => self.merge(target.0, value, depth),
         }
+    }
+
+    /// Replaces an object's `$ref` with a value. Its other properties only stay if that value is an
+    /// object too.
+    pub(super) fn replace_reference(&mut self, holder: NodeId, value: &Value) -> Edited {
+        let reference = self.node(holder).get("$ref").map(Node::id);
+        self.remove(reference.as_slice())?;
+        self.merge(holder.0, value, self.depth(holder))
+    }
+
+    fn depth(&self, id: NodeId) -> usize {
+        std::iter::successors(Some(self.node(id)), |node| node.parent()).count()
     }
 
     fn merge(&mut self, id: u32, value: &Value, depth: usize) -> Edited {
@@ -163,6 +193,11 @@ impl Document {
             self.sorted.insert(parent, sorted.into_boxed_slice());
         }
     }
+}
+
+/// Returns the items of an array, or the values of an object.
+pub(super) fn children(parent: Node<'_>) -> impl Iterator<Item = Node<'_>> {
+    parent.items().chain(parent.members().map(|member| member.value))
 }
 
 const TOO_LARGE: &str = "the action makes the document too large or too deeply nested";

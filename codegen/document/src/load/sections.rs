@@ -1,0 +1,126 @@
+//! References to whole sections, such as `paths: { $ref: paths/index.yaml }`.
+//!
+//! OpenAPI doesn't allow them, but bundlers follow them. Here they're rewritten as a reference to
+//! each entry, which later stages understand:
+//!
+//! ```yaml
+//! paths:
+//!   /pets: { $ref: 'paths/index.yaml#/~1pets' }
+//! ```
+
+use std::collections::HashSet;
+
+use counterpart_diagnostic::Diagnostics;
+use counterpart_formats::json_pointer;
+
+use super::edit::{Value, children};
+use super::place::{Kind, Place};
+use super::{Node, Version, Workspace};
+use crate::resolve::Resolver;
+
+/// Each round rewrites one level of nested references. The limit ends cycles.
+const MAX_ROUNDS: usize = 12;
+
+/// A contract whose `paths` is only a reference, with all references to sections followed.
+#[derive(Debug, Clone)]
+#[non_exhaustive]
+pub struct FollowedSections {
+    pub workspace: Workspace,
+    /// The problems in converting it from Swagger 2.0.
+    pub diagnostics: Diagnostics,
+    /// True if all of the root's schemas come from such a reference.
+    pub supplies_all_schemas: bool,
+}
+
+impl Workspace {
+    /// Returns the objects that refer to a whole section. Schemas aren't searched.
+    pub fn section_references(&self) -> Vec<Node<'_>> {
+        let references = references(&Resolver::new(self, Version::V3_0));
+        references.into_iter().map(|(holder, _)| holder).collect()
+    }
+}
+
+/// Rewrites a copy of a workspace, if its `paths` is only a reference that can be followed.
+pub(super) fn follow(written: &Workspace) -> Option<FollowedSections> {
+    let paths = written.root().get("paths").filter(|paths| reference(*paths).is_some())?;
+    if paths.members().any(|member| member.name != "$ref" && !member.name.starts_with("x-")) {
+        return None;
+    }
+
+    let mut workspace = written.clone();
+    for _ in 0..MAX_ROUNDS {
+        let resolver = Resolver::new(&workspace, Version::V3_0);
+        let edits = references(&resolver).into_iter().filter_map(|(holder, place)| {
+            Some((holder.identity(), holder.place(), entries(&resolver, holder, place)?))
+        });
+        let edits: Vec<_> = edits.collect();
+        if edits.is_empty() {
+            break;
+        }
+        for (holder, span, value) in edits {
+            workspace.followed_sections.insert(span);
+            workspace.edit(holder.source)?.0.replace_reference(holder.node, &value).ok()?;
+        }
+    }
+
+    let supplies_all_schemas = !has_schemas(written) && has_schemas(&workspace);
+    let is_followed = workspace.root().get("paths").and_then(reference).is_none();
+    let diagnostics = Diagnostics::default();
+    is_followed.then_some(FollowedSections { workspace, diagnostics, supplies_all_schemas })
+}
+
+fn has_schemas(workspace: &Workspace) -> bool {
+    let sections = ["/components/schemas", "/definitions"].map(|at| workspace.root().at(at));
+    sections.into_iter().flatten().flat_map(Node::members).any(|entry| entry.name != "$ref")
+}
+
+/// Finds the references in places where OpenAPI allows none.
+fn references<'w>(resolver: &Resolver<'w>) -> Vec<(Node<'w>, Place)> {
+    let mut found = Vec::new();
+    let mut seen = HashSet::new();
+    let mut waiting = vec![(resolver.workspace().root(), Place::Root)];
+    while let Some((node, place)) = waiting.pop() {
+        let is_searched = !matches!(place, Place::Data | Place::One(Kind::Schema));
+        if !is_searched || node.is_empty() || !seen.insert(node) {
+            continue;
+        }
+        if reference(node).is_some() && !matches!(place, Place::One(_) | Place::Root) {
+            found.push((node, place));
+        }
+        waiting.extend(target(resolver, node).map(|target| (target, place)));
+        waiting.extend(children(node).map(|child| (child, place_of(child, place))));
+    }
+    found
+}
+
+/// Returns what replaces a reference. If its target is a reference too, that has to go first.
+fn entries<'w>(resolver: &Resolver<'w>, holder: Node<'w>, place: Place) -> Option<Value> {
+    let section = target(resolver, holder).filter(|section| reference(*section).is_none())?;
+    let text = holder.get("$ref")?.as_str()?;
+    let separator = if text.contains('#') { "" } else { "#" };
+    Some(Value::mapped(section, &|index, entry| {
+        if entry.key().is_some_and(|name| holder.get(name).is_some()) {
+            return None;
+        }
+        if entry.is_empty() || place_of(entry, place) == Place::Data {
+            return Some(Value::of(entry));
+        }
+        let token = entry.key().map_or_else(
+            || index.to_string(),
+            |name| json_pointer::escape(name).replace('%', "%25"),
+        );
+        Some(Value::reference(format!("{text}{separator}/{token}")))
+    }))
+}
+
+fn place_of(child: Node<'_>, parent: Place) -> Place {
+    child.key().map_or(parent.item(), |name| parent.member_in_any_version(name))
+}
+
+fn reference(holder: Node<'_>) -> Option<Node<'_>> {
+    holder.get("$ref").filter(|text| text.as_str().is_some())
+}
+
+fn target<'w>(resolver: &Resolver<'w>, holder: Node<'w>) -> Option<Node<'w>> {
+    resolver.resolve_text(reference(holder)?, &mut Diagnostics::default())
+}

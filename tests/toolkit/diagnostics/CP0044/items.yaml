@@ -1,0 +1,1 @@
+get: { operationId: getItems, responses: { '204': { description: Done. } } }

@@ -84,7 +84,7 @@ fn with_holders(types: &Types, mut waiting: Vec<TypeId>) -> BTreeSet<TypeId> {
     let mut holders: BTreeMap<TypeId, Vec<TypeId>> = BTreeMap::new();
     for (id, definition) in types.iter() {
         in_definition(&mut definition.clone(), &mut |part| {
-            holders.entry(*part).or_default().push(id)
+            holders.entry(*part).or_default().push(id);
         });
     }
 

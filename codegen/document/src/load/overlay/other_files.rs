@@ -54,9 +54,9 @@ fn missed_files(target: Node<'_>, workspace: &Workspace) -> Vec<String> {
     let root = workspace.root();
     let resolver = Resolver::new(workspace, Version::V3_0);
     let in_other_file = |node| {
-        let resolved = resolver.follow(node, Position::Object, &mut Diagnostics::default())?;
-        let is_elsewhere = resolved.direct_target().source() != root.source();
-        (resolved.is_reference() && is_elsewhere).then_some(resolved.node)
+        let chain = resolver.follow(node, Position::Object, &mut Diagnostics::default())?;
+        let is_elsewhere = chain.direct_target().source() != root.source();
+        (chain.is_reference() && is_elsewhere).then_some(chain.node)
     };
 
     let matched: HashSet<Node<'_>> = query.select(root, Scope::plain(root)).into_iter().collect();

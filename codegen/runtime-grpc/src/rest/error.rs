@@ -89,7 +89,7 @@ pub(super) fn of_layer(error: StdError) -> Status {
 
 /// Logs the reason, and hides it from the caller.
 pub(super) fn internal(reason: impl Display) -> Status {
-    tracing::error!(%reason, "a call cannot be served as REST");
+    tracing::error!(%reason, "failed to convert a response for REST or Connect");
     Status::internal("internal error")
 }
 

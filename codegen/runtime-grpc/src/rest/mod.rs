@@ -25,8 +25,8 @@
 //! | Anything else | Falls through to your own routes in tonic's `Routes`, if any |
 //!
 //! Without `accept_connect`, Connect clients still receive errors in Connect's format, and can make
-//! unary JSON calls to methods without a custom route. Their other calls are rejected with an error
-//! that points to gRPC-Web.
+//! unary JSON calls to methods without a custom route, though `Connect-Timeout-Ms` is ignored.
+//! Their other calls are rejected with an error that points to gRPC-Web.
 //!
 //! Crates generated with an interface before `v4` use grpc-gateway's defaults instead.
 
@@ -128,6 +128,9 @@ impl RestLayer {
     /// refused with 405 unless the method is unary and its `idempotency_level` is
     /// `NO_SIDE_EFFECTS`. REST routes on other paths and `HttpBody` uploads still accept any media
     /// type, so an authenticator that accepts cookies must check `Origin`.
+    ///
+    /// For a page on another origin, pass a CORS layer to [`Builder::front_layer`]. To let the page
+    /// read metadata, expose its names, with `trailer-` in front of a unary call's trailers.
     ///
     /// - JSON requests follow [`strict`](Self::strict) and [`lenient`](Self::lenient). Use
     ///   `lenient` if clients may have newer protos than the server. Responses omit default values.

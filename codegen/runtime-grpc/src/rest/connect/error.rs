@@ -19,7 +19,8 @@ use crate::span::code_name;
 /// The flag of the last frame of a stream, which has its error.
 const END_OF_STREAM: u8 = 2;
 
-/// The kind of a request that names Connect's protocol.
+/// A Connect request that REST handles, and whose errors still need Connect's format. For a call
+/// that is served as Connect, see [`Call`](super::Call).
 pub(crate) enum ConnectCall {
     /// A unary call that REST can serve.
     Json,
@@ -66,15 +67,24 @@ impl ConnectCall {
     /// The response to a call that reaches no service. The client of a stream reads the message
     /// only from a last frame, and only with the HTTP status 200.
     pub(crate) fn refusal(&self, status: &Status) -> Response<Body> {
-        let body = |bytes: Bytes| Body::new(Full::new(bytes));
-        let Self::Stream(media_type) = self else {
-            return error::head(status).map(|()| body(error_json(status).to_string().into()));
-        };
-
-        let mut response = Response::new(body(end_of_stream(status, &HeaderMap::new())));
-        response.headers_mut().insert(header::CONTENT_TYPE, media_type.clone());
-        response
+        match self {
+            Self::Stream(media_type) => empty_stream(status, media_type.clone()),
+            Self::Json | Self::OtherEncoding => unary_error(status),
+        }
     }
+}
+
+/// Returns the response of a failed unary call, which is JSON with either codec.
+pub(super) fn unary_error(status: &Status) -> Response<Body> {
+    error::head(status).map(|()| Body::new(error_json(status).to_string()))
+}
+
+/// Returns a response stream that only has its last envelope. The status may be `OK`.
+pub(super) fn empty_stream(status: &Status, media_type: HeaderValue) -> Response<Body> {
+    let mut response =
+        Response::new(Body::new(Full::new(end_of_stream(status, &HeaderMap::new()))));
+    response.headers_mut().insert(header::CONTENT_TYPE, media_type);
+    response
 }
 
 /// Returns the last envelope of a response stream. The status may be `OK`.
@@ -88,7 +98,7 @@ pub(super) fn end_of_stream(status: &Status, trailers: &HeaderMap) -> Bytes {
         end["metadata"][name.as_str()] =
             values.map(|value| String::from_utf8_lossy(value.as_bytes())).collect();
     }
-    // A client takes a stream without its last envelope for a failure.
+    // If this is too large to send, clients treat the missing envelope as a failure.
     frames::encode(END_OF_STREAM, end.to_string().as_bytes()).unwrap_or_default()
 }
 

@@ -19,7 +19,7 @@ mod response;
 use std::sync::Arc;
 
 use tonic::body::Body;
-use tonic::codegen::http::Request;
+use tonic::codegen::http::{HeaderValue, Request};
 use tonic::codegen::{Service, StdError};
 
 pub(super) use self::error::{ConnectCall, error_json};
@@ -36,7 +36,7 @@ pub(super) enum Codec {
     Json,
 }
 
-/// What both directions of a Connect call depend on.
+/// A call that is served as Connect, with everything needed to convert its request and response.
 #[derive(Clone)]
 pub(super) struct Call {
     /// Any route of the method. Its HTTP rule doesn't apply.
@@ -71,6 +71,10 @@ impl Call {
             let response = until(deadline, converting).await;
             Ok(response.unwrap_or_else(|status| response::failure(&self, &status)))
         })
+    }
+
+    fn media_type(&self) -> HeaderValue {
+        HeaderValue::from_static(self.codec.media_type(&self.route))
     }
 }
 

@@ -8,8 +8,9 @@ use tonic::Status;
 use tonic::body::Body;
 use tonic::codegen::http::{HeaderMap, HeaderValue, Method, Request, Response, StatusCode, header};
 
+use super::error::unary_error;
 use super::request::{VERSION, parameter};
-use super::{Codec, ConnectCall, has_envelopes};
+use super::{Codec, has_envelopes};
 use crate::rest::routes::{Part, Route};
 use crate::shared_port::is_grpc;
 
@@ -31,10 +32,9 @@ pub(in crate::rest) fn negotiate(request: &Request<Body>, route: &Route) -> Prot
         || (is_get && (has_parameter("encoding") || has_parameter("connect")));
 
     if !is_connect {
-        let is_json = media_type == "application/json" || media_type.ends_with("+json");
         return if is_grpc(request.headers()) {
             wrong_method(plain_text("expected POST for gRPC"), "POST")
-        } else if !is_post || is_json || takes_upload(route) {
+        } else if !is_post || is_json(&media_type) || takes_upload(route) {
             Protocol::Rest
         } else {
             unsupported_media_type(plain_text("expected the media type `application/json`"))
@@ -73,6 +73,14 @@ fn media_type(headers: &HeaderMap) -> String {
     essence.unwrap_or_default().trim().to_ascii_lowercase()
 }
 
+/// Returns true for `application/json` and types such as `application/merge-patch+json`.
+///
+/// A list such as `text/plain,a+json` doesn't count, since a browser might only check its first
+/// type before it skips the preflight.
+fn is_json(media_type: &str) -> bool {
+    media_type == "application/json" || (media_type.ends_with("+json") && !media_type.contains(','))
+}
+
 /// Returns true if a REST request for the gRPC path is an `HttpBody`, which has any media type.
 fn takes_upload(route: &Route) -> bool {
     let is_at_grpc_path = route.template.capture(route.grpc_uri.path()).is_some();
@@ -83,7 +91,8 @@ fn takes_upload(route: &Route) -> bool {
 fn allows_get(route: &Route) -> bool {
     let options = route.method.method_descriptor_proto().options.as_ref();
     !has_envelopes(route)
-        && options.is_some_and(|one| one.idempotency_level() == IdempotencyLevel::NoSideEffects)
+        && options
+            .is_some_and(|options| options.idempotency_level() == IdempotencyLevel::NoSideEffects)
 }
 
 fn wrong_method(mut response: Response<Body>, allowed: &'static str) -> Protocol {
@@ -99,7 +108,7 @@ fn unsupported_media_type(mut response: Response<Body>) -> Protocol {
 
 /// The code is `unknown`, which Connect clients would also infer from a 405 or 415.
 fn connect_error(message: &str) -> Response<Body> {
-    ConnectCall::Json.refusal(&Status::unknown(message))
+    unary_error(&Status::unknown(message))
 }
 
 /// For a client whose protocol is unknown. A Connect client would take JSON for its own format.

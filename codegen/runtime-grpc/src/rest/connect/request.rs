@@ -55,7 +55,13 @@ pub(super) fn to_grpc(call: &Call, request: Request<Body>) -> Result<Request<Bod
     let call = call.clone();
     let body = if has_envelopes(&call.route) {
         let messages = Some(Messages::new(body));
-        Body::new(StreamBody::new(Envelopes { call, compression, limit, messages, timer: None }))
+        Body::new(StreamBody::new(RequestEnvelopes {
+            call,
+            compression,
+            limit,
+            messages,
+            timer: None,
+        }))
     } else {
         lazy_body(async move {
             let limit = limit.get();
@@ -189,7 +195,7 @@ impl Compression {
 }
 
 /// Converts each envelope to a gRPC frame as soon as it's complete.
-struct Envelopes {
+struct RequestEnvelopes {
     call: Call,
     compression: Compression,
     limit: BodyLimit,
@@ -199,7 +205,7 @@ struct Envelopes {
     timer: Option<Pin<Box<Sleep>>>,
 }
 
-impl Envelopes {
+impl RequestEnvelopes {
     fn poll_message(&mut self, context: &mut Context<'_>) -> Poll<Result<Option<Bytes>, Status>> {
         let limit = self.limit.get();
         let Some(messages) = &mut self.messages else { return Poll::Ready(Ok(None)) };
@@ -241,7 +247,7 @@ impl Envelopes {
     }
 }
 
-impl Stream for Envelopes {
+impl Stream for RequestEnvelopes {
     type Item = Result<Frame<Bytes>, Status>;
 
     fn poll_next(mut self: Pin<&mut Self>, context: &mut Context<'_>) -> Poll<Option<Self::Item>> {

@@ -9,11 +9,11 @@ use http_body::Frame;
 use http_body_util::{Full, StreamBody};
 use tonic::body::Body;
 use tonic::codegen::StdError;
-use tonic::codegen::http::{HeaderMap, HeaderValue, Response, header};
+use tonic::codegen::http::{HeaderMap, Response, header};
 use tonic::{Code, Status};
 
-use super::error::end_of_stream;
-use super::{Call, Codec, ConnectCall, has_envelopes};
+use super::error::{empty_stream, end_of_stream, unary_error};
+use super::{Call, Codec, has_envelopes};
 use crate::json::{EncodedJson, Spelling, Unset};
 use crate::proxies::disable_buffering;
 use crate::rest::error::{internal, of_layer};
@@ -48,11 +48,11 @@ pub(super) async fn convert(
 /// Returns a response without messages or metadata. For a stream, the status may be `OK`.
 pub(super) fn failure(call: &Call, status: &Status) -> Response<Body> {
     if has_envelopes(&call.route) {
-        success(call, Body::new(Full::new(end_of_stream(status, &HeaderMap::new()))))
+        empty_stream(status, call.media_type())
     } else if status.code() == Code::Ok {
-        ConnectCall::Json.refusal(&internal("the response has no message"))
+        unary_error(&internal("the response has no message"))
     } else {
-        ConnectCall::Json.refusal(status)
+        unary_error(status)
     }
 }
 
@@ -69,16 +69,15 @@ async fn unary(call: &Call, mut messages: Messages) -> Response<Body> {
 }
 
 fn stream(call: &Call, messages: Messages) -> Response<Body> {
-    let envelopes = Envelopes { call: call.clone(), messages: Some(messages) };
+    let envelopes = ResponseEnvelopes { call: call.clone(), messages: Some(messages) };
     let mut response = success(call, Body::new(StreamBody::new(envelopes)));
     disable_buffering(response.headers_mut());
     response
 }
 
 fn success(call: &Call, body: Body) -> Response<Body> {
-    let media_type = HeaderValue::from_static(call.codec.media_type(&call.route));
     let mut response = Response::new(body);
-    response.headers_mut().insert(header::CONTENT_TYPE, media_type);
+    response.headers_mut().insert(header::CONTENT_TYPE, call.media_type());
     response
 }
 
@@ -101,13 +100,13 @@ fn metadata(fields: &HeaderMap, prefix: &'static str) -> HeaderMap {
 }
 
 /// A response stream, which always ends with an envelope for the status and trailers.
-struct Envelopes {
+struct ResponseEnvelopes {
     call: Call,
     /// It's dropped when the stream ends.
     messages: Option<Messages>,
 }
 
-impl Stream for Envelopes {
+impl Stream for ResponseEnvelopes {
     type Item = Result<Frame<Bytes>, Status>;
 
     fn poll_next(self: Pin<&mut Self>, context: &mut Context<'_>) -> Poll<Option<Self::Item>> {

@@ -41,6 +41,7 @@ async fn what_another_site_can_send_reaches_no_service() {
         (post("Peek", JSON).method(Method::PUT), 405, "GET, POST"),
         (unmarked("Say", "text/plain"), 415, ""),
         (unmarked("Say", "text/plain; application/json"), 415, ""),
+        (unmarked("Say", "text/plain,application/a+json"), 415, ""),
         (unmarked("Say", "application/x-www-form-urlencoded"), 415, ""),
         (unmarked("Peek", "multipart/form-data; boundary=a"), 415, ""),
         (unmarked(&format!("Say{query}"), "text/plain"), 415, ""),

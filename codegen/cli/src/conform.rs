@@ -399,7 +399,7 @@ pub(crate) fn run(arguments: &Conform) -> Result<ExitStatus, String> {
              {name}=VALUE`, or also select the operation that lists them"
         );
     }
-    if !arguments.all && report.count(Outcome::Skip) > 0 {
+    if plan.omits_writes(contract) {
         anstream::eprintln!("pass `--all` to also call operations that may modify data");
     }
     if let Some((overlay, path)) = overlay.zip(output) {

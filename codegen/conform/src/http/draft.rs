@@ -220,6 +220,8 @@ pub(super) struct Draft<'c> {
     pub(super) layout: Rc<Layout<'c>>,
     /// One for each input. `None` for those that are omitted.
     pub(super) values: Vec<Option<Value>>,
+    /// The user's values for the path parameters. Only these may contain a slash.
+    pub(super) named_ids: Vec<Value>,
 }
 
 impl<'c> Draft<'c> {

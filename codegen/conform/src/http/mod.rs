@@ -7,6 +7,7 @@ mod content_coding;
 mod coverage;
 mod document;
 mod draft;
+mod envelope;
 mod excerpt;
 mod hints;
 mod id;

@@ -10,6 +10,7 @@ use counterpart_values::fault::{Fault, Rule};
 
 use super::client::Response;
 use super::content_coding::is_undecodable;
+use super::envelope::Misfit;
 use super::id::Key;
 use super::listing::listed;
 use super::wire::is_valid_text;
@@ -39,6 +40,14 @@ impl KeyedMismatch {
     fn new(key: Key, cause: String, message: String) -> Self {
         let mismatch = Mismatch { cause, message, is_forbidden: true };
         Self { key: Box::new(key), mismatch, part: None }
+    }
+
+    /// The warning about a body that isn't the declared object.
+    pub(super) fn of_misfit(status: u16, misfit: &Misfit) -> Self {
+        let message = format!("the {status} response is {}", misfit.description());
+        let mut warning = Self::new(Key::Misfit(status), format!("misfit {status}"), message);
+        warning.mismatch.is_forbidden = false;
+        warning
     }
 }
 
@@ -123,6 +132,21 @@ pub(super) fn compare<'c>(
     // The error with the response's code explains a mismatch best.
     let distance = |one: &Comparison<'_>| (!one.mismatches.is_empty(), one.problem.is_none());
     comparisons.min_by_key(distance).unwrap_or_default()
+}
+
+/// Checks whether a JSON body is something other than the declared object.
+pub(super) fn find_misfit(
+    contract: &Contract,
+    validator: &Validator<'_>,
+    operation: &Operation,
+    response: &Response,
+) -> Option<Misfit> {
+    let media_type = response.header("content-type")?;
+    let declared = candidates(contract, operation, response).ok()?;
+    let Body::Media(media) = declared.first()?.body else { return None };
+    let found = media.iter().find(|media| is_in_range(media_type, &media.media_type))?;
+    let Content::Json(ty) = &found.content else { return None };
+    Misfit::find(validator, ty, &response.json()?)
 }
 
 /// Returns true if the contract has a body for the status and the media type of a response.

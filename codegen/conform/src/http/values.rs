@@ -95,7 +95,10 @@ impl<'c> Builder<'_, 'c> {
             }
             values.push(value);
         }
-        Some(Draft { layout: Rc::clone(layout), values })
+
+        let in_path = layout.inputs.iter().filter(|input| input.is_in(Place::Path));
+        let named_ids = in_path.filter_map(|input| self.named(input.name, &input.ty)).collect();
+        Some(Draft { layout: Rc::clone(layout), values, named_ids })
     }
 
     pub(super) fn input(&mut self, input: &Input<'_>) -> Option<Value> {

@@ -91,7 +91,7 @@ pub(super) fn path(draft: &Draft<'_>) -> Option<String> {
                     let Carrier::Parameter(parameter) = draft.layout.inputs.get(at)?.carrier else {
                         return None;
                     };
-                    path += &path_value(parameter, draft.value(at)?)?;
+                    path += &path_value(parameter, draft.value(at)?, &draft.named_ids)?;
                 }
             }
         }
@@ -99,7 +99,7 @@ pub(super) fn path(draft: &Draft<'_>) -> Option<String> {
     Some(path)
 }
 
-fn path_value(parameter: &Parameter, value: &Value) -> Option<String> {
+fn path_value(parameter: &Parameter, value: &Value, named_ids: &[Value]) -> Option<String> {
     let name = &parameter.name.wire;
     let is_object = value.is_object();
     let (prefix, separator, explode) = match &parameter.style {
@@ -123,11 +123,17 @@ fn path_value(parameter: &Parameter, value: &Value) -> Option<String> {
         ),
     };
     let texts = flattened(value, &separator)?;
-    let encoded: Vec<String> = texts.iter().map(|text| percent_encoded(text)).collect();
-    texts
-        .iter()
-        .all(|text| fits_in_path(text))
-        .then(|| prefix + &join(&encoded, &separator, explode && is_object))
+    let is_named = named_ids.contains(value);
+    let fits = |text: &String| fits_in_path(text) || (is_named && fits_as_segments(text));
+    let slash = if parameter.allow_reserved { "/" } else { "%2F" };
+    let encode = |text: &String| percent_encoded(text).replace("%2F", slash);
+    let encoded: Vec<String> = texts.iter().map(encode).collect();
+    texts.iter().all(fits).then(|| prefix + &join(&encoded, &separator, explode && is_object))
+}
+
+/// Returns true if a text stays below its parent even if a server splits it at its slashes.
+fn fits_as_segments(text: &str) -> bool {
+    text.trim_matches('/').split('/').all(fits_in_path)
 }
 
 /// The names and values of a parameter in a query, or of a field in a form.

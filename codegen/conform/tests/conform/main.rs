@@ -4,6 +4,7 @@ mod addressing;
 mod changes;
 mod creations;
 mod curl;
+mod envelopes;
 mod existing_data;
 mod false_alarms;
 mod first_reads;

@@ -417,3 +417,34 @@ fn the_schema_of_an_error_is_named_after_its_status_or_operation() {
     }
     assert!(overlay.contains("ObservedAddBookBadRequest:"), "{overlay}");
 }
+
+#[test]
+fn an_envelope_is_added_around_the_schema() {
+    let body = json!({ "trace": "t", "result": { "data": { "label": "north" } } });
+    for required in [json!([]), json!(["label"])] {
+        let locker =
+            json!({ "required": required, "properties": { "label": { "type": "string" } } });
+        let reference = json!({ "$ref": "#/components/schemas/Locker" });
+        let document = document_with(&reference, &json!({ "Locker": locker }));
+        let project = Project::new("envelope", &document, constant(200, body.clone()));
+        assert_eq!(project.round_trip().written.actions, 2);
+    }
+}
+
+#[test]
+fn an_envelope_that_cannot_be_added_is_named() {
+    let document =
+        document_with(&json!({ "properties": { "label": { "type": "string" } } }), &json!({}));
+    for (body, reason) in [
+        (json!({ "message": "Gone" }), "no nested object has them either"),
+        (
+            json!({ "ann@example.com": { "label": "a" } }),
+            "an envelope, but its property's name may be data",
+        ),
+    ] {
+        let written =
+            Project::new("no-envelope", &document, constant(200, body)).run(&[], OUTPUT).written;
+        assert_eq!(written.actions, 0);
+        assert!(written.omissions.concat().ends_with(reason), "{written:?}");
+    }
+}

@@ -87,3 +87,31 @@ fn an_operation_that_is_left_out_is_never_requested() {
     let json: serde_json::Value = serde_json::from_str(&report.json()).unwrap();
     assert_eq!(json["coverage"]["totals"]["operations"], json!({ "reached": 2, "declared": 2 }));
 }
+
+#[test]
+fn writes_are_only_omitted_if_one_is_selected() {
+    let (document, _) = Document::parse_with_hints(PETS).unwrap();
+    let omits = |plan: Plan, only: &str| {
+        plan.select(select(&[only], &[]).unwrap()).omits_writes(&document.contract)
+    };
+    assert!(omits(Plan::default(), "pets"));
+    assert!(!omits(Plan::default(), "lists"));
+    assert!(!omits(Plan::new(all()), "pets"));
+}
+
+#[test]
+fn a_named_value_with_a_slash_is_one_segment() {
+    for (value, expected) in [("team/north", Some("/pets/team%2Fnorth")), ("a/../b", None)] {
+        let (sender, targets) = channel();
+        let url = listen(move |request| {
+            sender.send(request.target.clone()).unwrap();
+            Reply::json(200, &json!({}))
+        });
+        let mut options = all();
+        options.values.push(("id".to_owned(), value.to_owned()));
+        run(&url, PETS, &[], Plan::new(options).select(select(&["getPet"], &[]).unwrap()));
+
+        let sent = targets.try_iter().find(|target| target.contains("%2F"));
+        assert_eq!(sent.as_deref(), expected);
+    }
+}

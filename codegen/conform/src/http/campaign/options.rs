@@ -6,7 +6,7 @@ use std::sync::Arc;
 use std::sync::atomic::AtomicBool;
 use std::time::Duration;
 
-use counterpart_model::Operation;
+use counterpart_model::{Contract, Operation};
 use counterpart_values::resources::{is_reading, title};
 
 use crate::http::draft::Layout;
@@ -167,6 +167,16 @@ impl Plan {
     pub fn skip(mut self, topic: Topic) -> Self {
         self.skipped.push(topic);
         self
+    }
+
+    /// Returns true if the run would call another operation with [`Calls::All`].
+    #[must_use]
+    pub fn omits_writes(&self, contract: &Contract) -> bool {
+        let mut all = self.clone();
+        all.options.calls = Calls::All;
+        contract.operations.iter().any(|operation| {
+            self.reason_to_skip(operation).is_some() && all.reason_to_skip(operation).is_none()
+        })
     }
 
     /// The reason for which an operation is not called, if there is one.

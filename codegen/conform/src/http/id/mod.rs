@@ -47,6 +47,7 @@ pub(super) enum Key {
     UndeclaredBody(u16),
     InvalidText(u16),
     InvalidBody(u16, Fault),
+    Misfit(u16),
 
     // Credentials, and the life of a resource.
     NeedsCredentials,
@@ -100,7 +101,10 @@ impl Key {
             Self::UndeclaredStatus(_) => Kind::Status,
             Self::MissingHeader { .. } | Self::InvalidHeader { .. } => Kind::Header,
             Self::MediaType { .. } => Kind::MediaType,
-            Self::UndeclaredBody(_) | Self::InvalidText(_) | Self::InvalidBody(..) => Kind::Body,
+            Self::UndeclaredBody(_)
+            | Self::InvalidText(_)
+            | Self::InvalidBody(..)
+            | Self::Misfit(_) => Kind::Body,
             Self::NewIsUnreadable
             | Self::LocationIsUnreadable
             | Self::NewIsNotFound
@@ -158,6 +162,7 @@ impl Key {
                 let part = case::part_of_body(&fault.pointer);
                 format!("in the response with status {status}, {part} {}", rule::text(fault))
             }
+            Self::Misfit(status) => format!("the response with status {status} is another object"),
 
             Self::NeedsCredentials => {
                 "a request without credentials gets status 401, although the document requires none"

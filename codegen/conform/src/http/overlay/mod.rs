@@ -2,13 +2,14 @@
 //!
 //! Each response is reduced to its differences from the document as it arrives, and no body is
 //! kept. `responses` handles statuses and undeclared error bodies, `unions` the error bodies that
-//! have another type than the declared one, and `schemas` the values that a declared schema
-//! refuses.
+//! have another type than the declared one, `envelopes` the bodies that wrap the declared one,
+//! and `schemas` the values that a declared schema refuses.
 //!
 //! All read the document and not the model, because an action needs the place of a keyword as it
 //! is written.
 
 mod action;
+mod envelopes;
 mod error_schemas;
 mod file;
 mod responses;
@@ -29,11 +30,13 @@ use counterpart_values::fault::Rule;
 use counterpart_values::resources::title;
 
 use super::client::Response;
+use super::envelope::Misfit;
 use super::hints::Hints;
 use super::id::Key;
 use super::response::Comparison;
 use crate::Validator;
 use action::Actions;
+use envelopes::Envelopes;
 use error_schemas::ErrorSchemas;
 use file::OutputFile;
 use responses::Cases;
@@ -42,9 +45,9 @@ pub(super) use source::Texts;
 use source::{Original, Source};
 use unions::Unions;
 
-/// An overlay that adds to a document what its server does: statuses, error bodies, `null`, values
-/// of enums, and required properties that are missing. Responses with a status from 500 on are
-/// ignored.
+/// An overlay that adds to a document what its server does: statuses, error bodies, envelopes,
+/// `null`, values of enums, and required properties that are missing. Responses with a status from
+/// 500 on are ignored.
 ///
 /// ```no_run
 /// # use counterpart_conform::http::{Client, Document, Format, Options, Overlay, Plan, Report};
@@ -80,6 +83,7 @@ pub struct WrittenOverlay {
 struct Observations {
     cases: Cases,
     deviations: Deviations,
+    envelopes: Envelopes,
     unions: Unions,
     /// The differences for which there is no kind of action.
     others: BTreeSet<String>,
@@ -92,6 +96,7 @@ pub(super) struct Observation<'o> {
     pub(super) operation: &'o Operation,
     pub(super) response: &'o Response,
     pub(super) comparison: &'o Comparison<'o>,
+    pub(super) misfit: Option<&'o Misfit>,
     /// Is false if the document need not declare the status, such as 401 for a request without
     /// credentials.
     pub(super) needs_declaration: bool,
@@ -126,6 +131,7 @@ impl Overlay {
         observations.cases.describe(&source, &mut schemas, &mut actions);
         observations.deviations.describe(&source, &mut actions);
         observations.unions.describe(&source, &observations.deviations, &mut schemas, &mut actions);
+        observations.envelopes.describe(&source, &mut actions);
         for difference in &observations.others {
             actions.omit(difference, "this kind of mismatch can't be fixed automatically");
         }
@@ -155,12 +161,18 @@ impl Overlay {
         };
         let mut observations = self.observations.lock().unwrap_or_else(PoisonError::into_inner);
         observations.cases.observe(operation, observation);
-        if observation.comparison.mismatches.is_empty() {
+        let schema = declared_schema(&source, operation, observation);
+        if let Some(schema) = schema {
+            observations.envelopes.observe(observation, schema);
+        }
+        // An envelope is missing the required properties, but the object inside it isn't.
+        let is_envelope = matches!(observation.misfit, Some(Misfit::Envelope(_)));
+        if observation.comparison.mismatches.is_empty() || is_envelope {
             return;
         }
 
         let mut deviations = 0;
-        if let Some(schema) = declared_schema(&source, operation, observation)
+        if let Some(schema) = schema
             && let Some(body) = observation.response.json()
         {
             if observations.unions.observe(&source, observation, schema, &body) {

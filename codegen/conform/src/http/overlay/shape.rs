@@ -162,7 +162,7 @@ pub(super) fn type_name(value: &Value) -> &'static str {
 }
 
 /// Returns true for a name that a programmer would choose, unlike an id, an address or a token.
-fn is_identifier(name: &str) -> bool {
+pub(super) fn is_identifier(name: &str) -> bool {
     let word = name.trim_start_matches(['@', '$', '_']);
     name.len() <= 32
         && word.starts_with(|c: char| c.is_ascii_alphabetic())

@@ -14,7 +14,7 @@ use crate::http::client::{Failure, Response};
 use crate::http::id::Case;
 use crate::http::operation_index::OperationIndex;
 use crate::http::overlay::Observation;
-use crate::http::response::{Comparison, compare};
+use crate::http::response::{Comparison, KeyedMismatch, compare, find_misfit};
 use crate::http::success::Success;
 use crate::http::symptom::Heading;
 use crate::http::trial_count::Hindrance;
@@ -252,6 +252,9 @@ impl<'c> Session<'c> {
 
         // The response to an accepted fault may repeat it.
         let is_echo = probe.purpose == Purpose::Invalid && exchange.is_success;
+        let operation = self.known.operation(at);
+        let misfit =
+            find_misfit(self.known.contract, &self.known.responses, operation, &exchange.response);
         if let Some(overlay) = self.plan.overlay.as_ref().filter(|_| !is_echo) {
             let is_sent = |text: &str| {
                 probe.draft.present().any(|(_, value)| any_string(value, &|other| other == text))
@@ -259,9 +262,10 @@ impl<'c> Session<'c> {
             overlay.observe(&Observation {
                 contract: self.known.contract,
                 validator: &self.known.responses,
-                operation: self.known.operation(at),
+                operation,
                 response: &exchange.response,
                 comparison: &comparison,
+                misfit: misfit.as_ref(),
                 needs_declaration: !needs_no_declaration,
                 is_private: &|text: &str| self.sender.redact(text) != text || is_sent(text),
                 was_written: &|text: &str| self.known.provenance.was_written(text),
@@ -272,7 +276,9 @@ impl<'c> Session<'c> {
             return;
         }
 
-        self.report_response(at, comparison.mismatches, exchange);
+        let mut mismatches = comparison.mismatches;
+        mismatches.extend(misfit.map(|misfit| KeyedMismatch::of_misfit(status, &misfit)));
+        self.report_response(at, mismatches, exchange);
     }
 
     /// A declared 503 may be the response to all requests, such as for a feature that is turned

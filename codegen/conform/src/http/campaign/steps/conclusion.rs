@@ -255,7 +255,7 @@ impl<'s, 'c> Conclusion<'s, 'c> {
                         .to_owned()
                 }
                 None if has_called => "the server did not respond".to_owned(),
-                None if !self.known.plan.allows_writes() => {
+                None if self.known.plan.omits_writes(self.known.contract) => {
                     "no operations were called; pass `--all` to include those that may modify data"
                         .to_owned()
                 }

@@ -102,7 +102,7 @@ fn request<'c>(
         known.operations.indices().find(|at| title(known.operation(*at)) == operation).unwrap();
     let layout = Layout::all(known.operations[at].operation, &known.plan.hints).remove(0);
     let values = layout.inputs.iter().map(|input| values.get(input.name).cloned()).collect();
-    (at, Probe::valid(Draft { layout, values }, ""))
+    (at, Probe::valid(Draft { layout, values, named_ids: Vec::new() }, ""))
 }
 
 fn decide(known: &Knowledge<'_>, operation: &str, values: &Value) -> Step {

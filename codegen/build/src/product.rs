@@ -161,6 +161,12 @@ impl Generation {
         self.uses_recursive_types
     }
 
+    /// Returns true if the contract is a Swagger 2.0 document.
+    #[doc(hidden)]
+    pub fn is_swagger(&self) -> bool {
+        matches!(self.dialect, Some(crate::document::dialect::Dialect::Swagger))
+    }
+
     /// A note with the `recursion_limit` line that users of the generated code should add.
     ///
     /// Returns `None` if the types don't need one, or if the `lib.rs` and `main.rs` of all these

@@ -25,6 +25,14 @@ pub enum LossKind {
     Operation,
     /// Every call to an operation fails.
     Success,
+    /// A request has no place for the file that it uploads.
+    Upload,
+    /// A call returns something other than its result.
+    Result,
+    /// A stream's items have the wrong type.
+    Stream,
+    /// A union's value can be decoded as the wrong variant.
+    Variant,
     /// A body, or a media type with no equivalent alternative, is not generated.
     Body,
     /// A type has no valid value.
@@ -33,6 +41,10 @@ pub enum LossKind {
     Values,
     /// A file is read as text.
     File,
+    /// A string is read as text, although it may be a file.
+    PossibleFile,
+    /// A number is untyped JSON.
+    Number,
     /// A property or a header has no field.
     Field,
     /// An operation needs an `Authorization` header, but has no argument or scheme for it.
@@ -50,10 +62,16 @@ impl LossKind {
         match self {
             Self::Operation => "missing operations",
             Self::Success => "operations that always fail",
+            Self::Upload => "uploads that can't carry a file",
+            Self::Result => "operations that return the wrong body",
+            Self::Stream => "streams that may have the wrong item type",
+            Self::Variant => "unions that may select the wrong variant",
             Self::Body => "missing bodies",
             Self::Type => "types without a valid value",
             Self::Values => "types that reject real values",
             Self::File => "files that are read as text",
+            Self::PossibleFile => "strings that may be files",
+            Self::Number => "numbers without a type",
             Self::Field => "missing fields",
             Self::Credential => "operations without their `Authorization` header",
             Self::Name => "unreadable method names",

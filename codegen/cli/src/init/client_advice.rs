@@ -9,7 +9,8 @@ use counterpart_build::config::{self, Side};
 use counterpart_diagnostic::render::escape;
 use counterpart_model::references::in_shape;
 use counterpart_model::{
-    Additional, Content, Contract, Media, Method, Operation, Shape, Type, TypeId, Types,
+    Additional, Content, Contract, Media, Method, Operation, ParameterStyle, Place, Shape, Type,
+    TypeId, Types,
 };
 
 use crate::target::Target;
@@ -41,6 +42,28 @@ pub(super) fn print(target: &Target, generation: &Generation) {
             escape(&operation.names.wire)
         );
     }
+    if side == Some(Side::Client)
+        && generation.is_swagger()
+        && let Some(operation) = contract.operations.iter().find(|one| has_comma_list(one))
+    {
+        eprintln!(
+            "note: `{}` joins query lists with commas; if the server expects repeated parameters \
+             instead, add this overlay action: {REPEAT_LISTS}",
+            escape(&operation.names.wire)
+        );
+    }
+}
+
+/// Swagger 2.0 defaults to commas, so its generators declare them whatever the server reads.
+const REPEAT_LISTS: &str = "{ target: \"$..[?@.in == 'query' && @.type == 'array' && \
+                            (!@.collectionFormat || @.collectionFormat == 'csv')]\", \
+                            update: { collectionFormat: multi } }";
+
+fn has_comma_list(operation: &Operation) -> bool {
+    operation.parameters.iter().any(|parameter| {
+        parameter.place == Place::Query
+            && parameter.style == ParameterStyle::Form { explode: false }
+    })
 }
 
 /// Finds a `PUT` that takes a type which a `GET` returns, and which drops undeclared properties.

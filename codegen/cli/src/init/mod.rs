@@ -15,9 +15,9 @@ pub(crate) mod server_gaps;
 use std::path::{Path, PathBuf};
 
 use counterpart_build::config::{self, ClientInterface, Config, Contract, InterfaceName, Side};
-use counterpart_build::{Generation, Language};
-use counterpart_diagnostic::codes;
+use counterpart_build::{Build, Generation, Language};
 use counterpart_diagnostic::render::escape;
+use counterpart_diagnostic::{Code, codes};
 
 use self::needs::Needs;
 use self::place::{Place, Project};
@@ -32,6 +32,10 @@ use crate::{installation, pages, report, service};
 /// The number of operations from which `init` suggests a selection.
 const MANY_OPERATIONS: usize = 400;
 
+/// The warnings whose fixes change a client's names or types, which is only cheap at the start.
+const FIRST_ADVICE: [&Code; 3] =
+    [codes::lint::HASHED_OPERATION_ID, codes::lint::ARRAY_STREAM, codes::lint::UNTYPED_NUMBER];
+
 pub(crate) fn run(arguments: &Init) -> Result<ExitStatus, String> {
     let input = arguments.options.input.paths();
     let contract = Contract::new(input, &Config::default(), Path::new(""));
@@ -44,7 +48,7 @@ pub(crate) fn run(arguments: &Init) -> Result<ExitStatus, String> {
     options.name = Some(place.name.clone());
     let mut target = Target::new(&options)?;
     if target.config.has_own_client() {
-        target.build = target.build.suggest_pages().advise(codes::lint::HASHED_OPERATION_ID);
+        target.build = FIRST_ADVICE.into_iter().fold(target.build.suggest_pages(), Build::advise);
     }
     if language == Language::OpenApi {
         target.build = target.build.recursive_types();

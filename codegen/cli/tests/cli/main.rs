@@ -22,6 +22,7 @@ mod init;
 mod layouts;
 mod losses;
 mod merges;
+mod misdescribed;
 mod mock;
 mod names;
 mod older_runtimes;

@@ -170,4 +170,21 @@ crate::code::codes! {
     ///
     /// Only `init` reports this, because renaming the methods later breaks code that uses them.
     HASHED_OPERATION_ID = "CP2931" "`operationId` is a hash";
+    /// A stream's `schema` applies to each item, so an array makes every item a list.
+    ///
+    /// ```yaml
+    /// application/jsonl: { schema: { type: array, items: { type: integer } } }
+    /// ```
+    ///
+    /// If the array stands for the whole stream, replace it with its `items`. Only `init` reports
+    /// this.
+    ARRAY_STREAM = "CP2932" "a stream's schema is an array";
+    /// A number's `format` has no effect without a `type`, so the value becomes `Json`.
+    ///
+    /// ```yaml
+    /// count: { format: int32 }
+    /// ```
+    ///
+    /// Add the `type`. Only `init` reports this.
+    UNTYPED_NUMBER = "CP2933" "a number has no `type`";
 }

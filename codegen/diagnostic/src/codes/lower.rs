@@ -635,6 +635,16 @@ crate::code::codes! {
     /// discriminator: { propertyName: kind, mapping: { Cat: Cat.yaml } }
     /// ```
     UNLISTED_CHILD = "CP1168" "parent schema's children aren't listed";
+    /// Without `mapping`, a discriminator's values are the schemas' names. If the server uses
+    /// others, such as `cash`, a client sends the wrong value and can select the wrong variant.
+    ///
+    /// ```yaml
+    /// discriminator: { propertyName: type }
+    /// ```
+    ///
+    /// List the real values in `mapping`, even if they're the names. The suggested overlay only
+    /// guesses them.
+    UNMAPPED_VARIANTS = "CP1169" "a discriminator's values are assumed";
 
     /// A type's fields come from `properties` and `required`, including through `$ref`, `allOf` and
     /// union variants. Keywords such as `then`, `else`, `dependentSchemas` and `contains` are only

@@ -134,6 +134,8 @@ crate::code::codes! {
     ///   parameters: [{ name: id, in: path, required: true, schema: { type: string } }]
     ///   get: { responses: … }
     /// ```
+    ///
+    /// Remove a query template such as `{?page}` instead.
     PATH_UNDECLARED = "CP1512" "undeclared path parameter";
     /// A path parameter is declared but does not occur in the path. It is ignored.
     ///
@@ -698,4 +700,40 @@ crate::code::codes! {
     /// security: [{ token: [admin] }]
     /// ```
     MALFORMED_SCOPES = "CP1581" "malformed scopes aren't enforced";
+
+    /// A client can only send a file as a binary part of a multipart body. Elsewhere it's a
+    /// string, which the server may silently ignore. A part that's an object can't hold it either.
+    ///
+    /// ```yaml
+    /// application/json: { schema: { properties: { file: { type: string, format: binary } } } }
+    /// ```
+    ///
+    /// Use `multipart/form-data`, and give the part this schema.
+    FILELESS_UPLOAD = "CP1582" "an upload can't carry its file";
+    /// An event stream's `schema` applies to each event's data. This one describes the whole
+    /// event, so a client fails or returns empty objects.
+    ///
+    /// ```yaml
+    /// schema: { properties: { id: { type: string }, data: { type: integer } } }
+    /// ```
+    ///
+    /// Use the schema of `data`, or describe whole events with `itemSchema`.
+    EVENT_WRAPPER = "CP1583" "a stream's schema is the event's wrapper";
+    /// Without a success response, `default` describes successes too. Here it has the schema that
+    /// the document uses for errors, so a client decodes the result as an error object.
+    ///
+    /// ```yaml
+    /// responses: { default: { $ref: '#/components/responses/Error' } }
+    /// ```
+    ///
+    /// Add the success response.
+    ERROR_AS_RESULT = "CP1584" "an operation returns its error type";
+    /// Clients don't follow redirects, so they return the redirect's own body as the file.
+    ///
+    /// ```yaml
+    /// '302': { description: The report., content: { application/pdf: {} } }
+    /// ```
+    ///
+    /// Replace the content with a `Location` header, and download the file from that URL.
+    REDIRECT_CONTENT = "CP1585" "a redirect declares a file";
 }

@@ -9,6 +9,7 @@ mod context;
 pub(crate) mod document;
 mod faults;
 mod media_type;
+mod misdescribed;
 mod mixed_versions;
 pub(crate) mod names;
 mod operation;
@@ -209,9 +210,10 @@ fn lower_document<'w>(
         webhooks.iter().flat_map(|site| operation::lower(&mut lowering, site)).collect();
     move_skipped_last(&mut webhook_drafts);
     drafts.extend(webhook_drafts);
+    let sites: Vec<Site<'w>> = selected.into_iter().chain(others).collect();
+    misdescribed::check(&mut lowering, &drafts, &sites);
     let options = lowering.options.clone();
     let (mut lowered, mut diagnostics) = contract(lowering, drafts, settings);
-    let sites: Vec<Site<'w>> = selected.into_iter().chain(others).collect();
     lowered.pages = paging::apply(&options, &sites, &mut lowered.contract, &mut diagnostics);
     (
         Some(Lowered {

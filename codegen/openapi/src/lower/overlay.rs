@@ -1,10 +1,12 @@
 //! Actions of overlays, which the help of a diagnostic offers for a document that the user cannot
 //! edit.
 //!
-//! An action is only offered if it is right whatever the server does. Each function returns the
-//! actions for one change, or none if an overlay cannot reach the value.
+//! An action is right whatever the server does, unless its advice says what it assumes. Each
+//! function returns the actions for one change, or none if an overlay cannot reach the value.
 
+use super::schema::literal;
 use super::{path, status};
+use crate::files::reference_to;
 use counterpart_document::load::{Node, Workspace};
 use counterpart_model::{Literal, Method, Origin};
 
@@ -44,11 +46,44 @@ pub(super) fn copy_to(path: &str, source: &str) -> String {
     action(path, &format!("copy: {}", yaml_string(source)))
 }
 
+/// Returns the actions that copy an object's member to a new key next to it.
+pub(super) fn copy_as(workspace: &Workspace, member: Node<'_>, key: &str) -> Option<Vec<String>> {
+    let object = target(workspace, member.parent()?)?;
+    Some(vec![
+        update_at(&object, &format!("{{ {key}: {{}} }}")),
+        copy_to(&(object + &member_step(key)), &target(workspace, member)?),
+    ])
+}
+
+/// Returns the action that gives an operation a response for every 2xx status.
+pub(super) fn add_success(
+    workspace: &Workspace,
+    operation: Node<'_>,
+    response: &str,
+) -> Vec<String> {
+    update(workspace, operation, &format!("{{ responses: {{ 2XX: {response} }} }}"))
+}
+
+/// Returns a schema as a value for the root document: a copy, or a reference to another file.
+pub(super) fn schema_text(workspace: &Workspace, schema: Node<'_>) -> String {
+    let text = if schema.source() == workspace.root().source() {
+        literal(schema).to_json()
+    } else {
+        let reference = reference_to(workspace, workspace.root(), schema);
+        format!("{{ $ref: {} }}", yaml_string(&reference))
+    };
+    if workspace.is_converted() {
+        text.replace("#/components/schemas/", "#/definitions/")
+    } else {
+        text
+    }
+}
+
 /// Returns the key that the repair of a path such as `/users/:id` moves the path item to. Returns
 /// `None` if the path needs no repair, or if that key already has one of the same methods.
 pub(super) fn repaired_path(item: Node<'_>) -> Option<String> {
     let paths = item.parent().filter(|paths| paths.key() == Some("paths"))?;
-    let repaired = path::colons_to_braces(item.key()?)?;
+    let repaired = path::repaired(item.key()?)?;
     let mut existing = paths.get(&repaired).into_iter().flat_map(Node::members);
     let overlaps = existing.any(|member| {
         (Method::KEYS.contains(&member.name) || member.name == "$ref")

@@ -4,6 +4,9 @@ use counterpart_formats::path_template::PathTemplate as GoogleTemplate;
 use counterpart_model::{PathPart, PathSegment, PathTemplate};
 use std::collections::BTreeMap;
 
+pub(crate) const QUERY_TEMPLATE_HELP: &str =
+    "remove the template from the path, and declare its names as `in: query` parameters";
+
 /// The patterns of the parameters with several segments, by their names.
 pub(crate) type Patterns = BTreeMap<String, String>;
 
@@ -43,6 +46,17 @@ pub(crate) fn parse(text: &str) -> Result<Parsed, Fault> {
 pub(crate) fn parse_with_patterns(text: &str) -> Result<Parsed, Fault> {
     let Some((plain, patterns)) = without_patterns(text) else { return parse(text) };
     Ok(Parsed { patterns, ..parse(&plain)? })
+}
+
+/// Rewrites a path that uses another syntax than OpenAPI's. Returns `None` if it needs no repair.
+pub(crate) fn repaired(text: &str) -> Option<String> {
+    colons_to_braces(text).or_else(|| without_query_template(text).map(str::to_owned))
+}
+
+/// Returns the path before an RFC 6570 query template, as in `/devices{?page,text}`.
+pub(crate) fn without_query_template(text: &str) -> Option<&str> {
+    let start = text.find("{?").or_else(|| text.find("{&"))?;
+    text.get(..start).filter(|_| text.ends_with('}'))
 }
 
 /// Rewrites Express-style parameters: `/users/:id` becomes `/users/{id}`. Returns `None` if no

@@ -25,6 +25,17 @@ fn every_code_fires() {
 }
 
 #[test]
+fn misdescribed_operations_are_reported() {
+    let folder = counterpart_test_support::root().join("tests/toolkit/diagnostics");
+    let reports = ["CP1559", "CP1582", "CP1583", "CP1584", "CP1585"].map(|code| {
+        let text = std::fs::read_to_string(folder.join(format!("{code}.yaml")));
+        let lowered = crate::lowered(&text.expect("the document"));
+        crate::print::diagnostics(&lowered.diagnostics, &lowered.sources)
+    });
+    insta::assert_snapshot!(reports.join("\n"));
+}
+
+#[test]
 fn a_rule_that_leaves_the_array_open_is_reported() {
     let path = counterpart_test_support::root().join("tests/toolkit/diagnostics/CP1571.yaml");
     let text = std::fs::read(path).expect("the document");

@@ -61,7 +61,7 @@ components:
   links: { Next: { operationId: makeThing ‹link› } }
   schemas:
     Cat: { type: object, required: [kind], properties: { kind: { type: string } } }
-    Dog: { type: object, required: [kind], properties: { kind: { type: string } } }
+    Dog: { type: object, required: [kind, name], properties: { kind: { type: string }, name: {} } }
     Thing:
       oneOf: [{ $ref: '#/components/schemas/Cat' }, { $ref: '#/components/schemas/Dog' }]
       discriminator: { propertyName: kind ‹discriminator› }

@@ -204,12 +204,15 @@ fn with_options(fixture: &Fixture) -> Option<Build> {
         Some(build.sides(Sides::Client).schema_type("Pin", "String"))
     } else if fixture.code == codes::lint::INVALID_EXAMPLE.id {
         Some(build.sides(Sides::Client).with_lint(counterpart_mock::invalid_examples))
-    } else if fixture.code == codes::lint::UNDESCRIBED_BODY.id {
-        Some(build.sides(Sides::Client).advise(codes::lint::UNDESCRIBED_BODY))
-    } else if fixture.code == codes::lint::HASHED_OPERATION_ID.id {
-        Some(build.sides(Sides::Client).advise(codes::lint::HASHED_OPERATION_ID))
     } else {
-        None
+        let advice = [
+            codes::lint::UNDESCRIBED_BODY,
+            codes::lint::HASHED_OPERATION_ID,
+            codes::lint::ARRAY_STREAM,
+            codes::lint::UNTYPED_NUMBER,
+        ];
+        let code = advice.into_iter().find(|code| code.id == fixture.code)?;
+        Some(build.sides(Sides::Client).advise(code))
     }
 }
 

@@ -147,7 +147,8 @@ fn a_file_is_named_by_its_entry_or_else_its_stem() {
     assert!(matches!(advice[..], [first, second] if first == second), "{output}");
 
     set_options(&root, KEY);
-    assert!(!generate(&root).contains("CP11"));
+    // The variants are alike, so only their assumed values are still reported.
+    assert!(!generate(&root).replace("CP1169", "").contains("CP11"));
     let parts = ["Cat(Cat) adds \"Cat\"", "Dog(Dog) adds \"Dog\"", "pub type Tom = Cat;"];
     assert_has(&read(&root, "api/src/types.rs"), &parts);
 

@@ -24,7 +24,7 @@ use counterpart_model::{Direction, Text, Type, UnionVariant};
 use std::collections::HashSet;
 
 /// The fields of an event.
-const FIELDS: &[&str] = &["data", "event", "id", "retry"];
+pub(in super::super) const FIELDS: &[&str] = &["data", "event", "id", "retry"];
 
 /// The name of an event that is sent without one.
 const UNNAMED: &str = "message";

@@ -54,7 +54,7 @@ pub(super) fn report_range<'a>(lowering: &mut Lowering<'a>, medium: &Medium<'_, 
     let warning = Diagnostic::warning(codes::operation::UNHELD_FILE, message)
         .at(schema.place(), "this schema doesn't accept a file")
         .help_with_actions(advice, &as_file(lowering, schema));
-    lowering.report_loss(LossKind::File, schema, warning);
+    lowering.report_loss(LossKind::PossibleFile, schema, warning);
 }
 
 /// Reports a part that is text although its `contentEncoding` allows any bytes. For a list,

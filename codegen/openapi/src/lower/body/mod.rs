@@ -1,6 +1,6 @@
 //! Request bodies.
 
-mod events;
+pub(super) mod events;
 mod files;
 mod form;
 pub(super) mod header;

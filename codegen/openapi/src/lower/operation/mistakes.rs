@@ -31,16 +31,24 @@ pub(super) fn check_responses(
     }
 }
 
-/// Reports a path such as `/users/:id`.
+/// Reports a path such as `/users/:id` or `/users{?page}`.
 pub(super) fn check_path<'a>(lowering: &mut Lowering<'a>, site: &Site<'a>) {
-    let Some(braced) = path::colons_to_braces(site.path).filter(|_| site.webhook.is_none()) else {
+    let Some(repaired) = path::repaired(site.path).filter(|_| site.webhook.is_none()) else {
         return;
     };
     let actions = move_path(lowering, site).unwrap_or_default();
-    let message = format!("path `{}` marks a parameter with a colon instead of braces", site.path);
-    let warning = Diagnostic::warning(codes::operation::PATH_COLON, message)
-        .at(site.path_span, "treated as literal text")
-        .help_with_actions(&format!("write `{braced}`"), &actions);
+    let warning = if path::colons_to_braces(site.path).is_some() {
+        let message =
+            format!("path `{}` marks a parameter with a colon instead of braces", site.path);
+        Diagnostic::warning(codes::operation::PATH_COLON, message)
+            .at(site.path_span, "treated as literal text")
+            .help_with_actions(&format!("write `{repaired}`"), &actions)
+    } else {
+        let message = format!("path `{}` ends with a query template", site.path);
+        Diagnostic::warning(codes::operation::PATH_UNDECLARED, message)
+            .at(site.path_span, "treated as a required path parameter")
+            .help_with_actions(path::QUERY_TEMPLATE_HELP, &actions)
+    };
     lowering.diagnostics.push_loss(LossKind::Success, operation_name(site), warning);
 }
 
@@ -101,8 +109,7 @@ fn report_no_success(lowering: &mut Lowering<'_>, site: &Site<'_>) {
     } else {
         overlay::any_response(workspace)
     };
-    let update = format!("{{ responses: {{ 2XX: {response} }} }}");
-    let actions = overlay::update(workspace, site.operation, &update);
+    let actions = overlay::add_success(workspace, site.operation, &response);
 
     let message = format!("`{}` has no successful response", site.names.wire);
     let warning = Diagnostic::warning(codes::operation::NO_SUCCESS, message)
@@ -143,14 +150,14 @@ fn report_no_content(lowering: &mut Lowering<'_>, site: &Site<'_>, response: &Re
     lowering.diagnostics.push_loss(LossKind::Body, operation_name(site), warning);
 }
 
-/// Returns the actions that move a path item to its key with braces, and declare its parameters.
+/// Returns the actions that move a path item to its repaired key, and declare its parameters.
 fn move_path<'a>(lowering: &mut Lowering<'a>, site: &Site<'a>) -> Option<Vec<String>> {
     let paths = lowering.root.get("paths")?;
-    let braced = overlay::repaired_path(paths.get(site.path)?)?;
-    let template = path::parse(&braced).ok()?.template;
+    let repaired = overlay::repaired_path(paths.get(site.path)?)?;
+    let template = path::parse(&repaired).ok()?.template;
 
     // An operation's own declaration overrides the added one, but a path item's would clash.
-    let items = site.path_item.iter().copied().chain(paths.get(&braced));
+    let items = site.path_item.iter().copied().chain(paths.get(&repaired));
     let declared: Vec<&str> = items
         .filter_map(|item| item.get("parameters"))
         .flat_map(Node::items)
@@ -165,9 +172,10 @@ fn move_path<'a>(lowering: &mut Lowering<'a>, site: &Site<'a>) -> Option<Vec<Str
         .map(|name| format!("{{ name: {name}, in: path, required: true, {string} }}"))
         .collect();
 
-    let key = overlay::yaml_string(&braced);
+    let key = overlay::yaml_string(&repaired);
     let item = format!("{{ {key}: {{ parameters: [{}] }} }}", added.join(", "));
-    let [old, new] = [site.path, &braced].map(|path| format!("$.paths[{}]", overlay::quoted(path)));
+    let [old, new] =
+        [site.path, &repaired].map(|path| format!("$.paths[{}]", overlay::quoted(path)));
     Some(vec![
         overlay::update_at("$.paths", &item),
         overlay::copy_to(&new, &old),

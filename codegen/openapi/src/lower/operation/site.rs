@@ -202,6 +202,8 @@ fn template<'a>(lowering: &mut Lowering<'a>, text: &str, node: Node<'a>) -> Opti
         Diagnostic::skipped(code, message).at(node.place(), "this path's operations are skipped");
     if path::parse_with_patterns(text).is_ok() {
         diagnostic = diagnostic.help("use the `v4` interface, which supports these patterns");
+    } else if path::without_query_template(text).is_some() {
+        diagnostic = diagnostic.help(path::QUERY_TEMPLATE_HELP);
     }
     lowering.diagnostics.push(diagnostic);
     None

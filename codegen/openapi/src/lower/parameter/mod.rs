@@ -3,6 +3,7 @@
 mod either;
 mod field;
 pub(super) mod kind;
+mod misplaced;
 mod segments;
 pub(super) mod style;
 
@@ -147,16 +148,7 @@ fn written<'a>(
         "header" => Place::Header,
         "cookie" => Place::Cookie,
         "querystring" => return Err(newer(lowering, node)),
-        other => {
-            return Err(lowering.report(
-                Diagnostic::skipped(
-                    codes::operation::WRONG_TYPE,
-                    format!("unknown parameter location `{other}`"),
-                )
-                .at(node.place(), "operations with this parameter are skipped")
-                .help("use `path`, `query`, `header` or `cookie`"),
-            ));
-        }
+        other => return Err(misplaced::report(lowering, node, other)),
     };
     lowering.known(node, "a parameter", PARAMETER);
     lowering.known_aside(node);
@@ -410,27 +402,15 @@ fn unused<'a>(lowering: &mut Lowering<'a>, site: &Site<'a>, written: &Written<'a
 
 /// Adds parameters that are in the path, but that the document does not declare.
 fn undeclared<'a>(lowering: &mut Lowering<'a>, site: &Site<'a>, parameters: &mut Vec<Parameter>) {
-    let string = if lowering.is_swagger() { "type: string" } else { "schema: { type: string }" };
     for name in path::parameters(&site.template) {
         let declared = |known: &Parameter| known.place == Place::Path && known.name.wire == name;
         if parameters.iter().any(declared) {
             continue;
         }
-        let help = if segments::is_unread_pattern(lowering, name) {
-            "if this is a pattern, use the `v4` interface (the default for `counterpart init`)"
-                .to_owned()
-        } else {
-            let name = overlay::yaml_string(name);
-            format!("add `{{ name: {name}, in: path, required: true, {string} }}`")
-        };
-        lowering.diagnostics.push(
-            Diagnostic::warning(
-                codes::operation::PATH_UNDECLARED,
-                format!("undeclared path parameter `{name}`"),
-            )
-            .at(site.path_span, "treated as a required string")
-            .help(help),
-        );
+        // A query template has a diagnostic of its own.
+        if !name.starts_with(['?', '&']) || path::without_query_template(site.path).is_none() {
+            report_undeclared(lowering, site, name);
+        }
         parameters.push(Parameter {
             name: Name::new(name, ""),
             docs: Docs::default(),
@@ -447,4 +427,23 @@ fn undeclared<'a>(lowering: &mut Lowering<'a>, site: &Site<'a>, parameters: &mut
             deprecated: false,
         });
     }
+}
+
+fn report_undeclared(lowering: &mut Lowering<'_>, site: &Site<'_>, name: &str) {
+    let string = if lowering.is_swagger() { "type: string" } else { "schema: { type: string }" };
+    let help = if segments::is_unread_pattern(lowering, name) {
+        "if this is a pattern, use the `v4` interface (the default for `counterpart init`)"
+            .to_owned()
+    } else {
+        let name = overlay::yaml_string(name);
+        format!("add `{{ name: {name}, in: path, required: true, {string} }}`")
+    };
+    lowering.diagnostics.push(
+        Diagnostic::warning(
+            codes::operation::PATH_UNDECLARED,
+            format!("undeclared path parameter `{name}`"),
+        )
+        .at(site.path_span, "treated as a required string")
+        .help(help),
+    );
 }

@@ -7,6 +7,7 @@ use super::reading::type_set::TypeSet;
 use super::reading::values::quoted;
 use crate::lower::overlay;
 use crate::lower::pattern::Failure;
+use counterpart_diagnostic::codes::lint;
 use counterpart_diagnostic::{Diagnostic, LossKind, codes::lower as codes, nearest_name};
 use counterpart_document::load::{Node, Version};
 use counterpart_model::Literal;
@@ -231,6 +232,30 @@ impl<'a> SchemaReader<'a> {
                 "passed through unchanged",
             )
         });
+    }
+
+    /// Reports the `format` of a schema that has no `type`, and so accepts any JSON value.
+    pub(super) fn report_untyped_format(&mut self, node: Node<'a>, format: &str) {
+        let ty = match format {
+            "float" | "double" | "decimal" => Some("number"),
+            _ => super::shapes::limits::range_of(format).map(|_| "integer"),
+        };
+        let is_advised = self.has_client && self.advice.contains(&lint::UNTYPED_NUMBER);
+        let Some(ty) = ty.filter(|_| is_advised) else {
+            return self.report_unknown_format(node, format, "without a `type`");
+        };
+
+        // A document with this habit has it in every number.
+        let others = "!@.type && !@['$ref'] && !@.allOf && !@.anyOf && !@.oneOf";
+        let all = format!("$..[?@.format == '{format}' && {others}]");
+        let action = overlay::update_at(&all, &format!("{{ type: {ty} }}"));
+        let action = Some(action).filter(|_| node.source() == self.root.source());
+        let message = format!("`format: {format}` has no `type`, so the number becomes `Json`");
+        let warning = Diagnostic::warning(lint::UNTYPED_NUMBER, message)
+            .at(node.place(), "this schema accepts any value")
+            .help_with_actions("add `type: integer` or `type: number`", action.as_slice());
+        self.report.note_unenforced(node, codes::UNKNOWN_FORMAT);
+        self.report_loss(LossKind::Number, node, warning);
     }
 
     pub(super) fn report_unknown_format(&mut self, node: Node<'a>, format: &str, of: &str) {

@@ -274,6 +274,7 @@ impl<'a> Schemas<'a> {
         }
         self.report_unheld(unheld);
         self.report_cycles();
+        self.report_unmapped();
         self.reader.report_unused_parts();
         let unenforced = self.reader.report.unenforced();
         for node in std::mem::take(&mut self.reader.xml) {

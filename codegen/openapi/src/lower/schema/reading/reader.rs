@@ -6,8 +6,9 @@ use crate::lower::Options;
 use crate::lower::pattern::Patterns;
 use crate::lower::schema::checks::sample::MOST_CHECKED;
 use crate::lower::schema::report::Report;
-use crate::lower::schema::union::Subtypes;
+use crate::lower::schema::union::{Subtypes, Unmapped};
 use crate::lower::schema_file::listed_schemas;
+use counterpart_diagnostic::Code;
 use counterpart_document::load::{Identity, Node, Version};
 use counterpart_document::resolve::Resolver;
 use counterpart_model::OwnType;
@@ -17,6 +18,7 @@ use std::rc::Rc;
 
 /// Reads schemas and combines them with `$ref` and `allOf`. Does not know which types are
 /// generated.
+#[expect(clippy::struct_excessive_bools, reason = "each copies an option of its own")]
 pub(crate) struct SchemaReader<'a> {
     pub(crate) resolver: &'a Resolver<'a>,
     pub(crate) version: Version,
@@ -35,6 +37,11 @@ pub(crate) struct SchemaReader<'a> {
     /// The discriminators in inline `allOf` parts. Only a union of their children can use them.
     pub(crate) part_discriminators: Vec<Node<'a>>,
     pub(crate) used_discriminators: HashSet<Node<'a>>,
+    pub(crate) unmapped: Vec<Unmapped<'a>>,
+    /// The opposite of [`Options::has_no_client`](crate::Options::has_no_client).
+    pub(crate) has_client: bool,
+    /// See [`Options::advice`](crate::Options::advice).
+    pub(crate) advice: Vec<&'static Code>,
     pub(crate) differences: BTreeSet<Difference>,
     /// See [`Options::format_types`](crate::Options::format_types).
     pub(crate) format_types: BTreeMap<String, OwnType>,
@@ -97,6 +104,9 @@ impl<'a> SchemaReader<'a> {
             families: Vec::new(),
             part_discriminators: Vec::new(),
             used_discriminators: HashSet::new(),
+            unmapped: Vec::new(),
+            has_client: !options.has_no_client,
+            advice: options.advice.clone(),
             differences: options.differences.clone(),
             format_types: options.format_types.clone(),
             is_tolerant_client: options.is_tolerant_client,

@@ -231,7 +231,7 @@ impl<'a> Schemas<'a> {
         for node in &facts.formats {
             let name = node.as_str().unwrap_or_default();
             if format::of_strings(name) != Some(Known::Binary) {
-                self.reader.report_unknown_format(*node, name, "without a `type`");
+                self.reader.report_untyped_format(*node, name);
             }
         }
         for source in facts.sources.clone() {

@@ -76,9 +76,9 @@ fn every_code_fires() {
 
 #[test]
 fn every_code_has_a_document() {
-    // The last four need several files or an operation, and have their documents in
+    // The last five need several files or an operation, and have their documents in
     // `tests/toolkit/diagnostics`.
-    let others = ["CP1116", "CP1152", "CP1166", "CP1168", "CP1173", "CP1174"];
+    let others = ["CP1116", "CP1152", "CP1166", "CP1168", "CP1169", "CP1173", "CP1174"];
     let fired: Vec<&str> = DOCUMENTS.iter().map(|(code, _)| *code).chain(others).collect();
     let missing: Vec<&str> =
         codes::ALL.iter().map(|code| code.id).filter(|id| !fired.contains(id)).collect();

@@ -88,6 +88,7 @@ impl<'a> SchemaReader<'a> {
         members: Vec<FamilyMember<'a>>,
     ) {
         self.used_discriminators.insert(discriminator);
+        self.note_unmapped(owner, discriminator, &members);
 
         // A schema is lowered again wherever `allOf` copies it.
         if self.resolver.workspace().is_split()

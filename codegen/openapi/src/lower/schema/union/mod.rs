@@ -9,9 +9,11 @@ mod overlap;
 mod selector;
 mod subtypes;
 mod tags;
+mod unmapped;
 mod variants;
 
 pub(super) use children::Subtypes;
+pub(super) use unmapped::Unmapped;
 
 use super::reading::facts::{Facts, Union};
 use super::reading::type_set::TypeSet;

@@ -117,6 +117,9 @@ impl OAuth2 {
     }
 
     /// Adds a parameter to every token request, such as `audience` or `resource`.
+    ///
+    /// It doesn't replace the parameters that are already sent, such as `grant_type` and `scope`.
+    /// To choose scopes, use [`with_scopes`](Self::with_scopes).
     #[must_use]
     pub fn with_parameter(mut self, name: impl Into<String>, value: impl Into<String>) -> Self {
         self.parameters.push((name.into(), value.into()));

@@ -89,6 +89,22 @@ paths:
           description: The result.
           content:
             application/json: { schema: { type: string, enum: [done, open] } }
+  /id:
+    get:
+      operationId: getId
+      responses:
+        '200':
+          description: The result.
+          content:
+            application/json: { schema: { type: string, format: uuid } }
+  /export:
+    get:
+      operationId: getExport
+      responses:
+        default:
+          description: The result.
+          content:
+            application/json: { schema: { type: string, format: byte } }
   /file:
     get:
       operationId: getFile
@@ -104,7 +120,7 @@ paths:
         '200':
           description: The result.
           content:
-            application/json: { schema: { $ref: '#/components/schemas/Shelf' } }
+            application/json: { schema: { $ref: misdescribed/Shelf.yaml } }
   /events/words:
     get:
       operationId: watchWords
@@ -113,6 +129,14 @@ paths:
           description: The result.
           content:
             text/event-stream: { itemSchema: { $ref: '#/components/schemas/WordEvent' } }
+  /events/notes:
+    get:
+      operationId: watchNotes
+      responses:
+        '200':
+          description: The result.
+          content:
+            text/event-stream: { itemSchema: { $ref: '#/components/schemas/NoteEvent' } }
   /events/item:
     get:
       operationId: watchItem
@@ -190,11 +214,11 @@ paths:
     put:
       operationId: putTagged
       requestBody:
-        content: { application/json: { schema: { $ref: '#/components/schemas/Tagged' } } }
+        content: { application/json: { schema: { $ref: misdescribed/Tagged.yaml } } }
       responses:
         '200':
           description: The stored value.
-          content: { application/json: { schema: { $ref: '#/components/schemas/Tagged' } } }
+          content: { application/json: { schema: { $ref: misdescribed/Tagged.yaml } } }
 components:
   schemas:
     Item:
@@ -235,19 +259,12 @@ components:
         items: { type: array, items: { $ref: '#/components/schemas/Item' } }
         next: { type: string }
         error: { type: string }
-    Shelf:
-      required: [labels, rows]
-      properties:
-        labels: { type: object, additionalProperties: { type: string } }
-        rows: { type: array, items: { type: integer }, minItems: 1 }
-      additionalProperties: { type: integer }
-    Tagged:
-      required: [id, tags]
-      properties:
-        id: { type: integer, readOnly: true }
-        tags: { type: array, items: { type: string } }
+        code: { type: integer }
     WordEvent:
       properties:
         data: { type: string, contentMediaType: application/json, contentSchema: { type: string } }
+    NoteEvent:
+      properties:
+        data: { contentMediaType: application/json, contentSchema: { type: [string, 'null'] } }
     Wrapper:
       properties: { data: { $ref: '#/components/schemas/Item' }, id: { type: string } }

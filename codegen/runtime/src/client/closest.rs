@@ -175,6 +175,11 @@ impl Unlisted<'_> {
     }
 
     fn other_success(&self, readings: Readings) -> Option<Match> {
+        // The result isn't ready yet, so `{}` is no empty list, and a job's status is no file.
+        if readings == Readings::All && self.head.status == StatusCode::ACCEPTED {
+            return None;
+        }
+
         let substitutes = || self.expected.substitutes(self.head.status);
         // If some success has a body, a body that it cannot hold must not be dropped.
         let may_drop_body = substitutes().all(|success| success.spec.media().is_empty());
@@ -184,7 +189,7 @@ impl Unlisted<'_> {
                 (false, false) => self.with_media_type(success),
                 (false, true) if self.head.status == StatusCode::NO_CONTENT => json_index(success)
                     .filter(|_| readings == Readings::All)
-                    .map(|it| (success, it)),
+                    .map(|media| (success, media)),
                 (false, true) => None,
             };
             found.filter(|found| self.can_decode(*found, readings))

@@ -114,8 +114,7 @@ pub enum Tolerance {
     /// - An unlisted 2xx status other than 206 or 207 is decoded as a documented success response
     ///   that fits its body.
     ///
-    /// If a response or an event still fails, the client reads what can only mean one thing. Except
-    /// in unions, and in data whose schema describes a whole event:
+    /// If a response or an event still fails, the client reads what can only mean one thing:
     ///
     /// - A 204 is `null`, if the body has no schema or allows `null`.
     /// - A number may be in a string, unless the Rust type would round it. A plain string may be a
@@ -123,14 +122,18 @@ pub enum Tolerance {
     /// - A date or time may be an array such as `[2026, 3, 4, 6, 6, 7, 123000000]`, which has no
     ///   offset and ends with nanoseconds. It may also be seconds since 1970, with nine decimals.
     /// - A missing list or map is empty, if it may be and no request contains its object's type.
-    ///   The object must have no undeclared property, and report no failure in `error`, `errors`,
-    ///   `ok`, `success` or `status`.
-    /// - A body that's a plain string may be `text/html` without tags.
+    ///   The object must have no undeclared property, and report no failure.
+    /// - A body that's a string may be `text/html` without tags, if it fits its enum or format.
     /// - A body that's Base64 may be raw bytes, unless it's labeled as JSON, a problem, a web page
     ///   or `text/plain`.
     /// - If a stream's schema is an array, an event or line may be one of its items, unless those
     ///   describe whole events. An event may have a string item without quotes.
     /// - An unnamed event with empty data is skipped where JSON is expected. Its ID still counts.
+    ///
+    /// These readings don't apply to unions, an unlisted 202 or redirect, an event named `error`,
+    /// or data whose schema describes a whole event. Nor do they apply to a success that has
+    /// undeclared properties and reports a failure: in `error`, `errors`, `ok`, `success` or
+    /// `status`, or with a code such as `"code": 500`.
     ///
     /// Accepting unlisted enum values and missing lists requires code generated with `--tolerant`.
     ///

@@ -7,13 +7,13 @@
 //! Generated code doesn't tell the type of a body, so the type is asked which values it accepts.
 
 use super::closest::{has_label, is_problem};
-use super::decoding::{Decoding, Refusal, Visit, is_no_json_value, is_web_page};
+use super::decoding::{Decoding, Refusal, Visit, is_no_json_value};
 use super::incoming::Side;
 use crate::json::{Mode, encode};
-use crate::message::Format;
 use crate::message::media::is_json;
 use crate::message::reader::Faults;
 use crate::message::received::{Message, Received};
+use crate::message::{Format, Reader, Statuses};
 use crate::types::Base64;
 use bytes::Bytes;
 use http::StatusCode;
@@ -29,14 +29,27 @@ impl Decoding<'_> {
         visit: Visit<'_>,
     ) -> Result<(), Refusal> {
         let media = self.spec.media().get(message.media);
-        if !media.is_some_and(|media| matches!(media.format, Format::Json)) {
+        let has_json = media.is_some_and(|media| matches!(media.format, Format::Json));
+        // `default` covers redirects too, whose body isn't the result.
+        let is_redirect =
+            self.spec.statuses == Statuses::Default && self.head.status.is_redirection();
+        if !has_json || is_redirect {
             return Err(Refusal::Invalid(faults));
         }
 
         if let Some(whole) = self.as_whole_value(message, visit) {
             message.received = whole;
         }
-        match (Self { mode: self.mode.converting(), ..self }).read_as_it_is(message, visit) {
+
+        let mut is_error = false;
+        let visit = &mut |reader: &mut Reader<'_>| {
+            let has_value = visit(reader);
+            is_error = reader.has_error_content();
+            has_value
+        };
+        let outcome = Self { mode: self.mode.converting(), ..self }.read_as_it_is(message, visit);
+        match outcome {
+            Ok(()) if is_error && self.side == Side::Response => Err(Refusal::Invalid(faults)),
             Err(Refusal::Invalid(left)) => {
                 Err(Refusal::Invalid(Faults { content: left.content, ..faults }))
             }
@@ -47,8 +60,8 @@ impl Decoding<'_> {
     /// Returns the value that a body stands for although it isn't JSON.
     fn as_whole_value(self, message: &mut Message, visit: Visit<'_>) -> Option<Received> {
         let json = |text: &'static str| Received::Json(Bytes::from_static(text.as_bytes()));
-        let mut accepts = |mode, text| {
-            let sent = std::mem::replace(&mut message.received, json(text));
+        let mut accepts = |mode, content| {
+            let sent = std::mem::replace(&mut message.received, content);
             let outcome = Self { mode, ..self }.read_as_it_is(message, visit);
             message.received = sent;
             !matches!(outcome, Err(Refusal::Invalid(faults)) if faults.content.is_some())
@@ -56,18 +69,27 @@ impl Decoding<'_> {
 
         if self.head.status == StatusCode::NO_CONTENT {
             // With tolerance, a list would accept `null` too.
-            let is_nullable = self.side == Side::Response && accepts(Mode::Response, "null");
+            let is_nullable = self.side == Side::Response && accepts(Mode::Response, json("null"));
             return is_nullable.then(|| json("null"));
+        }
+        // A value couldn't tell its reader that it's still compressed.
+        if self.head.headers.get(CONTENT_ENCODING).is_some_and(|coding| coding != "identity") {
+            return None;
         }
         if self.may_be_text() {
             // Only a plain string needs a conversion to accept a number.
-            let is_string = accepts(Mode::Converting, "0.5") && !accepts(Mode::Tolerant, "0.5");
+            let is_plain =
+                accepts(Mode::Converting, json("0.5")) && !accepts(Mode::Tolerant, json("0.5"));
+            // An enum or a format vouches for the text. Base64 doesn't, since many words are valid.
+            let is_string = is_plain
+                || accepts(Mode::Strict, self.as_text()?)
+                    && !accepts(Mode::Strict, json(r#""AA==""#));
             return self.as_text().filter(|_| is_string);
         }
 
         let is_base64 = self.may_be_file()
-            && accepts(Mode::Tolerant, r#""AA==""#)
-            && !accepts(Mode::Tolerant, r#""!""#);
+            && accepts(Mode::Tolerant, json(r#""AA==""#))
+            && !accepts(Mode::Tolerant, json(r#""!""#));
         is_base64.then(|| Received::Json(encode(&Base64(self.body.to_vec())).into()))
     }
 
@@ -83,15 +105,14 @@ impl Decoding<'_> {
 
     /// Errors are labeled as JSON, a problem, a web page or plain text, or look like one of them.
     fn may_be_file(self) -> bool {
-        let Some(label) = self.head.media_type() else {
-            return is_no_json_value(self.body) && !is_web_page(self.body) && self.is_unencoded();
+        let Some(label) = self.head.media_type().filter(|label| !label.is_empty()) else {
+            return is_no_json_value(self.body) && !starts_with_markup(self.body);
         };
         let is_text = has_label(self.head, &["text/html", "application/xhtml+xml", "text/plain"]);
-        !is_json(label) && !is_problem(self.head) && !is_text && self.is_unencoded()
+        !is_json(label) && !is_problem(self.head) && !is_text
     }
+}
 
-    /// A `Base64` couldn't tell its reader that it's still compressed.
-    fn is_unencoded(self) -> bool {
-        self.head.headers.get(CONTENT_ENCODING).is_none_or(|coding| coding == "identity")
-    }
+fn starts_with_markup(body: &[u8]) -> bool {
+    body.strip_prefix("\u{feff}".as_bytes()).unwrap_or(body).trim_ascii_start().starts_with(b"<")
 }

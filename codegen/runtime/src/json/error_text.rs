@@ -18,6 +18,8 @@ pub(crate) const ADDITIONAL_ITEM: &str = "is an additional item, which is not al
 pub(crate) const OUT_OF_RANGE: &str = "is out of range";
 #[cfg(any(feature = "client", feature = "server"))]
 pub(crate) const FOREIGN: &str = "has none of the declared properties";
+#[cfg(any(feature = "client", feature = "server"))]
+pub(crate) const FAILURE: &str = "reports a failure, and doesn't match its schema";
 pub(crate) const TOO_PRECISE: &str = "has more digits than are supported";
 pub(crate) const UNSUPPORTED_VALUE: &str = "is not a supported value";
 #[cfg(any(feature = "client", feature = "server"))]

@@ -170,6 +170,12 @@ impl<'t> Reader<'t> {
         self.content.is_some_and(Value::is_foreign)
     }
 
+    /// Returns true if the content that was read [looks like an error](Value::looks_like_error).
+    #[cfg(feature = "client")]
+    pub(crate) fn has_error_content(&self) -> bool {
+        self.content.is_some_and(Value::looks_like_error)
+    }
+
     /// The content, decoded as a named type.
     pub fn value<T: crate::json::Decode>(&mut self) -> Option<T> {
         T::decode(self.content()?)

@@ -8,7 +8,7 @@ use std::collections::BTreeSet;
 use super::rule::Paging;
 use crate::client::incoming::{Arrived, ExpectedResponses, arrived};
 use crate::client::server_message::one_line;
-use crate::json::decoding::conversion::{failure_property, has_content};
+use crate::json::decoding::failure::{RESULT_CODES, failure_property, has_content};
 use crate::json::{Json, JsonObject, Kind, Mode, Value};
 use crate::message::body::Body;
 use crate::message::{Read, Reader, Response};
@@ -146,19 +146,17 @@ pub(super) fn check_empty_page(
 /// The JSON of the property that has the result of a call. It is empty for all that are plainly a
 /// success: none, 0, and 200 to 299.
 pub(super) fn result_code(root: Value<'_>, paging: &Paging) -> String {
-    let names =
-        ["code", "errcode", "error_code", "errorCode", "status_code", "statusCode", "status"]
-            .into_iter();
-    let found = names.filter(|name| !paging.reads_property(name)).find_map(|name| {
-        let value = root.get(name).filter(|value| has_content(*value))?;
-        let code = value.tape.raw(value.node);
-        let is_success = matches!(code.trim_matches('"').parse::<u16>(), Ok(0 | 200..300));
-        // `status` often is the state of what is listed, which may change between pages.
-        let is_result = name != "status"
-            || code == r#""fail""#
-            || code.parse::<u16>().is_ok_and(|status| status >= 400);
-        (is_result && !is_success).then(|| code.to_owned())
-    });
+    let found =
+        RESULT_CODES.into_iter().filter(|name| !paging.reads_property(name)).find_map(|name| {
+            let value = root.get(name).filter(|value| has_content(*value))?;
+            let code = value.tape.raw(value.node);
+            let is_success = matches!(code.trim_matches('"').parse::<u16>(), Ok(0 | 200..300));
+            // `status` often is the state of what is listed, which may change between pages.
+            let is_result = name != "status"
+                || code == r#""fail""#
+                || code.parse::<u16>().is_ok_and(|status| status >= 400);
+            (is_result && !is_success).then(|| code.to_owned())
+        });
     found.unwrap_or_default()
 }
 

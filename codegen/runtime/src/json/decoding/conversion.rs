@@ -4,6 +4,7 @@
 //! reads whatever [`Mode::Tolerant`] reads, in the same way and at the same cost. None applies in a
 //! union, where a value's type tells the variants apart.
 
+use super::failure::{failure_property, has_failure_code};
 use crate::json::scan::number_len;
 use crate::json::{Kind, Mode, Value, error_text};
 use counterpart_formats::decimal::Decimal;
@@ -14,18 +15,22 @@ use std::fmt::LowerExp;
 const MAX_EXPONENT_LENGTH: usize = 4;
 
 impl<'t> Value<'t> {
-    /// Returns true if this value may be converted.
+    /// Returns true if this value may be converted, and records that the text needs conversions.
     #[cold]
-    pub(crate) fn is_convertible(self) -> bool {
+    pub(crate) fn begin_conversion(self) -> bool {
         let tape = self.tape;
         let is_in_union = tape.limits.has_levels() || tape.visits.is_open();
-        matches!(tape.mode.get(), Mode::Converting | Mode::Trial) && !is_in_union
+        if is_in_union || !matches!(tape.mode.get(), Mode::Converting | Mode::Trial) {
+            return false;
+        }
+        tape.has_conversions.set(true);
+        true
     }
 
     /// Reads a string without a format. A number becomes its text, with every digit.
     #[inline]
     pub(crate) fn str_or_digits(self) -> Option<Cow<'t, str>> {
-        if self.kind() == Kind::Number && self.is_convertible() {
+        if self.kind() == Kind::Number && self.begin_conversion() {
             return Some(Cow::Borrowed(self.tape.scalar(self.node)));
         }
         self.str()
@@ -38,7 +43,7 @@ impl<'t> Value<'t> {
             let exponent = text.split_once(['e', 'E']).map_or("", |(_, exponent)| exponent);
             number_len(text.as_bytes()) == Some(text.len()) && exponent.len() <= MAX_EXPONENT_LENGTH
         };
-        let digits = self.plain().filter(|_| self.is_convertible()).filter(is_number);
+        let digits = self.plain().filter(|_| self.begin_conversion()).filter(is_number);
         digits.or_else(|| self.shape(&error_text::NUMBER))
     }
 
@@ -64,31 +69,13 @@ impl<'t> Value<'t> {
     /// Returns the empty list or map for a required property that this object omits.
     #[cold]
     pub(super) fn omitted<T>(self, name: &str, read: fn(Value<'_>) -> Option<T>) -> Option<T> {
-        if !self.is_convertible() || failure_property(self, name).is_some() {
+        // In a nested object, a code is data, such as the status of a logged request.
+        let has_failed =
+            || failure_property(self, name).is_some() || self.node == 0 && has_failure_code(self);
+        if !self.begin_conversion() || has_failed() {
             return None;
         }
         // Without tolerance, a limit such as `minItems` refuses the empty value.
         [b"[]", b"{}"].into_iter().find_map(|empty| Mode::Response.read(empty, read).ok())
-    }
-}
-
-/// The property by which an object reports a failure in one of the usual ways. Some documents
-/// declare these next to the items. The property `list` leads to the items, whatever its name is.
-pub(crate) fn failure_property(object: Value<'_>, list: &str) -> Option<&'static str> {
-    ["error", "errors", "ok", "success", "status"].into_iter().filter(|name| *name != list).find(
-        |name| {
-            object.get(name).is_some_and(|value| match *name {
-                "ok" | "success" => value.is_text("false"),
-                "status" => value.is_text(r#""error""#),
-                _ => has_content(value),
-            })
-        },
-    )
-}
-
-pub(crate) fn has_content(value: Value<'_>) -> bool {
-    match value.kind() {
-        Kind::Array | Kind::Object => value.nodes() > 1,
-        _ => !matches!(value.tape.raw(value.node), "null" | "false" | "0" | r#""""#),
     }
 }

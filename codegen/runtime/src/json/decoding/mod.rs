@@ -8,13 +8,14 @@
 //! the other kinds of schema. [`Mode`] selects how closely a value has to follow its schema, with
 //! the allowances of `tolerance.rs`, `repair.rs` and `conversion.rs` for clients, and of
 //! `marking.rs` for servers. `limits.rs` and `stack.rs` bound the work that one text can cause, and
-//! `meter.rs` counts the memory of its values.
+//! `meter.rs` counts the memory of its values. `failure.rs` recognizes errors sent as successes.
 //!
 //! This file has the entry points for a whole text, and `Decode` for types without constraints.
 
 pub(crate) mod array;
 pub(crate) mod conversion;
 pub(crate) mod enumeration;
+pub(crate) mod failure;
 pub(crate) mod limits;
 pub(crate) mod map;
 pub(crate) mod marking;

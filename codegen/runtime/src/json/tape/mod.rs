@@ -81,6 +81,8 @@ pub struct Tape<'a> {
     pub(crate) listing: Cell<Listing>,
     /// True if the outermost object has none of the properties that some type has asked for.
     pub(crate) has_unmatched_object: Cell<bool>,
+    /// True if a value can only be read with [conversions](crate::json::decoding::conversion).
+    pub(crate) has_conversions: Cell<bool>,
 }
 
 /// A text and its nodes. It is a quarter of the size of a [`Tape`], so a caller that moves this and
@@ -123,6 +125,7 @@ impl<'a> Scanned<'a> {
             has_tolerance: Cell::new(mode.is_tolerant()),
             listing: Cell::new(Listing::Optional),
             has_unmatched_object: Cell::new(false),
+            has_conversions: Cell::new(false),
         }
     }
 }

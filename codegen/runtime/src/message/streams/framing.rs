@@ -14,6 +14,9 @@ pub(super) const DONE: &str = "[DONE]";
 /// The name of an event that is sent without one.
 const UNNAMED: &str = "message";
 
+/// The usual name of an event that reports a failure. Its data is never converted to an item.
+const ERROR: &str = "error";
+
 /// The way in which a contract puts values into events. By default, the data is JSON and the name
 /// has no meaning.
 #[expect(clippy::struct_excessive_bools, reason = "they are independent calls in generated code")]
@@ -137,14 +140,12 @@ impl<T> Framing<T> {
 
         let item = if let Some(by_name) = &self.by_name {
             (by_name.read)(name, data, read, meter)
-        } else if self.is_wrapper && read.mode == Mode::Converting {
-            ReadItem { mode: Mode::Tolerant, ..*read }.decode(data.as_bytes(), meter)
+        } else if read.mode == Mode::Converting && (self.is_wrapper || name == ERROR) {
+            self.read_item(data, &ReadItem { mode: Mode::Tolerant, ..*read }, meter)
         } else {
-            let is_json =
-                self.is_quoted && read.call.is_some() && kind_of(data) == Some(Kind::String);
-            read_data(data, self.is_plain && !is_json, read, meter)
+            self.read_item(data, read, meter)
+                .or_else(|error| self.read_as_list(data, read, meter).unwrap_or(Err(error)))
         };
-        let item = item.or_else(|error| self.read_as_list(data, read, meter).unwrap_or(Err(error)));
 
         let may_be_heartbeat = read.mode == Mode::Converting && !self.is_plain;
         if item.is_err() && may_be_heartbeat && sent_name.is_none() && data.trim_ascii().is_empty()
@@ -152,6 +153,23 @@ impl<T> Framing<T> {
             return Payload::Heartbeat;
         }
         Payload::Item(item)
+    }
+
+    fn read_item(
+        &self,
+        data: &str,
+        read: &ReadItem<T>,
+        meter: AnyMeter<'_>,
+    ) -> Result<T, BodyError> {
+        let as_sent = || read_data(data, self.is_plain, read, meter);
+        if !self.is_quoted || read.call.is_none() {
+            return as_sent();
+        }
+        match kind_of(data) {
+            Some(Kind::String) => read.decode(data.as_bytes(), meter),
+            Some(Kind::Null) => read.decode(data.as_bytes(), meter).or_else(|_| as_sent()),
+            _ => as_sent(),
+        }
     }
 
     fn read_as_list(

@@ -30,6 +30,9 @@ impl<T> ReadItem<T> {
         let read = |value: Value<'_>| {
             let item = (self.read)(value);
             is_foreign.set(value.is_foreign());
+            if value.tape.has_conversions.get() && value.looks_like_error() {
+                return value.shape(&error_text::FAILURE);
+            }
             item
         };
         let item = self.mode.read_metered(json, read, meter);
@@ -72,9 +75,12 @@ impl<T> ReadItem<T> {
         let json = format!("[{}]", tape.raw(0));
         let read = |list: Value<'_>| {
             let found = (self.read)(list);
-            // An error in the stream must not become an item without properties.
+            // An error in the stream must not become an item.
             let item = list.at(1);
-            if item.is_foreign() { item.shape(&error_text::FOREIGN) } else { found }
+            if item.is_foreign() {
+                return item.shape(&error_text::FOREIGN);
+            }
+            if item.looks_like_error() { item.shape(&error_text::FAILURE) } else { found }
         };
         Some(self.mode.read_metered(json.as_bytes(), read, meter).map_err(BodyError::Decode))
     }

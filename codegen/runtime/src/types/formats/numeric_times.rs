@@ -17,7 +17,7 @@ impl<'t> Value<'t> {
     pub(super) fn str_or_numeric_time(self, format: Format) -> Option<Cow<'t, str>> {
         let text = match (format, self.kind()) {
             (_, Kind::String) => None,
-            _ if !self.is_convertible() => None,
+            _ if !self.begin_conversion() => None,
             (Format::Date | Format::DateTime, Kind::Number) => instant(self.tape.scalar(self.node)),
             (Format::Date | Format::DateTime, Kind::Array) => fields(self).and_then(|it| date(&it)),
             (Format::Time, Kind::Array) => fields(self).and_then(|it| clock(&it)),

@@ -43,6 +43,40 @@ async fn an_error_page_is_no_item() {
 }
 
 #[tokio::test]
+async fn an_error_object_is_not_converted() {
+    let rows = [
+        (json(r#"{"name":500,"error":"down"}"#), Err("/name must be a string")),
+        (json(r#"{"stock":"0","code":503}"#), Err("/stock must be")),
+        (json(r#"{"name":500,"error":null,"code":200}"#), Ok(r#"{"name":"500"}"#)),
+        (json(r#"{"name":"bolt","error":"down"}"#), Ok(r#"{"name":"bolt"}"#)),
+    ];
+    check(async |client| outcome(client.get_item().await), &rows).await;
+
+    let rows = [
+        (events(r#"data: {"name":500,"error":"down"}"#), Err("reports a failure")),
+        (events("event: error\ndata: {\"name\":500}"), Err("must be a string")),
+        (events(r#"data: {"name":"bolt","error":"down"}"#), Ok(r#"[{"name":"bolt"}]"#)),
+    ];
+    check(async |client| data_of(client.watch_item().await).await, &rows).await;
+}
+
+#[tokio::test]
+async fn an_unlisted_202_or_redirect_gets_no_second_pass() {
+    let rows = [(sent(202, "application/json", "{}"), Err("202 Accepted"))];
+    check(async |client| outcome(client.list_stock().await), &rows).await;
+
+    let rows = [(sent(202, "application/xml", "<job/>"), Err("202 Accepted"))];
+    check(async |client| outcome(client.get_file().await), &rows).await;
+
+    let rows = [
+        (sent(200, "image/png", "?"), Ok(r#""Pw==""#)),
+        (sent(304, "image/png", ""), Err("304 Not Modified")),
+        (sent(307, "application/xml", "<moved/>"), Err("307")),
+    ];
+    check(async |client| outcome(client.get_export().await), &rows).await;
+}
+
+#[tokio::test]
 async fn numbers_and_strings_are_converted_without_losing_a_digit() {
     let rows = [
         (json(r#"{"price":"19.90","count":"7"}"#), Ok(r#"{"price":19.9,"count":7}"#)),
@@ -119,6 +153,9 @@ async fn an_omitted_list_is_empty_unless_it_may_have_been_renamed() {
         (json(r#"{"rows":[{"name":"bolt"}]}"#), Err("/items is required")),
         (json(r#"{"next":"b","message":"try again"}"#), Err("/items is required")),
         (json(r#"{"error":"try again"}"#), Err("/items is required")),
+        (json(r#"{"code":500}"#), Err("/items is required")),
+        (json(r#"{"code":-1}"#), Err("/items is required")),
+        (json(r#"{"code":200}"#), Ok(r#"{"items":[],"code":200}"#)),
         (json("[]"), Err("must be an object")),
     ];
     check(async |client| outcome(client.list_stock().await), &rows).await;
@@ -158,11 +195,24 @@ async fn a_string_may_be_html_without_tags() {
         (html("<h1>Bad gateway</h1>"), Err("`text/html")),
         (html("Please <a href=/>sign in</a>"), Err("`text/html")),
         (html(r#"{"error":"down"}"#), Err("must be a string")),
+        (html("?").with_header("content-encoding", "br"), Err("`text/html")),
     ];
     check(async |client| outcome(client.get_text().await), &rows).await;
 
+    // An open enum would accept any text.
+    let rows = [(html("done"), Ok(r#""done""#)), (html("Sign in"), Err("`text/html"))];
+    check(async |client| outcome(client.get_state().await), &rows).await;
+
+    let rows = [
+        (
+            html("0190c6f0-a2b3-7c4d-8e5f-0123456789ab"),
+            Ok(r#""0190c6f0-a2b3-7c4d-8e5f-0123456789ab""#),
+        ),
+        (html("Sign in"), Err("`text/html")),
+    ];
+    check(async |client| outcome(client.get_id().await), &rows).await;
+
     let refused = [(html("done"), Err("`text/html"))];
-    check(async |client| outcome(client.get_state().await), &refused).await;
     check(async |client| outcome(client.get_file().await), &refused).await;
     check(async |client| outcome(client.get_bare().await), &refused).await;
 }
@@ -180,6 +230,8 @@ async fn base64_may_be_the_file_itself() {
         (json(r#"{"error":"down"}"#), Err("must be a string")),
         (sent(200, "", r#"{"error":"down"}"#), Err("must be a string")),
         (sent(200, "", "<html>Sign in</html>"), Err("not valid JSON")),
+        (sent(200, "", "<h1>Bad gateway</h1>"), Err("not valid JSON")),
+        (sent(200, "", "<html>").with_header("content-type", ""), Err("200 OK")),
     ];
     check(async |client| outcome(client.get_file().await), &rows).await;
 
@@ -194,12 +246,14 @@ async fn an_item_of_a_stream_is_a_list_of_one() {
         (events("data: {\"stock\":4}\n\ndata: [{},{}]"), Ok(r#"[[{"stock":4}],[{},{}]]"#)),
         (events("data: {},{}"), Err("Syntax")),
         (events(r#"data: {"message":"down"}"#), Err("has none of the declared properties")),
+        (events(r#"data: {"name":"Timeout","error":"down"}"#), Err("reports a failure")),
     ];
     check(async |client| data_of(client.watch_items().await).await, &rows).await;
 
     let rows = [
         (events("data:tick 1\n\ndata: \"a\"\n\ndata: true"), Ok(r#"[["tick 1"],["a"],["true"]]"#)),
         (events("data: [{}]"), Err("must be a string")),
+        (events("event: error\ndata: timed out"), Err("Syntax")),
     ];
     check(async |client| data_of(client.watch_texts().await).await, &rows).await;
 
@@ -247,7 +301,7 @@ async fn an_empty_event_is_skipped_but_keeps_its_id() {
 async fn a_json_string_in_an_event_loses_its_quotes() {
     let rows = [
         (events(r#"data: "two\nlines""#), Ok(r#"["two\nlines"]"#)),
-        (events("data: Hello\n\ndata: 7\n\ndata:"), Ok(r#"["Hello","7",""]"#)),
+        (events("data: Hello\n\ndata: null\n\ndata:"), Ok(r#"["Hello","null",""]"#)),
         (events(r#"data: "a" or "b""#), Ok(r#"["\"a\" or \"b\""]"#)),
     ];
     for tolerance in [Tolerance::Tolerant, Tolerance::Strict] {
@@ -256,6 +310,9 @@ async fn a_json_string_in_an_event_loses_its_quotes() {
         };
         check(call, &rows).await;
     }
+
+    let rows = [(events("data: null\n\ndata: \"null\""), Ok(r#"[null,"null"]"#))];
+    check(async |client| data_of(client.watch_notes().await).await, &rows).await;
 }
 
 #[test]

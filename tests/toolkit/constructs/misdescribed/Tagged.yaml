@@ -1,0 +1,4 @@
+required: [id, tags]
+properties:
+  id: { type: integer, readOnly: true }
+  tags: { type: array, items: { type: string } }

@@ -1,5 +1,7 @@
 //! Visits references to types, to change them.
 
+use std::collections::{BTreeMap, BTreeSet};
+
 use crate::{
     Additional, Assertion, Content, Contract, Definition, ErrorCase, ErrorKind, HeaderField, Media,
     MemberSource, Operation, ParameterStyle, Policy, Problem, Shape, Type, TypeId,
@@ -7,6 +9,26 @@ use crate::{
 
 /// The function that is called for each reference.
 pub type Visit<'v> = &'v mut dyn FnMut(&mut TypeId);
+
+/// Returns some types, and each of the `candidates` that contains one of them, directly or not.
+pub fn with_holders<'t>(
+    mut types: Vec<TypeId>,
+    candidates: impl Iterator<Item = (TypeId, &'t Definition)>,
+) -> BTreeSet<TypeId> {
+    let mut holders: BTreeMap<TypeId, Vec<TypeId>> = BTreeMap::new();
+    for (id, definition) in candidates {
+        in_definition(&mut definition.clone(), &mut |part| {
+            holders.entry(*part).or_default().push(id);
+        });
+    }
+
+    let mut found = BTreeSet::new();
+    while let Some(id) = types.pop() {
+        found.insert(id);
+        types.extend(holders.remove(&id).unwrap_or_default());
+    }
+    found
+}
 
 /// Visits what operations and problems refer to.
 pub fn in_contract(contract: &mut Contract, visit: Visit<'_>) {

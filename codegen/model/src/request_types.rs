@@ -1,7 +1,7 @@
 //! Schemas that need a second type for requests, because a property is only sent or only required
 //! in one direction.
 
-use crate::references::in_definition;
+use crate::references::with_holders;
 use crate::{Direction, Object, Shape, TypeId, Types};
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -35,25 +35,11 @@ impl Types {
     /// part.
     fn differing(&self) -> BTreeSet<TypeId> {
         let both = Direction { request: true, response: true };
-        let mut holders: BTreeMap<TypeId, Vec<TypeId>> = BTreeMap::new();
-        let mut waiting = Vec::new();
-        for (id, definition) in self.iter().filter(|(_, definition)| definition.direction == both) {
-            in_definition(&mut definition.clone(), &mut |part| {
-                holders.entry(*part).or_default().push(id);
-            });
-            let differs =
-                |object: &Object| object.members.iter().any(|member| member.one_way.is_some());
-            if matches!(&definition.shape, Shape::Object(object) if differs(object)) {
-                waiting.push(id);
-            }
-        }
-        let mut differing = BTreeSet::new();
-        while let Some(id) = waiting.pop() {
-            if differing.insert(id) {
-                waiting.extend(holders.get(&id).into_iter().flatten());
-            }
-        }
-        differing
+        let shared = || self.iter().filter(|(_, definition)| definition.direction == both);
+        let differs = |object: &Object| object.members.iter().any(|one| one.one_way.is_some());
+        let direct =
+            shared().filter(|(_, one)| matches!(&one.shape, Shape::Object(own) if differs(own)));
+        with_holders(direct.map(|(id, _)| id).collect(), shared())
     }
 }
 

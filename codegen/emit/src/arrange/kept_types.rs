@@ -4,9 +4,9 @@
 //! earlier releases generated the root's schemas without any operation, and programs rely on those
 //! shapes.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeMap;
 
-use counterpart_model::references::in_definition;
+use counterpart_model::references::{in_definition, with_holders};
 use counterpart_model::{Contract, Definition, Presence, Shape, TypeId, Types};
 
 use super::arranged;
@@ -45,7 +45,7 @@ pub fn keep_types(
         .types
         .iter()
         .filter(|(_, one)| !ids.contains_key(&one.name.rust) || !is_kept(&one.name.rust));
-    let lost = with_holders(&earlier.types, lost.map(|(id, _)| id).collect());
+    let lost = with_holders(lost.map(|(id, _)| id).collect(), earlier.types.iter());
 
     let mut renamed = Vec::new();
     let mut copies = Vec::new();
@@ -77,22 +77,4 @@ fn by_name(types: &Types) -> BTreeMap<String, TypeId> {
 
 fn presences(definition: &Definition) -> Vec<&Presence> {
     definition.members().iter().map(|member| &member.presence).collect()
-}
-
-/// Adds the types that contain one of these, directly or not.
-fn with_holders(types: &Types, mut waiting: Vec<TypeId>) -> BTreeSet<TypeId> {
-    let mut holders: BTreeMap<TypeId, Vec<TypeId>> = BTreeMap::new();
-    for (id, definition) in types.iter() {
-        in_definition(&mut definition.clone(), &mut |part| {
-            holders.entry(*part).or_default().push(id);
-        });
-    }
-
-    let mut found = BTreeSet::new();
-    while let Some(id) = waiting.pop() {
-        if found.insert(id) {
-            waiting.extend(holders.remove(&id).unwrap_or_default());
-        }
-    }
-    found
 }

@@ -34,6 +34,8 @@ pub struct WrittenEntry {
     /// An index into [`WrittenDocument::values`].
     pub value: usize,
     pub treatment: Treatment,
+    /// False for an item, and for an entry whose key is a name that the author chose.
+    pub is_keyword: bool,
     /// True for an operation, path or component, whose addition breaks nobody.
     pub is_optional: bool,
 }

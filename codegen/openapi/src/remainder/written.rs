@@ -245,7 +245,7 @@ impl<'w> Copier<'_, 'w> {
                     values = operations.map(|one| (one.value, place.item())).collect();
                 }
                 for (node, place) in values {
-                    let mut entry = self.entry(node, place, parent);
+                    let mut entry = WrittenEntry { is_keyword, ..self.entry(node, place, parent) };
                     if self.ignored.contains(&entry.span)
                         || (is_keyword && is_ignored(name, parent))
                     {
@@ -293,6 +293,7 @@ impl<'w> Copier<'_, 'w> {
             } else {
                 Treatment::Read
             },
+            is_keyword: false,
             is_optional: is_operation
                 || parent.lists_components
                 || parent.place == Place::All(Kind::PathItem),

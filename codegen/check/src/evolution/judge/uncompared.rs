@@ -6,8 +6,8 @@
 //! - If lowering never reached the value, the change is assumed to be breaking.
 //! - If lowering ignores the keyword, the change is listed as not compared.
 //! - If lowering reads the keyword, it may still ignore it in this context. So the change is listed
-//!   too, unless its operation has a reported change, or the edit looks like another way to say the
-//!   same thing.
+//!   too, unless its operation has a reported change, or the edit is another way to say the same
+//!   thing: it's one of several edits, and its keyword is [`RESPELLED`].
 
 use std::collections::{HashMap, HashSet};
 
@@ -16,6 +16,40 @@ use counterpart_model::{Treatment, WrittenDocument, WrittenEntry, WrittenValue};
 
 use super::{Document, rules};
 use crate::verdict::{Change, NotCompared, Position, Report, Scope, Side};
+
+/// Keywords that wrap a schema, so that adding or removing one moves all of the others.
+const WRAPPERS: &[&str] = &["allOf", "anyOf", "oneOf"];
+
+/// Keywords that the models cover, and whose meaning can also be written with other keywords, in
+/// another place, or in another file.
+const RESPELLED: &[&str] = &[
+    "$defs",
+    "$ref",
+    "components",
+    "const",
+    "contentEncoding",
+    "contentMediaType",
+    "definitions",
+    "encoding",
+    "enum",
+    "exclusiveMaximum",
+    "exclusiveMinimum",
+    "explode",
+    "format",
+    "mapping",
+    "maximum",
+    "minimum",
+    "nullable",
+    "parameters",
+    "required",
+    "security",
+    "servers",
+    "style",
+    "type",
+    "webhooks",
+    "x-ms-paths",
+    "x-webhooks",
+];
 
 /// An entry in the old and the new version. It's missing from at most one.
 #[derive(Clone, Copy)]
@@ -203,7 +237,15 @@ impl<'d> Comparison<'d> {
         let edits: HashSet<_> = read.map(|pair| (pair.parent, pair.edit())).collect();
         let has = |edit| edits.iter().any(|(_, other)| *other == edit);
         let has_moves = has(Edit::Added) && has(Edit::Removed);
+        let wrappers = differences.iter().filter(|pair| WRAPPERS.contains(&&*pair.latest().key));
+        let wrapped: HashSet<_> = wrappers.map(|pair| pair.parent).collect();
+
         let is_respelled = |pair: &Pair<'d>| {
+            let WrittenEntry { key, is_keyword, is_optional, .. } = pair.latest();
+            let is_fixed = *is_keyword && !is_optional && !RESPELLED.contains(&key.as_str());
+            if is_fixed && !wrapped.contains(&pair.parent) {
+                return false;
+            }
             let kinds = [Edit::Added, Edit::Removed, Edit::Changed].into_iter();
             self.documents[0].notation != self.documents[1].notation
                 || kinds.filter(|edit| edits.contains(&(pair.parent, *edit))).count() > 1

@@ -50,6 +50,21 @@ fn an_ignored_keyword_is_listed_and_fails_nothing() {
 }
 
 #[test]
+fn only_keywords_with_another_spelling_hide_among_other_edits() {
+    let with = |version, keywords: &str| {
+        let schema = format!("components: {{ schemas: {{ A: {{ {keywords} }} }} }}");
+        document(&format!("get: {{ {DONE} }}"), &schema).replace("3.2.0", version)
+    };
+    let old = with("3.0.3", "type: string, nullable: true, xml: { past: 1 }");
+    let renamed = check("api.yaml", &old, &old.replace("past", "future"));
+    assert!(renamed.contains("xml.future` was added"), "{renamed}");
+
+    let upgraded = |xml| with("3.1.0", &format!("type: [string, 'null'], xml: {{ past: {xml} }}"));
+    assert_eq!(check("api.yaml", &old, &upgraded(1)), "");
+    assert!(check("api.yaml", &old, &upgraded(2)).contains("xml.past` changed"));
+}
+
+#[test]
 fn a_change_behind_an_ignored_reference_is_breaking() {
     let root = document(&format!("get: {{ parameters: {{ $ref: list.yaml }}, {DONE} }}"), "");
     let list = "- { name: a, in: query, schema: { type: string } }\n";

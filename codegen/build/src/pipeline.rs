@@ -4,7 +4,7 @@ use std::path::{Path, PathBuf};
 
 use counterpart_check::evolution::{Versioned, check_version};
 use counterpart_check::verdict::{Report, Rule};
-use counterpart_diagnostic::{Diagnostic, Diagnostics, codes};
+use counterpart_diagnostic::{Diagnostic, Diagnostics, Severity, codes};
 use counterpart_emit::crate_root::{RecursionLimit, RootAttributes};
 use counterpart_emit::outline::Outline;
 use counterpart_emit::{Evolution, Layout, Options};
@@ -49,6 +49,11 @@ pub(crate) trait Stages: Sized {
     /// Describes changes that are worth listing, but that don't need a new version.
     fn unversioned_changes(_old: &Self::Contract, _new: &Self::Contract) -> Vec<String> {
         Vec::new()
+    }
+
+    /// Returns true if two versions only differ in parts that earlier releases didn't read.
+    fn only_new_parts_differ(_old: &Self::Contract, _new: &Self::Contract) -> bool {
+        false
     }
 
     /// The rules that [`judge`](Self::judge) applies.
@@ -191,7 +196,11 @@ fn compare<S: Stages>(
     generation: &mut Generation,
 ) {
     let place = generation.version_place;
-    if let Some(error) = place.and_then(|place| check_version(present, published, place)) {
+    if let Some(mut error) = place.and_then(|place| check_version(present, published, place)) {
+        let same = published.iter().find(|one| one.version().text == present.version().text);
+        if same.is_some_and(|same| S::only_new_parts_differ(same, present)) {
+            error.severity = Severity::Warning;
+        }
         let error = generation.replace_help().into_iter().fold(error, Diagnostic::help);
         generation.product.diagnostics.push(error);
     }

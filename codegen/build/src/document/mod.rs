@@ -167,8 +167,7 @@ impl LoadedDocument {
         let mut workspace =
             Workspace::load_with_overlays(path, overlays, files, &mut sources, &mut diagnostics);
         let mut lowering = lowering.clone();
-        if let Some(mut followed) = workspace.as_mut().and_then(Workspace::take_followed) {
-            followed.diagnostics.retain(|found| diagnostics.iter().all(|known| known != found));
+        if let Some(followed) = workspace.as_mut().and_then(Workspace::take_followed) {
             diagnostics.extend(followed.diagnostics);
             lowering.merges_files |= followed.supplies_all_schemas;
             workspace = Some(followed.workspace);

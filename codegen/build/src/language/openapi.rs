@@ -59,6 +59,8 @@ pub(crate) struct Model {
     is_merged: bool,
     /// A document whose references to sections were followed, as it's read without them.
     unfollowed: Option<Box<Model>>,
+    /// True if those references could be followed, but that would break the crate.
+    ignores_sections: bool,
 }
 
 impl Model {
@@ -88,6 +90,7 @@ impl Model {
     }
 
     pub(crate) fn judge_since(&self, old: &Self) -> Report {
+        let old = self.baseline(old);
         let judge = |versions: [&Self; 2]| {
             let [old, new] =
                 versions.map(|Self { contract, remainder, .. }| Document { contract, remainder });
@@ -104,10 +107,20 @@ impl Model {
 
         // They also keep matching now that references to sections are followed.
         if (old.unfollowed.is_some() || self.unfollowed.is_some()) && !report.changes.is_empty() {
-            let [old, new] = [old, self].map(|model| model.unfollowed.as_deref().unwrap_or(model));
-            report.adopt_ids(&new.judge_since(old));
+            report.adopt_ids(&self.unfollowed().judge_since(old.unfollowed()));
         }
         report
+    }
+
+    /// Returns the reading that ignores references to sections.
+    fn unfollowed(&self) -> &Self {
+        self.unfollowed.as_deref().unwrap_or(self)
+    }
+
+    /// Returns the reading of an earlier version that this one is compared with. Operations behind
+    /// a reference that this version ignores would otherwise appear to be removed.
+    fn baseline<'m>(&self, earlier: &'m Self) -> &'m Self {
+        if self.ignores_sections { earlier.unfollowed() } else { earlier }
     }
 
     /// Returns the unmerged reading, if this is the merged reading of a split document.
@@ -129,6 +142,7 @@ impl Model {
             other_reading: None,
             is_merged,
             unfollowed: None,
+            ignores_sections: false,
         }
     }
 }
@@ -167,7 +181,7 @@ impl Versioned for Model {
     }
 
     fn changes_since(&self, earlier: &Self) -> Vec<Change> {
-        self.contract.changes_since(&earlier.contract)
+        self.contract.changes_since(&self.baseline(earlier).contract)
     }
 }
 
@@ -209,7 +223,12 @@ impl Stages for OpenApi {
         &mut self.model
     }
 
-    fn keep_names(build: &Build, model: &mut Model, earlier: &Model) {
+    fn keep_names(build: &Build, model: &mut Model, mut earlier: &Model) {
+        // Following a snapshot's references mustn't rename what's generated without following any.
+        match &mut model.unfollowed {
+            Some(unfollowed) => Self::keep_names(build, unfollowed, earlier),
+            None => earlier = earlier.unfollowed(),
+        }
         build.naming.keep_names(&mut model.contract, &earlier.contract);
         if let Some(other) = &mut model.other_reading {
             Self::keep_names(build, other, earlier.other_reading.as_deref().unwrap_or(earlier));
@@ -238,6 +257,10 @@ impl Stages for OpenApi {
         let lines =
             changes.iter().map(|one| drift::with_operations(&one.operations, &one.sentence));
         lines.collect()
+    }
+
+    fn only_new_parts_differ(old: &Model, new: &Model) -> bool {
+        new.unfollowed().changes_since(old.unfollowed()).is_empty()
     }
 
     fn rules() -> Vec<&'static Rule> {
@@ -415,23 +438,22 @@ fn lower(
         return lower_workspace(build, &workspace, subject, product);
     };
 
-    // A crate with webhooks works without its operations, and new ones would break it.
+    // A crate with webhooks or `x-ms-paths` already works, and new operations would break it.
     let mut apart = Product::default();
-    let unfollowed = lower_workspace(build, &workspace, subject, &mut apart);
+    let mut unfollowed = lower_workspace(build, &workspace, subject, &mut apart);
     let can_follow = |one: &OpenApi| {
-        subject == Subject::Compared || one.model.contract.webhooks.operations.is_empty()
+        subject == Subject::Compared || one.model.contract.all_operations().next().is_none()
     };
     if !unfollowed.as_ref().is_some_and(can_follow) {
         product.diagnostics.extend(apart.diagnostics);
         product.declared = apart.declared;
+        unfollowed.as_mut()?.model.ignores_sections = true;
         return unfollowed;
     }
     let mut unfollowed = unfollowed?.model;
     (unfollowed.remainder.written, unfollowed.remainder.swagger) = (None, None);
 
-    let known = std::mem::take(&mut product.diagnostics);
-    product.diagnostics = followed.diagnostics;
-    product.diagnostics.retain(|found| known.iter().all(|other| other != found));
+    let known = std::mem::replace(&mut product.diagnostics, followed.diagnostics);
     // No type exists yet that merging could rename.
     let merges_files = build.merges_files || followed.supplies_all_schemas;
     let build = &Build { merges_files, ..build.clone() };

@@ -14,6 +14,8 @@ crate::code::codes! {
     ///
     /// Bump the version, and publish it when it's ready. If this is the only snapshot and the
     /// contract has no releases, accept the changes with `counterpart publish --replace` instead.
+    ///
+    /// This is only a warning if all changes are behind a reference to a whole section.
     VERSION_REUSED = "CP3001" "contract changed without a new version";
     /// This version has already been published with different content.
     ///

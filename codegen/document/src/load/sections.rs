@@ -26,7 +26,7 @@ const MAX_ROUNDS: usize = 12;
 #[non_exhaustive]
 pub struct FollowedSections {
     pub workspace: Workspace,
-    /// The problems in converting it from Swagger 2.0.
+    /// The additional problems in converting it from Swagger 2.0.
     pub diagnostics: Diagnostics,
     /// True if all of the root's schemas come from such a reference.
     pub supplies_all_schemas: bool,

@@ -88,12 +88,13 @@ impl Workspace {
     ) -> Option<Self> {
         let mut workspace = Self::load_unconverted(path, overlays, files, sources, diagnostics)?;
         workspace.name_minified_parts(sources);
-        let followed = sections::follow(&workspace).and_then(|mut followed| {
+        let followed = sections::follow(&workspace);
+        workspace = workspace.converted(diagnostics)?;
+        workspace.followed = followed.and_then(|mut followed| {
             followed.workspace = followed.workspace.converted(&mut followed.diagnostics)?;
+            followed.diagnostics.retain(|found| diagnostics.iter().all(|known| known != found));
             Some(Box::new(followed))
         });
-        workspace = workspace.converted(diagnostics)?;
-        workspace.followed = followed;
         Some(workspace)
     }
 

@@ -79,6 +79,60 @@ fn faults_in_followed_sections_are_warnings_also_in_a_snapshot() {
 }
 
 #[test]
+fn editing_a_followed_section_of_a_published_version_is_only_a_warning() {
+    let root = by_sections("sections-published", COMPONENTS);
+    run(&root, "publish openapi.yaml", 0);
+    edit(&root, "paths.yaml", "/toys:", "x-toys:");
+    assert_has(&run(&root, "check openapi.yaml", 0), &["warning[CP3001]", "listToys"]);
+    assert_has(&generate(&root), &["warning[CP3001]"]);
+    assert_has(&run(&root, "publish openapi.yaml", 1), &["CP3002"]);
+
+    // Earlier releases read this path too.
+    let path = "/new: { get: { security: [], responses: { '204': { description: Done. } } } }";
+    edit(&root, "openapi.yaml", "$ref: paths.yaml", path);
+    assert_has(&run(&root, "check openapi.yaml", 1), &["error[CP3001]"]);
+}
+
+#[test]
+fn a_new_webhook_does_not_remove_the_operations_of_a_published_version() {
+    let root = by_sections("sections-later-webhook", COMPONENTS);
+    run(&root, "publish openapi.yaml", 0);
+    let webhook = "webhooks: { added: { post: { responses: { '204': { description: Done. } } } } }";
+    edit(&root, "openapi.yaml", "1.0.0 }", &format!("1.1.0 }}\n{webhook}"));
+
+    generate(&root);
+    let notes = read(&root, "api/src/version.rs");
+    assert!(notes.contains("was added") && !notes.contains("was removed"), "{notes}");
+}
+
+#[test]
+fn a_crate_with_overloaded_paths_gains_no_operations() {
+    let overload =
+        "x-ms-paths: { '/a?b': { get: { responses: { '204': { description: Done. } } } } }";
+    let root = by_sections("sections-overloads", overload);
+    generate(&root);
+    assert!(!read(&root, "api/src/client.rs").contains("list_toys"));
+}
+
+#[test]
+fn an_id_from_before_sections_were_followed_still_matches() {
+    let body = "{ application/json: { schema: { $ref: '#/components/schemas/Pet' } } }";
+    let rest = format!(
+        "webhooks: {{ w: {{ post: {{ requestBody: {{ content: {body} }}, responses: {{}} }} }} }}
+components: {{ schemas: {{ Pet: {{ properties: {{ name: {{ type: string }} }} }} }} }}"
+    );
+    let root = by_sections("sections-ids", &rest);
+    write_if_changed(&root.join("paths.yaml"), "/toys: { get: { responses: {} } }");
+    let new = read(&root, "openapi.yaml").replace("string", "integer");
+    write_if_changed(&root.join("new.yaml"), &new);
+
+    // Version 0.1.10 printed this ID.
+    write_if_changed(&root.join("accepted.txt"), "request-type-changed:c80771264dfd@1.0.0");
+    run(&root, "diff openapi.yaml new.yaml", 1);
+    run(&root, "diff openapi.yaml new.yaml --accept accepted.txt", 0);
+}
+
+#[test]
 fn an_unreadable_section_names_the_cause() {
     let root = by_sections("sections-unreadable", "");
     fs::remove_file(root.join("paths.yaml")).unwrap();

@@ -232,6 +232,15 @@ pub enum Content {
 }
 
 impl Content {
+    /// Returns true if an object with these properties describes a whole event instead of its data.
+    /// Besides an event's fields, frameworks give such a wrapper a `name` and a `comment`.
+    pub fn is_event_wrapper<'n>(mut properties: impl Iterator<Item = &'n str> + Clone) -> bool {
+        const FIELDS: [&str; 6] = ["data", "id", "event", "name", "retry", "comment"];
+
+        properties.clone().any(|name| name == "data")
+            && properties.all(|name| FIELDS.contains(&name))
+    }
+
     /// The type of the value, or of each value in a stream.
     pub fn value_type(&self) -> Option<&Type> {
         match self {

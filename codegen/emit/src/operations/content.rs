@@ -167,12 +167,9 @@ fn list_call(ty: &Type, scope: &Scope<'_>) -> &'static str {
 /// Returns true if a type, or one of its variants, has the fields of an event. Decoding an event's
 /// data as that type would lose it.
 fn describes_whole_events(ty: &Type, types: &Types) -> bool {
-    const FIELDS: [&str; 6] = ["data", "id", "event", "name", "retry", "comment"];
-
     let is_event = |ty: &Type| {
         let members = types.definition_of(types.behind(ty)).map_or(&[][..], Definition::members);
-        let mut names = members.iter().map(|member| member.name.wire.as_str());
-        names.clone().any(|name| name == "data") && names.all(|name| FIELDS.contains(&name))
+        Content::is_event_wrapper(members.iter().map(|member| member.name.wire.as_str()))
     };
     let variants = match types.definition_of(ty).map(|definition| &definition.shape) {
         Some(Shape::Tagged(union)) => &union.variants,

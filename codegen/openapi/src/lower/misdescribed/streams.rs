@@ -10,9 +10,6 @@ use counterpart_diagnostic::{Diagnostic, LossKind, codes};
 use counterpart_document::load::Node;
 use counterpart_model::Content;
 
-/// The properties that frameworks give an event's wrapper, besides the fields of an event.
-const OTHER_FIELDS: &[&str] = &["name", "comment"];
-
 pub(super) fn check<'a>(
     lowering: &mut Lowering<'a>,
     subject: Subject<'_, 'a>,
@@ -49,9 +46,7 @@ pub(super) fn check<'a>(
 /// Returns the properties of each kind of event, if all kinds are wrappers around their `data`.
 fn wrappers<'a>(lowering: &mut Lowering<'a>, schema: Node<'a>) -> Option<Vec<Vec<Property<'a>>>> {
     let is_wrapper = |properties: &Vec<Property<'a>>| {
-        let mut names = properties.iter().map(|property| property.name);
-        names.clone().any(|name| name == "data")
-            && names.all(|name| FIELDS.contains(&name) || OTHER_FIELDS.contains(&name))
+        Content::is_event_wrapper(properties.iter().map(|property| property.name))
     };
     let kinds = lowering.alternatives(schema).into_iter();
     let kinds: Vec<_> = kinds.map(|kind| lowering.properties(kind)).collect();

@@ -8,8 +8,8 @@ paths:
         required: true
         content:
           multipart/form-data:
-            schema: { type: object, properties: { file: { type: string } } }
-            encoding: { file: { contentType: application/xml } }
+            schema: { type: object, properties: { note: { type: string } } }
+            encoding: { note: { contentType: application/xml } }
       responses: { '204': { description: Done. } }
     put:
       operationId: putThings

@@ -49,9 +49,10 @@ pub(super) fn check_error_as_result<'a>(
     let is_error = |one: &WrittenMedia<'_, 'a>| {
         schema_target(lowering, one.node).is_some_and(|schema| errors.contains(&schema))
     };
-    // An operation that has been retired has no success to document.
+    // A retired operation and an error page have no success to document.
     let is_retired = subject.operation.errors.iter().any(|case| case.status == Status::Exact(410));
-    if media.is_empty() || !media.iter().all(is_error) || is_retired {
+    let is_error_page = subject.operation.path.text.ends_with("/error");
+    if media.is_empty() || !media.iter().all(is_error) || is_retired || is_error_page {
         return;
     }
 

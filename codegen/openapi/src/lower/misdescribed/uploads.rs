@@ -76,7 +76,8 @@ fn as_multipart(
     Some(actions)
 }
 
-/// Finds the part that stands for the file in a multipart body that has an object, but no file.
+/// Finds the part that stands for the file in a multipart body without a binary part: the one named
+/// `file`, or else an object.
 fn part_in_place_of_file<'a>(
     lowering: &mut Lowering<'a>,
     subject: Subject<'_, 'a>,
@@ -97,16 +98,20 @@ fn part_in_place_of_file<'a>(
         {
             return None;
         }
-        if matches!(part.name, "file" | "files") {
+        // With a `format` such as `uri` or `byte`, the part is meant to be text.
+        if matches!(part.name, "file" | "files")
+            && lowering.keyword(part.schema, "format").is_none()
+        {
             named = Some(part);
         }
         let members = lowering.properties(part.schema);
         if lowering.type_besides_null(part.schema) == Some("object") || !members.is_empty() {
-            objects.push((members.is_empty() || members.iter().any(is_file_name), part));
+            let resembles_file = members.is_empty() || members.iter().any(is_file_name);
+            objects.push((resembles_file, part));
         }
     }
-    let (_, object) = objects.into_iter().min_by_key(|(is_likely, _)| !is_likely)?;
-    let part = named.unwrap_or(object);
+    let object = objects.into_iter().min_by_key(|(resembles_file, _)| !resembles_file);
+    let part = named.or(object.map(|(_, part)| part))?;
 
     let message =
         format!("the multipart body has no file, and part `{}` can't hold one", part.name);

@@ -75,11 +75,13 @@ fn an_upload_needs_a_file_part() {
             &format!("files: {{ type: array, items: {FILE} }}"),
         )),
         post(&multipart("file: { type: object }")),
+        post(&multipart("file: { type: string }")),
     ];
     let right = [
         post(&format!("{json}, {}", multipart(&file))),
         post(&multipart(&format!("{file}, meta: {{ type: object }}"))),
         post(&multipart("name: { type: string }")),
+        post(&multipart("file: { type: string, format: uri }")),
     ];
     check("CP1582", &wrong, &right);
 }
@@ -111,7 +113,8 @@ fn the_shared_error_is_not_a_result() {
 
     let retired = shared_response(&format!("{done}, '404': *shared"))
         .replace("{ default:", "{ '410': { description: Gone. }, default:");
-    check_warnings(Sides::Client, &[(&retired, &[])]);
+    let error_page = shared_response(&format!("{done}, '404': *shared")).replace("/a:", "/error:");
+    check_warnings(Sides::Client, &[(&retired, &[]), (&error_page, &[])]);
 }
 
 #[test]

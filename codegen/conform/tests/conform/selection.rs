@@ -115,3 +115,29 @@ fn a_named_value_with_a_slash_is_one_segment() {
         assert_eq!(sent.as_deref(), expected);
     }
 }
+
+#[test]
+fn a_write_with_a_slash_does_not_reach_an_unselected_operation() {
+    let delete = |name: &str| {
+        let id =
+            json!({ "name": "id", "in": "path", "required": true, "schema": { "type": "string" } });
+        let responses = json!({ "204": { "description": "Deleted." } });
+        json!({ "delete": { "operationId": name, "parameters": [id], "responses": responses } })
+    };
+    let paths = json!({ "/pets/{id}": delete("deletePet"), "/pets/{id}/toys": delete("clear") });
+    let document = crate::support::document(&paths);
+    let (parsed, hints) = Document::parse_with_hints(&document).unwrap();
+    for (value, is_sent) in [("team/north", true), ("7/toys", false)] {
+        let (sender, targets) = channel();
+        let url = listen(move |request| {
+            sender.send(request.target.clone()).unwrap();
+            Reply::empty(204)
+        });
+        let mut options = all();
+        options.values.push(("id".to_owned(), value.to_owned()));
+        let selection = Selection::new(&parsed, &hints, &["deletePet".to_owned()], &[]).unwrap();
+        run(&url, &document, &[], Plan::new(options).select(selection));
+
+        assert_eq!(targets.try_iter().any(|target| target.contains("%2F")), is_sent, "{value}");
+    }
+}

@@ -321,7 +321,13 @@ impl<'c> Knowledge<'c> {
         let unread = self.unread(request).filter(|one| !selection.contains_unread(one));
         let templates = read.map(|one| &one.template).chain(unread.map(|one| &one.template));
         let templates = templates.cloned().chain(selection.absent_templates(&request.method));
-        templates.filter(|template| match_path(template, path).is_some())
+
+        // Some servers decode a slash before routing, which turns a write into another operation.
+        let decoded = (request.method != "GET").then(|| path.replace("%2F", "/"));
+        templates.filter(move |template| {
+            let matches = |path: &str| match_path(template, path).is_some();
+            matches(path) || decoded.as_deref().is_some_and(matches)
+        })
     }
 
     /// The operations that could not be read, and may have the method of a request.

@@ -13,6 +13,8 @@ crate::code::codes! {
     /// parameters: [{ name: limit, in: query }]
     /// ```
     ///
+    /// OpenAPI 3 has no `formData` or `body` parameters, so move them to `requestBody`.
+    ///
     /// If `security` isn't an array, servers and webhook receivers skip the operations that it
     /// applies to, so that they never become public. Clients and senders keep them, unless that
     /// would add a discriminator field to a type that handlers use. `security: null` and

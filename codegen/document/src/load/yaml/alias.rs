@@ -29,7 +29,7 @@ impl Reader<'_> {
         self.findings.push(
             Diagnostic::error(codes::load::YAML_ALIAS, format!("undefined alias `*{name}`"))
                 .at(self.findings.span(range.start, range.end), "no earlier anchor has this name")
-                .help(format!("add `&{name}` to a value earlier in the file")),
+                .help(format!("quote this text, or add `&{name}` to a value earlier in the file")),
         );
     }
 

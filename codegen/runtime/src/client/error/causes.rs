@@ -4,7 +4,7 @@ use super::report::LONGEST_VIOLATIONS;
 use crate::client::closest::Mismatch;
 #[cfg(any(feature = "plain-http", feature = "reqwest-no-tls"))]
 use crate::client::misconfiguration::misconfiguration;
-use crate::client::server_message::{one_line, repeats_status};
+use crate::client::server_message::one_line;
 use crate::json::{DecodeError, Tape, Value};
 use crate::message::body::BodyError;
 use crate::message::body::length::WrongLength;
@@ -215,10 +215,14 @@ fn problem_code(body: &[u8], status: StatusCode) -> Option<String> {
     let tape = Tape::new(body).ok()?;
     let root = Value::root(&tape);
     let names = ["code", "errorCode", "error_code", "type", "error", "kind", "reason"];
-    names
-        .into_iter()
-        .filter_map(|name| root.get(name).and_then(plain_text))
-        .find(|code| code != "about:blank" && !repeats_status(code, status))
+    // Many frameworks copy the reason phrase to `error`. A code such as `conflict` stays, since the
+    // contract may document the status with other codes.
+    let is_filler = |name: &str, code: &str| {
+        code == "about:blank"
+            || code == status.as_str()
+            || name == "error" && status.canonical_reason() == Some(code)
+    };
+    names.into_iter().find_map(|name| plain_text(root.get(name)?).filter(|it| !is_filler(name, it)))
 }
 
 /// The start of a server's text, without control characters.

@@ -186,6 +186,12 @@ fn undocumented_responses_name_their_code_or_media_type() {
             r#"{"type":"a"}"#,
             "200 OK with the media type `application/json`",
         ),
+        (
+            409,
+            "application/json",
+            r#"{"code":"conflict"}"#,
+            "409 Conflict with the code `conflict`",
+        ),
         (409, "application/json", r#"{"code":"new\n"}"#, r"409 Conflict with the code `new\n`"),
         (
             409,

@@ -101,6 +101,9 @@ enum Source {
         chunks: ByteStream,
         /// The number of bytes that are still to come, if it's known.
         unread: Option<u64>,
+        /// True if [`Body::with_length`] has set the length, so that `chunks` checks it.
+        #[cfg_attr(not(feature = "server"), allow(dead_code, reason = "only a server reads it"))]
+        is_stated: bool,
     },
     /// Kept as it is, so that converting it back loses neither its trailers nor its length.
     #[cfg(feature = "server")]
@@ -152,7 +155,7 @@ impl Body {
     }
 
     pub(crate) fn of(stream: ByteStream) -> Self {
-        Self::new(Source::Stream { chunks: stream, unread: None })
+        Self::new(Source::Stream { chunks: stream, unread: None, is_stated: false })
     }
 
     /// Wraps a body from another HTTP library, keeping its length if its size hint is exact.
@@ -166,7 +169,7 @@ impl Body {
     }
 
     /// States how many bytes are left in the stream, so that a client or a server sends it with
-    /// `Content-Length`. A multipart body has a length if all of its parts do.
+    /// `Content-Length`. A multipart request has a length if all of its parts do.
     ///
     /// ```
     /// # use counterpart::Body;
@@ -177,9 +180,10 @@ impl Body {
     /// If the stream turns out to be shorter or longer, the transfer fails, and the recipient never
     /// gets a complete body. To ensure that, the last chunk is only sent once the stream has ended.
     ///
-    /// You don't need this for a body that was created from bytes, or for a file that you received
-    /// in a multipart request. Other uploads and downloads that you pass on keep the length that
-    /// they arrived with, unless they were decompressed.
+    /// You don't need this for a body that was created from bytes. A client also knows the length
+    /// of a file that you received in a multipart request. If you pass it another upload or
+    /// download, it sends the length that this arrived with, unless it was decompressed. A server
+    /// only sends a stream's length if you state it.
     #[doc(alias = "content_length", alias = "with_size")]
     #[must_use]
     pub fn with_length(mut self, length: u64) -> Self {
@@ -187,7 +191,7 @@ impl Body {
             let source = self.source_mut();
             let unchecked = Self::new(std::mem::replace(source, Source::Sent));
             let chunks = Box::pin(ExactLength::new(unchecked, length));
-            *source = Source::Stream { chunks, unread: Some(length) };
+            *source = Source::Stream { chunks, unread: Some(length), is_stated: true };
         }
         self
     }
@@ -211,12 +215,21 @@ impl Body {
         }
     }
 
+    /// Like [`length`](Self::length), but only if [`with_length`](Self::with_length) has set it.
+    #[cfg(feature = "server")]
+    pub(crate) fn stated_length(&mut self) -> Option<u64> {
+        match self.source_mut() {
+            Source::Stream { unread, is_stated: true, .. } => *unread,
+            _ => None,
+        }
+    }
+
     /// Waits for the end of a stream whose [stated length](Self::with_length) is 0. Such a request
     /// has no last chunk to withhold, since its headers complete it.
     #[cfg(feature = "client")]
     pub(crate) fn poll_empty(&mut self, context: &mut Context<'_>) -> Poll<Result<(), BodyError>> {
         let source = self.source_mut();
-        if let Source::Stream { chunks, unread: Some(0) } = source {
+        if let Source::Stream { chunks, unread: Some(0), .. } = source {
             ready!(chunks.as_mut().poll_next(context)).transpose()?;
             *source = Source::Whole(Bytes::new());
         }
@@ -391,7 +404,7 @@ impl Stream for Body {
                 Poll::Ready(Some(Ok(bytes.split_to(PIECE))))
             }
             Source::Whole(bytes) => Poll::Ready(Some(Ok(std::mem::take(bytes)))),
-            Source::Stream { chunks, unread } => {
+            Source::Stream { chunks, unread, .. } => {
                 chunks.as_mut().poll_next(context).map_ok(|chunk| {
                     *unread = unread.and_then(|unread| unread.checked_sub(chunk.len() as u64));
                     chunk

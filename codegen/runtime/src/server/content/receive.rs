@@ -184,7 +184,7 @@ pub(crate) fn limit(context: &Context, options: &Options) -> u64 {
 
 /// A body that is passed on while it is still arriving.
 pub(crate) fn streamed(body: axum::body::Body, context: &Context, options: &Options) -> Body {
-    // `Content-Length` would be wrong if a layer has decompressed the body.
+    // The length is the body's own, since `Content-Length` is wrong after a layer decompresses it.
     let body = Body::from_http(body);
     let length = body.length();
     let stream = Paced::new(Box::pin(body), options.body_timeout);

@@ -36,7 +36,9 @@ pub(crate) fn prepare_stream(
         // nginx would hold items back until its buffer is full.
         draft.headers.entry("x-accel-buffering").or_insert(HeaderValue::from_static("no"));
     }
-    let length = body.length();
+    // hyper stops reading at the length, so an unchecked one would hide a later error, such as a
+    // wrong checksum.
+    let length = body.stated_length();
     *body = Body::of(Box::pin(ResponseStream {
         body: std::mem::take(body),
         span: tracing::Span::current(),

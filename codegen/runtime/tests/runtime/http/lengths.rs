@@ -10,8 +10,11 @@ use bytes::Bytes;
 use counterpart::client::{ErrorKind, PlainHttpTransport, ReqwestTransport, Verdict};
 use counterpart::server::{Call, Exchange, Failure, Handler, HandlerFuture, Options, Service};
 use counterpart::{Body, BodyError};
+use http_body::{Frame, SizeHint};
 use std::io::Write;
+use std::pin::Pin;
 use std::sync::{Arc, Mutex};
+use std::task::{Context, Poll};
 
 calls! {
     PutCall: Put => Stored | PingError;
@@ -238,5 +241,46 @@ async fn a_server_sends_a_stated_length_and_cuts_a_stream_of_another() {
         if let Ok(Stored::Ok(file)) = portal(&storage, length).await.call(Get {}).await {
             assert!(file.bytes(10).await.is_err(), "{length}");
         }
+    }
+}
+
+/// Another library's body, which knows its length and only finds a wrong checksum at the end.
+struct Corrupt(Option<Bytes>);
+
+impl http_body::Body for Corrupt {
+    type Data = Bytes;
+    type Error = &'static str;
+
+    fn poll_frame(
+        mut self: Pin<&mut Self>,
+        _: &mut Context<'_>,
+    ) -> Poll<Option<Result<Frame<Bytes>, &'static str>>> {
+        Poll::Ready(Some(self.0.take().map(Frame::data).ok_or("the checksum is wrong")))
+    }
+
+    fn size_hint(&self) -> SizeHint {
+        SizeHint::with_exact(self.0.as_ref().map_or(0, |bytes| bytes.len() as u64))
+    }
+}
+
+struct CorruptDownloads;
+
+impl Handler for CorruptDownloads {
+    fn call<'a>(&'a self, exchange: Exchange<'a>) -> HandlerFuture<'a> {
+        exchange.respond(async |_: Call, _: Get| -> Result<Stored, Failure<PingError>> {
+            Ok(Stored::Ok(Body::from_http(Corrupt(Some("abc".into())))))
+        })
+    }
+}
+
+#[tokio::test]
+async fn an_error_after_the_last_byte_cuts_a_relayed_download() {
+    let address = serve(Service::new(&super::files::SURFACE, CorruptDownloads)).await;
+    for client in clients(&format!("http://{address}")) {
+        let download = async {
+            let Stored::Ok(file) = client.without_repetition().call(Get {}).await.ok()?;
+            file.bytes(10).await.ok()
+        };
+        assert_eq!(download.await, None);
     }
 }

@@ -1,5 +1,9 @@
 //! Settings for repeating calls after temporary failures.
 
+use http::{HeaderMap, StatusCode};
+use std::fmt;
+use std::panic::AssertUnwindSafe;
+use std::sync::Arc;
 use std::time::Duration;
 
 /// The statuses that count as temporary, unless a [`Repetition`] has others.
@@ -40,6 +44,7 @@ pub struct Repetition {
     pub(super) budget: u32,
     pub(super) deadline: Option<Duration>,
     pub(super) keys: IdempotencyKeys,
+    delay_hook: Option<DelayHook>,
 }
 
 /// Controls which requests get a generated `Idempotency-Key`. A non-empty key set by the caller is
@@ -71,6 +76,7 @@ impl Default for Repetition {
             budget: 100,
             deadline: None,
             keys: IdempotencyKeys::default(),
+            delay_hook: None,
         }
     }
 }
@@ -98,6 +104,45 @@ impl Repetition {
         Self { statuses: statuses.into_iter().collect(), ..self }
     }
 
+    /// Sets a function that reads the retry delay from a response, for headers such as
+    /// `X-RateLimit-Reset`. APIs disagree about their unit, so the client doesn't guess it.
+    ///
+    /// The function is called for each error response and each undocumented one. If it returns a
+    /// delay, the response counts as transient whatever its status, and the client waits at least
+    /// that long. If it returns `None`, the usual rules apply.
+    ///
+    /// ```
+    /// use counterpart::client::Repetition;
+    /// use std::time::{Duration, SystemTime};
+    ///
+    /// // GitHub sends these headers with every response, and the reset is in Unix seconds.
+    /// let repetition = Repetition::default().delay_from(|status, headers| {
+    ///     let number = |name| headers.get(name)?.to_str().ok()?.parse::<u64>().ok();
+    ///     if !matches!(status.as_u16(), 403 | 429) || number("x-ratelimit-remaining")? > 0 {
+    ///         return None;
+    ///     }
+    ///     let now = SystemTime::UNIX_EPOCH.elapsed().ok()?;
+    ///     Some(Duration::from_secs(number("x-ratelimit-reset")?).saturating_sub(now))
+    /// });
+    /// # let client = billing::client::Client::new("https://billing.example");
+    /// let client = client.with_repetition(repetition);
+    /// ```
+    ///
+    /// All other limits still apply: the request must be safe to retry, and the retry must fit the
+    /// number of attempts, the budget, the deadline and the client's `with_longest_delay`. A longer
+    /// `Retry-After` takes precedence, and so does a problem's `retry` in the contract.
+    ///
+    /// Two policies with such a function are only equal if it was set before one was cloned from
+    /// the other.
+    #[doc(alias = "rate_limit", alias = "classifier")]
+    #[must_use]
+    pub fn delay_from(
+        self,
+        read: impl Fn(StatusCode, &HeaderMap) -> Option<Duration> + Send + Sync + 'static,
+    ) -> Self {
+        Self { delay_hook: Some(DelayHook(Arc::new(AssertUnwindSafe(Box::new(read))))), ..self }
+    }
+
     /// Sets the retry budget: how many unsuccessful retries a client and its clones may make. This
     /// avoids multiplying the load on a server that's down. The default is 100.
     ///
@@ -122,5 +167,31 @@ impl Repetition {
     #[must_use]
     pub fn idempotency_keys(self, keys: IdempotencyKeys) -> Self {
         Self { keys, ..self }
+    }
+
+    /// The delay that the [hook](Self::delay_from) reads from a response.
+    pub(super) fn custom_delay(&self, status: StatusCode, headers: &HeaderMap) -> Option<Duration> {
+        let DelayHook(read) = self.delay_hook.as_ref()?;
+        (read.0)(status, headers)
+    }
+}
+
+type ReadDelay = Box<dyn Fn(StatusCode, &HeaderMap) -> Option<Duration> + Send + Sync>;
+
+/// The function of [`Repetition::delay_from`], wrapped so that a policy is `Eq` and `UnwindSafe`.
+#[derive(Clone)]
+struct DelayHook(Arc<AssertUnwindSafe<ReadDelay>>);
+
+impl PartialEq for DelayHook {
+    fn eq(&self, other: &Self) -> bool {
+        Arc::ptr_eq(&self.0, &other.0)
+    }
+}
+
+impl Eq for DelayHook {}
+
+impl fmt::Debug for DelayHook {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        f.write_str("(function)")
     }
 }

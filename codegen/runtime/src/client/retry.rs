@@ -26,6 +26,8 @@ pub(super) struct FailedCall<'o> {
     pub(super) is_idempotent: bool,
     /// True if the request has an `Idempotency-Key`.
     pub(super) has_key: bool,
+    /// The delay that the retry policy's hook has read from the response.
+    pub(super) custom_delay: Option<Duration>,
 }
 
 /// The repetitions that a client and its clones have made without success.
@@ -56,15 +58,7 @@ impl FailedCall<'_> {
             }
             (None, _) => return None,
         };
-        allowed(own, self.requested_delay(), options)
-    }
-
-    /// The delay that the server of the API or that of its tokens asks for.
-    fn requested_delay(&self) -> Option<Duration> {
-        if let Err(Failure::Transport(error)) = self.outcome {
-            return error.retry_after();
-        }
-        retry_after(head(self.outcome)?.1, crate::clock::system_time())
+        allowed(own, requested_delay(self.outcome).max(self.custom_delay), options)
     }
 
     /// Servers respond with 409 while they still work on an earlier attempt with the same key.
@@ -110,6 +104,14 @@ pub(super) fn random() -> u64 {
     #[cfg(not(all(target_arch = "wasm32", target_os = "unknown")))]
     let seed = crate::clock::system_time();
     RandomState::new().hash_one(seed)
+}
+
+/// The delay that the server of the API or that of its tokens asks for.
+pub(super) fn requested_delay(outcome: &Outcome) -> Option<Duration> {
+    if let Err(Failure::Transport(error)) = outcome {
+        return error.retry_after();
+    }
+    retry_after(head(outcome)?.1, crate::clock::system_time())
 }
 
 /// The longer one of our own delay and that of the server, unless it is too long.

@@ -41,6 +41,8 @@ pub(crate) struct UnsentCall<'c> {
     pub(super) internal_cause: Option<InternalCause>,
     /// The last attempt's status and headers, if its body didn't arrive in full.
     pub(super) unfinished_head: Option<Box<Head>>,
+    /// The delay that the retry policy's hook has read from the last attempt's response.
+    pub(super) custom_delay: Option<Duration>,
 }
 
 /// The time at which a call ends, if there is one.
@@ -64,6 +66,7 @@ impl<'c> UnsentCall<'c> {
             is_declared_idempotent: false,
             internal_cause: None,
             unfinished_head: None,
+            custom_delay: None,
             client,
         }
     }
@@ -151,6 +154,7 @@ impl<'c> UnsentCall<'c> {
             let mut has_discarded_token = false;
             let outcome = if let Err(failure) = readiness {
                 *history = history.after(Attempt::unsent(&failure));
+                self.custom_delay = None;
                 if repetition.is_none() {
                     break Err(failure);
                 }
@@ -163,7 +167,8 @@ impl<'c> UnsentCall<'c> {
                 };
                 self.unfinished_head = exchange.as_mut().take_unfinished_head();
                 self.internal_cause = exchange.take_internal_cause();
-                let attempt = Attempt::new(&outcome, self.expected.problems, statuses);
+                let mut attempt = Attempt::new(&outcome, self.expected.problems, statuses);
+                self.custom_delay = repetition.and_then(|it| attempt.apply_hook(&outcome, it));
                 may_have_effect |= attempt.effect != Effect::None;
                 *history = history.after(attempt.over(&*self.client.0.transport));
                 if outgoing.has_renewable_tokens() {
@@ -246,8 +251,9 @@ impl<'c> UnsentCall<'c> {
         }
         let is_idempotent = self.is_idempotent(outgoing);
         let has_key = outgoing.has_idempotency_key();
-        let delay =
-            retry::FailedCall { outcome, history, is_idempotent, has_key }.delay(&inner.options)?;
+        let custom_delay = self.custom_delay;
+        let call = retry::FailedCall { outcome, history, is_idempotent, has_key, custom_delay };
+        let delay = call.delay(&inner.options)?;
         // The last failure tells the caller more than a timeout during the delay would.
         if deadline.remaining().is_some_and(|remaining| remaining <= delay) {
             return None;

@@ -5,12 +5,15 @@
 //! assumes an effect unless there is evidence against it.
 
 use super::error::TransportError;
-use super::incoming::{Failure, Incoming};
+use super::incoming::{Failure, Incoming, Side};
+use super::repetition::Repetition;
+use super::retry::retry_after;
 use super::send::{Outcome, head};
 use super::transport::Transport;
 use crate::message::body::BodyError;
 use crate::message::{Effect, ResponseSpec, RetryWhen};
 use http::StatusCode;
+use std::time::Duration;
 
 /// Advice on what to do after a failed call.
 ///
@@ -23,6 +26,9 @@ use http::StatusCode;
 pub enum Verdict {
     /// The call may succeed later, and is safe to retry: it had no effect, it's idempotent, or the
     /// contract allows retries.
+    ///
+    /// This includes a 403 with `Retry-After`, which GitHub uses for rate limits. The client only
+    /// retries that itself if you [tell it to](super::Repetition::delay_from).
     #[doc(alias = "Retry")]
     Repeat,
     /// The request was based on stale state, or was only partly applied. Read the current state,
@@ -55,6 +61,8 @@ pub(crate) enum Prospect {
     Invited,
     /// The connection or the status points to a passing trouble.
     Temporary,
+    /// The server names a time for it, but with a status that the client doesn't retry.
+    Postponed,
     /// The state that it assumes has changed.
     Outdated,
     /// There is no reason to expect another outcome.
@@ -95,6 +103,24 @@ impl Attempt {
         if transport.may_send_again() { Self { effect: Effect::Unknown, ..self } } else { self }
     }
 
+    /// Applies the policy's [hook](Repetition::delay_from) to a failed attempt, and returns the
+    /// delay that it has read.
+    pub(super) fn apply_hook(
+        &mut self,
+        outcome: &Outcome,
+        policy: &Repetition,
+    ) -> Option<Duration> {
+        if outcome.as_ref().is_ok_and(|incoming| incoming.side == Side::Response) {
+            return None;
+        }
+        let (status, headers) = head(outcome)?;
+        let delay = policy.custom_delay(status, headers)?;
+        if outcome.as_ref().ok().and_then(Incoming::retry).is_none() {
+            self.prospect = Prospect::Temporary;
+        }
+        Some(delay)
+    }
+
     /// Judges an attempt that ended before it was sent, because it is invalid or got no token.
     pub(crate) fn unsent(failure: &Failure) -> Self {
         let prospect = match failure {
@@ -110,6 +136,12 @@ impl Attempt {
             _ => Prospect::Lasting,
         };
         Self { effect: Effect::None, prospect }
+    }
+}
+
+impl Prospect {
+    pub(super) fn may_succeed(self) -> bool {
+        matches!(self, Self::Invited | Self::Temporary | Self::Postponed)
     }
 }
 
@@ -140,9 +172,7 @@ impl History {
         };
         let change = if idempotence == Idempotence::ReadOnly { Effect::None } else { self.effect };
         match (self.last.prospect, change) {
-            (Prospect::Invited | Prospect::Temporary, _) if is_repetition_harmless => {
-                Verdict::Repeat
-            }
+            (prospect, _) if prospect.may_succeed() && is_repetition_harmless => Verdict::Repeat,
             (_, Effect::Unknown) => Verdict::OutcomeUnknown,
             (_, Effect::Partial) | (Prospect::Outdated, Effect::None) => Verdict::ReadFirst,
             (_, Effect::None) => Verdict::Final,
@@ -196,6 +226,11 @@ fn prospect(outcome: &Outcome, temporary_statuses: &[u16]) -> Prospect {
     match head(outcome) {
         Some((status, _)) if temporary_statuses.contains(&status.as_u16()) => Prospect::Temporary,
         Some((status, _)) if status == StatusCode::PRECONDITION_FAILED => Prospect::Outdated,
+        Some((StatusCode::FORBIDDEN, headers))
+            if retry_after(headers, crate::clock::system_time()).is_some() =>
+        {
+            Prospect::Postponed
+        }
         None if matches!(outcome, Err(Failure::Transport(error)) if is_temporary(error)) => {
             Prospect::Temporary
         }

@@ -358,3 +358,60 @@ mod legacy {
         }
     }
 }
+
+/// A policy whose hook reads this many seconds from every response.
+fn hooked(seconds: u64) -> Repetition {
+    Repetition::default().delay_from(move |_, _| Some(Duration::from_secs(seconds)))
+}
+
+#[tokio::test(start_paused = true)]
+async fn a_hook_makes_a_response_retryable_after_its_delay() {
+    let from_header = Repetition::default().delay_from(|status, headers| {
+        let minutes: u32 = headers.get("retry-after")?.to_str().ok()?.parse().ok()?;
+        (status == 403).then(|| Duration::from_secs(10) * minutes)
+    });
+    for (policy, step, seconds) in
+        [(from_header.clone(), "403 2", 20), (hooked(4), "404", 4), (hooked(4), "429 7", 7)]
+    {
+        let start = Instant::now();
+        assert_eq!(attempts(ChargeRequest {}, policy, &[step, "204"]).await, 2, "{step}");
+        assert_eq!(start.elapsed().as_secs(), seconds, "{step}");
+    }
+    assert_eq!(attempts(ChargeRequest {}, from_header, &["403"]).await, 1);
+}
+
+#[tokio::test(start_paused = true)]
+async fn a_hook_lifts_no_limit() {
+    for (limit, policy, step, expected) in [
+        ("success", hooked(1), "204", 1),
+        ("attempts", hooked(1), "403", 3),
+        ("idempotence", hooked(1), "500", 1),
+        ("contract", hooked(1), "409 stale", 1),
+        ("longest delay", hooked(61), "403", 1),
+        ("deadline", hooked(50), "403", 2),
+        ("budget", hooked(1).budget(1), "403", 2),
+    ] {
+        assert_eq!(attempts(ChargeRequest {}, policy, &[step]).await, expected, "{limit}");
+    }
+
+    let client = Client::new(Script::new(&["403"])).with_repetition(hooked(61));
+    assert_eq!(client.call(ChargeRequest {}).await.unwrap_err().verdict(), Verdict::Repeat);
+}
+
+#[test]
+fn a_policy_with_a_hook_is_comparable_and_unwind_safe() {
+    let policy = hooked(1);
+    assert_eq!(std::panic::catch_unwind(|| policy.clone()).unwrap(), policy);
+    assert_ne!(policy, hooked(2));
+}
+
+#[tokio::test(start_paused = true)]
+async fn a_403_with_retry_after_is_left_to_the_caller_to_retry() {
+    for (step, verdict) in
+        [("403 5", Verdict::Repeat), ("403", Verdict::Final), ("404 5", Verdict::Final)]
+    {
+        let script = Script::new(&[step]);
+        let error = Client::new(script.clone()).call(ChargeRequest {}).await.unwrap_err();
+        assert_eq!((script.attempts(), error.verdict()), (1, verdict), "{step}");
+    }
+}

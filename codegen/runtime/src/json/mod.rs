@@ -19,6 +19,7 @@
 //! | a keyword that only restricts values, such as `pattern` | `rules/` |
 //! | the JSON that is written | `encoding/` |
 //! | the text of a violation | `error_text.rs`; `violation.rs` has the error types |
+//! | checking a Rust value | `validation.rs` |
 //! | values without a schema | `untyped.rs` |
 
 #[cfg(any(feature = "client", feature = "server"))]
@@ -32,6 +33,7 @@ pub(crate) mod scan;
 pub(crate) mod small_string;
 pub(crate) mod tape;
 pub(crate) mod untyped;
+mod validation;
 pub(crate) mod violation;
 
 pub(crate) use decoding::Mode;
@@ -48,4 +50,5 @@ pub use rules::number::Number;
 pub use rules::pattern::{Pattern, Text};
 pub use tape::Tape;
 pub use untyped::{Json, JsonObject};
+pub use validation::validate;
 pub use violation::{DecodeError, Invalid, SyntaxError, Violation, ViolationKind};

@@ -22,4 +22,5 @@ mod serde_features;
 mod serde_numbers;
 mod syntax;
 mod tolerant_values;
+mod validation;
 mod verdicts;

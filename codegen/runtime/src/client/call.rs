@@ -145,7 +145,10 @@ pub(super) fn begin<Q: Operation>(
 ) -> Sending {
     let mut call = prepare::<Q>(client, client.encode(request));
     settings.apply(&mut call);
-    call.into_sending()
+    match &settings.options.observer {
+        Some(observer) => observer.clone().observe(call.into_sending()),
+        None => call.into_sending(),
+    }
 }
 
 /// The call for an encoded request, with the credentials and the settings of the client.

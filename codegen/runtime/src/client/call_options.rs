@@ -1,6 +1,7 @@
 //! The settings of a single call.
 
 use super::idempotency_key;
+use super::resume::CallObserver;
 use super::send::UnsentCall;
 use crate::message::Draft;
 use http::{HeaderName, HeaderValue};
@@ -18,6 +19,7 @@ use std::time::Duration;
 pub struct CallOptions {
     is_idempotent: bool,
     last_event_id: Option<String>,
+    pub(super) observer: Option<CallObserver>,
 }
 
 impl CallOptions {
@@ -29,9 +31,13 @@ impl CallOptions {
 
     /// Resumes an event stream after the given event ID, as returned by
     /// [`Events::last_event_id`](crate::Events::last_event_id). With `None`, the stream starts as
-    /// usual.
+    /// usual. [`ResumableEvents`](super::ResumableEvents) does this for you.
     pub fn last_event_id(self, id: Option<&str>) -> Self {
         Self { last_event_id: id.map(str::to_owned), ..self }
+    }
+
+    pub(super) fn observed_by(observer: CallObserver) -> Self {
+        Self { observer: Some(observer), ..Self::default() }
     }
 }
 

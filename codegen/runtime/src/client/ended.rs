@@ -6,7 +6,9 @@ use super::error::{
 };
 use super::incoming::{ExpectedResponses, Failure, Head, Incoming, Side};
 use super::reply::{RawResponse, Reply};
-use super::send::{Outcome, UnsentCall};
+use super::resume::CallSummary;
+use super::retry::requested_delay;
+use super::send::{Outcome, UnsentCall, head};
 use super::span::{self, CallName};
 use super::verdict::{Attempt, History, Idempotence};
 use super::{Client, Operation};
@@ -15,6 +17,7 @@ use crate::message::{InternalCause, Response, Statuses};
 use http::StatusCode;
 use std::any::TypeId;
 use std::pin::{Pin, pin};
+use std::time::Duration;
 use tracing::Instrument;
 
 /// The future of all attempts of a call. It does not depend on the types of the operation, so it is
@@ -36,6 +39,7 @@ struct Circumstances {
     idempotence: Idempotence,
     internal_cause: Option<InternalCause>,
     unfinished_head: Option<Box<Head>>,
+    custom_delay: Option<Duration>,
 }
 
 impl UnsentCall<'static> {
@@ -70,6 +74,7 @@ impl UnsentCall<'static> {
                 idempotence,
                 internal_cause: self.internal_cause,
                 unfinished_head: self.unfinished_head,
+                custom_delay: self.custom_delay,
             };
             EndedCall { outcome, circumstances }
         })
@@ -77,6 +82,21 @@ impl UnsentCall<'static> {
 }
 
 impl EndedCall {
+    pub(super) fn summary(&self) -> CallSummary {
+        let Circumstances { client: Client(client), name, history, idempotence, .. } =
+            &self.circumstances;
+        let requested_delay = requested_delay(&self.outcome).max(self.circumstances.custom_delay);
+        CallSummary {
+            name: *name,
+            status: head(&self.outcome).map(|(status, _)| status),
+            is_idempotent: matches!(idempotence, Idempotence::ReadOnly | Idempotence::Idempotent),
+            is_transient: history.last.prospect.may_succeed()
+                && requested_delay <= Some(client.options.longest_delay),
+            requested_delay,
+            deadline: client.forwarded_deadline,
+        }
+    }
+
     /// Turns a [redirected write](Circumstances::is_redirected_write) into an error, unless the
     /// operation's output shows its status to the caller.
     pub(super) fn reject_hidden_redirect<Q: Operation>(&mut self) {

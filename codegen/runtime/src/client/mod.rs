@@ -16,7 +16,7 @@
 //!
 //! Awaiting a call returns the response body or an [`Error`]. To get the status and headers too,
 //! use its `reply` method, which returns a [`Reply`]. Paginated calls can also return a
-//! [`ListItems`] stream.
+//! [`ListItems`] stream, and [`ResumableEvents`] reconnects an event stream.
 //!
 //! Calls don't borrow anything, so you can return one from a function or pass it to `tokio::spawn`.
 //! They take the body by value, so clone it if you still need it. Calls can't be cloned and are
@@ -40,7 +40,8 @@
 //   `reply.rs` or an `error/`. `verdict.rs` says what a failure means for the caller.
 //
 // `paging/` makes one call for each page, and `wait.rs` polls until long-running work has ended.
-// `raw.rs` makes a call of a request that the contract does not describe.
+// `resume/` makes one for each connection of an event stream. `raw.rs` makes a call of a request
+// that the contract does not describe.
 
 mod call;
 mod call_options;
@@ -74,6 +75,7 @@ mod repetition;
 pub(crate) mod reply;
 #[cfg(feature = "reqwest-no-tls")]
 mod reqwest;
+mod resume;
 mod retry;
 mod second_pass;
 pub(crate) mod send;
@@ -115,6 +117,7 @@ pub use raw::SendRaw;
 pub(crate) use repetition::TEMPORARY_STATUSES;
 pub use repetition::{IdempotencyKeys, Repetition};
 pub use reply::Reply;
+pub use resume::ResumableEvents;
 pub use servers::OperationServer;
 pub use test_double::TestDouble;
 pub use token_source::{AccessToken, TokenSource};

@@ -144,11 +144,11 @@ impl Repetition {
 }
 
 /// Doubles a delay for each attempt after the first.
-fn doubled(first_delay: Duration, attempts: u32) -> Duration {
+pub(super) fn doubled(first_delay: Duration, attempts: u32) -> Duration {
     first_delay.saturating_mul(2_u32.saturating_pow(attempts.saturating_sub(1)))
 }
 
-fn random_part(longest: Duration) -> Duration {
+pub(super) fn random_part(longest: Duration) -> Duration {
     let longest = u64::try_from(longest.as_millis()).unwrap_or(u64::MAX);
     Duration::from_millis(random() % longest.saturating_add(1))
 }

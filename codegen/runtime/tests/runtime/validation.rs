@@ -31,7 +31,7 @@ fn nan_does_not_pass_as_null() {
 
 #[test]
 fn a_value_that_is_too_deep_for_a_server_is_invalid() {
-    let deep = (0..300).fold(Json::Null, |inner, _| Json::Array(vec![inner]));
+    let deep = (0..300).fold(Json::null(), |inner, _| Json::of(&vec![inner]));
     let received = decode::<Json>(&encode(&deep)).unwrap_err();
     assert_eq!(validate(&deep).unwrap_err().to_string(), received.to_string());
 }

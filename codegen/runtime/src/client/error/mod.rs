@@ -19,6 +19,7 @@ pub(crate) use report::{Reason, Report};
 use super::closest::Mismatch;
 use super::incoming::Failure;
 use super::paging::PageError;
+use super::resume::EventsError;
 use super::retry::retry_after;
 use super::span::CallName;
 use super::verdict::Verdict;
@@ -123,6 +124,7 @@ enum Details {
     Problem(StoredProblem, Report),
     Failure(Failure, Report),
     Page(PageError),
+    Events(EventsError),
     /// The work that this call has started took longer than the contract allows.
     Unfinished(CallName),
 }
@@ -185,6 +187,7 @@ impl<E> Error<E> {
         let failure = match &*self.details {
             Details::Problem(..) => return ErrorKind::Problem,
             Details::Page(_) => return ErrorKind::Page,
+            Details::Events(error) => return error.kind,
             Details::Unfinished(_) => return ErrorKind::TimedOut,
             Details::Failure(failure, _) => failure,
         };
@@ -248,6 +251,7 @@ impl<E> Error<E> {
             | Details::Failure(_, Report { mismatch: Mismatch::Content(sentences), .. }) => {
                 sentences
             }
+            Details::Events(error) => &error.violations,
             _ => &[],
         }
     }
@@ -263,6 +267,7 @@ impl<E> Error<E> {
         match &*self.details {
             Details::Problem(_, report) | Details::Failure(_, report) => report.verdict,
             Details::Page(_) => Verdict::Final,
+            Details::Events(error) => error.verdict,
             Details::Unfinished(_) => Verdict::OutcomeUnknown,
         }
     }
@@ -293,6 +298,10 @@ impl<E: 'static> Error<E> {
 
     pub(super) fn from_page(error: PageError) -> Self {
         Self::new(Details::Page(error))
+    }
+
+    pub(super) fn from_events(error: EventsError) -> Self {
+        Self::new(Details::Events(error))
     }
 
     pub(super) fn unfinished(start: CallName) -> Self {
@@ -333,7 +342,7 @@ impl Details {
     fn report(&self) -> Option<&Report> {
         match self {
             Self::Problem(_, report) | Self::Failure(_, report) => Some(report),
-            Self::Page(_) | Self::Unfinished(_) => None,
+            Self::Page(_) | Self::Events(_) | Self::Unfinished(_) => None,
         }
     }
 }
@@ -354,6 +363,7 @@ impl<E> fmt::Display for Error<E> {
             Details::Problem(_, report) => report.write(Reason::Problem, f),
             Details::Failure(failure, report) => report.write(reason(failure), f),
             Details::Page(error) => fmt::Display::fmt(error, f),
+            Details::Events(error) => f.write_str(&error.text),
             Details::Unfinished(start) => {
                 write!(f, "timed out waiting for {start}; the operation may still be running")
             }
@@ -365,6 +375,7 @@ impl<E> std::error::Error for Error<E> {
     fn source(&self) -> Option<&(dyn std::error::Error + 'static)> {
         match &*self.details {
             Details::Failure(failure, _) => reason(failure).source(),
+            Details::Events(EventsError { source: Some(source), .. }) => Some(source),
             _ => None,
         }
     }
@@ -372,11 +383,15 @@ impl<E> std::error::Error for Error<E> {
 
 impl<E> fmt::Debug for Error<E> {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        match self.details.report() {
-            Some(report) => report.show("Error", self, f),
-            None => {
-                f.debug_struct("Error").field("text", &self.to_string()).finish_non_exhaustive()
-            }
+        if let Some(report) = self.details.report() {
+            return report.show("Error", self, f);
         }
+
+        let mut output = f.debug_struct("Error");
+        output.field("text", &self.to_string());
+        if let Some(source) = std::error::Error::source(self) {
+            output.field("source", &source);
+        }
+        output.finish_non_exhaustive()
     }
 }

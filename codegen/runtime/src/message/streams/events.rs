@@ -82,9 +82,10 @@ enum Ending {
 #[derive(Debug, Default)]
 struct Position {
     id: Option<String>,
+    /// True once the stream has set or cleared the ID.
+    has_id_field: bool,
     retry: Option<u64>,
     /// True if the contract of the stream lists `[DONE]`.
-    #[cfg_attr(not(feature = "server"), allow(dead_code, reason = "only a relay reads it"))]
     expects_done: bool,
     is_done: bool,
 }
@@ -103,6 +104,7 @@ impl SharedPosition {
         let mut position = self.lock();
         if let Some(id) = block.id.take() {
             position.id = Some(id).filter(|id| !id.is_empty());
+            position.has_id_field = true;
         }
         (block.id, block.retry) = (position.id.clone(), position.retry);
     }
@@ -110,7 +112,8 @@ impl SharedPosition {
 
 impl<T> Events<T> {
     /// Returns the most recently received ID, even if it arrived with an invalid event or no event
-    /// at all. To resume the stream, pass it to `with_last_event_id` on the next call.
+    /// at all. A client can resume the stream with `ResumableEvents`, or pass this ID to
+    /// `CallOptions::last_event_id` itself.
     pub fn last_event_id(&self) -> Option<String> {
         self.position.lock().id.clone()
     }
@@ -142,10 +145,21 @@ impl<T> Events<T> {
         Self { ending: Ending::Done, ..self }
     }
 
+    /// Returns true if [`last_event_id`](Self::last_event_id) replaces an earlier connection's ID.
+    #[cfg(feature = "client")]
+    pub(crate) fn has_id_field(&self) -> bool {
+        self.position.lock().has_id_field
+    }
+
+    /// Returns true for an incoming stream that is only complete after `[DONE]`.
+    pub(crate) fn expects_done(&self) -> bool {
+        self.position.lock().expects_done
+    }
+
     /// Returns the position of an incoming stream that is only complete after `[DONE]`.
     #[cfg(feature = "server")]
     pub(super) fn position_if_marked(&self) -> Option<SharedPosition> {
-        self.position.lock().expects_done.then(|| self.position.clone())
+        self.expects_done().then(|| self.position.clone())
     }
 
     /// Only sends `[DONE]` if the stream at this position receives it.

@@ -47,6 +47,7 @@ mod problem;
 mod progress;
 mod relayed;
 mod repetition;
+mod resumption;
 mod server;
 mod serving;
 mod shop;

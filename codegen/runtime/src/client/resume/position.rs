@@ -1,0 +1,95 @@
+//! What a stream remembers across connections, and whether and when it reconnects.
+
+use super::error::Reason;
+use super::observer::CallSummary;
+use crate::client::retry::{doubled, random_part};
+use crate::clock::Instant;
+use crate::message::streams::{Event, Events};
+use std::time::Duration;
+
+/// The number of attempts in a row without an event after which the stream fails.
+pub(super) const MAX_ATTEMPTS: u32 = 5;
+
+/// The longest delay after a connection with events, unless the server sets `retry`.
+const FIRST_DELAY: Duration = Duration::from_secs(1);
+
+#[derive(Default)]
+pub(super) struct Position {
+    last_id: Option<String>,
+    /// The server's `retry` field.
+    retry: Option<Duration>,
+    /// The ID of the first event that had one.
+    first_id: Option<String>,
+    /// True if an event with an ID has arrived on the current connection.
+    is_id_checked: bool,
+    has_events: bool,
+    attempts_since_event: u32,
+}
+
+impl Position {
+    /// Returns the ID to send.
+    pub(super) fn begin_attempt(&mut self) -> Option<&str> {
+        self.attempts_since_event += 1;
+        self.is_id_checked = false;
+        self.last_id.as_deref()
+    }
+
+    /// Adopts the ID and the delay that a connection has set, with or without an event.
+    pub(super) fn follow<T>(&mut self, events: &Events<T>) {
+        if events.has_id_field() {
+            self.last_id = events.last_event_id();
+        }
+        self.retry = events.retry_delay().or(self.retry);
+    }
+
+    pub(super) fn count_event(&mut self) {
+        self.has_events = true;
+        self.attempts_since_event = 0;
+    }
+
+    /// Lets an event inherit from earlier connections. Fails if the server has started over.
+    pub(super) fn accept<T>(&mut self, event: Event<T>) -> Result<Event<T>, Reason> {
+        if let Some(id) = &event.id
+            && !std::mem::replace(&mut self.is_id_checked, true)
+        {
+            match &self.first_id {
+                Some(first_id) if first_id == id => return Err(Reason::StartedOver),
+                Some(_) => {}
+                None => self.first_id = Some(id.clone()),
+            }
+        }
+
+        self.count_event();
+        let retry = self.retry.and_then(|retry| retry.as_millis().try_into().ok());
+        Ok(Event { id: event.id.or_else(|| self.last_id.clone()), retry, ..event })
+    }
+
+    /// Returns true if a server that supports resuming would neither repeat events nor its work.
+    pub(super) fn may_reconnect(&self, call: &CallSummary) -> bool {
+        self.last_id.is_some() || call.is_idempotent && !self.has_events
+    }
+
+    pub(super) fn has_attempts_left(&self) -> bool {
+        self.attempts_since_event < MAX_ATTEMPTS
+    }
+
+    /// The delay before the next attempt, or `None` if there's no attempt or no time left.
+    pub(super) fn delay(&self, call: &CallSummary) -> Option<Duration> {
+        let delay = match self.retry {
+            Some(retry) if self.attempts_since_event == 0 => retry,
+            retry => {
+                // Only half is random, so that the attempts reliably outlast a restart.
+                let half = doubled(FIRST_DELAY, self.attempts_since_event + 1) / 2;
+                let requested = retry.max(call.requested_delay).unwrap_or_default();
+                requested.max(half + random_part(half))
+            }
+        };
+
+        let time_left = call.deadline.map(|end| end.saturating_duration_since(Instant::now()));
+        if !self.has_attempts_left() || time_left.is_some_and(|time| time <= delay) {
+            return None;
+        }
+        tracing::debug!(call = %call.name, ?delay, "reconnecting");
+        Some(delay)
+    }
+}

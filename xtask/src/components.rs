@@ -372,6 +372,12 @@ pub(crate) const PEERS: &[Component] = &[
         needs: "the program `pserve` of an environment with `pip install kinto==26.5.0`",
     },
     Component {
+        name: "Fastify",
+        variable: "COUNTERPART_FASTIFY",
+        program: None,
+        needs: "the folder `node_modules/fastify` after `npm install fastify@5.12.10`, and Node.js",
+    },
+    Component {
         name: "axios",
         variable: "COUNTERPART_AXIOS",
         program: None,

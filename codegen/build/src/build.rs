@@ -80,6 +80,7 @@ pub struct Build {
     /// The default depends on the sides and the layout.
     pub(crate) recursive_types: Option<bool>,
     pub(crate) merges_files: bool,
+    pub(crate) has_query_method: bool,
     pub(crate) sides: Sides,
     /// The default depends on `is_tolerant`.
     pub(crate) enums: Option<Enums>,
@@ -170,6 +171,7 @@ impl Build {
             is_sdk: false,
             recursive_types: None,
             merges_files: false,
+            has_query_method: false,
             sides: Sides::Both,
             enums: None,
             is_tolerant: false,
@@ -234,6 +236,10 @@ impl Build {
 
     /// Selects the OpenAPI operations with the given tag. Once you select anything, only the
     /// selected operations and the types they use are generated.
+    ///
+    /// A leading `!`, as in `!admin`, excludes the operations instead, unless a tag really has that
+    /// name. Exclusions win, except for an operation that a selected one needs. With only
+    /// exclusions, everything else is selected.
     #[must_use]
     pub fn tag(mut self, tag: impl Into<String>) -> Self {
         self.selection.tags.push(tag.into());
@@ -241,7 +247,7 @@ impl Build {
     }
 
     /// Like [`tag`](Self::tag), but selects operations by `operationId` or method name. The name
-    /// can have `*` wildcards, as in `list_*`.
+    /// can have `*` wildcards, as in `list_*` or `!delete_*`.
     #[must_use]
     pub fn operation(mut self, name: impl Into<String>) -> Self {
         self.selection.operations.push(name.into());

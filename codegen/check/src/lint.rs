@@ -208,15 +208,35 @@ pub fn missing_statuses(contract: &Contract, operation: &Operation) -> Vec<(u16,
     missing
 }
 
+/// Reports the operations that switch protocols, since a client can't use the new connection.
+pub fn protocol_switches(contract: &Contract) -> Diagnostics {
+    let mut diagnostics = Diagnostics::default();
+    for operation in contract.operations.iter().filter(|one| one.policy.pass_through.is_none()) {
+        let mut responses = operation.responses.iter();
+        let Some(response) = responses.find(|one| one.status == Status::Exact(101)) else {
+            continue;
+        };
+        let message = format!(
+            "`{}` switches protocols, but its client returns no socket",
+            operation.names.wire
+        );
+        diagnostics.push(
+            Diagnostic::unsupported(codes::lint::PROTOCOL_SWITCH, message)
+                .at(response.origin.span, "the connection is dropped after this response")
+                .help("connect with a WebSocket library such as `tokio-tungstenite`"),
+        );
+    }
+    diagnostics
+}
+
 /// Returns the status that a handler must be able to send because of a parameter. RFC 9110, section
 /// 13.2.2, assigns the statuses of conditional headers.
 fn implied_status(parameter: &Parameter, method: Method) -> Option<u16> {
-    let is_read = matches!(method, Method::Get | Method::Head);
     match (parameter.place, parameter.name.wire.to_ascii_lowercase().as_str()) {
         (Place::Path, _) => Some(404),
         // These methods select no representation, so servers must ignore preconditions.
         _ if matches!(method, Method::Options | Method::Trace) => None,
-        (Place::Header, "if-none-match" | "if-modified-since") if is_read => Some(304),
+        (Place::Header, "if-none-match" | "if-modified-since") if method.is_safe() => Some(304),
         (Place::Header, "if-match" | "if-none-match" | "if-unmodified-since") => Some(412),
         _ => None,
     }

@@ -185,11 +185,12 @@ pub(crate) struct CrateOptions {
     /// server stays strict.
     #[arg(long)]
     pub(crate) tolerant: bool,
-    /// Generate only the operations with this tag and the types they use. Can be repeated.
+    /// Generate only the operations with this tag and the types they use. `!TAG` excludes them
+    /// instead. Can be repeated.
     #[arg(long)]
     pub(crate) tag: Vec<String>,
     /// Generate only the operations with this `operationId` or method name, in which `*` is a
-    /// wildcard. Can be repeated or combined with `--tag`.
+    /// wildcard. `!NAME` excludes them instead. Can be repeated or combined with `--tag`.
     #[arg(long, value_name = "NAME")]
     pub(crate) operation: Vec<String>,
     /// Use another crate's types for a proto package, as in `google.type=::google_types::r#type`.

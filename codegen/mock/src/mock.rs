@@ -434,7 +434,12 @@ impl Mock {
         // With another method, the response is 405 instead of 404.
         let methods =
             [method.clone(), Method::GET, Method::POST, Method::PUT, Method::PATCH, Method::DELETE];
-        methods.iter().find_map(has_operation).or(targets.first()).unwrap_or(sent).clone()
+        let mut methods = methods.into_iter().chain("QUERY".parse());
+        methods
+            .find_map(|method| has_operation(&method))
+            .or(targets.first())
+            .unwrap_or(sent)
+            .clone()
     }
 
     /// A client that is set up for the API puts the path of `servers` in front of [`STATE`] too.

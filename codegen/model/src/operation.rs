@@ -15,13 +15,22 @@ pub enum Method {
     Head,
     Patch,
     Trace,
+    Query,
 }
 
 impl Method {
-    /// The keys of a path item that hold an operation. OpenAPI 3.2 adds `query`, for which there is
-    /// no variant.
+    /// The keys of a path item that hold an operation. OpenAPI 3.2 adds `query`, which isn't always
+    /// read.
     pub const KEYS: [&'static str; 8] =
         ["get", "put", "post", "delete", "options", "head", "patch", "trace"];
+
+    /// The methods that only read, and can therefore be sent any number of times.
+    pub const SAFE: [Self; 5] = [Self::Get, Self::Head, Self::Options, Self::Trace, Self::Query];
+
+    /// Returns true for one of the [`SAFE`](Self::SAFE) methods.
+    pub fn is_safe(self) -> bool {
+        Self::SAFE.contains(&self)
+    }
 
     /// The method in a request line.
     pub const fn as_str(self) -> &'static str {
@@ -34,6 +43,7 @@ impl Method {
             Self::Head => "HEAD",
             Self::Patch => "PATCH",
             Self::Trace => "TRACE",
+            Self::Query => "QUERY",
         }
     }
 }

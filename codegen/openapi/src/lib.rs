@@ -42,7 +42,7 @@ pub use lower::names::Naming;
 pub use lower::names::keep::keep_names;
 pub use lower::paging::{PageOptions, PageReport, PageRule, PageSuggestion, Suggestions};
 pub use lower::schema::literal;
-pub use lower::{Lowered, Options, Selection, Settings, lower_with_options};
+pub use lower::{Lowered, Options, QueryMethod, Selection, Settings, lower_with_options};
 pub use remainder::{add_written_values, remainder};
 
 #[doc(hidden)]

@@ -59,6 +59,7 @@ impl Config {
             pages,
             progenitor,
             prost,
+            query_method,
             recursive_types,
             schemas,
             sdk,
@@ -70,6 +71,7 @@ impl Config {
         // Every command follows the keys that change what a document means. `mock`, `conform` and
         // `diff` were released without regard to the earlier interfaces.
         build.merges_files |= merge_files;
+        build.has_query_method |= query_method;
         if self.is_present() {
             build.interface = self.interface();
         }

@@ -82,6 +82,8 @@ pub struct Config {
     pub recursive_types: Option<bool>,
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub merge_files: bool,
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub query_method: bool,
     /// Codes of diagnostics.
     #[serde(default, skip_serializing_if = "Paths::is_empty")]
     pub(crate) accept: Paths,

@@ -15,7 +15,7 @@ use counterpart_document::resolve::Resolver;
 use counterpart_emit::{Interface, Sides};
 use counterpart_model::Contract;
 use counterpart_model::interface::Difference;
-use counterpart_openapi::{Lowered, Options, Settings};
+use counterpart_openapi::{Lowered, Options, QueryMethod, Settings};
 use counterpart_proto::openapi::{Forms, MARKER};
 
 use crate::build::Build;
@@ -232,6 +232,11 @@ pub(crate) fn lowering_options(build: &Build) -> Options {
     options.naming = build.naming.clone();
     // progenitor derives its types from the unmerged bundle.
     options.merges_files = build.merges_files && !build.is_for_progenitor();
+    if build.is_for_progenitor() {
+        options.query_method = QueryMethod::Unsupported;
+    } else if build.has_query_method {
+        options.query_method = QueryMethod::Lowered;
+    }
     options.advice.clone_from(&build.advice);
     options.has_no_server = build.sides == Sides::Client || build.is_for_progenitor();
     options.has_no_client = build.sides == Sides::Server;
@@ -254,6 +259,7 @@ fn lower_for_tools<'w>(
 ) -> (Option<Lowered<'w>>, Diagnostics) {
     options.has_no_server = true;
     options.has_no_client = true;
+    options.query_method = QueryMethod::Lowered;
     // Webhooks are neither served nor called, so their faults must not be reported.
     options.differences.remove(&Difference::Webhooks);
     options.differences.extend(Options::WITHOUT_CODE);

@@ -14,13 +14,15 @@ use counterpart_emit::{File, Layout, Options, Settings, Sides, skipped_operation
 use counterpart_model::interface::Difference;
 use counterpart_model::{Contract, Member, Method, Operation, Remainder};
 use counterpart_openapi::{
-    Lowered, PageReport, ServerGaps, expand, expand_for_progenitor, lower_with_options,
+    Lowered, PageReport, QueryMethod, ServerGaps, declared_operations, expand,
+    expand_for_progenitor, lower_with_options,
 };
 
 use super::{merging, sections, unrolled};
 use crate::build::Build;
 use crate::document::dialect::Dialect;
 use crate::options::UsageError;
+use crate::options::query_method::has_query;
 use crate::pipeline::Stages;
 use crate::product::{Generation, Product, Stage};
 use crate::versions::directory::{ignored_snapshots, published_versions};
@@ -61,6 +63,8 @@ pub(crate) struct Model {
     unfollowed: Option<Box<Model>>,
     /// True if those references could be followed, but that would break the crate.
     ignores_sections: bool,
+    /// A compared document with `QUERY` operations, as it's read if they're skipped.
+    without_query: Option<Box<Model>>,
 }
 
 impl Model {
@@ -109,6 +113,16 @@ impl Model {
         if (old.unfollowed.is_some() || self.unfollowed.is_some()) && !report.changes.is_empty() {
             report.adopt_ids(&self.unfollowed().judge_since(old.unfollowed()));
         }
+
+        // And they keep matching now that `QUERY` operations are compared in detail.
+        if (old.without_query.is_some() || self.without_query.is_some())
+            && !report.changes.is_empty()
+        {
+            let names: Vec<_> = [old, self].into_iter().flat_map(Self::query_names).collect();
+            let [old, new] =
+                [old, self].map(|model| model.without_query.as_deref().unwrap_or(model));
+            report.adopt_ids_of_skipped(&new.judge_since(old), &names);
+        }
         report
     }
 
@@ -121,6 +135,16 @@ impl Model {
     /// a reference that this version ignores would otherwise appear to be removed.
     fn baseline<'m>(&self, earlier: &'m Self) -> &'m Self {
         if self.ignores_sections { earlier.unfollowed() } else { earlier }
+    }
+
+    /// Returns each `QUERY` operation's name, and the name that it has if it's skipped.
+    fn query_names(&self) -> impl Iterator<Item = (&str, &str)> {
+        let skipped = self.without_query.iter().flat_map(|model| &model.remainder.skipped);
+        skipped.filter_map(|skipped| {
+            let mut operations = self.contract.all_operations();
+            let operation = operations.find(|one| one.origin.span == skipped.content.span)?;
+            Some((operation.names.wire.as_str(), skipped.name.as_str()))
+        })
     }
 
     /// Returns the unmerged reading, if this is the merged reading of a split document.
@@ -143,6 +167,7 @@ impl Model {
             is_merged,
             unfollowed: None,
             ignores_sections: false,
+            without_query: None,
         }
     }
 }
@@ -208,7 +233,7 @@ impl Stages for OpenApi {
     }
 
     fn load_to_compare(build: &Build, generation: &mut Generation) -> Option<Self> {
-        load(build, Subject::Compared, generation, &mut |_| ())
+        load(&build.clone().query_method(), Subject::Compared, generation, &mut |_| ())
     }
 
     fn published_versions(build: &Build) -> Vec<PathBuf> {
@@ -277,6 +302,9 @@ impl Stages for OpenApi {
         diagnostics.extend(build.naming.numbered_problems(&self.model.contract, published));
         if build.sides != Sides::Client {
             diagnostics.extend(lint::undocumented_refusals(&self.model.contract));
+        }
+        if build.sides != Sides::Server {
+            diagnostics.extend(lint::protocol_switches(&self.model.contract));
         }
         if !build.interface.has(Difference::OverlappingVariants) {
             diagnostics.extend(lint::lossy_unions(&self.model.contract));
@@ -518,10 +546,10 @@ fn lower_workspace(
         _ => merging::Advice::default(),
     };
     product.diagnostics.extend(diagnostics);
-    product.declared = declared(resolver, "paths");
+    product.declared = declared(resolver, "paths", options.query_method);
     // An interface that lacks these operations cannot tell which of them are selected.
     if build.selection.is_empty() || options.differences.contains(&Difference::OverloadedPaths) {
-        product.declared += declared(resolver, "x-ms-paths");
+        product.declared += declared(resolver, "x-ms-paths", options.query_method);
     }
     let mut lowered = lowered?;
     if let Some(lint) = build.lint.filter(|_| subject == Subject::Present) {
@@ -549,6 +577,11 @@ fn lower_workspace(
     model.other_reading = other
         .and_then(|(other, _)| other)
         .map(|other| Box::new(Model::new(other, detail, !is_merged)));
+    if subject == Subject::Compared && has_query(&model.contract) {
+        let build = Build { has_query_method: false, ..build.clone() };
+        let earlier = lower_workspace(&build, workspace, subject, &mut Product::default());
+        model.without_query = earlier.map(|earlier| Box::new(earlier.model));
+    }
     Some(OpenApi {
         generated: count_supported(&model.contract.operations),
         summary_end: None,
@@ -618,9 +651,12 @@ fn count_supported(operations: &[Operation]) -> usize {
 
 /// The number of operations in a section of a document, before any is skipped. The resolver reports
 /// a broken reference only once, so this must be called after lowering.
-fn declared(resolver: &Resolver<'_>, section: &str) -> usize {
-    let methods =
-        |item: Node<'_>| Method::KEYS.iter().filter(|method| item.get(method).is_some()).count();
+fn declared(resolver: &Resolver<'_>, section: &str, query: QueryMethod) -> usize {
+    let methods = |item: Node<'_>| {
+        let queries = declared_operations(item).into_iter().filter(|(method, _)| method == "QUERY");
+        Method::KEYS.iter().filter(|method| item.get(method).is_some()).count()
+            + if query == QueryMethod::Lowered { queries.count() } else { 0 }
+    };
     let paths = resolver.workspace().root().get(section).into_iter().flat_map(Node::members);
     let counts = paths.filter(|path| !path.name.starts_with("x-")).map(|path| {
         match resolver.follow(path.value, Position::PathItem, &mut Diagnostics::default()) {

@@ -14,7 +14,7 @@ pub(crate) fn check_options(build: &Build, language: Language) -> Result<(), Usa
              `[prost.message-attribute]`, or to `[prost.type-attribute]` to include enums"
         )));
     }
-    let options: [(&str, bool, &[Language]); 17] = [
+    let options: [(&str, bool, &[Language]); 18] = [
         ("-I", !build.includes.is_empty(), &[Proto]),
         ("--extern-package", !build.extern_packages.is_empty(), &[Proto]),
         ("--dependency", !build.dependencies.is_empty(), &[OpenApi, Proto]),
@@ -30,6 +30,7 @@ pub(crate) fn check_options(build: &Build, language: Language) -> Result<(), Usa
         ("words", !build.naming.words.is_empty(), &[OpenApi]),
         ("keep-repeated-ids", build.naming.keep_repeated_ids.is_some(), &[OpenApi]),
         ("merge-files", build.merges_files, &[OpenApi]),
+        ("query-method", build.has_query_method, &[OpenApi]),
         ("recursive-types", build.recursive_types == Some(true), &[OpenApi]),
         ("--interface legacy", build.interface == Interface::Legacy, &[OpenApi, Proto]),
     ];
@@ -78,6 +79,7 @@ fn check_progenitor(build: &Build) -> Result<(), UsageError> {
         ("idempotent", !build.idempotent.is_empty()),
         ("words", !build.naming.words.is_empty()),
         ("keep-repeated-ids", build.naming.keep_repeated_ids.is_some()),
+        ("query-method", build.has_query_method),
         ("--interface legacy", build.interface == Interface::Legacy),
     ];
     match options.iter().find(|(_, is_set)| *is_set) {

@@ -18,6 +18,7 @@ mod pagination;
 pub(crate) mod progenitor;
 pub(crate) mod prost;
 mod proto_paths;
+pub(crate) mod query_method;
 pub(crate) mod rust_path;
 pub(crate) mod sdk;
 pub(crate) mod undeclared_properties;

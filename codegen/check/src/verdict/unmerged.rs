@@ -1,7 +1,8 @@
 //! Keeps accepted IDs working when a project turns on `merge-files`.
 //!
 //! IDs depend on schema names, which merging can change. So both readings of the documents are
-//! compared, and each merged change adopts the IDs of the unmerged changes for the same edit.
+//! compared, and each merged change adopts the IDs of the unmerged changes for the same edit. The
+//! same works for any other reading that an earlier release used.
 
 use std::sync::Arc;
 
@@ -18,6 +19,27 @@ impl Report {
         for change in &mut self.changes {
             let same = change.counterparts(&unmerged.changes, &unmatched);
             change.adopt_ids(&same, &unmerged.changes);
+        }
+    }
+
+    /// Like [`adopt_ids`](Self::adopt_ids), for an `earlier` report that skipped some operations,
+    /// and so had a single change for all the edits to each. `names` has their current and earlier
+    /// names.
+    #[doc(hidden)]
+    pub fn adopt_ids_of_skipped(&mut self, earlier: &Self, names: &[(&str, &str)]) {
+        self.adopt_ids(earlier);
+        for change in &mut self.changes {
+            if earlier.changes.iter().any(|other| change.has_id(&other.id())) {
+                continue;
+            }
+            let own =
+                names.iter().filter(|(now, _)| change.operations.iter().any(|one| one == now));
+            let ids = own.flat_map(|(_, name)| {
+                let same = earlier.changes.iter().filter(move |other| other.operations == [*name]);
+                same.filter(|other| other.rule.id == "unsupported-part-changed").map(Change::id)
+            });
+            let ids: Vec<String> = ids.collect();
+            change.former_ids.extend(ids);
         }
     }
 }

@@ -59,7 +59,14 @@ pub(crate) fn run(arguments: &Init) -> Result<ExitStatus, String> {
         // The project has its own history. Only the present version of the contract is copied.
         target.build = target.build.published(Vec::new());
     }
-    let mut generation = report::with_progress(&target.build)?;
+    let mut generation = report::with_progress(&target.build);
+    // It can have failed because `--tag` or `--operation` names a `QUERY` operation.
+    if target.build.should_add_query_method(generation.as_ref().ok()) {
+        target.config.query_method = true;
+        target.build = target.build.query_method();
+        generation = report::with_progress(&target.build);
+    }
+    let mut generation = generation?;
     if generation.should_merge_files() {
         target.config.merge_files = true;
         target.build = target.build.merge_files();

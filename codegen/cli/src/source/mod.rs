@@ -300,6 +300,11 @@ impl Source {
         Ok(Self { copy: Some(copy), ..source.with_overlays_decided() })
     }
 
+    /// Returns true if the contract's crate has its `QUERY` operations.
+    pub(crate) fn has_query_method(&self) -> bool {
+        self.owner.as_ref().is_some_and(|owner| owner.options.query_method)
+    }
+
     /// The options with which the contract is read.
     fn options(&self) -> Option<&Config> {
         let options = self.owner.as_ref().map(|owner| &owner.options);

@@ -1,9 +1,11 @@
-//! `generate` with `tag` or `operation` fails only for what the selected operations use.
+//! What `tag` and `operation` select. `generate` fails only for what the selected operations use.
 
 #![expect(clippy::unwrap_used, reason = "a test fails by a panic")]
 
 use std::fs;
 use std::path::PathBuf;
+
+use counterpart_build::{Build, Interface};
 
 use crate::command::folder;
 use crate::workspace::run;
@@ -143,4 +145,76 @@ fn a_pagination_rule_takes_no_wildcard_but_fits_operations_selected_by_one() {
 
     let printed = run(&project("selection-pages", keys, &options("b*")), "generate", 2);
     assert!(printed.contains("don't support `*`"), "{printed}");
+}
+
+/// A shop whose `order` has a callback, and whose `cancel` can only be served by `archive`.
+const SHOP: &str = "openapi: 3.1.0
+info: { title: Shop, version: 1.0.0 }
+paths:
+  /items:
+    get: { operationId: listItems, tags: [items], responses: &done { '204': { description: Done. } } }
+    delete: { operationId: deleteItems, tags: [items, admin], responses: *done }
+  /orders:
+    post:
+      operationId: order
+      responses: *done
+      callbacks: { shipped: { '{$url}': { post: { responses: *done } } } }
+  /orders/{id}: { delete: { operationId: archive, parameters: [&id { name: id, in: path, required: true, schema: { type: string } }], responses: *done } }
+  /orders/{id}#cancel: { delete: { operationId: cancel, parameters: [*id], responses: *done } }
+  /alarm: { get: { operationId: '!alarm', tags: ['!urgent'], responses: *done } }
+webhooks:
+  restocked: { post: { responses: *done } }
+";
+
+/// Returns the operations and webhooks that are generated, or the error.
+fn select(tags: &[&str], operations: &[&str]) -> String {
+    let document = folder("selection-exclusions").join("openapi.yaml");
+    fs::write(&document, SHOP).unwrap();
+    let build = Build::new(document).interface(Interface::V4);
+    let build = tags.iter().copied().fold(build, Build::tag);
+    let build = operations.iter().copied().fold(build, Build::operation);
+    match build.generate(&mut |_| ()) {
+        Ok(generation) => {
+            let contract = generation.into_product().contract.unwrap();
+            contract.all_operations().map(|one| &*one.names.wire).collect::<Vec<_>>().join(" ")
+        }
+        Err(error) => error.to_string(),
+    }
+}
+
+#[test]
+fn an_exclamation_mark_excludes() {
+    let cases: &[(&[&str], &[&str], &str)] = &[
+        (&["!admin"], &[], "listItems order archive cancel !alarm restocked shipped"),
+        (&[], &["!*Items", "!restocked"], "order archive cancel !alarm shipped"),
+        (&["items"], &["!delete_*"], "listItems"),
+        (&["!admin"], &["*Items"], "listItems"),
+        // A callback goes with its operation, unless it's excluded itself.
+        (&["!items"], &["!order"], "archive cancel !alarm restocked"),
+        (&[], &["order", "!shipped"], "order"),
+        // What a selected operation needs is kept.
+        (&[], &["cancel", "!archive"], "archive cancel"),
+        // Real names still select.
+        (&["!urgent"], &[], "!alarm"),
+        (&[], &["!al*"], "!alarm"),
+        (&[], &["listItems", "!alarm", "!!alarm"], "listItems"),
+        (
+            &["!admn"],
+            &[],
+            "nothing to exclude: no operation has the tag `admn`; did you mean `admin`?",
+        ),
+        (&[], &["!purge*"], "nothing to exclude: no operation matches the name `purge*`"),
+        (&["admin"], &["!deleteItems"], "every selected operation is also excluded"),
+    ];
+    for (tags, operations, expected) in cases {
+        assert_eq!(select(tags, operations), *expected, "{tags:?} {operations:?}");
+    }
+}
+
+#[test]
+fn the_flags_exclude_too_and_a_broken_reference_in_an_excluded_operation_is_harmless() {
+    let root = project("selection-excluded", &response(200, "#/Gone"), "");
+    run(&root, "generate --tag !a", 1);
+    let printed = run(&root, "generate --operation !b", 0);
+    assert!(printed.contains("1 of 1 selected operations"), "{printed}");
 }

@@ -238,7 +238,7 @@ paths:
     post: { requestBody: { $ref: '#/components/requestBodies/Task' }, responses: *done }
   /notes: { $ref: '#/components/pathItems/notes' }
   /search:
-    query: { responses: *done }
+    additionalOperations: { PURGE: { responses: *done } }
 ";
 
 fn visit_unreadable(options: Options, skip: &[&str]) -> Report {
@@ -254,7 +254,7 @@ fn an_operation_that_cannot_be_read_is_named_and_counted() {
     let report = visit_unreadable(all(), &[]);
     let skipped = report.checks().iter().filter(|check| check.outcome == Outcome::Skip);
     let skipped: Vec<&str> = skipped.map(|check| check.id.as_str()).collect();
-    assert_eq!(skipped, ["TRACE /ping", "GET /tasks", "POST /tasks", "/notes", "QUERY /search"]);
+    assert_eq!(skipped, ["TRACE /ping", "GET /tasks", "POST /tasks", "/notes", "PURGE /search"]);
     assert_eq!(report.count(Outcome::Warn), 0, "{}", complaints(&report));
 
     let expected = "skip GET /tasks: not called: failed to load the operation: reference target \
@@ -278,7 +278,7 @@ fn only_a_broken_reference_in_an_operation_to_call_fails_the_run() {
         let report = visit_unreadable(options, &skip);
         let text = complaints(&report);
         assert_eq!(report.count(Outcome::Fail), usize::from(failure.is_some()), "{text}");
-        assert!(text.contains(failure.unwrap_or("QUERY /search")), "{text}");
+        assert!(text.contains(failure.unwrap_or("PURGE /search")), "{text}");
     }
 }
 

@@ -187,4 +187,13 @@ crate::code::codes! {
     ///
     /// Add the `type`. Only `init` reports this.
     UNTYPED_NUMBER = "CP2933" "a number has no `type`";
+    /// A generated client returns once it receives a `101` response, and can't use the upgraded
+    /// connection.
+    ///
+    /// ```yaml
+    /// responses: { '101': { description: Switching to WebSocket. } }
+    /// ```
+    ///
+    /// Call the operation with a WebSocket library instead.
+    PROTOCOL_SWITCH = "CP2934" "a client can't switch protocols";
 }

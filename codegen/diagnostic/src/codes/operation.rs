@@ -53,7 +53,10 @@ crate::code::codes! {
     ///
     /// Extensions, which start with `x-`, aren't reported.
     UNKNOWN_MEMBER = "CP1503" "unknown property";
-    /// These OpenAPI 3.2 features aren't supported yet: `query` operations, `additionalOperations`,
+    /// `QUERY` operations are only generated with `query-method = true` in `counterpart.toml`, or
+    /// `Build::query_method`, and never for progenitor-style clients.
+    ///
+    /// These OpenAPI 3.2 features aren't supported: other methods in `additionalOperations`,
     /// `itemEncoding`, `prefixEncoding`, `in: querystring` parameters, and `itemSchema` for media
     /// types other than JSON Lines and event streams.
     ///

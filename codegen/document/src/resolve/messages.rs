@@ -66,6 +66,14 @@ pub(super) fn chain(nodes: &[Node<'_>]) -> Diagnostic {
 }
 
 pub(super) fn remote(reference: Node<'_>, uri: &str) -> Diagnostic {
+    let root = std::iter::successors(Some(reference), |node| node.parent()).last();
+    if root.and_then(|root| root.get("$self")?.as_str()) == Some(uri) {
+        let local = reference.as_str().and_then(|text| text.strip_prefix(uri)).unwrap_or_default();
+        let message = "references through `$self` are not supported";
+        return Diagnostic::skipped(codes::resolve::REMOTE, message)
+            .at(reference.span(), "refers to this document by its URI")
+            .help(format!("write `#{}`", local.trim_start_matches('#')));
+    }
     Diagnostic::skipped(
         codes::resolve::REMOTE,
         format!("remote document `{uri}` is not downloaded"),

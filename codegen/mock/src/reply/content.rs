@@ -32,7 +32,8 @@ pub(super) struct Payload {
 enum Data {
     Bytes(Vec<u8>),
     Value(Format, Json),
-    Items(Format, Vec<Json>),
+    /// The items of a stream, and the name that its events must have.
+    Items(Format, Vec<Json>, Option<String>),
     Parts(Vec<(&'static str, Payload)>),
 }
 
@@ -81,7 +82,9 @@ pub(super) fn media<'d>(
         Content::EventStream(ty) | Content::JsonLines(ty) => {
             let count = if examples.is_empty() { STREAM_ITEMS } else { 1 };
             let items = (0..count).map(|_| json(&composer.compose(ty, place, examples)?));
-            Data::Items(format, items.collect::<Result<_, _>>()?)
+            let items = items.collect::<Result<_, _>>()?;
+            let event = offer.media_node().and_then(|node| node.get("itemSchema"));
+            Data::Items(format, items, composer.required_event_name(event).map(str::to_owned))
         }
         Content::Multipart(parts) => Data::Parts(
             parts.iter().map(|one| part(composer, one, schema)).collect::<Result<_, _>>()?,
@@ -225,11 +228,12 @@ impl Payload {
             Data::Value(Format::Form(fields), value) => draft.form(media_type, fields, value),
             Data::Value(Format::Xml(document), value) => draft.xml(media_type, document, value),
             Data::Value(_, value) => draft.json(media_type, value),
-            Data::Items(Format::Events { plain }, items) => {
-                let events: Vec<Event<Json>> = items.iter().cloned().map(Event::from).collect();
+            Data::Items(Format::Events { plain }, items, name) => {
+                let event = |item: &Json| Event { name: name.clone(), ..Event::from(item.clone()) };
+                let events: Vec<Event<Json>> = items.iter().map(event).collect();
                 draft.events(media_type, *plain, &Events::new(Ready(events.into_iter())));
             }
-            Data::Items(_, items) => {
+            Data::Items(_, items, _) => {
                 draft.lines(media_type, &Lines::new(Ready(items.clone().into_iter())));
             }
             Data::Parts(parts) => draft.multipart(media_type, |all| {

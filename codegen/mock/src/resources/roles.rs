@@ -149,7 +149,7 @@ fn role_by_method(method: Method) -> Option<Role> {
         Method::Put => Some(Role::Replace),
         Method::Patch => Some(Role::Update),
         Method::Delete => Some(Role::Delete),
-        Method::Post | Method::Options | Method::Trace => None,
+        Method::Post | Method::Options | Method::Trace | Method::Query => None,
     }
 }
 

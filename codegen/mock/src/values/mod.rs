@@ -169,6 +169,18 @@ impl<'r, 'd> Composer<'r, 'd> {
         !examples::of_schema(self.resolver, schema).is_empty()
     }
 
+    /// Returns a valid name for an event with this schema, if it must have one.
+    pub(crate) fn required_event_name(&self, event: Option<Node<'d>>) -> Option<&'d str> {
+        let mut required = examples::keyword(self.resolver, event, "required")?.items();
+        required.find(|name| name.as_str() == Some("event"))?;
+
+        let schema = self.property(event, "event");
+        let keyword = |name| examples::keyword(self.resolver, schema, name);
+        let listed = keyword("const").or_else(|| keyword("enum")?.items().next());
+        let example = || Some(examples::of_schema(self.resolver, schema).first()?.value);
+        Some(listed.or_else(example).and_then(Node::as_str).unwrap_or("message"))
+    }
+
     /// The schema of a property.
     pub(crate) fn property(&self, object: Option<Node<'d>>, name: &str) -> Option<Node<'d>> {
         examples::keyword(self.resolver, object, "properties")?.get(name)

@@ -11,6 +11,7 @@ mod problems;
 
 use crate::lower::Lowered;
 use bundle::Bundle;
+use counterpart_document::load::place::ADDITIONAL_OPERATIONS;
 use counterpart_model::{Literal, Method};
 use std::collections::BTreeMap;
 
@@ -63,7 +64,20 @@ fn remove_methods(paths: &mut Vec<(String, Literal)>, methods: &BTreeMap<&str, V
         let (Some(removed), Literal::Object(members)) = (methods.get(path.as_str()), item) else {
             return true;
         };
-        members.retain(|(name, _)| !removed.iter().any(|method| method.eq_ignore_ascii_case(name)));
-        members.iter().any(|(name, _)| Method::KEYS.contains(&name.as_str()))
+        let is_kept = |name: &str| !removed.iter().any(|method| method.eq_ignore_ascii_case(name));
+        let mut has_operation = false;
+        members.retain_mut(|(name, value)| match value {
+            Literal::Object(list) if ADDITIONAL_OPERATIONS.contains(&name.as_str()) => {
+                list.retain(|(method, _)| is_kept(method));
+                has_operation |= list.iter().any(|(method, _)| method == "QUERY");
+                !list.is_empty()
+            }
+            _ => {
+                has_operation |=
+                    is_kept(name) && (name == "query" || Method::KEYS.contains(&name.as_str()));
+                is_kept(name)
+            }
+        });
+        has_operation
     });
 }

@@ -4,9 +4,12 @@ use super::bundle::{Bundle, add, to_component};
 use super::json::{entry, get, object, string};
 use crate::lower::path;
 use crate::lower::x_counterpart::{CodeEntry, Registry};
+use counterpart_document::load::place::ADDITIONAL_OPERATIONS;
 use counterpart_document::load::place::{Kind, Place};
 use counterpart_document::load::{Node, Version};
-use counterpart_model::{Contract, ErrorKind, Literal, MemberSource, Operation, Presence, Problem};
+use counterpart_model::{
+    Contract, ErrorKind, Literal, MemberSource, Method, Operation, Presence, Problem,
+};
 
 pub(super) struct Source<'s, 'a> {
     pub(super) registry: &'s Registry<'a>,
@@ -25,11 +28,7 @@ pub(super) fn write<'a>(source: &Source<'_, 'a>, bundle: &mut Bundle<'a>, docume
     let mut written = Vec::new();
     for (path, mut item) in paths {
         for operation in operations_of(source.contract, &path) {
-            let method = operation.method.as_str().to_ascii_lowercase();
-            if get(&item, &method).is_none() {
-                continue;
-            }
-            let Some(node) = entry(&mut item, &method) else { continue };
+            let Some(node) = operation_in(&mut item, operation.method) else { continue };
             let Some(responses) = entry(node, "responses") else { continue };
             for (status, problems) in by_status(source, operation) {
                 let names: Vec<String> = problems
@@ -45,6 +44,17 @@ pub(super) fn write<'a>(source: &Source<'_, 'a>, bundle: &mut Bundle<'a>, docume
     if let Some(paths) = entry(document, "paths") {
         *paths = Literal::Object(written);
     }
+}
+
+/// Finds an operation in a path item, under its own key or among the additional operations.
+fn operation_in(item: &mut Literal, method: Method) -> Option<&mut Literal> {
+    let key = method.as_str().to_ascii_lowercase();
+    if get(item, &key).is_some() {
+        return entry(item, &key);
+    }
+    let has_it = |list: &&str| get(item, list).and_then(|all| get(all, method.as_str())).is_some();
+    let list = ADDITIONAL_OPERATIONS.into_iter().find(has_it)?;
+    entry(entry(item, list)?, method.as_str())
 }
 
 fn operations_of<'c>(contract: &'c Contract, path: &str) -> Vec<&'c Operation> {

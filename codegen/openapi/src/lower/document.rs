@@ -59,18 +59,20 @@ const LINK: &[&str] = &[
     "summary",
 ];
 
-/// Supported dialects: those of OpenAPI 3.1 and 3.2, and JSON Schema 2020-12.
+/// How the URIs of supported dialects begin: any revision of OpenAPI 3.1's and 3.2's, and JSON
+/// Schema 2020-12.
 const DIALECTS: &[&str] = &[
-    "https://spec.openapis.org/oas/3.1/dialect/base",
-    "https://spec.openapis.org/oas/3.2/dialect/2025-09-17",
+    "https://spec.openapis.org/oas/3.1/dialect/",
+    "https://spec.openapis.org/oas/3.2/dialect/",
     "https://json-schema.org/draft/2020-12/schema",
 ];
 
 fn dialect(lowering: &mut Lowering<'_>) {
     let root = lowering.root;
     let Some(node) = root.get("jsonSchemaDialect") else { return };
-    let known =
-        node.as_str().is_some_and(|dialect| DIALECTS.contains(&dialect.trim_end_matches('#')));
+    let known = node
+        .as_str()
+        .is_some_and(|dialect| DIALECTS.iter().any(|start| dialect.starts_with(start)));
     if !known {
         lowering.diagnostics.push(
             Diagnostic::unsupported(codes::operation::DIALECT, "unsupported JSON Schema dialect")

@@ -44,6 +44,7 @@ use counterpart_model::{
 };
 use operation::{Draft, Site};
 use paging::{PageOptions, PageReport};
+pub use path_item::QueryMethod;
 pub use pattern::Dialect;
 use pattern::Patterns;
 pub use selection::Selection;
@@ -92,6 +93,8 @@ pub struct Options {
     /// True if a root entry that only refers to a whole file, or to a schema of the same name in
     /// another file, is that schema.
     pub merges_files: bool,
+    /// Whether `QUERY` operations are lowered.
+    pub query_method: QueryMethod,
     /// The warnings to report that are off by default.
     pub advice: Vec<&'static Code>,
     /// True if no server is generated from the model.
@@ -195,6 +198,10 @@ fn lower_document<'w>(
     lowering.expand_selection(&sites, &webhooks);
     skipped::add_unread_operations(&mut lowering, &sites);
     let mut unknown_selections = lowering.options.selection.unknown(&sites, &webhooks);
+    if !unknown_selections.is_empty() && lowering.skipped.has_optional_query {
+        unknown_selections
+            .push(format!("to select a `QUERY` operation, {}", path_item::QUERY_HELP));
+    }
     unknown_selections.extend(operation::unknown_preferred_path(&lowering.options, &sites));
     let (selected, others) = lowering.options.selection.split(sites);
     let unselected = others.iter().map(|site| (site.path, site.method)).collect();
@@ -206,6 +213,13 @@ fn lower_document<'w>(
     let shared = problem::vocabulary::scan(&mut lowering, &webhooks);
     lowering.problems.shared.extend(shared);
     webhooks.retain(|site| lowering.options.selection.has_webhook(site, &selected));
+    let is_nothing_left = selected.is_empty() && webhooks.is_empty();
+    if is_nothing_left
+        && lowering.options.selection.has_exclusions()
+        && unknown_selections.is_empty()
+    {
+        unknown_selections.push("every selected operation is also excluded".to_owned());
+    }
     let mut webhook_drafts: Vec<_> =
         webhooks.iter().flat_map(|site| operation::lower(&mut lowering, site)).collect();
     move_skipped_last(&mut webhook_drafts);

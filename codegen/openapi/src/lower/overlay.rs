@@ -86,7 +86,7 @@ pub(super) fn repaired_path(item: Node<'_>) -> Option<String> {
     let repaired = path::repaired(item.key()?)?;
     let mut existing = paths.get(&repaired).into_iter().flat_map(Node::members);
     let overlaps = existing.any(|member| {
-        (Method::KEYS.contains(&member.name) || member.name == "$ref")
+        (Method::KEYS.contains(&member.name) || matches!(member.name, "query" | "$ref"))
             && item.get(member.name).is_some()
     });
     (!overlaps).then_some(repaired)

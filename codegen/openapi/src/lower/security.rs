@@ -4,6 +4,7 @@ use super::context::{Lowering, Reported, docs, expectation, origin};
 use super::names::fields;
 use super::operation::Site;
 use super::overlay;
+use super::schema::literal;
 use counterpart_diagnostic::{Diagnostic, Span, codes};
 use counterpart_document::load::Node;
 use counterpart_model::{
@@ -307,7 +308,12 @@ fn report_undefined(lowering: &mut Lowering<'_>, operation: Node<'_>, entry: Nod
     let defined: Vec<String> =
         lowering.schemes.all.iter().map(|scheme| format!("`{}`", scheme.name.wire)).collect();
     let mut advice = "define the missing scheme (the action assumes a bearer token)".to_owned();
-    if !defined.is_empty() {
+    let mut actions = vec![define_bearer_scheme(lowering, name)];
+    if name.contains("#/") {
+        "refer to a scheme in `components.securitySchemes` by its name, not by its URI"
+            .clone_into(&mut advice);
+        actions = replace_uri(lowering, entry).unwrap_or_default();
+    } else if !defined.is_empty() {
         advice = format!("use a defined scheme ({}), or {advice}", defined.join(", "));
     }
 
@@ -316,8 +322,20 @@ fn report_undefined(lowering: &mut Lowering<'_>, operation: Node<'_>, entry: Nod
         Diagnostic::skipped(codes::operation::SECURITY_UNKNOWN, message)
             .at(entry.place(), "not in `components.securitySchemes`")
             .at(operation.place(), "this operation is skipped")
-            .help_with_actions(&advice, &[define_bearer_scheme(lowering, name)]),
+            .help_with_actions(&advice, &actions),
     );
+}
+
+/// Returns the overlay actions that replace a requirement's URI, which OpenAPI 3.2 allows, with the
+/// scheme's name. Returns `None` unless the URI leads to a scheme of the root document.
+fn replace_uri(lowering: &Lowering<'_>, entry: Node<'_>) -> Option<Vec<String>> {
+    let (document, name) = entry.key()?.split_once("#/components/securitySchemes/")?;
+    let own = lowering.root.get("$self").and_then(Node::as_str);
+    let is_defined = lowering.schemes.all.iter().any(|scheme| scheme.name.wire == name);
+    (is_defined && (document.is_empty() || own == Some(document))).then(|| {
+        let update = format!("{{ {}: {} }}", overlay::yaml_string(name), literal(entry).to_json());
+        overlay::replace(lowering.resolver.workspace(), entry, &update)
+    })
 }
 
 /// Returns the overlay action that defines a scheme for bearer tokens.

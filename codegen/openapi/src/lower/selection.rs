@@ -8,6 +8,9 @@ use std::collections::BTreeSet;
 
 /// The operations and webhooks with one of the tags, and the named ones, with their callbacks. An
 /// empty selection has all.
+///
+/// An entry that starts with `!` excludes its matches instead, unless it matches as it's written.
+/// With only exclusions, everything else is selected.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
 #[non_exhaustive]
 pub struct Selection {
@@ -16,29 +19,47 @@ pub struct Selection {
     /// Values of `operationId`, names of generated methods, or names of webhooks. `*` stands for
     /// any text, unless an operation has exactly that name.
     pub operations: Vec<String>,
+    /// The exclusions without their `!`. Only [`expanded`](Self::expanded) can tell them apart.
+    excluded: Option<Box<Self>>,
 }
 
 impl Selection {
-    /// Returns true if nothing is selected, so that everything is generated.
-    pub fn is_empty(&self) -> bool {
-        self.tags.is_empty() && self.operations.is_empty()
+    pub(super) fn new(tags: Vec<String>, operations: Vec<String>) -> Self {
+        Self { tags, operations, excluded: None }
     }
 
-    /// Replaces each pattern with the names that it matches. A pattern that matches nothing stays,
-    /// so that it's reported as [unknown](Self::unknown).
+    /// Returns true if nothing is selected or excluded, so that everything is generated.
+    pub fn is_empty(&self) -> bool {
+        self.starts_with_all() && !self.has_exclusions()
+    }
+
+    /// Separates the exclusions, and replaces each pattern with the names that it matches. A
+    /// pattern that matches nothing stays, so that it's reported as [unknown](Self::unknown).
     pub(super) fn expanded(&self, operations: &[Site<'_>], webhooks: &[Site<'_>]) -> Self {
-        let known: BTreeSet<&str> = operations.iter().chain(webhooks).flat_map(names).collect();
-        let mut expanded = Vec::new();
-        for given in &self.operations {
-            let matches = known.iter().filter(|name| wildcard::is_match(given, name));
-            let matches: Vec<String> = matches.map(|name| (*name).to_owned()).collect();
-            if matches.is_empty() || matches.contains(given) {
-                expanded.push(given.clone());
-            } else {
-                expanded.extend(matches);
+        let sites = operations.iter().chain(webhooks);
+        let known_tags: BTreeSet<&str> = sites.clone().flat_map(tags).collect();
+        let known: BTreeSet<&str> = sites.flat_map(names).collect();
+
+        let (mut selected, mut excluded) = (Self::default(), Self::default());
+        for given in &self.tags {
+            match given.strip_prefix('!').filter(|_| !known_tags.contains(given.as_str())) {
+                Some(tag) => excluded.tags.push(tag.to_owned()),
+                None => selected.tags.push(given.clone()),
             }
         }
-        Self { tags: self.tags.clone(), operations: expanded }
+        for given in &self.operations {
+            let is_known = known.iter().any(|name| wildcard::is_match(given, name));
+            match given.strip_prefix('!').filter(|_| !is_known) {
+                Some(pattern) => excluded.operations.extend(expand(pattern, &known)),
+                None => selected.operations.extend(expand(given, &known)),
+            }
+        }
+        selected.excluded = (!excluded.is_empty()).then(|| Box::new(excluded));
+        selected
+    }
+
+    pub(super) fn has_exclusions(&self) -> bool {
+        self.excluded.is_some()
     }
 
     pub(super) fn has_patterns(&self) -> bool {
@@ -62,21 +83,21 @@ impl Selection {
 
     /// Returns true if a webhook is selected, or an operation that has it as a callback.
     pub(super) fn has_webhook(&self, site: &Site<'_>, selected: &[Site<'_>]) -> bool {
-        let mut callers = site.webhook.iter().flat_map(|webhook| &webhook.callers);
-        self.contains(site)
-            || callers
-                .any(|caller| selected.iter().any(|operation| operation.names.wire == *caller))
+        let callers = site.webhook.as_ref().map_or(&[][..], |webhook| &webhook.callers);
+        if callers.is_empty() {
+            return self.contains(site);
+        }
+        let is_called = selected.iter().any(|operation| callers.contains(&operation.names.wire));
+        (is_called || self.lists(site)) && !self.excludes(site)
     }
 
     /// A message for each tag and name that selects nothing.
     pub(super) fn unknown(&self, operations: &[Site<'_>], webhooks: &[Site<'_>]) -> Vec<String> {
         let sites = operations.iter().chain(webhooks);
         let tags: BTreeSet<&str> = sites.clone().flat_map(tags).collect();
-        let operations: BTreeSet<&str> = sites.flat_map(names).collect();
+        let names: BTreeSet<&str> = sites.flat_map(names).collect();
         let mut messages = Vec::new();
-        for (kind, given, known) in
-            [("tag", &self.tags, tags), ("name", &self.operations, operations)]
-        {
+        for (kind, given, known) in [("tag", &self.tags, tags), ("name", &self.operations, names)] {
             for name in given.iter().filter(|name| !known.contains(name.as_str())) {
                 let nearest = nearest_name(name, known.iter().copied());
                 let hint =
@@ -85,14 +106,35 @@ impl Selection {
                 messages.push(format!("no operation {verb} the {kind} `{name}`{hint}"));
             }
         }
+        let excluded = self.excluded.iter().flat_map(|all| all.unknown(operations, webhooks));
+        messages.extend(excluded.map(|message| format!("nothing to exclude: {message}")));
         messages
     }
 
     pub(super) fn contains(&self, site: &Site<'_>) -> bool {
-        self.is_empty()
-            || tags(site).any(|tag| self.tags.iter().any(|given| given == tag))
+        (self.starts_with_all() || self.lists(site)) && !self.excludes(site)
+    }
+
+    fn starts_with_all(&self) -> bool {
+        self.tags.is_empty() && self.operations.is_empty()
+    }
+
+    fn lists(&self, site: &Site<'_>) -> bool {
+        tags(site).any(|tag| self.tags.iter().any(|given| given == tag))
             || names(site).any(|name| self.operations.iter().any(|given| given == name))
     }
+
+    fn excludes(&self, site: &Site<'_>) -> bool {
+        self.excluded.as_ref().is_some_and(|excluded| excluded.lists(site))
+    }
+}
+
+/// Returns the names that a pattern matches. A pattern stands for itself if it's a name, or if it
+/// matches nothing.
+fn expand(pattern: &str, known: &BTreeSet<&str>) -> Vec<String> {
+    let matches = known.iter().filter(|name| wildcard::is_match(pattern, name));
+    let matches: Vec<String> = matches.map(|name| (*name).to_owned()).collect();
+    if matches.is_empty() || known.contains(pattern) { vec![pattern.to_owned()] } else { matches }
 }
 
 fn tags<'s>(site: &'s Site<'_>) -> impl Iterator<Item = &'s str> {

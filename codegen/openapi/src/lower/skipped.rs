@@ -23,6 +23,8 @@ pub(super) struct Skipped {
     pub(super) authorization: Option<Diagnostic>,
     /// Repairs for the diagnostics at these positions.
     pub(super) repairs: HashMap<Span, Repair>,
+    /// True if a `QUERY` operation was only skipped because its setting is off.
+    pub(super) has_optional_query: bool,
     parts: Vec<(LossKind, String, Vec<Span>)>,
 }
 
@@ -103,7 +105,8 @@ pub(super) fn add_unread_operations<'a>(lowering: &mut Lowering<'a>, read: &[Sit
                 let name = operation_name(node, &method, path.name);
                 let own = lowering.silent.broken_link(node).unwrap_or(node).span();
                 let list = value.parent().filter(|list| {
-                    list.key().is_some_and(|key| ADDITIONAL_OPERATIONS.contains(&key))
+                    method != "QUERY"
+                        && list.key().is_some_and(|key| ADDITIONAL_OPERATIONS.contains(&key))
                 });
                 let causes =
                     vec![own, list.unwrap_or(value).place(), path.name_span, section.place()];

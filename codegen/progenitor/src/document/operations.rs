@@ -115,7 +115,7 @@ impl<'a> Schemas<'a> {
 
     fn method(&mut self, operation: &Operation) -> Option<()> {
         match operation.method {
-            Method::Options | Method::Trace => {
+            Method::Options | Method::Trace | Method::Query => {
                 let label = format!("`{}`", operation.method.as_str());
                 self.refuse(codes::progenitor::METHOD, operation, "progenitor cannot send", &label)
             }
@@ -260,6 +260,7 @@ fn place(item: &mut PathItem, method: Method, operation: openapiv3::Operation) {
         Method::Head => &mut item.head,
         Method::Patch => &mut item.patch,
         Method::Trace => &mut item.trace,
+        Method::Query => return,
     };
     *slot = Some(operation);
 }

@@ -12,6 +12,7 @@ use super::verdict::{Attempt, History, Idempotence};
 use super::{Client, Defaults, idempotency_key, retry};
 use crate::clock::Instant;
 use crate::message::body::Body;
+use crate::message::method::is_safe;
 use crate::message::{Draft, Effect, InternalCause, RequestSpec};
 use http::{HeaderMap, HeaderName, HeaderValue, StatusCode};
 use std::borrow::Cow;
@@ -98,7 +99,7 @@ impl<'c> UnsentCall<'c> {
     }
 
     fn idempotence_with(&self, outgoing: &Outgoing, needs_key: bool) -> Idempotence {
-        if outgoing.method().is_safe() {
+        if is_safe(outgoing.method()) {
             Idempotence::ReadOnly
         } else if self.is_idempotent(outgoing) {
             Idempotence::Idempotent
@@ -276,7 +277,8 @@ impl<'c> UnsentCall<'c> {
     fn is_idempotent(&self, outgoing: &Outgoing) -> bool {
         let is_declared = self.is_declared_idempotent
             || self.client.0.idempotent_requests.contains(&self.name.spec.name);
-        is_declared || outgoing.method().is_idempotent() || outgoing.has_idempotency_key()
+        let method = outgoing.method();
+        is_declared || is_safe(method) || method.is_idempotent() || outgoing.has_idempotency_key()
     }
 
     fn needs_key(&self, outgoing: &Outgoing) -> bool {

@@ -37,6 +37,8 @@ pub(crate) mod fields;
 mod internal_cause;
 mod kind;
 pub(crate) mod media;
+#[cfg(any(feature = "client", feature = "serve"))]
+pub(crate) mod method;
 mod notation;
 mod pairs;
 mod parameter;

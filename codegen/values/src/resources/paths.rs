@@ -209,7 +209,7 @@ pub fn match_path(template: &str, path: &str) -> Option<Vec<String>> {
 
 /// Whether the method of an operation is safe.
 pub fn is_reading(operation: &Operation) -> bool {
-    matches!(operation.method, Method::Get | Method::Head | Method::Options | Method::Trace)
+    operation.method.is_safe()
 }
 
 /// The last segment of the path as the document writes it: `{petId}` or `cancel`.

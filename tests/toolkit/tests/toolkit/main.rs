@@ -48,6 +48,7 @@ mod oauth;
 mod paging;
 mod pass_through;
 mod plain;
+mod query_method;
 #[cfg(feature = "full")]
 mod readme;
 mod renamed_items;

@@ -95,7 +95,8 @@ fn missing_effects(case: &Case, project: &Project, printed: &str) -> Vec<&'stati
                 || pet.contains("open_string_enum!")
                 || printed.contains("set `enums = \"open\"` in that crate"),
         ),
-        ("filtered", operations.contains("DeletePetRequest") != case.has("filtered")),
+        ("filtered", operations.contains("DeletePetRequest") == case.has("unfiltered")),
+        ("query", operations.contains("GetLikePetRequest") == case.has("query")),
         (
             "selected",
             operations.contains("GetOrderRequest") && operations.contains("PutPetRequest"),

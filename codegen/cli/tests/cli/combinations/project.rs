@@ -142,6 +142,8 @@ impl Project {
                 ("sdk", "sdk = true"),
                 ("tolerant", "tolerant = true"),
                 ("filtered", "operation = ['get*', 'put_pet']"),
+                ("excluding", "operation = '!delete*'"),
+                ("query", "query-method = true"),
             ],
         );
         text += &common_options(case);
@@ -232,6 +234,7 @@ fn paths(dialect: &str, shared: &str, own: &str) -> String {
     {}
     put: {{ operationId: putPet, {body}, {done} }}
     delete: {{ operationId: deletePet, {done} }}
+    x-oai-additionalOperations: {{ QUERY: {{ operationId: getLikePet, {body}, {done} }} }}
   /order: {{ {} }}
   /receipt: {{ {} }}
 ",

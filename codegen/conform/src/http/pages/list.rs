@@ -5,8 +5,8 @@ use std::ops::RangeInclusive;
 use counterpart::client::{ListStart, Tolerance};
 use counterpart::message::RequestSpec;
 use counterpart_model::{
-    ApiKeyPlace, Contract, Method, Operation, PageInput, Paging, PagingStyle, Place, SchemeKind,
-    Type, Types,
+    ApiKeyPlace, Contract, Operation, PageInput, Paging, PagingStyle, Place, SchemeKind, Type,
+    Types,
 };
 use counterpart_values::resources::percent_encoded;
 use serde_json::{Value, json};
@@ -72,7 +72,7 @@ impl<'c> List<'c> {
         contract: &'c Contract,
         (operation, paging): (&'c Operation, &'c Paging),
     ) -> Result<Self, String> {
-        if operation.method != Method::Get && settings.options.calls == Calls::Reading {
+        if !operation.method.is_safe() && settings.options.calls == Calls::Reading {
             return Err("not called: it may modify data (pass `--all` to include it)".to_owned());
         }
 

@@ -5,17 +5,23 @@ use super::plan::{Plan, Role};
 use super::root::schemes;
 use super::value::{Object, Value, is_extension, values};
 use crate::load::Node;
+use crate::load::place::ADDITIONAL_OPERATIONS;
 use counterpart_diagnostic::{Diagnostic, codes};
 
 const METHODS: [&str; 8] = ["get", "put", "post", "delete", "options", "head", "patch", "trace"];
+
+/// Returns a path item's operations, including a `QUERY` that's written as in later versions.
+fn operations_of(item: Node<'_>) -> impl Iterator<Item = Node<'_>> {
+    let queries = ADDITIONAL_OPERATIONS.map(|list| item.get(list)?.get("QUERY"));
+    let own = METHODS.into_iter().chain(["query"]).map(move |method| item.get(method));
+    own.chain(queries).flatten()
+}
 
 impl<'w> Plan<'w> {
     pub(super) fn path_item(&mut self, node: Node<'w>) -> Object<'w> {
         // Parameters next to a `$ref` also apply to the operations of its target.
         let parts = self.references.chain(node);
-        let operations: Vec<Node<'w>> = parts
-            .flat_map(|part| METHODS.into_iter().filter_map(move |method| part.get(method)))
-            .collect();
+        let operations: Vec<Node<'w>> = parts.flat_map(operations_of).collect();
         self.visit(operations, Role::Operation { path_item: node });
         self.without_body_parameters(node)
     }

@@ -10,7 +10,8 @@ use counterpart_model::interface::Difference;
 use counterpart_model::{Method, OperationNames};
 use std::collections::{BTreeMap, BTreeSet};
 
-/// The names of all operations, in the same order.
+/// The names of all operations, in the same order. `QUERY` operations yield to the others, so that
+/// adding them renames nothing.
 pub(super) fn names<'a>(
     lowering: &mut Lowering<'a>,
     operations: &[&Found<'a>],
@@ -36,10 +37,11 @@ pub(super) fn identifiers(
     // Both identifiers of an operation come from the same claim, so that `GetPet2Request` belongs
     // to `get_pet_2`.
     let is_exact = |wire: &String| Claim::field(wire).is_exact() || Claim::variant(wire).is_exact();
-    let claims = |claim: fn(&str) -> Claim| -> Vec<Claim> {
-        words.iter().map(|wire| claim(wire).exact(is_exact(wire))).collect()
+    let claims = |claim: fn(&str) -> Claim| -> Vec<(Claim, bool)> {
+        let claims = words.iter().map(|wire| claim(wire).exact(is_exact(wire)));
+        claims.zip(operations.iter().copied().map(is_preferred)).collect()
     };
-    let mut stems = stems.assign(&claims(Claim::variant));
+    let mut stems = stems.assign_preferred(claims(Claim::variant));
     let mut methods = Scope::new();
     if options.has(Difference::ReservedMethods) {
         methods = Scope::avoiding(&METHODS);
@@ -50,7 +52,7 @@ pub(super) fn identifiers(
     }
     // Generated clients have a function of this name themselves.
     methods.take("new");
-    let methods = methods.assign(&claims(Claim::field));
+    let methods = methods.assign_preferred(claims(Claim::field));
     let names = |((wire, stem), method): ((&String, String), String)| OperationNames {
         request: format!("{stem}Request"),
         response: format!("{stem}Response"),
@@ -81,12 +83,20 @@ fn shortened(wires: &[String], operations: &[&Found<'_>], options: &Options) -> 
         name.filter(|name| name.contains(char::is_alphabetic)).unwrap_or(wire).to_owned()
     };
     let names: Vec<String> = wires.iter().zip(operations).map(short).collect();
-    let mut counts: BTreeMap<String, usize> = BTreeMap::new();
-    names.iter().for_each(|name| *counts.entry(pascal(name)).or_default() += 1);
-    let unique = |(name, wire): (&String, &String)| {
-        if counts.get(&pascal(name)) == Some(&1) { name } else { wire }.clone()
+    let mut counts: BTreeMap<(String, bool), usize> = BTreeMap::new();
+    for (name, found) in names.iter().zip(operations) {
+        *counts.entry((pascal(name), is_preferred(found))).or_default() += 1;
+    }
+    let unique = |((name, wire), found): ((&String, &String), &&Found<'_>)| {
+        let count = |is_preferred| counts.get(&(pascal(name), is_preferred)).copied().unwrap_or(0);
+        let rivals = count(true) + if is_preferred(found) { 0 } else { count(false) };
+        if rivals == 1 { name } else { wire }.clone()
     };
-    names.iter().zip(wires).map(unique).collect()
+    names.iter().zip(wires).zip(operations).map(unique).collect()
+}
+
+fn is_preferred(operation: &Found<'_>) -> bool {
+    operation.method != Method::Query
 }
 
 /// A name for each operation that no other one has. Operations with the same `operationId` are
@@ -104,10 +114,11 @@ fn wires<'a>(lowering: &mut Lowering<'a>, operations: &[&Found<'a>]) -> Vec<Stri
         let full = by_place(found.method, found.path.key().unwrap_or_default());
         let claim = Claim::identifier(id.unwrap_or(&place)).or(place).or(full);
         let claim = claim.exact(keepers.as_ref().is_some_and(|keepers| keepers.contains(&index)));
-        claim.ordered_by(&format!("{} {}", found.template.text, found.method.as_str()))
+        let order = format!("{} {}", found.template.text, found.method.as_str());
+        (claim.ordered_by(&order), is_preferred(found))
     };
     let claims = operations.iter().zip(ids.iter().copied()).enumerate().map(claim);
-    let wires = Scope::new().assign(&claims.collect::<Vec<_>>());
+    let wires = Scope::new().assign_preferred(claims.collect());
     if keepers.is_none() {
         report_duplicates(lowering, operations, &ids, &wires);
     }
@@ -120,7 +131,7 @@ fn keepers(operations: &[&Found<'_>], ids: &[Option<&str>], preferred: &str) -> 
     let mut ranked: Vec<_> = operations.iter().zip(ids).enumerate().collect();
     ranked.sort_by_key(|(_, (found, _))| {
         let path = found.path.key().unwrap_or_default();
-        (!is_below(path, preferred), path.len(), path, found.method.as_str())
+        (!is_preferred(found), !is_below(path, preferred), path.len(), path, found.method.as_str())
     });
     let mut seen = BTreeSet::new();
     ranked.retain(|(_, (_, id))| id.is_some_and(|id| seen.insert(id)));
@@ -165,7 +176,11 @@ fn report_duplicates<'a>(
         let message = format!("{} operations share the `operationId` `{id}`", operations.len());
         let diagnostic = Diagnostic::warning(codes::operation::OPERATION_ID, message);
         let diagnostic = operations.into_iter().fold(diagnostic, |diagnostic, (node, wire)| {
-            diagnostic.at(node.span(), format!("named `{wire}` instead"))
+            if wire == id {
+                diagnostic.at(node.span(), "keeps the name")
+            } else {
+                diagnostic.at(node.span(), format!("named `{wire}` instead"))
+            }
         });
         lowering.diagnostics.push(diagnostic.help(
             "give each operation a unique `operationId`, or set `keep-repeated-ids = \"/\"` in \

@@ -195,6 +195,7 @@ impl Trial<'_> {
                 "its request body may be a stream, which cannot be resent for each page".to_owned()
             }
             Method::Get => return Ok(()),
+            Method::Query if !follows_urls => return Ok(()),
             Method::Post if !follows_urls && is_search => return Ok(()),
             Method::Post if !follows_urls => {
                 "it is a `POST`; if it's read-only, list it in `operation`".to_owned()

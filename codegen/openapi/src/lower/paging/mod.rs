@@ -138,9 +138,9 @@ fn apply_rule(
     sites: &Sites<'_, '_>,
     contract: &mut Contract,
 ) -> Result<Vec<usize>, Vec<String>> {
-    let scope = Selection { tags: rule.tags.clone(), operations: rule.operations.clone() };
-    let named = Selection { tags: Vec::new(), operations: rule.operations.clone() };
-    let excepted = Selection { tags: Vec::new(), operations: rule.except.clone() };
+    let scope = Selection::new(rule.tags.clone(), rule.operations.clone());
+    let named = Selection::new(Vec::new(), rule.operations.clone());
+    let excepted = Selection::new(Vec::new(), rule.except.clone());
     let unknown = [&scope, &excepted].map(|selection| selection.unknown(sites.all, &[]));
     let mut errors = [rule.faults(), unknown.concat()].concat();
     if !errors.is_empty() {

@@ -131,10 +131,6 @@ impl<'a> SchemaReader<'a> {
                 Version::V3_0 => "OpenAPI 3.0",
                 Version::V3_1 => "OpenAPI 3.1",
             };
-            if name == "defaultMapping" {
-                let message = "`defaultMapping` from OpenAPI 3.2 is not supported";
-                return (Diagnostic::unsupported(codes::UNKNOWN_KEYWORD, message), "ignored");
-            }
             let diagnostic = Diagnostic::unsupported(
                 codes::UNKNOWN_KEYWORD,
                 format!("`{name}` is not a keyword in {of}"),

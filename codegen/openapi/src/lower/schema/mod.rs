@@ -46,6 +46,7 @@
 
 mod budget;
 mod checks;
+mod default_mapping;
 mod finish;
 mod hint;
 mod messages;

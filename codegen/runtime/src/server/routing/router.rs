@@ -180,7 +180,8 @@ impl SkippedRouter {
 struct Route {
     template: String,
     methods: Vec<MethodFilter>,
-    /// Set if an operation with an [`open_path`] can take the other methods.
+    /// Set if an operation can take the other methods: one with an [`open_path`], or with a method
+    /// that axum has no filter for, such as `QUERY`.
     is_open: bool,
 }
 
@@ -203,6 +204,7 @@ fn routes(operations: &'static [Operation], bases: &BasePaths) -> Vec<Route> {
         });
         for (shape, template) in places {
             let route = routes.entry(shape).or_insert(Route { template, ..Route::default() });
+            route.is_open |= method.is_none();
             if let Some(method) = method.filter(|method| !route.methods.contains(method)) {
                 route.methods.push(method);
             }

@@ -1,5 +1,6 @@
 //! The log line of a request. It has names and ids, and no text that a caller chooses freely.
 
+use crate::message::method::is_query;
 use crate::server::{Operation, ProblemCode, REQUEST_ID};
 use http::{Method, Response};
 use std::time::Duration;
@@ -75,5 +76,5 @@ pub(super) fn loggable_method(method: &Method) -> &str {
         Method::DELETE,
         Method::OPTIONS,
     ];
-    if known.contains(method) { method.as_str() } else { "other" }
+    if known.contains(method) || is_query(method) { method.as_str() } else { "other" }
 }

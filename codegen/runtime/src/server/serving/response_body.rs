@@ -9,6 +9,7 @@ use super::connection::OpenRequest;
 use super::unsent::{Chunk, Progress, UnsentFrame};
 use super::work::Summary;
 use crate::message::media::essence;
+use crate::message::method::is_safe;
 use crate::server::budget::{ALLOWANCE, Reservation};
 use crate::server::handling::failure::log_panic;
 use axum::body::Body;
@@ -64,7 +65,7 @@ impl ResponseBody {
     ) -> Response<Self> {
         let is_event_stream =
             response.body().size_hint().exact().is_none() && has_events(&response);
-        let is_cut = is_event_stream && summary.method.is_safe();
+        let is_cut = is_event_stream && is_safe(&summary.method);
         let closing =
             is_cut.then(|| Box::pin(request.shutdown.reached(Phase::Closing)) as Boxed<()>);
         response.map(|body| Self {

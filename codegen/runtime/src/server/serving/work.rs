@@ -6,6 +6,7 @@ use super::connection::OpenRequest;
 use super::log::loggable_method;
 use super::reply::Reply;
 use super::response_body::ResponseBody;
+use crate::message::method::is_safe;
 use crate::server::budget::Reservation;
 use crate::server::request_id;
 use axum::body::Body;
@@ -136,7 +137,7 @@ impl Drop for Work {
         let Some(Running { reply, request }) = self.running.take() else { return };
         let Ok(runtime) = Handle::try_current() else { return };
         let method = loggable_method(&self.summary.method);
-        if self.summary.method.is_safe() {
+        if is_safe(&self.summary.method) {
             tracing::info!(method, "the connection has ended; the request is cancelled");
             return;
         }

@@ -197,9 +197,9 @@ impl<'s, 'c> Conclusion<'s, 'c> {
         // The user can correct a broken reference, but cannot add a missing feature.
         let calls_all = self.known.plan.allows_writes();
         let broken = self.unread().filter(|one| {
-            let is_reading =
-                ["GET", "HEAD", "OPTIONS", "TRACE"].iter().any(|safe| one.may_have_method(safe));
-            one.is_broken_reference && (calls_all || is_reading)
+            let is_reading = Method::SAFE.iter().any(|safe| one.may_have_method(safe.as_str()));
+            let is_withheld = self.known.plan.selection.withholds_query(&one.title);
+            one.is_broken_reference && (calls_all || is_reading) && !is_withheld
         });
 
         let subject = match selected.iter().filter(is_untested).count() + broken.count() {

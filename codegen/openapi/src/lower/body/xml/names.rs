@@ -2,13 +2,14 @@
 
 use super::{Walk, Why};
 use crate::files::{MERGE_HELP, MERGE_NOTE};
+use crate::lower::overlay;
 use counterpart_diagnostic::{Diagnostic, codes};
 use counterpart_document::load::Node;
 use counterpart_document::resolve::Position;
 use counterpart_model::XmlName;
 
-/// The supported properties of an `xml` object.
-const READ: &[&str] = &["name", "namespace", "prefix", "attribute", "wrapped"];
+/// The supported properties of an `xml` object, and `nodeType`, which has its own diagnostic.
+const READ: &[&str] = &["name", "namespace", "prefix", "attribute", "wrapped", "nodeType"];
 
 impl<'a> Walk<'_, 'a> {
     /// The `xml` object of a schema. The one closest to the schema takes precedence.
@@ -21,7 +22,38 @@ impl<'a> Walk<'_, 'a> {
             prefixed && xml.members().all(|member| READ.contains(&member.name))
         };
         self.read.extend(all.iter().filter(whole).map(|xml| xml.identity()));
+        for node_type in all.iter().filter_map(|xml| xml.get("nodeType")) {
+            self.report_node_type(schema, node_type);
+        }
         all.first().copied()
+    }
+
+    /// Reports OpenAPI 3.2's `nodeType`, with the earlier keyword that means the same, if any.
+    fn report_node_type(&mut self, schema: Node<'a>, node_type: Node<'a>) {
+        let is_array = self.lowering.type_besides_null(schema) == Some("array");
+        let workspace = self.lowering.resolver.workspace();
+        let replace = |flag: &str| {
+            let actions = overlay::replace(workspace, node_type, &format!("{{ {flag}: true }}"));
+            (format!("write `{flag}: true` instead"), actions)
+        };
+        let (advice, actions) = match (node_type.as_str(), is_array) {
+            (Some("attribute"), _) => replace("attribute"),
+            (Some("element"), true) => replace("wrapped"),
+            (Some("element"), false) | (Some("none"), true) => {
+                let removal =
+                    overlay::target(workspace, node_type).map(|at| overlay::remove_at(&at));
+                ("remove it, since that's the default".to_owned(), Vec::from_iter(removal))
+            }
+            _ => ("remove the body's `schema` to handle the XML as bytes".to_owned(), Vec::new()),
+        };
+
+        let message = "`nodeType` from OpenAPI 3.2 is not supported";
+        let found = Diagnostic::unsupported(codes::lower::UNSUPPORTED_KEYWORD, message)
+            .at(node_type.place(), "ignored")
+            .help_with_actions(&advice, &actions);
+        if self.lowering.diagnostics.iter().all(|known| *known != found) {
+            self.lowering.diagnostics.push(found);
+        }
     }
 
     /// The name of an element: from the `xml` object, or else the given one.

@@ -81,7 +81,11 @@ impl<'a> SchemaReader<'a> {
                 for member in
                     value.members().filter(|one| !matches!(one.name, "propertyName" | "mapping"))
                 {
-                    self.report_unknown_keyword(member.name, member.value);
+                    if member.name == "defaultMapping" {
+                        self.report_default_mapping(node, member.value);
+                    } else {
+                        self.report_unknown_keyword(member.name, member.value);
+                    }
                 }
             }
             Keyword::Not

@@ -258,7 +258,7 @@ fn has_separator(base: &Draft<'_>, input: &Input<'_>, value: &Value) -> bool {
 fn is_empty_when_omitted(validator: &Validator<'_>, method: Method, input: &Input<'_>) -> bool {
     let Carrier::Parameter(parameter) = input.carrier else { return false };
     input.is_required
-        && matches!(method, Method::Get | Method::Head | Method::Options)
+        && matches!(method, Method::Get | Method::Head | Method::Options | Method::Query)
         && input.is_in(Place::Query)
         && parameter.style == (ParameterStyle::Form { explode: true })
         && matches!(parameter.kind, Kind::Object(..))

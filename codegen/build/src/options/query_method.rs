@@ -1,0 +1,49 @@
+//! The `query-method` setting, which adds a document's `QUERY` operations to generated code.
+
+use counterpart_diagnostic::codes;
+use counterpart_emit::Sides;
+use counterpart_model::{Contract, Method};
+
+use crate::build::Build;
+use crate::product::{Generation, is_fault};
+
+impl Build {
+    /// Generates the `QUERY` operations of an OpenAPI document, which are skipped by default
+    /// because each one adds a required method to a server's trait.
+    ///
+    /// They can be under a path item's `query`, or in its `x-oai-additionalOperations`, in any
+    /// OpenAPI version. Clients retry them like a `GET`. Other operations keep their names, but a
+    /// type can change if it's now also used in a request or in a response.
+    #[must_use]
+    pub fn query_method(mut self) -> Self {
+        self.has_query_method = true;
+        self
+    }
+
+    /// Returns true if [`query_method`](Self::query_method) adds operations to a client, and breaks
+    /// nothing that works without it. `without` is this build's result, or `None` if it failed.
+    #[doc(hidden)]
+    pub fn should_add_query_method(&self, without: Option<&Generation>) -> bool {
+        let may_skip_query = without.is_none_or(|old| {
+            let mut diagnostics = old.product.diagnostics.iter();
+            diagnostics.any(|found| found.code == codes::operation::NEWER_CONSTRUCT)
+        });
+        if self.sides != Sides::Client || self.has_query_method || !may_skip_query {
+            return false;
+        }
+
+        let Ok(with) = self.clone().query_method().generate(&mut |_| ()) else { return false };
+        let Some(new) = with.product.contract.as_ref().filter(|new| has_query(new)) else {
+            return false;
+        };
+        let old = without.and_then(|old| old.product.contract.as_ref());
+        !with.product.diagnostics.iter().any(is_fault)
+            && old.is_none_or(|old| {
+                counterpart_emit::keeps_items(new, old, &self.settings(), self.sides)
+            })
+    }
+}
+
+pub(crate) fn has_query(contract: &Contract) -> bool {
+    contract.all_operations().any(|operation| operation.method == Method::Query)
+}

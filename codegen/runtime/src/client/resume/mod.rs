@@ -50,6 +50,9 @@ use std::task::{Context, Poll, ready};
 /// `with_header("last-event-id", id)`. Newer IDs replace it. To return the stream from a function
 /// or spawn it, `move` a clone of the client into the closure.
 ///
+/// Since a second `with_options` replaces the first, add other options to the closure's argument,
+/// as in `with_options(options.idempotent())`.
+///
 /// # Reconnecting
 ///
 /// The stream reconnects if the response ends, the connection breaks or times out, or the call
@@ -172,7 +175,10 @@ impl<'c, T: 'c, E: 'static> ResumableEvents<'c, T, E> {
                             return Poll::Ready(Ok(Some(Ok(event))));
                         }
                         Some(Err(error @ BodyError::Decode(_))) => {
-                            position.count_event();
+                            let id = events.last_event_id();
+                            position
+                                .count_event(id.as_deref())
+                                .map_err(|it| it.into_error(call))?;
                             let error = Reason::Unreadable(error).into_error(call);
                             return Poll::Ready(Ok(Some(Err(error))));
                         }

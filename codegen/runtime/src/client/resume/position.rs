@@ -42,24 +42,26 @@ impl Position {
         self.retry = events.retry_delay().or(self.retry);
     }
 
-    pub(super) fn count_event(&mut self) {
-        self.has_events = true;
-        self.attempts_since_event = 0;
-    }
-
-    /// Lets an event inherit from earlier connections. Fails if the server has started over.
-    pub(super) fn accept<T>(&mut self, event: Event<T>) -> Result<Event<T>, Reason> {
-        if let Some(id) = &event.id
+    /// Counts an event, valid or not. Fails if its ID shows that the server has started over.
+    pub(super) fn count_event(&mut self, id: Option<&str>) -> Result<(), Reason> {
+        if let Some(id) = id
             && !std::mem::replace(&mut self.is_id_checked, true)
         {
             match &self.first_id {
                 Some(first_id) if first_id == id => return Err(Reason::StartedOver),
                 Some(_) => {}
-                None => self.first_id = Some(id.clone()),
+                None => self.first_id = Some(id.to_owned()),
             }
         }
 
-        self.count_event();
+        self.has_events = true;
+        self.attempts_since_event = 0;
+        Ok(())
+    }
+
+    /// Counts a valid event, and lets it inherit the ID and `retry` from earlier connections.
+    pub(super) fn accept<T>(&mut self, event: Event<T>) -> Result<Event<T>, Reason> {
+        self.count_event(event.id.as_deref())?;
         let retry = self.retry.and_then(|retry| retry.as_millis().try_into().ok());
         Ok(Event { id: event.id.or_else(|| self.last_id.clone()), retry, ..event })
     }

@@ -118,6 +118,14 @@ fn watch(client: &Client) -> ResumableEvents<'_, i64, PingError> {
 }
 
 #[tokio::test(start_paused = true)]
+async fn an_invalid_event_also_shows_that_the_server_has_started_over() {
+    let (script, client) = Script::new(&["id:1 data:-1", "id:1 data:-1", "id:1 data:-1", "204"]);
+    let events = ResumableEvents::new(|options| client.call(Generate {}).with_options(options));
+    assert_eq!(read(events).await, "InvalidResponse InvalidResponse");
+    assert_eq!(script.ids(), "-1");
+}
+
+#[tokio::test(start_paused = true)]
 async fn a_get_resumes_until_it_is_told_to_stop() {
     for (steps, items, ids) in [
         (&["id:1 data:1", "id:2 data:2!", "id:3 data:3|data:[DONE]"][..], "1 2 3", "-12"),

@@ -20,8 +20,9 @@ impl Build {
         self
     }
 
-    /// Returns true if [`query_method`](Self::query_method) adds operations to a client, and breaks
-    /// nothing that works without it. `without` is this build's result, or `None` if it failed.
+    /// Returns true if [`query_method`](Self::query_method) adds operations to a client or makes
+    /// its selection valid, and breaks nothing that works without it. `without` is this build's
+    /// result, or `None` if it failed.
     #[doc(hidden)]
     pub fn should_add_query_method(&self, without: Option<&Generation>) -> bool {
         let may_skip_query = without.is_none_or(|old| {
@@ -33,11 +34,12 @@ impl Build {
         }
 
         let Ok(with) = self.clone().query_method().generate(&mut |_| ()) else { return false };
-        let Some(new) = with.product.contract.as_ref().filter(|new| has_query(new)) else {
-            return false;
-        };
+        let Some(new) = &with.product.contract else { return false };
+        // An exclusion can need the setting, and then leave no `QUERY` operation.
+        let is_useful = without.is_none() || has_query(new);
         let old = without.and_then(|old| old.product.contract.as_ref());
-        !with.product.diagnostics.iter().any(is_fault)
+        is_useful
+            && !with.product.diagnostics.iter().any(is_fault)
             && old.is_none_or(|old| {
                 counterpart_emit::keeps_items(new, old, &self.settings(), self.sides)
             })

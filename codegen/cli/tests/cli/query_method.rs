@@ -24,6 +24,9 @@ const LIST: &str = "get:
 const SEARCH: &str = "{ operationId: searchBooks, tags: [books], responses: *books, requestBody: { required: true, \
     content: { application/json: { schema: { $ref: '#/components/schemas/Filter' } } } } }";
 
+const HEALTH: &str = "paths:
+  /health: { get: { operationId: health, responses: { '204': { description: Healthy. } } } }";
+
 /// A document with `listBooks`, and with `item` in the same path item.
 fn document(version: &str, item: &str) -> String {
     format!(
@@ -67,6 +70,12 @@ fn the_key_adds_the_operation_wherever_it_is_written() {
         assert!(printed.contains(KEY) && printed.contains("`searchBooks` (CP1504)"), "{printed}");
         assert!(!read(&api, "src/operations.rs").contains("QUERY"));
         assert!(run(&api, "generate --operation searchBooks", 2).contains(KEY));
+
+        // A path that only has a skipped operation left isn't published.
+        let with_health = document.replace("paths:", HEALTH);
+        let api = project("query-key", &with_health, "operation = 'health'");
+        run(&api, "generate", 0);
+        assert!(!read(&api, "openapi.json").contains("/books"));
 
         let api = project("query-key", &document, KEY);
         let printed = run(&api, "generate", 0);
@@ -118,6 +127,7 @@ fn init_only_sets_the_key_for_a_client_whose_types_stay() {
     for (document, flags, has_key) in [
         (books(), " --only client", true),
         (books(), " --only client --operation searchBooks", true),
+        (books(), " --only client --operation !searchBooks", true),
         (books(), " --only client --operation listBooks", false),
         (books(), "", false),
         (changing, " --only client", false),

@@ -12,7 +12,7 @@ mod problems;
 use crate::lower::Lowered;
 use bundle::Bundle;
 use counterpart_document::load::place::ADDITIONAL_OPERATIONS;
-use counterpart_model::{Literal, Method};
+use counterpart_model::{Contract, Literal, Method};
 use std::collections::BTreeMap;
 
 /// Returns the expanded document as JSON.
@@ -35,7 +35,7 @@ pub fn expand_for_progenitor(lowered: &Lowered<'_>) -> String {
 
 fn copy<'w>(lowered: &Lowered<'w>, bundle: &mut Bundle<'w>) -> Literal {
     let mut document = bundle.document();
-    remove_unselected(&mut document, &lowered.unselected);
+    remove_unselected(&mut document, &lowered.unselected, &lowered.contract);
     if let Some(registry) = &lowered.registry {
         let version = lowered.resolver.version();
         let source = problems::Source { registry, contract: &lowered.contract, version };
@@ -46,7 +46,7 @@ fn copy<'w>(lowered: &Lowered<'w>, bundle: &mut Bundle<'w>) -> Literal {
 }
 
 /// Removes operations, and the paths that have no other.
-fn remove_unselected(document: &mut Literal, unselected: &[(&str, Method)]) {
+fn remove_unselected(document: &mut Literal, unselected: &[(&str, Method)], contract: &Contract) {
     let mut methods: BTreeMap<&str, Vec<&str>> = BTreeMap::new();
     unselected
         .iter()
@@ -54,30 +54,31 @@ fn remove_unselected(document: &mut Literal, unselected: &[(&str, Method)]) {
     let Literal::Object(sections) = document else { return };
     for (name, section) in sections {
         if let ("paths" | "x-ms-paths", Literal::Object(paths)) = (name.as_str(), section) {
-            remove_methods(paths, &methods);
+            remove_methods(paths, &methods, contract);
         }
     }
 }
 
-fn remove_methods(paths: &mut Vec<(String, Literal)>, methods: &BTreeMap<&str, Vec<&str>>) {
+fn remove_methods(
+    paths: &mut Vec<(String, Literal)>,
+    methods: &BTreeMap<&str, Vec<&str>>,
+    contract: &Contract,
+) {
     paths.retain_mut(|(path, item)| {
         let (Some(removed), Literal::Object(members)) = (methods.get(path.as_str()), item) else {
             return true;
         };
         let is_kept = |name: &str| !removed.iter().any(|method| method.eq_ignore_ascii_case(name));
-        let mut has_operation = false;
         members.retain_mut(|(name, value)| match value {
             Literal::Object(list) if ADDITIONAL_OPERATIONS.contains(&name.as_str()) => {
                 list.retain(|(method, _)| is_kept(method));
-                has_operation |= list.iter().any(|(method, _)| method == "QUERY");
                 !list.is_empty()
             }
-            _ => {
-                has_operation |=
-                    is_kept(name) && (name == "query" || Method::KEYS.contains(&name.as_str()));
-                is_kept(name)
-            }
+            _ => is_kept(name),
         });
-        has_operation
+
+        // A skipped `QUERY` operation wasn't selected, so it's no reason to publish its path.
+        members.iter().any(|(name, _)| Method::KEYS.contains(&name.as_str()))
+            || problems::operations_of(contract, path).iter().any(|one| one.method == Method::Query)
     });
 }

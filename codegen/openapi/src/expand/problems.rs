@@ -57,7 +57,7 @@ fn operation_in(item: &mut Literal, method: Method) -> Option<&mut Literal> {
     entry(entry(item, list)?, method.as_str())
 }
 
-fn operations_of<'c>(contract: &'c Contract, path: &str) -> Vec<&'c Operation> {
+pub(super) fn operations_of<'c>(contract: &'c Contract, path: &str) -> Vec<&'c Operation> {
     let Ok(parsed) = path::parse_with_patterns(path) else { return Vec::new() };
     let has_patterns = |operation: &Operation| {
         let pattern_of = |name: &String| {

@@ -199,8 +199,10 @@ fn lower_document<'w>(
     skipped::add_unread_operations(&mut lowering, &sites);
     let mut unknown_selections = lowering.options.selection.unknown(&sites, &webhooks);
     if !unknown_selections.is_empty() && lowering.skipped.has_optional_query {
-        unknown_selections
-            .push(format!("to select a `QUERY` operation, {}", path_item::QUERY_HELP));
+        unknown_selections.push(format!(
+            "  note: `QUERY` operations only match if you {}",
+            path_item::QUERY_HELP
+        ));
     }
     unknown_selections.extend(operation::unknown_preferred_path(&lowering.options, &sites));
     let (selected, others) = lowering.options.selection.split(sites);

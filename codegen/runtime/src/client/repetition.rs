@@ -17,7 +17,7 @@ pub(crate) const TEMPORARY_STATUSES: &[u16] = &[408, 429, 502, 503, 504];
 /// A request is only retried if doing so can't perform the operation twice. One of the following
 /// must be true:
 ///
-/// - Its method is idempotent: `GET`, `HEAD`, `PUT`, `DELETE`, `OPTIONS` or `TRACE`.
+/// - Its method is idempotent: `GET`, `HEAD`, `PUT`, `DELETE`, `OPTIONS`, `TRACE` or `QUERY`.
 /// - It has an `Idempotency-Key`, which the client can [generate](Self::idempotency_keys).
 /// - Its operation is declared idempotent, in `counterpart.toml` or [for one
 ///   call](super::CallOptions::idempotent).

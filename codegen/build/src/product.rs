@@ -1,7 +1,7 @@
 //! The results of a run: files to write, diagnostics, and what is needed to publish or to watch the
 //! contract.
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeSet, HashSet};
 use std::io;
 use std::path::PathBuf;
 
@@ -348,6 +348,14 @@ pub(crate) fn is_fault(found: &Diagnostic) -> bool {
     let mut reading = codes::load::ALL.iter().chain(codes::resolve::ALL);
     found.severity == Severity::Error
         || (found.severity == Severity::Skipped && reading.any(|code| *code == found.code))
+}
+
+/// Returns a test for the faults that aren't among `known`, which is from another reading of the
+/// same document.
+pub(crate) fn is_new_fault(known: &Diagnostics) -> impl Fn(&Diagnostic) -> bool {
+    let key = |one: &Diagnostic| (one.code.id, one.labels.first().map(|label| label.span));
+    let known: HashSet<_> = known.iter().filter(|one| is_fault(one)).map(key).collect();
+    move |one| is_fault(one) && !known.contains(&key(one))
 }
 
 /// Counts the combinations of operation, status and problem code in a contract.

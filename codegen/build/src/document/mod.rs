@@ -20,6 +20,7 @@ use counterpart_proto::openapi::{Forms, MARKER};
 
 use crate::build::Build;
 use crate::config::{Config, Purpose};
+use crate::product::{is_fault, is_new_fault};
 
 /// The name that diagnostics give to the document of protos, which is in no file.
 const REST_DOCUMENT: &str = "openapi-of-protos.json";
@@ -178,12 +179,9 @@ impl LoadedDocument {
         let Some((workspace, version)) = workspace.zip(version) else {
             return Err(errors(&diagnostics, &sources));
         };
-        let contract = {
-            let resolver = Resolver::new(&workspace, version);
-            let (lowered, found) = lower_for_tools(&resolver, lowering.clone());
-            diagnostics.extend(found);
-            lowered.ok_or_else(|| errors(&diagnostics, &sources))?.contract
-        };
+        let (contract, found) = lower_with_valid_queries(&workspace, version, &mut lowering);
+        diagnostics.extend(found);
+        let contract = contract.ok_or_else(|| errors(&diagnostics, &sources))?;
         Ok(Self { workspace, version, lowering, contract, sources, diagnostics })
     }
 
@@ -253,13 +251,39 @@ fn build_for_tools() -> Build {
     Build::new("api").interface(Interface::V2)
 }
 
+/// Lowers a document for tools, with its `QUERY` operations unless the crate skips them and they add
+/// a fault. Records that choice in `options`.
+fn lower_with_valid_queries(
+    workspace: &Workspace,
+    version: Version,
+    options: &mut Options,
+) -> (Option<Contract>, Diagnostics) {
+    let lower = |options: &Options| {
+        // A resolver reports each broken reference only once.
+        let resolver = Resolver::new(workspace, version);
+        let (lowered, found) = lower_for_tools(&resolver, options.clone());
+        (lowered.map(|lowered| lowered.contract), found)
+    };
+    let of_crate = options.clone();
+    options.query_method = QueryMethod::Lowered;
+    let (contract, found) = lower(options);
+
+    if of_crate.query_method != QueryMethod::Lowered && found.iter().any(is_fault) {
+        let (without_query, known) = lower(&of_crate);
+        if found.iter().any(is_new_fault(&known)) {
+            *options = of_crate;
+            return (without_query, known);
+        }
+    }
+    (contract, found)
+}
+
 fn lower_for_tools<'w>(
     resolver: &'w Resolver<'w>,
     mut options: Options,
 ) -> (Option<Lowered<'w>>, Diagnostics) {
     options.has_no_server = true;
     options.has_no_client = true;
-    options.query_method = QueryMethod::Lowered;
     // Webhooks are neither served nor called, so their faults must not be reported.
     options.differences.remove(&Difference::Webhooks);
     options.differences.extend(Options::WITHOUT_CODE);

@@ -24,7 +24,7 @@ use crate::document::dialect::Dialect;
 use crate::options::UsageError;
 use crate::options::query_method::has_query;
 use crate::pipeline::Stages;
-use crate::product::{Generation, Product, Stage};
+use crate::product::{Generation, Product, Stage, is_fault, is_new_fault};
 use crate::versions::directory::{ignored_snapshots, published_versions};
 use crate::versions::publish::Publisher;
 use crate::{drift, extern_schemas};
@@ -65,6 +65,8 @@ pub(crate) struct Model {
     ignores_sections: bool,
     /// A compared document with `QUERY` operations, as it's read if they're skipped.
     without_query: Option<Box<Model>>,
+    /// True if a compared document's `QUERY` operations are skipped because they add a fault.
+    skips_query: bool,
 }
 
 impl Model {
@@ -94,6 +96,13 @@ impl Model {
     }
 
     pub(crate) fn judge_since(&self, old: &Self) -> Report {
+        // Operations that only one side skips would appear to be added or removed.
+        match (&old.without_query, &self.without_query) {
+            (Some(old), _) if self.skips_query => return self.judge_since(old),
+            (_, Some(new)) if old.skips_query => return new.judge_since(old),
+            _ => {}
+        }
+
         let old = self.baseline(old);
         let judge = |versions: [&Self; 2]| {
             let [old, new] =
@@ -168,6 +177,7 @@ impl Model {
             unfollowed: None,
             ignores_sections: false,
             without_query: None,
+            skips_query: false,
         }
     }
 }
@@ -233,7 +243,7 @@ impl Stages for OpenApi {
     }
 
     fn load_to_compare(build: &Build, generation: &mut Generation) -> Option<Self> {
-        load(&build.clone().query_method(), Subject::Compared, generation, &mut |_| ())
+        load(build, Subject::Compared, generation, &mut |_| ())
     }
 
     fn published_versions(build: &Build) -> Vec<PathBuf> {
@@ -505,7 +515,41 @@ fn lower(
     Some(loaded)
 }
 
+/// Lowers the files of one version. A comparison includes the `QUERY` operations, unless the crate
+/// skips them and they add a fault.
 fn lower_workspace(
+    build: &Build,
+    workspace: &Workspace,
+    subject: Subject<'_>,
+    product: &mut Product,
+) -> Option<OpenApi> {
+    if subject != Subject::Compared {
+        return lower_as_configured(build, workspace, subject, product);
+    }
+    let read = |has_query_method| {
+        let (build, mut found) = (Build { has_query_method, ..build.clone() }, Product::default());
+        (lower_as_configured(&build, workspace, subject, &mut found), found)
+    };
+
+    let (mut loaded, mut found) = read(true);
+    if let Some(with) = &mut loaded
+        && (has_query(&with.model.contract) || found.diagnostics.iter().any(is_fault))
+        && let (Some(mut without), known) = read(false)
+    {
+        if !build.has_query_method && found.diagnostics.iter().any(is_new_fault(&known.diagnostics))
+        {
+            without.model.skips_query = true;
+            (*with, found) = (without, known);
+        } else if has_query(&with.model.contract) {
+            with.model.without_query = Some(Box::new(without.model));
+        }
+    }
+    product.diagnostics.extend(found.diagnostics);
+    product.declared = found.declared;
+    loaded
+}
+
+fn lower_as_configured(
     build: &Build,
     workspace: &Workspace,
     subject: Subject<'_>,
@@ -577,11 +621,6 @@ fn lower_workspace(
     model.other_reading = other
         .and_then(|(other, _)| other)
         .map(|other| Box::new(Model::new(other, detail, !is_merged)));
-    if subject == Subject::Compared && has_query(&model.contract) {
-        let build = Build { has_query_method: false, ..build.clone() };
-        let earlier = lower_workspace(&build, workspace, subject, &mut Product::default());
-        model.without_query = earlier.map(|earlier| Box::new(earlier.model));
-    }
     Some(OpenApi {
         generated: count_supported(&model.contract.operations),
         summary_end: None,

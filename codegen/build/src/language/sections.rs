@@ -1,10 +1,8 @@
 //! Messages for a contract whose `paths` is a reference, which earlier releases didn't follow.
 
-use std::collections::HashSet;
-
 use counterpart_diagnostic::{Diagnostic, Diagnostics, Severity, Span};
 
-use crate::product::is_fault;
+use crate::product::is_new_fault;
 
 /// Turns the faults that only following the references reveals into warnings, since commands used
 /// to succeed despite them. Returns their positions and messages.
@@ -12,12 +10,11 @@ pub(super) fn demote_new_faults(
     found: &mut Diagnostics,
     unfollowed: &Diagnostics,
 ) -> Vec<(Span, String)> {
-    let key = |one: &Diagnostic| (one.code.id, one.labels.first().map(|label| label.span));
-    let known: HashSet<_> = unfollowed.iter().filter(|one| is_fault(one)).map(key).collect();
-    let is_new = |one: &Diagnostic| is_fault(one) && !known.contains(&key(one));
+    let is_new = is_new_fault(unfollowed);
 
     let new = found.iter().filter(|one| is_new(one));
-    let gaps = new.filter_map(|one| Some((key(one).1?, one.message.clone()))).collect();
+    let gaps =
+        new.filter_map(|one| Some((one.labels.first()?.span, one.message.clone()))).collect();
     found.amend(|one| {
         is_new(one).then(|| Diagnostic { severity: Severity::Warning, ..one.clone() })
     });

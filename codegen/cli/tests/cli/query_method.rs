@@ -171,15 +171,58 @@ fn diff_compares_it_in_detail_and_accepts_the_ids_of_0_1_10() {
     diff(document("3.2.0", ""), "operation-removed:d64dc9c74fbf@1.0.0 # agreed", 0);
 }
 
+/// Documents whose only fault is in the `QUERY` operation.
+fn faulty_books() -> [String; 2] {
+    [
+        books().replace("searchBooks,", "searchBooks, x-counterpart: 1,"),
+        books().replace("schemas/Filter", "schemas/Gone"),
+    ]
+}
+
+#[test]
+fn diff_skips_a_faulty_operation_without_the_key() {
+    for faulty in faulty_books() {
+        let api = project("query-faulty-diff", &faulty, "");
+        fs::write(api.join("../valid.yaml"), books()).unwrap();
+        run(&api, "diff ../openapi.yaml ../openapi.yaml", 0);
+
+        // It's also skipped in the version where it's valid.
+        for versions in ["../valid.yaml ../openapi.yaml", "../openapi.yaml ../valid.yaml"] {
+            let printed = run(&api, &format!("diff {versions}"), 1);
+            assert!(printed.contains("unsupported-part-changed"), "{printed}");
+            assert!(!printed.contains("operation-removed"), "{printed}");
+        }
+    }
+
+    let [invalid, _] = faulty_books();
+    run(&project("query-faulty-diff", &invalid, KEY), "diff ../openapi.yaml ../openapi.yaml", 2);
+}
+
+#[test]
+fn mock_and_conform_skip_a_faulty_operation_without_the_key() {
+    for faulty in faulty_books() {
+        let api = project("query-faulty-mock", &faulty, "");
+        let (_mock, url) = start_mock(&api);
+        let printed = run(&api, &format!("conform {url} ../openapi.yaml --time 600"), 0);
+        assert!(!printed.contains("not called: name it in `--only`"), "{printed}");
+    }
+}
+
+/// Returns the running mock and its URL.
+fn start_mock(api: &Path) -> (Program, String) {
+    let mut command = Command::new(env!("CARGO_BIN_EXE_counterpart"));
+    command.current_dir(api).args(["mock", "../openapi.yaml", "--listen", "0"]);
+    let mut mock = Program::start(command.stdout(Stdio::piped()).stderr(Stdio::null()));
+    let url = format!("http://{}", mock.read_address().unwrap());
+    (mock, url)
+}
+
 #[test]
 fn conform_only_sends_it_to_the_mock_if_asked() {
     let document = books()
         .replace("        '200':", "        '400': { description: Invalid. }\n        '200':");
     let api = project("query-conform", &document, "");
-    let mut command = Command::new(env!("CARGO_BIN_EXE_counterpart"));
-    command.current_dir(&api).args(["mock", "../openapi.yaml", "--listen", "0"]);
-    let mut mock = Program::start(command.stdout(Stdio::piped()).stderr(Stdio::null()));
-    let url = format!("http://{}", mock.read_address().unwrap());
+    let (_mock, url) = start_mock(&api);
 
     let is_called = |flags: &str| {
         let printed = run(&api, &format!("conform {url} ../openapi.yaml --time 600{flags}"), 0);

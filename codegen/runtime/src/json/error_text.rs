@@ -9,7 +9,6 @@ use std::fmt::Display;
 use super::newer_std::from_fn;
 
 pub(crate) const REQUIRED: &str = "is required";
-#[cfg(any(feature = "client", feature = "server"))]
 pub(crate) const NOT_FINITE: &str = "contains NaN or an infinite number";
 pub(crate) const REPEATED: &str = "appears more than once";
 pub(crate) const NOT_ALLOWED: &str = "is not allowed";
@@ -22,7 +21,6 @@ pub(crate) const FOREIGN: &str = "has none of the declared properties";
 pub(crate) const FAILURE: &str = "reports a failure, and doesn't match its schema";
 pub(crate) const TOO_PRECISE: &str = "has more digits than are supported";
 pub(crate) const UNSUPPORTED_VALUE: &str = "is not a supported value";
-#[cfg(any(feature = "client", feature = "server"))]
 pub(crate) const UNFIT: &str =
     "contains a value that cannot be written in the format of the contract";
 pub(crate) const DUPLICATE_ITEM: &str = "must not repeat an earlier item";

@@ -243,6 +243,7 @@ fn of_document(code: &str, document: &Path, published: Vec<PathBuf>) -> Product 
         codes::policy::FAULT_UNANSWERED.id,
         codes::policy::FAULT_UNUSABLE.id,
         codes::lint::UNCHECKED_SCOPES.id,
+        codes::operation::UNQUOTED_EVENTS.id,
     ]
     .contains(&code);
     let sides = if is_about_servers { Sides::Both } else { Sides::Client };

@@ -56,7 +56,10 @@ impl Seeded {
     pub(crate) fn files(&self, layout: Layout) -> Vec<File> {
         let product = self.generate(&self.paths, layout);
         let mut others = product.diagnostics.iter().filter(|found| {
-            !matches!(found.code.id, "CP1170" | "CP2021" | "CP2026" | "CP2901" | "CP2908")
+            !matches!(
+                found.code.id,
+                "CP1169" | "CP1170" | "CP2021" | "CP2026" | "CP2901" | "CP2908"
+            )
         });
         assert_eq!(others.next(), None);
         product.files

@@ -2,8 +2,9 @@
 
 use super::json;
 use counterpart_formats::ip_address::is_loopback;
-use reqwest::redirect::Policy;
-use reqwest::{Client, ClientBuilder, Response, Url};
+use reqwest::header::LOCATION;
+use reqwest::redirect::{Attempt, Policy};
+use reqwest::{Client, Response, Url};
 use serde_json::Value;
 use std::error::Error;
 use std::fmt;
@@ -18,6 +19,8 @@ const USER_AGENT: &str = concat!("counterpart/", env!("CARGO_PKG_VERSION"));
 const TIMEOUT: Duration = Duration::from_secs(10);
 /// Maximum size of a response, in bytes.
 const MAX_SIZE: usize = 1 << 20;
+/// Ends a loop of redirects between this machine and other hosts, each of which takes a new client.
+const MAX_CLIENTS: usize = 10;
 
 /// The hosts from which keys may come without TLS.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -55,10 +58,10 @@ impl fmt::Debug for KeysUrl {
 
 /// Returns the key set that the issuer publishes.
 pub async fn fetch_keys(issuer: &str) -> Result<Vec<u8>, String> {
-    let client = client_for(issuer, Client::builder)?;
+    let fetcher = Fetcher::starting_at(issuer, PlainHttp::Anywhere);
 
     let url = format!("{}/.well-known/openid-configuration", issuer.trim_end_matches('/'));
-    let configuration = get(&client, &url).await?;
+    let configuration = fetcher.get(&url).await?;
     let configuration =
         json::parse_object(&configuration).ok_or("the configuration is not a JSON object")?;
     let text = |name: &str| configuration.get(name).and_then(Value::as_str);
@@ -70,28 +73,12 @@ pub async fn fetch_keys(issuer: &str) -> Result<Vec<u8>, String> {
             if is_slash { "; set exactly this value, since a final slash counts" } else { "" };
         return Err(format!("the configuration is that of another issuer, {published:?}{hint}"));
     }
-    get(&client, text("jwks_uri").ok_or("the configuration has no `jwks_uri`")?).await
+    fetcher.get(text("jwks_uri").ok_or("the configuration has no `jwks_uri`")?).await
 }
 
 /// Returns the key set at this URL, without discovery.
 pub(crate) async fn fetch_key_set(url: &str, plain_http: PlainHttp) -> Result<Vec<u8>, String> {
-    let redirects = || {
-        Policy::custom(move |attempt| {
-            if plain_http.allows(attempt.url().as_str()) {
-                Policy::default().redirect(attempt)
-            } else {
-                attempt.error("the redirect leads to another host without TLS")
-            }
-        })
-    };
-    let is_local = Url::parse(url).is_ok_and(|url| url.host_str().is_some_and(is_loopback));
-    let builder = || {
-        // `Referer` would pass the query on to a redirect's target.
-        let builder = Client::builder().redirect(redirects()).referer(false);
-        // A proxy would take the request off this machine, possibly without TLS.
-        if is_local { builder.no_proxy() } else { builder }
-    };
-    get(&client_for(url, builder)?, url).await
+    Fetcher::starting_at(url, plain_http).get(url).await
 }
 
 /// Whether keys can be fetched from this URL without anybody changing them on the way.
@@ -99,22 +86,78 @@ pub fn is_trustworthy(url: &str) -> bool {
     PlainHttp::Loopback.allows(url)
 }
 
-/// Builds a client for this URL and the ones that it leads to.
-fn client_for(url: &str, builder: impl Fn() -> ClientBuilder) -> Result<Client, String> {
-    // Neither `jwks_uri` nor a redirect may lead from TLS to a connection without it.
-    let has_tls = Url::parse(url).is_ok_and(|url| url.scheme() == "https");
-    let builder = || builder().user_agent(USER_AGENT).timeout(TIMEOUT).https_only(has_tls);
-    let client = match builder().build() {
-        // Many container images have no root certificates, and plain HTTP doesn't need them.
-        Err(_) if !has_tls => builder().tls_certs_only([]).build(),
-        built => built,
-    };
-    client.map_err(with_causes)
+/// Fetches a URL and the ones that it leads to.
+#[derive(Clone, Copy)]
+struct Fetcher {
+    /// Neither `jwks_uri` nor a redirect may lead from TLS to a connection without it.
+    requires_tls: bool,
+    /// Where a redirect may lead.
+    plain_http: PlainHttp,
 }
 
-async fn get(client: &Client, url: &str) -> Result<Vec<u8>, String> {
-    let response = client.get(url).send().await.and_then(Response::error_for_status);
-    let mut response = response.map_err(with_causes)?;
+impl Fetcher {
+    fn starting_at(url: &str, plain_http: PlainHttp) -> Self {
+        let requires_tls = Url::parse(url).is_ok_and(|url| url.scheme() == "https");
+        Self { requires_tls, plain_http }
+    }
+
+    async fn get(self, url: &str) -> Result<Vec<u8>, String> {
+        let mut url = url.to_owned();
+        for _ in 0..MAX_CLIENTS {
+            let response = self.client_for(&url)?.get(&url).send().await;
+            let response = response.and_then(Response::error_for_status).map_err(with_causes)?;
+            match redirect_target(&response).filter(|to| self.plain_http.allows(to.as_str())) {
+                Some(target) => url = target.into(),
+                None => return read_body(response, &url).await,
+            }
+        }
+        Err("too many redirects".to_owned())
+    }
+
+    /// Builds a client that bypasses the proxy if the URL is local. A proxy would take the request
+    /// off this machine, possibly without TLS.
+    ///
+    /// That choice applies to a whole client, so it stops at a redirect that needs the other one.
+    fn client_for(self, url: &str) -> Result<Client, String> {
+        let is_direct = is_local(url);
+        let redirect = move |attempt: Attempt<'_>| {
+            if !self.plain_http.allows(attempt.url().as_str()) {
+                attempt.error("the redirect leads to another host without TLS")
+            } else if is_local(attempt.url().as_str()) == is_direct {
+                Policy::default().redirect(attempt)
+            } else {
+                attempt.stop()
+            }
+        };
+        let builder = || {
+            // `Referer` would pass the query on to a redirect's target.
+            let builder = Client::builder().redirect(Policy::custom(redirect)).referer(false);
+            let builder =
+                builder.user_agent(USER_AGENT).timeout(TIMEOUT).https_only(self.requires_tls);
+            if is_direct { builder.no_proxy() } else { builder }
+        };
+
+        let client = match builder().build() {
+            // Many container images have no root certificates, and plain HTTP doesn't need them.
+            Err(_) if !self.requires_tls => builder().tls_certs_only([]).build(),
+            built => built,
+        };
+        client.map_err(with_causes)
+    }
+}
+
+fn is_local(url: &str) -> bool {
+    Url::parse(url).is_ok_and(|url| url.host_str().is_some_and(is_loopback))
+}
+
+/// Returns the target of a redirect that a client has stopped at.
+fn redirect_target(response: &Response) -> Option<Url> {
+    let location =
+        response.headers().get(LOCATION).filter(|_| response.status().is_redirection())?;
+    response.url().join(location.to_str().ok()?).ok()
+}
+
+async fn read_body(mut response: Response, url: &str) -> Result<Vec<u8>, String> {
     let mut body = Vec::new();
     while let Some(chunk) = response.chunk().await.map_err(with_causes)? {
         body.extend_from_slice(&chunk);

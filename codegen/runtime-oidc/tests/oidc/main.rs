@@ -9,6 +9,7 @@ mod keycloak;
 mod keys;
 mod keys_url;
 mod local_issuer;
+mod proxy;
 mod two_issuers;
 
 use std::io::Write;

@@ -1,0 +1,68 @@
+//! Which of discovery's requests go through `HTTP_PROXY`.
+
+use std::process::Command;
+use std::sync::{Arc, Mutex};
+
+use axum::Router;
+use axum::extract::Request;
+use axum::http::header::HOST;
+use axum::response::Redirect;
+use counterpart_oidc::Oidc;
+use counterpart_test_support::wait::PATIENCE;
+use serde_json::json;
+use tokio::net::TcpListener;
+
+use crate::local_issuer::LocalIssuer;
+
+/// Passes an issuer's URL to the test's second process, which has the proxy in its environment.
+const ISSUER: &str = "PROXY_TEST_ISSUER";
+
+/// A host that only the proxy knows.
+const REMOTE: &str = "http://keys.invalid";
+
+#[tokio::test]
+async fn only_requests_to_other_hosts_use_the_proxy() {
+    if let Ok(issuer) = std::env::var(ISSUER) {
+        let starting = Oidc::builder(&issuer, "shop").start();
+        tokio::time::timeout(PATIENCE, starting).await.unwrap().unwrap();
+        return;
+    }
+
+    // The proxy answers for the remote host, with a redirect back to this machine.
+    let keys = LocalIssuer::start(Some(1)).await.keys_url();
+    let proxied = Arc::new(Mutex::new(Vec::new()));
+    let (log, target) = (proxied.clone(), keys.clone());
+    let proxy = serve(Router::new().fallback(async move |request: Request| {
+        log.lock().unwrap().push(request.uri().to_string());
+        Redirect::temporary(&target)
+    }))
+    .await;
+    let detour = serve(Router::new().fallback(Redirect::temporary(REMOTE))).await;
+
+    for (keys_url, expected) in [(keys, 0), (REMOTE.to_owned(), 1), (detour, 1)] {
+        let issuer = serve(Router::new().fallback(async move |request: Request| {
+            let issuer = format!("http://{}", request.headers()[HOST].to_str().unwrap());
+            json!({"issuer": issuer, "jwks_uri": keys_url}).to_string()
+        }))
+        .await;
+
+        let mut test = Command::new(std::env::current_exe().unwrap());
+        test.args(["--exact", "proxy::only_requests_to_other_hosts_use_the_proxy"]);
+        test.env(ISSUER, issuer).env("HTTP_PROXY", &proxy);
+        test.env_remove("NO_PROXY").env_remove("no_proxy");
+        let output = tokio::task::spawn_blocking(move || test.output()).await.unwrap().unwrap();
+
+        let printed = String::from_utf8(output.stdout).unwrap();
+        assert!(printed.contains(" 1 passed"), "{printed}");
+        let requests = std::mem::take(&mut *proxied.lock().unwrap());
+        assert_eq!(requests, vec![format!("{REMOTE}/"); expected]);
+    }
+}
+
+/// Returns the URL of a new server.
+async fn serve(router: Router) -> String {
+    let listener = TcpListener::bind("127.0.0.1:0").await.unwrap();
+    let url = format!("http://{}", listener.local_addr().unwrap());
+    tokio::spawn(axum::serve(listener, router).into_future());
+    url
+}

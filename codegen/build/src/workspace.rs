@@ -5,8 +5,8 @@ use std::fmt;
 use std::path::{Path, PathBuf};
 
 use crate::config::{
-    PinChange, SavedCrate, check_saved_runtimes, mixed_runtimes_warning, runtime_warning,
-    saved_crates, source_of_this_library,
+    PinChange, SavedCrate, check_saved_runtimes, credentials_warning, hide_credentials,
+    mixed_runtimes_warning, runtime_warning, saved_crates, source_of_this_library,
 };
 use crate::product::Product;
 use crate::write::{self, File};
@@ -73,6 +73,10 @@ pub fn generate_workspace(folder: impl AsRef<Path>) -> Result<GeneratedWorkspace
 
     workspace.notes.extend(changes.iter().map(|change| change.message(&generator)));
     workspace.warnings.extend(mixed_runtimes_warning(folder.as_ref(), &generator, &changes));
+    workspace.warnings.extend(credentials_warning(folder.as_ref(), &generator));
+    for message in workspace.notes.iter_mut().chain(&mut workspace.warnings) {
+        *message = hide_credentials(message);
+    }
     Ok(workspace)
 }
 
@@ -214,13 +218,13 @@ pub struct WorkspaceError(String);
 
 impl fmt::Display for WorkspaceError {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        f.write_str(&self.0)
+        f.write_str(&hide_credentials(&self.0))
     }
 }
 
 impl fmt::Debug for WorkspaceError {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        f.write_str(&self.0)
+        f.write_str(&hide_credentials(&self.0))
     }
 }
 

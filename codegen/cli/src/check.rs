@@ -47,11 +47,11 @@ fn inspect(source: &Source, check: &Check) -> Result<ExitStatus, String> {
     }
     report::print_findings(&generation, check.format, &|text| source.shown(text));
     if let Some(note) = note {
-        anstream::eprintln!("note: {note}");
+        eprintln!("note: {note}");
     }
     // This is no failure, since `check` was released without regard to these options.
     if let Some(refusal) = source.refusal_of_options() {
-        anstream::eprintln!("warning: `counterpart generate` will fail: {refusal}");
+        eprintln!("warning: `counterpart generate` will fail: {refusal}");
     }
     if check.format == Format::Text {
         report::print_notes(&generation);
@@ -64,7 +64,7 @@ fn inspect(source: &Source, check: &Check) -> Result<ExitStatus, String> {
         return Ok(ExitStatus::Failure);
     }
     if check.fail_on_warnings && !product.diagnostics.is_empty() {
-        anstream::eprintln!(
+        eprintln!(
             "error: `--fail-on-warnings` is set; fix the contract, or allow specific warnings \
              with `--accept CODE`"
         );

@@ -374,12 +374,7 @@ pub(crate) fn run(arguments: &Conform) -> Result<ExitStatus, String> {
     let plan = known
         .iter()
         .fold(plan, |plan, file| accepted::add_to_plan(plan, file, &contract.version.text));
-    anstream::eprintln!(
-        "testing {} against {} (seed {})",
-        client.base(),
-        escape(&title),
-        arguments.seed
-    );
+    eprintln!("testing {} against {} (seed {})", client.base(), escape(&title), arguments.seed);
     let interruption = interruption::listen()
         .map_err(|error| format!("failed to install the Ctrl-C handler: {error}"))?;
     let plan = plan.interrupt_on(interruption);
@@ -388,8 +383,8 @@ pub(crate) fn run(arguments: &Conform) -> Result<ExitStatus, String> {
     let stale =
         known.and_then(|file| accepted::stale_entries(&report, &file, &contract.version.text));
     let code = if arguments.format == Format::Accepted {
-        stale.iter().for_each(|check| anstream::eprintln!("warning: {}", check.message));
-        anstream::eprint!("{}", report.remarks());
+        stale.iter().for_each(|check| eprintln!("warning: {}", check.message));
+        eprint!("{}", report.remarks());
         anstream::print!("{}", accepted::entries(&report));
         u8::from(report.count(Outcome::Fail) > 0)
     } else {
@@ -397,13 +392,13 @@ pub(crate) fn run(arguments: &Conform) -> Result<ExitStatus, String> {
         report.finish(&title)
     };
     if let Some(name) = missing_parameter(&report, contract, &selection).map(escape) {
-        anstream::eprintln!(
+        eprintln!(
             "if the base path is correct, an existing `{name}` is needed: pass `--value \
              {name}=VALUE`, or also select the operation that lists them"
         );
     }
     if plan.omits_writes(contract) {
-        anstream::eprintln!("pass `--all` to also call operations that may modify data");
+        eprintln!("pass `--all` to also call operations that may modify data");
     }
     if let Some((overlay, path)) = overlay.zip(output) {
         write_overlay(&overlay, path)?;
@@ -464,10 +459,10 @@ fn open_overlay(
 fn write_overlay(overlay: &Overlay, path: &Path) -> Result<(), String> {
     let written = overlay.write()?;
     for omission in &written.omissions {
-        anstream::eprintln!("warning: not added to the overlay: {}", escape(omission));
+        eprintln!("warning: not added to the overlay: {}", escape(omission));
     }
     let actions = counted(written.actions, "action", "actions");
-    anstream::eprintln!("wrote {actions} to {}", path.display());
+    eprintln!("wrote {actions} to {}", path.display());
     Ok(())
 }
 
@@ -478,9 +473,7 @@ fn options(arguments: &Conform, document: &Document) -> Result<Options, String> 
         "invalid `--value`: expected `NAME=VALUE`, such as `petId=7`",
     )?;
     for (name, _) in values.iter().filter(|(name, _)| !is_declared(&document.contract, name)) {
-        anstream::eprintln!(
-            "warning: `--value` has no effect: no parameter or property is named `{name}`"
-        );
+        eprintln!("warning: `--value` has no effect: no parameter or property is named `{name}`");
     }
     Ok(Options {
         calls: if arguments.all { Calls::All } else { Calls::Reading },

@@ -86,7 +86,7 @@ pub(crate) fn run(arguments: &Coverage) -> Result<ExitStatus, String> {
         Format::Json => anstream::println!("{:#}", to_json(&report)),
     }
     for note in &report.notes {
-        anstream::eprintln!("note: {}", counterpart_diagnostic::render::escape(note));
+        eprintln!("note: {}", counterpart_diagnostic::render::escape(note));
     }
     Ok(if report.is_complete() { ExitStatus::Success } else { ExitStatus::Failure })
 }

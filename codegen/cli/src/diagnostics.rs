@@ -26,7 +26,8 @@ pub(crate) fn print_diagnostics(
     format: Format,
 ) {
     match format {
-        // `anstream` removes the colours if the output is no terminal.
+        // `anstream` removes the colours if the output is no terminal. Unlike our `eprint!`, it
+        // leaves the excerpts of a contract as they are, so that their underlines fit.
         Format::Text => {
             anstream::eprint!("{}", shown(&render::text(diagnostics, sources, Style::Coloured)));
         }

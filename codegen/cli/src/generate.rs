@@ -16,7 +16,7 @@ use crate::{handlers, installation, project, report, shell};
 pub(crate) fn run(arguments: &Generate) -> Result<ExitStatus, String> {
     let status = generate_selected(arguments)?;
     let folder = arguments.options.output.as_deref().unwrap_or(Path::new("."));
-    installation::warn_of_mixed_runtimes(folder);
+    installation::warn_of_runtime_pins(folder);
     Ok(status)
 }
 
@@ -46,7 +46,7 @@ fn generate_selected(arguments: &Generate) -> Result<ExitStatus, String> {
     let target = Target::new(&arguments.options)?;
     let is_earlier = !target.config.is_present() && target.config.has_own_client();
     generate_crate(&target, arguments, &mut Surveys::default(), &|| {
-        anstream::eprintln!(
+        eprintln!(
             "use it in your crate with `cargo add --path {}`",
             shell::quoted(&target.folder.to_string_lossy())
         );
@@ -59,7 +59,7 @@ fn generate_selected(arguments: &Generate) -> Result<ExitStatus, String> {
 /// Tells those who create a crate with an earlier interface how to get the present one.
 pub(crate) fn note_earlier_interface(format: Format) {
     if format == Format::Text {
-        anstream::eprintln!(
+        eprintln!(
             "note: this crate uses an earlier interface; `counterpart init` creates crates with \
              the current one"
         );
@@ -98,12 +98,12 @@ pub(crate) fn generate_crate(
     }
     let is_current = update(target, &generation, arguments)
         .map_err(|error| format!("`{}`: {error}", target.folder.display()))?;
-    anstream::eprint!("{changes}{unpublished}");
+    eprint!("{changes}{unpublished}");
     for note in moved_schema.iter().chain(&merge_change) {
-        anstream::eprintln!("note: {}", counterpart_diagnostic::render::escape(note));
+        eprintln!("note: {}", counterpart_diagnostic::render::escape(note));
     }
     if let Some(change) = pin_change {
-        anstream::eprintln!("note: {}", change.message(&installation::generator()));
+        eprintln!("note: {}", change.message(&installation::generator()));
     }
     if target.is_new && !arguments.check && !arguments.dry_run {
         after_creation();
@@ -141,12 +141,8 @@ fn update(target: &Target, generation: &Generation, arguments: &Generate) -> std
     }
     let done = write::write(&target.folder, &files)?;
     let written = report::counted(done.written.len(), "file", "files");
-    anstream::eprintln!(
-        "`{}`: {written} written, {} unchanged",
-        target.folder.display(),
-        done.unchanged
-    );
-    done.removed.iter().for_each(|path| anstream::eprintln!("removed {}", path.display()));
+    eprintln!("`{}`: {written} written, {} unchanged", target.folder.display(), done.unchanged);
+    done.removed.iter().for_each(|path| eprintln!("removed {}", path.display()));
     Ok(true)
 }
 
@@ -154,13 +150,13 @@ fn update(target: &Target, generation: &Generation, arguments: &Generate) -> std
 fn compare(folder: &Path, files: &[File]) -> std::io::Result<bool> {
     let mut difference = write::compare(folder, files)?;
     difference.foreign.clear();
-    difference.lines().for_each(|(kind, path)| anstream::eprintln!("{kind} {}", path.display()));
+    difference.lines().for_each(|(kind, path)| eprintln!("{kind} {}", path.display()));
     if difference.is_empty() {
-        anstream::eprintln!("`{}` is up to date", folder.display());
+        eprintln!("`{}` is up to date", folder.display());
     } else if let Err(refusal) = write::check_replaceable(folder, files) {
-        anstream::eprintln!("{refusal}");
+        eprintln!("{refusal}");
     } else {
-        anstream::eprintln!("run `{}` to update it", writing_command(std::env::args_os().skip(1)));
+        eprintln!("run `{}` to update it", writing_command(std::env::args_os().skip(1)));
     }
     Ok(difference.is_empty())
 }

@@ -3,7 +3,10 @@
 use std::path::Path;
 use std::sync::Once;
 
-use counterpart_build::config::{RuntimeSource, is_runtime, mixed_runtimes_warning, relative};
+use counterpart_build::config::{
+    RuntimeSource, credentials_warning, is_runtime, is_source_of_generator, mixed_runtimes_warning,
+    relative,
+};
 use url::Url;
 
 /// The methods of [`RuntimeSource`] that only the command needs.
@@ -32,6 +35,11 @@ impl Installation for RuntimeSource {
         match self {
             // A later release may lay out the code differently, which fails `generate --check`.
             Self::Version(_) => Self::of_this_version().install_command(folder),
+            // Only the CLI's own commit is known to have the profile. A branch, another commit or
+            // a fork may not.
+            Self::Git { .. } if is_source_of_generator(self, &generator()) => {
+                Ok(self.install_command(folder)? + " --profile quick")
+            }
             _ => self.install_command(folder),
         }
     }
@@ -70,11 +78,13 @@ pub(crate) fn generator() -> RuntimeSource {
     known_source().unwrap_or_else(RuntimeSource::of_this_version)
 }
 
-/// Warns if the workspace around `folder` has several runtime sources. Call it once all crates are
-/// written, because the pins disagree while a run is moving them.
-pub(crate) fn warn_of_mixed_runtimes(folder: &Path) {
-    if let Some(warning) = mixed_runtimes_warning(folder, &generator(), &[]) {
-        anstream::eprintln!("warning: {warning}");
+/// Warns if the workspace around `folder` has several runtime sources, or one with credentials.
+/// Call it once all files are written, because the pins disagree while a run is moving them.
+pub(crate) fn warn_of_runtime_pins(folder: &Path) {
+    let generator = generator();
+    let mixed = mixed_runtimes_warning(folder, &generator, &[]);
+    for warning in mixed.into_iter().chain(credentials_warning(folder, &generator)) {
+        eprintln!("warning: {warning}");
     }
 }
 
@@ -88,7 +98,7 @@ pub(crate) fn warn_unless_published() {
         None => "this CLI's installation source is unknown",
     };
     WARNING.call_once(|| {
-        anstream::eprintln!(
+        eprintln!(
             "warning: the crate depends on runtime version {}, which may not be on crates.io: \
              {reason}\n  \
              help: set `runtime = \"URL#COMMIT\"` or `runtime = \"DIR\"` in the crate's \

@@ -17,6 +17,10 @@
 //! errors that no test provokes, and `explain` describes a diagnostic.
 //! Build scripts use the crate `counterpart-build` instead.
 
+// It comes first, so that its macros apply to all other modules.
+#[macro_use]
+mod stderr;
+
 mod annotation;
 mod arguments;
 mod changes;
@@ -65,7 +69,15 @@ static ALLOCATOR: mimalloc::MiMalloc = mimalloc::MiMalloc;
 const USAGE: u8 = 2;
 
 fn main() -> ExitCode {
-    let arguments = Arguments::parse();
+    let arguments = match Arguments::try_parse() {
+        Ok(arguments) => arguments,
+        // The error can quote a runtime's URL, so clap mustn't print it.
+        Err(error) if error.use_stderr() => {
+            eprint!("{}", error.render().ansi());
+            return USAGE.into();
+        }
+        Err(help) => help.exit(),
+    };
     arguments.color.apply();
     let result = match &arguments.command {
         Command::Init(init) => init::run(init),
@@ -92,7 +104,7 @@ fn main() -> ExitCode {
         Ok(ExitStatus::Success) => ExitCode::SUCCESS,
         Ok(ExitStatus::Failure) => ExitCode::FAILURE,
         Err(message) => {
-            anstream::eprintln!("error: {message}");
+            eprintln!("error: {message}");
             USAGE.into()
         }
     }

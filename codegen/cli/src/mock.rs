@@ -117,11 +117,11 @@ pub(crate) fn run(arguments: &Mock) -> Result<ExitStatus, String> {
         address.to_string()
     };
     let summary = source.shown(&mock.to_string());
-    anstream::eprintln!("{summary}\ndocumentation at http://{host}{}", mock.docs_path());
+    eprintln!("{summary}\ndocumentation at http://{host}{}", mock.docs_path());
     anstream::println!("listening on http://{address}");
     let server = Server::new(mock).with_origins(arguments.allow_origin.clone());
     server
-        .on_event(|event| anstream::eprintln!("{event}"))
+        .on_event(|event| eprintln!("{event}"))
         .run(listener)
         .map_err(|error| error.to_string())?;
     Ok(ExitStatus::Success)

@@ -16,19 +16,19 @@ impl Target {
         surveys: &mut Surveys,
         format: Format,
     ) {
-        generation.publishing_notes().iter().for_each(|note| anstream::eprintln!("note: {note}"));
+        generation.publishing_notes().iter().for_each(|note| eprintln!("note: {note}"));
         report::print_notes(generation);
         // Finding the dependents reads the whole workspace, so only do it when necessary.
         if generation.root_attributes().recursion_limit.is_some()
             && let Some(note) =
                 generation.recursion_limit_note(&surveys.dependent_folders(&self.folder))
         {
-            anstream::eprintln!("note: {note}");
+            eprintln!("note: {note}");
         }
 
         let generator = installation::known_source().unwrap_or_else(RuntimeSource::of_this_version);
         if let Some(warning) = config::runtime_warning(&self.build, &self.folder, &generator) {
-            anstream::eprintln!("warning: {warning}");
+            eprintln!("warning: {warning}");
         }
         if !self.has_short_output(format) {
             report::print_losses(generation.product());

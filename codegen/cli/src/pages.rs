@@ -14,9 +14,9 @@ pub(crate) fn print_suggestions(suggestions: &[PageSuggestion]) {
         "check these rules against the API's documentation and append them to `{}`",
         config::FILE
     );
-    anstream::eprintln!("note: {subject} paginated; to enable pagination in the client, {advice}:");
-    suggestions.iter().for_each(|suggestion| anstream::eprint!("\n{}", table(suggestion)));
-    anstream::eprintln!();
+    eprintln!("note: {subject} paginated; to enable pagination in the client, {advice}:");
+    suggestions.iter().for_each(|suggestion| eprint!("\n{}", table(suggestion)));
+    eprintln!();
 }
 
 /// The rules as comments for the end of a `counterpart.toml`.

@@ -65,12 +65,12 @@ pub(crate) fn for_each_crate(
     let mut has_wrong_usage = false;
     for saved in crates {
         let shown = format!("`{}`", saved.folder.display());
-        anstream::eprintln!("{activity} {shown}");
+        eprintln!("{activity} {shown}");
         match run(saved) {
             Ok(ExitStatus::Success) => {}
             Ok(ExitStatus::Failure) => failed.push(shown),
             Err(message) => {
-                anstream::eprintln!("error: {message}");
+                eprintln!("error: {message}");
                 failed.push(shown);
                 has_wrong_usage = true;
             }
@@ -84,7 +84,7 @@ pub(crate) fn for_each_crate(
     if has_wrong_usage {
         return Err(summary);
     }
-    anstream::eprintln!("error: {summary}");
+    eprintln!("error: {summary}");
     Ok(ExitStatus::Failure)
 }
 
@@ -169,8 +169,13 @@ pub(crate) fn is_usable_name(package: &str) -> bool {
 /// Returns true if a workspace around the folder lists it. A workspace of its own would then break
 /// that one.
 pub(crate) fn is_member_of_workspace(folder: &Path) -> bool {
+    workspace_of_member(folder).is_some()
+}
+
+/// The root of the nearest workspace that lists the folder, which need not exist.
+pub(crate) fn workspace_of_member(folder: &Path) -> Option<PathBuf> {
     let folder = normalized(folder);
-    folder.ancestors().skip(1).any(|root| {
+    let root = folder.ancestors().skip(1).find(|root| {
         let manifest = std::fs::read_to_string(root.join("Cargo.toml")).unwrap_or_default();
         let manifest: toml::Table = manifest.parse().unwrap_or_default();
         let listed = |key: &str| {
@@ -183,7 +188,8 @@ pub(crate) fn is_member_of_workspace(folder: &Path) -> bool {
         };
         listed("members").any(|pattern| is_match(&names(&pattern), &names(&folder)))
             && !listed("exclude").any(|excluded| folder.starts_with(excluded))
-    })
+    });
+    root.map(Path::to_owned)
 }
 
 /// The absolute path without `..`. The folder need not exist.

@@ -34,16 +34,16 @@ pub(crate) fn run(arguments: &Publish) -> Result<ExitStatus, String> {
     report::print(&generation, arguments.format);
     match publication {
         Publication::New(path) if is_replacing => {
-            anstream::eprintln!("replaced {}", path.display());
+            eprintln!("replaced {}", path.display());
         }
         Publication::New(path) => {
-            anstream::eprintln!("published as {}", path.display());
+            eprintln!("published as {}", path.display());
             if generation.published_versions().is_empty() && asks_for_version(&generation) {
                 explain_first_version(&generation);
             }
         }
         Publication::Unchanged(path) => {
-            anstream::eprintln!("already published as {}", path.display());
+            eprintln!("already published as {}", path.display());
         }
         Publication::Rejected => {
             // Advice about versions wouldn't help with a snapshot that can't be read.
@@ -51,16 +51,16 @@ pub(crate) fn run(arguments: &Publish) -> Result<ExitStatus, String> {
             let is_damaged =
                 diagnostics.any(|found| found.code == codes::evolution::PUBLISHED_BROKEN);
             if !is_allowed && !is_damaged {
-                anstream::eprintln!(
+                eprintln!(
                     "error: `--replace` only works if the contract has a single snapshot, and it \
                      has the current version\n  \
                      help: publish a new version without `--replace`"
                 );
                 if let Some(help) = generation.single_snapshot_help() {
-                    anstream::eprintln!("  help: {help}");
+                    eprintln!("  help: {help}");
                 }
             }
-            anstream::eprintln!("nothing was published");
+            eprintln!("nothing was published");
             return Ok(ExitStatus::Failure);
         }
     }
@@ -80,7 +80,7 @@ fn asks_for_version(generation: &Generation) -> bool {
 /// Lists the lines to add after the first version: from then on, generated code asks for a version.
 fn explain_first_version(generation: &Generation) {
     let version = generation.version().map_or("", |version| version.rust.as_str());
-    anstream::eprintln!(
+    eprintln!(
         "\nThis is the first published version. Run `counterpart generate`, then declare the \
          version in your code:\n  \
          in each trait implementation  type Implements = version::{version};\n  \

@@ -59,16 +59,13 @@ fn print_history(generation: &Generation, format: Format) {
 /// Prints the names of the missing operations, and the counts.
 pub(crate) fn print_summary(generation: &Generation) {
     if let Some(missing) = render::missing_operations(&generation.product().diagnostics) {
-        anstream::eprintln!("{missing}");
+        eprintln!("{missing}");
     }
-    anstream::eprintln!("{}", summary(generation));
+    eprintln!("{}", summary(generation));
 }
 
 pub(crate) fn print_notes(generation: &Generation) {
-    generation
-        .notes()
-        .iter()
-        .for_each(|note| anstream::eprintln!("note: {}", render::escape(note)));
+    generation.notes().iter().for_each(|note| eprintln!("note: {}", render::escape(note)));
 }
 
 /// Prints how many types and checks of the contract the generated code lacks, if any.
@@ -83,7 +80,7 @@ pub(crate) fn print_losses(product: &Product) {
         // The user may have accepted all of them.
         let places =
             if product.diagnostics.is_empty() { "" } else { "; see the diagnostics for details" };
-        anstream::eprintln!("note: {}{places}", parts.join(", and "));
+        eprintln!("note: {}{places}", parts.join(", and "));
     }
 }
 
@@ -121,7 +118,7 @@ pub(crate) fn print_failure(product: &Product) {
     let is_in_root = |fault: &Diagnostic| fault.labels.first().map(|at| at.span.source) == root;
     let overlay =
         if product.faults().any(is_in_root) { ", or patch it with an overlay" } else { "" };
-    anstream::eprintln!(
+    eprintln!(
         "error: failed to resolve {references} ({}); fix the document{overlay}",
         codes.join(", ")
     );
@@ -129,7 +126,7 @@ pub(crate) fn print_failure(product: &Product) {
 
 fn print_changes(found: &Changes, format: Format) {
     match format {
-        Format::Text => anstream::eprint!("{}", changes(found)),
+        Format::Text => eprint!("{}", changes(found)),
         Format::Json => found.notes.iter().for_each(|note| {
             anstream::println!(
                 "{}",
@@ -154,15 +151,15 @@ fn print_verdict(verdict: &Verdict, product: &Product, format: Format) {
             };
             let notes: Vec<String> = findings.changes.iter().map(note).collect();
             if !notes.is_empty() || !findings.has_changed_gaps {
-                anstream::eprint!("{}", changes(&Changes { since, notes }));
+                eprint!("{}", changes(&Changes { since, notes }));
             }
             if !findings.gaps.is_empty() {
-                anstream::eprintln!(
+                eprintln!(
                     "parts that were not compared: {}; run `counterpart diff` to list them",
                     findings.gaps.len()
                 );
             }
-            anstream::eprintln!("{}", render::escape(&verdict.step.to_string()));
+            eprintln!("{}", render::escape(&verdict.step.to_string()));
         }
         Format::Json => findings.changes.iter().for_each(|finding| {
             let mut line = diff::json::change(finding);

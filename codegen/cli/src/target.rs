@@ -110,12 +110,12 @@ impl Target {
         }
 
         if product.diagnostics.iter().any(|found| found.code == codes::load::NO_VERSION) {
-            anstream::eprintln!(
+            eprintln!(
                 "note: if the file only contains schemas, pass `--only types` to generate a \
                  types-only crate"
             );
         }
-        anstream::eprintln!("nothing was written");
+        eprintln!("nothing was written");
         Ok(None)
     }
 }
@@ -180,13 +180,13 @@ fn note_unsaved_options(arguments: &CrateOptions, chosen: &Config, saved: &Confi
         ("dependency", "dependencies", chosen.dependencies != saved.dependencies),
     ];
     for (flag, key, _) in differences.iter().filter(|(.., differs)| *differs) {
-        anstream::eprintln!(
+        eprintln!(
             "note: `--{flag}` applies to this run only; to keep it, set `{key}` in `{}`",
             config::FILE
         );
     }
     if !arguments.input.documents.is_empty() && chosen.document != saved.document {
-        anstream::eprintln!(
+        eprintln!(
             "note: these inputs apply to this run only; to keep them, set `document` in `{}`",
             config::FILE
         );

@@ -7,6 +7,7 @@ use std::path::Path;
 use counterpart_diagnostic::{Diagnostic, Diagnostics, Sources, Span, codes};
 
 use crate::document::errors;
+use crate::runtime_pin::{hide_credentials, mask_credentials};
 
 /// The reason why a file of options cannot be read.
 #[derive(Debug)]
@@ -25,9 +26,11 @@ impl Unreadable {
     /// `place` has the bytes of the mistake in `text`.
     pub(super) fn content(path: &Path, text: &str, message: &str, place: Range<usize>) -> Self {
         let mut sources = Sources::default();
-        let source = sources.add(path.display().to_string(), text);
+        // An excerpt can begin or end inside a URL, where a token would no longer be recognized.
+        let source = sources.add(path.display().to_string(), mask_credentials(text));
         let span = Span { end: Span::at(source, place.end).end, ..Span::at(source, place.start) };
-        Self::new(Diagnostic::error(codes::load::FILE, message.trim_end()).at(span, ""), sources)
+        let message = hide_credentials(message.trim_end());
+        Self::new(Diagnostic::error(codes::load::FILE, message).at(span, ""), sources)
     }
 
     fn new(diagnostic: Diagnostic, sources: Sources) -> Self {

@@ -189,7 +189,7 @@ pub(super) fn regeneration_step(folder: &Path, source: &RuntimeSource) -> String
 }
 
 /// Returns true if `source` is known to hold the generator's own runtime.
-pub(super) fn is_source_of_generator(source: &RuntimeSource, generator: &RuntimeSource) -> bool {
+pub fn is_source_of_generator(source: &RuntimeSource, generator: &RuntimeSource) -> bool {
     match source {
         RuntimeSource::Version(requirement) => named_release(requirement) == OWN_VERSION,
         RuntimeSource::Git { revision, .. } => {

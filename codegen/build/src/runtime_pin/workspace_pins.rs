@@ -165,12 +165,12 @@ fn suggested_sources(pins: &[Pin]) -> Vec<RuntimeSource> {
 
 /// A dependency that brings in the runtime. Paths are relative to the current directory.
 #[derive(Debug)]
-struct Pin {
+pub(super) struct Pin {
     folder: PathBuf,
     /// The dependency's name, which differs from `package` if it's renamed.
     key: String,
     package: String,
-    source: RuntimeSource,
+    pub(super) source: RuntimeSource,
     origin: Origin,
 }
 
@@ -297,7 +297,7 @@ fn steps<'p>(
 }
 
 /// The pins in the workspace around a directory, except those that a `[patch]` overrides.
-fn workspace_pins(folder: &Path) -> Option<Vec<Pin>> {
+pub(super) fn workspace_pins(folder: &Path) -> Option<Vec<Pin>> {
     let workspace = Workspace::around(folder).ok()?;
     let root = read_toml(&workspace.root.join(MANIFEST))?;
     let excluded = root.get("workspace").and_then(|table| table.get("exclude")?.as_array());

@@ -29,7 +29,7 @@ pub(super) fn listen() -> io::Result<Arc<AtomicBool>> {
         runtime.spawn(async move {
             while terminations.recv().await.is_some() {
                 if !shared.swap(true, Ordering::Relaxed) {
-                    anstream::eprintln!("\ncleaning up after SIGTERM");
+                    eprintln!("\ncleaning up after SIGTERM");
                 }
             }
         });
@@ -40,12 +40,10 @@ pub(super) fn listen() -> io::Result<Arc<AtomicBool>> {
     std::thread::Builder::new().spawn(move || {
         while runtime.block_on(signals.recv()).is_some() {
             if shared.swap(true, Ordering::Relaxed) {
-                anstream::eprintln!(
-                    "\naborted without a report; test data may have been left behind"
-                );
+                eprintln!("\naborted without a report; test data may have been left behind");
                 std::process::exit(ABORTED);
             }
-            anstream::eprintln!("\ncleaning up; press Ctrl-C again to exit immediately");
+            eprintln!("\ncleaning up; press Ctrl-C again to exit immediately");
         }
     })?;
     Ok(flag)

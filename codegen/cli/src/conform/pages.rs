@@ -44,7 +44,7 @@ pub(super) fn run(
     remote::install_tls_provider();
     let client = Client::new(&arguments.url, headers, Duration::from_secs(arguments.timeout))?;
     let title = format!("{} {}", document.contract.title, document.contract.version.text);
-    anstream::eprintln!("checking pagination for {} at {}", escape(&title), client.base());
+    eprintln!("checking pagination for {} at {}", escape(&title), client.base());
 
     let mut report = Report::new(arguments.format.into());
     check.check_server(&client, &document, &mut report).map_err(|error| error.to_string())?;

@@ -31,7 +31,7 @@ pub(super) fn select_operations(
     if arguments.all && !source.omitted_overlays.is_empty() {
         let withheld = selection.withhold_removed_writes(tested.0, other.0);
         if !withheld.is_empty() {
-            anstream::eprintln!(
+            eprintln!(
                 "note: not calling `{}` (removed by the overlays); to call every operation, pass \
                  `--overlay` with a file that has no actions",
                 escape(&withheld.join("`, `"))
@@ -60,7 +60,7 @@ fn other_view(arguments: &Conform, source: &Source) -> Result<Option<(Document, 
         }
         Err(_) => {
             let stage = if omitted.is_empty() { "after" } else { "before" };
-            anstream::eprintln!(
+            eprintln!(
                 "warning: the document is only valid {stage} its overlays are applied, so \
                  `--only` and `--skip` only match names and tags from that version"
             );
@@ -103,7 +103,7 @@ fn skip_patterns(
     let (topics, patterns): (Vec<String>, Vec<String>) =
         values.iter().cloned().partition(|name| name.parse::<Topic>().is_ok());
     for topic in topics.iter().filter(|topic| is_known(&format!("tag:{topic}"))) {
-        anstream::eprintln!(
+        eprintln!(
             "warning: `--skip {topic}` disables a check; to skip operations with that tag, use \
              `--skip tag:{topic}`"
         );

@@ -124,7 +124,7 @@ impl<'a> Findings<'a> {
             finding.example = found.map(|found| Example { found, language: diff.language });
         }
         if search.is_exhausted() {
-            anstream::eprintln!(
+            eprintln!(
                 "note: some changes have no example because the search limit was reached; this \
                  doesn't affect the verdicts"
             );

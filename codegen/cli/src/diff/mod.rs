@@ -190,7 +190,7 @@ pub(crate) fn run(arguments: &Diff) -> Result<ExitStatus, String> {
         warn_about_unmatched_conditions(accepted, &verdict.report);
         if accepted.exemptions.iter().any(|exemption| exemption.needs_sunset) {
             for sunset in findings.unreadable_sunsets().into_iter().map(render::escape) {
-                anstream::eprintln!(
+                eprintln!(
                     "warning: ignoring `x-sunset: {sunset}`: expected a date such as 2030-01-31"
                 );
             }
@@ -231,7 +231,7 @@ fn versions(arguments: &Diff) -> Result<Versions, String> {
 fn warn_about_unmatched_conditions(accepted: &Accepted, report: &Report) {
     for exemption in &accepted.exemptions {
         for condition in exemption.unmatched_conditions(report) {
-            anstream::eprintln!(
+            eprintln!(
                 "warning: {}:{}: `{}` matches nothing in either version; use a single full name, \
                  or `*` as a wildcard",
                 accepted.file,

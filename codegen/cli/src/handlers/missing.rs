@@ -34,7 +34,7 @@ pub(crate) fn note_missing(target: &Target, generation: &Generation, surveys: &m
     let Some(users) = User::all(target, generation, surveys) else { return };
     let gaps = gaps(&users);
     if !gaps.is_empty() {
-        anstream::eprintln!(
+        eprintln!(
             "note: your code is missing {}\n  \
              help: run `counterpart generate --handlers` to add stubs",
             names(gaps.iter())
@@ -50,7 +50,7 @@ pub(crate) fn add_missing(
 ) -> Result<(), String> {
     let Some(users) = User::all(target, generation, surveys) else { return Ok(()) };
     for path in users.iter().flat_map(|user| &user.broken) {
-        anstream::eprintln!("warning: skipping `{}` because it isn't valid Rust", shown(path));
+        eprintln!("warning: skipping `{}` because it isn't valid Rust", shown(path));
     }
     if users.iter().all(|user| user.found.is_empty() && user.broken.is_empty()) {
         let name = || library_name(target.config.name.as_deref().unwrap_or("api"));
@@ -62,7 +62,7 @@ pub(crate) fn add_missing(
 
     let gaps = gaps(&users);
     if gaps.is_empty() {
-        anstream::eprintln!("no handlers are missing");
+        eprintln!("no handlers are missing");
     }
     let mut edits = Edits::default();
     let mut messages = Vec::new();
@@ -73,13 +73,13 @@ pub(crate) fn add_missing(
         {
             messages.push(format!("added {names} to `{}`", shown(&path)));
         } else {
-            anstream::eprintln!("add {names} to `{}`:", shown(&gap.next_to.file));
+            eprintln!("add {names} to `{}`:", shown(&gap.next_to.file));
             anstream::println!("{}", patterns::explained(&gap.code(), ""));
         }
     }
     edits.0.keys().filter_map(|file| file.parent()).for_each(|folder| surveys.add_folder(folder));
     edits.changes().apply()?;
-    messages.iter().for_each(|message| anstream::eprintln!("{message}"));
+    messages.iter().for_each(|message| eprintln!("{message}"));
     Ok(())
 }
 
@@ -90,10 +90,7 @@ fn print_all(api: &Api<'_>) {
     let declaration = format!("#[derive(Clone)]\npub struct {APP};");
     let code = code.replacen(&format!("use crate::{APP};"), &declaration, 1);
     if !code.is_empty() {
-        anstream::eprintln!(
-            "your code has no handlers for `{}` yet; start with these stubs:",
-            api.name
-        );
+        eprintln!("your code has no handlers for `{}` yet; start with these stubs:", api.name);
         anstream::print!("{}", insert::formatted(&code, Path::new(".")));
     }
 }

@@ -2,7 +2,7 @@
 
 use std::path::Path;
 
-use counterpart_build::config::{relative, shell_word};
+use counterpart_build::config::{hide_credentials, relative, shell_word};
 use counterpart_build::{Generation, Runtime};
 use counterpart_model::SchemeKind;
 use counterpart_model::runtime::Capability;
@@ -18,7 +18,7 @@ pub(super) fn advice(generation: &Generation, api_folder: &Path, package: &Path)
 
     let command = source(generation, api_folder, package).map_or_else(
         || "take it from the same source as the `counterpart` crate".to_owned(),
-        |source| format!("cargo add counterpart-oidc{source}"),
+        |source| format!("cargo add counterpart-oidc{}", hide_credentials(&source)),
     );
     Some(format!(
         "// To verify JWTs from an OpenID Connect issuer, add the `counterpart-oidc` crate:\n\

@@ -3,7 +3,6 @@
 
 use std::collections::BTreeSet;
 
-use anstream::eprintln;
 use counterpart_build::Generation;
 use counterpart_build::config::{self, Side};
 use counterpart_diagnostic::render::escape;

@@ -107,27 +107,27 @@ pub(crate) fn run(arguments: &Init) -> Result<ExitStatus, String> {
 
     if arguments.dry_run {
         changes.check()?;
-        changes.list().for_each(|(verb, path)| anstream::eprintln!("{verb} {}", path.display()));
+        changes.list().for_each(|(verb, path)| eprintln!("{verb} {}", path.display()));
         return Ok(ExitStatus::Success);
     }
     changes.apply()?;
 
-    import_notes.iter().for_each(|note| anstream::eprintln!("{note}"));
+    import_notes.iter().for_each(|note| eprintln!("{note}"));
     target.print_notes(&generation, &mut Surveys::default(), arguments.format);
-    installation::warn_of_mixed_runtimes(&target.folder);
+    installation::warn_of_runtime_pins(&target.folder);
     if let Project::New(_) = place.project {
         service::format(Path::new("."));
-        service::warn_of_local_runtime(options.runtime.as_ref());
+        service::report_runtime_access(options.runtime.as_ref());
         warn_of_misplaced_workflow();
     }
     if let Some(note) = generation.unused_codes().filter(|_| target.config.has_own_client()) {
-        anstream::eprintln!("note: {}", escape(&note));
+        eprintln!("note: {}", escape(&note));
     }
     server_gaps::print(&target, &generation)?;
     client_advice::print(&target, &generation);
     note_size(&target, &generation);
     note_pages(&target, &generation);
-    anstream::eprintln!("{outcome}");
+    eprintln!("{outcome}");
     Ok(ExitStatus::Success)
 }
 
@@ -173,7 +173,7 @@ fn warn_of_misplaced_workflow() {
         && root != here
         && exists(Path::new(WORKFLOW))
     {
-        anstream::eprintln!(
+        eprintln!(
             "warning: GitHub won't run `{WORKFLOW}` because it isn't at the repository root\n  \
              help: move it to `{}` and set its `defaults.run.working-directory` to `{}`",
             root.join(".github/workflows").display(),
@@ -187,7 +187,7 @@ fn note_size(target: &Target, generation: &Generation) {
     let Some(contract) = &generation.product().contract else { return };
     let is_whole = target.config.tag.0.is_empty() && target.config.operation.0.is_empty();
     if is_whole && contract.operations.len() >= MANY_OPERATIONS {
-        anstream::eprintln!(
+        eprintln!(
             "note: this many operations will be slow to compile; select the ones you need with \
              the `tag` or `operation` key in `{}`",
             target.folder.join(config::FILE).display()
@@ -197,7 +197,7 @@ fn note_size(target: &Target, generation: &Generation) {
 
 fn note_pages(target: &Target, generation: &Generation) {
     if !generation.page_suggestions().is_empty() {
-        anstream::eprintln!(
+        eprintln!(
             "note: some operations look paginated; see the commented-out pagination rules in `{}`",
             target.folder.join(config::FILE).display()
         );

@@ -4,7 +4,6 @@
 use std::collections::BTreeMap;
 use std::path::{Path, PathBuf};
 
-use anstream::eprintln;
 use counterpart_build::config::{self, Paths};
 use counterpart_build::{Generation, Product};
 use counterpart_check::lint;

@@ -63,13 +63,13 @@ pub(crate) struct New {
 pub(crate) fn run(arguments: &New) -> Result<ExitStatus, String> {
     let Some(template) = arguments.template else { return create_service(arguments) };
     if let Some(warning) = platform_warning(std::env::consts::FAMILY) {
-        anstream::eprintln!("warning: {warning}");
+        eprintln!("warning: {warning}");
     }
     check_new(&arguments.folder)?;
     let status = template.run(&arguments.folder, arguments.runtime.as_ref(), arguments.format)?;
     if status == ExitStatus::Success {
-        service::warn_of_local_runtime(arguments.runtime.as_ref());
-        installation::warn_of_mixed_runtimes(&arguments.folder);
+        service::report_runtime_access(arguments.runtime.as_ref());
+        installation::warn_of_runtime_pins(&arguments.folder);
     }
     Ok(status)
 }
@@ -115,7 +115,7 @@ fn create_service(arguments: &New) -> Result<ExitStatus, String> {
     report::print(&generation, arguments.format);
     let product = generation.product();
     if product.has_errors() {
-        anstream::eprintln!("nothing was written");
+        eprintln!("nothing was written");
         return Ok(ExitStatus::Failure);
     }
 
@@ -136,18 +136,18 @@ fn create_service(arguments: &New) -> Result<ExitStatus, String> {
     write_project(folder, files).and_then(|()| contract.write(folder)).map_err(fault)?;
     service::format(folder);
 
-    anstream::eprintln!(
+    eprintln!(
         "created the `{}` service; next:\n  cd {}\n  {next}",
         service.name,
         shell::quoted(&folder.to_string_lossy())
     );
     generate::note_earlier_interface(arguments.format);
-    service::warn_of_local_runtime(arguments.runtime.as_ref());
+    service::report_runtime_access(arguments.runtime.as_ref());
     let generator = installation::generator();
     if let Some(warning) = config::runtime_warning(&build, &folder.join(API), &generator) {
-        anstream::eprintln!("warning: {warning}");
+        eprintln!("warning: {warning}");
     }
-    installation::warn_of_mixed_runtimes(folder);
+    installation::warn_of_runtime_pins(folder);
     report::print_losses(product);
     Ok(ExitStatus::Success)
 }

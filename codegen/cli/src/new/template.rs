@@ -40,8 +40,8 @@ const ALL: &[Template] = &[
         name: "provider",
         about: "A hub provider with a Kubernetes API, a controller, a web page and MCP tools",
         files: &[
-            (".dockerignore", "/.git\n/kubeconfig\n/target\n"),
-            (".gitignore", "/target\n/kubeconfig\n"),
+            (".dockerignore", "/.git\n/kubeconfig\n**/*.kubeconfig\n/target\n"),
+            (".gitignore", "/target\n/kubeconfig\n*.kubeconfig\n"),
             ("Cargo.toml", include_str!("../../templates/provider/manifest.txt")),
             ("Containerfile", include_str!("../../templates/provider/Containerfile")),
             ("README.md", include_str!("../../templates/provider/README.md")),
@@ -168,7 +168,7 @@ impl Template {
             return Ok(ExitStatus::Failure);
         }
         service::format(folder);
-        anstream::eprintln!(
+        eprintln!(
             "created `{name}`; next:\n  cd {}\n  {}",
             shell::quoted(&folder.to_string_lossy()),
             self.next

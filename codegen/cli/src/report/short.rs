@@ -97,7 +97,7 @@ pub(crate) fn print(generation: &Generation, settings: &Path) {
         );
     }
     if !losses.is_empty() {
-        anstream::eprintln!("{losses}");
+        eprintln!("{losses}");
     }
 
     let (remarks, whole): (Vec<&Diagnostic>, Vec<_>) = render::without_losses(diagnostics)
@@ -116,10 +116,10 @@ pub(crate) fn print(generation: &Generation, settings: &Path) {
     ];
     let counts: Vec<String> = counts.into_iter().flatten().collect();
     if !counts.is_empty() {
-        anstream::eprintln!("note: {}; see `counterpart check`", counts.join(", and "));
+        eprintln!("note: {}; see `counterpart check`", counts.join(", and "));
     }
     let summary = generation.summary().unwrap_or_default();
-    anstream::eprintln!("{summary}{}", super::failing_operations(diagnostics));
+    eprintln!("{summary}{}", super::failing_operations(diagnostics));
 }
 
 /// Prints only the errors, because the other diagnostics may be side effects. A duplicate
@@ -135,6 +135,6 @@ fn print_errors(generation: &Generation) {
     if let Some(count) =
         super::counted_if_any(others, "other diagnostic is", "other diagnostics are")
     {
-        anstream::eprintln!("note: {count} not shown; fix the errors first");
+        eprintln!("note: {count} not shown; fix the errors first");
     }
 }

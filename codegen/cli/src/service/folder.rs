@@ -7,6 +7,7 @@ use std::path::{Path, PathBuf};
 use counterpart_build::config::package_name;
 use counterpart_build::write::{self, File};
 
+use super::image::IGNORE_FILE;
 use crate::project::{self, exists, is_member_of_workspace, library_name};
 
 /// Cargo would take these for parts of the new package.
@@ -14,7 +15,8 @@ const PARTS_OF_A_PACKAGE: &[&str] =
     &["Cargo.toml", "build.rs", "src", "tests", "examples", "benches"];
 
 /// Files that a new repository often has already, and that the project does not need.
-const KEPT: &[&str] = &["README.md", ".gitignore", "Containerfile", "Dockerfile", ".dockerignore"];
+const KEPT: &[&str] =
+    &["README.md", ".gitignore", "Containerfile", "Dockerfile", ".dockerignore", IGNORE_FILE];
 
 /// A file or folder that cargo would take for a part of a new package in this folder.
 pub(crate) fn part_of_package(folder: &Path) -> Option<PathBuf> {
@@ -58,10 +60,7 @@ pub(crate) fn link(path: &Path, target: &str) -> io::Result<()> {
     #[cfg(windows)]
     let linked = std::os::windows::fs::symlink_file(target.replace('/', "\\"), path);
     linked.or_else(|error| {
-        anstream::eprintln!(
-            "warning: `{}` is a copy of `{target}`, not a link: {error}",
-            path.display()
-        );
+        eprintln!("warning: `{}` is a copy of `{target}`, not a link: {error}", path.display());
         std::fs::copy(path.with_file_name(target), path).map(drop)
     })
 }

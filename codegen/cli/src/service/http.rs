@@ -107,7 +107,7 @@ pub(super) fn code(project: &Service, generation: &Generation) -> Result<Code, S
         let is_supported = generation.target_runtime().has(Capability::Readiness);
         let is_taken = uses_readiness_path(contract, &path);
         if is_supported && is_taken {
-            anstream::eprintln!(
+            eprintln!(
                 "note: the service has no built-in readiness endpoint, because the contract uses \
                  `{READINESS_PATH}`\n  \
                  help: to fail a load balancer's checks during shutdown, add \

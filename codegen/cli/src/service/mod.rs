@@ -10,6 +10,7 @@ pub(crate) mod contract;
 pub(crate) mod folder;
 mod grpc;
 mod http;
+mod image;
 
 use std::path::{Path, PathBuf};
 
@@ -81,6 +82,7 @@ impl Service {
             let test = [("tests/generated_crate.rs", FRESHNESS_TEST)];
             code.files.extend(self.fill_in(&test, &[(RUNTIME, runtime.to_owned())]));
         }
+        image::build_from_workspace(self, &mut code.files)?;
         generation.root_attributes().add_to_package(&self.name, &mut code.files);
         Ok(code)
     }
@@ -168,17 +170,24 @@ pub(crate) fn format(folder: &Path) {
     let _ = command.args(["fmt", "--quiet"]).current_dir(folder).output();
 }
 
-/// The project is new, so a folder that it depends on is always outside it.
-pub(crate) fn warn_of_local_runtime(chosen: Option<&RuntimeSource>) {
-    if let RuntimeSource::Folder(folder) =
-        chosen.cloned().unwrap_or_else(RuntimeSource::of_this_command)
-    {
-        anstream::eprintln!(
-            "warning: the project depends on the local directory `{}`, so it won't build on other \
-             machines\n  \
-             help: create it with `--runtime URL#COMMIT`, or install the CLI with `cargo install \
-             --git URL`",
-            folder.display()
-        );
-    }
+/// Tells the user if CI and image builds can't fetch a new project's runtime.
+pub(crate) fn report_runtime_access(chosen: Option<&RuntimeSource>) {
+    let directory = match chosen.cloned().unwrap_or_else(RuntimeSource::of_this_command) {
+        // The project is new, so a directory that it depends on is always outside it.
+        RuntimeSource::Folder(folder) => folder.display().to_string(),
+        RuntimeSource::Git { url, .. } if url.starts_with("file://") => url,
+        RuntimeSource::Git { url, .. } if url.starts_with("ssh://") => {
+            return eprintln!(
+                "note: CI and image builds need access to `{url}`; see \"Private git \
+                 dependencies\" in the deployment guide"
+            );
+        }
+        _ => return,
+    };
+    eprintln!(
+        "warning: the project depends on the local directory `{directory}`, so it won't build on \
+         other machines\n  \
+         help: create it with `--runtime URL#COMMIT`, or install the CLI with `cargo install \
+         --git URL`"
+    );
 }

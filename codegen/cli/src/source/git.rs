@@ -120,7 +120,7 @@ impl Export {
     fn warn_if_tracked(&self, folder: &Path) {
         let folder = folder.to_string_lossy();
         if git(&["ls-files", "--", &folder]).is_ok_and(|files| !files.is_empty()) {
-            anstream::eprintln!(
+            eprintln!(
                 "warning: `{}` has no `{folder}` directory, so its imports are read from the \
                  working tree; if the directory was moved, specify its old path (with \
                  `--old-include` for `diff`)",

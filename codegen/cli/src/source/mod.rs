@@ -161,7 +161,7 @@ impl Source {
     /// The contract of `mock` and `conform`.
     pub(crate) fn load(&self) -> Result<LoadedDocument, String> {
         if let Some(reason) = self.download().and_then(Download::failure) {
-            anstream::eprintln!("warning: {reason}");
+            eprintln!("warning: {reason}");
         }
         self.load_with(&self.files.overlays)
     }

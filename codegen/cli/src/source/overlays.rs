@@ -153,6 +153,6 @@ pub(crate) fn print_note(sources: &[&Source]) {
         }
     }
     if !clauses.is_empty() {
-        anstream::eprintln!("note: {}", escape(&clauses.join("; ")));
+        eprintln!("note: {}", escape(&clauses.join("; ")));
     }
 }

@@ -56,7 +56,7 @@ impl Owners {
             && project::nearest_manifest(Path::new(".")).is_some()
             && let Err(reason) = config::search_crates(Path::new("."))
         {
-            anstream::eprintln!("warning: failed to search for the document's crate: {reason}");
+            eprintln!("warning: failed to search for the document's crate: {reason}");
         }
         Ok(Self::choose(owners, Origin::Repository, location))
     }

@@ -4,6 +4,7 @@ COPY . .
 # Cache mounts keep dependencies between builds but aren't in the image, so copy the binary out.
 # Other projects and branches share these caches, and Cargo relies on mtimes, which COPY preserves.
 # Without `touch` and the lock, Cargo could mistake their build artifacts for this project's.
+# Without BuildKit, as in `az acr build`, delete the three `--mount` options.
 RUN --mount=type=cache,target=/usr/local/cargo/registry \
     --mount=type=cache,target=/usr/local/cargo/git \
     --mount=type=cache,target=/source/target,sharing=locked \
@@ -13,6 +14,9 @@ RUN --mount=type=cache,target=/usr/local/cargo/registry \
 FROM docker.io/library/debian:trixie-slim
 COPY --from=build /etc/ssl/certs/ca-certificates.crt /etc/ssl/certs/
 COPY --from=build /usr/local/bin/my-service /usr/local/bin/
+# The service can write here. The data is lost with the container unless you mount a volume.
+RUN install -d -o 65534 -g 65534 /data
+WORKDIR /data
 USER 65534:65534
 # Load balancers keep sending requests for a short time after SIGTERM.
 ENV SHUTDOWN_DELAY_SECONDS=5

@@ -25,13 +25,13 @@
             # Exit code 1 means a breaking change, which is for the reviewers to judge.
             if (cd "$crate" && counterpart diff HEAD^: --format markdown) || [ $? = 1 ]; then
               continue
-            elif git cat-file -e "HEAD^:$file" 2>/dev/null; then
+            elif git cat-file -e "HEAD^:./$file" 2>/dev/null; then
               echo "Failed to compare this contract; see the job's log."
             else
               echo "This crate is new or has moved, and wasn't compared."
             fi
           done >> "$GITHUB_STEP_SUMMARY"
-          git diff -z --name-only --no-renames --diff-filter=D HEAD^ -- ':(glob)**/counterpart.toml' |
+          git diff -z --relative --name-only --no-renames --diff-filter=D HEAD^ -- ':(glob)**/counterpart.toml' |
             while IFS= read -r -d '' file; do
               printf '\n# %s\n\nThis crate was moved or removed.\n' "\`$(dirname -- "$file")\`"
             done >> "$GITHUB_STEP_SUMMARY"

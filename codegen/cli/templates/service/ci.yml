@@ -3,6 +3,8 @@ on:
   push:
     branches: [main, master]
   pull_request:
+permissions:
+  contents: read
 jobs:
   test:
     runs-on: ubuntu-latest

@@ -5,6 +5,8 @@ use std::path::PathBuf;
 use counterpart_test_support::drift::write_if_changed;
 
 use crate::init::{empty, package, read};
+#[cfg(unix)]
+use crate::warnings::Installed;
 use crate::workspace::run;
 
 const URL: &str = "https://git.example/counterpart";
@@ -68,8 +70,8 @@ fn only_workflows_for_the_current_interface_cache_the_build() {
             run(&root, &format!("{command} {file}"), 0);
 
             let workflow = read(&root.join(project), ".github/workflows/ci.yml");
-            let (setup, _) = workflow.split_once("run: cargo").unwrap();
-            assert_eq!(setup.contains(" target\n"), expected, "{workflow}");
+            let (setup, _) = workflow.split_once("- run: cargo").unwrap();
+            assert_eq!(setup.contains("/target\n"), expected, "{workflow}");
         }
     }
 }
@@ -138,4 +140,58 @@ fn the_path_of_the_oidc_crate_starts_at_the_package() {
 
     let stubs = run(&root, "generate --handlers", 0);
     assert!(stubs.contains("cargo add counterpart-oidc --path vendor/runtime-oidc\n"), "{stubs}");
+}
+
+#[test]
+#[cfg(unix)]
+fn only_a_workflow_for_the_commit_of_the_cli_uses_its_quick_profile() {
+    let commit = "3f2a3f2a3f2a3f2a3f2a3f2a3f2a3f2a3f2a3f2a";
+    let command = Installed::new("quick-profile");
+    command.record(&format!("git+{URL}#{commit}"));
+    for (runtime, expected) in [
+        (String::new(), 2),
+        (format!(" --runtime https://git.example/fork#{}", &commit[..8]), 2),
+        (format!(" --runtime {URL}#v{}", env!("CARGO_PKG_VERSION")), 2),
+        (format!(" --runtime {URL}#{RELEASE_0_1_8}"), 0),
+        (format!(" --runtime {URL}#v0.1.10"), 0),
+        (format!(" --runtime {URL}#main"), 0),
+        (format!(" --runtime {URL}"), 0),
+        (" --runtime 0.1".to_owned(), 0),
+    ] {
+        let root = empty("scaffold-profile");
+        command.run(&root, &format!("init openapi.yaml{runtime}"));
+        let workflow = read(&root, ".github/workflows/ci.yml");
+        assert_eq!(workflow.matches(" --profile quick\n").count(), expected, "{workflow}");
+    }
+    assert!(read(&counterpart_test_support::root(), "Cargo.toml").contains("[profile.quick]"));
+}
+
+#[test]
+fn only_a_members_new_dockerfile_builds_from_the_workspace() {
+    for (members, has_dockerfile, expected) in
+        [("['services/*']", false, true), ("['services/*']", true, false), ("[]", false, false)]
+    {
+        for command in ["init ../../openapi.yaml", "init ../../stock.proto", "new ."] {
+            let root = empty("scaffold-member");
+            write_if_changed(&root.join("Cargo.toml"), &format!("workspace.members = {members}"));
+            write_if_changed(&root.join("stock.proto"), PROTO);
+            let service = root.join("services/shop");
+            write_if_changed(
+                &service.join(if has_dockerfile { "Dockerfile" } else { "notes" }),
+                "#",
+            );
+            run(&service, command, 0);
+
+            let readme = read(&service, "README.md");
+            let dockerfile = read(&service, "Dockerfile");
+            let found = [
+                readme.contains("docker build -t shop -f \"$PWD/Dockerfile\" ../.. "),
+                dockerfile.contains("cargo build --release -p shop --bin shop "),
+                dockerfile.contains("copy `Dockerfile.dockerignore`"),
+                service.join("Dockerfile.dockerignore").exists(),
+            ];
+            assert_eq!(found, [expected; 4], "{command}\n{readme}{dockerfile}");
+            assert!(service.join(".dockerignore").exists());
+        }
+    }
 }

@@ -60,12 +60,12 @@ fn a_place_has_one_warning_which_can_be_accepted() {
 }
 
 /// The command in a folder `bin`, with cargo's record of where it came from.
-struct Installed {
+pub(crate) struct Installed {
     home: PathBuf,
 }
 
 impl Installed {
-    fn new(name: &str) -> Self {
+    pub(crate) fn new(name: &str) -> Self {
         // Outside a checkout, whose runtime the command would find.
         let home = std::env::temp_dir().join(format!("counterpart-{name}-{}", std::process::id()));
         fs::create_dir_all(home.join("bin")).unwrap();
@@ -77,13 +77,13 @@ impl Installed {
         installed
     }
 
-    fn record(&self, source: &str) {
+    pub(crate) fn record(&self, source: &str) {
         let record =
             format!("[v1]\n\"counterpart-cli {VERSION} ({source})\" = [\"counterpart\"]\n");
         write_if_changed(&self.home.join(".crates.toml"), &record);
     }
 
-    fn run(&self, folder: &Path, arguments: &str) -> String {
+    pub(crate) fn run(&self, folder: &Path, arguments: &str) -> String {
         let mut command = Command::new(self.home.join("bin/counterpart"));
         let output = command.args(arguments.split(' ')).current_dir(folder).output().unwrap();
         assert!(output.status.success(), "{}", text(&output));

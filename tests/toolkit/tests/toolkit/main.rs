@@ -34,6 +34,8 @@ mod handler_results;
 #[cfg(feature = "full")]
 mod https;
 #[cfg(feature = "full")]
+mod images;
+#[cfg(feature = "full")]
 mod init;
 mod interfaces;
 mod json_forms;

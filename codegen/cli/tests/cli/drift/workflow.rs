@@ -1,4 +1,4 @@
-//! The job in a new service's workflow that summarizes a pull request's contract changes.
+//! The scripts in a new service's workflow, such as the summary of a pull request's changes.
 
 #![cfg(unix)]
 
@@ -14,29 +14,52 @@ use crate::diff::revisions::{commit, git};
 use crate::init::read;
 use crate::workspace::run;
 
-/// Runs the job's script as GitHub does, and returns the summary.
-fn summary(root: &Path) -> String {
+/// Runs a step's script as GitHub does, and returns what it appends to the file in `variable`.
+fn run_step(root: &Path, step: &str, variable: &str) -> String {
     let workflow = read(root, ".github/workflows/ci.yml");
-    let (_, script) = workflow.split_once("run: |\n").unwrap();
+    let (_, script) = workflow.split_once(&format!("- {step}\n        run: |\n")).unwrap();
+    let script = script.split("\n      - ").next().unwrap();
     let programs = Path::new(env!("CARGO_BIN_EXE_counterpart")).parent().unwrap();
-    let summary = tempfile::NamedTempFile::new().unwrap();
+    let file = tempfile::NamedTempFile::new().unwrap();
 
     let output = Command::new("bash")
         .args(["-e", "-c", script])
         .env("PATH", format!("{}:{}", programs.display(), std::env::var("PATH").unwrap()))
-        .env("GITHUB_STEP_SUMMARY", summary.path())
+        .env(variable, file.path())
         .current_dir(root)
         .output()
         .unwrap();
     assert!(output.status.success(), "{}", text(&output));
-    fs::read_to_string(summary).unwrap()
+    fs::read_to_string(file).unwrap()
 }
 
 #[test]
 fn the_summary_has_each_contracts_changes() {
+    check_summary("");
+    check_summary("backend");
+}
+
+#[test]
+fn the_cache_has_the_target_directory_of_the_workspace() {
     let directory = TempDir::with_prefix("service").unwrap();
-    let root = directory.path();
-    git(root, "init --quiet --initial-branch main");
+    let workspace = directory.path().canonicalize().unwrap().join("backend");
+    let service = workspace.join("shop");
+    fs::create_dir_all(&service).unwrap();
+    fs::write(workspace.join("Cargo.toml"), "workspace.members = ['shop']").unwrap();
+    fs::write(service.join("pets.yaml"), DOCUMENT).unwrap();
+    run(&service, "init pets.yaml", 0);
+
+    let outputs = run_step(&service, "id: rust", "GITHUB_OUTPUT");
+
+    assert!(outputs.ends_with(&format!("\nworkspace={}\n", workspace.display())), "{outputs}");
+}
+
+/// Checks the summary of a service in this directory of its repository.
+fn check_summary(subdirectory: &str) {
+    let directory = TempDir::with_prefix("service").unwrap();
+    git(directory.path(), "init --quiet --initial-branch main");
+    let root = &directory.path().join(subdirectory);
+    fs::create_dir_all(root).unwrap();
     fs::write(root.join("pets.yaml"), DOCUMENT).unwrap();
     fs::write(root.join("shop.proto"), PROTO).unwrap();
     fs::write(root.join("zoo.yaml"), DOCUMENT).unwrap();
@@ -62,7 +85,7 @@ fn the_summary_has_each_contracts_changes() {
     commit(root);
     git(root, "merge --quiet --no-edit feature");
 
-    let summary = summary(root);
+    let summary = run_step(root, "name: Summarize the changes", "GITHUB_STEP_SUMMARY");
     let sections: Vec<&str> = summary.split("\n# ").skip(1).collect();
     let expected = [
         ("`api`", "### Breaking"),

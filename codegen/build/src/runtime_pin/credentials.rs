@@ -91,16 +91,24 @@ fn replace_credentials(text: &str, replacement: impl Fn(&str) -> String) -> Stri
 
         let scheme = before.rsplit(|letter: char| !letter.is_ascii_alphabetic()).next();
         let scheme = scheme.unwrap_or_default().to_ascii_lowercase();
-        let authority = after.split(['/', '"', '`', ' ', '\n']).next().unwrap_or_default();
         // A color code before the URL ends with a letter.
         if (scheme.ends_with("http") || scheme.ends_with("https"))
-            && let Some((credentials, _)) = authority.rsplit_once('@')
+            && let Some((credentials, _)) = authority(after).rsplit_once('@')
         {
             replaced += &replacement(credentials);
             rest = after.split_at(credentials.len()).1;
         }
     }
     replaced + rest
+}
+
+/// The start of what follows `://`, up to the path.
+fn authority(text: &str) -> &str {
+    let url = text.split(['"', '`', ' ', '\n']).next().unwrap_or_default();
+    let authority = url.split('/').next().unwrap_or_default();
+    // What looks like an invalid port is the start of a password with an unescaped slash.
+    let port = authority.split_once(':').filter(|_| !authority.contains(['@', '[']));
+    if port.is_some_and(|(_, port)| port.parse::<u16>().is_err()) { url } else { authority }
 }
 
 #[cfg(test)]
@@ -113,13 +121,14 @@ mod tests {
             ("https://ci:token@host/a#b", "https://CREDENTIALS@host/a#b"),
             ("git+HTTP://token@host:80", "git+HTTP://CREDENTIALS@host:80"),
             ("https://a@b.example:t'ö@host/a@b", "https://CREDENTIALS@host/a@b"),
+            ("https://ci:to/ken@host/a", "https://CREDENTIALS@host/a"),
             ("`http://a@x`, `http://b@y`", "`http://CREDENTIALS@x`, `http://CREDENTIALS@y`"),
             ("\u{1b}[1mhttps://a@x", "\u{1b}[1mhttps://CREDENTIALS@x"),
         ] {
             assert_eq!(hide_credentials(text), expected);
             assert_eq!(mask_credentials(text).len(), text.len());
         }
-        for text in ["ssh://git@host/a", "https://host/@a", "https://host or a@b", "://@"] {
+        for text in ["ssh://git@host/a", "https://host:80/@a", "https://host or a@b", "://@"] {
             assert_eq!(hide_credentials(text), text);
         }
     }

@@ -25,7 +25,7 @@ fn a_lone_service_builds_from_its_directory() {
 
     let context = build_image(&service, &home.join("context"));
 
-    assert_eq!(existing(&context, &[".env", ".git", "target", "api"]), ["api"]);
+    assert_eq!(existing(&context, &[".env", ".git", "target", "src"]), ["src"]);
     fs::remove_dir_all(home).unwrap();
 }
 

@@ -48,6 +48,9 @@ enum Part {
     /// Requests, calls, routing, encoding and decoding, and gRPC; with COUNTERPART_PROTOS, also
     /// generating gRPC code.
     RunTime,
+    /// A tolerant client's calls, lists and events, compared with reqwest, and a server's large
+    /// responses, compared with axum.
+    Calls,
     /// A REST call of a gRPC service, compared with grpc-gateway. `run-time` includes it if the
     /// gateway is installed.
     Rest,
@@ -85,6 +88,9 @@ pub(crate) fn run(arguments: &Arguments) -> Outcome {
     let wanted = |part| arguments.part.is_none_or(|only| only == part);
     if wanted(Part::RunTime) {
         run_time::run(arguments)?;
+    }
+    if wanted(Part::Calls) {
+        run_time::run_calls(arguments)?;
     }
     if arguments.part == Some(Part::Rest) {
         run_time::run_rest(arguments)?;

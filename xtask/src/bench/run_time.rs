@@ -81,6 +81,10 @@ pub(super) fn run(arguments: &Arguments) -> Outcome {
     run_command(program(&["--package", "counterpart-bench"], arguments).args(quick))
 }
 
+pub(super) fn run_calls(arguments: &Arguments) -> Outcome {
+    run_command(program(&["--package", "counterpart-cost"], arguments).arg("--catalog"))
+}
+
 pub(super) fn run_large_messages(arguments: &Arguments) -> Outcome {
     let selection =
         ["--package", "counterpart-cost", "--features", "grpc", "--bin", "counterpart-cost-grpc"];

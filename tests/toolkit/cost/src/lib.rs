@@ -23,3 +23,15 @@ pub mod orders {
 pub mod listing {
     include!(concat!(env!("OUT_DIR"), "/listing/mod.rs"));
 }
+
+/// The tolerant client for `contracts/catalog.yaml`.
+#[allow(clippy::wildcard_imports, reason = "generated code")]
+pub mod catalog {
+    include!(concat!(env!("OUT_DIR"), "/catalog/mod.rs"));
+}
+
+/// The server for two list operations in `contracts/catalog.yaml`.
+#[allow(clippy::wildcard_imports, reason = "generated code")]
+pub mod lists {
+    include!(concat!(env!("OUT_DIR"), "/lists/mod.rs"));
+}

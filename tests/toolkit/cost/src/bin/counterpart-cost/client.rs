@@ -129,25 +129,27 @@ fn start_server(call: Call, log: Option<mpsc::Sender<Received>>) -> Outcome<Serv
 
 /// Makes the calls of each round, and then one more, whose decoded response it returns as JSON.
 fn perform(caller: Caller, call: Call, address: SocketAddr, rounds: &[u32]) -> Outcome<Vec<u8>> {
-    let builder = reqwest::Client::builder().no_proxy();
     let base = format!("http://{address}");
     let runtime = tokio::runtime::Builder::new_current_thread().enable_all().build()?;
     match caller {
-        Caller::Ours => {
-            let transport = ReqwestTransport::with_builder(builder, base)?;
-            runtime.block_on(generated(call, transport, rounds))
-        }
-        Caller::ByHand => {
-            // Like our transport, this turns off reqwest's redirects and retries.
-            let once = reqwest::retry::never().max_retries_per_request(0);
-            let http = builder.redirect(reqwest::redirect::Policy::none()).retry(once).build()?;
-            runtime.block_on(by_hand(call, &http, &base, rounds))
-        }
+        Caller::Ours => runtime.block_on(generated(call, transport(&base)?, rounds)),
+        Caller::ByHand => runtime.block_on(by_hand(call, &plain_reqwest()?, &base, rounds)),
     }
 }
 
+pub(crate) fn transport(base: &str) -> Outcome<ReqwestTransport> {
+    Ok(ReqwestTransport::with_builder(reqwest::Client::builder().no_proxy(), base)?)
+}
+
+/// Like our transport, this client turns off reqwest's redirects and retries.
+pub(crate) fn plain_reqwest() -> Outcome<reqwest::Client> {
+    let once = reqwest::retry::never().max_retries_per_request(0);
+    let builder = reqwest::Client::builder().no_proxy();
+    Ok(builder.redirect(reqwest::redirect::Policy::none()).retry(once).build()?)
+}
+
 /// Each number in `rounds` is a number of calls, after which there is a checkpoint.
-async fn run_rounds<I, T>(
+pub(crate) async fn run_rounds<I, T>(
     rounds: &[u32],
     input: impl Fn() -> Outcome<I>,
     call: impl AsyncFn(I) -> Outcome<T>,
@@ -225,7 +227,7 @@ async fn by_hand(
 }
 
 /// The same as `RequestBuilder::json`, which needs a further feature of reqwest.
-fn with_json(
+pub(crate) fn with_json(
     request: reqwest::RequestBuilder,
     body: &impl serde::Serialize,
 ) -> Outcome<reqwest::RequestBuilder> {
@@ -234,7 +236,7 @@ fn with_json(
         .body(serde_json::to_vec(body)?))
 }
 
-async fn send<T: DeserializeOwned>(request: reqwest::RequestBuilder) -> Outcome<T> {
+pub(crate) async fn send<T: DeserializeOwned>(request: reqwest::RequestBuilder) -> Outcome<T> {
     Ok(serde_json::from_slice(&request.send().await?.error_for_status()?.bytes().await?)?)
 }
 

@@ -3,6 +3,7 @@
 //! Each side runs in a child process, and talks to this process over a socket: under callgrind for
 //! its instructions and allocations, and on its own for CPU time and latency.
 
+mod catalog;
 mod chart;
 mod client;
 mod connection;
@@ -20,6 +21,9 @@ use counterpart_cost::listening::Server;
 use counterpart_cost::stack::Stack;
 use counterpart_cost::table::{Case, Selection, Side};
 
+use catalog::calls::{self, Task};
+use catalog::data::List;
+use catalog::responses::Responder;
 use client::{Call, Caller};
 
 /// The name of each call, and the highest acceptable ratio of our instructions to those of the
@@ -38,6 +42,9 @@ struct Arguments {
     /// Time fewer requests.
     #[arg(long)]
     quick: bool,
+    /// Measure the tolerant client and large responses instead.
+    #[arg(long)]
+    catalog: bool,
     /// Also time this server, which is built from the folder `ogen`.
     #[arg(long, value_name = "PROGRAM")]
     ogen: Option<PathBuf>,
@@ -59,6 +66,12 @@ enum Child {
     /// Call the server of the parent process.
     #[command(hide = true)]
     Call { caller: Caller, call: Call, address: SocketAddr },
+    /// Call the parent process's catalog, and print this process's peak memory.
+    #[command(hide = true)]
+    CallCatalog { caller: Caller, task: Task, address: SocketAddr, rounds: Vec<u32> },
+    /// Like `serve`, but respond with a stored list.
+    #[command(hide = true)]
+    Respond { responder: Responder, list: List },
 }
 
 fn main() -> ExitCode {
@@ -66,6 +79,13 @@ fn main() -> ExitCode {
     let outcome = match arguments.child {
         Some(Child::Serve { stack }) => stack.start().and_then(Server::report_checkpoints),
         Some(Child::Call { caller, call, address }) => client::repeat(caller, call, address),
+        Some(Child::CallCatalog { caller, task, address, ref rounds }) => {
+            calls::repeat(caller, task, address, rounds)
+        }
+        Some(Child::Respond { responder, list }) => {
+            responder.start(list).and_then(Server::report_checkpoints)
+        }
+        None if arguments.catalog => catalog::compare(&arguments.selection),
         None => compare(&arguments),
     };
     if let Err(error) = outcome {

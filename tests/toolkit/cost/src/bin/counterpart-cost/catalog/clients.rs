@@ -1,0 +1,188 @@
+//! Each task, written with the generated client and with reqwest and serde_json.
+//!
+//! The handwritten client has no timeout, retries or validation, and only reads the `data` lines
+//! of an event stream.
+
+use std::future::poll_fn;
+use std::hint::black_box;
+use std::pin::Pin;
+
+use counterpart::client::{ListPages, ReqwestTransport};
+use counterpart_cost::Outcome;
+use counterpart_cost::catalog::prelude::*;
+use futures_core::Stream;
+use reqwest::StatusCode;
+use serde::Serialize;
+use serde::de::DeserializeOwned;
+
+use super::calls::{PRODUCT_ID, Task};
+use super::data::{Article, Change, Failure, Page, Product, product};
+use crate::client::{run_rounds, send, with_json};
+
+/// Encodes the result of a task's last repetition as JSON.
+pub(super) type LastResult = Box<dyn FnOnce() -> Outcome<Vec<u8>>>;
+
+pub(super) async fn generated(
+    task: Task,
+    transport: ReqwestTransport,
+    rounds: &[u32],
+) -> Outcome<LastResult> {
+    let client = Client::new(transport);
+    Ok(match task {
+        Task::Get => ours(run(rounds, async || Ok(client.get_product(PRODUCT_ID).await?)).await?),
+        Task::Post => {
+            let input = || Ok(counterpart::decode(&serde_json::to_vec(&product(PRODUCT_ID))?)?);
+            let post = async |product| Ok(client.create_product(product).await?);
+            ours(run_rounds(rounds, input, post).await?)
+        }
+        Task::NotFound => {
+            let get = async || {
+                let error =
+                    client.get_product(PRODUCT_ID).await.err().ok_or("expected an error")?;
+                let GetProductError::NotFound(failure) = error.into_problem()?;
+                Ok(failure)
+            };
+            ours(run(rounds, get).await?)
+        }
+        Task::ItemsOfObjects => {
+            let list = async || Ok(client.list_products().items().collect_all().await?);
+            ours(run(rounds, list).await?)
+        }
+        Task::ItemsOfTexts => {
+            let list = async || Ok(client.list_articles().items().collect_all().await?);
+            ours(run(rounds, list).await?)
+        }
+        Task::ItemsByNumber => {
+            let list = async || Ok(client.list_offers().items().collect_all().await?);
+            ours(run(rounds, list).await?)
+        }
+        Task::PagesOfObjects => {
+            ours(run(rounds, async || flatten(client.list_products().pages()).await).await?)
+        }
+        Task::PagesOfTexts => {
+            ours(run(rounds, async || flatten(client.list_articles().pages()).await).await?)
+        }
+        Task::Events => {
+            let watch = async || {
+                let mut events = client.watch_changes().await?;
+                let mut changes = Vec::new();
+                while let Some(event) = poll_fn(|cx| Pin::new(&mut events).poll_next(cx)).await {
+                    changes.push(event?.data);
+                }
+                Ok(changes)
+            };
+            ours(run(rounds, watch).await?)
+        }
+        Task::LargeObjects => ours(run(rounds, async || Ok(client.list_products().await?)).await?),
+        Task::LargeTexts => ours(run(rounds, async || Ok(client.list_articles().await?)).await?),
+    })
+}
+
+async fn flatten<R, I, E>(mut pages: ListPages<R, I, E>) -> Outcome<Vec<I>>
+where
+    client::Error<E>: std::error::Error + 'static,
+{
+    let mut items = Vec::new();
+    while let Some(page) = pages.next().await {
+        items.extend(page?.into_items());
+    }
+    Ok(items)
+}
+
+pub(super) async fn by_hand(
+    task: Task,
+    http: &reqwest::Client,
+    base: &str,
+    rounds: &[u32],
+) -> Outcome<LastResult> {
+    let get = |path: &str| http.get(format!("{base}{path}"));
+    let get_product = || http.get(format!("{base}/products/{}", black_box(PRODUCT_ID)));
+    Ok(match task {
+        Task::Get => theirs(run(rounds, async || send::<Product>(get_product()).await).await?),
+        Task::Post => {
+            let post = async |product: Product| {
+                send::<Product>(with_json(http.post(format!("{base}/products")), &product)?).await
+            };
+            theirs(run_rounds(rounds, || Ok(product(PRODUCT_ID)), post).await?)
+        }
+        Task::NotFound => {
+            let get = async || -> Outcome<Failure> {
+                let response = get_product().send().await?;
+                if response.status() != StatusCode::NOT_FOUND {
+                    return Err("expected an error".into());
+                }
+                Ok(serde_json::from_slice(&response.bytes().await?)?)
+            };
+            theirs(run(rounds, get).await?)
+        }
+        Task::ItemsOfObjects | Task::PagesOfObjects => {
+            theirs(run(rounds, async || follow_cursors::<Product>("/products", &get).await).await?)
+        }
+        Task::ItemsOfTexts | Task::PagesOfTexts => {
+            theirs(run(rounds, async || follow_cursors::<Article>("/articles", &get).await).await?)
+        }
+        Task::ItemsByNumber => theirs(run(rounds, async || count_pages(&get).await).await?),
+        Task::Events => theirs(run(rounds, async || read_events(get("/changes")).await).await?),
+        Task::LargeObjects => {
+            theirs(run(rounds, async || send::<Page<Product>>(get("/products")).await).await?)
+        }
+        Task::LargeTexts => {
+            theirs(run(rounds, async || send::<Page<Article>>(get("/articles")).await).await?)
+        }
+    })
+}
+
+async fn follow_cursors<T: DeserializeOwned>(
+    path: &str,
+    get: &impl Fn(&str) -> reqwest::RequestBuilder,
+) -> Outcome<Vec<T>> {
+    let mut page: Page<T> = send(get(path)).await?;
+    let mut items = Vec::new();
+    loop {
+        items.extend(page.items);
+        let Some(cursor) = page.next else { return Ok(items) };
+        page = send(get(&format!("{path}?cursor={cursor}"))).await?;
+    }
+}
+
+async fn count_pages(get: &impl Fn(&str) -> reqwest::RequestBuilder) -> Outcome<Vec<Product>> {
+    let mut items = Vec::new();
+    for number in 1.. {
+        let page: Vec<Product> = send(get(&format!("/offers?page={number}"))).await?;
+        if page.is_empty() {
+            break;
+        }
+        items.extend(page);
+    }
+    Ok(items)
+}
+
+async fn read_events(request: reqwest::RequestBuilder) -> Outcome<Vec<Change>> {
+    let mut response = request.send().await?.error_for_status()?;
+    let mut buffer = Vec::new();
+    let mut changes = Vec::new();
+    while let Some(chunk) = response.chunk().await? {
+        buffer.extend_from_slice(&chunk);
+        let complete = buffer.iter().rposition(|&byte| byte == b'\n').map_or(0, |end| end + 1);
+        for line in buffer[..complete].split(|&byte| byte == b'\n') {
+            if let Some(data) = line.strip_prefix(b"data:") {
+                changes.push(serde_json::from_slice(data)?);
+            }
+        }
+        buffer.drain(..complete);
+    }
+    Ok(changes)
+}
+
+/// Like [`run_rounds`], for a call without input.
+async fn run<T>(rounds: &[u32], call: impl AsyncFn() -> Outcome<T>) -> Outcome<T> {
+    run_rounds(rounds, || Ok(()), async |()| call().await).await
+}
+
+fn ours(result: impl counterpart::Encode + 'static) -> LastResult {
+    Box::new(move || Ok(counterpart::encode(&result)))
+}
+
+fn theirs(result: impl Serialize + 'static) -> LastResult {
+    Box::new(move || Ok(serde_json::to_vec(&result)?))
+}

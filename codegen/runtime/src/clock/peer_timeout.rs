@@ -28,6 +28,16 @@ impl PeerTimeout {
         let step = Box::pin(sleep(length.min(longest_step)));
         Self { longest_step, left: length, is_repetition: false, step }
     }
+
+    /// Starts over. `length` must be the one that this timeout was created with.
+    pub(crate) fn restart(&mut self, length: Duration) {
+        self.left = length;
+        self.is_repetition = false;
+        match Instant::now().checked_add(length.min(self.longest_step)) {
+            Some(end) => self.step.as_mut().reset(end),
+            None => *self = Self::new(length),
+        }
+    }
 }
 
 impl Future for PeerTimeout {

@@ -417,7 +417,11 @@ impl Stream for Body {
                 Poll::Ready(Some(Err(BodyError::Sent)))
             }
         };
-        if let Some(watch) = self.watch.as_ref().filter(|_| polled.is_ready()) {
+        // A watch that only provides memory has no other owner, and needs no look at the clock.
+        if let Some(watch) = &self.watch
+            && polled.is_ready()
+            && Arc::strong_count(watch) > 1
+        {
             watch.note_chunk();
         }
         polled

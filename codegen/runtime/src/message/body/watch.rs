@@ -66,12 +66,14 @@ impl Watch {
 pub(crate) struct Paced {
     stream: Option<ByteStream>,
     longest_pause: Duration,
+    /// Kept between pauses, since a new timer for each event takes 5% of its instructions.
     pause: Option<PeerTimeout>,
+    is_paused: bool,
 }
 
 impl Paced {
     pub(crate) fn new(stream: ByteStream, longest_pause: Duration) -> Self {
-        Self { stream: Some(stream), longest_pause, pause: None }
+        Self { stream: Some(stream), longest_pause, pause: None, is_paused: false }
     }
 }
 
@@ -81,11 +83,16 @@ impl Stream for Paced {
     fn poll_next(mut self: Pin<&mut Self>, context: &mut Context<'_>) -> Poll<Option<Self::Item>> {
         let Some(stream) = &mut self.stream else { return Poll::Ready(None) };
         if let Poll::Ready(item) = stream.as_mut().poll_next(context) {
-            self.pause = None;
+            self.is_paused = false;
             return Poll::Ready(item);
         }
 
         let longest_pause = self.longest_pause;
+        if !std::mem::replace(&mut self.is_paused, true)
+            && let Some(pause) = &mut self.pause
+        {
+            pause.restart(longest_pause);
+        }
         let pause = self.pause.get_or_insert_with(|| PeerTimeout::new(longest_pause));
         ready!(Pin::new(pause).poll(context));
         self.stream = None;

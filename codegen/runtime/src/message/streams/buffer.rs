@@ -12,6 +12,9 @@ use std::task::{Context, Poll, ready};
 /// The maximum length of a line or an event.
 pub(super) const MAX_LINE: usize = 16 << 20;
 
+/// The most memory that a reader keeps between lines.
+const KEPT_CAPACITY: usize = 1 << 10;
+
 /// Begins each text of a JSON text sequence (RFC 7464).
 pub(super) const RECORD_SEPARATOR: u8 = 0x1e;
 
@@ -78,15 +81,17 @@ impl LineReader {
             if self.meter.as_ref().is_some_and(|meter| !meter.add(length)) {
                 return self.fail(self.no_room());
             }
-            self.rest.extend_from_slice(&self.unread.split_to(length));
+            self.rest.extend_from_slice(self.unread.get(..length).unwrap_or_default());
             if let Some(line_end) = line_end {
-                self.unread.advance(line_end);
+                self.unread.advance(length + line_end);
                 return Poll::Ready(Some(Ok(std::mem::take(&mut self.rest))));
             }
             if self.rest.len() > MAX_LINE {
                 return self.fail(BodyError::Malformed("a line of the stream is too long"));
             }
 
+            // The connection can only reuse its buffer once no slice refers to it.
+            self.unread = Bytes::new();
             match ready!(Pin::new(&mut self.body).poll_next(context)) {
                 None => self.ended = true,
                 Some(Err(error)) => return self.fail(error),
@@ -95,6 +100,14 @@ impl LineReader {
         }
         let rest = std::mem::take(&mut self.rest);
         Poll::Ready((!rest.is_empty()).then_some(Ok(rest)))
+    }
+
+    /// Takes back the line that was just returned, so that the next one needs no allocation.
+    pub(super) fn recycle(&mut self, mut line: Vec<u8>) {
+        if line.capacity() <= KEPT_CAPACITY {
+            line.clear();
+            self.rest = line;
+        }
     }
 
     /// Makes a line the next one again.

@@ -7,6 +7,7 @@ use crate::json::Encode;
 use crate::message::body::{Body, BodyError};
 use crate::message::draft::Direction;
 use futures_core::Stream;
+use std::borrow::Cow;
 use std::pin::Pin;
 use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 use std::task::{Context, Poll, ready};
@@ -242,6 +243,12 @@ impl<T> Stream for Events<T> {
 }
 
 fn write<T>(event: &Event<T>, data: &str) -> String {
+    // Most events are one line of data. This halves a server's instructions for them.
+    let has_fields = event.id.is_some() || event.retry.is_some() || event.name.is_some();
+    if !has_fields && memchr::memchr2(b'\n', b'\r', data.as_bytes()).is_none() {
+        return ["data: ", data, "\n\n"].concat();
+    }
+
     let mut out = String::new();
     let mut field = |name: &str, value: &str| {
         for line in value.split(['\n', '\r']) {
@@ -278,11 +285,15 @@ struct Block {
 
 impl Block {
     fn field(&mut self, line: &str) {
-        let (name, value) = line.split_once(':').unwrap_or((line, ""));
+        // Most lines are data, which this spares the search for a colon.
+        let (name, value) = match line.strip_prefix("data:") {
+            Some(value) => ("data", value),
+            None => line.split_once(':').unwrap_or((line, "")),
+        };
         let value = value.strip_prefix(' ').unwrap_or(value);
         match name {
             "data" => {
-                let data = self.data.get_or_insert_default();
+                let data = self.data.get_or_insert_with(|| String::with_capacity(value.len() + 1));
                 data.push_str(value);
                 data.push('\n');
             }
@@ -310,8 +321,8 @@ struct Reading<T> {
 impl<T> Reading<T> {
     /// Adds a line; returns the event if the line completes it.
     fn line(&mut self, line: &[u8]) -> Result<Option<Block>, BodyError> {
-        // The standard replaces bytes that are not UTF-8.
-        let line = &*String::from_utf8_lossy(line);
+        // The standard replaces bytes that are not UTF-8. That's slower than checking them.
+        let line = &*str::from_utf8(line).map_or_else(|_| String::from_utf8_lossy(line), Cow::from);
         let line = if std::mem::take(&mut self.first) {
             line.strip_prefix('\u{feff}').unwrap_or(line)
         } else {
@@ -356,7 +367,12 @@ impl<T> Stream for Reading<T> {
         while !self.ended {
             // the standard discards incomplete events
             let Some(line) = ready!(self.lines.poll_line(context)) else { break };
-            let block = match line.and_then(|line| self.line(&line)) {
+            let block = line.and_then(|line| {
+                let block = self.line(&line);
+                self.lines.recycle(line);
+                block
+            });
+            let block = match block {
                 Ok(None) => continue,
                 Ok(Some(block)) => block,
                 Err(error) => {

@@ -14,6 +14,7 @@ use bytes::Bytes;
 use http::{HeaderMap, StatusCode};
 use std::error::Error;
 use std::fmt;
+use std::sync::OnceLock;
 
 /// The maximum number of characters in a list of violations, which can quote names from the
 /// response.
@@ -24,7 +25,10 @@ pub(crate) struct Report {
     name: CallName,
     /// The response to the last attempt.
     response: Option<RawResponse>,
-    server_message: Option<String>,
+    /// Found on first use. That takes 7% of a call's instructions, and code that handles an error
+    /// rarely asks for it.
+    server_message: OnceLock<Option<String>>,
+    secret_properties: &'static [&'static str],
     validation_message: Option<ValidationMessage>,
     /// The scheme, host and port of a server whose response did not arrive.
     origin: Option<String>,
@@ -58,13 +62,11 @@ impl Report {
         history: History,
         idempotence: Idempotence,
     ) -> Self {
-        let refusal = response.as_ref().filter(|response| response.status.as_u16() >= 400);
-        let server_message = refusal.and_then(|response| {
-            server_message(&response.headers, &response.body, client.0.secret_properties)
-        });
-        let rejection = refusal.filter(|response| matches!(response.status.as_u16(), 400 | 422));
+        let secret_properties = client.0.secret_properties;
+        let rejection =
+            response.as_ref().filter(|response| matches!(response.status.as_u16(), 400 | 422));
         let validation_message = rejection.and_then(|response| {
-            ValidationMessage::find(&response.body, client.0.secret_properties)
+            ValidationMessage::find(&response.body, secret_properties)
                 .filter(|message| !repeats_status(&message.text, response.status))
         });
         let origin = if response.is_none() { origin(client.transport()) } else { None };
@@ -72,7 +74,8 @@ impl Report {
         Self {
             name,
             response,
-            server_message,
+            server_message: OnceLock::new(),
+            secret_properties,
             validation_message,
             origin,
             internal_cause: None,
@@ -109,7 +112,9 @@ impl Report {
     }
 
     pub(crate) fn server_message(&self) -> Option<&str> {
-        self.server_message.as_deref()
+        let refusal = self.response.as_ref().filter(|response| response.status.as_u16() >= 400)?;
+        let find = || server_message(&refusal.headers, &refusal.body, self.secret_properties);
+        self.server_message.get_or_init(find).as_deref()
     }
 
     pub(crate) fn is_not_done(&self) -> bool {
@@ -156,9 +161,9 @@ impl Report {
     /// Quotes the server, without repeating the status or a message.
     fn write_messages(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         let validation = self.validation_message.as_ref();
-        if let (Some(message), Some(status)) = (&self.server_message, self.status())
+        if let (Some(message), Some(status)) = (self.server_message(), self.status())
             && !repeats_status(message, status)
-            && validation.is_none_or(|validation| validation.text != *message)
+            && validation.is_none_or(|validation| validation.text != message)
         {
             write!(f, ": {message}")?;
         }

@@ -210,7 +210,7 @@ fn hex(bytes: &[u8], at: usize) -> Option<u32> {
 pub(crate) fn unescape(text: &str) -> String {
     let mut out = String::with_capacity(text.len());
     let mut rest = text;
-    while let Some((plain, special)) = rest.split_at_checked(len_to(rest.as_bytes(), b'\\')) {
+    while let Some((plain, special)) = rest.split_at_checked(len_to_escape(rest.as_bytes())) {
         out += plain;
         let (c, len) = match special.as_bytes() {
             [_, simple @ (b'"' | b'\\' | b'/'), ..] => (char::from(*simple), 2),
@@ -223,6 +223,17 @@ pub(crate) fn unescape(text: &str) -> String {
         rest = special.get(len..).unwrap_or_default();
     }
     out
+}
+
+#[inline]
+fn len_to_escape(bytes: &[u8]) -> usize {
+    // For prose, `memchr` saves a tenth of a response's instructions. It doesn't pay off if the
+    // next escape is near. Only HTTP needs that crate.
+    #[cfg(any(feature = "client", feature = "server"))]
+    if bytes.first_chunk::<16>().is_some_and(|start| len_to(start, b'\\') == start.len()) {
+        return memchr::memchr(b'\\', bytes).unwrap_or(bytes.len());
+    }
+    len_to(bytes, b'\\')
 }
 
 /// The end of the `true`, `false`, `null` or number at a position.

@@ -68,6 +68,8 @@ capabilities! {
     OmittedLists = Release(0, 1, 11),
     /// `Framing::quoted`, `Framing::wrapper`, and `Framing::list` with its variants.
     StreamItems = Release(0, 1, 11),
+    /// `PendingCall::into_items_at`.
+    DecodedItems = Release(0, 1, 11),
 
     // The `counterpart-oidc` crate.
 

@@ -1,10 +1,12 @@
 //! The `items` and `pages` methods of a paginated operation's call.
 
+use counterpart_model::runtime::Capability;
 use counterpart_model::{
-    ListEnd, Operation, OperationNames, Page, PageInput, Paging, PagingStyle, Place, Type,
+    ListEnd, Operation, OperationNames, Page, PageInput, Paging, PagingStyle, Place, Presence, Type,
 };
 
 use crate::context::scope::Scope;
+use crate::operations::output;
 use crate::print::literal::{integer, list, string};
 use crate::print::{Sheet, template};
 use crate::types::decoding::decode_value;
@@ -12,6 +14,8 @@ use crate::types::decoding::decode_value;
 pub(super) struct PagedList<'c> {
     operation: &'c Operation,
     pub item: &'c Type,
+    /// The properties that lead from a response to its items.
+    path: &'c [String],
     /// An expression for the runtime's `Paging`.
     pub paging: String,
 }
@@ -24,7 +28,8 @@ impl<'c> PagedList<'c> {
     ) -> Option<Self> {
         if let Some(page) = &operation.policy.page {
             let paging = paging_for_extension(operation, page, scope)?;
-            return Some(Self { operation, item: &page.item, paging });
+            let path = std::slice::from_ref(&page.items.wire);
+            return Some(Self { operation, item: &page.item, path, paging });
         }
         Self::for_rule(operation, scope)
     }
@@ -39,7 +44,8 @@ impl<'c> PagedList<'c> {
         // The rule was checked against the document's types, and arranging them for Rust doesn't
         // move anything within a response.
         let item = scope.contract.types.item_at(body.ty, &rule.items)?;
-        Some(Self { operation, item, paging: paging_for_rule(rule, body.accept, scope) })
+        let paging = paging_for_rule(rule, body.accept, scope);
+        Some(Self { operation, item, path: &rule.items, paging })
     }
 
     pub(super) fn print_items_and_pages(&self, scope: &mut Scope<'_>, sheet: &mut Sheet) {
@@ -50,6 +56,10 @@ impl<'c> PagedList<'c> {
         let list_items = scope.import("counterpart::client::ListItems");
         let list_pages = scope.import("counterpart::client::ListPages");
         let paging = &self.paging;
+        let into_items = match self.locate_items(scope) {
+            Some(items) => format!("into_items_at(paging, {decode_item}, |page| {items})"),
+            None => format!("into_items(paging, {decode_item})"),
+        };
 
         template!(
             sheet,
@@ -58,7 +68,7 @@ impl<'c> PagedList<'c> {
             #[inline]
             pub fn items(self) -> {list_items}<{item}, {error}> {{
                 let paging = {paging};
-                self.0.into_items(paging, {decode_item})
+                self.0.{into_items}
             }}
 
             /// Streams all pages, starting at the page that this call requests.
@@ -69,6 +79,50 @@ impl<'c> PagedList<'c> {
             }}
             "
         );
+    }
+
+    /// Returns an expression like `page.data.as_mut()?.items.as_mut()`, which borrows the items
+    /// from the call's output. Returns `None` unless only plain fields lead to them.
+    fn locate_items(&self, scope: &Scope<'_>) -> Option<String> {
+        let mut ty = self.operation.page_body()?.ty;
+        // Another scope compares the types, since this one would import what it has seen.
+        let mut spelling = scope.for_another_file();
+        let is_output = output(self.operation, &mut spelling).ty == spelling.ty(ty);
+        if !is_output || !scope.runtime.has(Capability::DecodedItems) {
+            return None;
+        }
+
+        let mut place = "page".to_owned();
+        let mut names = self.path.iter();
+        loop {
+            ty = match scope.resolved(ty) {
+                Type::Nullable(inner) => {
+                    place.push_str(".as_mut()?");
+                    inner
+                }
+                Type::Named(id) | Type::Boxed(id) => {
+                    let definition = scope.contract.types.get(*id);
+                    // Another crate may wrap its fields differently.
+                    if definition.choices.import.is_some() {
+                        return None;
+                    }
+                    let name = names.next()?;
+                    let member = definition.members().iter().find(|one| one.name.wire == *name)?;
+                    let unwrap =
+                        if member.presence == Presence::Required { "" } else { ".as_mut()?" };
+                    place = format!("{place}.{}{unwrap}", member.name.rust);
+                    &member.ty
+                }
+                Type::Array(array) if array.items == *self.item => break,
+                _ => return None,
+            };
+        }
+
+        Some(match place.strip_suffix('?') {
+            Some(optional) => optional.to_owned(),
+            None if self.path.is_empty() => "Some(page)".to_owned(),
+            None => format!("Some(&mut {place})"),
+        })
     }
 }
 

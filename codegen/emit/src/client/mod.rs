@@ -112,7 +112,9 @@ fn client_scope<'c>(client: &'c str, modules: &Modules<'c>) -> Scope<'c> {
     declared.extend(
         names.flat_map(|names| [&names.request, &names.response, &names.error]).map(String::as_str),
     );
-    Scope::beside_types(modules.contract, declared).with_interface(modules.interface)
+    let mut scope = Scope::beside_types(modules.contract, declared);
+    scope.runtime = modules.runtime;
+    scope.with_interface(modules.interface)
 }
 
 fn part_text(part: &Part<'_, '_>, root: &str, mut scope: Scope<'_>) -> String {

@@ -33,7 +33,8 @@ pub(crate) struct Scope<'a> {
     pub contract: &'a Contract,
     pub interface: Interface,
     pub sides: Sides,
-    /// Only set in the `operations`, `problem` and `server` modules. Elsewhere, ask `Modules`.
+    /// Only set in the `client`, `operations`, `problem` and `server` modules. Elsewhere, ask
+    /// `Modules`.
     pub runtime: TargetRuntime,
     pub is_sdk: bool,
     /// The path of definitions: `types::`, or nothing inside that module.
@@ -65,7 +66,8 @@ impl<'a> Scope<'a> {
     /// would take quadratic time.
     pub(crate) fn for_another_file(&self) -> Self {
         let scope = Self::new(self.contract, self.prefix, Rc::clone(&self.declared));
-        Self { interface: self.interface, sides: self.sides, is_sdk: self.is_sdk, ..scope }
+        let Self { interface, sides, runtime, is_sdk, .. } = *self;
+        Self { interface, sides, runtime, is_sdk, ..scope }
     }
 
     fn new(contract: &'a Contract, prefix: &'static str, declared: Rc<BTreeSet<&'a str>>) -> Self {

@@ -118,7 +118,7 @@ impl<Q: Operation> PendingCall<Q> {
         let mut ended = ready!(sending.as_mut().poll(context));
         self.0 = State::Ended;
         ended.reject_hidden_redirect::<Q>();
-        Poll::Ready(ended.into_value::<Q>().map(Q::CONVERSIONS.into_output))
+        Poll::Ready(ended.into_value::<Q, _>().map(Q::CONVERSIONS.into_output))
     }
 
     /// The parts of the call, for a list or a wait, which make several requests.

@@ -13,7 +13,7 @@ use super::span::{self, CallName};
 use super::verdict::{Attempt, History, Idempotence};
 use super::{Client, Operation};
 use crate::message::body::Body;
-use crate::message::{InternalCause, Response, Statuses};
+use crate::message::{InternalCause, Read, Response, Statuses};
 use http::StatusCode;
 use std::any::TypeId;
 use std::pin::{Pin, pin};
@@ -119,8 +119,9 @@ impl EndedCall {
         }
     }
 
-    /// Decodes the response as one of the operation's successes or documented errors.
-    pub(super) fn into_value<Q: Operation>(self) -> Result<Q::Response, Error<Q::Problem>> {
+    /// Decodes the response as one of the operation's successes or documented errors. `R` is the
+    /// operation's response enum, or a wrapper around it.
+    pub(super) fn into_value<Q: Operation, R: Read>(self) -> Result<R, Error<Q::Problem>> {
         let Self { outcome, circumstances } = self;
         let mode = circumstances.client.mode();
         let name = circumstances.name;
@@ -151,8 +152,12 @@ impl EndedCall {
 
     /// Like [`into_value`](Self::into_value), with the response as it arrived.
     pub(super) fn into_reply<Q: Operation>(self) -> Result<Reply<Q::Response>, Error<Q::Problem>> {
-        let response = self.outcome.as_ref().ok().map(RawResponse::of_incoming);
-        Ok(Reply::new(self.into_value::<Q>()?, response))
+        let response = self.raw_response();
+        Ok(Reply::new(self.into_value::<Q, _>()?, response))
+    }
+
+    pub(super) fn raw_response(&self) -> Option<RawResponse> {
+        self.outcome.as_ref().ok().map(RawResponse::of_incoming)
     }
 
     /// The response to a raw request, whatever its status.

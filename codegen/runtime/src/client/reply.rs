@@ -20,10 +20,6 @@ impl<R> Reply<R> {
         Self { value, response: response.expect("a value is decoded from a response") }
     }
 
-    pub(super) fn without_value(self) -> Reply<()> {
-        Reply { value: (), response: self.response }
-    }
-
     /// Returns the status code.
     pub fn status(&self) -> StatusCode {
         self.response.status

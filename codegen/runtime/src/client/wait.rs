@@ -135,7 +135,7 @@ impl<Q: Operation, P: Operation> Wait<Q, P> {
                 Step::Starting(sending) => {
                     let mut ended = ready!(sending.as_mut().poll(context));
                     ended.reject_hidden_redirect::<Q>();
-                    let response = ended.into_value::<Q>()?;
+                    let response = ended.into_value::<Q, Q::Response>()?;
                     self.poll_request = (self.poll_request_of)(&response);
                     if self.poll_request.is_none() {
                         let output = (Q::CONVERSIONS.into_output)(response);
@@ -150,7 +150,8 @@ impl<Q: Operation, P: Operation> Wait<Q, P> {
                 }
                 Step::Polling(sending) => {
                     let ended = ready!(sending.as_mut().poll(context));
-                    let response = ended.into_value::<P>().map_err(Error::while_waiting)?;
+                    let response =
+                        ended.into_value::<P, P::Response>().map_err(Error::while_waiting)?;
                     if !(self.is_running)(&response) {
                         let output = (P::CONVERSIONS.into_output)(response);
                         return Poll::Ready(Ok(WaitOutcome::Finished(output)));

@@ -98,7 +98,7 @@ impl UserCurrentListReposCall {
     #[inline]
     pub fn items(self) -> ListItems<types::Repository, UserCurrentListReposError> {
         let paging = Paging::pages_from(PageInput::Query("page"), 1);
-        self.0.into_items(paging, |v: counterpart::Value<'_>| v.value())
+        self.0.into_items_at(paging, |v: counterpart::Value<'_>| v.value(), |page| Some(page))
     }
 
     /// Streams all pages, starting at the page that this call requests.

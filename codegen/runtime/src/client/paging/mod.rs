@@ -8,6 +8,8 @@
 //! self.0.into_pages(paging, |v| v.value())
 //! ```
 //!
+//! If the items are in a plain field, it also names that field, so that `items` decodes them once.
+//!
 //! | file | job |
 //! |---|---|
 //! | `rule.rs` | the rule, as generated code states it |
@@ -35,6 +37,7 @@ mod walk;
 
 pub use error::{PageError, PageErrorKind};
 pub use input::PageInput;
+pub(crate) use page::DecodedPage;
 pub use page::Page;
 pub(crate) use progress::{Next, Progress};
 pub use rule::Paging;

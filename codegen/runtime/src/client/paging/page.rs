@@ -4,7 +4,9 @@ use super::error::PageError;
 use super::numbering::Treatment;
 use super::progress::{Progress, RawPage};
 use crate::client::Reply;
+use crate::json::tape::outline::Outline;
 use crate::json::{Mode, Value};
+use crate::message::{Read, Reader};
 use http::{HeaderMap, StatusCode};
 use std::fmt;
 
@@ -14,24 +16,51 @@ pub struct Page<R, I> {
     reply: Reply<R>,
 }
 
-impl<R, I> Page<R, I> {
-    /// Takes the items from a response, and lets `progress` decide on the next request. Returns
+/// A decoded response that hasn't been examined as a page yet.
+pub(crate) struct DecodedPage<R, I> {
+    pub(crate) reply: Reply<R>,
+    /// The items, if they were moved out of the response. Otherwise, they're decoded again.
+    pub(crate) items: Option<Vec<I>>,
+    pub(crate) outline: Option<Outline>,
+}
+
+/// A response's value, and the outline of its body. Scanning a page again would add a quarter to
+/// the instructions of `items`.
+pub(super) struct Outlined<R>(pub(super) R, pub(super) Option<Outline>);
+
+impl<R: Read> Read for Outlined<R> {
+    fn read(reader: &mut Reader<'_>) -> Option<Self> {
+        let value = R::read(reader)?;
+        Some(Self(value, reader.content().map(|body| Outline::new(body.tape))))
+    }
+}
+
+impl<R, I> DecodedPage<R, I> {
+    /// Takes the items from the response, and lets `progress` decide on the next request. Returns
     /// `None` if the response only served to make sure that the list is complete.
-    pub(crate) fn read(
-        reply: Reply<R>,
+    pub(crate) fn examine(
+        self,
         progress: &mut Progress,
         mode: Mode,
         read_item: fn(Value<'_>) -> Option<I>,
-    ) -> Result<Option<Self>, PageError> {
+    ) -> Result<Option<Page<R, I>>, PageError> {
+        let Self { reply, items: mut decoded, outline } = self;
         let mut items = Vec::new();
-        let raw = RawPage { status: reply.status(), headers: reply.headers(), body: reply.body() };
-        let treatment = progress.receive(&raw, mode, &mut |array| {
-            items = array.array(0, usize::MAX, read_item)?;
+        let raw = RawPage {
+            status: reply.status(),
+            headers: reply.headers(),
+            body: reply.body(),
+            outline,
+        };
+        let treatment = progress.receive(raw, mode, &mut |array| {
+            items = decoded.take().or_else(|| array.array(0, usize::MAX, read_item))?;
             Some(())
         })?;
-        Ok((treatment == Treatment::Deliver).then_some(Self { items, reply }))
+        Ok((treatment == Treatment::Deliver).then_some(Page { items, reply }))
     }
+}
 
+impl<R, I> Page<R, I> {
     /// Returns the items on this page.
     pub fn items(&self) -> &[I] {
         &self.items

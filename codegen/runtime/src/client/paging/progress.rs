@@ -15,6 +15,7 @@ use super::omitted::{
 use super::rule::{End, Output, Paging, Path, Style, Unit};
 use super::seen::{REPEATED_CURSOR, Seen, fingerprint};
 use crate::client::send::UnsentCall;
+use crate::json::tape::outline::Outline;
 use crate::json::{Decode, Json, Kind, Mode, Value};
 use crate::message::draft::{Payload, header_value};
 use crate::message::received::Received;
@@ -66,6 +67,8 @@ pub(super) struct RawPage<'r> {
     pub(super) status: StatusCode,
     pub(super) headers: &'r HeaderMap,
     pub(super) body: &'r Bytes,
+    /// Left by the call that has decoded the body.
+    pub(super) outline: Option<Outline>,
 }
 
 impl Progress {
@@ -171,7 +174,7 @@ impl Progress {
     /// must be dropped.
     pub(super) fn receive(
         &mut self,
-        page: &RawPage<'_>,
+        page: RawPage<'_>,
         mode: Mode,
         read: &mut dyn FnMut(Value<'_>) -> Option<()>,
     ) -> Result<Treatment, PageError> {
@@ -186,7 +189,7 @@ impl Progress {
 
     fn examine(
         &mut self,
-        page: &RawPage<'_>,
+        page: RawPage<'_>,
         mode: Mode,
         read: &mut dyn FnMut(Value<'_>) -> Option<()>,
     ) -> Result<Treatment, PageError> {
@@ -211,16 +214,28 @@ impl Progress {
             media_type,
         );
         let json = received.as_ref().ok().and_then(Received::json).unwrap_or_default();
-        let repaired = mode.repaired(json);
-        let json = repaired.as_deref().unwrap_or(json);
         // The call has decoded this page, and may have needed conversions for its items.
-        let tape = mode.converting().tape(json).map_err(|_| no_page("is not JSON"))?;
+        let mode = mode.converting();
+        // Repairing a whole page would cost four times as much as decoding it. Only the parts that
+        // need it are rewritten, so an item's text is also the same on every page that has it.
+        let mended;
+        let outlined = page.outline.and_then(|outline| outline.into_tape(page.body, mode));
+        let tape = if let Some(tape) = outlined.or_else(|| mode.tape(json).ok()) {
+            tape
+        } else {
+            mended = mode.with_valid_characters(json).unwrap_or_default();
+            mode.tape(&mended).map_err(|_| no_page("is not JSON"))?
+        };
         let root = Value::root(&tape);
 
         let array = at(root, self.paging.items);
         let items: Vec<Value<'_>> = match array {
             Some(array) if status.is_success() && array.kind() == Kind::Array => {
-                tape.finish(read(array))
+                let mut read_items = |array: Value<'_>| array.tape.finish(read(array));
+                read_items(array)
+                    .or_else(|invalid| {
+                        array.read_repaired(read_items).and_then(Result::ok).ok_or(invalid)
+                    })
                     .map_err(|invalid| no_page(&format!("has invalid items: {invalid}")))?;
                 tape.elements(array.node).map(|node| array.at(node)).collect()
             }
@@ -229,23 +244,14 @@ impl Progress {
         };
         let summary = self.summary(root, &items);
         if items.is_empty() {
-            // Beyond the end of a list, a server may well respond with a code such as 404.
-            let is_guessed =
-                matches!(self.paging.style, Style::LastItem { .. } | Style::Numbered { .. })
-                    && !self.is_announced();
-            let code = result_code(root, &self.paging);
-            let code = code.trim_matches('"');
-            let is_refusal = code == "fail" || code.parse().is_ok_and(refuses_position);
-            let is_beyond_end = is_guessed && is_refusal;
-            let success_code = self.success_code.as_deref().filter(|_| !is_beyond_end);
-            check_empty_page(root, &self.paging, success_code)
-                .map_err(|reason| no_page(&reason))?;
+            self.refuse_failure(root).map_err(|reason| no_page(&reason))?;
         } else {
             self.success_code = Some(result_code(root, &self.paging));
         }
         if array.is_none() {
-            self.refuse_missing_page(root, page.headers, &summary)
-                .map_err(|reason| no_page(&reason))?;
+            let check = |root: Value<'_>| self.refuse_missing_page(root, page.headers, &summary);
+            let outcome = root.read_repaired(check).unwrap_or_else(|| check(root));
+            outcome.map_err(|reason| no_page(&reason))?;
         }
         if array.is_some() {
             self.known_lists.extend(filled_lists(root).into_iter().map(|list| list.name));
@@ -302,6 +308,20 @@ impl Progress {
     fn fingerprint_of(&self, item: Value<'_>) -> u64 {
         let id = at(item, self.paging.id).unwrap_or(item);
         fingerprint(id.tape.raw(id.node))
+    }
+
+    /// Checks that a response without items is an empty page, rather than a failure.
+    fn refuse_failure(&self, root: Value<'_>) -> Result<(), String> {
+        // Beyond the end of a list, a server may well respond with a code such as 404.
+        let is_guessed =
+            matches!(self.paging.style, Style::LastItem { .. } | Style::Numbered { .. })
+                && !self.is_announced();
+        let code = result_code(root, &self.paging);
+        let code = code.trim_matches('"');
+        let is_refusal = code == "fail" || code.parse().is_ok_and(refuses_position);
+        let is_beyond_end = is_guessed && is_refusal;
+        let success_code = self.success_code.as_deref().filter(|_| !is_beyond_end);
+        check_empty_page(root, &self.paging, success_code)
     }
 
     /// Judges a response without the array of items, which is how many servers write an empty page.
@@ -511,7 +531,9 @@ fn at(value: Value<'_>, path: Path) -> Option<Value<'_>> {
 
 /// A cursor, an id or a URL. Servers also mark its absence with `""` or `false`.
 fn position(value: Value<'_>, path: Path) -> Option<Json> {
-    Json::decode(at(value, path)?).filter(|found| !matches!(found.as_raw(), "\"\"" | "false"))
+    let value = at(value, path)?;
+    let found = value.read_repaired(Json::decode).unwrap_or_else(|| Json::decode(value));
+    found.filter(|found| !matches!(found.as_raw(), "\"\"" | "false"))
 }
 
 /// A number of items or pages, which may be in a string.

@@ -1,7 +1,7 @@
 //! The streams of items and of pages.
 
 use super::error::{PageError, PageErrorKind};
-use super::page::Page;
+use super::page::{DecodedPage, Outlined, Page};
 use super::progress::{Next, Progress};
 use super::rule::Paging;
 use crate::client::call::{Operation, PendingCall, prepare};
@@ -75,12 +75,14 @@ pub struct ListItems<I, E> {
 #[must_use = "a stream does nothing unless it is polled"]
 pub struct ListPages<R, I, E> {
     requests: Requests,
-    decode: fn(EndedCall) -> Result<Reply<R>, Error<E>>,
+    decode: Box<DecodePage<R, I, E>>,
     /// A pointer, so that the stream's methods don't need the constructor's `E: 'static` bound.
     page_error: fn(PageError) -> Error<E>,
     read_item: fn(Value<'_>) -> Option<I>,
     pending: Option<Sending>,
 }
+
+type DecodePage<R, I, E> = dyn Fn(EndedCall) -> Result<DecodedPage<R, I>, Error<E>> + Send;
 
 /// The part of a list that does not depend on the types of the operation.
 struct Requests {
@@ -95,28 +97,54 @@ struct Requests {
 
 impl<Q: Operation> PendingCall<Q> {
     /// The pages, beginning with the one that the request asks for.
-    pub fn into_pages<I>(
+    pub fn into_pages<I: 'static>(
         self,
         paging: Paging,
         read_item: fn(Value<'_>) -> Option<I>,
     ) -> ListPages<Q::Response, I, Q::Problem> {
-        let requests = Requests::new(self, paging);
-        let decode = EndedCall::into_reply::<Q>;
-        ListPages { requests, decode, page_error: Error::from_page, read_item, pending: None }
+        self.into_list(paging, read_item, |response| (response, None))
     }
 
     /// The items of these pages.
-    pub fn into_items<I>(
+    pub fn into_items<I: 'static>(
         self,
         paging: Paging,
         read_item: fn(Value<'_>) -> Option<I>,
     ) -> ListItems<I, Q::Problem> {
-        // The whole response is decoded too, since a wrong cursor or flag would end the list early.
-        let decode = |ended: EndedCall| Ok(ended.into_reply::<Q>()?.without_value());
-        let requests = Requests::new(self, paging);
-        let pages =
-            ListPages { requests, decode, page_error: Error::from_page, read_item, pending: None };
+        self.into_items_at(paging, read_item, |_| None)
+    }
+
+    /// Like [`into_items`](Self::into_items), but takes the items from the field that `locate`
+    /// finds in a decoded response. That saves about a third of the instructions.
+    pub fn into_items_at<I: 'static>(
+        self,
+        paging: Paging,
+        read_item: fn(Value<'_>) -> Option<I>,
+        locate: fn(&mut Q::Output) -> Option<&mut Vec<I>>,
+    ) -> ListItems<I, Q::Problem> {
+        // The whole response is decoded, since a wrong cursor or flag would end the list early.
+        let pages = self.into_list(paging, read_item, move |response| {
+            let mut output = (Q::CONVERSIONS.into_output)(response);
+            ((), locate(&mut output).map(std::mem::take))
+        });
         ListItems { pages, items: Vec::new().into_iter() }
+    }
+
+    /// `split` returns the value that a page keeps of a response, and the items if it has them.
+    fn into_list<R, I>(
+        self,
+        paging: Paging,
+        read_item: fn(Value<'_>) -> Option<I>,
+        split: impl Fn(Q::Response) -> (R, Option<Vec<I>>) + Send + 'static,
+    ) -> ListPages<R, I, Q::Problem> {
+        let requests = Requests::new(self, paging);
+        let decode = Box::new(move |ended: EndedCall| {
+            let raw = ended.raw_response();
+            let Outlined(response, outline) = ended.into_value::<Q, _>()?;
+            let (value, items) = split(response);
+            Ok(DecodedPage { reply: Reply::new(value, raw), items, outline })
+        });
+        ListPages { requests, decode, page_error: Error::from_page, read_item, pending: None }
     }
 }
 
@@ -168,14 +196,15 @@ impl<R, I, E> ListPages<R, I, E> {
     /// `None` if the response adds no page to the list.
     fn receive(&mut self, ended: EndedCall) -> Result<Option<Page<R, I>>, Error<E>> {
         let requests = &mut self.requests;
-        let reply = match (self.decode)(ended) {
-            Ok(reply) => reply,
+        let decoded = match (self.decode)(ended) {
+            Ok(decoded) => decoded,
             Err(error) if requests.progress.ends_despite(error.status()) => return Ok(None),
             Err(error) => return Err(error),
         };
 
         let mode = requests.client.mode();
-        let page = Page::read(reply, &mut requests.progress, mode, self.read_item)
+        let page = decoded
+            .examine(&mut requests.progress, mode, self.read_item)
             .map_err(self.page_error)?;
         if let Some(page) = &page {
             let is_empty = page.items().is_empty();

@@ -89,10 +89,11 @@ impl ListWalk {
             status: response.status(),
             headers: response.headers(),
             body: response.body(),
+            outline: None,
         };
 
         let mut items = Vec::new();
-        let treatment = self.progress.receive(&page, mode, &mut |array| {
+        let treatment = self.progress.receive(page, mode, &mut |array| {
             items = array.array(0, usize::MAX, Json::decode)?;
             Some(())
         })?;

@@ -15,15 +15,33 @@ impl Mode {
     /// another JSON text.
     #[cold]
     pub(crate) fn repaired(self, json: &[u8]) -> Option<Vec<u8>> {
+        let text = self.with_valid_characters(json)?;
+        let tape = self.tape(&text).ok()?;
+        let mut w = Writer::default();
+        write_without_repetitions(Value::root(&tape), &mut w);
+        Some(w.into_bytes()).filter(|repaired| repaired != json)
+    }
+
+    /// The text with U+FFFD for each broken character. Returns `None` if the mode is not tolerant.
+    #[cold]
+    pub(crate) fn with_valid_characters(self, json: &[u8]) -> Option<Vec<u8>> {
         if !self.is_tolerant() {
             return None;
         }
         let mut text = String::from_utf8_lossy(json).into_owned().into_bytes();
         replace_unpaired_surrogates(&mut text);
-        let tape = self.tape(&text).ok()?;
-        let mut w = Writer::default();
-        write_without_repetitions(Value::root(&tape), &mut w);
-        Some(w.into_bytes()).filter(|repaired| repaired != json)
+        Some(text)
+    }
+}
+
+#[cfg(feature = "client")]
+impl Value<'_> {
+    /// Passes a [repaired](Mode::repaired) copy of this value to `read`, if there is one.
+    #[cold]
+    pub(crate) fn read_repaired<T>(self, read: impl FnOnce(Value<'_>) -> T) -> Option<T> {
+        let mode = self.tape.mode.get();
+        let json = mode.repaired(self.tape.raw(self.node).as_bytes())?;
+        Some(read(Value::root(&mode.tape(&json).ok()?)))
     }
 }
 

@@ -3,6 +3,8 @@
 
 mod build;
 mod index;
+#[cfg(feature = "client")]
+pub(crate) mod outline;
 #[cfg(any(feature = "client", feature = "server"))]
 mod scalars;
 

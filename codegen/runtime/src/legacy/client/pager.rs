@@ -1,7 +1,7 @@
 //! The streams of items and of pages before the interface `v4`. They borrow their client.
 
 use super::{CallFuture, DetailedFuture, PagingError};
-use crate::client::paging::{Next, Progress};
+use crate::client::paging::{DecodedPage, Next, Progress};
 use crate::client::{Client, Page, PageError, Paging};
 use crate::json::Value;
 use crate::message::{Draft, Read, Request, Response, Write};
@@ -183,7 +183,8 @@ impl<R: Response + Read, E: Response + Read, I> Stream for PageStream<'_, R, E, 
             let page = match outcome {
                 Ok(reply) => {
                     let mode = this.client.mode();
-                    Page::read(reply, &mut this.progress, mode, this.read)
+                    DecodedPage { reply, items: None, outline: None }
+                        .examine(&mut this.progress, mode, this.read)
                         .map_err(PagingError::Page)
                 }
                 Err(error) if this.progress.ends_despite(error.status()) => Ok(None),

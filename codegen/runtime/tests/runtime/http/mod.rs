@@ -37,6 +37,7 @@ mod mounting;
 mod oauth;
 mod operations;
 mod outgoing;
+mod page_readings;
 mod pages;
 mod ping;
 mod policies;

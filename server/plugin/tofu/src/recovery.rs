@@ -60,7 +60,7 @@ pub(crate) async fn resolve(
     let unknown = |error| failure::<RefreshError>(Outcome::Unknown, error);
     let resolution = Requests::from_call(call).resolution;
     let allows_duplicate = matches!(resolution, Some(Resolution::ImportDuplicate { .. }));
-    let note = match resolution {
+    let (note, warning) = match resolution {
         Some(
             Resolution::Import { resource, id } | Resolution::ImportDuplicate { resource, id },
         ) => {
@@ -73,7 +73,7 @@ pub(crate) async fn resolve(
             // Until the host has stored the import, its older state mustn't replace this one.
             stack.folder.mark()?;
             stack.workspace.finish_import(&draft).map_err(unknown)?;
-            Some(draft.note())
+            (Some(draft.note()), draft.warning().map(str::to_owned))
         }
         Some(Resolution::Absent { resource }) => {
             let draft = stack.workspace.draft_absence(&resource).await.map_err(failed)?;
@@ -83,7 +83,7 @@ pub(crate) async fn resolve(
             } else {
                 stack.workspace.finish_absence(&draft).map_err(failed)?;
             }
-            draft.note()
+            (draft.note(), draft.warning().map(str::to_owned))
         }
         _ => return Err(Invalid::new(Outcome::NothingChanged, "invalid recovery request").into()),
     };
@@ -94,6 +94,9 @@ pub(crate) async fn resolve(
     }
     if let Some(note) = note {
         steps.log(log(Level::Info, "tofu", &note)).await?;
+    }
+    if let Some(warning) = warning {
+        steps.log(log(Level::Warn, "tofu", &warning)).await?;
     }
     Ok(StackResult { state: Some(stack.state.store()?), ..StackResult::default() })
 }

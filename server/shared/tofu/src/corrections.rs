@@ -36,6 +36,7 @@ pub struct DraftAbsence {
     /// The state without the imported object, if the decision corrects an import.
     correction: Option<State>,
     history: History,
+    warning: Option<String>,
 }
 
 /// What's needed to undo the imports since the latest interrupted apply.
@@ -51,7 +52,7 @@ pub(crate) struct History {
     originals: BTreeMap<String, Value>,
     /// Every address that was imported, even if its import can no longer be corrected.
     imported: BTreeSet<String>,
-    /// The addresses that were declared absent, so that this can be repeated.
+    /// The addresses that were declared absent, so that this can be repeated or corrected.
     #[serde(default)]
     absent: BTreeSet<String>,
 }
@@ -76,6 +77,11 @@ impl DraftAbsence {
         self.is_correction().then(|| {
             format!("undid the import of `{}`; the object itself wasn't touched", self.address)
         })
+    }
+
+    /// Warns if the interrupted apply logged that it created the resource. The text contains no IDs.
+    pub fn warning(&self) -> Option<&str> {
+        self.warning.as_deref()
     }
 }
 
@@ -102,9 +108,20 @@ impl Workspace {
 
     /// Checks that [`declare_absent`](Self::declare_absent) would succeed. Changes nothing.
     pub async fn draft_absence(&mut self, address: &str) -> Result<DraftAbsence, Error> {
-        let draft =
-            |correction, history| DraftAbsence { address: address.to_owned(), correction, history };
         let history = self.current_history().await?;
+        let warning = self.folder.interrupted_creations()?.finished.get(address).map(|_| {
+            self.folder.contradiction(&format!(
+                "`{address}` was declared absent, but the interrupted apply finished creating it, \
+                 so it still exists unless it was deleted"
+            ))
+        });
+        let draft = |correction, history| DraftAbsence {
+            address: address.to_owned(),
+            correction,
+            history,
+            warning,
+        };
+
         let is_imported = history.originals.contains_key(address);
         if !is_imported && history.absent.contains(address) {
             return Ok(draft(None, history));
@@ -161,7 +178,8 @@ impl Workspace {
         // An imported address stays listed if its import was interrupted.
         let is_recorded = state.iter().flat_map(State::resources).any(|it| it == address);
         let is_imported = history.imported.contains(address);
-        if is_recorded && (is_imported || !self.folder.is_unrecorded(address)?) {
+        let is_replaced = history.absent.contains(address) || self.folder.is_unrecorded(address)?;
+        if is_recorded && (is_imported || !is_replaced) {
             return Err(Error::State(format!(
                 "`{address}` is already in the state, and `recover` can only correct its own \
                  imports, on the same machine and before the next apply; to forget a wrong object \

@@ -15,7 +15,6 @@ use crate::messages::{self, Creations};
 use crate::secrets::Secrets;
 use crate::state::{State, instance_address, items, text};
 use crate::state_file::{is_at, objects, parse, put_objects, take_objects, to_state};
-use crate::unrecorded::KEPT_LOG;
 use crate::variables::Variables;
 use crate::workspace::{VARIABLES, Workspace};
 
@@ -42,6 +41,7 @@ pub struct DraftImport {
     history: History,
     /// Whether it takes the object of an earlier import out of the state.
     forgets_object: bool,
+    warning: Option<String>,
 }
 
 /// Another instance whose state records an object with the same type and ID as an imported one.
@@ -115,6 +115,11 @@ impl DraftImport {
              correct it with `--import` or `--absent`"
         )
     }
+
+    /// Warns if the interrupted apply logged another ID for this address. The text contains no IDs.
+    pub fn warning(&self) -> Option<&str> {
+        self.warning.as_deref()
+    }
 }
 
 impl Owner {
@@ -136,8 +141,8 @@ impl Owner {
 impl Workspace {
     /// Looks up an [unrecorded](Self::unrecorded) resource by its import ID. Changes nothing.
     /// An address that the state doesn't record needn't be listed, so that an operator can correct
-    /// a mistaken [`declare_absent`](Self::declare_absent). Neither does a
-    /// [recent import](Self::recent_decisions), whose object is then forgotten.
+    /// a mistaken [`declare_absent`](Self::declare_absent). Neither does one with a
+    /// [recent decision](Self::recent_decisions). An object that it imported is then forgotten.
     ///
     /// If the resource is a replacement, and the old object wasn't deleted yet, that object stays
     /// in the state as a deposed object, so the next plan deletes it.
@@ -169,15 +174,23 @@ impl Workspace {
         imported.map_err(|error| explain_failure(error, id))?;
 
         let mut file = parse(&written)?;
-        let (object, new_id) = check_draft(&file, address, id)?;
-        let log = messages::creations(&self.folder.read(KEPT_LOG)?.unwrap_or_default());
+        let (object, attributes) = check_draft(&file, address, id)?;
+        let log = self.folder.interrupted_creations()?;
+        let other_id = log.finished.get(address).filter(|logged| logged.contradicts(&attributes));
+        let warning = other_id.map(|_| {
+            self.folder.contradiction(&format!(
+                "the object imported as `{address}` has a different ID than the one that the \
+                 interrupted apply created, so it may be someone else's"
+            ))
+        });
+
         if let Some(old_objects) = replaced.get_mut("instances").and_then(Value::as_array_mut) {
             old_objects.retain(|old| outlived_the_apply(old, address, &log));
-            depose(old_objects, &new_id);
+            depose(old_objects, &attributes["id"]);
         }
         put_objects(&mut file, &replaced);
         let forgets_object = undone.is_some_and(|undone| is_forgotten(&undone, &file, address));
-        Ok(DraftImport { object, state: to_state(&file)?, history, forgets_object })
+        Ok(DraftImport { object, state: to_state(&file)?, history, forgets_object, warning })
     }
 
     /// Records an import, and takes its resource off the unrecorded list. The state must not have
@@ -244,7 +257,7 @@ fn outlived_the_apply(old: &Value, address: &str, log: &Creations) -> bool {
     !old["deposed"].is_null() || (is_deleted_last && !log.deleted.contains(address))
 }
 
-/// Checks the state that `tofu import` wrote. Returns the new object and its `id` attribute.
+/// Checks the state that `tofu import` wrote. Returns the new object and its attributes.
 fn check_draft(
     file: &Value,
     address: &str,
@@ -263,7 +276,7 @@ fn check_draft(
 
     let id = &instance["attributes"]["id"];
     let object = ImportedObject::new(address, text(&resource["type"]), [&import_id.into(), id]);
-    Ok((object, id.clone()))
+    Ok((object, instance["attributes"].clone()))
 }
 
 /// Marks replaced objects for deletion. Unless its ID differs, an old object may be the imported

@@ -1,6 +1,6 @@
 //! Reads the lines that OpenTofu prints with `-json`.
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 
 use serde_json::Value;
 
@@ -99,20 +99,37 @@ pub(crate) fn warnings(lines: &[u8], secrets: &Secrets) -> Vec<String> {
 #[derive(Default)]
 pub(crate) struct Creations {
     pub(crate) started: BTreeSet<String>,
-    pub(crate) finished: BTreeSet<String>,
+    pub(crate) finished: BTreeMap<String, LoggedId>,
     /// The addresses at which an object was deleted, as in a replacement.
     pub(crate) deleted: BTreeSet<String>,
     /// The resources with an ordinary error, whose provider reported what it had created.
     pub(crate) failed: BTreeSet<String>,
 }
 
+/// The attribute by which the log identifies a new object: `id`, or `name` if its type has no `id`.
+/// Both fields are empty if there's no such attribute, or if it's sensitive.
+pub(crate) struct LoggedId {
+    attribute: String,
+    value: String,
+}
+
+impl LoggedId {
+    /// Returns true if these attributes are known to belong to another object.
+    pub(crate) fn contradicts(&self, attributes: &Value) -> bool {
+        attributes[&self.attribute].as_str().is_some_and(|id| id != self.value)
+    }
+}
+
 pub(crate) fn creations(lines: &[u8]) -> Creations {
     let mut creations = Creations::default();
-    for event in events(lines, &Secrets::default()) {
+    for message in parse(lines) {
+        let Some(event) = event(&message, &Secrets::default()) else { continue };
         if let Event::Started { address, action: Action::Create } = event {
             creations.started.insert(address);
         } else if let Event::Finished { address, action: Action::Create } = event {
-            creations.finished.insert(address);
+            let attribute = text(&message["hook"]["id_key"]).to_owned();
+            let value = text(&message["hook"]["id_value"]).to_owned();
+            creations.finished.insert(address, LoggedId { attribute, value });
         } else if let Event::Finished { address, action: Action::Delete } = event {
             creations.deleted.insert(address);
         }
@@ -243,6 +260,22 @@ mod tests {
     use serde_json::json;
 
     use super::*;
+
+    #[test]
+    fn only_a_logged_id_can_be_contradicted() {
+        let contradicts = |mut hook: Value, attributes: Value| {
+            hook["resource"] = json!({ "addr": "a.b" });
+            hook["action"] = "create".into();
+            let log = json!({ "type": "apply_complete", "hook": hook }).to_string();
+            creations(log.as_bytes()).finished["a.b"].contradicts(&attributes)
+        };
+        let by_name = || json!({ "id_key": "name", "id_value": "eu" });
+
+        assert!(contradicts(by_name(), json!({ "name": "us" })));
+        assert!(!contradicts(by_name(), json!({ "name": "eu" })));
+        assert!(!contradicts(by_name(), json!({ "name": null })));
+        assert!(!contradicts(json!({}), json!({ "id": "sensitive" })));
+    }
 
     #[test]
     fn forgotten_resources_hide_no_other_failure() {

@@ -122,7 +122,7 @@ impl Folder {
         let mut undecided = &creations.started - &creations.failed;
         // A replacement can have the old object's ID, so only the log shows that it's new.
         undecided.retain(|address| {
-            !(creations.finished.contains(address) && recorded.contains(address))
+            !(creations.finished.contains_key(address) && recorded.contains(address))
         });
         self.missing_from(state, &undecided, Start::Logged)
     }

@@ -8,7 +8,7 @@ use std::time::Duration;
 
 use crate::error::Error;
 use crate::folder::Folder;
-use crate::messages;
+use crate::messages::{self, Creations};
 use crate::state::State;
 use crate::workspace::Workspace;
 
@@ -169,6 +169,16 @@ impl Workspace {
         self.folder.unrecorded()
     }
 
+    /// Returns the names and contents of the files that describe the
+    /// [unrecorded](Self::unrecorded) resources: their list, and OpenTofu's log if there is one.
+    /// The log can contain secrets.
+    pub fn unrecorded_files(&self) -> Result<Vec<(&'static str, Vec<u8>)>, Error> {
+        let Some(list) = self.folder.read(UNRECORDED)? else { return Ok(Vec::new()) };
+        let mut files = vec![(UNRECORDED, list)];
+        files.extend(self.folder.read(KEPT_LOG)?.map(|log| (KEPT_LOG, log)));
+        Ok(files)
+    }
+
     /// Fails while there are [unrecorded](Self::unrecorded) resources, as plans and deletions do.
     pub async fn check_recorded(&mut self) -> Result<(), Error> {
         self.settle().await?;
@@ -187,7 +197,8 @@ impl Folder {
         let list = self.path(UNRECORDED);
         let resources: Vec<String> = unrecorded.iter().map(ToString::to_string).collect();
         let resources = resources.join(", ");
-        tracing::warn!(list = %list.display(), resources, "unrecorded resources block changes");
+        // Not a warning, which a plugin host would print in addition to the error.
+        tracing::info!(list = %list.display(), resources, "unrecorded resources block changes");
         let text = command.explain("these unrecorded resources may exist", &unrecorded, IN_REFUSAL);
         let list = list.display();
         Err(Error::State(format!("{text}; the full list is only on this machine, in `{list}`")))
@@ -215,6 +226,20 @@ impl Folder {
         }
     }
 
+    /// Reads the log of the latest apply that left resources unrecorded.
+    pub(crate) fn interrupted_creations(&self) -> Result<Creations, Error> {
+        Ok(messages::creations(&self.read(KEPT_LOG)?.unwrap_or_default()))
+    }
+
+    /// Warns about a decision that the log contradicts, and points to the ID without showing it.
+    pub(crate) fn contradiction(&self, problem: &str) -> String {
+        format!(
+            "{problem}; until the next apply, you can correct this with `--import` and the \
+             resource's `id_value` from `{}`",
+            self.path(KEPT_LOG).display()
+        )
+    }
+
     pub(crate) fn is_unrecorded(&self, address: &str) -> Result<bool, Error> {
         Ok(self.unrecorded()?.iter().any(|entry| entry.address == address))
     }
@@ -239,12 +264,12 @@ impl Folder {
         let Some(list) = self.read(UNRECORDED)? else { return Ok(Vec::new()) };
         let state = State::read(&self.root).ok().flatten();
         let recorded = state.as_ref().map(State::resources).unwrap_or_default();
-        let finished = messages::creations(&self.read(KEPT_LOG)?.unwrap_or_default()).finished;
+        let finished = self.interrupted_creations()?.finished;
 
         let parse = |line: &str| {
             let (address, progress) = match line.strip_suffix(NOT_STARTED) {
                 Some(address) => (address, Progress::Planned),
-                None if finished.contains(line) => {
+                None if finished.contains_key(line) => {
                     (line, Progress::Finished { log: self.path(KEPT_LOG) })
                 }
                 None => (line, Progress::Started),

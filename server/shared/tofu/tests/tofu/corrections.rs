@@ -373,3 +373,47 @@ async fn an_import_that_needs_missing_resources_gives_the_way_out() {
         apply(&mut workspace, "true").await.unwrap();
     }
 }
+
+#[tokio::test]
+async fn decisions_that_contradict_the_log_get_a_warning_and_can_be_corrected() {
+    for is_replacement in [false, true] {
+        let Some(fixture) = Fixture::new(MODULE) else { return };
+        let mut workspace = if is_replacement {
+            killed_replacement(&fixture).await.0
+        } else {
+            killed_creation(&fixture).await
+        };
+        let log = workspace.unrecorded_files().unwrap().pop().unwrap().1;
+        let logged = String::from_utf8(log).unwrap().lines().rev().find_map(|line| {
+            let message: Value = serde_json::from_str(line).ok()?;
+            let hook = &message["hook"];
+            (hook["action"] == "create").then_some(hook["id_value"].as_str()?.to_owned())
+        });
+        let created = logged.unwrap();
+        let check = |warning: Option<&str>, problem: &str| {
+            let warning = warning.unwrap();
+            for part in [FIRST, problem, "until the next apply", "killed-apply.log"] {
+                assert!(warning.contains(part), "{warning}");
+            }
+            assert!(!warning.contains(&created) && !warning.contains("theirs"), "{warning}");
+        };
+
+        // The log doesn't say how the second creation ended.
+        assert_eq!(workspace.draft_absence(SECOND).await.unwrap().warning(), None);
+        let unknown = workspace.draft_import(&values(KILL), SECOND, "any").await.unwrap();
+        assert_eq!(unknown.warning(), None);
+
+        let absence = workspace.draft_absence(FIRST).await.unwrap();
+        check(absence.warning(), "finished creating it");
+        workspace.finish_absence(&absence).unwrap();
+
+        let wrong = workspace.draft_import(&values(KILL), FIRST, "theirs").await.unwrap();
+        check(wrong.warning(), "different ID");
+        workspace.finish_import(&wrong).unwrap();
+
+        let right = workspace.draft_import(&values(KILL), FIRST, &created).await.unwrap();
+        assert_eq!(right.warning(), None);
+        workspace.finish_import(&right).unwrap();
+        assert_eq!(ids(&workspace, "first"), [created]);
+    }
+}

@@ -57,7 +57,7 @@ pub(super) fn run(flags: &Flags, settings_file: Option<&Path>) -> CommandResult 
         note("warning: this resource has no state yet; if it isn't new, check its name");
     }
     if remaining.unrecorded.is_empty() {
-        note("nothing is unrecorded; review `counterpart-control plan`, then apply it");
+        note("no unrecorded resources remain; review `counterpart-control plan`, then apply it");
     } else {
         note(
             "check whether each object below exists, then rerun this command with `--import \

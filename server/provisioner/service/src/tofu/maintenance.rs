@@ -5,13 +5,14 @@
 use std::fs::{self, File};
 use std::io::{self, Write};
 use std::os::unix::fs::OpenOptionsExt;
-use std::path::Path;
+use std::path::{Path, PathBuf};
 
 use counterpart_provisioner_starter::{Failure, Target};
-use counterpart_tofu::State;
+use counterpart_tofu::{State, Unrecorded};
 
 use super::Module;
 use super::record::Record;
+use super::recovery::{LIKE_SERVE, warn};
 
 /// What `export-state` writes and does.
 pub(crate) struct Export<'e> {
@@ -90,18 +91,45 @@ impl Module {
             return Err(missing());
         }
         let mut workspace = self.open_applied(&instance, target).await?;
-        let state = workspace.state()?.ok_or_else(missing)?;
+        let unrecorded = workspace.unrecorded().await?;
+        let Some(state) = workspace.state()? else {
+            workspace.check_recorded().await?;
+            return Err(missing());
+        };
 
-        let mut files = vec![(export.state_file, state.as_bytes().to_vec())];
+        let mut files = vec![(export.state_file.to_owned(), state.as_bytes().to_vec())];
         if let Some(path) = export.variables_file {
             let variables = self.last_variables(&mut workspace, &instance).await?;
-            files.push((path, serde_json::to_vec_pretty(&variables)?));
+            files.push((path.to_owned(), serde_json::to_vec_pretty(&variables)?));
+        }
+        let mut saved = Vec::new();
+        if export.releases {
+            for (name, content) in workspace.unrecorded_files()? {
+                let mut path = export.state_file.as_os_str().to_owned();
+                path.push(format!(".{name}"));
+                saved.push(format!("`{}`", path.display()));
+                files.push((path.into(), content));
+            }
         }
         if let Some((path, _)) = files.iter().find(|(path, _)| path.exists()) {
-            return Err(Failure::new(format!("`{}` exists already", path.display())));
+            return Err(Failure::new(format!("`{}` already exists", path.display())));
         }
         write_all_or_none(&files)?;
 
+        if !unrecorded.is_empty() {
+            let advice = if export.releases {
+                format!("see {}, and add those that exist with `tofu import`", saved.join(" and "))
+            } else {
+                let recover = self.recovery_command_line(target);
+                format!("to include them, run `{recover}` {LIKE_SERVE}, then export again")
+            };
+            let addresses: Vec<&str> = unrecorded.iter().map(Unrecorded::address).collect();
+            warn(&format!(
+                "the export is missing unrecorded resources that an interrupted apply may have \
+                 created: {}; {advice}",
+                addresses.join(", ")
+            ));
+        }
         if export.releases {
             self.delete_files(&instance).await?;
         }
@@ -120,7 +148,7 @@ impl Module {
 }
 
 /// A file that stayed behind would contain secrets, and be in the way of the next attempt.
-fn write_all_or_none(files: &[(&Path, Vec<u8>)]) -> Result<(), Failure> {
+fn write_all_or_none(files: &[(PathBuf, Vec<u8>)]) -> Result<(), Failure> {
     let mut created = Vec::new();
     for (path, content) in files {
         let written = create_private(path).and_then(|mut file| {

@@ -69,6 +69,9 @@ impl Module {
             if let Some(note) = draft.note() {
                 report(&note);
             }
+            if let Some(warning) = draft.warning() {
+                warn(warning);
+            }
         }
         // Last, so that a failed command doesn't leave a permission behind.
         record.allowed_duplicates.extend(for_blocks);
@@ -125,6 +128,9 @@ impl Module {
         }
         workspace.finish_import(&draft)?;
         report(&draft.note());
+        if let Some(warning) = draft.warning() {
+            warn(warning);
+        }
         instance.register().await
     }
 }
@@ -156,6 +162,10 @@ impl Resolutions<'_> {
 /// Prints a note right away, since a later decision can fail.
 fn report(note: &str) {
     _ = writeln!(std::io::stderr(), "{note}");
+}
+
+pub(super) fn warn(warning: &str) {
+    report(&format!("warning: {warning}"));
 }
 
 /// Quotes a word for a shell. Only a NUL byte can't be quoted, and no argument can contain one.

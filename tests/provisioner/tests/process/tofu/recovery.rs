@@ -1,6 +1,7 @@
 //! An operator recovers from an interrupted apply by following the messages.
 
 use std::fs;
+use std::os::unix::fs::PermissionsExt;
 use std::process::Command;
 
 use counterpart_test_support::postgres::Postgres;
@@ -65,7 +66,7 @@ fn recover_database(victim: Victim) {
     }
     let wrong = follow(&scene, &refusal, &imports, true);
     assert_contains(&wrong, &format!("imported `{DATABASE}` (type `postgresql_database`)"));
-    assert!(wrong.contains("nothing is unrecorded") && !wrong.contains("shop_us"), "{wrong}");
+    assert!(wrong.contains("no unrecorded resources") && !wrong.contains("shop_us"), "{wrong}");
 
     // The plan shows the mistake.
     scene.expect(&["plan"], 0, "shop_us");
@@ -191,5 +192,52 @@ fn recovery_only_imports_another_resources_id_if_it_is_allowed() {
     // An import also corrects a mistaken `--absent`.
     follow(&scene, &refusal, &["--absent", import[1]], true);
     let allowed = [&import[..], &["--allow-duplicate-id", import[1]]].concat();
-    assert_contains(&follow(&scene, &refusal, &allowed, true), "nothing is unrecorded");
+    assert_contains(&follow(&scene, &refusal, &allowed, true), "no unrecorded resources");
+}
+
+#[test]
+fn contradictions_and_incomplete_exports_get_warnings_and_a_release_keeps_the_evidence() {
+    const FIRST: &str = "terraform_data.first";
+    const SECOND: &str = "terraform_data.second";
+    const MODULE: &str = r#"
+        resource "terraform_data" "first" {}
+        resource "terraform_data" "second" {
+          input = terraform_data.first.id
+          provisioner "local-exec" { command = "sleep 0.2; kill -s KILL $PPID" }
+        }"#;
+    let Some(mut scene) = Scene::new() else { return };
+    scene.world.write("module/main.tf", MODULE);
+    scene.configure("module".as_ref(), "", &Map::new());
+    scene.declare(&[resource("one", &json!({}))]);
+    let failure = scene.expect(&["apply"], 1, "SIGKILL");
+    let names = ["--type=module", "--application", APPLICATION, "--environment=test", "--id=one"];
+    let export = |more: &[&str]| scene.operate(&[&["export-state"], more, &names].concat());
+    assert_contains(&export(&["early"]).1, SECOND);
+
+    let absent = follow(&scene, &failure, &["--absent", FIRST], true);
+    assert_contains(&absent, &format!("warning: `{FIRST}` was declared absent"));
+    let wrong = follow(&scene, &failure, &["--import", FIRST, "theirs"], true);
+    assert_contains(&wrong, &format!("warning: the object imported as `{FIRST}`"));
+
+    let warning = format!("may have created: {SECOND};");
+    let (succeeded, kept) = export(&["kept"]);
+    assert!(succeeded && kept.contains(&warning), "{kept}");
+    assert!(!scene.world.file("kept.unrecorded.txt").exists());
+
+    // The log from an earlier export may be the only record of other resources.
+    scene.world.write("taken.killed-apply.log", "earlier");
+    let (succeeded, refusal) = export(&["taken", "--release"]);
+    assert!(!succeeded && refusal.contains("`taken.killed-apply.log` already exists"), "{refusal}");
+    assert_eq!(scene.world.read("taken.killed-apply.log"), "earlier");
+    assert_contains(&follow(&scene, &kept, &[], true), &format!("{SECOND}\t"));
+
+    let (succeeded, released) = export(&["out", "--release"]);
+    assert!(succeeded && released.contains(&warning), "{released}");
+    assert!(!released.contains(" recover "), "{released}");
+    for (name, content) in [("out.unrecorded.txt", SECOND), ("out.killed-apply.log", "id_value")] {
+        assert_contains(&released, name);
+        assert_contains(&scene.world.read(name), content);
+        let mode = fs::metadata(scene.world.file(name)).unwrap().permissions().mode();
+        assert_eq!(mode & 0o777, 0o600);
+    }
 }

@@ -68,7 +68,7 @@ fn a_database_is_taken_in_changed_and_given_back() {
 
     scene.expect(&["forget", "test/shop", "--yes"], 0, "");
     let export = |file| ["export-state", OLD_STATE, "--release", "--variables-file", file];
-    transfer(&scene, "shop", &export("before.json"), false, "`before.json` exists already");
+    transfer(&scene, "shop", &export("before.json"), false, "`before.json` already exists");
     transfer(&scene, "shop", &export("after.json"), true, "no longer manages");
     plain_tofu(&scene, &["plan", "-detailed-exitcode", "-var-file=../after.json"]);
     assert_eq!(databases("oid, datname"), before);

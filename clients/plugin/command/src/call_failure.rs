@@ -102,6 +102,11 @@ impl CallFailure {
         self.detail.message.push_str(", and some resources may be unrecorded");
     }
 
+    /// Whether the provider's message reports unrecorded resources, and says how to recover.
+    pub(crate) fn needs_recovery(&self) -> bool {
+        self.detail.problems.iter().any(|problem| problem.rule == NEEDS_RECOVERY)
+    }
+
     pub(crate) fn is_cancelled(&self) -> bool {
         self.code == "CANCELLED"
     }
@@ -143,8 +148,7 @@ impl CallFailure {
                 Outcome::Unknown => "; changes may have been made",
             });
 
-            let is_advised = detail.problems.iter().any(|problem| problem.rule == NEEDS_RECOVERY);
-            if self.outcome != Outcome::NothingChanged && !is_advised {
+            if self.outcome != Outcome::NothingChanged && !self.needs_recovery() {
                 text.push_str(if operation == RECOVER {
                     ", so run `recover` again to see what's left"
                 } else if self.has_unrecorded {

@@ -24,7 +24,7 @@ use crate::event::action;
 use crate::host::Project;
 use crate::secrets::Secrets;
 use crate::session::Session;
-use crate::store::record::Record;
+use crate::store::record::{Facts, Record};
 
 const FORMAT: &str = "counterpart-plugins plan 1";
 
@@ -155,9 +155,11 @@ impl SavedPlan {
 impl Basis {
     fn new(project: &Project, proposal: &Proposal<'_>) -> Result<Self, Failure> {
         let environment = project.environment(proposal.stack)?;
-        let record = proposal
-            .record
-            .map(|record| [record.plan.encode_to_vec(), record.facts.encode_to_vec()]);
+        let record = proposal.record.map(|record| {
+            // Earlier releases don't know this fact, and a plan must hold for them too.
+            let facts = Facts { unrecorded: None, ..record.facts.clone() };
+            [record.plan.encode_to_vec(), facts.encode_to_vec()]
+        });
         let record = record.unwrap_or_default().concat();
         let settings = json!([
             environment.target.provider,

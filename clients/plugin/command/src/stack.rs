@@ -5,7 +5,7 @@ use std::env;
 use std::path::PathBuf;
 
 use counterpart_clients::console::Failure;
-use counterpart_clients::journal::{EntryId, JournalError, SubjectLock};
+use counterpart_clients::journal::{Author, EntryId, JournalError, SubjectLock};
 use counterpart_grpc::{CallError, EventMessage, EventStream, Method, MethodError, Outcome};
 use plugin::method::{APPLY, BACKUP};
 use plugin::types::{CallContext, PreviewOwnership, ProviderState, StackRequest, StoredPlan};
@@ -17,7 +17,7 @@ use crate::call_failure::{CallFailure, outcome_name};
 use crate::event::Event;
 use crate::interrupt::Reason;
 use crate::session::Session;
-use crate::store::record::{Record, Unsettled};
+use crate::store::record::{Record, Unrecorded, Unsettled};
 use crate::store::{Ending, SUCCEEDED, StateError, Store, Update, rescue};
 
 /// A stack that no other process can change meanwhile.
@@ -40,7 +40,7 @@ pub(crate) struct Change<'c> {
     id: Uuid,
     entry: EntryId,
     /// The record with all states that the provider has sent since the begin.
-    record: Option<Record>,
+    pub(crate) record: Option<Record>,
     calls: usize,
     /// Whether a call has succeeded or sent a checkpoint, so that a failure cannot be undone by
     /// forgetting the change.
@@ -141,13 +141,8 @@ impl Change<'_> {
             never = watch => match never {},
             done = Box::pin(session.follow_with_checkpoints(Box::pin(call), store)) => done,
         };
-        if let Err(failure) = &mut done
-            && (failure.is_cancelled() || failure.is_cut_off())
-            && failure.outcome != Outcome::NothingChanged
-            && let Some(plan) = self.record.as_ref().and_then(|record| record.plans().nth(plan))
-            && Box::pin(session.has_unrecorded(plan)).await
-        {
-            failure.note_unrecorded();
+        if let Err(failure) = &mut done {
+            Box::pin(self.check_for_unrecorded(plan, failure)).await;
         }
 
         let done = done?;
@@ -219,6 +214,30 @@ impl Change<'_> {
             detail: "rejected",
         };
         Ok(store.end(name, record.as_ref().map_or(Update::Keep, Update::Replace), ending).await?)
+    }
+
+    /// Finds out whether a failed call left unrecorded resources, and keeps an `apply`'s in the
+    /// record, where other machines see them.
+    async fn check_for_unrecorded(&mut self, plan: usize, failure: &mut CallFailure) {
+        let is_reported = failure.needs_recovery();
+        let is_interrupted = (failure.is_cancelled() || failure.is_cut_off())
+            && failure.outcome != Outcome::NothingChanged;
+        let Some(record) = self.record.as_mut().filter(|_| is_reported || is_interrupted) else {
+            return;
+        };
+        let Some(plan) = record.plans().nth(plan) else { return };
+
+        let addresses = self.session.unrecorded(plan).await;
+        if !is_reported {
+            if addresses.is_empty() {
+                return;
+            }
+            failure.note_unrecorded();
+        }
+        if self.method.operation == APPLY.operation {
+            let author = Author::of_this_process().to_string();
+            record.facts.unrecorded = Some(Unrecorded { author, addresses });
+        }
     }
 
     /// Without a state, the provider has not changed the one that it received.

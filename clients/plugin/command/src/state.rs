@@ -5,6 +5,7 @@ use std::path::PathBuf;
 use counterpart_clients::console::Failure;
 use counterpart_clients::journal::Location;
 use counterpart_grpc::Method;
+use plugin::method::APPLY;
 use plugin::types::StoredPlan;
 
 use crate::host::Project;
@@ -120,6 +121,14 @@ impl Project {
     pub(crate) fn missing(&self, environment: &str) -> Failure {
         match (self.environment(environment), self.location()) {
             (Err(failure), _) | (_, Err(failure)) => failure,
+            // `apply` would send the operator back to `recover`.
+            (Ok(_), Ok(location)) if self.host.reporter.is_recovering => Failure::work(format!(
+                "the state at `{location}` doesn't contain `{}`, so there's nowhere to record its \
+                 resources\nafter `state forget`, restore it with `state versions` and `state \
+                 rollback`; if it was applied elsewhere, use `--state`; if its state is lost, \
+                 delete the unrecorded resources and the provider's list of them yourself",
+                self.stack_name(environment)
+            )),
             (Ok(_), Ok(location)) => Failure::work(format!(
                 "the stack `{}` does not exist yet; run `apply` to create it\nusing the state at \
                  `{location}`; if the stack was applied elsewhere, use `--state` or `state import`",
@@ -129,10 +138,22 @@ impl Project {
     }
 
     fn note_unsettled(&self, record: Option<&Record>) {
-        // The note recommends `refresh`, which can't find unrecorded resources.
-        if let Some(unsettled) = unsettled(record).filter(|_| !self.host.reporter.is_recovering) {
+        let reporter = &self.host.reporter;
+        let Some(Record { facts, .. }) = record.filter(|_| !reporter.is_recovering) else { return };
+
+        // The usual note recommends `refresh`, which can't find unrecorded resources.
+        let is_replaced = |unsettled: &&Unsettled| {
+            facts.unrecorded.is_some()
+                && unsettled.operation == APPLY.operation
+                && !unsettled.is_running()
+                && !unsettled.was_interrupted()
+        };
+        if let Some(unsettled) = facts.unsettled.as_ref().filter(|it| !is_replaced(it)) {
             let text = self.rescue_advice(unsettled).unwrap_or_else(|| unsettled.describe());
-            self.host.reporter.note(&format!("note: {text}"));
+            reporter.note(&format!("note: {text}"));
+        }
+        if let Some(unrecorded) = &facts.unrecorded {
+            reporter.note(&format!("note: {}", unrecorded.describe()));
         }
     }
 

@@ -25,7 +25,8 @@ impl Author {
         &self.0
     }
 
-    pub(crate) fn of_this_process() -> &'static Self {
+    /// The name that this process records in its entries.
+    pub fn of_this_process() -> &'static Self {
         static AUTHOR: LazyLock<Author> = LazyLock::new(|| {
             let name = variable("COUNTERPART_AUTHOR")
                 .unwrap_or_else(|| format!("{}@{}", user(), machine()));

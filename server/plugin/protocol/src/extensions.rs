@@ -56,7 +56,7 @@ pub const RECOVERY: &str = "x-recovery";
 pub const CORRECTABLE_IMPORTS: &str = "x-correctable-imports";
 
 /// The `rule` of a problem in an error of `Apply` whose message says how to [recover](RECOVERY).
-/// The host then omits its own advice.
+/// The host then omits its own advice, and warns other machines through its state.
 pub const NEEDS_RECOVERY: &str = "x-needs-recovery";
 
 /// On `Backup`: other machines use the same state, and will list this backup.
@@ -91,6 +91,14 @@ pub enum Resolution {
 }
 
 impl Resolution {
+    /// The name of the resource that the decision is about.
+    pub fn resource(&self) -> &str {
+        let (Self::Import { resource, .. }
+        | Self::ImportDuplicate { resource, .. }
+        | Self::Absent { resource }) = self;
+        resource
+    }
+
     /// Returns `import RESOURCE ID`, `import-duplicate RESOURCE ID` or `absent RESOURCE`. The
     /// arguments are in padded Base64, since metadata values must be ASCII.
     pub fn to_value(&self) -> String {

@@ -10,6 +10,7 @@ mod recovery;
 mod reviews;
 mod saved_plans;
 mod unapplied_edits;
+mod warnings;
 
 use std::fs::{self, Permissions};
 use std::os::unix::fs::PermissionsExt;

@@ -1,6 +1,6 @@
 //! `apply`.
 
-use counterpart_clients::console::Failure;
+use counterpart_clients::console::{Agreement, Failure};
 use plugin::method::{APPLY, PLAN, VALIDATE_CONFIG};
 use plugin::types::StackResult;
 
@@ -98,7 +98,16 @@ async fn approve(
         let proposal = review.proposal(preview.as_ref(), &risks, for_names);
         saved.check(project, session, &proposal)?;
     }
-    let agreement = review.judge(preview.as_ref(), &risks, arguments.risks)?.max(for_names);
+    let mut agreement = review.judge(preview.as_ref(), &risks, arguments.risks)?.max(for_names);
+    // On the machine that has the provider's list, the preview was refused.
+    if let Some(unrecorded) = record.and_then(|record| record.facts.unrecorded.as_ref()) {
+        session.reporter.note(&format!(
+            "warning: this may duplicate the unrecorded resources from the `apply` by {}; to keep \
+             them, run `recover` first, or else delete them yourself",
+            unrecorded.author
+        ));
+        agreement = agreement.max(Agreement::OnTerminal);
+    }
     // To apply a saved plan is to agree to it.
     if saved.is_none() && agreement.needs_question() {
         consent::require_agreement(

@@ -2,6 +2,7 @@
 
 use counterpart_clients::console::Failure;
 use counterpart_grpc::standard::Transport;
+use counterpart_plugin_launcher::TEARDOWN_NEEDS_DESTROY;
 use counterpart_plugin_launcher::internal::HostRequest;
 use plugin::client::Client;
 use plugin::method::{DESTROY, PREVIEW, TEARDOWN};
@@ -62,6 +63,8 @@ async fn show_losses(
     let mut lines = Vec::new();
     if arguments.no_refresh {
         lines.push("  skipped checking which resources still exist (`--no-refresh`)".to_owned());
+        // The dry run has no plan, so it names the resources of the state that the provider saw last.
+        Box::pin(session.unrecorded(&record.plan)).await;
     } else if session.offers(&PREVIEW) {
         let preview = Preview::try_read(session, client, record).await;
         let preview = preview.map_err(|failure| with_way_on(session, &failure))?;
@@ -82,7 +85,11 @@ async fn show_losses(
             marker: ours.stack.clone(),
             ..TeardownRequest::default()
         };
-        let found = consent::inventory(session, client, &request).await?;
+        let mut found = consent::inventory(session, client, &request).await?;
+        // Such a teardown leaves exactly what `destroy` deletes, apart from protected backups.
+        if session.has_capability(TEARDOWN_NEEDS_DESTROY) {
+            found.deleted.extend(found.left.into_iter().filter(|resource| !resource.protected));
+        }
         lines.extend(
             found
                 .deleted

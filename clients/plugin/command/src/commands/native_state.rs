@@ -85,6 +85,20 @@ pub(super) async fn export(project: &Project, arguments: &ExportState) -> Result
         let path = arguments.path.display();
         write_private(&arguments.path, &text)
             .map_err(|error| Failure::work(format!("failed to create `{path}`: {error}")))?;
+
+        // After a killed host, only the provider knows them. On other machines, only the state does.
+        let mut addresses = Box::pin(session.unrecorded(&record.plan)).await;
+        if let Some(unrecorded) = record.facts.unrecorded.as_ref().filter(|_| addresses.is_empty())
+        {
+            addresses.clone_from(&unrecorded.addresses);
+        }
+        if !addresses.is_empty() {
+            session.reporter.note(&format!(
+                "warning: the export is missing unrecorded resources that an interrupted apply \
+                 may have created; before `state forget`, run `recover` and export again: {}",
+                addresses.join(", ")
+            ));
+        }
         session.reporter.done(&Report::new(format!(
             "exported the state of `{}` to `{path}`, which contains secrets; run `state forget` \
              before another program changes its resources",

@@ -165,6 +165,12 @@ async fn save(
 
 pub(super) async fn cost(project: &Project, stack: &Stack) -> Result<(), Failure> {
     let show = async |session: &Session<'_>, draft: Draft| {
+        if draft.response.cost_inputs.is_empty() {
+            session.reporter.note(
+                "note: the provider reports no cost inputs, which doesn't mean the stack is free",
+            );
+        }
+
         let rows = draft.response.cost_inputs.into_iter().map(|input| {
             vec![
                 json!(input.resource),

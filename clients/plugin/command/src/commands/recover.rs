@@ -15,7 +15,7 @@ use crate::host::Project;
 use crate::report::Report;
 use crate::session::Session;
 use crate::stack::{Stack, stack_request};
-use crate::store::record::Record;
+use crate::store::record::{Record, Unrecorded};
 
 const LIST: HostRequest<'_> = HostRequest::Recovery { value: YES };
 
@@ -33,12 +33,19 @@ pub(super) async fn recover(project: &Project, arguments: &Recover) -> Result<()
 
         let resolutions = resolutions(arguments, &checks)?;
         if !resolutions.is_empty() {
+            // This machine's list is the authority, if it has one.
+            checks.retain(is_unrecorded);
+            if let Some(unrecorded) =
+                record.facts.unrecorded.as_mut().filter(|_| !checks.is_empty())
+            {
+                unrecorded.addresses = checks.into_iter().map(|check| check.id).collect();
+            }
             Box::pin(resolve(&mut stack, session, &record, &resolutions, arguments.limit)).await?;
             record = stack.record.clone().unwrap_or(record);
             checks = list(session, &record, arguments.limit).await?;
         }
-        checks.retain(|check| check.layer != CORRECTABLE_IMPORTS);
-        session.reporter.done(&report(&stack.name, checks))
+        checks.retain(is_unrecorded);
+        session.reporter.done(&report(&stack.name, checks, record.facts.unrecorded.as_ref()))
     };
     project.with_provider_of(&record.plan, &REFRESH, work).await
 }
@@ -50,6 +57,10 @@ async fn list(session: &Session<'_>, record: &Record, limit: Limit) -> Result<Ve
     let metadata = [LIST, HostRequest::CorrectableImports];
     let client = session.client_for(&metadata, limit.timeout.or(session.read_timeout()));
     Ok(session.read(|| client.status(request.clone())).await?.checks)
+}
+
+fn is_unrecorded(check: &Check) -> bool {
+    check.layer != CORRECTABLE_IMPORTS
 }
 
 /// Collects the operator's decisions, and rejects repeated addresses and mistyped absent ones. The
@@ -103,6 +114,9 @@ async fn resolve(
             let request = stack_request(change.context(), plan.clone(), record.ownership());
             let state = |done: &StackResult| done.state.clone();
             plan.state = change.call(0, client.refresh(request), state).await?.state.or(plan.state);
+            if let Some(record) = &mut change.record {
+                record.facts.resolve(resolution.resource());
+            }
         }
         Ok(())
     };
@@ -110,12 +124,12 @@ async fn resolve(
     change.end(result, |record, ()| Some(record)).await
 }
 
-fn report(name: &str, unrecorded: Vec<Check>) -> Report {
+fn report(name: &str, unrecorded: Vec<Check>, elsewhere: Option<&Unrecorded>) -> Report {
     let summary = if unrecorded.is_empty() {
-        format!(
-            "`{name}` has no unrecorded resources on this machine; unless the apply was \
-             interrupted on another machine, review `preview`, then run `apply`"
-        )
+        let usual = "unless the apply was interrupted on another machine, review `preview`, then \
+                     run `apply`";
+        let advice = elsewhere.map_or_else(|| usual.to_owned(), Unrecorded::describe);
+        format!("`{name}` has no unrecorded resources on this machine; {advice}")
     } else {
         "check whether each resource below exists, then rerun this command with `--import ADDRESS \
          ID` if it does, or `--absent ADDRESS` if it doesn't"

@@ -58,21 +58,23 @@ impl Session<'_> {
         Cleanup::Killed
     }
 
-    /// Returns true if the provider reports unrecorded resources. This takes a separate call,
-    /// because the host never receives a cancelled call's error.
-    pub(crate) async fn has_unrecorded(&self, plan: &StoredPlan) -> bool {
+    /// Returns the addresses of the unrecorded resources on this machine, or none if the provider
+    /// can't list them. This takes a separate call, because the host never receives a cancelled
+    /// call's error.
+    pub(crate) async fn unrecorded(&self, plan: &StoredPlan) -> Vec<String> {
         let list = HostRequest::Recovery { value: YES };
         if !self.has_capability(list.key()) || !self.provider.is_running() {
-            return false;
+            return Vec::new();
         }
 
         let request = StatusRequest { envelope: plan.envelope.clone(), plan: Some(plan.clone()) };
         let client = self.client_for(&[list], Some(LIST_LIMIT));
-        tokio::select! {
-            status = client.status(request) => status.is_ok_and(|status| !status.checks.is_empty()),
+        let checks = tokio::select! {
+            status = client.status(request) => status.unwrap_or_default().checks,
             // Otherwise, Ctrl-C would end the process before the failure is stored.
-            () = self.interrupt.next_ctrl_c() => false,
-        }
+            () = self.interrupt.next_ctrl_c() => Vec::new(),
+        };
+        checks.into_iter().map(|check| check.id).collect()
     }
 
     async fn cleanup(&self, method: &Method) {

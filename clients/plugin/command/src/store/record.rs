@@ -49,6 +49,21 @@ pub(crate) struct Facts {
     /// used twice.
     #[prost(message, optional, tag = "8")]
     pub(crate) ownership: Option<PreviewOwnership>,
+    /// Unlike `unsettled`, it outlasts a `refresh`, which can't find these resources. Releases up
+    /// to 0.1.10 ignore it, and drop it when they store the record.
+    #[prost(message, optional, tag = "9")]
+    pub(crate) unrecorded: Option<Unrecorded>,
+}
+
+/// The resources that the latest interrupted `apply` may have created without recording them. The
+/// provider's own list only exists on the machine where that ran.
+#[derive(Clone, PartialEq, Message)]
+pub(crate) struct Unrecorded {
+    #[prost(string, tag = "1")]
+    pub(crate) author: String,
+    /// Those that `recover` hasn't resolved yet. Empty if the provider failed to list them.
+    #[prost(string, repeated, tag = "2")]
+    pub(crate) addresses: Vec<String>,
 }
 
 /// What a stored plan was made from, so that it can be made again with renewed credentials.
@@ -147,6 +162,7 @@ impl Record {
     pub(crate) fn applied(&mut self, before: Option<&Self>) {
         self.facts.is_protected = envelope(&self.plan).protected;
         self.facts.unsettled = None;
+        self.facts.unrecorded = None;
         self.facts.set_expectation(Expectation::All);
         // The provider had an exact state of that place, so it has moved or deleted what was there.
         if let Some(before) = before.filter(|before| before.facts.unsettled.is_none()) {
@@ -193,10 +209,11 @@ impl Record {
     }
 
     /// This earlier record in place of the present one. Protection, ownership and the knowledge of
-    /// backups stay.
+    /// backups and unrecorded resources stay.
     pub(crate) fn in_place_of(mut self, present: &Self) -> Self {
         self.facts.is_protected |= present.facts.is_protected;
         self.facts.ownership.clone_from(&present.facts.ownership);
+        self.facts.unrecorded.clone_from(&present.facts.unrecorded);
         let is_new = |backup: &&KnownBackup| !self.facts.backups.contains(backup);
         let new: Vec<KnownBackup> = present.facts.backups.iter().filter(is_new).cloned().collect();
         self.facts.backups.extend(new);
@@ -255,6 +272,16 @@ impl Decoded {
 }
 
 impl Facts {
+    /// Takes a resource off the unrecorded list, and ends the warning if it was the last one.
+    pub(crate) fn resolve(&mut self, address: &str) {
+        let Some(Unrecorded { addresses, .. }) = &mut self.unrecorded else { return };
+        if *addresses == [address] {
+            self.unrecorded = None;
+        } else {
+            addresses.retain(|other| other != address);
+        }
+    }
+
     /// The facts of a row that has none. The history is newest first.
     pub(super) fn from_history(plan: &StoredPlan, history: &[Entry]) -> Self {
         let is_one_of =
@@ -277,6 +304,21 @@ impl Facts {
             unsettled,
             ..Self::default()
         }
+    }
+}
+
+impl Unrecorded {
+    /// Explains what to do on any machine. The addresses come last, since long text is cut off.
+    pub(crate) fn describe(&self) -> String {
+        let mut text = format!(
+            "an `apply` by {} may have left unrecorded resources; run `recover` on the machine \
+             where it ran, or if that's gone, record each one that exists with `recover --import`",
+            self.author
+        );
+        if !self.addresses.is_empty() {
+            text += &format!(": {}", self.addresses.join(", "));
+        }
+        text
     }
 }
 

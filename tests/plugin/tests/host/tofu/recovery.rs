@@ -225,8 +225,11 @@ fn a_cancelled_apply_reports_unrecorded_resources_and_a_refused_destroy_changes_
     let refreshed = project.world.run(&["refresh", "staging"]);
     assert_eq!(refreshed.code, Some(0), "{}", refreshed.text());
     assert_eq!(recommended_recovery(&refreshed.stderr), ["recover", "shop.staging"]);
+    assert_eq!(refreshed.stderr.matches("warn").count(), 1, "{}", refreshed.stderr);
+    assert!(refreshed.stderr.contains("may have left unrecorded"), "{}", refreshed.stderr);
     let refusal = project.world.run(&["destroy", "staging", "--yes"]).text();
     assert!(refusal.contains("to recover") && !refusal.contains("--no-refresh"), "{refusal}");
+    assert!(!refusal.contains("counterpart_tofu::"), "{refusal}");
 
     // Without this flag, the preview before the deletion is already refused.
     let refusal = project.world.run(&["destroy", "staging", "--yes", "--no-refresh"]).text();

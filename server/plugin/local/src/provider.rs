@@ -1,4 +1,6 @@
 //! The operations of the contract.
+//!
+//! Each handler names all fields of its request, so that a new one fails the build.
 
 use std::time::{Duration, SystemTime};
 
@@ -41,6 +43,7 @@ impl Provider for Local {
         _: Call,
         request: types::DescribeRequest,
     ) -> Result<types::DescribeResponse, DescribeError> {
+        let types::DescribeRequest { host_protocol: _, host_version: _ } = request;
         Ok(PROFILE.describe::<StackState>(&request)?)
     }
 
@@ -49,7 +52,8 @@ impl Provider for Local {
         _: Call,
         request: types::ValidateConfigRequest,
     ) -> Result<types::ValidateConfigResponse, ValidateConfigError> {
-        let problems = match settings::read::<Settings>(request.target.as_ref()) {
+        let types::ValidateConfigRequest { target, runtime: _ } = request;
+        let problems = match settings::read::<Settings>(target.as_ref()) {
             Ok(settings) => settings.problems(),
             Err(problem) => vec![problem],
         };
@@ -61,16 +65,25 @@ impl Provider for Local {
         _: Call,
         request: types::PlanRequest,
     ) -> Result<types::PlanResponse, PlanError> {
-        let settings: Settings = settings::read(request.target.as_ref())
-            .map_err(|problem| settings::invalid(vec![problem]))?;
+        let types::PlanRequest {
+            context: _,
+            envelope,
+            target,
+            application: _,
+            runtime: _,
+            allow_unsupported: _,
+            allow_expired_preview: _,
+            prior_state,
+        } = &request;
+        let settings: Settings =
+            settings::read(target.as_ref()).map_err(|problem| settings::invalid(vec![problem]))?;
         let (errors, mut warnings): (Vec<_>, _) =
             settings.problems().into_iter().partition(settings::is_error);
         if !errors.is_empty() {
             return Err(settings::invalid(errors).into());
         }
-        let prior =
-            request.prior_state.as_ref().map(|state| StackState::load(Some(state))).transpose()?;
-        let envelope = request.envelope.clone().unwrap_or_default();
+        let prior = prior_state.as_ref().map(|state| StackState::load(Some(state))).transpose()?;
+        let envelope = envelope.clone().unwrap_or_default();
         let stack = Stack::new(&self.root, &envelope.stack)?;
         let state = StackState::new(settings, prior).map_err(machine(Outcome::NothingChanged))?;
         warnings
@@ -104,8 +117,9 @@ impl Provider for Local {
         request: types::StackRequest,
         events: PreviewEventSender,
     ) -> Result<types::ChangeReport, PreviewError> {
-        let (stack, state) = self.open(request.envelope.as_ref(), request.plan.as_ref())?;
-        let mut steps = Steps::start(events, PROFILE.started(request.context.as_ref()), 1).await?;
+        let types::StackRequest { context, envelope, plan, ownership: _ } = request;
+        let (stack, state) = self.open(envelope.as_ref(), plan.as_ref())?;
+        let mut steps = Steps::start(events, PROFILE.started(context.as_ref()), 1).await?;
         steps.next(Action::Read, WORKLOAD, "compare the stack with its plan").await?;
         let changes =
             Changes::find(&stack.site(), &state).await.map_err(machine(Outcome::NothingChanged))?;
@@ -122,8 +136,8 @@ impl Provider for Local {
         request: types::StackRequest,
         events: ApplyEventSender,
     ) -> Result<types::StackResult, ApplyError> {
-        let (stack, state, _lock) =
-            self.lock::<ApplyError>(request.envelope.as_ref(), request.plan.as_ref())?;
+        let types::StackRequest { context, envelope, plan, ownership: _ } = request;
+        let (stack, state, _lock) = self.lock::<ApplyError>(envelope.as_ref(), plan.as_ref())?;
         let site = stack.site();
         let state = StackState { adopts: false, ..state };
         let changes =
@@ -133,7 +147,7 @@ impl Provider for Local {
                 .await
                 .map_err(|reason| Invalid::new(Outcome::NothingChanged, reason))?;
         }
-        let mut steps = Steps::start(events, PROFILE.started(request.context.as_ref()), 2).await?;
+        let mut steps = Steps::start(events, PROFILE.started(context.as_ref()), 2).await?;
         steps.next(changes.database, "database", "").await?;
         site.create(&state).map_err(machine(Outcome::PartlyChanged))?;
         steps.next(changes.application, WORKLOAD, "").await?;
@@ -166,14 +180,14 @@ impl Provider for Local {
         request: types::StackRequest,
         events: DestroyEventSender,
     ) -> Result<types::StackResult, DestroyError> {
-        let (stack, state, _lock) =
-            self.lock::<DestroyError>(request.envelope.as_ref(), request.plan.as_ref())?;
-        if request.envelope.as_ref().is_some_and(|envelope| envelope.protected) {
+        let types::StackRequest { context, envelope, plan, ownership: _ } = request;
+        let (stack, state, _lock) = self.lock::<DestroyError>(envelope.as_ref(), plan.as_ref())?;
+        if envelope.as_ref().is_some_and(|envelope| envelope.protected) {
             return Err(Conflict::new(Outcome::NothingChanged, "the stack is protected").into());
         }
         let site = stack.site();
         let delete = u32::from(site.exists());
-        let mut steps = Steps::start(events, PROFILE.started(request.context.as_ref()), 2).await?;
+        let mut steps = Steps::start(events, PROFILE.started(context.as_ref()), 2).await?;
         steps.next(Action::Delete, WORKLOAD, "").await?;
         let delete = delete + u32::from(site.stop().await.map_err(machine(Outcome::Unknown))?);
         steps.next(Action::Delete, "database", "").await?;
@@ -193,8 +207,9 @@ impl Provider for Local {
         request: types::StackRequest,
         events: RefreshEventSender,
     ) -> Result<types::StackResult, RefreshError> {
-        let (stack, state) = self.open(request.envelope.as_ref(), request.plan.as_ref())?;
-        let mut steps = Steps::start(events, PROFILE.started(request.context.as_ref()), 1).await?;
+        let types::StackRequest { context, envelope, plan, ownership: _ } = request;
+        let (stack, state) = self.open(envelope.as_ref(), plan.as_ref())?;
+        let mut steps = Steps::start(events, PROFILE.started(context.as_ref()), 1).await?;
         steps.next(Action::Read, WORKLOAD, "look for the application").await?;
         // The state contains only settings, so that it cannot become outdated.
         let needed = Changes::find(&stack.site(), &state)
@@ -215,7 +230,8 @@ impl Provider for Local {
         _: Call,
         request: types::OutputsRequest,
     ) -> Result<types::OutputsResponse, OutputsError> {
-        let (stack, state) = self.open(request.envelope.as_ref(), request.plan.as_ref())?;
+        let types::OutputsRequest { envelope, plan, keys: _ } = &request;
+        let (stack, state) = self.open(envelope.as_ref(), plan.as_ref())?;
         check_workload(&stack, WORKLOAD)?;
         let process = stack.site().last_process().map_err(machine(Outcome::NothingChanged))?;
         let data =
@@ -244,7 +260,8 @@ impl Provider for Local {
         _: Call,
         request: types::StatusRequest,
     ) -> Result<types::StatusResponse, StatusError> {
-        let (stack, _) = self.open(request.envelope.as_ref(), request.plan.as_ref())?;
+        let types::StatusRequest { envelope, plan } = request;
+        let (stack, _) = self.open(envelope.as_ref(), plan.as_ref())?;
         let (health, detail) =
             stack.site().health().await.map_err(machine(Outcome::NothingChanged))?;
         let check = types::Check {
@@ -268,8 +285,18 @@ impl Provider for Local {
         request: types::LogsRequest,
         events: LogsEventSender,
     ) -> Result<types::LogsDone, LogsError> {
-        let (stack, state) = self.open(request.envelope.as_ref(), request.plan.as_ref())?;
-        check_workload(&stack, &request.workload)?;
+        let types::LogsRequest {
+            envelope,
+            plan,
+            workload,
+            since: _,
+            until: _,
+            filter: _,
+            limit: _,
+            follow: _,
+        } = &request;
+        let (stack, state) = self.open(envelope.as_ref(), plan.as_ref())?;
+        check_workload(&stack, workload)?;
         events.started(PROFILE.started(None)).await?;
         let site = stack.site();
         let source = if state.command.is_some() { "output" } else { "requests" };
@@ -293,14 +320,25 @@ impl Provider for Local {
             )
             .into());
         };
-        if start.tty {
+        let types::ExecStart {
+            context,
+            envelope,
+            plan,
+            workload,
+            container: _,
+            command: _,
+            tty,
+            size: _,
+            wait_for_ready: _,
+        } = &start;
+        if *tty {
             return Err(
                 Invalid::new(Outcome::NothingChanged, "the provider has no terminals").into()
             );
         }
-        let (stack, state) = self.open(start.envelope.as_ref(), start.plan.as_ref())?;
-        check_workload(&stack, &start.workload)?;
-        events.started(PROFILE.started(start.context.as_ref())).await?;
+        let (stack, state) = self.open(envelope.as_ref(), plan.as_ref())?;
+        check_workload(&stack, workload)?;
+        events.started(PROFILE.started(context.as_ref())).await?;
         exec::run(exec::command(&stack.site(), &state, &start)?, &call, messages, &events).await
     }
 
@@ -310,14 +348,13 @@ impl Provider for Local {
         request: types::BackupRequest,
         events: BackupEventSender,
     ) -> Result<types::BackupResult, BackupError> {
-        check_workload(&self.open(request.envelope.as_ref(), request.plan.as_ref())?.0, WORKLOAD)?;
+        let types::BackupRequest { context, envelope, plan, classes: _, expires_at } = &request;
+        check_workload(&self.open(envelope.as_ref(), plan.as_ref())?.0, WORKLOAD)?;
         let classes = backups::classes(&request)?;
-        let (stack, state, _lock) =
-            self.lock::<BackupError>(request.envelope.as_ref(), request.plan.as_ref())?;
-        let expires_at = request.expires_at.and_then(|end| SystemTime::try_from(end).ok());
+        let (stack, state, _lock) = self.lock::<BackupError>(envelope.as_ref(), plan.as_ref())?;
+        let expires_at = expires_at.and_then(|end| SystemTime::try_from(end).ok());
         let total = u32::try_from(classes.len()).unwrap_or(u32::MAX);
-        let mut steps =
-            Steps::start(events, PROFILE.started(request.context.as_ref()), total).await?;
+        let mut steps = Steps::start(events, PROFILE.started(context.as_ref()), total).await?;
         let mut items = Vec::new();
         for class in classes {
             let resource = if class == types::DataClass::Database { "database" } else { "state" };
@@ -349,22 +386,21 @@ impl Provider for Local {
         request: types::RestoreRequest,
         events: RestoreEventSender,
     ) -> Result<types::RestoreResult, RestoreError> {
-        let (stack, state, _lock) =
-            self.lock::<RestoreError>(request.envelope.as_ref(), request.plan.as_ref())?;
+        let types::RestoreRequest { context, envelope, plan, backup_ids, verify_only } = request;
+        let (stack, state, _lock) = self.lock::<RestoreError>(envelope.as_ref(), plan.as_ref())?;
         let backups = stack.backups();
-        let mut steps = Steps::start(events, PROFILE.started(request.context.as_ref()), 2).await?;
+        let mut steps = Steps::start(events, PROFILE.started(context.as_ref()), 2).await?;
         steps.next(Action::Read, "backups", "compare the backups with their digests").await?;
         let storage = backups.clone();
-        let ids = request.backup_ids;
         let verified =
-            move || ids.iter().map(|id| storage.verified(id)).collect::<Result<Vec<_>, _>>();
+            move || backup_ids.iter().map(|id| storage.verified(id)).collect::<Result<Vec<_>, _>>();
         let found = blocking(verified).await?;
         let restored: Vec<_> = found.iter().map(|backup| backups.item(backup)).collect();
         if let Some(warning) = backups.empty_warning(&restored) {
             steps.log(warning).await?;
         }
         let restore = Restore::new(&stack, &state, &found)?;
-        if request.verify_only {
+        if verify_only {
             return Ok(types::RestoreResult { restored, state: Some(state.store()?) });
         }
         steps.next(Action::Replace, restore.resource(), "").await?;
@@ -378,14 +414,22 @@ impl Provider for Local {
         request: types::TeardownRequest,
         events: TeardownEventSender,
     ) -> Result<types::TeardownResult, TeardownError> {
+        let types::TeardownRequest {
+            context,
+            project: _,
+            region: _,
+            marker,
+            delete_backups,
+            dry_run,
+        } = request;
         // The marker of a stack is its name.
-        let stack = Stack::new(&self.root, &request.marker)?;
+        let stack = Stack::new(&self.root, &marker)?;
         let _lock = stack.lock()?;
         let site = stack.site();
         let backups = stack.backups();
-        let mut steps = Steps::start(events, PROFILE.started(request.context.as_ref()), 2).await?;
+        let mut steps = Steps::start(events, PROFILE.started(context.as_ref()), 2).await?;
         let mut result = types::TeardownResult::default();
-        let action = |deletes: bool| match (request.dry_run, deletes) {
+        let action = |deletes: bool| match (dry_run, deletes) {
             (true, _) => Action::Read,
             (false, true) => Action::Delete,
             (false, false) => Action::Same,
@@ -393,18 +437,18 @@ impl Provider for Local {
         steps.next(action(site.folder.exists()), WORKLOAD, "").await?;
         if site.folder.exists() {
             result.deleted.push(owned_folder("application", &site.folder, false));
-            if !request.dry_run {
+            if !dry_run {
                 site.stop().await.map_err(machine(Outcome::Unknown))?;
                 site.delete().map_err(machine(Outcome::PartlyChanged))?;
             }
         }
-        steps.next(action(request.delete_backups && backups.exist()), "backups", "").await?;
-        if backups.exist() && !request.delete_backups {
+        steps.next(action(delete_backups && backups.exist()), "backups", "").await?;
+        if backups.exist() && !delete_backups {
             result.left.push(owned_folder("backups", &backups.folder, true));
         } else if backups.exist() {
             result.deleted.push(owned_folder("backups", &backups.folder, false));
         }
-        if !request.dry_run && result.left.is_empty() {
+        if !dry_run && result.left.is_empty() {
             remove_folder(&stack.folder).map_err(machine(Outcome::PartlyChanged))?;
         }
         Ok(result)
@@ -415,14 +459,15 @@ impl Provider for Local {
         _: Call,
         request: types::RefreshCredentialsRequest,
     ) -> Result<types::RefreshCredentialsResponse, RefreshCredentialsError> {
-        let (stack, state) = self.open(request.envelope.as_ref(), request.plan.as_ref())?;
+        let types::RefreshCredentialsRequest { envelope, plan, audiences } = request;
+        let (stack, state) = self.open(envelope.as_ref(), plan.as_ref())?;
         check_workload(&stack, WORKLOAD)?;
         if state.command.is_some() {
             let message =
                 "only the list of notes accepts tokens; a command can use the output `password`";
             return Err(NotFound::new(Outcome::NothingChanged, message).into());
         }
-        if let Some(unknown) = request.audiences.iter().find(|audience| *audience != WORKLOAD) {
+        if let Some(unknown) = audiences.iter().find(|audience| *audience != WORKLOAD) {
             let message = format!(
                 "unknown audience `{unknown}`; the provider has credentials for `{WORKLOAD}`"
             );

@@ -1,4 +1,6 @@
 //! The operations of the contract.
+//!
+//! Each handler names all fields of its request, so that a new one fails the build.
 
 use counterpart_plugin_sdk::event::{Steps, log};
 use counterpart_plugin_sdk::events::{
@@ -70,6 +72,7 @@ impl Provider for TofuProvider {
         _: Call,
         request: types::DescribeRequest,
     ) -> Result<types::DescribeResponse, DescribeError> {
+        let types::DescribeRequest { host_protocol: _, host_version: _ } = request;
         Ok(PROFILE.describe::<StackState>(&request)?)
     }
 
@@ -78,7 +81,8 @@ impl Provider for TofuProvider {
         call: Call,
         request: types::ValidateConfigRequest,
     ) -> Result<types::ValidateConfigResponse, ValidateConfigError> {
-        let block = request.target.as_ref();
+        let types::ValidateConfigRequest { target, runtime: _ } = request;
+        let block = target.as_ref();
         let problems = if Requests::from_call(&call).supplied_values {
             read(block).map(|values| self.supplied.replace(values)).err().into_iter().collect()
         } else if Requests::from_call(&call).as_applied {
@@ -94,6 +98,16 @@ impl Provider for TofuProvider {
         call: Call,
         request: types::PlanRequest,
     ) -> Result<types::PlanResponse, PlanError> {
+        let types::PlanRequest {
+            context: _,
+            envelope: _,
+            target: _,
+            application: _,
+            runtime: _,
+            allow_unsupported: _,
+            allow_expired_preview: _,
+            prior_state: _,
+        } = request;
         let state = Box::pin(planning::state(&call, &request, &self.supplied)).await?;
         let warnings = if Requests::from_call(&call).unapplied_edits {
             let edits = state.settings.unapplied_edits(&state.module);
@@ -114,12 +128,13 @@ impl Provider for TofuProvider {
         request: types::StackRequest,
         events: PreviewEventSender,
     ) -> Result<types::ChangeReport, PreviewError> {
-        let envelope = request.envelope.as_ref();
+        let types::StackRequest { context, envelope, plan, ownership: _ } = &request;
+        let envelope = envelope.as_ref();
         let asked = FingerprintRequest::from_call(&call);
-        let mut state = StackState::open(envelope, request.plan.as_ref())?;
+        let mut state = StackState::open(envelope, plan.as_ref())?;
         state.layout = previews::layout(&state, asked.as_ref());
         let mut stack = Stack::with_state::<PreviewError>(&call, envelope, state).await?;
-        let mut steps = Steps::start(events, PROFILE.started(request.context.as_ref()), 1).await?;
+        let mut steps = Steps::start(events, PROFILE.started(context.as_ref()), 1).await?;
         steps.next(Action::Read, "resources", "compare them with the module").await?;
         let failed = unchanged::<PreviewError>;
         if Requests::from_call(&call).upgrade_modules {
@@ -156,8 +171,9 @@ impl Provider for TofuProvider {
         request: types::StackRequest,
         events: ApplyEventSender,
     ) -> Result<types::StackResult, ApplyError> {
-        let envelope = request.envelope.as_ref();
-        let mut state = StackState::open(envelope, request.plan.as_ref())?;
+        let types::StackRequest { context, envelope, plan, ownership: _ } = &request;
+        let envelope = envelope.as_ref();
+        let mut state = StackState::open(envelope, plan.as_ref())?;
         self.previews.restore(&request, &mut state);
         let mut stack = Stack::with_state::<ApplyError>(&call, envelope, state).await?;
         // Planning again also finds what has changed while the user was reading the preview.
@@ -167,7 +183,7 @@ impl Provider for TofuProvider {
 
         let counts = reports::counts(&plan, plan.changes());
         let total = reports::count(plan.changes().len()).saturating_add(counts.replace);
-        let steps = Steps::start(events, PROFILE.started(request.context.as_ref()), total).await?;
+        let steps = Steps::start(events, PROFILE.started(context.as_ref()), total).await?;
         Box::pin(Change::Apply(&plan).run(&call, &mut stack, steps)).await?;
         stack.state.secret_settings.forget_replaced();
         Ok(types::StackResult {
@@ -183,10 +199,10 @@ impl Provider for TofuProvider {
         request: types::StackRequest,
         events: DestroyEventSender,
     ) -> Result<types::StackResult, DestroyError> {
+        let types::StackRequest { context, envelope, plan, ownership: _ } = request;
         let mut stack =
-            Stack::open::<DestroyError>(&call, request.envelope.as_ref(), request.plan.as_ref())
-                .await?;
-        if request.envelope.as_ref().is_some_and(|envelope| envelope.protected) {
+            Stack::open::<DestroyError>(&call, envelope.as_ref(), plan.as_ref()).await?;
+        if envelope.as_ref().is_some_and(|envelope| envelope.protected) {
             return Err(Conflict::new(Outcome::NothingChanged, "the stack is protected").into());
         }
         if Requests::from_call(&call).no_refresh {
@@ -198,7 +214,7 @@ impl Provider for TofuProvider {
         let existing = stack.collect_state().map_err(unchanged::<DestroyError>)?;
         let warnings = stack.state.retained_warnings();
         let delete = reports::count(existing.saturating_sub(warnings.len()));
-        let steps = Steps::start(events, PROFILE.started(request.context.as_ref()), delete).await?;
+        let steps = Steps::start(events, PROFILE.started(context.as_ref()), delete).await?;
         Box::pin(Change::Destroy(&variables).run(&call, &mut stack, steps)).await?;
         let counts = types::ChangeCounts { delete, ..types::ChangeCounts::default() };
         Ok(types::StackResult { counts: Some(counts), state: Some(stack.state.store()?), warnings })
@@ -210,11 +226,11 @@ impl Provider for TofuProvider {
         request: types::StackRequest,
         events: RefreshEventSender,
     ) -> Result<types::StackResult, RefreshError> {
+        let types::StackRequest { context, envelope, plan, ownership: _ } = request;
         let failed = unchanged::<RefreshError>;
         let mut stack =
-            Stack::open::<RefreshError>(&call, request.envelope.as_ref(), request.plan.as_ref())
-                .await?;
-        let mut steps = Steps::start(events, PROFILE.started(request.context.as_ref()), 1).await?;
+            Stack::open::<RefreshError>(&call, envelope.as_ref(), plan.as_ref()).await?;
+        let mut steps = Steps::start(events, PROFILE.started(context.as_ref()), 1).await?;
         if Requests::from_call(&call).recovery {
             return Box::pin(recovery::resolve(&call, &mut stack, &self.supplied, &steps)).await;
         }
@@ -242,7 +258,8 @@ impl Provider for TofuProvider {
         call: Call,
         request: types::OutputsRequest,
     ) -> Result<types::OutputsResponse, OutputsError> {
-        let state = StackState::open(request.envelope.as_ref(), request.plan.as_ref())?;
+        let types::OutputsRequest { envelope, plan, keys: _ } = &request;
+        let state = StackState::open(envelope.as_ref(), plan.as_ref())?;
         if Requests::from_call(&call).native_state {
             let file = state.tofu.map(|text| (NATIVE_STATE, outputs::state_file(text)));
             return Ok(output::select(&request, file)?);
@@ -268,9 +285,8 @@ impl Provider for TofuProvider {
         call: Call,
         request: types::StatusRequest,
     ) -> Result<types::StatusResponse, StatusError> {
-        let mut stack =
-            Stack::open::<StatusError>(&call, request.envelope.as_ref(), request.plan.as_ref())
-                .await?;
+        let types::StatusRequest { envelope, plan } = request;
+        let mut stack = Stack::open::<StatusError>(&call, envelope.as_ref(), plan.as_ref()).await?;
         if Requests::from_call(&call).recovery {
             return recovery::list(&call, &mut stack).await;
         }
@@ -284,9 +300,17 @@ impl Provider for TofuProvider {
         request: types::LogsRequest,
         events: LogsEventSender,
     ) -> Result<types::LogsDone, LogsError> {
-        let stack =
-            Stack::open::<LogsError>(&call, request.envelope.as_ref(), request.plan.as_ref())
-                .await?;
+        let types::LogsRequest {
+            envelope,
+            plan,
+            workload: _,
+            since: _,
+            until: _,
+            filter: _,
+            limit: _,
+            follow: _,
+        } = &request;
+        let stack = Stack::open::<LogsError>(&call, envelope.as_ref(), plan.as_ref()).await?;
         let words =
             stack.state.settings.commands.logs.as_ref().ok_or_else(|| unsupported("logs"))?;
         let command = stack.workspace.command(words).map_err(unchanged::<LogsError>)?;
@@ -309,17 +333,27 @@ impl Provider for TofuProvider {
         let Some(Input::Start(start)) = first else {
             return Err(refusal("the first message must name a command").into());
         };
-        if start.tty {
+        let types::ExecStart {
+            context,
+            envelope,
+            plan,
+            workload,
+            container: _,
+            command: arguments,
+            tty,
+            size: _,
+            wait_for_ready: _,
+        } = start;
+        if tty {
             return Err(refusal("the provider has no terminals").into());
         }
-        let stack =
-            Stack::open::<ExecError>(&call, start.envelope.as_ref(), start.plan.as_ref()).await?;
+        let stack = Stack::open::<ExecError>(&call, envelope.as_ref(), plan.as_ref()).await?;
         let words =
             stack.state.settings.commands.exec.as_ref().ok_or_else(|| unsupported("exec"))?;
         let mut command = stack.workspace.command(words).map_err(unchanged::<ExecError>)?;
         drop(stack);
-        command.args(&start.command).env("COUNTERPART_WORKLOAD", &start.workload);
-        events.started(PROFILE.started(start.context.as_ref())).await?;
+        command.args(arguments).env("COUNTERPART_WORKLOAD", workload);
+        events.started(PROFILE.started(context.as_ref())).await?;
         tokio::select! {
             done = exec::run(command, messages, &events) => done,
             () = call.cancelled() => Err(Interrupted::Cancelled.into()),
@@ -332,15 +366,14 @@ impl Provider for TofuProvider {
         request: types::BackupRequest,
         events: BackupEventSender,
     ) -> Result<types::BackupResult, BackupError> {
-        if request.classes != [i32::from(DataClass::Database)] {
+        let types::BackupRequest { context, envelope, plan, classes, expires_at: _ } = request;
+        if classes != [i32::from(DataClass::Database)] {
             return Err(refusal("the provider backs up only the class `database`").into());
         }
-        let mut stack =
-            Stack::open::<BackupError>(&call, request.envelope.as_ref(), request.plan.as_ref())
-                .await?;
+        let mut stack = Stack::open::<BackupError>(&call, envelope.as_ref(), plan.as_ref()).await?;
         let command =
             stack.state.settings.commands.backup.clone().ok_or_else(|| unsupported("backup"))?;
-        let mut steps = Steps::start(events, PROFILE.started(request.context.as_ref()), 1).await?;
+        let mut steps = Steps::start(events, PROFILE.started(context.as_ref()), 1).await?;
         steps.next(Action::Read, "database", "").await?;
         if Requests::from_call(&call).shared_state
             && let Some(warning) = backups::local_warning(&stack)
@@ -356,18 +389,18 @@ impl Provider for TofuProvider {
         request: types::RestoreRequest,
         events: RestoreEventSender,
     ) -> Result<types::RestoreResult, RestoreError> {
-        let [id] = request.backup_ids.as_slice() else {
+        let types::RestoreRequest { context, envelope, plan, backup_ids, verify_only } = request;
+        let [id] = backup_ids.as_slice() else {
             return Err(refusal("the provider restores exactly one backup at a time").into());
         };
         let mut stack =
-            Stack::open::<RestoreError>(&call, request.envelope.as_ref(), request.plan.as_ref())
-                .await?;
+            Stack::open::<RestoreError>(&call, envelope.as_ref(), plan.as_ref()).await?;
         let command =
             stack.state.settings.commands.restore.clone().ok_or_else(|| unsupported("restore"))?;
-        let mut steps = Steps::start(events, PROFILE.started(request.context.as_ref()), 2).await?;
+        let mut steps = Steps::start(events, PROFILE.started(context.as_ref()), 2).await?;
         steps.next(Action::Read, "backup", "compare it with its digest").await?;
         let item = backups::verify(&stack, id)?;
-        if !request.verify_only {
+        if !verify_only {
             if stack.collect_state().map_err(unchanged::<RestoreError>)? == 0 {
                 return Err(Conflict::new(
                     Outcome::NothingChanged,
@@ -387,9 +420,17 @@ impl Provider for TofuProvider {
         request: types::TeardownRequest,
         events: TeardownEventSender,
     ) -> Result<types::TeardownResult, TeardownError> {
+        let types::TeardownRequest {
+            context,
+            project: _,
+            region: _,
+            marker,
+            delete_backups: _,
+            dry_run: _,
+        } = &request;
         // The marker of a stack is its name.
-        let folder = Folder::lock::<TeardownError>(&request.marker).await?;
-        events.started(PROFILE.started(request.context.as_ref())).await?;
+        let folder = Folder::lock::<TeardownError>(marker).await?;
+        events.started(PROFILE.started(context.as_ref())).await?;
         teardown::run(&folder, &request).await
     }
 

@@ -11,7 +11,7 @@ use serde_json::{Map, Value};
 use crate::effect::Effect;
 use crate::resource_type::{
     INSPECTION_LIMIT, ResourceType, Step, Success, Work, applied, check_resolved, inspected,
-    planned_removal, planned_with_placeholders,
+    planned_removal, planned_with_placeholders, wanted_settings,
 };
 use crate::settings::read_settings;
 use crate::target::Target;
@@ -157,7 +157,7 @@ impl<D: DynamicResource> Dynamic<D> {
             let planned = planned_with_placeholders(change, target, Effect::Unknown);
             return self.name_sensitive(change, target, planned).await;
         }
-        let Some(settings) = &change.spec else {
+        let Some(settings) = wanted_settings(change)? else {
             return Ok(planned_removal(target, self.0.plan_removal(target).await?));
         };
         let Planned { text, effect } =
@@ -185,7 +185,7 @@ impl<D: DynamicResource> Dynamic<D> {
 
     async fn apply(&self, change: &Change, target: &Target) -> Result<Success, Failure> {
         check_resolved(change)?;
-        let outputs = match &change.spec {
+        let outputs = match wanted_settings(change)? {
             Some(settings) => self.0.apply(target, change.action, read_settings(settings)?).await?,
             None => self.0.remove(target).await.map(|()| Map::new())?,
         };

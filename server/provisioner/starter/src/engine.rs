@@ -209,20 +209,25 @@ impl Engine {
     }
 
     fn remaining_changes(&self, job: &Job) -> Vec<(usize, Work<ResultSchema>)> {
-        let resource_type = self.find(job.set.kind.as_str(), job.set.resource_type.as_str());
-        let changes = job
-            .set
-            .changes
+        let ChangeSet { application_id, kind, resource_type, changes } = &job.set;
+        let resource_type = self.find(kind.as_str(), resource_type.as_str());
+        let remaining = changes
             .iter()
             .zip(&job.results)
             .enumerate()
             .filter(|(_, (_, result))| result.is_none());
-        let work = changes.map(|(position, (change, _))| {
-            let application = *job.set.application_id.get();
-            let target =
-                Target::new(application, change.environment.as_deref(), change.id.as_str());
+        let work = remaining.map(|(position, (change, _))| {
+            let Change {
+                id,
+                environment,
+                action: _,
+                description: _,
+                spec: _,
+                unresolved_fields: _,
+            } = change;
+            let target = Target::new(*application_id.get(), environment.as_deref(), id.as_str());
             let mut target = Target { progress: job.progress.clone(), ..target };
-            let saved_fingerprint = job.fingerprints.get(position, job.set.changes.len());
+            let saved_fingerprint = job.fingerprints.get(position, changes.len());
             let change = change.clone();
             let step = job.step;
             let deadline = job.deadline;

@@ -146,12 +146,13 @@ impl provisioner::server::Provisioner for Handlers {
         call: Call,
         request: InspectRequest,
     ) -> Result<InspectResponse, Failure<InspectError>> {
+        let InspectRequest { body } = request;
         if effect::prefers(&call, Preference::XInspectionLimit)
-            && let Some(outcome) = self.0.announce_limit(&request.body.resources)
+            && let Some(outcome) = self.0.announce_limit(&body.resources)
         {
             return Ok(InspectResponse::Ok(outcome));
         }
-        Ok(InspectResponse::Ok(self.0.inspect(request.body).await))
+        Ok(InspectResponse::Ok(self.0.inspect(body).await))
     }
 
     async fn get_operation(

@@ -131,7 +131,7 @@ async fn plan<R: Resource>(
     if !change.unresolved_fields.is_empty() {
         return Ok(planned_with_placeholders(change, target, R::UPDATE_EFFECT));
     }
-    let Some(settings) = &change.spec else {
+    let Some(settings) = wanted_settings(change)? else {
         return Ok(planned_removal(target, resource.plan_removal(target).await?));
     };
     let settings: R::Settings = read_settings(settings)?;
@@ -178,11 +178,23 @@ async fn apply<R: Resource>(
     target: &Target,
 ) -> Result<Success, Failure> {
     check_resolved(change)?;
-    let outputs = match &change.spec {
+    let outputs = match wanted_settings(change)? {
         Some(settings) => to_properties(&resource.apply(target, read_settings(settings)?).await?)?,
         None => resource.remove(target).await.map(|()| Map::new())?,
     };
     applied(change, target, &outputs)
+}
+
+/// Returns the settings that the resource should have, or `None` if it's to be removed.
+///
+/// A missing `spec` alone doesn't mean a removal, since a new action might not have one either.
+pub(crate) fn wanted_settings(change: &Change) -> Result<Option<&JsonObject>, Failure> {
+    match change.action {
+        Action::Created | Action::Updated => {
+            change.spec.as_ref().map(Some).ok_or_else(|| Failure::new("the change has no `spec`"))
+        }
+        Action::Removed => Ok(None),
+    }
 }
 
 pub(crate) fn planned_with_placeholders(

@@ -7,6 +7,7 @@ mod events;
 mod examples;
 mod faults;
 mod generation;
+mod requests;
 mod rogue;
 mod secrets;
 mod sizes;

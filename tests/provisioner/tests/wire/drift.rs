@@ -30,6 +30,15 @@ const CHANGES: &[(&str, &str)] = &[
     ("  version: 0.2.0\n", "  version: 0.3.0\n"),
     // A value of an enumeration in a request.
     ("enum: [created, updated, removed]", "enum: [created, updated, removed, adopted]"),
+    // Optional properties of a request.
+    (
+        "      required: [applicationId, kind, resourceType, changes]\n      properties:\n",
+        "      required: [applicationId, kind, resourceType, changes]\n      properties:\n        dryRun: { type: boolean }\n",
+    ),
+    (
+        "description, spec, unresolvedFields]\n      properties:\n",
+        "description, spec, unresolvedFields]\n      properties:\n        dryRun: { type: boolean }\n",
+    ),
     // A property of a response that the handlers construct and the caller destructures.
     (
         "      required: [outcome, description, results]\n      properties:\n        outcome: { $ref: '#/components/schemas/WorkOutcome' }\n",
@@ -47,6 +56,9 @@ const EXTENSION_CHANGES: &[(&str, &str)] = &[("        losses:\n", "        lose
 
 /// All errors that the changes cause: file, function or type, error code.
 const EXPECTED: &[(&str, &str, &str)] = &[
+    // The caller constructs the change set and each change.
+    ("clients/provisioner/src/planning/consult.rs", "change_set", "E0063"),
+    ("clients/provisioner/src/planning/consult.rs", "change_set", "E0063"),
     // The caller matches on the enumeration.
     ("clients/provisioner/src/planning/consult.rs", "verb", "E0004"),
     // The caller destructures the response.
@@ -60,6 +72,9 @@ const EXPECTED: &[(&str, &str, &str)] = &[
     ("clients/provisioner/src/state/record.rs", "should_exist", "E0004"),
     // The handlers write the extension's property.
     ("server/provisioner/starter/src/details.rs", "into_wire", "E0560"),
+    // The handlers destructure the change set and each change.
+    ("server/provisioner/starter/src/engine.rs", "remaining_changes", "E0027"),
+    ("server/provisioner/starter/src/engine.rs", "remaining_changes", "E0027"),
     // The handlers convert and construct the response.
     ("server/provisioner/starter/src/outcome.rs", "operation_outcome", "E0027"),
     ("server/provisioner/starter/src/outcome.rs", "summarize", "E0063"),
@@ -67,13 +82,15 @@ const EXPECTED: &[(&str, &str, &str)] = &[
     ("server/provisioner/starter/src/provisioner_service.rs", "Implements", "E0277"),
     // The handlers construct the other response.
     ("server/provisioner/starter/src/provisioner_service.rs", "accepted", "E0063"),
+    // The handlers match on the enumeration.
+    ("server/provisioner/starter/src/resource_type.rs", "wanted_settings", "E0004"),
 ];
 
 /// Texts that the errors of a code must contain.
 const MENTIONED: &[(&str, &[&str])] = &[
     ("E0004", &["Adopted"]),
     ("E0026", &["losses"]),
-    ("E0027", &["ended_at"]),
+    ("E0027", &["does not mention field"]),
     ("E0560", &["losses"]),
     ("E0609", &["losses"]),
     ("E0063", &["missing field"]),

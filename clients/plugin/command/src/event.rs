@@ -93,10 +93,15 @@ pub(crate) fn describe(progress: &Progress) -> String {
             phase(other).replace('-', " ")
         }
     };
-    let verb = if progress.action() == Action::Unspecified {
-        String::new()
-    } else {
-        action(progress.action())
+    let verb = match progress.action() {
+        Action::Unspecified => String::new(),
+        Action::Same => "no change to".to_owned(),
+        other @ (Action::Create
+        | Action::Update
+        | Action::Delete
+        | Action::Replace
+        | Action::Read
+        | Action::Import) => action(other),
     };
     let step = format!("{verb} {}", progress.resource);
     let parts = [phase.as_str(), step.trim(), &progress.message];

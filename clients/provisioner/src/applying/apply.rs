@@ -347,12 +347,15 @@ impl<'c> Run<'c> {
                 for change in &changes {
                     self.unsent.remove(&change.key);
                 }
+                let others = self.open.keys().chain(self.outcomes.keys());
+                let total = changes.len() + others.filter(|key| key.pair == *pair).count();
                 let changes =
                     changes.into_iter().map(|change| (self.record(&change), change)).collect();
                 self.calls.spawn(apply_batch(
                     provisioner.clone(),
                     self.control.state.clone(),
                     changes,
+                    total,
                 ));
                 self.busy.insert(pair.clone());
             }
@@ -395,11 +398,13 @@ impl<'c> Run<'c> {
     }
 }
 
-/// Sends changes of one pair, and waits until they are made.
+/// Sends changes of one pair, and waits until they are made. `total` counts all of that pair's
+/// changes in this run.
 async fn apply_batch(
     provisioner: Arc<Provisioner>,
     state: Arc<Mutex<State>>,
     mut changes: Vec<(Record, PlannedChange)>,
+    total: usize,
 ) -> Result<Batch, JournalError> {
     let doubtful = changes.iter().filter(|(_, change)| change.needs_second_plan);
     let refused =
@@ -414,8 +419,12 @@ async fn apply_batch(
             return Ok(batch);
         }
     };
-    let noun = if records.len() == 1 { "change" } else { "changes" };
-    provisioner.show(&format!("applying {} {noun}", records.len()));
+    let count = if total == 1 {
+        "1 change".to_owned()
+    } else {
+        format!("{} of {total} changes", records.len())
+    };
+    provisioner.show(&format!("applying {count}"));
     state.lock().await.begin(&mut records).await?;
     let fingerprints: Vec<_> = changes.iter().map(|change| change.fingerprint.as_deref()).collect();
     let outcome = match call::apply(&provisioner.client, set, &fingerprints).await {

@@ -33,6 +33,9 @@ async fn resources_are_created_after_those_that_they_refer_to_and_removed_before
     let scene = Scene::new(&chain());
     assert!(scene.apply().await.values().all(ChangeOutcome::is_success));
     assert_eq!(batches(&scene), [vec!["c", "d"], vec!["b"], vec!["a"]]);
+    for progress in ["applying 2 of 4 changes", "applying 1 of 4", "4 of 4 changes succeeded"] {
+        assert!(scene.printed().contains(progress), "{}", scene.printed());
+    }
     scene.forget_requests();
     scene.declare("");
     assert!(scene.apply().await.values().all(ChangeOutcome::is_success));

@@ -123,7 +123,7 @@ impl Site {
 }
 
 fn require_alive(child: &mut Child) -> io::Result<()> {
-    let ended = "the application has ended before it was ready; its log has the reason";
+    let ended = "the application exited before it was ready; check its log for the reason";
     child.try_wait()?.map_or(Ok(()), |_| Err(io::Error::other(ended)))
 }
 

@@ -43,7 +43,7 @@ fn check(token: &Token, headers: &HeaderMap) -> Result<(), &'static str> {
     if bool::from(sent[..].ct_eq(&expected[..])) {
         Ok(())
     } else {
-        Err("the token is not that of this provisioner")
+        Err("the bearer token doesn't match this provisioner's token")
     }
 }
 

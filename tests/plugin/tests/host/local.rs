@@ -149,7 +149,10 @@ fn questions_and_progress_name_the_data_that_is_affected() {
         "{destroyed}"
     );
     let removed = world.run(&["teardown", "staging", "--yes"]).stderr;
-    assert!(removed.contains("same backups") && !removed.contains("delete backups"), "{removed}");
+    assert!(
+        removed.contains("no change to backups") && !removed.contains("delete backups"),
+        "{removed}"
+    );
 }
 
 #[test]

@@ -214,6 +214,7 @@ pub(crate) fn unescape(text: &str) -> String {
         out += plain;
         let (c, len) = match special.as_bytes() {
             [_, simple @ (b'"' | b'\\' | b'/'), ..] => (char::from(*simple), 2),
+            [_, b'n', ..] => ('\n', 2),
             special => match escape(special) {
                 Ok(escape) => escape,
                 Err(_) => break,
@@ -227,11 +228,13 @@ pub(crate) fn unescape(text: &str) -> String {
 
 #[inline]
 fn len_to_escape(bytes: &[u8]) -> usize {
-    // For prose, `memchr` saves a tenth of a response's instructions. It doesn't pay off if the
+    // For prose, `memchr` saves 7% of a response's instructions. It doesn't pay off if the
     // next escape is near. Only HTTP needs that crate.
     #[cfg(any(feature = "client", feature = "server"))]
-    if bytes.first_chunk::<16>().is_some_and(|start| len_to(start, b'\\') == start.len()) {
-        return memchr::memchr(b'\\', bytes).unwrap_or(bytes.len());
+    if let Some((start, rest)) = bytes.split_first_chunk::<16>()
+        && len_to(start, b'\\') == start.len()
+    {
+        return start.len() + memchr::memchr(b'\\', rest).unwrap_or(rest.len());
     }
     len_to(bytes, b'\\')
 }

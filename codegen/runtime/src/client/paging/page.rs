@@ -24,7 +24,7 @@ pub(crate) struct DecodedPage<R, I> {
     pub(crate) outline: Option<Outline>,
 }
 
-/// A response's value, and the outline of its body. Scanning a page again would add a quarter to
+/// A response's value, and the outline of its body. Scanning a page again would add a fifth to
 /// the instructions of `items`.
 pub(super) struct Outlined<R>(pub(super) R, pub(super) Option<Outline>);
 

@@ -243,7 +243,7 @@ impl<T> Stream for Events<T> {
 }
 
 fn write<T>(event: &Event<T>, data: &str) -> String {
-    // Most events are one line of data. This halves a server's instructions for them.
+    // Most events are one line of data. This almost halves a server's instructions for them.
     let has_fields = event.id.is_some() || event.retry.is_some() || event.name.is_some();
     if !has_fields && memchr::memchr2(b'\n', b'\r', data.as_bytes()).is_none() {
         return ["data: ", data, "\n\n"].concat();

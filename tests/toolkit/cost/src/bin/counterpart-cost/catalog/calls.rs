@@ -48,7 +48,8 @@ impl Task {
             Self::ItemsByNumber => 1.05,
             Self::PagesOfObjects | Self::PagesOfTexts => 1.65,
             Self::Events => 1.3,
-            Self::LargeObjects | Self::LargeTexts => 0.71,
+            Self::LargeObjects => 0.58,
+            Self::LargeTexts => 0.93,
         }
     }
 

@@ -1,6 +1,7 @@
 # Triggers the HTTP code that depends on a runtime capability.
 openapi: 3.1.0
 info: { title: Additions, version: 1.0.0 }
+x-counterpart: { notation: 1 }
 paths:
   /items:
     get:
@@ -55,6 +56,24 @@ paths:
               itemSchema:
                 properties:
                   data: { contentMediaType: application/json, contentSchema: { type: string } }
+  /items/names:
+    get:
+      operationId: listNames
+      tags: [items]
+      parameters: [{ name: cursor, in: query, schema: { type: string } }]
+      responses:
+        '200':
+          description: A page.
+          content:
+            application/json:
+              schema:
+                type: object
+                required: [names]
+                properties:
+                  names: { type: array, items: { type: string } }
+                  next: { type: string }
+      x-counterpart:
+        page: { items: /names, next: /next, cursor: { parameter: cursor, position: { type: integer } } }
 components:
   securitySchemes:
     user: { type: http, scheme: bearer }

@@ -33,8 +33,8 @@ pub(crate) struct Scope<'a> {
     pub contract: &'a Contract,
     pub interface: Interface,
     pub sides: Sides,
-    /// Only set in the `client`, `operations`, `problem` and `server` modules. Elsewhere, ask
-    /// `Modules`.
+    /// Only set in the `client`, `operations`, `problem`, `server` and `types` modules. Elsewhere,
+    /// ask `Modules`.
     pub runtime: TargetRuntime,
     pub is_sdk: bool,
     /// The path of definitions: `types::`, or nothing inside that module.

@@ -119,6 +119,7 @@ fn file_text(module: &Scope<'_>, around: Around<'_>, definitions: &[&Definition]
     let mut scope = module.for_another_file();
     scope.interface = around.interface;
     scope.sides = around.sides;
+    scope.runtime = around.runtime;
     scope.is_sdk = around.is_sdk;
     let mut sheet = Sheet::default();
     let (clashing, others) = partition_clashing_newtypes(definitions);

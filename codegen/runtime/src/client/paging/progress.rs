@@ -216,8 +216,8 @@ impl Progress {
         let json = received.as_ref().ok().and_then(Received::json).unwrap_or_default();
         // The call has decoded this page, and may have needed conversions for its items.
         let mode = mode.converting();
-        // Repairing a whole page would cost two to four times as much as decoding it. Only the
-        // parts that need it are rewritten, so an item's text is the same on every page.
+        // Repairing a whole page would cost two to four times as much as decoding it, so only the
+        // parts that need it are rewritten.
         let mended;
         let outlined = page.outline.and_then(|outline| outline.into_tape(page.body, mode));
         let tape = if let Some(tape) = outlined.or_else(|| mode.tape(json).ok()) {
@@ -305,8 +305,12 @@ impl Progress {
         }
     }
 
+    /// A tolerant client also recognizes an item that's formatted differently.
     fn fingerprint_of(&self, item: Value<'_>) -> u64 {
         let id = at(item, self.paging.id).unwrap_or(item);
+        if id.tape.has_tolerance.get() {
+            return fingerprint(&id.tape.tokens(id.node));
+        }
         fingerprint(id.tape.raw(id.node))
     }
 

@@ -347,6 +347,24 @@ impl<'a> Tape<'a> {
         self.text.get(start..end).unwrap_or_default()
     }
 
+    /// A value's tokens, which are equal for texts that only differ in white space.
+    #[cfg(feature = "client")]
+    pub(crate) fn tokens(&self, node: u32) -> Vec<u8> {
+        let mut tokens = Vec::with_capacity(2 * self.raw_len(node));
+        for node in node..self.after(node) {
+            let first = self.byte(node);
+            if matches!(first, b'{' | b'[') {
+                // The number of descendants stands in for the closing bracket.
+                tokens.push(first);
+                tokens.extend((self.after(node) - node).to_le_bytes());
+            } else {
+                tokens.extend_from_slice(self.raw(node).as_bytes());
+                tokens.push(b',');
+            }
+        }
+        tokens
+    }
+
     /// The approximate length of a value. It may include white space after the value.
     pub(crate) fn raw_len(&self, node: u32) -> usize {
         let behind = self

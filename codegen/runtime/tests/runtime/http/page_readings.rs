@@ -291,6 +291,23 @@ async fn a_repeated_page_is_noticed_if_only_one_copy_needs_repair() {
 }
 
 #[tokio::test]
+async fn a_repeated_page_is_noticed_despite_other_white_space() {
+    let first = r#"{"items": [{"id": 1, "name": "a", "extra": [{}, 2]}], "more": true}"#;
+    assert_stops(Rule::Flag, [first, &first.replace(' ', "")], PageErrorKind::Repeated).await;
+}
+
+#[tokio::test]
+async fn items_with_similar_tokens_are_not_repetitions() {
+    let extras = [r#""a b""#, r#""ab""#, "[[1],2]", "[[1,2]]", "[1,23]", "[12,3]", "[]", "{}"];
+    let page =
+        |extra| format!(r#"{{"items":[{{"id":1,"name":"a","extra":{extra}}}],"more":true}}"#);
+    let pages = extras.map(page).into();
+    let scenario = Scenario { rule: Rule::Flag, is_tolerant: true, decoded_limit: 1 << 20, pages };
+    let outcome = scenario.read(Reading::Items).await;
+    assert_eq!((outcome.items.len(), outcome.error), (extras.len(), None));
+}
+
+#[tokio::test]
 async fn a_repairable_page_does_not_hide_an_undeclared_list() {
     let first = r#"{"items": [{"id": 1, "name": "a"}], "next": "c"}"#;
     let second = r#"{"total": 2, "total": 2, "rows": [{"id": 2}]}"#;

@@ -12,8 +12,8 @@ use std::task::{Context, Poll, ready};
 /// The maximum length of a line or an event.
 pub(super) const MAX_LINE: usize = 16 << 20;
 
-/// The most memory that a reader keeps between lines.
-const KEPT_CAPACITY: usize = 1 << 10;
+/// The largest buffer that a reader keeps for the next line or event.
+pub(super) const KEPT_CAPACITY: usize = 1 << 10;
 
 /// Begins each text of a JSON text sequence (RFC 7464).
 pub(super) const RECORD_SEPARATOR: u8 = 0x1e;
@@ -77,6 +77,17 @@ impl LineReader {
         }
 
         while !self.ended {
+            if self.unread.is_empty() {
+                // The connection can only reuse its buffer once no slice refers to it.
+                self.unread = Bytes::new();
+                match ready!(Pin::new(&mut self.body).poll_next(context)) {
+                    None => self.ended = true,
+                    Some(Err(error)) => return self.fail(error),
+                    Some(Ok(bytes)) => self.unread = bytes,
+                }
+                continue;
+            }
+
             let (length, line_end) = self.find_line_end();
             if self.meter.as_ref().is_some_and(|meter| !meter.add(length)) {
                 return self.fail(self.no_room());
@@ -89,14 +100,7 @@ impl LineReader {
             if self.rest.len() > MAX_LINE {
                 return self.fail(BodyError::Malformed("a line of the stream is too long"));
             }
-
-            // The connection can only reuse its buffer once no slice refers to it.
-            self.unread = Bytes::new();
-            match ready!(Pin::new(&mut self.body).poll_next(context)) {
-                None => self.ended = true,
-                Some(Err(error)) => return self.fail(error),
-                Some(Ok(bytes)) => self.unread = bytes,
-            }
+            self.unread.clear();
         }
         let rest = std::mem::take(&mut self.rest);
         Poll::Ready((!rest.is_empty()).then_some(Ok(rest)))
@@ -136,12 +140,9 @@ impl LineReader {
     }
 
     /// The number of unread bytes that belong to the current line. If they complete it, also the
-    /// number of bytes to skip after them.
+    /// number of bytes to skip after them. There must be unread bytes.
     fn find_line_end(&mut self) -> (usize, Option<usize>) {
-        if !self.unread.is_empty()
-            && std::mem::take(&mut self.after_cr)
-            && self.unread.starts_with(b"\n")
-        {
+        if std::mem::take(&mut self.after_cr) && self.unread.starts_with(b"\n") {
             self.unread.advance(1);
         }
 

@@ -1,6 +1,6 @@
 //! Server-sent events (WHATWG HTML, section 9.2).
 
-use super::buffer::{LineEnds, LineReader, MAX_LINE};
+use super::buffer::{KEPT_CAPACITY, LineEnds, LineReader, MAX_LINE};
 use super::framing::{DONE, Fields, Framing, Payload};
 use super::{Fine, Inner, Once, ReadItem, WithEnd, body, is_final};
 use crate::json::Encode;
@@ -280,7 +280,8 @@ struct Block {
     id: Option<String>,
     name: Option<String>,
     retry: Option<u64>,
-    data: Option<String>,
+    /// Each data line with a line feed, so this is only empty if there was none.
+    data: String,
 }
 
 impl Block {
@@ -293,9 +294,9 @@ impl Block {
         let value = value.strip_prefix(' ').unwrap_or(value);
         match name {
             "data" => {
-                let data = self.data.get_or_insert_with(|| String::with_capacity(value.len() + 1));
-                data.push_str(value);
-                data.push('\n');
+                self.data.reserve(value.len() + 1);
+                self.data.push_str(value);
+                self.data.push('\n');
             }
             "id" if !value.contains('\0') => self.id = Some(value.to_owned()),
             "event" => self.name = Some(value.to_owned()),
@@ -319,8 +320,8 @@ struct Reading<T> {
 }
 
 impl<T> Reading<T> {
-    /// Adds a line; returns the event if the line completes it.
-    fn line(&mut self, line: &[u8]) -> Result<Option<Block>, BodyError> {
+    /// Adds a line to the block, and returns true if that completes it.
+    fn line(&mut self, line: &[u8]) -> Result<bool, BodyError> {
         // The standard replaces bytes that are not UTF-8. That's slower than checking them.
         let line = &*str::from_utf8(line).map_or_else(|_| String::from_utf8_lossy(line), Cow::from);
         let line = if std::mem::take(&mut self.first) {
@@ -330,24 +331,30 @@ impl<T> Reading<T> {
         };
         if line.is_empty() {
             self.position.advance(&mut self.block);
-            return Ok(Some(std::mem::take(&mut self.block)));
+            return Ok(true);
         }
         self.block.field(line);
         // Unlike the id, the reconnection time applies even if the event is never completed.
         if let Some(retry) = self.block.retry.take() {
             self.position.lock().retry = Some(retry);
         }
-        if self.block.data.as_ref().is_some_and(|data| data.len() > MAX_LINE) {
+        if self.block.data.len() > MAX_LINE {
             return Err(BodyError::Malformed("an event is too long"));
         }
-        Ok(None)
+        Ok(false)
     }
 
-    fn event(&self, block: Block) -> Option<Result<Event<T>, BodyError>> {
-        let data = block.data?;
-        let data = data.strip_suffix('\n').unwrap_or(&data);
-        let meter = self.lines.meter();
-        let read = match self.framing.read(block.name.as_deref(), data, &self.read, meter) {
+    /// Decodes the completed block, and empties it for the next event.
+    fn take_event(&mut self) -> Option<Result<Event<T>, BodyError>> {
+        let id = self.block.id.take();
+        let name = self.block.name.take();
+        let retry = self.block.retry.take();
+        let data = self.block.data.strip_suffix('\n')?;
+        let payload = self.framing.read(name.as_deref(), data, &self.read, self.lines.meter());
+        self.block.data.clear();
+        self.block.data.shrink_to(KEPT_CAPACITY);
+
+        let read = match payload {
             Payload::Item(read) => read,
             Payload::Heartbeat => return None,
             Payload::Done => {
@@ -355,7 +362,6 @@ impl<T> Reading<T> {
                 return None;
             }
         };
-        let Block { id, name, retry, .. } = block;
         Some(read.map(|data| Event { id, name, retry, data }))
     }
 }
@@ -367,21 +373,21 @@ impl<T> Stream for Reading<T> {
         while !self.ended {
             // the standard discards incomplete events
             let Some(line) = ready!(self.lines.poll_line(context)) else { break };
-            let block = line.and_then(|line| {
-                let block = self.line(&line);
+            let is_complete = line.and_then(|line| {
+                let is_complete = self.line(&line);
                 self.lines.recycle(line);
-                block
+                is_complete
             });
-            let block = match block {
-                Ok(None) => continue,
-                Ok(Some(block)) => block,
+            match is_complete {
+                Ok(false) => continue,
+                Ok(true) => {}
                 Err(error) => {
                     self.ended = true;
                     return Poll::Ready(Some(Err(self.lines.blame(error))));
                 }
-            };
-            let has_data = block.data.is_some();
-            let event = self.event(block);
+            }
+            let has_data = !self.block.data.is_empty();
+            let event = self.take_event();
             self.lines.end_item();
             match event {
                 Some(event) => {
@@ -441,6 +447,23 @@ mod tests {
         assert!(matches!(polled, Poll::Ready(None)));
         assert_eq!(events.retry_delay(), Some(Duration::from_millis(250)));
         assert_eq!(events.last_event_id(), None);
+    }
+
+    #[test]
+    fn an_event_inherits_no_name_or_data() {
+        let body = Body::from(b"event: a\n\ndata: x\n\nevent: b\ndata: y\n\ndata\n\n".to_vec());
+        let read: fn(crate::json::Value<'_>) -> Option<String> =
+            <String as crate::json::Decode>::decode;
+        let read = ReadItem { read, mode: crate::json::Mode::Response, call: None };
+        let mut events = Events::read(body, Framing::json().plain(), read);
+
+        let mut context = Context::from_waker(std::task::Waker::noop());
+        for expected in [(None, "x"), (Some("b"), "y"), (None, "")] {
+            let Poll::Ready(Some(Ok(event))) = Pin::new(&mut events).poll_next(&mut context) else {
+                panic!("expected {expected:?}");
+            };
+            assert_eq!((event.name.as_deref(), event.data.as_str()), expected);
+        }
     }
 
     #[test]

@@ -141,12 +141,8 @@ impl Future for Timed<'_> {
         if this.over.is_none() {
             this.over.set(this.timeouts.call.map(crate::clock::sleep));
         }
-        let mut polled = Pin::new(this.exchange).poll(context);
-        if let Poll::Ready(outcome) = &mut polled {
-            if let Ok(incoming) = outcome {
-                limit_pauses(incoming, *this.timeouts);
-            }
-            return polled;
+        if let Poll::Ready(outcome) = Pin::new(this.exchange).poll(context) {
+            return Poll::Ready(outcome.map(|incoming| limit_pauses(incoming, *this.timeouts)));
         }
         let (Some(mut over), Some(timeout)) = (this.over.as_pin_mut(), this.timeouts.call) else {
             return Poll::Pending;
@@ -164,7 +160,7 @@ impl Future for Timed<'_> {
 }
 
 /// Limits the pauses of a streamed response.
-fn limit_pauses(incoming: &mut Incoming, timeouts: Timeouts) {
+fn limit_pauses(mut incoming: Incoming, timeouts: Timeouts) -> Incoming {
     let media = incoming.spec.media().get(incoming.message.media);
     let is_file = media.is_some_and(|media| matches!(media.format, Format::Bytes));
     if let Some(longest) = if is_file { timeouts.call } else { timeouts.items }
@@ -176,4 +172,5 @@ fn limit_pauses(incoming: &mut Incoming, timeouts: Timeouts) {
             Body::of(Box::pin(Paced::new(Box::pin(body), longest))).with_known_length(length);
         incoming.message.received = Received::streamed(paced, media_type.as_deref());
     }
+    incoming
 }

@@ -6,6 +6,7 @@ use std::str::FromStr;
 use semver::{Version, VersionReq};
 use serde::{Deserialize, Serialize};
 
+use super::credentials::split_credentials;
 use crate::config::{relative, shell_word};
 use crate::{Language, Runtime};
 
@@ -45,8 +46,11 @@ impl FromStr for RuntimeSource {
 
 /// The URL and the revision of `https://…` or `https://…#REVISION`.
 pub fn git_repository(text: &str) -> Option<(&str, Option<&str>)> {
-    let parts = text.split_once('#').map_or((text, None), |(url, revision)| (url, Some(revision)));
-    (text.contains("://") || text.starts_with("git@")).then_some(parts)
+    // A `#` in a password doesn't start the revision, which messages would show.
+    let location = split_credentials(text).map_or(text, |(.., after)| after);
+    let revision = location.split_once('#').map(|(_, revision)| revision);
+    let url = revision.map_or(Some(text), |end| text.strip_suffix(end)?.strip_suffix('#'))?;
+    (text.contains("://") || text.starts_with("git@")).then_some((url, revision))
 }
 
 /// The location and revision by which Cargo tells sources apart.

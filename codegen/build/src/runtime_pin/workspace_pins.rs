@@ -9,6 +9,7 @@ use std::sync::{Arc, OnceLock};
 use semver::VersionReq;
 use toml::{Table, Value};
 
+use super::credentials::split_credentials;
 use super::source::{canonical_url, cargo_source};
 use super::version_warnings::{
     OWN_VERSION, is_locked_to_registry, is_source_of_generator, regeneration_step,
@@ -46,13 +47,15 @@ impl PinChange {
     /// Names both sources, and the commands that restore the old one.
     pub fn message(&self, generator: &RuntimeSource) -> String {
         let Self { old, new } = self;
+        let [from, to] = [&old.source, new].map(|source| String::from(source.clone()));
         let mut message = format!(
-            "regenerating `{}` moves its runtime from `{}` to `{}`",
-            old.folder.display(),
-            String::from(old.source.clone()),
-            String::from(new.clone())
+            "regenerating `{}` moves its runtime from `{from}` to `{to}`",
+            old.folder.display()
         );
-        if old.can_be_suggested() {
+
+        let only_drops_token = split_credentials(&from)
+            .is_some_and(|(before, _, after)| to == [before, after].concat());
+        if old.can_be_suggested() && !only_drops_token {
             message += "\n  help: to stay on the previous runtime:";
             message += &steps([old].into_iter(), &old.source, generator);
         }

@@ -9,7 +9,7 @@ use counterpart_build::generate_workspace;
 use counterpart_test_support::drift::write_if_changed;
 
 use crate::command::{DOCUMENT, counterpart, text};
-use crate::init::{contents, empty, package};
+use crate::init::{contents, empty, package, read};
 #[cfg(unix)]
 use crate::warnings::Installed;
 use crate::workspace::run;
@@ -46,7 +46,11 @@ fn the_warning_names_every_file_with_the_token() {
         "new shop --template provider",
         "generate openapi.yaml --output api",
     ] {
-        for url in [URL, "http://s3cret@git.example/counterpart#3f2a"] {
+        for url in [
+            URL,
+            "http://s3cret@git.example/counterpart#3f2a",
+            "https://ci:a#s3cret@git.example/counterpart#3f2a",
+        ] {
             let root = empty("private-files");
             write_if_changed(&root.join("openapi.yaml"), &document);
             assert_warns(&run(&root, &format!("{command} --runtime {url}"), 0), &root);
@@ -71,6 +75,51 @@ fn an_existing_project_keeps_its_url_and_gets_the_warning() {
 
     let printed = generate_workspace(&root).unwrap().diagnostics();
     assert!(printed.contains("revoke the token") && !printed.contains(TOKEN), "{printed}");
+}
+
+#[test]
+fn the_warning_lasts_until_the_last_file_is_clean() {
+    for new_url in [CLEAN_URL, "ssh://git@git.example/counterpart.git"] {
+        let root = empty("private-cleanup");
+        run(&root, &format!("init openapi.yaml --runtime {URL}#3f2a"), 0);
+        let locked = format!("[[package]]\nsource = 'git+{URL}?rev=3f2a#3f2a'\n");
+        write_if_changed(&root.join("Cargo.lock"), &locked);
+
+        for file in ["api/counterpart.toml", ".github/workflows/ci.yml", "Cargo.lock"] {
+            assert_warns(&run(&root, "generate", 0), &root);
+            write_if_changed(&root.join(file), &read(&root, file).replace(URL, new_url));
+        }
+        assert!(!run(&root, "generate", 0).contains(WARNING));
+    }
+}
+
+#[test]
+fn variables_placeholders_and_other_repositories_get_no_warning() {
+    let root = package("private-harmless");
+    run(&root, &format!("init openapi.yaml --runtime {CLEAN_URL}"), 0);
+    for (file, text) in [
+        (".gitlab-ci.yml", URL.replace(TOKEN, "${CI_JOB_TOKEN}")),
+        (".github/workflows/ci.yml", URL.replace(TOKEN, "${{ secrets.TOKEN }}")),
+        ("README.md", URL.replace(TOKEN, "TOKEN")),
+        ("Cargo.lock", "source = 'git+https://ada@git.example/other'".to_owned()),
+    ] {
+        write_if_changed(&root.join(file), &text);
+    }
+
+    let printed = run(&root, "generate", 0);
+
+    assert!(!printed.contains(WARNING), "{printed}");
+}
+
+#[test]
+fn removing_the_token_gets_no_advice_to_restore_it() {
+    let root = package("private-removed");
+    run(&root, &format!("init openapi.yaml --runtime {URL}#3f2a"), 0);
+    for (revision, is_advised) in [("3f2a", false), ("aaaa", true)] {
+        let command = format!("generate --output api --dry-run --runtime {CLEAN_URL}#{revision}");
+        let printed = run(&root, &command, 0);
+        assert_eq!(printed.contains("to stay on the previous runtime"), is_advised, "{printed}");
+    }
 }
 
 #[test]

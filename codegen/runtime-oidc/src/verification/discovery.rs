@@ -58,7 +58,7 @@ impl fmt::Debug for KeysUrl {
 
 /// Returns the key set that the issuer publishes.
 pub async fn fetch_keys(issuer: &str) -> Result<Vec<u8>, String> {
-    let fetcher = Fetcher::starting_at(issuer, PlainHttp::Anywhere);
+    let fetcher = Fetcher::starting_at(issuer, PlainHttp::Anywhere, ProxyChoice::PerUrl);
 
     let url = format!("{}/.well-known/openid-configuration", issuer.trim_end_matches('/'));
     let configuration = fetcher.get(&url).await?;
@@ -78,7 +78,7 @@ pub async fn fetch_keys(issuer: &str) -> Result<Vec<u8>, String> {
 
 /// Returns the key set at this URL, without discovery.
 pub(crate) async fn fetch_key_set(url: &str, plain_http: PlainHttp) -> Result<Vec<u8>, String> {
-    Fetcher::starting_at(url, plain_http).get(url).await
+    Fetcher::starting_at(url, plain_http, ProxyChoice::Once).get(url).await
 }
 
 /// Whether keys can be fetched from this URL without anybody changing them on the way.
@@ -93,12 +93,21 @@ struct Fetcher {
     requires_tls: bool,
     /// Where a redirect may lead.
     plain_http: PlainHttp,
+    proxy_choice: ProxyChoice,
+}
+
+/// When to decide whether a request bypasses the proxy.
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum ProxyChoice {
+    PerUrl,
+    /// The first URL also decides for its redirects, as `keys_from` documents.
+    Once,
 }
 
 impl Fetcher {
-    fn starting_at(url: &str, plain_http: PlainHttp) -> Self {
+    fn starting_at(url: &str, plain_http: PlainHttp, proxy_choice: ProxyChoice) -> Self {
         let requires_tls = Url::parse(url).is_ok_and(|url| url.scheme() == "https");
-        Self { requires_tls, plain_http }
+        Self { requires_tls, plain_http, proxy_choice }
     }
 
     async fn get(self, url: &str) -> Result<Vec<u8>, String> {
@@ -123,7 +132,9 @@ impl Fetcher {
         let redirect = move |attempt: Attempt<'_>| {
             if !self.plain_http.allows(attempt.url().as_str()) {
                 attempt.error("the redirect leads to another host without TLS")
-            } else if is_local(attempt.url().as_str()) == is_direct {
+            } else if self.proxy_choice == ProxyChoice::Once
+                || is_local(attempt.url().as_str()) == is_direct
+            {
                 Policy::default().redirect(attempt)
             } else {
                 attempt.stop()

@@ -1,12 +1,13 @@
-//! Which of discovery's requests go through `HTTP_PROXY`.
+//! Which requests for keys go through `HTTP_PROXY`.
 
 use std::process::Command;
 use std::sync::{Arc, Mutex};
 
 use axum::Router;
 use axum::extract::Request;
-use axum::http::header::HOST;
+use axum::http::header::{HOST, USER_AGENT};
 use axum::response::Redirect;
+use axum::routing::get;
 use counterpart_oidc::Oidc;
 use counterpart_test_support::wait::PATIENCE;
 use serde_json::json;
@@ -14,15 +15,15 @@ use tokio::net::TcpListener;
 
 use crate::local_issuer::LocalIssuer;
 
-/// Passes an issuer's URL to the test's second process, which has the proxy in its environment.
-const ISSUER: &str = "PROXY_TEST_ISSUER";
+/// Passes a URL to a test's second process, which has the proxy in its environment.
+const URL: &str = "PROXY_TEST_URL";
 
 /// A host that only the proxy knows.
 const REMOTE: &str = "http://keys.invalid";
 
 #[tokio::test]
 async fn only_requests_to_other_hosts_use_the_proxy() {
-    if let Ok(issuer) = std::env::var(ISSUER) {
+    if let Ok(issuer) = std::env::var(URL) {
         let starting = Oidc::builder(&issuer, "shop").start();
         tokio::time::timeout(PATIENCE, starting).await.unwrap().unwrap();
         return;
@@ -46,17 +47,41 @@ async fn only_requests_to_other_hosts_use_the_proxy() {
         }))
         .await;
 
-        let mut test = Command::new(std::env::current_exe().unwrap());
-        test.args(["--exact", "proxy::only_requests_to_other_hosts_use_the_proxy"]);
-        test.env(ISSUER, issuer).env("HTTP_PROXY", &proxy);
-        test.env_remove("NO_PROXY").env_remove("no_proxy");
-        let output = tokio::task::spawn_blocking(move || test.output()).await.unwrap().unwrap();
+        passes_behind_proxy("only_requests_to_other_hosts_use_the_proxy", &issuer, &proxy).await;
 
-        let printed = String::from_utf8(output.stdout).unwrap();
-        assert!(printed.contains(" 1 passed"), "{printed}");
         let requests = std::mem::take(&mut *proxied.lock().unwrap());
         assert_eq!(requests, vec![format!("{REMOTE}/"); expected]);
     }
+}
+
+#[tokio::test]
+async fn the_url_of_keys_from_also_decides_for_its_redirects() {
+    if let Ok(url) = std::env::var(URL) {
+        let starting = Oidc::builder("shop", "shop").keys_from(url).allow_insecure_http().start();
+        tokio::time::timeout(PATIENCE, starting).await.unwrap().unwrap();
+        return;
+    }
+
+    // The redirect means the proxy's own machine, so only the proxy has the keys.
+    let client = reqwest::Client::builder().tls_certs_only([]).no_proxy().build().unwrap();
+    let request = client.get(LocalIssuer::start(Some(1)).await.keys_url());
+    let keys = request.header(USER_AGENT, "test").send().await.unwrap().text().await.unwrap();
+    let target = format!("{}/keys", serve(Router::new()).await);
+    let proxy = Router::new().route("/keys", get(keys)).fallback(Redirect::temporary(&target));
+
+    let name = "the_url_of_keys_from_also_decides_for_its_redirects";
+    passes_behind_proxy(name, REMOTE, &serve(proxy).await).await;
+}
+
+/// Runs a test of this module in a second process.
+async fn passes_behind_proxy(name: &str, url: &str, proxy: &str) {
+    let mut test = Command::new(std::env::current_exe().unwrap());
+    test.args(["--exact", &format!("proxy::{name}")]);
+    test.env(URL, url).env("HTTP_PROXY", proxy).env_remove("NO_PROXY").env_remove("no_proxy");
+    let output = tokio::task::spawn_blocking(move || test.output()).await.unwrap().unwrap();
+
+    let printed = String::from_utf8(output.stdout).unwrap();
+    assert!(printed.contains(" 1 passed"), "{printed}");
 }
 
 /// Returns the URL of a new server.

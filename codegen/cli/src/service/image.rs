@@ -12,7 +12,7 @@ pub(super) const IGNORE_FILE: &str = "Dockerfile.dockerignore";
 
 /// The end of that file. The last pattern that matches a path wins.
 const IGNORED: &str = "\
-# Docker reads this file instead of the root's `.dockerignore`, so repeat its patterns above.
+# Docker reads this file instead of the root's `.dockerignore`, so add your patterns here too.
 # Paths are relative to the workspace's root.
 **/.env
 **/.git
@@ -21,8 +21,7 @@ target
 !vendor
 ";
 
-/// The end of the Dockerfile's advice for builders without BuildKit, and what a member adds to it.
-const ADVICE: &str = "delete the three `--mount` options.\n";
+/// Continues the Dockerfile's advice for builders without BuildKit.
 const MEMBER_ADVICE: &str =
     "# Also copy `Dockerfile.dockerignore` to `.dockerignore` in the workspace's root.\n";
 
@@ -35,11 +34,13 @@ pub(super) fn build_from_workspace(project: &Service, files: &mut Vec<File>) -> 
     // Podman would look for the ignore file of a relative `-f` in the context.
     let context =
         format!("-t {name} -f \"$PWD/Dockerfile\" {}", shell_word(&relative(&root, folder)?));
+    // `-p NAME` would be ambiguous if a dependency had the same name, such as `log`.
+    let manifest = shell_word(&relative(&folder.join("Cargo.toml"), &root)?);
     for File { path, text } in files.iter_mut() {
         *text = match path.as_str() {
             "Dockerfile" => text
-                .replace("--bin ", &format!("-p {name} --bin "))
-                .replace(ADVICE, &format!("{ADVICE}{MEMBER_ADVICE}")),
+                .replace("--bin ", &format!("--manifest-path {manifest} --bin "))
+                .replace("RUN --mount", &format!("{MEMBER_ADVICE}RUN --mount")),
             "README.md" => text.replace(&format!("-t {name} ."), &context),
             _ => continue,
         };

@@ -6,6 +6,7 @@ use counterpart_diagnostic::{Diagnostics, Sources};
 
 use crate::annotation::Annotation;
 use crate::arguments::Format;
+use crate::stderr::print_verbatim;
 
 /// Replaces the paths of temporary copies in a text.
 pub(crate) type Naming<'n> = &'n dyn Fn(&str) -> String;
@@ -26,10 +27,8 @@ pub(crate) fn print_diagnostics(
     format: Format,
 ) {
     match format {
-        // `anstream` removes the colours if the output is no terminal. Unlike our `eprint!`, it
-        // leaves the excerpts of a contract as they are, so that their underlines fit.
         Format::Text => {
-            anstream::eprint!("{}", shown(&render::text(diagnostics, sources, Style::Coloured)));
+            print_verbatim(&shown(&render::text(diagnostics, sources, Style::Coloured)));
         }
         Format::Json => anstream::print!("{}", shown(&render::json(diagnostics, sources))),
         Format::Github => {

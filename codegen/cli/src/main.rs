@@ -17,7 +17,7 @@
 //! errors that no test provokes, and `explain` describes a diagnostic.
 //! Build scripts use the crate `counterpart-build` instead.
 
-// It comes first, so that its macros apply to all other modules.
+// Replaces `eprint!` and `eprintln!` in all modules below, to keep tokens out of messages.
 #[macro_use]
 mod stderr;
 

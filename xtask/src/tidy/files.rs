@@ -52,6 +52,8 @@ fn hand_written(path: &Path, text: &str) -> Vec<String> {
     // The mock calls the runtime as generated code does, so that it rejects the same requests.
     let may_use_private =
         runtime || path.ancestors().any(|folder| folder.ends_with("codegen/mock/src/check"));
+    let must_hide_credentials = !path.ends_with("stderr.rs")
+        && path.ancestors().any(|folder| folder.ends_with("codegen/cli/src"));
     let mut in_template = false;
     for (index, line) in text.lines().enumerate() {
         // A template's quotes are on lines of their own.
@@ -69,6 +71,9 @@ fn hand_written(path: &Path, text: &str) -> Vec<String> {
         }
         if code.contains("__private") && !may_use_private && !quoted && !fragment {
             find("only generated code may use `__private`");
+        }
+        if must_hide_credentials && code.contains("::eprint") {
+            find("write `eprint!` or `eprintln!` without a path, so that `stderr.rs` hides tokens");
         }
     }
     findings
@@ -96,6 +101,14 @@ fn generated(text: &str) -> Vec<String> {
 #[cfg(test)]
 mod tests {
     use super::*;
+
+    #[test]
+    fn the_cli_only_prints_to_stderr_through_its_own_macros() {
+        let findings = |path, line| hand_written(Path::new(path), &format!("//! S.\n{line}")).len();
+        assert_eq!(findings("codegen/cli/src/init/mod.rs", "anstream::eprintln!(\"a\");"), 1);
+        assert_eq!(findings("codegen/cli/src/init/mod.rs", "eprintln!(\"a\");"), 0);
+        assert_eq!(findings("codegen/cli/src/stderr.rs", "anstream::eprint!(\"a\");"), 0);
+    }
 
     #[test]
     fn each_rule_has_a_finding() {

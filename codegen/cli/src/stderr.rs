@@ -13,7 +13,9 @@ pub(crate) fn print_verbatim(text: &str) {
 
 macro_rules! eprint {
     ($($argument:tt)*) => {
-        crate::stderr::print_verbatim(&counterpart_build::config::hide_credentials(&format!($($argument)*)))
+        crate::stderr::print_verbatim(&counterpart_build::config::hide_credentials(
+            &format!($($argument)*),
+        ))
     };
 }
 

@@ -57,8 +57,8 @@ pub fn credentials_warning(folder: &Path, generator: &RuntimeSource) -> Option<S
         }
     }
 
-    warning += "\n  help: use a git credential helper instead; for CI and images, see \"Private git \
-                dependencies\" in the deployment guide";
+    warning += "\n  help: use a git credential helper instead; for CI and images, see \
+                \"Private git dependencies\" in the deployment guide";
     let command = generator.install_command(folder).unwrap_or_default();
     if let Some((before, _, after)) = split_credentials(&command) {
         warning += &format!(
@@ -89,7 +89,7 @@ fn repository(source: &RuntimeSource) -> Option<&str> {
     location.trim_start_matches("git@").split('?').next().map(canonical_url)
 }
 
-/// Returns `//CREDENTIALS@` for each URL of the `repositories` in a manifest, lock file or workflow.
+/// Returns `//CREDENTIALS@` for each URL of `repositories` in a manifest, lock file or workflow.
 /// Other files don't count, since a README may show a placeholder there.
 fn secrets_in(file: &Path, repositories: &[&str]) -> Vec<String> {
     let is_workflow = match file.extension().and_then(OsStr::to_str) {

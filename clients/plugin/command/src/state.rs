@@ -5,7 +5,6 @@ use std::path::PathBuf;
 use counterpart_clients::console::Failure;
 use counterpart_clients::journal::Location;
 use counterpart_grpc::Method;
-use plugin::method::APPLY;
 use plugin::types::StoredPlan;
 
 use crate::host::Project;
@@ -141,14 +140,11 @@ impl Project {
         let reporter = &self.host.reporter;
         let Some(Record { facts, .. }) = record.filter(|_| !reporter.is_recovering) else { return };
 
-        // The usual note recommends `refresh`, which can't find unrecorded resources.
-        let is_replaced = |unsettled: &&Unsettled| {
-            facts.unrecorded.is_some()
-                && unsettled.operation == APPLY.operation
-                && !unsettled.is_running()
-                && !unsettled.was_interrupted()
-        };
-        if let Some(unsettled) = facts.unsettled.as_ref().filter(|it| !is_replaced(it)) {
+        // The note about a failed `apply` recommends `refresh`, which can't find unrecorded
+        // resources.
+        if let Some(unsettled) = &facts.unsettled
+            && !(facts.unrecorded.is_some() && unsettled.is_failed_apply())
+        {
             let text = self.rescue_advice(unsettled).unwrap_or_else(|| unsettled.describe());
             reporter.note(&format!("note: {text}"));
         }

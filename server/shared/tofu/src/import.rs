@@ -180,7 +180,7 @@ impl Workspace {
         let warning = other_id.map(|_| {
             self.folder.contradiction(&format!(
                 "the object imported as `{address}` has a different ID than the one that the \
-                 interrupted apply created, so it may be someone else's"
+                 last interrupted apply on this machine created, so it may be someone else's"
             ))
         });
 

@@ -220,7 +220,8 @@ impl Folder {
             Error::Io(cause) => Error::Io(format!("{cause}; {text}")),
             // A cancellation has no text, and its caller may have stopped waiting for the result.
             other => {
-                tracing::warn!("{text}");
+                // A plugin host shows the target, so use the prefix of the provider's other lines.
+                tracing::warn!(target: "tofu", "{text}");
                 other
             }
         }

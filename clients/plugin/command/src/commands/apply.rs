@@ -1,6 +1,6 @@
 //! `apply`.
 
-use counterpart_clients::console::{Agreement, Failure};
+use counterpart_clients::console::Failure;
 use plugin::method::{APPLY, PLAN, VALIDATE_CONFIG};
 use plugin::types::StackResult;
 
@@ -98,15 +98,15 @@ async fn approve(
         let proposal = review.proposal(preview.as_ref(), &risks, for_names);
         saved.check(project, session, &proposal)?;
     }
-    let mut agreement = review.judge(preview.as_ref(), &risks, arguments.risks)?.max(for_names);
-    // On the machine that has the provider's list, the preview was refused.
+    let agreement = review.judge(preview.as_ref(), &risks, arguments.risks)?.max(for_names);
+    // Only other machines get here, since the provider refuses the preview where it has the list.
+    // A prompt would block scripts that run in a terminal, as jobs on some CI runners do.
     if let Some(unrecorded) = record.and_then(|record| record.facts.unrecorded.as_ref()) {
         session.reporter.note(&format!(
-            "warning: this may duplicate the unrecorded resources from the `apply` by {}; to keep \
-             them, run `recover` first, or else delete them yourself",
+            "warning: this may duplicate any unrecorded resources from the `apply` by {}; cancel \
+             now to recover them, or check for duplicates afterward",
             unrecorded.author
         ));
-        agreement = agreement.max(Agreement::OnTerminal);
     }
     // To apply a saved plan is to agree to it.
     if saved.is_none() && agreement.needs_question() {

@@ -63,7 +63,8 @@ async fn show_losses(
     let mut lines = Vec::new();
     if arguments.no_refresh {
         lines.push("  skipped checking which resources still exist (`--no-refresh`)".to_owned());
-        // The dry run has no plan, so it names the resources of the state that the provider saw last.
+        // The dry run below carries no state, and names the resources in the one that the provider
+        // saw last. Without a preview, this call delivers that state, and reads nothing from the cloud.
         Box::pin(session.unrecorded(&record.plan)).await;
     } else if session.offers(&PREVIEW) {
         let preview = Preview::try_read(session, client, record).await;

@@ -86,16 +86,19 @@ pub(super) async fn export(project: &Project, arguments: &ExportState) -> Result
         write_private(&arguments.path, &text)
             .map_err(|error| Failure::work(format!("failed to create `{path}`: {error}")))?;
 
-        // After a killed host, only the provider knows them. On other machines, only the state does.
+        // If the host was killed, only the provider knows about unrecorded resources. On other
+        // machines, only the record does.
         let mut addresses = Box::pin(session.unrecorded(&record.plan)).await;
-        if let Some(unrecorded) = record.facts.unrecorded.as_ref().filter(|_| addresses.is_empty())
+        if addresses.is_empty()
+            && let Some(unrecorded) = &record.facts.unrecorded
         {
             addresses.clone_from(&unrecorded.addresses);
         }
         if !addresses.is_empty() {
             session.reporter.note(&format!(
                 "warning: the export is missing unrecorded resources that an interrupted apply \
-                 may have created; before `state forget`, run `recover` and export again: {}",
+                 may have created; before `state forget`, run `recover`, delete the export and \
+                 export again: {}",
                 addresses.join(", ")
             ));
         }

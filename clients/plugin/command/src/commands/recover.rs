@@ -35,8 +35,8 @@ pub(super) async fn recover(project: &Project, arguments: &Recover) -> Result<()
         if !resolutions.is_empty() {
             // This machine's list is the authority, if it has one.
             checks.retain(is_unrecorded);
-            if let Some(unrecorded) =
-                record.facts.unrecorded.as_mut().filter(|_| !checks.is_empty())
+            if !checks.is_empty()
+                && let Some(unrecorded) = &mut record.facts.unrecorded
             {
                 unrecorded.addresses = checks.into_iter().map(|check| check.id).collect();
             }

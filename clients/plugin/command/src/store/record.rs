@@ -185,8 +185,13 @@ impl Record {
             return Ok(());
         };
         let operation = &unsettled.operation;
+        let advice = if self.facts.unrecorded.is_some() {
+            "recover the unrecorded resources, then run `refresh`"
+        } else {
+            "run `refresh`"
+        };
         Err(Failure::work(format!(
-            "the result may be wrong, because the last `{operation}` is incomplete; run `refresh`"
+            "the result may be wrong, because the last `{operation}` is incomplete; {advice}"
         )))
     }
 
@@ -312,7 +317,8 @@ impl Unrecorded {
     pub(crate) fn describe(&self) -> String {
         let mut text = format!(
             "an `apply` by {} may have left unrecorded resources; run `recover` on the machine \
-             where it ran, or if that's gone, record each one that exists with `recover --import`",
+             where it ran, or if that's gone, run `recover --import` for each one that exists, and \
+             then `apply`",
             self.author
         );
         if !self.addresses.is_empty() {
@@ -342,6 +348,11 @@ impl Unsettled {
     /// Whether its host has ended without storing a result.
     pub(crate) fn was_interrupted(&self) -> bool {
         self.outcome == INTERRUPTED
+    }
+
+    /// Whether it's an `apply` whose host stored the failure.
+    pub(crate) fn is_failed_apply(&self) -> bool {
+        self.operation == APPLY.operation && !self.is_running() && !self.was_interrupted()
     }
 
     pub(crate) fn describe(&self) -> String {

@@ -121,7 +121,10 @@ impl Module {
                 format!("see {}, and add those that exist with `tofu import`", saved.join(" and "))
             } else {
                 let recover = self.recovery_command_line(target);
-                format!("to include them, run `{recover}` {LIKE_SERVE}, then export again")
+                format!(
+                    "to include them, run `{recover}` {LIKE_SERVE}, then delete the export and \
+                     export again"
+                )
             };
             let addresses: Vec<&str> = unrecorded.iter().map(Unrecorded::address).collect();
             warn(&format!(

@@ -221,6 +221,7 @@ fn a_cancelled_apply_reports_unrecorded_resources_and_a_refused_destroy_changes_
         assert!(text.contains(expected), "{text}");
     }
     assert!(text.contains("so run `recover` on this") && !text.contains("`refresh`"), "{text}");
+    assert!(!text.contains("counterpart_tofu::"), "{text}");
 
     let refreshed = project.world.run(&["refresh", "staging"]);
     assert_eq!(refreshed.code, Some(0), "{}", refreshed.text());

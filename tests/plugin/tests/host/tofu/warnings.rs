@@ -6,7 +6,7 @@ use crate::cloud::Terminal;
 const FIRST: &str = "terraform_data.first";
 const SECOND: &str = "terraform_data.second";
 const NOTE: &str = "an `apply` by alice@one may have left unrecorded resources; run `recover`";
-const DUPLICATES: &str = "may duplicate the unrecorded resources from the `apply` by alice@one";
+const DUPLICATES: &str = "may duplicate any unrecorded resources from the `apply` by alice@one";
 
 impl Project {
     /// Alice's apply is killed after creating `first`. Bob's next one would succeed.
@@ -56,6 +56,7 @@ fn other_machines_are_told_until_the_last_resource_is_resolved() {
     let preview = project.output(&["preview", "staging"]);
     assert!(preview.contains(NOTE) && !preview.contains("`refresh`"), "{preview}");
     assert!(project.output(&["recover", "staging"]).contains(NOTE));
+    project.refuse(&["status", "staging"], &[NOTE, "recover the unrecorded resources, then run"]);
     project.output(&["refresh", "staging"]);
     assert_eq!(project.noted(), Some(both));
 
@@ -70,7 +71,10 @@ fn other_machines_are_told_until_the_last_resource_is_resolved() {
         project.use_machine(machine);
         let file = project.scratch.path().join(format!("{machine}.tfstate"));
         let text = project.output(&["export-state", "staging", file.to_str().unwrap()]);
-        assert!(text.contains(&format!("run `recover` and export again: {SECOND}\n")), "{text}");
+        assert!(
+            text.contains(&format!("delete the export and export again: {SECOND}\n")),
+            "{text}"
+        );
     }
 
     // A later decision that fails doesn't bring the note back.
@@ -87,11 +91,6 @@ fn an_apply_elsewhere_warns_before_it_starts_and_ends_the_note() {
     assert!(refusal.contains("to recover") && !refusal.contains(DUPLICATES), "{refusal}");
 
     project.use_machine("two");
-    let (mut terminal, host) = Terminal::start(&project.world, &["apply", "staging"]);
-    assert!(terminal.read_until("Apply these changes").contains("warning: this may duplicate"));
-    terminal.press("n\n");
-    assert_eq!(project.world.finish(host).code, Some(1));
-
     // The way to go on if the first machine is gone.
     project.output(&["recover", "staging", "--import", FIRST, "1"]);
     assert_eq!(project.noted().as_deref(), Some(SECOND));
@@ -101,6 +100,22 @@ fn an_apply_elsewhere_warns_before_it_starts_and_ends_the_note() {
     let (before, _) = applied.stderr.split_once("\napply: ").unwrap();
     assert!(before.contains(DUPLICATES), "{}", applied.stderr);
     assert_eq!(project.noted(), None);
+}
+
+#[test]
+fn an_apply_elsewhere_does_not_prompt_and_the_first_machine_can_follow() {
+    let Some(mut project) = Project::interrupted() else { return };
+    project.use_machine("two");
+    let (mut terminal, host) = Terminal::start(&project.world, &["apply", "staging"]);
+    // This would decline a prompt.
+    terminal.press("n\n");
+    assert!(terminal.read_until("apply: done").contains("warning: this may duplicate"));
+    assert_eq!(project.world.finish(host).code, Some(0));
+
+    project.use_machine("one");
+    project.refuse(&["preview", "staging"], &["to recover"]);
+    project.output(&["recover", "staging", "--absent", FIRST, SECOND]);
+    project.output(&["preview", "staging", "--exit-code"]);
 }
 
 #[test]

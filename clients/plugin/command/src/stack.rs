@@ -5,7 +5,7 @@ use std::env;
 use std::path::PathBuf;
 
 use counterpart_clients::console::Failure;
-use counterpart_clients::journal::{Author, EntryId, JournalError, SubjectLock};
+use counterpart_clients::journal::{EntryId, JournalError, SubjectLock};
 use counterpart_grpc::{CallError, EventMessage, EventStream, Method, MethodError, Outcome};
 use plugin::method::{APPLY, BACKUP};
 use plugin::types::{CallContext, PreviewOwnership, ProviderState, StackRequest, StoredPlan};
@@ -235,8 +235,7 @@ impl Change<'_> {
             failure.note_unrecorded();
         }
         if self.method.operation == APPLY.operation {
-            let author = Author::of_this_process().to_string();
-            record.facts.unrecorded = Some(Unrecorded { author, addresses });
+            record.facts.unrecorded = Some(Unrecorded::on_this_machine(addresses));
         }
     }
 

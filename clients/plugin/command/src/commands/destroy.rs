@@ -64,7 +64,7 @@ async fn show_losses(
     if arguments.no_refresh {
         lines.push("  skipped checking which resources still exist (`--no-refresh`)".to_owned());
         // The dry run below carries no state, and names the resources in the one that the provider
-        // saw last. Without a preview, this call delivers that state, and reads nothing from the cloud.
+        // saw last. Without a preview, this call delivers that state and reads no resources.
         Box::pin(session.unrecorded(&record.plan)).await;
     } else if session.offers(&PREVIEW) {
         let preview = Preview::try_read(session, client, record).await;

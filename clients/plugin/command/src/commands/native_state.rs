@@ -86,20 +86,13 @@ pub(super) async fn export(project: &Project, arguments: &ExportState) -> Result
         write_private(&arguments.path, &text)
             .map_err(|error| Failure::work(format!("failed to create `{path}`: {error}")))?;
 
-        // If the host was killed, only the provider knows about unrecorded resources. On other
-        // machines, only the record does.
-        let mut addresses = Box::pin(session.unrecorded(&record.plan)).await;
-        if addresses.is_empty()
-            && let Some(unrecorded) = &record.facts.unrecorded
-        {
-            addresses.clone_from(&unrecorded.addresses);
-        }
-        if !addresses.is_empty() {
+        // Asking the provider for its list would leave a copy of the state on this machine.
+        if let Some(unrecorded) = &record.facts.unrecorded {
             session.reporter.note(&format!(
                 "warning: the export is missing unrecorded resources that an interrupted apply \
                  may have created; before `state forget`, run `recover`, delete the export and \
                  export again: {}",
-                addresses.join(", ")
+                unrecorded.addresses.join(", ")
             ));
         }
         session.reporter.done(&Report::new(format!(

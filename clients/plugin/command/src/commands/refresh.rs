@@ -12,6 +12,7 @@ use crate::arguments::Refresh;
 use crate::host::Project;
 use crate::session::Session;
 use crate::stack::stack_request;
+use crate::store::record::{Record, Unrecorded};
 
 pub(super) async fn refresh(project: &Project, arguments: &Refresh) -> Result<(), Failure> {
     let (mut stack, record) = project.lock_existing(&arguments.stack.environment).await?;
@@ -52,7 +53,24 @@ pub(super) async fn refresh(project: &Project, arguments: &Refresh) -> Result<()
                 return Err(failure);
             }
         }
-        let done = change.end(result, |record, _| Some(record.settled())).await?;
+
+        // A killed host couldn't record these resources, and nothing else hints at them once the
+        // stack is settled.
+        let mut unrecorded = Vec::new();
+        if result.is_ok()
+            && record.facts.unsettled.is_some()
+            && record.facts.unrecorded.is_none()
+            && let Some(refreshed) = &change.record
+        {
+            unrecorded = Box::pin(session.unrecorded(&refreshed.plan)).await;
+        }
+        let complete = |mut record: Record, _: &StackResult| {
+            if !unrecorded.is_empty() {
+                record.facts.unrecorded = Some(Unrecorded::on_this_machine(unrecorded));
+            }
+            Some(record.settled())
+        };
+        let done = change.end(result, complete).await?;
         report(session, &format!("refreshed `{name}`"), &done)
     };
     project.with_provider_of(&record.plan, &REFRESH, work).await

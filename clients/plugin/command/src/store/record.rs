@@ -4,7 +4,7 @@
 use std::time::SystemTime;
 
 use counterpart_clients::console::Failure;
-use counterpart_clients::journal::{Entry, JournalError, Row, Value};
+use counterpart_clients::journal::{Author, Entry, JournalError, Row, Value};
 use plugin::method::{APPLY, BACKUP, DESTROY, EXEC, RESTORE, TEARDOWN};
 use plugin::types::{Application, BackupItem, Envelope, PreviewOwnership, StoredPlan};
 use prost::Message;
@@ -59,6 +59,7 @@ pub(crate) struct Facts {
 /// provider's own list only exists on the machine where that ran.
 #[derive(Clone, PartialEq, Message)]
 pub(crate) struct Unrecorded {
+    /// The apply's author or, if its host was killed, whoever ran `refresh` on that machine.
     #[prost(string, tag = "1")]
     pub(crate) author: String,
     /// Those that `recover` hasn't resolved yet. Empty if the provider failed to list them.
@@ -313,6 +314,10 @@ impl Facts {
 }
 
 impl Unrecorded {
+    pub(crate) fn on_this_machine(addresses: Vec<String>) -> Self {
+        Self { author: Author::of_this_process().to_string(), addresses }
+    }
+
     /// Explains what to do on any machine. The addresses come last, since long text is cut off.
     pub(crate) fn describe(&self) -> String {
         let mut text = format!(

@@ -1,5 +1,7 @@
 //! What the host tells an operator before a mistake costs data, on this machine and on others.
 
+use std::fs;
+
 use super::{DATA, Project};
 use crate::cloud::Terminal;
 
@@ -109,13 +111,53 @@ fn an_apply_elsewhere_does_not_prompt_and_the_first_machine_can_follow() {
     let (mut terminal, host) = Terminal::start(&project.world, &["apply", "staging"]);
     // This would decline a prompt.
     terminal.press("n\n");
-    assert!(terminal.read_until("apply: done").contains("warning: this may duplicate"));
+    terminal.read_until("warning: this may duplicate");
     assert_eq!(project.world.finish(host).code, Some(0));
 
     project.use_machine("one");
     project.refuse(&["preview", "staging"], &["to recover"]);
     project.output(&["recover", "staging", "--absent", FIRST, SECOND]);
     project.output(&["preview", "staging", "--exit-code"]);
+}
+
+#[test]
+fn a_refresh_records_what_a_killed_host_could_not() {
+    let Some(mut project) = Project::new() else { return };
+    project.use_machine("one");
+    project.world.set("COUNTERPART_AUTHOR", "alice@one");
+    let pid_file = project.scratch.path().join("host.pid");
+    let kill = format!("kill -s KILL $(cat '{}') $PPID", pid_file.display());
+    project.write(
+        "main.tf",
+        &format!(
+            "resource \"terraform_data\" \"first\" {{\n\
+             provisioner \"local-exec\" {{ command = \"{kill}\" }}\n}}"
+        ),
+    );
+    let mut host = project.world.command(&["apply", "staging"]).spawn().unwrap();
+    fs::write(pid_file, host.id().to_string()).unwrap();
+    assert_eq!(host.wait().unwrap().code(), None);
+    assert_eq!(project.noted(), None);
+
+    project.output(&["refresh", "staging"]);
+    project.use_machine("two");
+    assert_eq!(project.noted().as_deref(), Some(FIRST));
+}
+
+#[test]
+fn an_export_leaves_no_state_that_would_block_a_teardown() {
+    let Some(mut project) = Project::new() else { return };
+    project.write("main.tf", DATA);
+    let file = project.scratch.path().join("backup.tfstate");
+    for (machine, arguments) in [
+        ("one", &["apply", "staging"][..]),
+        ("two", &["export-state", "staging", file.to_str().unwrap()]),
+        ("one", &["destroy", "staging", "--yes"]),
+        ("two", &["teardown", "staging", "--yes"]),
+    ] {
+        project.use_machine(machine);
+        project.output(arguments);
+    }
 }
 
 #[test]

@@ -34,12 +34,11 @@ pub(super) fn build_from_workspace(project: &Service, files: &mut Vec<File>) -> 
     // Podman would look for the ignore file of a relative `-f` in the context.
     let context =
         format!("-t {name} -f \"$PWD/Dockerfile\" {}", shell_word(&relative(&root, folder)?));
-    // `-p NAME` would be ambiguous if a dependency had the same name, such as `log`.
-    let manifest = shell_word(&relative(&folder.join("Cargo.toml"), &root)?);
     for File { path, text } in files.iter_mut() {
         *text = match path.as_str() {
+            // Unlike a manifest's path, `-p` also works if a script builds the member's directory.
             "Dockerfile" => text
-                .replace("--bin ", &format!("--manifest-path {manifest} --bin "))
+                .replace("--bin ", &format!("-p {name} --bin "))
                 .replace("RUN --mount", &format!("{MEMBER_ADVICE}RUN --mount")),
             "README.md" => text.replace(&format!("-t {name} ."), &context),
             _ => continue,

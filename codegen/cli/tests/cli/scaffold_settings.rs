@@ -186,8 +186,7 @@ fn only_a_members_new_dockerfile_builds_from_the_workspace() {
             let dockerfile = read(&service, "Dockerfile");
             let found = [
                 readme.contains("docker build -t shop -f \"$PWD/Dockerfile\" ../.. "),
-                dockerfile
-                    .contains("--release --manifest-path services/shop/Cargo.toml --bin shop "),
+                dockerfile.contains("cargo build --release -p shop --bin shop "),
                 dockerfile.contains("copy `Dockerfile.dockerignore`"),
                 service.join("Dockerfile.dockerignore").exists(),
             ];

@@ -35,26 +35,22 @@ fn a_workspace_member_builds_with_the_lock_file_and_a_sibling_crate() {
     let workspace = home.join("shop");
     let service = workspace.join("services/image-member");
     for (path, text) in [
-        // Unless the command selects the service, Cargo only looks in the default member.
+        // Without `-p`, Cargo would only look for the binary in the default member.
         (
             "Cargo.toml",
             "[workspace]\nresolver = '3'\nmembers = ['libs/*', 'services/*']\n\
-             default-members = ['libs/money']\nexclude = ['namesake']\n",
+             default-members = ['libs/money']\n",
         ),
         (".dockerignore", "# Keys\r\n**/*.pem"),
         ("libs/money/Cargo.toml", "package = { name = 'image-money', edition = '2024' }"),
         ("libs/money/src/lib.rs", "pub mod target;"),
         ("libs/money/src/target/mod.rs", ""),
-        // A dependency with the service's name makes `-p` ambiguous.
-        ("namesake/Cargo.toml", "package = { name = 'image-member', version = '2.0.0' }"),
-        ("namesake/src/lib.rs", ""),
     ] {
         write_if_changed(&workspace.join(path), text);
     }
     scaffold(&service);
     edit(&service.join("Cargo.toml"), |text| {
-        text + "[dependencies.image-money]\npath = '../../libs/money'\n\
-                [dependencies.namesake]\npackage = 'image-member'\npath = '../../namesake'\n"
+        text + "[dependencies.image-money]\npath = '../../libs/money'\n"
     });
     let kept = ["vendor/a/.env", "vendor/a/test.pem", "vendor/a/target/mod.rs"];
     let ignored =

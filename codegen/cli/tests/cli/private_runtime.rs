@@ -30,7 +30,7 @@ fn assert_warns(printed: &str, root: &Path) {
     let listed: Vec<_> = listed.map(|file| root.join(file)).collect();
     let mut files = contents(root);
     files.retain(|_, bytes| String::from_utf8_lossy(bytes).contains(TOKEN));
-    assert_eq!(listed, Vec::from_iter(files.into_keys()), "{printed}");
+    assert_eq!(listed, files.into_keys().collect::<Vec<_>>(), "{printed}");
 }
 
 #[test]

@@ -3,7 +3,7 @@
 
 use super::present::Client;
 use counterpart::client::{
-    Error, ListItems, PageErrorKind, PageInput, Paging, Transport, TransportFuture,
+    Error, ListItems, PageError, PageErrorKind, PageInput, Paging, Transport, TransportFuture,
 };
 use counterpart::{Body, Decode, Json, call, object, problems, request, responses};
 use fastrand::Rng;
@@ -123,7 +123,7 @@ impl Outcome {
         match items {
             Ok(items) => self.items.extend(items.into_iter().map(|it| (it.id, it.name, it.extra))),
             Err(error) => {
-                self.page_error = error.page_error().map(|error| error.kind());
+                self.page_error = error.page_error().map(PageError::kind);
                 self.error = Some(error.to_string());
             }
         }
@@ -161,7 +161,7 @@ impl Scenario {
         }
 
         // A pager may ask for one more page, to make sure that a total is right.
-        outcome.queries = script.queries.lock().unwrap().clone();
+        outcome.queries.clone_from(&script.queries.lock().unwrap());
         outcome.queries.truncate(self.pages.len());
         outcome
     }

@@ -88,11 +88,10 @@ pub(super) async fn export(project: &Project, arguments: &ExportState) -> Result
 
         // Asking the provider for its list would leave a copy of the state on this machine.
         if let Some(unrecorded) = &record.facts.unrecorded {
-            session.reporter.note(&format!(
+            session.reporter.note(&unrecorded.list_after(
                 "warning: the export is missing unrecorded resources that an interrupted apply \
                  may have created; before `state forget`, run `recover`, delete the export and \
-                 export again: {}",
-                unrecorded.addresses.join(", ")
+                 export again",
             ));
         }
         session.reporter.done(&Report::new(format!(

@@ -318,18 +318,22 @@ impl Unrecorded {
         Self { author: Author::of_this_process().to_string(), addresses }
     }
 
-    /// Explains what to do on any machine. The addresses come last, since long text is cut off.
+    /// Explains what to do on any machine.
     pub(crate) fn describe(&self) -> String {
-        let mut text = format!(
+        self.list_after(&format!(
             "an `apply` by {} may have left unrecorded resources; run `recover` on the machine \
              where it ran, or if that's gone, run `recover --import` for each one that exists, and \
              then `apply`",
             self.author
-        );
-        if !self.addresses.is_empty() {
-            text += &format!(": {}", self.addresses.join(", "));
+        ))
+    }
+
+    /// Appends the known addresses to a message. They come last, since long text is cut off.
+    pub(crate) fn list_after(&self, message: &str) -> String {
+        if self.addresses.is_empty() {
+            return message.to_owned();
         }
-        text
+        format!("{message}: {}", self.addresses.join(", "))
     }
 }
 

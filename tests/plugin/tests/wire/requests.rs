@@ -1,7 +1,7 @@
 //! A new field in a request fails the build of each bundled provider.
 //!
-//! The drift table shows that an exhaustive pattern has this effect, so it's enough to find one for
-//! each request.
+//! `drift.rs` shows that an exhaustive pattern has this effect, so it's enough to find one for each
+//! request.
 
 use counterpart_test_support::root;
 

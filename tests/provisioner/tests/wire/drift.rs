@@ -86,11 +86,12 @@ const EXPECTED: &[(&str, &str, &str)] = &[
     ("server/provisioner/starter/src/resource_type.rs", "wanted_settings", "E0004"),
 ];
 
-/// Texts that the errors of a code must contain.
+/// Texts that the errors with a code, or in a function, must contain.
 const MENTIONED: &[(&str, &[&str])] = &[
     ("E0004", &["Adopted"]),
     ("E0026", &["losses"]),
-    ("E0027", &["does not mention field"]),
+    ("operation_outcome", &["ended_at"]),
+    ("remaining_changes", &["dry_run"]),
     ("E0560", &["losses"]),
     ("E0609", &["losses"]),
     ("E0063", &["missing field"]),
@@ -130,8 +131,9 @@ fn a_changed_contract_breaks_only_the_code_that_uses_the_change() {
 }
 
 fn check_mentioned(error: &CompilerError) {
+    let keys = [error.code.as_str(), item_name(&error.item)];
     let expected =
-        MENTIONED.iter().filter(|(code, _)| *code == error.code).flat_map(|(_, texts)| *texts);
+        MENTIONED.iter().filter(|(key, _)| keys.contains(key)).flat_map(|(_, texts)| *texts);
     let missing: Vec<_> = expected.filter(|text| !error.rendered.contains(**text)).collect();
     assert!(missing.is_empty(), "the compiler does not mention {missing:?}:\n{}", error.rendered);
 }

@@ -102,7 +102,7 @@ impl CallFailure {
         self.detail.message.push_str(", and some resources may be unrecorded");
     }
 
-    /// Whether the provider's message reports unrecorded resources, and says how to recover.
+    /// Returns true if the provider's message already explains how to recover unrecorded resources.
     pub(crate) fn needs_recovery(&self) -> bool {
         self.detail.problems.iter().any(|problem| problem.rule == NEEDS_RECOVERY)
     }

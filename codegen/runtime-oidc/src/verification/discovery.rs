@@ -91,7 +91,7 @@ pub fn is_trustworthy(url: &str) -> bool {
 struct Fetcher {
     /// Neither `jwks_uri` nor a redirect may lead from TLS to a connection without it.
     requires_tls: bool,
-    /// Where a redirect may lead.
+    /// The hosts that a redirect may reach without TLS.
     plain_http: PlainHttp,
     proxy_choice: ProxyChoice,
 }

@@ -1,4 +1,4 @@
-//! Which requests for keys go through `HTTP_PROXY`.
+//! Tests which key requests use `HTTP_PROXY`, and which bypass it.
 
 use std::process::Command;
 use std::sync::{Arc, Mutex};

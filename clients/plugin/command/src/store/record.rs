@@ -359,7 +359,7 @@ impl Unsettled {
         self.outcome == INTERRUPTED
     }
 
-    /// Whether it's an `apply` whose host stored the failure.
+    /// Returns true for an `apply` that failed while its host was still there to record it.
     pub(crate) fn is_failed_apply(&self) -> bool {
         self.operation == APPLY.operation && !self.is_running() && !self.was_interrupted()
     }

@@ -39,6 +39,9 @@ mod release_c0f39597 {
 mod release_5ef1a01e {
     include!("fixtures/5ef1a01e/programs/build.rs");
 }
+mod release_4973a093 {
+    include!("fixtures/4973a093/programs/build.rs");
+}
 
 fn main() -> Result<(), Box<dyn std::error::Error>> {
     release_58d03e5::main();
@@ -52,6 +55,7 @@ fn main() -> Result<(), Box<dyn std::error::Error>> {
     release_7e8d2eb9::main();
     release_c0f39597::main();
     release_5ef1a01e::main();
+    release_4973a093::main();
 
     let out = PathBuf::from(std::env::var("OUT_DIR")?);
     let project = projects("fixtures/58d03e5/data/contracts".as_ref())?.remove(0);
@@ -72,7 +76,7 @@ fn main() -> Result<(), Box<dyn std::error::Error>> {
 
     for release in [
         "50d1d47", "29a69570", "6d36906d", "b3994ddc", "73bfd134", "38fd8646", "7e8d2eb9",
-        "c0f39597", "5ef1a01e",
+        "c0f39597", "5ef1a01e", "4973a093",
     ] {
         let crates = format!("fixtures/{release}/crates");
         println!("cargo::rerun-if-changed={crates}");

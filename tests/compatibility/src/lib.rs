@@ -186,3 +186,18 @@ pub mod release_5ef1a01e {
 pub mod crates_5ef1a01e {
     include!(concat!(env!("OUT_DIR"), "/crates_5ef1a01e.rs"));
 }
+
+/// The code that the current generator writes for the build script of `4973a093`.
+#[allow(rustdoc::all)]
+pub mod release_4973a093 {
+    generated!(buyer, "4973a093/buyer");
+    generated!(shop, "4973a093/shop");
+    generated!(till, "4973a093/till");
+}
+
+/// The crates that `4973a093` generated.
+#[allow(rustdoc::all)]
+#[allow(unused_attributes, reason = "they allow lints that only apply to a whole crate")]
+pub mod crates_4973a093 {
+    include!(concat!(env!("OUT_DIR"), "/crates_4973a093.rs"));
+}

@@ -139,6 +139,32 @@ fn a_split_snapshot_is_compared_with_merged_files() {
     assert!(text.contains("CP3001") && text.contains(r#""large" was removed"#), "{text}");
 }
 
+/// The snapshot's root is in a directory named after the checkout, as `published-root.txt` records.
+#[test]
+fn a_snapshot_is_compared_in_a_renamed_checkout() {
+    let sample = Sample::open("4973a093", "generator");
+    fs::rename(sample.path("orders"), sample.path("fix")).unwrap();
+    let generate = "counterpart generate --output fix/api";
+    sample.run(generate);
+
+    replace(&sample, "common/Name.yaml", "9", "3");
+    let refused = sample.command(generate).output().unwrap();
+    let text = String::from_utf8_lossy(&refused.stderr);
+    assert_eq!(refused.status.code(), Some(1), "{text}");
+    assert!(text.contains("CP3001") && text.contains("from 9 to 3"), "{text}");
+}
+
+#[test]
+fn stored_exclusions_and_query_method_select_the_same_operations() {
+    let sample = Sample::open("4973a093", "generator");
+    sample.run("counterpart generate --output orders/api");
+
+    let client = sample.read("orders/api/src/client.rs");
+    let methods = ["search_orders", "audit_orders", "delete_orders", "place_order"];
+    let generated = methods.map(|method| client.contains(&format!("fn {method}(")));
+    assert_eq!(generated, [true, false, false, true], "{client}");
+}
+
 fn product(project: &Project) -> Product {
     match &project.kind {
         ProjectKind::OpenApi { document } => generate(&Settings::new(document), &mut |_| ()),

@@ -20,7 +20,7 @@ fn the_scripts_generate_the_same_interfaces() {
     let sample = Sample::copy(&fixture(""));
     for release in [
         "50d1d47", "29a69570", "6d36906d", "b3994ddc", "73bfd134", "38fd8646", "7e8d2eb9",
-        "c0f39597", "5ef1a01e",
+        "c0f39597", "5ef1a01e", "4973a093",
     ] {
         let crates = sample.path(release).join("crates");
         fs::remove_dir_all(&crates).unwrap();

@@ -7,6 +7,7 @@
 mod absolute_paths;
 mod checkout_layout;
 mod interrupted;
+mod interrupted_elsewhere;
 mod recovered;
 mod table;
 mod unchanged_outputs;

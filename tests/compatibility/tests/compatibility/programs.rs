@@ -5,9 +5,10 @@ use std::process::Command;
 use counterpart::server::{Caller, Check, Failure, SecurityRequirement, Unauthenticated};
 use counterpart_compatibility::{
     crates_5ef1a01e, crates_6d36906d, crates_7e8d2eb9, crates_29a69570, crates_38fd8646,
-    crates_50d1d47, crates_73bfd134, crates_b3994ddc, crates_c0f39597, release_5ef1a01e,
-    release_6d36906d, release_7e8d2eb9, release_29a69570, release_38fd8646, release_50d1d47,
-    release_58d03e5, release_73bfd134, release_b3994ddc, release_c0f39597, release_f3c8d93,
+    crates_50d1d47, crates_73bfd134, crates_4973a093, crates_b3994ddc, crates_c0f39597,
+    release_5ef1a01e, release_6d36906d, release_7e8d2eb9, release_29a69570, release_38fd8646,
+    release_50d1d47, release_58d03e5, release_73bfd134, release_4973a093, release_b3994ddc,
+    release_c0f39597, release_f3c8d93,
 };
 use tonic::transport::server::TcpIncoming;
 use tonic::transport::{Endpoint, Server};
@@ -158,6 +159,9 @@ frozen_tests!(counter_on_released_crates, "c0f39597/programs/service.rs", crates
 
 frozen_tests!(shelter, "5ef1a01e/programs/service.rs", release_5ef1a01e);
 frozen_tests!(shelter_on_released_crates, "5ef1a01e/programs/service.rs", crates_5ef1a01e);
+
+frozen_tests!(prices, "4973a093/programs/service.rs", release_4973a093);
+frozen_tests!(prices_on_released_crates, "4973a093/programs/service.rs", crates_4973a093);
 
 mod xtask {
     include!("../../fixtures/29a69570/programs/xtask.rs");

@@ -1,0 +1,47 @@
+//! The unrecorded resources that release `4973a093` stored in a stack's state are still reported.
+//!
+//! OpenTofu was killed while it created `demo`, and the release then refreshed that stack. The
+//! sample omits the provider's directory, as on another machine, so only the state has the list.
+
+use super::{stack_outputs, with_tofu};
+use crate::sample::Sample;
+use crate::stored_data::{PLUGIN_HOST, check_state, imported, install_provider};
+
+fn open() -> Option<Sample> {
+    let sample = with_tofu(Sample::open("4973a093", "plugins-unrecorded"))?;
+    let root = sample.path("root");
+    Some(sample.with_variable("COUNTERPART_TOFU_ROOT", root.to_str().unwrap()))
+}
+
+fn recover_and_apply(sample: &Sample) {
+    check_state(sample, "counterpart-plugins");
+    install_provider(sample, "counterpart-provider-tofu", "tofu");
+    let recover = format!("{PLUGIN_HOST} recover demo");
+    let report = || {
+        let output = sample.command(&recover).output().unwrap();
+        assert!(output.status.success(), "{output:?}");
+        String::from_utf8([output.stdout, output.stderr].concat()).unwrap()
+    };
+
+    let before = report();
+    assert!(before.contains("by ada@example may have left unrecorded resources"), "{before}");
+    assert!(before.contains("terraform_data.disk, terraform_data.server"), "{before}");
+
+    sample.run(&format!("{recover} --import terraform_data.disk disk-1"));
+    sample.run(&format!("{PLUGIN_HOST} apply demo"));
+    assert_eq!(stack_outputs(sample)["disk"], "disk-1");
+    let after = report();
+    assert!(!after.contains("ada@example"), "{after}");
+}
+
+#[test]
+fn the_state_file_lists_the_unrecorded_resources() {
+    let Some(sample) = open() else { return };
+    recover_and_apply(&sample);
+}
+
+#[test]
+fn the_export_lists_the_unrecorded_resources() {
+    let Some(sample) = open() else { return };
+    recover_and_apply(&imported(sample, "counterpart-plugins"));
+}

@@ -63,6 +63,15 @@ impl Splitter {
 
     /// `None` if the next chunk is needed.
     pub(crate) fn next_piece(&mut self) -> Result<Option<Piece>, String> {
+        let piece = self.split()?;
+        if piece.is_none() {
+            // The remainder would keep its whole chunk in memory for as long as the sender stalls.
+            self.buffer = Bytes::copy_from_slice(&self.buffer);
+        }
+        Ok(piece)
+    }
+
+    fn split(&mut self) -> Result<Option<Piece>, String> {
         loop {
             // the first boundary needs no line break
             let first = self.delimiter.needle().get(2..).unwrap_or_default();
@@ -142,5 +151,21 @@ impl Splitter {
         self.buffer.advance(empty_line);
         self.state = State::Content;
         Ok(Some(head))
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_chunk_is_released_before_the_next_one_arrives() {
+        let chunk = Bytes::from(format!("--b\r\na: b\r\n\r\n{}", "x".repeat(1000)));
+        let mut splitter = Splitter::new("multipart/form-data; boundary=b").unwrap();
+        splitter.push(chunk.clone());
+        while splitter.next_piece().unwrap().is_some() {}
+
+        assert_eq!(splitter.buffer, "xxxx");
+        assert!(chunk.is_unique());
     }
 }

@@ -79,6 +79,9 @@ impl Server {
             "http::crowds::connections_fit_the_limit_on_open_files",
             "--nocapture",
         ]);
+        // By default, glibc raises this threshold and then keeps freed buffers, so resident memory
+        // would depend on the order in which callers are served. `memory_cap.rs` covers that case.
+        command.env("MALLOC_MMAP_THRESHOLD_", (32 << 10).to_string());
         let mut process =
             Program::start(command.env(CHILD, files.to_string()).stdout(Stdio::piped()));
         let mut lines =

@@ -29,11 +29,19 @@ impl Build {
     /// list. A response without items therefore fails with `NotAPage` if `error` or `errors` is
     /// non-empty, `ok` or `success` is `false`, or `status` is `"error"`.
     ///
-    /// It also fails if `code`, `errcode`, `error_code`, `errorCode`, `status_code` or `statusCode`
-    /// differs from the last non-empty page, unless both values are absent, 0 or between 200
-    /// and 299. `status` counts as one of these codes if it's `"fail"` or at least 400. The codes
-    /// 400, 404, 416, 422 and `"fail"` simply end the list, unless a flag, count, cursor or link
-    /// indicated that the page exists.
+    /// It also fails because of a top-level `code`, `errcode`, `error_code`, `errorCode`,
+    /// `status_code`, `statusCode` or `status` when:
+    ///
+    /// - The code is negative or between 400 and 599, with or without quotes.
+    /// - The item array is missing or `null`, and `status` is `error`, `fail`, `failed` or
+    ///   `failure`, in any letter case.
+    /// - The code differs from the last non-empty page, unless both values are absent, 0 or between
+    ///   200 and 299. Here, `status` only counts if it's `"fail"` or at least 400.
+    ///
+    /// Repeating the previous page's code or `status` is never a failure. With page numbers,
+    /// offsets or last item IDs, the codes 400, 404, 416, 422 and `"fail"` simply end the list,
+    /// unless a flag or count indicated that the page exists. At the start of the list, only 404
+    /// and 416 do.
     ///
     /// If the item array is missing entirely, the response also fails with `NotAPage` when:
     ///

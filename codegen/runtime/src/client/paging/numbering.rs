@@ -152,7 +152,7 @@ impl Numbering {
     }
 
     /// The pages or items before the next position.
-    fn passed(&self) -> u64 {
+    pub(super) fn passed(&self) -> u64 {
         self.skipped.saturating_add(match self.unit {
             Unit::Pages => self.pages,
             Unit::Items => self.items,

@@ -17,6 +17,8 @@ use http::HeaderMap;
 
 /// Arrays that accompany a list, also an empty one. The generator has the same names.
 const REMARKS: &[&str] = &["errors", "warnings", "links", "schemas"];
+/// The values of `status` that report a failure, in any letter case.
+const FAILURE_WORDS: [&str; 4] = ["error", "fail", "failed", "failure"];
 /// The most arrays of a response that are examined, since each needs a decoding of the response.
 const MOST_LISTS: usize = 16;
 
@@ -112,12 +114,35 @@ pub(super) fn filled_lists(root: Value<'_>) -> Vec<FilledList<'_>> {
     lists
 }
 
-/// Checks that a response without items reports no failure. The error completes the sentence "the
-/// response …".
+/// A property of a response whose value usually reports a failure, such as `"code": 500`.
+#[derive(PartialEq, Eq)]
+pub(super) struct FailureSign {
+    pub(super) name: &'static str,
+    /// The number or the word, without quotes.
+    pub(super) value: String,
+    /// True for a `status` such as `"failed"`, which may also be the state of what is listed.
+    pub(super) is_word: bool,
+}
+
+pub(super) fn failure_signs(root: Value<'_>, paging: &Paging) -> Vec<FailureSign> {
+    let sign = |name: &'static str| {
+        let value = root.get(name).filter(|_| !paging.reads_property(name))?;
+        let value = value.tape.raw(value.node).trim_matches('"');
+        let is_code = matches!(value.parse::<i64>(), Ok(..0 | 400..600));
+        let is_word =
+            name == "status" && FAILURE_WORDS.iter().any(|word| value.eq_ignore_ascii_case(word));
+        (is_code || is_word).then(|| FailureSign { name, value: value.to_owned(), is_word })
+    };
+    RESULT_CODES.into_iter().filter_map(sign).collect()
+}
+
+/// Checks that a response without items reports no failure. `usual` are the signs that the previous
+/// page had too. The error completes the sentence "the response …".
 pub(super) fn check_empty_page(
     root: Value<'_>,
     paging: &Paging,
     success_code: Option<&str>,
+    usual: &[FailureSign],
 ) -> Result<(), String> {
     // APIs write success as 0, 1, 200 or `"OK"`, so only a page with items shows which it is.
     let code = result_code(root, paging);
@@ -135,7 +160,10 @@ pub(super) fn check_empty_page(
         if outer.kind() != Kind::Object {
             return Err("has no array of items".to_owned());
         }
-        if let Some(property) = failure_property(outer, name) {
+        let is_usual = |property: &str| {
+            outer.node == root.node && usual.iter().any(|sign| sign.name == property)
+        };
+        if let Some(property) = failure_property(outer, name).filter(|found| !is_usual(found)) {
             return Err(format!("has no items, and reports a failure in `{property}`"));
         }
         object = outer.get(name);

@@ -10,7 +10,8 @@ use super::link::next_link;
 use super::next_url::Surroundings;
 use super::numbering::{Flag, Numbering, Summary, Treatment};
 use super::omitted::{
-    Declarations, check_empty_page, check_omitted_array, filled_lists, result_code,
+    Declarations, FailureSign, check_empty_page, check_omitted_array, failure_signs, filled_lists,
+    result_code,
 };
 use super::rule::{End, Output, Paging, Path, Style, Unit};
 use super::seen::{REPEATED_CURSOR, Seen, fingerprint};
@@ -49,6 +50,8 @@ pub(crate) struct Progress {
     known_lists: BTreeSet<String>,
     /// The [`result_code`] of the latest page with items.
     success_code: Option<String>,
+    /// The signs of failure on the previous page. That page was accepted, so they're data here.
+    previous_signs: Vec<FailureSign>,
 }
 
 /// The next step of a pager.
@@ -112,6 +115,7 @@ impl Progress {
             previous_flag: None,
             known_lists: BTreeSet::new(),
             success_code: None,
+            previous_signs: Vec::new(),
         }
     }
 
@@ -248,6 +252,7 @@ impl Progress {
         } else {
             self.success_code = Some(result_code(root, &self.paging));
         }
+        self.previous_signs = failure_signs(root, &self.paging);
         if array.is_none() {
             let check = |root: Value<'_>| self.refuse_missing_page(root, page.headers, &summary);
             let outcome = root.read_repaired(check).unwrap_or_else(|| check(root));
@@ -316,16 +321,36 @@ impl Progress {
 
     /// Checks that a response without items is an empty page, rather than a failure.
     fn refuse_failure(&self, root: Value<'_>) -> Result<(), String> {
-        // Beyond the end of a list, a server may well respond with a code such as 404.
-        let is_guessed =
-            matches!(self.paging.style, Style::LastItem { .. } | Style::Numbered { .. })
-                && !self.is_announced();
-        let code = result_code(root, &self.paging);
-        let code = code.trim_matches('"');
-        let is_refusal = code == "fail" || code.parse().is_ok_and(refuses_position);
-        let is_beyond_end = is_guessed && is_refusal;
+        let signs = failure_signs(root, &self.paging).into_iter();
+        let (usual, new): (Vec<_>, Vec<_>) =
+            signs.partition(|sign| self.previous_signs.contains(sign));
+
+        let is_beyond_end = self.is_beyond_end(result_code(root, &self.paging).trim_matches('"'));
         let success_code = self.success_code.as_deref().filter(|_| !is_beyond_end);
-        check_empty_page(root, &self.paging, success_code)
+        check_empty_page(root, &self.paging, success_code, &usual)?;
+
+        let has_list = at(root, self.paging.items).is_some();
+        match new.iter().find(|sign| !(sign.is_word && has_list)) {
+            Some(FailureSign { name, value, .. }) if !self.is_beyond_end(value) => {
+                Err(format!("has no items, and reports a failure in `{name}`: {value}"))
+            }
+            _ => Ok(()),
+        }
+    }
+
+    /// Returns true if a result code refuses a position that the client has only guessed.
+    fn is_beyond_end(&self, code: &str) -> bool {
+        let is_start = match self.paging.style {
+            _ if self.is_announced() => return false,
+            Style::Cursor { .. } | Style::Link | Style::NextUrl { .. } => return false,
+            Style::LastItem { input } => input.get(&self.draft).is_none(),
+            Style::Numbered { .. } => self.numbering.as_ref().is_some_and(|it| it.passed() == 0),
+        };
+        if is_start {
+            // The list may be empty, but an invalid request isn't the fault of its position.
+            return matches!(code, "404" | "416");
+        }
+        code == "fail" || code.parse().is_ok_and(refuses_position)
     }
 
     /// Judges a response without the array of items, which is how many servers write an empty page.

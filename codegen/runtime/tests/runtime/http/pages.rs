@@ -9,8 +9,10 @@ use serde_json::{Value, json};
 
 static SPEC: RequestSpec =
     RequestSpec { name: "", method: "GET", path: "/", rivals: &[], security: &[], fields: &[] };
-const DECLARED: &[&str] =
-    &["data", "errors", "next", "more", "done", "total", "code", "success", "error", "facets"];
+const DECLARED: &[&str] = &[
+    "data", "errors", "next", "more", "done", "total", "code", "status", "success", "error",
+    "facets",
+];
 const POSITION: PageInput = PageInput::Query("at");
 
 /// The number of items that a rule takes from these responses.
@@ -58,9 +60,11 @@ fn a_failure_never_ends_a_list_and_an_empty_page_does() {
             json!({ "errors": [{}], "data": null }),
             json!({ "message": "busy" }),
             json!({ "code": 0, "rows": [1] }),
+            json!({ "code": 429, "msg": "busy" }),
+            json!({ "statusCode": 503, "data": [] }),
+            json!({ "code": "500", "data": null }),
+            json!({ "status": "FAILED", "more": false, "done": true }),
         ];
-        failures.extend((length > 0).then(|| json!({ "code": 429, "msg": "busy" })));
-        failures.extend((length > 0).then(|| json!({ "statusCode": 503, "data": [] })));
         let mut ends = vec![
             json!({ "data": [] }),
             json!({ "data": [], "success": true, "error": null, "errors": [], "rows": [1] }),
@@ -69,8 +73,9 @@ fn a_failure_never_ends_a_list_and_an_empty_page_does() {
         let is_announced = sign > 0 && length > 0;
         let is_promised = is_announced || (style == 0 && length > 0);
         let group = if is_promised { &mut failures } else { &mut ends };
-        group.push(json!({ "code": 404, "data": [] }));
         group.push(json!({ "status": "fail", "data": [] }));
+        let group = if is_announced || style == 0 { &mut failures } else { &mut ends };
+        group.push(json!({ "code": 404, "data": [] }));
         let bare = [json!({}), json!({ "code": 0, "msg": "ok" })];
         let group = if is_announced { &mut failures } else { &mut ends };
         group.extend(bare);
@@ -99,6 +104,81 @@ fn a_page_with_items_shows_which_code_is_a_success() {
         let pages = [json!({ "code": usual, "data": [1], "next": 1 }), last];
         let expected = if is_page { Ok(1) } else { Err(PageErrorKind::NotAPage) };
         assert_eq!(read(by_cursor(), &pages).map_err(|error| error.kind()), expected, "{pages:?}");
+    }
+}
+
+/// Returns true if the responses make a complete list, and false if one of them is no page.
+fn is_list(rule: Paging, pages: &[Value]) -> bool {
+    read(rule, pages).inspect_err(|error| assert_eq!(error.kind(), PageErrorKind::NotAPage)).is_ok()
+}
+
+#[test]
+fn a_first_page_fails_by_its_code_or_status() {
+    let rule = || by_cursor().items(&["data", "list"]);
+    for (page, is_page) in [
+        (json!({ "code": 500, "msg": "down", "data": {} }), false),
+        (json!({ "code": "500", "msg": "down" }), false),
+        (json!({ "code": 400, "data": null }), false),
+        (json!({ "errcode": 599, "data": { "list": [] } }), false),
+        (json!({ "code": "-1", "data": {} }), false),
+        (json!({ "code": 1, "status": "503" }), false),
+        (json!({ "status": "Error" }), false),
+        (json!({ "status": "fail", "data": {} }), false),
+        (json!({ "status": "FAILURE", "data": { "list": null } }), false),
+        (json!({ "status": "failed", "data": { "list": [] } }), true),
+        (json!({ "status": "OK" }), true),
+        (json!({ "code": 1, "data": {} }), true),
+        (json!({ "code": 399 }), true),
+        (json!({ "code": 600 }), true),
+        (json!({ "code": "20000" }), true),
+        (json!({ "code": 0, "data": { "code": 500 } }), true),
+        (json!({ "code": 500, "data": { "list": [1] } }), true),
+    ] {
+        assert_eq!(is_list(rule(), std::slice::from_ref(&page)), is_page, "{page}");
+    }
+
+    let error = read(rule(), &[json!({ "code": 500, "data": {} })]).unwrap_err();
+    assert!(error.to_string().ends_with("reports a failure in `code`: 500"), "{error}");
+    assert!(is_list(by_cursor().total(&["code"]), &[json!({ "code": -1 })]));
+}
+
+#[test]
+fn the_value_of_the_previous_page_is_no_failure() {
+    for (name, previous, last, is_page) in [
+        ("status", json!("OK"), json!("FAILED"), false),
+        ("status", json!("failed"), json!("error"), false),
+        ("status", json!("running"), json!("finished"), true),
+        ("status", json!("FAILED"), json!("FAILED"), true),
+        ("status", json!("error"), json!("error"), true),
+        ("code", json!(-1), json!(-1), true),
+        ("code", json!("500"), json!("500"), true),
+    ] {
+        let pages = [json!({ name: previous, "data": [1], "next": 1 }), json!({ name: last })];
+        assert_eq!(is_list(by_cursor(), &pages), is_page, "{pages:?}");
+    }
+}
+
+#[test]
+fn a_refused_position_only_ends_a_list_if_it_may_be_beyond_the_end() {
+    let rules = [
+        Paging::pages_from(POSITION, 1),
+        Paging::offsets_from(POSITION, 0),
+        Paging::last_item(POSITION),
+    ];
+    for rule in rules.map(|rule| rule.items(&["data"])) {
+        for (last, ends_at_start, ends_later) in [
+            (json!({ "code": 404 }), true, true),
+            (json!({ "status": "416" }), true, true),
+            (json!({ "code": 404, "status": "failed" }), true, true),
+            (json!({ "code": "400" }), false, true),
+            (json!({ "status": "fail" }), false, true),
+            (json!({ "status": "failed" }), false, false),
+            (json!({ "code": 500, "status": "fail" }), false, false),
+        ] {
+            let pages = [json!({ "data": [1] }), last];
+            let ends = [&pages[1..], &pages].map(|pages| is_list(rule.clone(), pages));
+            assert_eq!(ends, [ends_at_start, ends_later], "{rule:?} reads {pages:?}");
+        }
     }
 }
 

@@ -174,8 +174,12 @@ async fn an_omitted_list_is_empty_unless_it_may_have_been_renamed() {
 
 #[tokio::test]
 async fn lists_and_stored_values_are_converted_but_strict_readers_refuse() {
-    let rows =
-        [(json(r#"{"items":[{"stock":"4"}]}"#), Ok(r#"[{"stock":4}]"#)), (json("{}"), Ok("[]"))];
+    let rows = [
+        (json(r#"{"items":[{"stock":"4"}]}"#), Ok(r#"[{"stock":4}]"#)),
+        (json("{}"), Ok("[]")),
+        (json(r#"{"code":"200"}"#), Ok("[]")),
+        (json(r#"{"code":"500"}"#), Err("reports a failure in `code`: 500")),
+    ];
     check(async |client| outcome(client.list_stock().items().collect_all().await), &rows).await;
 
     for text in [r#"{"items":[{"stock":"4"}]}"#, "{}"] {

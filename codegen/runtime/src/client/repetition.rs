@@ -115,17 +115,54 @@ impl Repetition {
     /// use counterpart::client::Repetition;
     /// use std::time::{Duration, SystemTime};
     ///
-    /// // GitHub sends these headers with every response, and the reset is in Unix seconds.
+    /// # use counterpart::client::{Transport, TransportFuture};
+    /// # use counterpart::Body;
+    /// # struct Limited(std::sync::Mutex<Option<http::Response<Body>>>);
+    /// # impl Transport for Limited {
+    /// #     fn send(&self, _: http::Request<Body>) -> TransportFuture<'_> {
+    /// #         let list = http::Response::builder().header("content-type", "application/json");
+    /// #         let list = list.body(Body::from("[]".to_owned())).unwrap();
+    /// #         Box::pin(async { Ok(self.0.lock().unwrap().take().unwrap_or(list)) })
+    /// #     }
+    /// # }
+    /// # #[tokio::main(flavor = "current_thread", start_paused = true)]
+    /// # async fn main() {
+    /// # for (remaining, retry_after, minutes) in [
+    /// #     (14, Some(120), Some(2)), (0, Some(120), Some(2)),
+    /// #     (0, None, Some(59)), (14, None, None),
+    /// # ] {
     /// let repetition = Repetition::default().delay_from(|status, headers| {
     ///     let number = |name| headers.get(name)?.to_str().ok()?.parse::<u64>().ok();
-    ///     if !matches!(status.as_u16(), 403 | 429) || number("x-ratelimit-remaining")? > 0 {
+    ///     if !matches!(status.as_u16(), 403 | 429) {
     ///         return None;
     ///     }
+    ///     // GitHub's secondary limits can apply while requests remain.
+    ///     if let Some(seconds) = number("retry-after") {
+    ///         return Some(Duration::from_secs(seconds));
+    ///     }
+    ///     if number("x-ratelimit-remaining")? > 0 {
+    ///         return None;
+    ///     }
+    ///     // The reset is in Unix seconds.
     ///     let now = SystemTime::UNIX_EPOCH.elapsed().ok()?;
     ///     Some(Duration::from_secs(number("x-ratelimit-reset")?).saturating_sub(now))
     /// });
-    /// # let client = billing::client::Client::new("https://billing.example");
-    /// let client = client.with_repetition(repetition);
+    /// # let reset = SystemTime::UNIX_EPOCH.elapsed().unwrap().as_secs() + 3599;
+    /// # let mut refusal = http::Response::builder().status(403)
+    /// #     .header("x-ratelimit-remaining", remaining).header("x-ratelimit-reset", reset);
+    /// # if let Some(seconds) = retry_after { refusal = refusal.header("retry-after", seconds) }
+    /// # let client = gitea::client::Client::new(Limited(refusal.body(Body::empty()).ok().into()));
+    ///
+    /// // The reset can be an hour away, which is beyond both default limits.
+    /// let client = client
+    ///     .with_repetition(repetition)
+    ///     .with_longest_delay(Duration::from_secs(65 * 60))
+    ///     .with_deadline(Duration::from_secs(70 * 60));
+    /// # let start = tokio::time::Instant::now();
+    /// # let outcome = client.user_current_list_repos().await;
+    /// # assert_eq!(outcome.ok().map(|_| start.elapsed().as_secs() / 60), minutes);
+    /// # }
+    /// # }
     /// ```
     ///
     /// All other limits still apply: the request must be safe to retry, and the retry must fit the

@@ -146,7 +146,7 @@ pub(super) fn begin<Q: Operation>(
     let mut call = prepare::<Q>(client, client.encode(request));
     settings.apply(&mut call);
     match &settings.options.observer {
-        Some(observer) => observer.clone().observe(call.into_sending()),
+        Some(observer) => observer.clone().observe(call),
         None => call.into_sending(),
     }
 }

@@ -6,7 +6,7 @@ use super::error::{
 };
 use super::incoming::{ExpectedResponses, Failure, Head, Incoming, Side};
 use super::reply::{RawResponse, Reply};
-use super::resume::CallSummary;
+use super::resume::{CallSummary, SentId};
 use super::retry::requested_delay;
 use super::send::{Outcome, UnsentCall, head};
 use super::span::{self, CallName};
@@ -82,7 +82,7 @@ impl UnsentCall<'static> {
 }
 
 impl EndedCall {
-    pub(super) fn summary(&self) -> CallSummary {
+    pub(super) fn summary(&self, sent_id: SentId) -> CallSummary {
         let Circumstances { client: Client(client), name, history, idempotence, .. } =
             &self.circumstances;
         let requested_delay = requested_delay(&self.outcome).max(self.circumstances.custom_delay);
@@ -93,6 +93,7 @@ impl EndedCall {
             is_transient: history.last.prospect.may_succeed()
                 && requested_delay <= Some(client.options.longest_delay),
             requested_delay,
+            sent_id,
             deadline: client.forwarded_deadline,
         }
     }

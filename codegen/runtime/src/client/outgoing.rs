@@ -149,6 +149,10 @@ impl Outgoing {
         &self.method
     }
 
+    pub(super) fn has_last_event_id(&self) -> bool {
+        self.headers.get("last-event-id").is_some_and(|id| !id.as_bytes().trim_ascii().is_empty())
+    }
+
     pub(super) fn has_empty_idempotency_key(&self) -> bool {
         self.headers.get(super::idempotency_key::NAME).is_some_and(HeaderValue::is_empty)
     }

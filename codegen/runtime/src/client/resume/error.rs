@@ -21,7 +21,7 @@ pub(super) enum Reason {
     NoStream,
     StartedOver,
     NoId(Option<BodyError>),
-    NoEvents(Option<BodyError>),
+    NoProgress(Option<BodyError>),
     Deadline(Option<BodyError>),
 }
 
@@ -63,10 +63,11 @@ impl Reason {
             Self::NoId(error) => {
                 ("the stream broke off, and has no event ID to resume from".into(), error)
             }
-            Self::NoEvents(error) => (
+            Self::NoProgress(error) => (
                 format!(
-                    "no event arrived in {MAX_ATTEMPTS} attempts; if the stream is complete, the \
-                     server must send `[DONE]` or respond with 204"
+                    "{MAX_ATTEMPTS} attempts in a row failed or ended early without a new event \
+                     ID; if the stream is complete, the server must send `[DONE]` or respond with \
+                     204"
                 ),
                 error,
             ),
@@ -83,9 +84,9 @@ impl Reason {
             }
             Self::Unreadable(_) | Self::NoStream | Self::StartedOver => ErrorKind::InvalidResponse,
             Self::NoId(Some(BodyError::TimedOut))
-            | Self::NoEvents(Some(BodyError::TimedOut))
+            | Self::NoProgress(Some(BodyError::TimedOut))
             | Self::Deadline(_) => ErrorKind::TimedOut,
-            Self::NoId(_) | Self::NoEvents(_) => ErrorKind::Transport,
+            Self::NoId(_) | Self::NoProgress(_) => ErrorKind::Transport,
         }
     }
 }

@@ -9,12 +9,12 @@ mod observer;
 mod position;
 
 pub(super) use error::EventsError;
-pub(super) use observer::{CallObserver, CallSummary};
+pub(super) use observer::{CallObserver, CallSummary, SentId};
 
 use self::error::Reason;
 use self::position::Position;
 use super::{CallOptions, Error};
-use crate::clock::{Sleep, sleep};
+use crate::clock::{Instant, Sleep, sleep};
 use crate::message::body::{BodyError, NoRoom};
 use crate::message::streams::{Event, Events};
 use futures_core::Stream;
@@ -47,8 +47,9 @@ use std::task::{Context, Poll, ready};
 /// ```
 ///
 /// To start after a saved ID, set it on the call, with the operation's own setter or
-/// `with_header("last-event-id", id)`. Newer IDs replace it. To return the stream from a function
-/// or spawn it, `move` a clone of the client into the closure.
+/// `with_header("last-event-id", id)`. The stream resumes from it until the server sets or clears
+/// the ID. To return the stream from a function or spawn it, `move` a clone of the client into the
+/// closure.
 ///
 /// Since a second `with_options` replaces the first, add other options to the closure's argument,
 /// as in `with_options(options.idempotent())`.
@@ -61,21 +62,26 @@ use std::task::{Context, Poll, ready};
 ///
 /// **A server that ignores `Last-Event-ID` runs a `POST` again.** If a new connection repeats the
 /// stream's first ID, the stream fails instead of yielding duplicates, but by then the server has
-/// done the work twice.
+/// done the work twice. Random IDs, such as better-sse's default ones, never repeat, so the `POST`
+/// and its events are repeated until the server sends `[DONE]` or a 204.
 ///
 /// Before reconnecting, the stream waits as long as the server's `retry` field says, or up to a
-/// second if there's none. After each attempt without an event, it backs off for up to 2, 4, 8 and
+/// second if there's none. After each attempt without progress, it backs off for up to 2, 4, 8 and
 /// 16 seconds, or longer if the server asks for that. Each attempt is an ordinary call, with the
 /// client's timeouts and [retries](super::Repetition).
+///
+/// An attempt makes progress if its stream stays open for five seconds or advances the ID. Once the
+/// server has set an ID, any event counts too, but heartbeats don't.
 ///
 /// # The end of the stream
 ///
 /// The stream ends without an error at `[DONE]`, or at a 204 response, whether or not the contract
 /// documents it. It also does if a response ends and the stream may not reconnect, unless the
-/// contract promises `[DONE]`.
+/// contract promises `[DONE]`. A stream of strings yields `[DONE]` if its schema doesn't list it,
+/// and doesn't reconnect if that was the last event.
 ///
 /// It ends with an error if a failure isn't transient, if a connection breaks and it may not
-/// reconnect, or after five attempts in a row without an event. Heartbeats don't count as events.
+/// reconnect, or after five attempts in a row without progress.
 ///
 /// An event that violates the contract yields an
 /// [`InvalidResponse`](super::ErrorKind::InvalidResponse) error, after which you can keep reading.
@@ -94,7 +100,8 @@ type Connecting<'c, T, E> =
 enum Step<'c, T, E> {
     Starting,
     Connecting(Connecting<'c, T, E>, CallObserver),
-    Reading(Events<T>, CallSummary),
+    /// The instant is when the response arrived.
+    Reading(Events<T>, CallSummary, Instant),
     Waiting(Pin<Box<Sleep>>),
     Ended,
 }
@@ -166,7 +173,7 @@ impl<'c, T: 'c, E: 'static> ResumableEvents<'c, T, E> {
                     let result = ready!(call.as_mut().poll(context));
                     Step::after_call(result, observer.summary(), position)?
                 }
-                Step::Reading(events, call) => {
+                Step::Reading(events, call, opened) => {
                     let item = ready!(Pin::new(&mut *events).poll_next(context));
                     position.follow(events);
                     match item {
@@ -183,6 +190,7 @@ impl<'c, T: 'c, E: 'static> ResumableEvents<'c, T, E> {
                             return Poll::Ready(Ok(Some(Err(error))));
                         }
                         end => {
+                            position.end_response(opened.elapsed());
                             Step::after_response(events, end.and_then(Result::err), call, position)
                                 .map_err(|reason| reason.into_error(call))?
                         }
@@ -215,7 +223,7 @@ impl<T, E: 'static> Step<'_, T, E> {
         }
 
         match result {
-            Ok(Some(events)) => Ok(Self::Reading(events, call)),
+            Ok(Some(events)) => Ok(Self::Reading(events, call, Instant::now())),
             Ok(None) => Err(Reason::NoStream.into_error(&call)),
             Err(error) if call.is_transient && position.may_reconnect(&call) => position
                 .delay(&call)
@@ -234,11 +242,11 @@ impl<T, E: 'static> Step<'_, T, E> {
     ) -> Result<Self, Reason> {
         match error {
             Some(error) if !is_network_error(&error) => Err(Reason::Unreadable(error)),
-            _ if events.is_done() => Ok(Self::Ended),
+            _ if events.is_complete() => Ok(Self::Ended),
             _ if position.may_reconnect(call) => match position.delay(call) {
                 Some(delay) => Ok(Self::Waiting(Box::pin(sleep(delay)))),
                 None if position.has_attempts_left() => Err(Reason::Deadline(error)),
-                None => Err(Reason::NoEvents(error)),
+                None => Err(Reason::NoProgress(error)),
             },
             None if !events.expects_done() => Ok(Self::Ended),
             _ => Err(Reason::NoId(error)),

@@ -81,6 +81,7 @@ enum Ending {
 
 /// The progress of a stream that is read. A client resumes it with `id` and `retry`.
 #[derive(Debug, Default)]
+#[expect(clippy::struct_excessive_bools, reason = "they are independent facts about a stream")]
 struct Position {
     id: Option<String>,
     /// True once the stream has set or cleared the ID.
@@ -89,6 +90,8 @@ struct Position {
     /// True if the contract of the stream lists `[DONE]`.
     expects_done: bool,
     is_done: bool,
+    /// True if the latest event's data was `[DONE]`, but was yielded like any other.
+    has_yielded_done: bool,
 }
 
 #[derive(Debug, Default, Clone)]
@@ -152,6 +155,14 @@ impl<T> Events<T> {
         self.position.lock().has_id_field
     }
 
+    /// Returns true if nothing is expected after the latest event. In a stream of strings, `[DONE]`
+    /// is an ordinary event, so it only marks the end if no other event follows.
+    #[cfg(feature = "client")]
+    pub(crate) fn is_complete(&self) -> bool {
+        let position = self.position.lock();
+        position.is_done || position.has_yielded_done && !position.expects_done
+    }
+
     /// Returns true for an incoming stream that is only complete after `[DONE]`.
     pub(crate) fn expects_done(&self) -> bool {
         self.position.lock().expects_done
@@ -201,6 +212,7 @@ impl<T: 'static> Events<T> {
             read,
             first: true,
             ended: false,
+            has_yielded_done: false,
             block,
             position: position.clone(),
         };
@@ -315,6 +327,8 @@ struct Reading<T> {
     read: ReadItem<T>,
     first: bool,
     ended: bool,
+    /// A copy of the position's flag, which spares most events a lock.
+    has_yielded_done: bool,
     block: Block,
     position: SharedPosition,
 }
@@ -351,6 +365,7 @@ impl<T> Reading<T> {
         let retry = self.block.retry.take();
         let data = self.block.data.strip_suffix('\n')?;
         let payload = self.framing.read(name.as_deref(), data, &self.read, self.lines.meter());
+        let is_marker = data.trim_ascii() == DONE;
         self.block.data.clear();
         self.block.data.shrink_to(KEPT_CAPACITY);
 
@@ -362,6 +377,9 @@ impl<T> Reading<T> {
                 return None;
             }
         };
+        if std::mem::replace(&mut self.has_yielded_done, is_marker) != is_marker {
+            self.position.lock().has_yielded_done = is_marker;
+        }
         Some(read.map(|data| Event { id, name, retry, data }))
     }
 }

@@ -3,7 +3,7 @@
 use super::bank::perform;
 use super::ping::PingError;
 use super::present::{Client, calls};
-use super::shop::{Channel, Iter};
+use super::shop::Channel;
 use bytes::Bytes;
 use counterpart::client::{ErrorKind, Repetition, ResumableEvents, Transport, TransportFuture};
 use counterpart::server::{
@@ -23,11 +23,15 @@ request! {
 }
 request! { pub struct Generate: POST "/numbers" {} }
 request! { pub struct Chat: POST "/chat" {} }
+request! { pub struct Dictate: POST "/words" {} }
 request! { pub struct Follow: GET "/numbers" {} }
 
 responses! { pub enum Numbers { 200 Ok(Events<i64>) = events("text/event-stream") => i64(0, 1000), } }
 responses! {
     pub enum Tokens { 200 Ok(Events<i64>) = events("text/event-stream").done() => i64(0, 1000), }
+}
+responses! {
+    pub enum Words { 200 Ok(Events<String>) = events("text/event-stream").plain() => string, }
 }
 responses! {
     pub enum MaybeNumbers {
@@ -54,12 +58,16 @@ streaming_calls! {
     GenerateCall: Generate => Numbers by generated;
     ChatCall: Chat => Tokens by tokens;
 }
-calls! { FollowCall: Follow => MaybeNumbers | PingError; }
+calls! {
+    FollowCall: Follow => MaybeNumbers | PingError;
+    DictateCall: Dictate => Words | PingError;
+}
 
 /// Performs one step for each request, and repeats the last one.
 ///
 /// A step with a colon, or an empty one, is a stream. `|` separates its blocks, and a final `!`
-/// breaks the connection. Other steps are those of [`perform`].
+/// breaks the connection. Each `~` keeps it open for another second. Other steps are those of
+/// [`perform`].
 #[derive(Clone)]
 struct Script {
     steps: &'static [&'static str],
@@ -95,9 +103,16 @@ impl Transport for Script {
             return Box::pin(perform(step));
         }
 
-        let text = step.trim_end_matches('!').replace(' ', "\n").replace('|', "\n\n") + "\n\n";
-        let failure = step.ends_with('!').then(|| Err(BodyError::Failed("reset".into())));
-        let body = Body::from_stream(Iter([Ok(Bytes::from(text))].into_iter().chain(failure)));
+        let text = step.trim_end_matches(['!', '~']).replace(' ', "\n").replace('|', "\n\n");
+        let (sender, receiver) = mpsc::unbounded_channel();
+        sender.send(Ok(Bytes::from(text + "\n\n"))).unwrap();
+        tokio::spawn(async move {
+            tokio::time::sleep(Duration::from_secs(step.matches('~').count() as u64)).await;
+            if step.ends_with('!') {
+                drop(sender.send(Err(BodyError::Failed("reset".into()))));
+            }
+        });
+        let body = Body::from_stream(Channel(receiver));
         let response = http::Response::builder().header("content-type", "text/event-stream");
         Box::pin(async { Ok(response.body(body).unwrap()) })
     }
@@ -224,6 +239,76 @@ async fn a_saved_id_starts_the_stream_and_events_inherit_across_connections() {
 
     let expected = Event { id: Some("8".into()), retry: Some(5), ..Event::from(9) };
     assert_eq!((events.next().await.unwrap().unwrap(), &*script.ids()), (expected, "778"));
+}
+
+#[tokio::test(start_paused = true)]
+async fn a_quiet_stream_goes_on_if_it_stays_open_or_advances_the_id() {
+    const QUIET: &str = ":ping~~~~~";
+    const CUT: &str = ":ping~~~~~!";
+    for (steps, items, ids) in [
+        (&["id:1 data:1", QUIET, CUT, QUIET, CUT, QUIET, CUT, "204"][..], "1", "-1111111"),
+        (&["id:1", "id:2", "id:3", "id:4", "id:5", "id:6", "204"], "", "-123456"),
+        (
+            &["id:1 data:1", "503", "503", "503", "503", QUIET, "503"],
+            "1 Undocumented",
+            "-1111111111",
+        ),
+        (&["id:1 data:1", ":ping~~~~"], "1 Transport", "-11111"),
+        (&["id:0|id:1"], "Transport", "-11111"),
+        (&["id:1 data:1", "silent"], "1 TimedOut", "-11111"),
+    ] {
+        let (script, client) = Script::new(steps);
+        assert_eq!((&*read(watch(&client)).await, &*script.ids()), (items, ids), "{steps:?}");
+    }
+
+    let (script, client) = Script::new(&["retry:20 id:1", "503", QUIET, "503", "id:2", "204"]);
+    read(watch(&client)).await;
+    let delays = script.delays();
+    assert_eq!([delays[0], delays[2], delays[4]], [20, 5020, 20]);
+    assert!((1000..=2000).contains(&delays[3]), "{delays:?}");
+}
+
+#[tokio::test(start_paused = true)]
+async fn a_saved_id_counts_until_the_server_sets_or_clears_it() {
+    for (saved, steps, items, ids) in [
+        ("5", &["data:0", "data:0!", "id:6 data:6", "204"][..], "0 0 6", "5556"),
+        ("5", &["502", "id:6 data:6|data:[DONE]"], "6", "55"),
+        ("5", &["id: data:0"], "0", "5"),
+        ("5", &["id:6 data:6", "id: data:0!"], "6 0 Transport", "56"),
+        // This server knows no IDs.
+        ("5", &["data:0"], "0 0 0 0 0 Transport", "55555"),
+        ("", &["data:0"], "0", ""),
+    ] {
+        let (script, client) = Script::new(steps);
+        let events = ResumableEvents::new(|options| {
+            client.call(Generate {}).with_options(options).with_header("last-event-id", saved)
+        });
+        assert_eq!((&*read(events).await, &*script.ids()), (items, ids), "{steps:?}");
+    }
+
+    let (script, client) = Script::new(&["data:0", "204"]);
+    let events = ResumableEvents::new(|it| client.call(Watch { after: Some(7) }).with_options(it));
+    assert_eq!((&*read(events).await, &*script.ids()), ("0", "77"));
+}
+
+#[tokio::test(start_paused = true)]
+async fn a_stream_of_strings_ends_if_its_last_event_is_done() {
+    for (steps, words, ids) in [
+        (&["id:1 data:a|data:[DONE]", "404"][..], "a [DONE]", "-"),
+        (&["id:1 data:a|event:end data:[DONE]|:ping!", "404"], "a [DONE]", "-"),
+        (&["id:1 data:[DONE]|id:2 data:a", "data:[DONE]", "404"], "[DONE] a [DONE]", "-2"),
+    ] {
+        let (script, client) = Script::new(steps);
+        let mut events = ResumableEvents::from_variant(
+            |options| client.call(Dictate {}).with_options(options),
+            |Words::Ok(events)| Some(events),
+        );
+        let mut received = Vec::new();
+        while let Some(event) = events.next().await {
+            received.push(event.unwrap().data);
+        }
+        assert_eq!((&*received.join(" "), &*script.ids()), (words, ids), "{steps:?}");
+    }
 }
 
 #[tokio::test(start_paused = true)]

@@ -499,6 +499,48 @@ fn no_offset_is_suggested_if_some_have_no_item() {
     }
 }
 
+/// The parameters of a list that has a cursor and this integer.
+fn cursor_and(name: &str) -> String {
+    let cursor = "name: cursor, schema: { type: string }";
+    format!("{cursor} }}, {{ in: query, name: {name}, schema: {{ type: integer }}")
+}
+
+const COUNTED: &str = "next_cursor: { type: string }, total_entries: { type: integer }";
+
+#[test]
+fn an_offset_or_a_page_number_is_preferred_to_a_cursor_if_the_response_has_a_total() {
+    let (offset, page) = (cursor_and("offset"), cursor_and("page"));
+    let uncounted = "next_cursor: { type: string }";
+    let with_url = format!("{COUNTED}, next_url: {{ type: string }}");
+    let with_flag = format!("{COUNTED}, has_more: {{ type: boolean }}");
+    let extension = "x-speakeasy-pagination: { type: cursor, \
+                     inputs: [{ name: cursor, type: cursor }], \
+                     outputs: { nextCursor: $.next_cursor } }\n      operationId:";
+    let with_ids = ("items: { type: string }", "items: { properties: { id: { type: string } } }");
+    for (parameters, properties, replacements, style) in [
+        (&*offset, COUNTED, &[][..], "offset"),
+        (&page, COUNTED, &[], "page-number"),
+        (&offset, &with_flag, &[("name: cursor", "name: after"), with_ids], "offset"),
+        (&offset, uncounted, &[], "cursor"),
+        (&offset, &with_url, &[], "next-url"),
+        (&offset, COUNTED, &[("operationId:", extension)], "cursor"),
+        (&offset, COUNTED, &[("name: offset", "name: offset, description: A timestamp")], "cursor"),
+        ("name: page, schema: { type: string, default: '1' }", COUNTED, &[], "cursor"),
+    ] {
+        let printed = suggested("pages-counted", &[(parameters, properties)], replacements);
+        assert!(printed.contains(&format!("style = \"{style}\"")), "{parameters}: {printed}");
+    }
+}
+
+#[test]
+fn a_suggested_cursor_rule_leaves_out_the_operations_that_prefer_an_offset() {
+    let cursor = ("name: cursor, schema: { type: string }", COUNTED);
+    let printed =
+        suggested("pages-mixed", &[cursor, cursor, (&cursor_and("offset"), COUNTED)], &[]);
+    let expected = "except = [\"list2\"]\n\n# 1 operation, `list2`\n[[pages]]\nstyle = \"offset\"";
+    assert!(printed.contains(expected), "{printed}");
+}
+
 #[test]
 fn nothing_is_suggested_for_an_array_of_pages() {
     let page = "name: page, schema: { type: integer }";

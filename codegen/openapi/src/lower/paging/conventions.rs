@@ -83,6 +83,18 @@ const OFFSET_CURSORS: &[&str] = &["nextpageoffset", "nextoffset", "offset"];
 const MORE: &[&str] = &["hasmore", "hasnextpage", "hasnext"];
 const DONE: &[&str] = &["done", "islast"];
 pub(super) const PAGE_COUNTS: &[&str] = &["totalpages", "pagestotal", "pagecount"];
+/// The number of all items. `count` is left out, since it is as often the length of one page.
+const TOTALS: &[&str] = &[
+    "total",
+    "totalcount",
+    "totalelements",
+    "totalentries",
+    "totalhits",
+    "totalitems",
+    "totalrecords",
+    "totalresults",
+    "totalsize",
+];
 /// The usual names of the array with the items.
 pub(super) const ITEMS: &[&str] = &["data", "items", "entries", "results", "value", "resources"];
 
@@ -158,6 +170,13 @@ pub(super) fn candidates(operation: &Operation, types: &Types) -> Vec<PageRule> 
         [rule.clone(), PageRule { items: written(ITEMS), ..rule }]
     };
     rules.into_iter().flat_map(with_items).collect()
+}
+
+/// Returns true if an operation's response has a property for the number of all items or pages.
+pub(super) fn declares_total(operation: &Operation, types: &Types) -> bool {
+    let Some(body) = operation.page_body() else { return false };
+    let outputs = properties(types, body.ty, "", DEPTH);
+    find(&outputs, TOTALS).or(find(&outputs, PAGE_COUNTS)).is_some()
 }
 
 /// The rule for a documented header field that has a cursor or the URL of the next page.

@@ -2,14 +2,14 @@
 
 use super::agreement::types_agree;
 use super::arrays::other_list;
-use super::conventions::candidates;
-use super::extensions::extension;
+use super::conventions::{candidates, declares_total};
+use super::extensions::{extension, property};
 use super::first;
 use super::fit::Trial;
 use super::look_alikes::is_look_alike;
-use super::rule::PageRule;
+use super::rule::{PageRule, Style};
 use counterpart_document::load::Node;
-use counterpart_model::{Operation, Paging, Types};
+use counterpart_model::{Operation, Paging, PagingStyle, Types};
 use std::cmp::Reverse;
 
 /// After the user has added these, the next run suggests rules for the rest.
@@ -28,6 +28,33 @@ pub struct PageSuggestion {
     /// Set if the document doesn't specify the first page or offset, so the rule still needs
     /// [`first`](PageRule::first). The text completes the sentence "find out …".
     pub open_question: Option<String>,
+}
+
+impl PageSuggestion {
+    /// The styles with a page number or an offset that could replace an operation's cursor. Their
+    /// `first` is arbitrary. Empty if `current` doesn't use a cursor.
+    #[doc(hidden)]
+    pub fn numbered_alternatives(
+        current: &Paging,
+        operation: &Operation,
+        types: &Types,
+    ) -> Vec<PagingStyle> {
+        let (PagingStyle::Cursor { input, .. } | PagingStyle::HeaderCursor { input, .. }) =
+            &current.style
+        else {
+            return Vec::new();
+        };
+        let items: String = current.items.iter().map(|name| property(name)).collect();
+        let rules = candidates(operation, types).into_iter();
+        let mut styles: Vec<PagingStyle> = rules
+            .filter(|rule| rule.numbered_input().is_some_and(|number| number != *input))
+            .filter_map(|rule| paging(&rule.items(&items), operation, types))
+            .filter(|paging| is_plausible(paging, operation, types))
+            .map(|paging| paging.style)
+            .collect();
+        styles.dedup();
+        styles
+    }
 }
 
 /// An operation without a pager.
@@ -71,7 +98,8 @@ fn suggestion(
     unpaged: &mut Vec<Unpaged<'_, '_>>,
     types: &Types,
 ) -> Option<PageSuggestion> {
-    let covered = unpaged.extract_if(.., |one| is_suitable(&rule, one, types));
+    let covered = unpaged
+        .extract_if(.., |one| is_suitable(&rule, one, types) && !is_outranked(&rule, one, types));
     let covered: Vec<&Operation> = covered.map(|one| one.operation).collect();
     if covered.is_empty() {
         return None;
@@ -103,7 +131,15 @@ fn proposal(unpaged: &Unpaged<'_, '_>, types: &Types) -> Option<Proposal> {
         Some(found) => (found.rule.into_iter().collect(), Some(found.name)),
         None => (candidates(operation, types), None),
     };
-    let rule = rules.into_iter().find(|rule| is_suitable(rule, unpaged, types))?;
+    let mut suitable = rules.into_iter().filter(|rule| is_suitable(rule, unpaged, types));
+    let mut rule = suitable.next()?;
+    if is_outranked(&rule, unpaged, types) {
+        // A last-item rule could put an ID into the cursor's parameter.
+        rule = suitable.find(|other| {
+            !matches!(other.style, Style::Cursor | Style::LastItem)
+                && other.parameter != rule.parameter
+        })?;
+    }
     Some(Proposal { rule, extension, votes: 1 })
 }
 
@@ -115,9 +151,23 @@ fn is_suitable(rule: &PageRule, unpaged: &Unpaged<'_, '_>, types: &Types) -> boo
     let stated = extension(unpaged.node).and_then(|found| found.rule?.items);
     let has_certain_items = stated.is_some() && stated == rule.items
         || other_list(&paging.items, operation, types).is_none();
-    has_certain_items
-        && types_agree(&paging, operation, types)
-        && !is_look_alike(&paging, operation, types)
+    has_certain_items && is_plausible(&paging, operation, types)
+}
+
+fn is_plausible(paging: &Paging, operation: &Operation, types: &Types) -> bool {
+    types_agree(paging, operation, types) && !is_look_alike(paging, operation, types)
+}
+
+/// Returns true for a cursor rule if the operation can also count its items. Such a server may only
+/// send a cursor if the request has one, as Airflow does, so the list would end after a page.
+fn is_outranked(rule: &PageRule, unpaged: &Unpaged<'_, '_>, types: &Types) -> bool {
+    let operation = unpaged.operation;
+    rule.style == Style::Cursor
+        && extension(unpaged.node).is_none()
+        && declares_total(operation, types)
+        && paging(rule, operation, types).is_some_and(|cursor| {
+            !PageSuggestion::numbered_alternatives(&cursor, operation, types).is_empty()
+        })
 }
 
 fn paging(rule: &PageRule, operation: &Operation, types: &Types) -> Option<Paging> {

@@ -6,8 +6,8 @@ use counterpart_model::{Method, Paging, PagingStyle};
 use super::fault::{Fault, Kind};
 use super::round::Round;
 use super::rule::{
-    assumed_first, counted_ends, cursor_as_url, later_ends, other_starts, other_styles,
-    position_keys,
+    assumed_first, counted_ends, cursor_as_url, later_ends, numbered_rules, other_starts,
+    other_styles, position_keys,
 };
 use super::walk::{End, Walk, Walker};
 use crate::http::client::SendError;
@@ -97,6 +97,12 @@ fn advice(walker: &mut Walker<'_, '_>, fault: &Fault, round: &Round) -> Result<S
         }
     }
 
+    if matches!(fault.kind, Kind::Missing(_) | Kind::Error(PageErrorKind::NoPosition, _))
+        && let Some(change) = cursor_replacement(walker, round)?
+    {
+        return Ok(format!("the cursor ends the list early; for this operation, {change}"));
+    }
+
     let is_counted =
         matches!(paging.style, PagingStyle::PageNumber { .. } | PagingStyle::Offset { .. });
     // Searches have the large size. With the small one, a rule may lose nothing.
@@ -115,6 +121,22 @@ fn advice(walker: &mut Walker<'_, '_>, fault: &Fault, round: &Round) -> Result<S
         ),
         _ => format!("check {} in the rule", position_keys(paging)),
     })
+}
+
+/// Finds a rule without a cursor that delivers all the items seen so far, with every page size. Its
+/// walks don't have to reach the end, since the list may be long.
+fn cursor_replacement(
+    walker: &mut Walker<'_, '_>,
+    round: &Round,
+) -> Result<Option<String>, SendError> {
+    for variant in numbered_rules(walker.list) {
+        let other = Round::new(walker, &variant.paging)?;
+        let has_all = |walk| round.all_walks().all(|seen| Fault::missing(walk, seen).is_none());
+        if other.has_two_pages() && other.walks().all(has_all) {
+            return Ok(Some(variant.advice));
+        }
+    }
+    Ok(None)
 }
 
 /// The result of a round without a fault.

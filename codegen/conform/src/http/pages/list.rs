@@ -48,6 +48,7 @@ const LIMITS: &[&str] = &[
 pub(super) struct List<'c> {
     pub(super) operation: &'c Operation,
     pub(super) paging: &'c Paging,
+    pub(super) types: &'c Types,
     /// `None` if no parameter is known to set the size of a page.
     pub(super) size: Option<Size>,
     draft: Draft<'c>,
@@ -92,6 +93,7 @@ impl<'c> List<'c> {
         Ok(Self {
             operation,
             paging,
+            types: &contract.types,
             size: size(&draft, operation, paging, &contract.types),
             draft,
             spec: Box::leak(Box::new(spec)),

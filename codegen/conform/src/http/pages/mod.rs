@@ -4,6 +4,7 @@
 //! read twice with the steps of a generated client, and the items are compared. Both walks can lose
 //! the same items, as with a `first` that is too high, so further walks with other keys look for
 //! items outside the list. After a fault, rules that differ in one key show which key is wrong.
+//! If a cursor ends early, the operation's offset or page number is tried too.
 //!
 //! Items are compared by the rule's `id`, else by a property such as `id` or `uuid`, and else as a
 //! whole. Two empty lists are equal too, so such a list fails if its responses fill another array.

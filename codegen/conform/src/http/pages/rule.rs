@@ -2,8 +2,9 @@
 
 use counterpart::client as runtime;
 use counterpart_model::{ListEnd, PageInput, Paging, PagingStyle, PropertyPath};
+use counterpart_openapi::PageSuggestion;
 
-use super::list::folded;
+use super::list::{List, folded};
 use super::walk::{End, Walk, pointer};
 
 /// A rule that may be right if the user's rule is wrong.
@@ -73,6 +74,41 @@ pub(super) fn other_styles(paging: &Paging) -> Vec<Variant> {
             with_end(ListEnd::EmptyPage, "empty-page"),
         ],
     }
+}
+
+/// The rules that use a page number or an offset instead of the list's cursor.
+pub(super) fn numbered_rules(list: &List<'_>) -> Vec<Variant> {
+    let variant = |style: PagingStyle, name: &str, first: u64| {
+        let parameter = match style.input()? {
+            PageInput::Query(name) | PageInput::Header(name) => name.clone(),
+            PageInput::Body(path) => pointer(path),
+        };
+        Some(Variant {
+            paging: Paging { style, more: None, done: None, end: None, ..list.paging.clone() },
+            advice: format!(
+                "use a rule with `style = \"{name}\"`, `parameter = \"{parameter}\"` and \
+                 `first = {first}`"
+            ),
+        })
+    };
+
+    let mut variants = Vec::new();
+    for style in PageSuggestion::numbered_alternatives(list.paging, list.operation, list.types) {
+        // The usual `first` is tried before the other one.
+        match style {
+            PagingStyle::PageNumber { input, .. } => variants.extend([1, 0].map(|first| {
+                let style =
+                    PagingStyle::PageNumber { input: input.clone(), first, is_stated: true };
+                variant(style, "page-number", first)
+            })),
+            PagingStyle::Offset { input, .. } => variants.extend([0, 1].map(|first| {
+                let style = PagingStyle::Offset { input: input.clone(), first: Some(first) };
+                variant(style, "offset", first)
+            })),
+            _ => {}
+        }
+    }
+    variants.into_iter().flatten().collect()
 }
 
 /// The rules that end at a count of the responses, for a server that has no empty page after the

@@ -261,6 +261,34 @@ fn a_server_without_an_empty_page_shows_the_key_that_ends_its_list() {
 }
 
 #[test]
+fn a_cursor_that_ends_early_is_replaced_by_a_rule_that_the_server_follows() {
+    let rule = "style = 'cursor'\nparameter = 'position'\nnext = '/next'\nitems = '/items'";
+    let offsets = "`style = \"offset\"`, `parameter = \"offset\"` and `first = 0`";
+    let pages = "`style = \"page-number\"`, `parameter = \"page\"` and `first = 0`";
+    for (name, length, advice) in [
+        ("offset", 5, offsets),
+        ("offset", 100_000, offsets),
+        ("page", 5, pages),
+        // The server ignores this parameter.
+        ("skip", 5, "check `next` and `parameter`"),
+    ] {
+        let parameter = format!("- {{ name: {name}, in: query, schema: {{ type: integer }} }}");
+        let document =
+            DOCUMENT.replace("- { name: size", &format!("{parameter}\n        - {{ name: size"));
+        let url = listen(move |request| {
+            let number =
+                |name| request.query(name).map_or(0, |text| text.parse::<usize>().unwrap());
+            let start = number("offset") + number("page") * number("size");
+            let ids = (start..length).take(number("size")).map(|id| json!({ "id": id }));
+            Reply::json(200, &json!({ "items": ids.collect::<Vec<_>>() }))
+        });
+        let few = Options { requests: 100, ..options() };
+        let check = checks("early-cursor", &url, (&document, rule), few).remove(0);
+        assert!(check.outcome == Outcome::Fail && check.message.contains(advice), "{check:?}");
+    }
+}
+
+#[test]
 fn a_list_without_items_fails_if_another_array_is_filled() {
     let rule = "style = 'cursor'\nparameter = 'position'\nnext = '/next'\nitems = '/items'";
     for (second, advice) in [

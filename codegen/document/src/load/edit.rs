@@ -50,6 +50,14 @@ impl Value {
         });
         Self { tag, text: text.to_owned(), children: children.collect() }
     }
+
+    /// Estimates the bytes that this value takes.
+    pub(super) fn size(&self) -> usize {
+        let children = self.children.iter();
+        let sizes =
+            children.map(|(name, child)| name.as_ref().map_or(0, String::len) + child.size());
+        size_of::<Self>() + self.text.len() + sizes.sum::<usize>()
+    }
 }
 
 /// The error is a message.

@@ -21,6 +21,9 @@ use crate::resolve::Resolver;
 /// Each round rewrites one level of nested references. The limit ends cycles.
 const MAX_ROUNDS: usize = 12;
 
+/// The bytes that all rounds can add, since references to one another multiply with each round.
+const BUDGET: usize = 32 << 20;
+
 /// A contract whose `paths` is only a reference, with all references to sections followed.
 #[derive(Debug, Clone)]
 #[non_exhaustive]
@@ -48,12 +51,15 @@ pub(super) fn follow(written: &Workspace) -> Option<FollowedSections> {
     }
 
     let mut workspace = written.clone();
+    let mut budget = BUDGET;
     for _ in 0..MAX_ROUNDS {
         let resolver = Resolver::new(&workspace, Version::V3_0);
-        let edits = references(&resolver).into_iter().filter_map(|(holder, place)| {
-            Some((holder.identity(), holder.place(), entries(&resolver, holder, place)?))
-        });
-        let edits: Vec<_> = edits.collect();
+        let mut edits = Vec::new();
+        for (holder, place) in references(&resolver) {
+            let Some(value) = entries(&resolver, holder, place) else { continue };
+            budget = budget.checked_sub(value.size())?;
+            edits.push((holder.identity(), holder.place(), value));
+        }
         if edits.is_empty() {
             break;
         }
@@ -93,9 +99,14 @@ fn references<'w>(resolver: &Resolver<'w>) -> Vec<(Node<'w>, Place)> {
     found
 }
 
-/// Returns what replaces a reference. If its target is a reference too, that has to go first.
+/// Returns what replaces a reference. If its target is a reference too, that has to go first. A
+/// reference to a value around it stays, since its replacement would contain it again.
 fn entries<'w>(resolver: &Resolver<'w>, holder: Node<'w>, place: Place) -> Option<Value> {
     let section = target(resolver, holder).filter(|section| reference(*section).is_none())?;
+    if std::iter::successors(holder.parent(), |inner| inner.parent()).any(|outer| outer == section)
+    {
+        return None;
+    }
     let text = holder.get("$ref")?.as_str()?;
     let separator = if text.contains('#') { "" } else { "#" };
     Some(Value::mapped(section, &|index, entry| {

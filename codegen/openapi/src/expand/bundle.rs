@@ -1,5 +1,8 @@
 //! Copies the files of a contract into a single document, without `x-counterpart`.
 
+mod inline;
+
+use self::inline::Inlining;
 use super::json::{entry, object, string};
 use crate::Lowered;
 use crate::files::{Entries, Family, FamilyMember, fragment};
@@ -28,8 +31,9 @@ pub(super) struct Bundle<'a> {
     waiting: VecDeque<(Kind, String, Node<'a>)>,
     /// Used names in each section of `components`.
     names: HashMap<&'static str, BTreeSet<String>>,
-    /// Values that are being inlined, to detect recursion.
-    open: Vec<Identity>,
+    inlining: Inlining<'a>,
+    /// The number of nested copies in progress.
+    depth: usize,
     /// Ignored, since lowering has already reported all problems.
     said: Diagnostics,
 }
@@ -45,7 +49,8 @@ impl<'a> Bundle<'a> {
             taken: HashMap::new(),
             waiting: VecDeque::new(),
             names: HashMap::new(),
-            open: Vec::new(),
+            inlining: Inlining::new(resolver.workspace()),
+            depth: 0,
             said: Diagnostics::default(),
         }
     }
@@ -115,10 +120,17 @@ impl<'a> Bundle<'a> {
         for variant in std::mem::take(&mut self.variants) {
             self.address(variant, Kind::Schema);
         }
-        while let Some((kind, name, node)) = self.waiting.pop_front() {
-            let copy = self.copy(node, Place::One(kind));
-            add(document, kind.section().unwrap_or_default(), &name, copy);
+        // Each copy can refer to more values of either sort.
+        let mut listed = Vec::new();
+        loop {
+            while let Some((kind, name, node)) = self.waiting.pop_front() {
+                let copy = self.copy(node, Place::One(kind));
+                add(document, kind.section().unwrap_or_default(), &name, copy);
+            }
+            let Some(copy) = self.copy_listed(listed.len()) else { break };
+            listed.push(copy);
         }
+        self.inlining.write_list(listed, document);
     }
 
     /// Returns an unused name for a component, which is `wanted` or begins with it.
@@ -139,6 +151,13 @@ impl<'a> Bundle<'a> {
 
     /// Copies a value, and adapts its references to the new document.
     pub(super) fn copy(&mut self, node: Node<'a>, place: Place) -> Literal {
+        self.depth += 1;
+        let copy = self.copy_value(node, place);
+        self.depth -= 1;
+        copy
+    }
+
+    fn copy_value(&mut self, node: Node<'a>, place: Place) -> Literal {
         if node.is_array() {
             return Literal::Array(
                 node.items().map(|item| self.copy(item, place.item())).collect(),
@@ -156,7 +175,7 @@ impl<'a> Bundle<'a> {
             Place::One(Kind::Discriminator) => return self.discriminator(node),
             Place::One(kind) if kind.section().is_some() => {}
             place => {
-                if let Some(copy) = self.written_out(node, place) {
+                if let Some(copy) = self.inline(node, place) {
                     return copy;
                 }
             }
@@ -180,25 +199,13 @@ impl<'a> Bundle<'a> {
         if target == entry || entry.source() != self.root.source() {
             return None;
         }
+        self.inlining.charge(target, self.depth);
         let mut copy = self.copy(target, place);
         for member in entry.members().filter(|member| member.name != "$ref") {
             if let Some(value) = super::json::entry(&mut copy, member.name) {
                 *value = literal(member.value);
             }
         }
-        Some(copy)
-    }
-
-    /// Replaces a reference with its target where OpenAPI does not allow references.
-    fn written_out(&mut self, node: Node<'a>, place: Place) -> Option<Literal> {
-        node.get("$ref").filter(|reference| reference.as_str().is_some())?;
-        let target = self.resolver.follow(node, Position::Object, &mut self.said)?.node;
-        if target == node || self.open.contains(&target.identity()) {
-            return None;
-        }
-        self.open.push(target.identity());
-        let copy = self.copy(target, place);
-        self.open.pop();
         Some(copy)
     }
 
@@ -259,20 +266,11 @@ impl<'a> Bundle<'a> {
 
     /// Inlines references to path items, since `components` of OpenAPI 3.0 cannot contain them.
     fn path_item(&mut self, node: Node<'a>) -> Literal {
-        let Some(resolved) = self.resolver.follow(node, Position::PathItem, &mut self.said) else {
-            return literal(node);
-        };
-        let parts: Vec<Node<'a>> = resolved.siblings().chain([resolved.node]).collect();
-        let mut members: Vec<(String, Literal)> = Vec::new();
-        for member in parts.iter().flat_map(|part| part.members()) {
-            let skipped = matches!(member.name, "$ref" | "x-counterpart");
-            if skipped || members.iter().any(|(name, _)| name == member.name) {
-                continue;
-            }
-            let value = self.copy(member.value, Place::One(Kind::PathItem).member(member.name));
-            members.push((member.name.to_owned(), value));
+        let place = Place::One(Kind::PathItem);
+        if node.get("$ref").is_some_and(|reference| !reference.is_object()) {
+            return self.inline(node, place).unwrap_or_else(|| literal(node));
         }
-        Literal::Object(members)
+        self.merged_members([node].into_iter(), place)
     }
 
     /// Copies a discriminator, whose `mapping` also contains references.

@@ -99,6 +99,7 @@ impl Build {
         }
         // Nothing else would tell that a file of the user has no effect, or that data is lost.
         let shown = [
+            codes::load::HIDDEN_FILE,
             codes::proto::STRAY_DECLARATIONS,
             codes::proto::RULE_EXPRESSION,
             codes::operation::FIRST_POSITION,
@@ -189,6 +190,24 @@ mod tests {
           /orders: { delete: { operationId: purge, security: [{ login: [staff] }], responses: &done { '204': { description: Done. } } } }
         webhooks: { paid: { post: { responses: *done } }, sent: { post: { responses: *done } } }
         components: { securitySchemes: { login: { type: http, scheme: bearer } } }";
+
+    #[test]
+    fn a_refused_hidden_file_gets_a_warning() {
+        let folder =
+            std::env::temp_dir().join(format!("counterpart-hidden-{}", std::process::id()));
+        std::fs::create_dir_all(&folder).unwrap();
+        std::fs::write(folder.join(".env"), "TOKEN=dummy").unwrap();
+        let document = format!("{DOCUMENT}\n        x-logo: {{ $ref: .env }}");
+        std::fs::write(folder.join("shop.yaml"), document).unwrap();
+
+        let build = Build::new(folder.join("shop.yaml")).interface(Interface::V2);
+        let warnings = build.warnings(build.generate(&mut |_| ()).unwrap().product());
+        assert!(
+            matches!(&warnings[..], [one] if one.starts_with("refused to use")),
+            "{warnings:?}"
+        );
+        std::fs::remove_dir_all(&folder).unwrap();
+    }
 
     #[test]
     fn earlier_interfaces_warn_of_scopes_and_webhooks_without_failing() {

@@ -15,11 +15,13 @@ use counterpart_build::config::{Inputs, Owner};
 use counterpart_conform::http::{
     self, Calls, Client, Document, Hints, Options, Outcome, Overlay, Plan, Report, Selection,
 };
+use counterpart_diagnostic::codes;
 use counterpart_diagnostic::render::escape;
 use counterpart_model::{Content, Contract, Operation, PathPart, SchemeKind};
 use url::Url;
 
 use self::selection::select_operations;
+use crate::diagnostics::print_diagnostics;
 use crate::diff::accepted::Accepted;
 use crate::exit_status::ExitStatus;
 use crate::remote;
@@ -337,7 +339,11 @@ fn read(
     };
     let source = Source::find(location)?;
     source::print_note(&[&source]);
-    Ok((source.load()?, source))
+    let loaded = source.load()?;
+    let mut refusals = loaded.diagnostics.clone();
+    refusals.retain(|found| found.code == codes::load::HIDDEN_FILE);
+    print_diagnostics(&refusals, &loaded.sources, &str::to_owned, crate::arguments::Format::Text);
+    Ok((loaded, source))
 }
 
 pub(crate) fn run(arguments: &Conform) -> Result<ExitStatus, String> {

@@ -26,6 +26,7 @@
 mod code;
 pub mod codes;
 mod diagnostic;
+mod hidden;
 mod legacy;
 mod loss;
 pub mod render;
@@ -34,6 +35,8 @@ mod suggest;
 
 pub use code::Code;
 pub use diagnostic::{Diagnostic, Diagnostics, Label, Losses, Severity};
+#[doc(hidden)]
+pub use hidden::is_hidden_path;
 pub use loss::{Loss, LossKind};
 pub use source::{Position, Source, SourceId, Sources, Span};
 pub use suggest::{invisible_character, nearest_name};

@@ -73,12 +73,13 @@ pub(crate) fn find(loaded: &LoadedDocument) -> Vec<Gap> {
 /// severe first.
 pub(crate) fn omissions(gaps: &[Gap], found: &Diagnostics, sources: &Sources) -> Vec<String> {
     let of = |severity| found.iter().filter(move |diagnostic| diagnostic.severity == severity);
-    let of_overlays = [load::OVERLAY_TARGET, load::OVERLAY_COMPARISON, load::OVERLAY_PATH];
+    let of_files =
+        [load::HIDDEN_FILE, load::OVERLAY_TARGET, load::OVERLAY_COMPARISON, load::OVERLAY_PATH];
     let mut seen = HashSet::new();
     of(Severity::Skipped)
         .chain(of(Severity::Unsupported).filter(|diagnostic| NOTICEABLE.contains(&diagnostic.code)))
         .filter(|diagnostic| seen.insert(diagnostic.message.as_str()))
-        .chain(found.iter().filter(|diagnostic| of_overlays.contains(&diagnostic.code)))
+        .chain(found.iter().filter(|diagnostic| of_files.contains(&diagnostic.code)))
         .map(|diagnostic| with_line(diagnostic, sources))
         .filter(|omission| gaps.iter().all(|gap| gap.reason != *omission))
         .collect()

@@ -5,6 +5,7 @@ use std::io;
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
 
+use counterpart_diagnostic::is_hidden_path;
 use counterpart_model::rpc::{ExternPackage, ProstSettings};
 use protox::file::File;
 
@@ -221,15 +222,20 @@ impl Document {
     }
 
     pub(crate) fn of_content(name: &str, shown: String, content: &io::Result<Vec<u8>>) -> Self {
-        match content {
+        let document = match content {
             Ok(bytes) => Self::parse(name, shown, bytes),
-            Err(error) => Self {
-                shown,
-                text: Text::default(),
-                content: Content::Unreadable(error.to_string()),
-                edition: None,
-            },
+            Err(error) => return Self::unreadable(shown, error.to_string()),
+        };
+        // A syntax error would quote a file such as `.env`.
+        let is_proto = document.file().is_some() || crate::is_proto_file(Path::new(name));
+        if is_hidden_path(name) && !is_proto {
+            return Self::unreadable(document.shown, "it's hidden, and isn't a proto".to_owned());
         }
+        document
+    }
+
+    fn unreadable(shown: String, reason: String) -> Self {
+        Self { shown, text: Text::default(), content: Content::Unreadable(reason), edition: None }
     }
 
     /// The text to which the positions of the compiler refer.

@@ -29,7 +29,7 @@ pub struct Diff {
     /// The comparison result, or `None` if either version has errors.
     pub verdict: Option<Verdict>,
     /// Overlay actions that match nothing in either version, or that may miss some of their
-    /// targets.
+    /// targets. The new version's references to hidden files are here too, as they have no effect.
     pub unused_actions: Diagnostics,
 }
 
@@ -145,6 +145,7 @@ fn unused_actions(old: &Generation, new: &Generation, sources: &Sources) -> Diag
     let mut unused = Diagnostics::default();
     for found in &new.product.diagnostics {
         if [codes::load::OVERLAY_COMPARISON, codes::load::OVERLAY_OTHER_FILE].contains(&found.code)
+            || found.code == codes::load::HIDDEN_FILE
             || place(found).is_some_and(|place| unused_in_old.contains(&place))
         {
             unused.push(found.clone());

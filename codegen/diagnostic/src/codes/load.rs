@@ -320,6 +320,16 @@ crate::code::codes! {
     ///
     /// Correct the path, which is relative to the file that contains the reference.
     DESCRIPTION_FILE = "CP0045" "description file cannot be read";
+    /// A name in the reference's path starts with a dot, and the file isn't a document. It could
+    /// contain secrets, so it's treated as missing.
+    ///
+    /// ```yaml
+    /// description: { $ref: .env }
+    /// ```
+    ///
+    /// A document has a JSON, YAML or Markdown extension, or contains a JSON or YAML object. Remove
+    /// the reference, or move the file.
+    HIDDEN_FILE = "CP0046" "reference to a hidden file";
     /// Swagger 2.0 is converted to OpenAPI 3.0, which can't express these array formats:
     ///
     /// - `tsv`

@@ -8,11 +8,12 @@ use counterpart_diagnostic::{Diagnostic, Sources, codes};
 
 use super::edit::Value;
 use super::reference::{Base, Reference};
-use super::{Document, Lookup, Node, Workspace};
+use super::{Document, Lookup, MAX_BYTES, Node, Workspace};
 
 /// Replaces each such reference with its text, or with an empty string if the file can't be read.
 pub(super) fn inline(workspace: &mut Workspace, sources: &Sources) {
     let mut edits = Vec::new();
+    let mut total = 0;
     for node in workspace.documents().flat_map(Document::nodes) {
         let Some(file) = markdown_file(node) else { continue };
         let text = match workspace.lookup(node.source(), file) {
@@ -27,7 +28,13 @@ pub(super) fn inline(workspace: &mut Workspace, sources: &Sources) {
                 .at(node.span(), "the description is empty")
                 .help("refer to a UTF-8 file, by a path that's relative to this one")
         });
-        edits.push((node.identity(), text));
+        // Many references to one file would multiply its size.
+        total += text.as_ref().map_or(0, |text| text.len() as u64);
+        if total > MAX_BYTES {
+            edits.push((node.identity(), Err(too_long(node))));
+        } else {
+            edits.push((node.identity(), text));
+        }
     }
 
     for (node, text) in edits {
@@ -41,9 +48,20 @@ pub(super) fn inline(workspace: &mut Workspace, sources: &Sources) {
     }
 }
 
+fn too_long(description: Node<'_>) -> Diagnostic {
+    let message = format!("the descriptions from files exceed {} MiB in total", MAX_BYTES >> 20);
+    Diagnostic::unsupported(codes::load::DESCRIPTION_FILE, message)
+        .at(description.span(), "the description is empty")
+        .help("refer to long files less often")
+}
+
 fn markdown_file(node: Node<'_>) -> Option<&str> {
     let text = node.get("$ref").filter(|_| node.key() == Some("description"))?.as_str()?;
     let Base::File(file) = Reference::parse(text).base else { return None };
-    let extension = Path::new(file).extension()?.to_ascii_lowercase();
-    (extension == "md" || extension == "markdown" || extension == "mdx").then_some(file)
+    is_markdown(Path::new(file)).then_some(file)
+}
+
+pub(super) fn is_markdown(path: &Path) -> bool {
+    let extension = path.extension().unwrap_or_default().to_ascii_lowercase();
+    extension == "md" || extension == "markdown" || extension == "mdx"
 }

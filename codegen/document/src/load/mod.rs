@@ -20,6 +20,7 @@ mod document;
 mod edit;
 mod files;
 mod findings;
+mod hidden;
 mod json;
 mod names;
 mod node;
@@ -36,6 +37,8 @@ mod yaml;
 
 pub use document::{Document, Identity, NodeId};
 pub use files::{Disk, Files};
+#[doc(hidden)]
+pub use hidden::has_document_extension;
 pub use node::{Items, Kind, Member, Members, Node};
 #[doc(hidden)]
 pub use reference::{normalize, with_base};

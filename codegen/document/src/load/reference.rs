@@ -29,7 +29,7 @@ impl<'a> Reference<'a> {
         let (base, fragment) = text.split_once('#').unwrap_or((text, ""));
         let base = if base.is_empty() {
             Base::Same
-        } else if base.starts_with("//") || has_scheme(base) {
+        } else if has_scheme(base) || names_host(&decoded_path(base)) {
             Base::Remote(base)
         } else {
             Base::File(base)
@@ -89,11 +89,22 @@ pub(crate) fn has_scheme(text: &str) -> bool {
     })
 }
 
+/// Returns true for `//host/a`, and for the paths that Windows would open over the network:
+/// `\\host\a` and `\??\UNC\host\a`.
+fn names_host(path: &str) -> bool {
+    let rest = path.strip_prefix(['/', '\\']);
+    rest.is_some_and(|rest| rest.starts_with(['/', '\\']) || rest.starts_with("??"))
+}
+
+/// Percent-decodes the path in a reference. If the encoding is invalid, `%` stands for itself.
+pub(super) fn decoded_path(file: &str) -> String {
+    percent_decode(file).unwrap_or_else(|| file.to_owned())
+}
+
 /// The path of a file that `referrer` refers to.
 pub(crate) fn join(referrer: &Path, file: &str) -> PathBuf {
-    let file = percent_decode(file).unwrap_or_else(|| file.to_owned());
     let folder = referrer.parent().unwrap_or_else(|| Path::new(""));
-    normalize(&folder.join(file))
+    normalize(&folder.join(decoded_path(file)))
 }
 
 /// Removes `.` and `..` from a path, as far as possible without the file system.
@@ -142,6 +153,17 @@ mod tests {
         assert_eq!(base("c:/a.yaml"), Base::File("c:/a.yaml"));
         assert_eq!(Reference::parse("a.yaml#/b").fragment, "/b");
         assert_eq!(Reference::parse("a.yaml").fragment, "");
+    }
+
+    #[test]
+    fn two_leading_slashes_of_either_kind_are_remote() {
+        for text in [r"\\host\a", r"/\host/a", r"\/host", "%2F%2fhost", "%5C%5Chost", r"\??\UNC\a"]
+        {
+            assert_eq!(Reference::parse(text).base, Base::Remote(text));
+        }
+        for text in ["/a", r"\a", "%2Fa", "a//b", "%252F%252Fa"] {
+            assert_eq!(Reference::parse(text).base, Base::File(text));
+        }
     }
 
     #[test]

@@ -3,11 +3,13 @@
 use super::document::Document;
 use super::files::Files;
 use super::node::Node;
-use super::reference::{Base, Reference, is_reference, join, normalize};
+use super::reference::{Base, Reference, decoded_path, is_reference, join, normalize};
 use super::sections::{self, FollowedSections};
 use super::swagger::{self, Targets};
-use super::{Format, MAX_NODES, descriptions, overlay, parse};
-use counterpart_diagnostic::{Code, Diagnostic, Diagnostics, SourceId, Sources, Span, codes};
+use super::{Format, MAX_NODES, descriptions, hidden, overlay, parse};
+use counterpart_diagnostic::{
+    Code, Diagnostic, Diagnostics, SourceId, Sources, Span, codes, is_hidden_path,
+};
 use std::collections::{BTreeMap, HashMap, HashSet, VecDeque};
 use std::io::{self, ErrorKind};
 use std::path::{Path, PathBuf};
@@ -148,12 +150,14 @@ impl Workspace {
             },
             applied: Vec::new(),
             queue: VecDeque::new(),
+            hidden: BTreeMap::new(),
+            refused: BTreeMap::new(),
             bytes_left: MAX_BYTES,
             nodes_left: MAX_NODES,
         };
-        loader.request(normalize(path));
+        loader.request(Request { path: normalize(path), hidden_at: None });
         loader.run();
-        let Loader { mut workspace, applied, sources, .. } = loader;
+        let Loader { mut workspace, applied, sources, refused, .. } = loader;
         descriptions::inline(&mut workspace, sources);
         if let Some(Entry::Failed(failure)) = workspace.by_path.get(&normalize(path)) {
             diagnostics.push(failure.diagnostic(None));
@@ -163,6 +167,9 @@ impl Workspace {
         let mut found = root.diagnostics.clone();
         for overlay in applied.iter().filter(|_| root.document.is_some() && workspace.is_split()) {
             overlay::other_files::report(overlay.root(), &workspace, &mut found);
+        }
+        for (path, reference) in refused {
+            found.push(hidden::warning(&path, reference));
         }
         diagnostics.extend(found);
         root.document.is_some().then_some(workspace)
@@ -280,16 +287,36 @@ struct Loader<'a> {
     sources: &'a mut Sources,
     workspace: Workspace,
     queue: VecDeque<PathBuf>,
+    /// The queued files that only hidden paths lead to, each with the first such reference.
+    hidden: BTreeMap<PathBuf, Span>,
+    /// The same for the files that have turned out not to be documents.
+    refused: BTreeMap<PathBuf, Span>,
     bytes_left: u64,
     nodes_left: usize,
 }
 
+/// A file to read.
+struct Request {
+    path: PathBuf,
+    /// The position of the reference, if the path that it spells out is hidden.
+    hidden_at: Option<Span>,
+}
+
 impl Loader<'_> {
     /// Adds a file to the queue, unless it is already there.
-    fn request(&mut self, path: PathBuf) {
+    fn request(&mut self, Request { path, hidden_at }: Request) {
+        // In a hidden directory, `a.py` and `../.api/a.py` are the same file, in either order.
+        if hidden_at.is_none() {
+            self.hidden.remove(&path);
+            if self.refused.remove(&path).is_some() {
+                self.workspace.by_path.remove(&path);
+            }
+        }
         if self.workspace.by_path.contains_key(&path) {
             return;
         }
+        self.hidden.extend(hidden_at.map(|reference| (path.clone(), reference)));
+
         let many = self.workspace.by_path.len() >= MAX_FILES;
         let entry = if many {
             Entry::Failed(Failure {
@@ -312,7 +339,7 @@ impl Loader<'_> {
                     let wanted =
                         file.document.as_ref().map(|document| named_files(document, &path));
                     self.workspace.files.push(file);
-                    wanted.into_iter().flatten().for_each(|path| self.request(path));
+                    wanted.into_iter().flatten().for_each(|request| self.request(request));
                     Entry::Read(self.workspace.files.len() - 1)
                 }
                 Err(failure) => Entry::Failed(failure),
@@ -323,7 +350,20 @@ impl Loader<'_> {
 
     fn read(&mut self, path: &Path) -> Result<Loaded, Failure> {
         let name = path.display().to_string();
-        let id = add_source(path, self.files, &mut self.bytes_left, self.sources)?;
+        let bytes = read_bytes(path, self.files, &mut self.bytes_left)?;
+        if let Some(reference) = self.hidden.remove(path)
+            && !hidden::is_document(path, &bytes)
+        {
+            self.refused.insert(path.to_owned(), reference);
+            return Err(Failure {
+                code: codes::load::FILE,
+                message: format!("hidden file `{name}` is treated as missing"),
+                help: hidden::HELP,
+                place: None,
+            });
+        }
+
+        let id = add_source(path, bytes, self.sources)?;
         let source = self.sources.get(id);
         let mut diagnostics = Diagnostics::default();
         let mut document = parse(id, source, Format::of(&name, source.text()), &mut diagnostics);
@@ -378,20 +418,21 @@ pub fn read_source(
     diagnostics: &mut Diagnostics,
 ) -> Option<SourceId> {
     let mut bytes_left = MAX_BYTES;
-    add_source(path, files, &mut bytes_left, sources)
+    read_bytes(path, files, &mut bytes_left)
+        .and_then(|bytes| add_source(path, bytes, sources))
         .map_err(|failure| diagnostics.push(failure.diagnostic(None)))
         .ok()
 }
 
-fn add_source(
-    path: &Path,
-    files: &dyn Files,
-    bytes_left: &mut u64,
-    sources: &mut Sources,
-) -> Result<SourceId, Failure> {
+fn read_bytes(path: &Path, files: &dyn Files, bytes_left: &mut u64) -> Result<Vec<u8>, Failure> {
     let name = path.display().to_string();
     let bytes = files.read(path, *bytes_left).map_err(|error| unreadable(&name, &error))?;
     *bytes_left = bytes_left.saturating_sub(bytes.len() as u64);
+    Ok(bytes)
+}
+
+fn add_source(path: &Path, bytes: Vec<u8>, sources: &mut Sources) -> Result<SourceId, Failure> {
+    let name = path.display().to_string();
     let text = String::from_utf8(bytes).map_err(|error| {
         let valid = error.utf8_error().valid_up_to();
         let utf16 = error.as_bytes().starts_with(&[0xFF, 0xFE])
@@ -403,16 +444,20 @@ fn add_source(
 }
 
 /// All files that the document refers to. Text in examples that looks like a reference is included.
-fn named_files(document: &Document, path: &Path) -> Vec<PathBuf> {
-    let texts = document.nodes().filter(|node| is_reference(*node)).filter_map(Node::as_str);
-    let mut files: Vec<&str> = texts
-        .filter_map(|text| match Reference::parse(text).base {
-            Base::File(file) => Some(file),
+fn named_files(document: &Document, path: &Path) -> Vec<Request> {
+    let references = document.nodes().filter(|node| is_reference(*node));
+    let mut files: Vec<(&str, Span)> = references
+        .filter_map(|node| match Reference::parse(node.as_str()?).base {
+            Base::File(file) => Some((file, node.span())),
             Base::Same | Base::Remote(_) => None,
         })
         .collect();
-    files.dedup();
-    files.into_iter().map(|file| join(path, file)).collect()
+    files.dedup_by_key(|(file, _)| *file);
+    let request = |(file, reference)| Request {
+        path: join(path, file),
+        hidden_at: is_hidden_path(&decoded_path(file)).then_some(reference),
+    };
+    files.into_iter().map(request).collect()
 }
 
 fn unreadable(name: &str, error: &io::Error) -> Failure {

@@ -156,7 +156,10 @@ fn split() -> Vec<Fixture> {
     missed.files.push(("b.yaml", bytes("get: {}")));
 
     let described = "openapi: 3.1.0\ninfo: { description: { $ref: intro.md } }\n";
-    vec![missed, one(codes::load::DESCRIPTION_FILE, "openapi.yaml", described)]
+    let taking = "openapi: 3.1.0\ncomponents: { schemas: { A: { $ref: .env } } }\n";
+    let mut hidden = one(codes::load::HIDDEN_FILE, "openapi.yaml", taking);
+    hidden.files.push((".env", bytes("TOKEN=dummy")));
+    vec![missed, one(codes::load::DESCRIPTION_FILE, "openapi.yaml", described), hidden]
 }
 
 fn swagger() -> Vec<Fixture> {

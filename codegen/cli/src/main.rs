@@ -43,6 +43,7 @@ mod mock;
 mod new;
 mod notes;
 mod pages;
+mod private_files;
 mod project;
 mod publish;
 mod remote;
@@ -68,7 +69,19 @@ static ALLOCATOR: mimalloc::MiMalloc = mimalloc::MiMalloc;
 /// Exit code for wrong usage, and for files that cannot be read or written.
 const USAGE: u8 = 2;
 
+/// Enough for the deepest contract that the limits allow. Windows' main thread only has 1 MiB.
+const STACK_SIZE: usize = 8 << 20;
+
 fn main() -> ExitCode {
+    let thread = std::thread::Builder::new().name("main".to_owned()).stack_size(STACK_SIZE);
+    match thread.spawn(run) {
+        Ok(thread) => thread.join().unwrap_or_else(|panic| std::panic::resume_unwind(panic)),
+        // Under a limit on threads, most contracts still fit on the main stack.
+        Err(_) => run(),
+    }
+}
+
+fn run() -> ExitCode {
     let arguments = match Arguments::try_parse() {
         Ok(arguments) => arguments,
         // The error can quote a runtime's URL, so clap mustn't print it.

@@ -105,18 +105,24 @@ pub(crate) fn nearest_manifest(folder: &Path) -> Option<PathBuf> {
 /// What others get together with a folder: its git repository, else the workspace that lists it,
 /// else only itself.
 pub(crate) fn shared_root(folder: &Path) -> PathBuf {
-    let folder = folder.canonicalize().unwrap_or_default();
-    let boundary = folder.ancestors().find(|above| is_boundary(above));
-    if let Some(repository) = boundary.filter(|above| exists(&above.join(".git"))) {
-        return repository.to_owned();
+    if let Some(repository) = repository_around(folder) {
+        return repository;
     }
 
+    let folder = folder.canonicalize().unwrap_or_default();
     if is_member_of_workspace(&folder)
         && let Ok(workspace) = Workspace::around(&folder)
     {
         return workspace.root;
     }
     folder
+}
+
+/// The real path of the git repository that contains a path. Build output isn't part of one.
+pub(crate) fn repository_around(path: &Path) -> Option<PathBuf> {
+    let path = path.canonicalize().ok()?;
+    let boundary = path.ancestors().find(|above| is_boundary(above))?;
+    exists(&boundary.join(".git")).then(|| boundary.to_owned())
 }
 
 /// Also true for a symbolic link without a target.

@@ -1,13 +1,13 @@
 //! Vendors the imported protos that would be missing from a fresh clone of the project.
 
 use std::path::{Path, PathBuf};
-use std::process::Command;
 
 use counterpart_build::config::{self, IMPORTS, Paths};
 use counterpart_build::{ContractFile, Generation, Include, Role};
 
 use crate::changes::Changes;
 use crate::project::{normalized, shared_root};
+use crate::repository::ignored_paths;
 use crate::target::Target;
 
 /// Replaces each include directory that isn't part of the project with `imports/`, and copies the
@@ -84,11 +84,7 @@ pub(super) fn vendor(
 fn is_in_clone(path: &Path, root: &Path) -> bool {
     let real = path.canonicalize().unwrap_or_default();
     let mut below_root = real.ancestors().take_while(|above| *above != root);
-    let is_ignored = || {
-        let mut git = Command::new("git");
-        git.args(["--git-dir=.git", "check-ignore", "--quiet", "--"]).arg(&real).current_dir(root);
-        git.output().is_ok_and(|output| output.status.success())
-    };
+    let is_ignored = || ignored_paths(root, &[&real]).is_ok_and(|ignored| !ignored.is_empty());
     real.starts_with(root) && !below_root.any(|above| above.join(".git").is_dir()) && !is_ignored()
 }
 

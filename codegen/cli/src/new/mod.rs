@@ -20,7 +20,7 @@ use crate::project::exists;
 use crate::service::contract::ContractCopy;
 use crate::service::folder::{check_free, part_of_package, write_project};
 use crate::service::{self, Code, Service};
-use crate::{generate, report, shell};
+use crate::{generate, private_files, report, shell};
 
 /// The document of a service that is created without one.
 const EXAMPLE: &str = include_str!("../../templates/service/openapi.yaml");
@@ -148,6 +148,7 @@ fn create_service(arguments: &New) -> Result<ExitStatus, String> {
         eprintln!("warning: {warning}");
     }
     installation::warn_of_runtime_pins(folder);
+    private_files::warn(&build, &generation, folder);
     report::print_losses(product);
     Ok(ExitStatus::Success)
 }

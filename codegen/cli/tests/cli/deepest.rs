@@ -1,12 +1,14 @@
 //! The deepest contracts that the limits allow fit on the stack of an unoptimized CLI, which new
 //! workflows install with `--profile quick`. The tests' CLI is unoptimized too.
 
+use std::path::Path;
+use std::process::{Command, Output};
+
 use counterpart_document::load::MAX_DEPTH;
 use counterpart_test_support::drift::write_if_changed;
 
-use crate::command::{counterpart, text};
+use crate::command::text;
 use crate::init::empty;
-use crate::workspace::run;
 
 /// The levels that the document and the innermost schema take.
 const OTHER_LEVELS: usize = 4;
@@ -25,6 +27,14 @@ fn document(outer: &str, levels: usize, limit: u8) -> String {
     )
 }
 
+/// Runs the CLI with a main thread as small as Windows'.
+fn on_small_stack(folder: &Path, arguments: &str) -> Output {
+    let script = format!("ulimit -s 1024; exec \"$0\" {arguments}");
+    let mut command = Command::new("sh");
+    command.args(["-c", &script, env!("CARGO_BIN_EXE_counterpart")]).current_dir(folder);
+    command.output().expect("`sh` runs")
+}
+
 #[test]
 fn the_commands_of_a_workflow_handle_the_deepest_schemas() {
     for (outer, levels) in [
@@ -38,8 +48,9 @@ fn the_commands_of_a_workflow_handle_the_deepest_schemas() {
         write_if_changed(&root.join("old.json"), &document(outer, levels, 1));
         write_if_changed(&root.join("new.json"), &document(outer, levels, 2));
 
-        run(&root, "generate new.json --output api --interface v4", 0);
-        let output = counterpart(&root, &["diff", "old.json", "new.json", "--format", "markdown"]);
+        let output = on_small_stack(&root, "generate new.json --output api --interface v4");
+        assert!(output.status.success(), "{outer}: {}", text(&output));
+        let output = on_small_stack(&root, "diff old.json new.json --format markdown");
         assert!(matches!(output.status.code(), Some(0 | 1)), "{outer}: {}", text(&output));
     }
 }

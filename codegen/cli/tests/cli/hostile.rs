@@ -2,6 +2,9 @@
 
 #![expect(clippy::unwrap_used, reason = "a test fails by a panic")]
 
+mod local_files;
+mod references;
+
 use std::path::{Path, PathBuf};
 use std::process::{Command, Output};
 
@@ -24,12 +27,8 @@ impl Folder {
 
     /// Checks a document under limits of memory and time.
     fn check(&self, name: &str, document: &[u8]) -> Output {
-        let path = self.0.join(name);
-        std::fs::write(&path, document).unwrap();
-        let limits =
-            format!("ulimit -v {MEMORY}; ulimit -t {CPU_SECONDS}; exec \"$0\" check \"$1\"");
-        let mut command = Command::new("sh");
-        command.args(["-c", &limits, env!("CARGO_BIN_EXE_counterpart")]).arg(path).output().unwrap()
+        std::fs::write(self.0.join(name), document).unwrap();
+        capped(&self.0, &["check", name])
     }
 
     /// Checks a document that must end with exit code 1, a diagnostic and no panic.
@@ -41,6 +40,14 @@ impl Folder {
         assert!(!text.contains("panicked"), "{name}: {}", start(&text));
         text
     }
+}
+
+/// Runs the CLI under limits of memory and time.
+fn capped(folder: &Path, arguments: &[&str]) -> Output {
+    let limits = format!("ulimit -v {MEMORY}; ulimit -t {CPU_SECONDS}; exec \"$0\" \"$@\"");
+    let mut command = Command::new("sh");
+    command.args(["-c", &limits, env!("CARGO_BIN_EXE_counterpart")]).args(arguments);
+    command.current_dir(folder).output().unwrap()
 }
 
 fn start(text: &str) -> String {

@@ -210,9 +210,9 @@ impl Serve {
     /// redirect page, so users can't log in through an identity provider. To use Redoc, Scalar or a
     /// different path, serve `api/openapi.json` and the viewer from your own routes.
     ///
-    /// "Try it out" sends requests to a URL from `servers`, and the browser blocks them unless that
-    /// URL has the same origin as the page. To test a local server, add a relative URL such as
-    /// `/api/v1` to `servers`.
+    /// "Try it out" can only call the page's own origin, so the viewer lists those `servers` first.
+    /// If there are none, it adds the first server's path under the page's directory: for
+    /// `https://api.example.com/v1`, the page at `/shop/docs` calls `/shop/v1`.
     ///
     /// If you only generate part of a document, the other operations are left out of
     /// `openapi.json`. It still includes operations that the generator skipped or that respond

@@ -15,6 +15,14 @@ paths:
         - { name: share, in: query, schema: { type: number, maximum: 1 } }
         - { name: pay, in: query, style: deepObject, explode: true, schema: { $ref: '#/components/schemas/Payment' } }
         - { name: Dry-Run, in: header, schema: { type: boolean } }
+        - { name: after, in: query, schema: &instant { type: string, format: date-time } }
+        - { name: at, in: query, schema: { type: array, items: *instant } }
+        - { name: opens, in: query, schema: { type: string, format: time } }
+        - { name: since, in: query, schema: { oneOf: [{ type: string, format: date }, *instant] } }
+        - { name: span, in: query, style: deepObject, explode: true, schema: { type: object, properties: { from: *instant, label: { type: string } } } }
+        - { name: ids, in: query, explode: false, schema: { type: array, maxItems: 3, items: { type: integer } } }
+        - { name: names, in: query, explode: false, schema: { type: array, items: { type: string } } }
+        - { name: Sent-At, in: header, schema: *instant }
       responses: &responses
         '200': { description: The input., content: { application/json: { schema: {} } } }
         '400': { description: Invalid. }

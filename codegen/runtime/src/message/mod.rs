@@ -11,7 +11,7 @@
 //!
 //! | subject | reading | writing |
 //! |---|---|---|
-//! | a whole message | `received.rs`, `reader.rs`, `repair.rs` | `draft/` |
+//! | a whole message | `received.rs`, `reader.rs`, `repair.rs`, `query_repair.rs` | `draft/` |
 //! | parameters | `fields.rs`, `read_style.rs`, `plain.rs` | `write_style.rs`, `unrepresentable.rs` |
 //! | values with slashes | `segments.rs` | `segments.rs` |
 //! | names with brackets | `brackets.rs`, `deep.rs` | `write_style.rs` |
@@ -46,6 +46,8 @@ pub(crate) mod parts;
 mod parts_draft;
 pub(crate) mod percent;
 mod plain;
+#[cfg(feature = "server")]
+pub(crate) mod query_repair;
 pub(crate) mod raw_request;
 mod read_style;
 pub(crate) mod reader;

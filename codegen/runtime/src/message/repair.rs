@@ -3,7 +3,7 @@
 
 use super::fields::{Fields, State};
 use super::received::{Message, Received};
-use super::{Reader, Style};
+use super::{Reader, Style, query_repair};
 use crate::json::decoding::marking::Marks;
 use crate::json::decoding::meter::AnyMeter;
 use crate::json::{Mode, Value};
@@ -48,6 +48,11 @@ impl Message {
             (Received::Text(text), Some(content)) => *text = content,
             (Received::Form(form), Some(content)) => form.text = content,
             _ => {}
+        }
+
+        if query_repair::may_lack_colons(&self.fields) {
+            let faults = self.visit_json(None, mode, meter, &mut |reader| read(reader));
+            query_repair::add_colons(&mut self.fields, &faults.fields);
         }
     }
 }

@@ -13,6 +13,7 @@ use crate::message::Place;
 use crate::message::body::watch::Watch;
 use crate::message::fields::{Fields, Sources};
 use crate::message::percent::{Plus, decode};
+use crate::message::query_repair::with_joined_lists;
 use axum::extract::OriginalUri;
 use std::borrow::Cow;
 use std::fmt;
@@ -151,10 +152,22 @@ impl Context {
 
     /// Converts the parameters to JSON.
     pub(super) fn parameters(&self) -> Fields {
+        let query = self.parts.uri.query().unwrap_or_default();
+        let fields = self.parameters_with_query(query);
+        if !fields.faults.is_empty()
+            && self.mode.is_lenient()
+            && let Some(query) = with_joined_lists(query, &fields)
+        {
+            return self.parameters_with_query(&query);
+        }
+        fields
+    }
+
+    fn parameters_with_query(&self, query: &str) -> Fields {
         let sources = Sources {
             method: self.parts.method.as_str(),
             path: &|name| self.capture(name),
-            query: self.parts.uri.query().unwrap_or_default(),
+            query,
             headers: &self.parts.headers,
         };
         Fields::read_with(&self.plan.layout, &sources)

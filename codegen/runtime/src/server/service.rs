@@ -133,6 +133,9 @@ impl Service {
     /// - A number with leading zeros, such as `007`, in a parameter or a text body, unless the
     ///   schema also allows strings or objects. Permissions apply to the number, but layers see the
     ///   path as it was sent, so don't compare it as text there.
+    /// - In a query parameter, a UTC offset without its colon, such as `+0200`. The handler gets
+    ///   `+02:00`. A time without any offset is still rejected.
+    /// - `ids=1&ids=2` for a query parameter that's a comma-separated list (`explode: false`).
     /// - A value that matches several `oneOf` variants. The best match is used, as long as it
     ///   preserves every property that the other matches would.
     /// - A body without a `Content-Type`, if the operation only takes raw bytes and either lists

@@ -59,6 +59,14 @@ impl Tolerant for Echo {
             Json::of(&request.share),
             Json::of(&request.pay),
             Json::of(&request.dry_run),
+            Json::of(&request.after),
+            Json::of(&request.at),
+            Json::of(&request.opens),
+            Json::of(&request.since),
+            Json::of(&request.span),
+            Json::of(&request.ids),
+            Json::of(&request.names),
+            Json::of(&request.sent_at),
         ]))
     }
 
@@ -168,6 +176,43 @@ async fn parameters() {
 
     let header = |text: &str| Request::get("/tasks").header("dry-run", text).body(Body::empty());
     check(|text| header(text).unwrap(), &[("True", json!([true]))]).await;
+}
+
+#[tokio::test]
+async fn an_offset_without_a_colon_in_a_query() {
+    let (sent, standard) = ("2026-03-01T10:00:00.000000+0200", "2026-03-01T10:00:00.000000+02:00");
+    let many = ["at=TIME"; 150].join("&");
+    let cases = [
+        ("after=TIME", json!([standard])),
+        ("all=True&after=2026-03-01T10:00:00-0330", json!([true, "2026-03-01T10:00:00-03:30"])),
+        ("at=2026-03-01T10:00:00Z&at=TIME", json!([["2026-03-01T10:00:00Z", standard]])),
+        (&many, json!([vec![standard; 150]])),
+        ("opens=10:00:00%2B0200", json!(["10:00:00+02:00"])),
+        ("since=TIME", json!([standard])),
+        ("span[from]=TIME&span[label]=TIME", json!([{ "from": standard, "label": sent }])),
+        ("after=TIME&names=TIME", json!([standard, [sent]])),
+        ("after=2026-03-01T10:00:00", json!("must be a date and time")),
+        ("after=2026-03-01T10:00:00%2B02", json!("must be a date and time")),
+        ("after=2026-03-01T10:00:00%2B0260", json!("must be a date and time")),
+        ("after=%C3%A4%2B0200", json!("must be a date and time")),
+    ];
+    check(|text| query(&text.replace("TIME", &sent.replace('+', "%2B"))), &cases).await;
+
+    let header = |text: &str| Request::get("/tasks").header("sent-at", text).body(Body::empty());
+    check(|text| header(text).unwrap(), &[(sent, json!("must be a date and time"))]).await;
+}
+
+#[tokio::test]
+async fn repeated_names_for_a_comma_list() {
+    let cases = [
+        ("ids=1&ids=2", json!([[1, 2]])),
+        ("ids=1,2&all=true&%69ds=03", json!([true, [1, 2, 3]])),
+        ("names=a%2Cb&ids=1&names=c+d&ids=1", json!([[1, 1], ["a,b", "c d"]])),
+        ("ids=1,2&ids=3,4", json!("at most 3")),
+        ("ids=1&ids=x", json!("ids")),
+        ("ids=1&ids=2&share=1&share=1", json!("appears more than once")),
+    ];
+    check(query, &cases).await;
 }
 
 #[tokio::test]

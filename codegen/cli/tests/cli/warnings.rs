@@ -334,7 +334,19 @@ fn a_documented_response_that_the_server_cannot_send_has_a_reason() {
         ),
         (
             "{ required: [shelf], properties: { shelf: { type: integer } } }",
-            "the server cannot fill in property `shelf` of the 400 response",
+            "property `shelf` of the 400 response; make it optional, or give it a `const`;",
+        ),
+        (
+            "{ required: [at], properties: { at: { type: string, format: date-time } } }",
+            "property `at` of the 400 response; make it optional, or give it a `const`;",
+        ),
+        (
+            "{ required: [status], properties: { status: { type: number, maximum: 1 } } }",
+            "the server cannot fill in property `status` of the 400 response",
+        ),
+        (
+            "{ required: [shelf], properties: { shelf: { type: string } } }",
+            "give it a `const` or an `enum` that includes `invalid_request`",
         ),
         (
             "{ required: [code], properties: { code: { const: out_of_stock } } }",

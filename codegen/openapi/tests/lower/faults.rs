@@ -236,3 +236,37 @@ components:
 ",
     );
 }
+
+/// `getY` and `getZ` have responses without the number, which callers may rely on.
+#[test]
+fn a_required_number_holds_the_status_if_no_other_response_fits() {
+    check(
+        "a_required_number_holds_the_status",
+        "\
+paths:
+  /x:
+    get:
+      operationId: getX
+      parameters: &id [{ name: id, in: query, schema: { type: integer } }]
+      responses:
+        '204': { description: Done. }
+        '400': &numbered { description: Invalid., content: { application/json: { schema: { required: [statusCode, message], properties: { statusCode: { type: number }, status: { type: number }, message: { type: string } } } } } }
+        '406': *numbered
+  /y:
+    get:
+      operationId: getY
+      parameters: *id
+      responses:
+        '204': { description: Done. }
+        '400': *numbered
+        '422': { description: Invalid., content: { text/plain: { schema: { type: string } } } }
+  /z:
+    get:
+      operationId: getZ
+      parameters: *id
+      responses:
+        '204': { description: Done. }
+        '400': { description: Invalid., content: { application/json: { schema: { required: [code, message], properties: { code: { type: [number, 'null'] }, message: { type: string } } } } } }
+",
+    );
+}

@@ -5,7 +5,7 @@ use super::super::policy::RejectDraft;
 use super::super::x_counterpart::{Answer, AnswerKind, FaultEntry};
 use super::Prepared;
 use super::gaps::{Gap, Reason};
-use super::infer::{infer, why_unusable};
+use super::infer::{infer, infer_with_numbers, why_unusable};
 use super::prepare::{self, Filled, Source};
 use counterpart_diagnostic::{Diagnostic, Diagnostics, codes};
 use counterpart_model::{
@@ -76,7 +76,9 @@ fn inferred(
     prepared: &mut Prepared<'_>,
 ) -> Option<FaultAnswer> {
     let source = Source::for_fault(known.types, prepared.violations);
-    if let Some(filled) = infer(known, source, operation, raised.fault) {
+    let filled = infer(known, source, operation, raised.fault)
+        .or_else(|| infer_with_numbers(known, source, operation, raised.fault));
+    if let Some(filled) = filled {
         let is_last_resort = filled.is_last_resort;
         return Some(FaultAnswer { is_last_resort, ..raised.answer(prepared.take(filled)) });
     }
@@ -98,9 +100,11 @@ fn wrong_signature(
     prepared: &mut Prepared<'_>,
 ) -> Option<FaultAnswer> {
     let source = Source::for_fault(known.types, prepared.violations);
-    let filled = [Fault::Unauthenticated, Fault::Denied]
-        .into_iter()
+    let faults = [Fault::Unauthenticated, Fault::Denied].into_iter();
+    let filled = faults
+        .clone()
         .filter_map(|fault| infer(known, source, webhook, fault))
+        .chain(faults.filter_map(|fault| infer_with_numbers(known, source, webhook, fault)))
         .min_by_key(|filled| filled.is_last_resort)?;
     Some(FaultAnswer {
         fault: Fault::Unauthenticated,

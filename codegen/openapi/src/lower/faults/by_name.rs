@@ -9,8 +9,8 @@ use super::prepare::{
     Fill, Members, constant, constants, detail_within, form, may_violate, object, takes_sentence,
 };
 use counterpart_model::{
-    Array, FaultSource, Format, Literal, Map, Member, Object, Presence, Text, Type, Types,
-    ViolationForm,
+    Array, Bound, FaultSource, Format, Literal, Map, Member, Number, Object, Presence, Text, Type,
+    Types, ViolationForm,
 };
 
 /// Names of the property that explains an error, best first.
@@ -90,6 +90,10 @@ pub(super) fn value(
                 && (limits.minimum..=limits.maximum).contains(&status.into());
             fits.then(|| FaultSource::Literal(Literal::Integer(status.into())))
         }
+        Type::Number(limits) if fill.source.fills_numbers && *presence == Presence::Required => {
+            let fits = STATUS.contains(&wire) && allows_status(limits, status);
+            fits.then(|| FaultSource::Literal(Literal::Integer(status.into())))
+        }
         Type::Text(_) if PATH.contains(&wire) => Some(FaultSource::Instance),
         Type::Text(text) => self::text(wire, text, status, presence).map(FaultSource::Literal),
         Type::Array(array) if is_unlimited(array) => {
@@ -104,6 +108,17 @@ pub(super) fn value(
         }
         _ => None,
     }
+}
+
+fn allows_status(limits: &Number, status: u16) -> bool {
+    let status = f64::from(status);
+    let is_above =
+        |min: &Bound| if min.exclusive { status > min.value } else { status >= min.value };
+    let is_below =
+        |max: &Bound| if max.exclusive { status < max.value } else { status <= max.value };
+    limits.minimum.as_ref().is_none_or(is_above)
+        && limits.maximum.as_ref().is_none_or(is_below)
+        && limits.multiple_of.as_deref().is_none_or(|step| step == "1")
 }
 
 /// Returns true if a list or a map is meant for violations, by its name or by the place in its

@@ -26,13 +26,6 @@ pub(super) fn infer(
     let candidates =
         usual.iter().filter_map(exact).chain(open).chain(others.iter().filter_map(exact));
 
-    // A response for `Accept` makes the server refuse further requests, and the responses of a
-    // `gate` are a type that its implementation returns.
-    let allows_last_resort = match fault {
-        Fault::NotAcceptable | Fault::GateUnavailable => false,
-        Fault::Denied => operation.policy.gate.is_none(),
-        _ => true,
-    };
     let mut last_resort = None;
     for filled in candidates {
         if !filled.is_last_resort {
@@ -40,7 +33,30 @@ pub(super) fn infer(
         }
         last_resort.get_or_insert(filled);
     }
-    last_resort.filter(|_| allows_last_resort)
+    last_resort.filter(|_| allows_last_resort(operation, fault))
+}
+
+/// Like [`infer`], but also puts the status into a required `number`, which is how TypeScript
+/// frameworks describe integers. This must not displace a response that callers already get, so
+/// only call it if `infer` finds none.
+pub(super) fn infer_with_numbers(
+    known: &Known<'_>,
+    source: Source<'_>,
+    operation: &Operation,
+    fault: Fault,
+) -> Option<Filled> {
+    let filled = infer(known, Source { fills_numbers: true, ..source }, operation, fault)?;
+    allows_last_resort(operation, fault).then_some(Filled { is_last_resort: true, ..filled })
+}
+
+/// A response for `Accept` makes the server refuse further requests, and the responses of a `gate`
+/// are a type that its implementation returns.
+fn allows_last_resort(operation: &Operation, fault: Fault) -> bool {
+    match fault {
+        Fault::NotAcceptable | Fault::GateUnavailable => false,
+        Fault::Denied => operation.policy.gate.is_none(),
+        _ => true,
+    }
 }
 
 /// The reason why a documented response cannot be sent.
@@ -48,7 +64,10 @@ enum Obstacle {
     SpecificCodes,
     Body,
     /// The required properties and header fields without a value.
-    Unfilled(Vec<String>),
+    Unfilled {
+        parts: Vec<String>,
+        lacks_typed_value: bool,
+    },
     Limits,
 }
 
@@ -60,6 +79,7 @@ pub(super) fn why_unusable(
     operation: &Operation,
     fault: Fault,
 ) -> Option<String> {
+    let source = Source { fills_numbers: allows_last_resort(operation, fault), ..source };
     let (usual, _) = statuses(fault);
     let exact = |status: &u16| Some((*status, fitting(known, source, operation, *status)?));
     let (status, outcome) = usual.iter().find_map(exact).or_else(|| {
@@ -79,11 +99,18 @@ pub(super) fn why_unusable(
             "the server cannot construct the body of {response}; make the body (or one variant, \
              if it's a union) a JSON object with a `message`"
         ),
-        Obstacle::Unfilled(parts) => format!(
-            "the server cannot fill in {} of {response}; make it optional, or give it a `const` \
-             or an `enum` that includes `{general}`",
-            parts.join(" and ")
-        ),
+        Obstacle::Unfilled { parts, lacks_typed_value } => {
+            let advice = format!(
+                "the server cannot fill in {} of {response}; make it optional, or give it a \
+                 `const`",
+                parts.join(" and ")
+            );
+            if lacks_typed_value {
+                advice
+            } else {
+                format!("{advice} or an `enum` that includes `{general}`")
+            }
+        }
         Obstacle::Limits => format!(
             "the server's message could violate the `pattern`, `format` or length limit of a \
              required property in {response}; remove that constraint"
@@ -147,7 +174,9 @@ fn fill(
         }
     };
     match filled.ok_or(Obstacle::Body)? {
-        Filled { unfilled, .. } if !unfilled.is_empty() => Err(Obstacle::Unfilled(unfilled)),
+        Filled { unfilled: parts, lacks_typed_value, .. } if !parts.is_empty() => {
+            Err(Obstacle::Unfilled { parts, lacks_typed_value })
+        }
         Filled { is_doubtful: true, .. } => Err(Obstacle::Limits),
         filled => Ok(filled),
     }

@@ -18,9 +18,13 @@ const USUAL_LENGTH: u64 = 200;
 
 /// A prepared response, and its required parts without a known value.
 #[derive(Debug)]
+#[expect(clippy::struct_excessive_bools, reason = "they are independent facts")]
 pub(super) struct Filled {
     pub(super) answer: PreparedAnswer,
     pub(super) unfilled: Vec<String>,
+    /// True if one of those parts is neither a plain string nor an enum of strings, and so
+    /// can't have a code as its value.
+    pub(super) lacks_typed_value: bool,
     pub(super) takes_violations: bool,
     /// True if a value may violate the limits of its property.
     pub(super) is_doubtful: bool,
@@ -36,16 +40,18 @@ pub(super) struct Source<'s> {
     pub(super) violations: Option<Violations<'s>>,
     /// Set if a problem lists violations in an optional property that looks like such a list.
     pub(super) guesses_list: bool,
+    /// Set if a required `number` can hold the status, as an `integer` always can.
+    pub(super) fills_numbers: bool,
 }
 
 impl<'s> Source<'s> {
     /// For the response to a fault, where `x-counterpart` may name the list of violations.
     pub(super) fn for_fault(types: &'s Types, violations: Option<Violations<'s>>) -> Self {
-        Self { types, violations, guesses_list: violations.is_none() }
+        Self { types, violations, guesses_list: violations.is_none(), fills_numbers: false }
     }
 
     pub(super) fn without_violations(types: &'s Types) -> Self {
-        Self { types, violations: None, guesses_list: false }
+        Self { types, violations: None, guesses_list: false, fills_numbers: false }
     }
 }
 
@@ -209,6 +215,7 @@ pub(super) struct Fill<'s> {
     /// True if RFC 9457 defines the properties, which it does not in nested objects.
     is_problem_document: bool,
     unfilled: Vec<String>,
+    lacks_typed_value: bool,
     takes_violations: bool,
     is_doubtful: bool,
     is_last_resort: bool,
@@ -224,6 +231,7 @@ impl<'s> Fill<'s> {
             is_optional: false,
             is_problem_document: false,
             unfilled: Vec::new(),
+            lacks_typed_value: false,
             takes_violations: false,
             is_doubtful: false,
             is_last_resort: false,
@@ -266,6 +274,7 @@ impl<'s> Fill<'s> {
         self.takes_violations |= inner.takes_violations;
         if *presence == Presence::Required {
             self.unfilled.append(&mut inner.unfilled);
+            self.lacks_typed_value |= inner.lacks_typed_value;
             self.is_doubtful |= inner.is_doubtful;
             self.is_last_resort |= inner.is_last_resort;
             return Some(value);
@@ -310,7 +319,7 @@ impl<'s> Fill<'s> {
             value => value,
         };
         if value.is_none() {
-            self.unfilled.push(format!("property `{}{wire}`", self.path));
+            self.leave_unfilled(format!("property `{}{wire}`", self.path), &member.ty);
         }
         match value {
             Some(FaultSource::Literal(value)) if self.is_problem_document && wire == "type" => {
@@ -319,6 +328,20 @@ impl<'s> Fill<'s> {
             }
             value => value,
         }
+    }
+
+    fn leave_unfilled(&mut self, part: String, ty: &Type) {
+        let types = self.source.types;
+        let takes_code = match types.behind(ty) {
+            Type::Text(text) => text.is_plain(),
+            Type::Named(id) => match &types.get(*id).shape {
+                Shape::Enum(all) => all.variants.iter().all(|one| one.value.as_str().is_some()),
+                _ => false,
+            },
+            _ => false,
+        };
+        self.lacks_typed_value |= !takes_code;
+        self.unfilled.push(part);
     }
 
     fn wanted(&self, form: &ViolationForm) -> bool {
@@ -351,7 +374,7 @@ impl<'s> Fill<'s> {
                 _ if is("Allow") && status == 405 => {}
                 _ if field.presence != Presence::Required => {}
                 _ if is_added => self.is_last_resort = true,
-                _ => self.unfilled.push(format!("header `{wire}`")),
+                _ => self.leave_unfilled(format!("header `{wire}`"), &field.ty),
             }
         }
         headers
@@ -365,6 +388,7 @@ impl<'s> Fill<'s> {
         Filled {
             answer,
             unfilled: self.unfilled,
+            lacks_typed_value: self.lacks_typed_value,
             takes_violations: self.takes_violations,
             is_doubtful: self.is_doubtful,
             is_last_resort: self.is_last_resort,

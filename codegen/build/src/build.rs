@@ -81,6 +81,7 @@ pub struct Build {
     pub(crate) recursive_types: Option<bool>,
     pub(crate) merges_files: bool,
     pub(crate) has_query_method: bool,
+    pub(crate) has_portable_openapi: bool,
     pub(crate) sides: Sides,
     /// The default depends on `is_tolerant`.
     pub(crate) enums: Option<Enums>,
@@ -172,6 +173,7 @@ impl Build {
             recursive_types: None,
             merges_files: false,
             has_query_method: false,
+            has_portable_openapi: false,
             sides: Sides::Both,
             enums: None,
             is_tolerant: false,

@@ -37,7 +37,7 @@ mod legacy;
 pub mod lower;
 mod remainder;
 
-pub use expand::expand;
+pub use expand::{Constants, expand};
 pub use lower::names::Naming;
 pub use lower::names::keep::keep_names;
 pub use lower::paging::{PageOptions, PageReport, PageRule, PageSuggestion, Suggestions};

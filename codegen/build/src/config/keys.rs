@@ -57,6 +57,7 @@ impl Config {
             operation,
             package,
             pages,
+            portable_openapi,
             progenitor,
             prost,
             query_method,
@@ -123,6 +124,7 @@ impl Config {
 
         // Only `generate` follows the rest.
         build.is_sdk = *sdk;
+        build.has_portable_openapi = *portable_openapi;
         build.is_tolerant = *tolerant || *sdk;
         if self.is_tolerant_client() && self.is_present() {
             build = build.advise(codes::lint::UNDESCRIBED_BODY);

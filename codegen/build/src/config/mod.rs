@@ -84,6 +84,8 @@ pub struct Config {
     pub merge_files: bool,
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub query_method: bool,
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub portable_openapi: bool,
     /// Codes of diagnostics.
     #[serde(default, skip_serializing_if = "Paths::is_empty")]
     pub(crate) accept: Paths,

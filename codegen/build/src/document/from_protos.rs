@@ -24,10 +24,12 @@ impl Build {
 
     /// Those of the document from which clients are generated.
     pub(crate) fn document_forms(&self) -> Forms {
-        if self.interface.has(Difference::EvolvingDocuments) {
-            Forms::Evolving
-        } else {
+        if !self.interface.has(Difference::EvolvingDocuments) {
             Forms::Canonical
+        } else if self.has_portable_openapi {
+            Forms::Portable
+        } else {
+            Forms::Evolving
         }
     }
 

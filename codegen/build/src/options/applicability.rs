@@ -14,7 +14,7 @@ pub(crate) fn check_options(build: &Build, language: Language) -> Result<(), Usa
              `[prost.message-attribute]`, or to `[prost.type-attribute]` to include enums"
         )));
     }
-    let options: [(&str, bool, &[Language]); 18] = [
+    let options: [(&str, bool, &[Language]); 19] = [
         ("-I", !build.includes.is_empty(), &[Proto]),
         ("--extern-package", !build.extern_packages.is_empty(), &[Proto]),
         ("--dependency", !build.dependencies.is_empty(), &[OpenApi, Proto]),
@@ -31,6 +31,7 @@ pub(crate) fn check_options(build: &Build, language: Language) -> Result<(), Usa
         ("keep-repeated-ids", build.naming.keep_repeated_ids.is_some(), &[OpenApi]),
         ("merge-files", build.merges_files, &[OpenApi]),
         ("query-method", build.has_query_method, &[OpenApi]),
+        ("portable-openapi", build.has_portable_openapi, &[OpenApi, Proto]),
         ("recursive-types", build.recursive_types == Some(true), &[OpenApi]),
         ("--interface legacy", build.interface == Interface::Legacy, &[OpenApi, Proto]),
     ];
@@ -60,6 +61,10 @@ pub(crate) fn check_options(build: &Build, language: Language) -> Result<(), Usa
         OpenApi if build.is_tolerant && build.sides == Sides::Server => {
             Err(without_effect("--tolerant", &"servers, which use `Service::tolerant` instead"))
         }
+        // For protos, it also applies to `Build::rest_document`.
+        OpenApi if build.has_portable_openapi && build.layout == Layout::Modules => {
+            Err(without_effect("portable-openapi", &"modules, which have no `openapi.json`"))
+        }
         Proto => super::proto_paths::check_options(build),
         OpenApi => super::custom_types::check_paths(build),
         Crd => Ok(()),
@@ -80,6 +85,7 @@ fn check_progenitor(build: &Build) -> Result<(), UsageError> {
         ("words", !build.naming.words.is_empty()),
         ("keep-repeated-ids", build.naming.keep_repeated_ids.is_some()),
         ("query-method", build.has_query_method),
+        ("portable-openapi", build.has_portable_openapi),
         ("--interface legacy", build.interface == Interface::Legacy),
     ];
     match options.iter().find(|(_, is_set)| *is_set) {

@@ -101,6 +101,7 @@ pub(super) fn check_options(build: &Build, language: Language) -> Result<(), Usa
         ("idempotent", !build.idempotent.is_empty()),
         ("keep-repeated-ids", build.naming.keep_repeated_ids.is_some()),
         ("query-method", build.has_query_method),
+        ("portable-openapi", build.has_portable_openapi),
         ("[[pages]]", !build.pages.rules.is_empty()),
     ];
     if let Some((flag, _)) = for_operations.iter().find(|(_, is_set)| build.only_types && *is_set) {

@@ -14,6 +14,7 @@ mod kubernetes;
 mod naming;
 mod package;
 mod pagination;
+mod portable_openapi;
 #[cfg(feature = "progenitor")]
 pub(crate) mod progenitor;
 pub(crate) mod prost;

@@ -53,6 +53,10 @@ pub(crate) fn run(arguments: &Init) -> Result<ExitStatus, String> {
     if language == Language::OpenApi {
         target.build = target.build.recursive_types();
     }
+    if target.build.should_write_portable_openapi(language) {
+        target.config.portable_openapi = true;
+        target.build = target.build.portable_openapi();
+    }
     let is_new = !matches!(place.project, Project::Existing(_));
     let is_copied = is_new && is_any_outside(&contract.inputs());
     if is_copied {

@@ -54,6 +54,16 @@ pub(super) fn get<'v>(value: &'v Literal, name: &str) -> Option<&'v Literal> {
     members.iter().find(|(known, _)| known == name).map(|(_, member)| member)
 }
 
+/// Returns the members of an object. Any other value has none.
+pub(super) fn members(value: &Literal) -> &[(String, Literal)] {
+    if let Literal::Object(members) = value { members } else { &[] }
+}
+
+/// Returns the items of the array with this name.
+pub(super) fn items<'v>(value: &'v Literal, name: &str) -> &'v [Literal] {
+    if let Some(Literal::Array(items)) = get(value, name) { items } else { &[] }
+}
+
 /// Returns an entry of an object, and adds it if it is missing. `None` if the value is not an
 /// object.
 pub(super) fn entry<'v>(value: &'v mut Literal, name: &str) -> Option<&'v mut Literal> {

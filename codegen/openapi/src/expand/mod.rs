@@ -4,10 +4,18 @@
 //! References to other files are bundled, and `x-counterpart` is replaced by what it means: each
 //! problem code becomes a schema below the responses of the operations that use it. Lowering the
 //! result gives the same problems again.
+//!
+//! Operations outside the selection are omitted. An exclusion is meant to keep a part of the API
+//! private, so it also omits `webhooks` and the `components` that only this part uses.
 
 mod bundle;
+mod components;
 mod json;
 mod problems;
+mod webhooks;
+
+pub use problems::Constants;
+pub(crate) use webhooks::Exclusion;
 
 use crate::lower::Lowered;
 use bundle::Bundle;
@@ -18,30 +26,51 @@ use std::collections::BTreeMap;
 /// Returns the expanded document as JSON.
 pub fn expand(lowered: &Lowered<'_>) -> String {
     let bundle = || Bundle::new(lowered.resolver).with_entries(lowered);
+    let exclusion = lowered.exclusion.as_ref();
     let mut first = bundle();
-    let document = copy(lowered, &mut first);
+    let document = copy(lowered, &mut first, exclusion);
     // A variant's name is only known when everything has been copied.
     let mappings = first.mappings(&lowered.families);
     if mappings.is_empty() {
         return json::pretty(&document);
     }
-    json::pretty(&copy(lowered, &mut bundle().with_mappings(mappings)))
+    json::pretty(&copy(lowered, &mut bundle().with_mappings(mappings), exclusion))
 }
 
-/// Like [`expand`], but adds no `mapping`, which would change the types that progenitor generates.
+/// Like [`expand`], but adds no `mapping` and keeps all components, since they decide which types
+/// progenitor generates.
 pub fn expand_for_progenitor(lowered: &Lowered<'_>) -> String {
-    json::pretty(&copy(lowered, &mut Bundle::new(lowered.resolver)))
+    json::pretty(&copy(lowered, &mut Bundle::new(lowered.resolver), None))
 }
 
-fn copy<'w>(lowered: &Lowered<'w>, bundle: &mut Bundle<'w>) -> Literal {
+fn copy<'w>(
+    lowered: &Lowered<'w>,
+    bundle: &mut Bundle<'w>,
+    exclusion: Option<&Exclusion>,
+) -> Literal {
     let mut document = bundle.document();
+    let used = exclusion.map(|_| components::used_directly(&document));
     remove_unselected(&mut document, &lowered.unselected, &lowered.contract);
     if let Some(registry) = &lowered.registry {
-        let version = lowered.resolver.version();
-        let source = problems::Source { registry, contract: &lowered.contract, version };
+        let source = problems::Source {
+            registry,
+            contract: &lowered.contract,
+            version: lowered.resolver.version(),
+            constants: lowered.constants,
+        };
         problems::write(&source, bundle, &mut document);
     }
     bundle.finish(&mut document);
+
+    let Some((exclusion, mut used)) = exclusion.zip(used) else { return document };
+    // This comes last, so that the components of excluded problems take no name from the others.
+    if let Some(registry) = &lowered.registry {
+        used.extend(problems::parts(registry, bundle).iter().flat_map(components::used_by));
+        bundle.finish(&mut document);
+    }
+    let formerly_used = components::used_indirectly(&document, used);
+    webhooks::remove_excluded(&mut document, exclusion);
+    components::remove_unused(&mut document, &formerly_used);
     document
 }
 

@@ -11,10 +11,22 @@ use counterpart_model::{
     Contract, ErrorKind, Literal, MemberSource, Method, Operation, Presence, Problem,
 };
 
+/// The schema for a property that has the same value in every problem with a code.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Default)]
+pub enum Constants {
+    /// `{ const: lent }`, or `{ enum: [lent] }` in OpenAPI 3.0.
+    #[default]
+    Untyped,
+    /// `{ type: string, enum: [lent] }`. Given a `const`, openapi-python-client omits the response,
+    /// and openapi-generator can't tell two codes apart.
+    TypedEnum,
+}
+
 pub(super) struct Source<'s, 'a> {
     pub(super) registry: &'s Registry<'a>,
     pub(super) contract: &'s Contract,
     pub(super) version: Version,
+    pub(super) constants: Constants,
 }
 
 /// Adds the responses for problem codes to each operation.
@@ -138,7 +150,7 @@ fn pinned<'a>(
     let mut properties = Vec::new();
     for member in &problem.members {
         if let MemberSource::Pinned(value) = &member.source {
-            properties.push((member.wire.clone(), constant(source.version, value)));
+            properties.push((member.wire.clone(), constant(source, value)));
         }
     }
     let mut required = vec![string(problem.discriminator.as_str())];
@@ -161,11 +173,34 @@ fn pinned<'a>(
     ])
 }
 
-fn constant(version: Version, value: &Literal) -> Literal {
-    match version {
-        Version::V3_0 => object([("enum", Literal::Array(vec![value.clone()]))]),
-        Version::V3_1 => object([("const", value.clone())]),
+fn constant(source: &Source<'_, '_>, value: &Literal) -> Literal {
+    let values = ("enum", Literal::Array(vec![value.clone()]));
+    let type_name = match value {
+        Literal::String(_) => Some("string"),
+        Literal::Integer(_) => Some("integer"),
+        Literal::Boolean(_) => Some("boolean"),
+        _ => None,
+    };
+    match (source.constants, type_name, source.version) {
+        (Constants::TypedEnum, Some(name), _) => object([("type", string(name)), values]),
+        (_, _, Version::V3_0) => object([values]),
+        (_, _, Version::V3_1) => object([("const", value.clone())]),
     }
+}
+
+/// Copies the schemas and headers of all problem codes, whether or not an operation uses them.
+pub(super) fn parts<'a>(registry: &Registry<'a>, bundle: &mut Bundle<'a>) -> Vec<Literal> {
+    let mut parts = Vec::new();
+    for code in &registry.codes {
+        let members = code.members.iter().map(|member| member.schema);
+        for schema in code.schema.or(registry.schema).into_iter().chain(members) {
+            parts.push(bundle.copy(schema, Place::One(Kind::Schema)));
+        }
+        for (_, header) in &code.headers {
+            parts.push(bundle.copy(*header, Place::One(Kind::Header)));
+        }
+    }
+    parts
 }
 
 /// A response that describes all problems with the same status.

@@ -32,6 +32,7 @@ mod skipped;
 mod status;
 pub(crate) mod x_counterpart;
 
+use crate::expand::{Constants, Exclusion};
 use crate::files::Family;
 use crate::remainder::Omissions;
 use context::{Lowering, docs, origin};
@@ -141,6 +142,10 @@ pub struct Lowered<'w> {
     pub selected_webhooks: usize,
     /// Errors in the rules for pages, and suggested ones.
     pub pages: PageReport,
+    /// How the expanded document will spell a problem's constants.
+    pub constants: Constants,
+    /// `None` unless the selection has an exclusion.
+    pub(crate) exclusion: Option<Exclusion>,
     pub(crate) omissions: Omissions,
     pub(crate) resolver: &'w Resolver<'w>,
     pub(crate) registry: Option<x_counterpart::Registry<'w>>,
@@ -214,6 +219,7 @@ fn lower_document<'w>(
     lowering.problems.before_webhooks = lowering.problems.all().len();
     let shared = problem::vocabulary::scan(&mut lowering, &webhooks);
     lowering.problems.shared.extend(shared);
+    let exclusion = lowering.options.selection.exclusion(&webhooks);
     webhooks.retain(|site| lowering.options.selection.has_webhook(site, &selected));
     let is_nothing_left = selected.is_empty() && webhooks.is_empty();
     if is_nothing_left
@@ -235,6 +241,7 @@ fn lower_document<'w>(
         Some(Lowered {
             unknown_selections,
             unselected,
+            exclusion,
             selected_webhooks: webhooks.len(),
             ..lowered
         }),
@@ -375,6 +382,8 @@ fn contract<'a>(
         unselected: Vec::new(),
         selected_webhooks: 0,
         pages: PageReport::default(),
+        constants: Constants::default(),
+        exclusion: None,
         omissions: Omissions::new(unenforced, &diagnostics, is_whole),
         resolver,
         registry,

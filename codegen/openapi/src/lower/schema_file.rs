@@ -76,6 +76,8 @@ pub(super) fn lower<'a>(lowering: Lowering<'a>, settings: &Settings) -> (Lowered
         unselected: Vec::new(),
         selected_webhooks: 0,
         pages: PageReport::default(),
+        constants: crate::Constants::default(),
+        exclusion: None,
         omissions: Omissions::new(unenforced, &diagnostics, false),
         resolver,
         registry: None,

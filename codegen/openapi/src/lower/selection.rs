@@ -1,6 +1,7 @@
 //! Selects a part of the operations of a document.
 
 use super::operation::Site;
+use crate::expand::Exclusion;
 use counterpart_diagnostic::nearest_name;
 use counterpart_document::load::Node;
 use counterpart_model::{Served, wildcard};
@@ -91,6 +92,27 @@ impl Selection {
         (is_called || self.lists(site)) && !self.excludes(site)
     }
 
+    /// Describes the webhooks and callbacks that the expanded document must omit.
+    pub(super) fn exclusion(&self, webhooks: &[Site<'_>]) -> Option<Exclusion> {
+        let excluded = self.excluded.as_ref()?;
+        let mut exclusion = Exclusion {
+            tags: excluded.tags.clone(),
+            names: excluded.operations.clone(),
+            webhooks: Vec::new(),
+        };
+        for site in webhooks {
+            let Some(webhook) = &site.webhook else { continue };
+            if webhook.callers.is_empty() && !self.contains(site) {
+                exclusion.webhooks.push((webhook.name.to_owned(), site.method));
+            } else if excluded.names(site) {
+                // It may have been named by its Rust method, which the document doesn't have.
+                let id = site.operation.get("operationId").and_then(Node::scalar_text);
+                exclusion.names.push(id.unwrap_or(webhook.name).to_owned());
+            }
+        }
+        Some(exclusion)
+    }
+
     /// A message for each tag and name that selects nothing.
     pub(super) fn unknown(&self, operations: &[Site<'_>], webhooks: &[Site<'_>]) -> Vec<String> {
         let sites = operations.iter().chain(webhooks);
@@ -120,8 +142,11 @@ impl Selection {
     }
 
     fn lists(&self, site: &Site<'_>) -> bool {
-        tags(site).any(|tag| self.tags.iter().any(|given| given == tag))
-            || names(site).any(|name| self.operations.iter().any(|given| given == name))
+        tags(site).any(|tag| self.tags.iter().any(|given| given == tag)) || self.names(site)
+    }
+
+    fn names(&self, site: &Site<'_>) -> bool {
+        names(site).any(|name| self.operations.iter().any(|given| given == name))
     }
 
     fn excludes(&self, site: &Site<'_>) -> bool {

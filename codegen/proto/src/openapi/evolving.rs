@@ -24,6 +24,16 @@ pub(super) fn default(field: &FieldDescriptor) -> Option<Value> {
     })
 }
 
+/// Returns true if a response has several JSON types for a field.
+///
+/// openapi-generator wraps such a union in a Java class, and assigning a `default` to that doesn't
+/// compile. It ignores a `default` that stands next to an `anyOf`.
+pub(super) fn is_union(field: &FieldDescriptor) -> bool {
+    use Kind::{Enum, Fixed64, Int64, Sfixed64, Sint64, Uint64};
+    !field.is_list()
+        && matches!(field.kind(), Enum(_) | Int64 | Sint64 | Sfixed64 | Uint64 | Fixed64)
+}
+
 /// Every value that a server can write for an enum. `known` is the schema of the declared names.
 pub(super) fn open_enumeration(known: &Value) -> Value {
     let name = json!({ "type": "string", "description": "A name that only the server has." });

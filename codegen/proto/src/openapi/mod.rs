@@ -34,6 +34,14 @@ pub enum Forms {
     /// Like `Canonical`, but a response may also come from a compatible version of the protos, and
     /// requests lack the `OUTPUT_ONLY` fields.
     Evolving,
+    /// The same JSON as `Evolving`, in the spelling that other languages' generators can read.
+    Portable,
+}
+
+impl Forms {
+    fn is_evolving(self) -> bool {
+        matches!(self, Self::Evolving | Self::Portable)
+    }
 }
 
 /// Returns the document as JSON, or `None` if no method is served as REST. `origin` becomes the

@@ -10,8 +10,8 @@ use counterpart_emit::{Layout, Sides, skipped_operations_change_types};
 use counterpart_model::interface::Difference;
 use counterpart_model::{Contract, Method, Operation};
 use counterpart_openapi::{
-    Lowered, QueryMethod, ServerGaps, declared_operations, expand, expand_for_progenitor,
-    lower_with_options,
+    Constants, Lowered, QueryMethod, ServerGaps, declared_operations, expand,
+    expand_for_progenitor, lower_with_options,
 };
 
 use super::OpenApi;
@@ -227,6 +227,9 @@ fn lower_as_configured(
     let writes_crate = matches!(build.layout, Layout::Crate(_)) && !build.omits_code;
     let expands = subject == Subject::Present && (writes_crate || build.is_for_progenitor());
     let expand = if build.is_for_progenitor() { expand_for_progenitor } else { expand };
+    if build.has_portable_openapi {
+        lowered.constants = Constants::TypedEnum;
+    }
     let expanded = (expands && !build.only_types).then(|| expand(&lowered));
     let server_gaps = (expands && !options.has_no_server).then(|| {
         ServerGaps::new(&lowered, build.target_runtime(), |operation| {

@@ -1,0 +1,148 @@
+//! What an exclusion removes from a crate's `openapi.json`.
+
+#![expect(clippy::unwrap_used, reason = "a test fails by a panic")]
+
+use counterpart_test_support::drift::write_if_changed;
+use serde_json::{Value, json};
+
+use crate::init::{package, read};
+use crate::workspace::run;
+
+/// Only what has `Secret` or `secret` in its name belongs to the `internal` tag.
+const DOCUMENT: &str = "openapi: 3.1.0
+info: { title: Pets, version: 1.0.0 }
+security: [{ token: [] }]
+x-counterpart:
+  notation: 1
+  problems:
+    schema: { $ref: '#/components/schemas/Problem' }
+    codes:
+      secret_lock: { status: 409, members: { lock: { schema: { $ref: '#/components/schemas/SecretLock' } } } }
+      gone: { status: 410 }
+paths:
+  /pets:
+    post:
+      operationId: addPet
+      tags: [pets]
+      requestBody:
+        content:
+          application/json:
+            schema:
+              type: object
+              properties:
+                cat: { $ref: '#/components/schemas/Cat' }
+                shape: { $ref: '#/components/schemas/Shape' }
+                size: { $ref: '#/components/schemas/a%20b~1c/properties/size' }
+                color: { $ref: '#color' }
+      responses: &done { '204': { description: Done. } }
+      x-counterpart: { problems: [gone] }
+      callbacks:
+        progress:
+          '{$request.query.url}':
+            post: { responses: *done }
+            put:
+              operationId: secretProgress
+              tags: [internal]
+              requestBody: { content: { application/json: { schema: { $ref: '#/components/schemas/SecretProgress' } } } }
+              responses: *done
+  /secret: { $ref: '#/components/pathItems/Secret' }
+webhooks:
+  petAdded: { post: { tags: [pets], responses: *done } }
+  secretAudit:
+    post:
+      tags: [internal]
+      requestBody: { $ref: '#/components/requestBodies/SecretAudit' }
+      responses: *done
+components:
+  securitySchemes:
+    token: { type: http, scheme: bearer }
+    secretKey: { type: apiKey, in: header, name: Key }
+  pathItems:
+    Secret:
+      get:
+        operationId: secretReport
+        tags: [internal]
+        security: [{ secretKey: [] }]
+        parameters: [{ $ref: '#/components/parameters/SecretDepth' }]
+        responses: { '200': { $ref: '#/components/responses/SecretReport' } }
+        x-counterpart: { problems: [secret_lock] }
+  parameters:
+    SecretDepth: { name: depth, in: query, schema: { type: integer } }
+  requestBodies:
+    SecretAudit: { content: { application/json: { schema: { $ref: '#/components/schemas/SecretEvent' } } } }
+  responses:
+    SecretReport: { description: It., content: { application/json: { schema: { $ref: '#/components/schemas/SecretReport' } } } }
+  schemas:
+    Problem: { type: object, required: [code], properties: { code: { type: string } } }
+    Pet: &parent { type: object, required: [kind], properties: { kind: { type: string } }, discriminator: { propertyName: kind } }
+    Cat: { allOf: [{ $ref: '#/components/schemas/Pet' }, { properties: { lives: { type: integer } } }] }
+    Dog: { allOf: [{ $ref: '#/components/schemas/Pet' }, { properties: { tricks: { type: integer } } }] }
+    Puppy: { allOf: [{ $ref: '#/components/schemas/Dog' }, { properties: { weeks: { type: integer } } }] }
+    Shape: { type: object, required: [kind], properties: { kind: { type: string } }, discriminator: { propertyName: kind, mapping: { disc: Disc } } }
+    Disc: { type: object, properties: { kind: { type: string } } }
+    a b/c: { type: object, properties: { size: { type: integer } } }
+    Color: { $anchor: color, type: string }
+    Unused: { type: object, properties: { note: { $ref: '#/components/schemas/Note' } } }
+    Note: { type: string }
+    SecretLock: { type: string }
+    SecretProgress: { type: integer }
+    SecretEvent: *parent
+    SecretLogin: { allOf: [{ $ref: '#/components/schemas/SecretEvent' }, { properties: { user: { type: string } } }] }
+    SecretReport:
+      type: object
+      properties:
+        next: { $ref: '#/components/schemas/SecretReport' }
+        puppy: { $ref: '#/components/schemas/Puppy' }
+        disc: { $ref: '#/components/schemas/Disc' }
+        box: { $ref: '#/components/schemas/a%20b~1c' }
+        color: { $ref: '#/components/schemas/Color' }
+        note: { $ref: '#/components/schemas/Note' }
+";
+
+/// Generates a crate with these options, and returns its document, which must be valid.
+fn served(name: &str, options: &str) -> Value {
+    let root = package(name);
+    write_if_changed(&root.join("openapi.yaml"), DOCUMENT);
+    let options = format!("document = '../openapi.yaml'\n{options}");
+    write_if_changed(&root.join("api/counterpart.toml"), &options);
+    run(&root, "generate --output api", 0);
+
+    write_if_changed(&root.join("served.json"), &read(&root, "api/openapi.json"));
+    run(&root, "check served.json", 0);
+    serde_json::from_str(&read(&root, "served.json")).unwrap()
+}
+
+fn keys(object: &Value) -> Vec<&str> {
+    let mut keys: Vec<&str> = object.as_object().unwrap().keys().map(String::as_str).collect();
+    keys.sort_unstable();
+    keys
+}
+
+#[test]
+fn an_exclusion_removes_what_only_excluded_operations_use() {
+    for options in [
+        "interface = 'v4'\ntag = '!internal'",
+        "interface = 'v4'\noperation = '!secret*'",
+        "interface = 'v4'\noperation = ['!secret_report', '!secret_audit', '!secret_progress']",
+        "interface = 'v4'\ntag = 'pets'\noperation = '!secretProgress'",
+        "interface = 'v1'\ntag = '!internal'",
+    ] {
+        let document = served("served-excluding", options);
+        assert!(!document.to_string().to_lowercase().contains("secret"), "{options}\n{document:#}");
+
+        let schemas = "Cat,Color,Disc,Dog,Gone,Note,Pet,Problem,Puppy,Shape,Unused,a b/c";
+        assert_eq!(keys(&document["components"]["schemas"]).join(","), schemas, "{options}");
+        assert_eq!(keys(&document["components"]["securitySchemes"]), ["token"]);
+        assert_eq!(keys(&document["webhooks"]), ["petAdded"]);
+        let callback = &document["paths"]["/pets"]["post"]["callbacks"]["progress"];
+        assert_eq!(keys(&callback["{$request.query.url}"]), ["post"]);
+    }
+}
+
+#[test]
+fn a_selection_without_an_exclusion_only_removes_paths() {
+    let document = served("served-selecting", "interface = 'v4'\ntag = 'pets'");
+    assert_eq!(keys(&document["paths"]), ["/pets"]);
+    assert_eq!(keys(&document["webhooks"]), ["petAdded", "secretAudit"]);
+    assert_eq!(document["components"]["schemas"]["SecretLock"], json!({ "type": "string" }));
+}

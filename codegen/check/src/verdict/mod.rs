@@ -110,6 +110,9 @@ pub struct Change {
     /// The changes that were merged into this one, if a schema such as `schemas.yaml#/Pet` is used
     /// in several places. Accepting all of them also accepts this change.
     pub uses: Vec<Change>,
+    /// True for a proto's new field or enum value that a request can carry. It breaks nobody, but
+    /// existing handlers ignore it.
+    pub is_new_input: bool,
     /// The Rust name of an added OpenAPI parameter, property or header, in backticks.
     #[doc(hidden)]
     pub rust_name: Option<String>,
@@ -140,6 +143,7 @@ impl Change {
             step: rule.step,
             narrowing: None,
             uses: Vec::new(),
+            is_new_input: false,
             rust_name: None,
             edit_key: None,
             context: Context::default(),

@@ -20,6 +20,8 @@ pub(super) struct Difference {
     pub(super) effect: Effect,
     /// Old and new types that are not versions of each other. Their differences add to the effect.
     pub(super) replaced: Vec<[Type; 2]>,
+    /// See [`Change::is_new_input`].
+    pub(super) is_new_input: bool,
 }
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -87,6 +89,7 @@ impl Difference {
             position: None,
             effect: Effect { always, ..Effect::both_ways(among(&ON_DATA)) },
             replaced: Vec::new(),
+            is_new_input: false,
         }
     }
 
@@ -123,6 +126,7 @@ impl Difference {
         let mut change =
             Change::new(self.rule, self.place, self.sentence).operations(&usage.methods);
         change.position = self.position;
+        change.is_new_input = self.is_new_input;
         if let Some([old, new]) = self.values {
             change = change.values(old, new);
         }

@@ -53,7 +53,12 @@ pub(super) fn differences(
         .into_values()
         .flatten()
         .filter(|value| !reserved[0].has_number(value.number().into()));
-    differences.extend(added.map(|value| after.numbered(value, &rules::VALUE_ADDED, "was added")));
+    for value in added {
+        let mut difference = after.numbered(value, &rules::VALUE_ADDED, "was added");
+        let is_alias = old.get_value(value.number()).is_some();
+        difference.is_new_input = !is_alias && comparison.new.input_types.contains(new.full_name());
+        differences.push(difference);
+    }
     differences.extend(preferred_aliases(&before, &after));
 
     let position = comparison.new.position(&new.parent_file(), new.path());
@@ -177,7 +182,17 @@ impl<'a> Values<'a> {
                 &rules::VALUE_NAME_FREED,
                 "was removed without reserving its name",
             ),
-            (true, true) => self.numbered(value, &rules::VALUE_RETIRED, "was removed and reserved"),
+            (true, true) => self.retired(value),
+        }
+    }
+
+    /// A server can skip a retired field, but has no safe substitute for a retired value's name.
+    fn retired(&self, value: &EnumValueDescriptor) -> Difference {
+        let retired = self.numbered(value, &rules::VALUE_RETIRED, "was removed and reserved");
+        if self.version.uses.of(self.enumeration.full_name()).in_requests {
+            retired.only_forward()
+        } else {
+            retired.on_data(Effect::NONE)
         }
     }
 }

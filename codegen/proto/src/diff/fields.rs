@@ -9,6 +9,7 @@ use super::difference::{Difference, Effect, Subject};
 use super::field::{Field, Label, pair_fields};
 use super::reserved::{Member, Reserved};
 use super::{Comparison, declared, field_types, reserved, rules, validation};
+use crate::lower::is_output_only;
 
 pub(super) fn differences(
     comparison: &Comparison<'_>,
@@ -33,9 +34,11 @@ pub(super) fn differences(
     for field in &pairs.added {
         // The reuse of a reserved number has a sentence already.
         if !reserved[0].has_number(field.number.into()) || field.label == Label::Required {
-            differences.push(
-                declared::added_event(comparison, old, field).unwrap_or_else(|| added(field)),
-            );
+            let mut difference =
+                declared::added_event(comparison, old, field).unwrap_or_else(|| added(field));
+            difference.is_new_input = comparison.new.input_types.contains(new.full_name())
+                && new.get_field(field.number).is_some_and(|field| !is_output_only(&field));
+            differences.push(difference);
         }
     }
     differences.extend(reserved::differences(&subject, &reserved));

@@ -181,6 +181,7 @@ impl<'m> Comparison<'m> {
                     reason.get_or_insert(inner.sentence);
                 }
                 difference.effect = difference.effect.and(inner.effect.on_data());
+                difference.is_new_input |= inner.is_new_input;
                 waiting.extend(inner.replaced);
             }
         }
@@ -239,6 +240,7 @@ impl Changes {
                     known.scopes.extend(change.scopes);
                     known.breaks = Breaks::and(known.breaks, change.breaks);
                     known.step = known.step.max(change.step);
+                    known.is_new_input |= change.is_new_input;
                 }
                 None => self.all.push(change),
             }

@@ -76,7 +76,7 @@ counterpart_check::rules! {
     VALUE_ADDED = "enum-value-added", NOTHING, "An enum value or an alias was added.";
     VALUE_REMOVED = "enum-value-removed", ALL, "An enum value was removed without reserving its number.";
     VALUE_NAME_FREED = "enum-value-name-freed", JSON.and(SOURCE), "An enum value or an alias was removed without reserving its name.";
-    VALUE_RETIRED = "enum-value-retired", SOURCE, "An enum value or an alias was removed and reserved.";
+    VALUE_RETIRED = "enum-value-retired", JSON.and(SOURCE), "An enum value or an alias was removed and reserved. JSON requests can no longer use its name.";
     VALUE_RENAMED = "enum-value-renamed", JSON.and(SOURCE), "An enum value was renamed, which affects JSON.";
     VALUE_RENUMBERED = "enum-value-renumbered", BINARY, "An enum value's number changed.";
 

@@ -3,9 +3,10 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use counterpart_model::rpc::{Contract, TypeName};
-use prost_reflect::ExtensionDescriptor;
+use prost_reflect::{ExtensionDescriptor, Kind, ServiceDescriptor};
 
 use super::version::Type;
+use crate::lower::is_output_only;
 
 #[derive(Debug, Clone, Default)]
 pub(super) struct Usage {
@@ -133,4 +134,23 @@ impl Uses {
         }
         usage
     }
+}
+
+/// The full names of the messages and enums that handlers receive as input. A type that requests
+/// only reach through `OUTPUT_ONLY` fields doesn't count, since handlers ignore those.
+pub(super) fn input_types(services: &[ServiceDescriptor]) -> BTreeSet<String> {
+    let methods = services.iter().flat_map(ServiceDescriptor::methods);
+    let mut waiting: Vec<Kind> = methods.map(|method| Kind::Message(method.input())).collect();
+    let mut names = BTreeSet::new();
+    while let Some(kind) = waiting.pop() {
+        if let Some(enumeration) = kind.as_enum() {
+            names.insert(enumeration.full_name().to_owned());
+        } else if let Some(message) = kind.as_message()
+            && names.insert(message.full_name().to_owned())
+        {
+            let inputs = message.fields().filter(|field| !is_output_only(field));
+            waiting.extend(inputs.map(|field| field.kind()));
+        }
+    }
+    names
 }

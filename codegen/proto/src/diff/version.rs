@@ -1,6 +1,6 @@
 //! One of the two versions, indexed for the comparison.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 use counterpart_check::verdict::{Position, Side};
 use counterpart_diagnostic::Span;
@@ -10,7 +10,7 @@ use prost_reflect::{
     MessageDescriptor, ServiceDescriptor, Value,
 };
 
-use super::usage::Uses;
+use super::usage::{Uses, input_types};
 use crate::Model;
 use crate::compile::is_own;
 use crate::lower::{option_value, value_kind};
@@ -29,6 +29,8 @@ pub(super) struct Version<'m> {
     /// Those of the entry files, and those of the compared messages.
     pub(super) extensions: Vec<ExtensionDescriptor>,
     pub(super) uses: Uses,
+    /// See [`input_types`].
+    pub(super) input_types: BTreeSet<String>,
     /// The generated messages by full name, with their declarations.
     pub(super) messages: BTreeMap<&'m str, &'m Message>,
     rust_paths: BTreeMap<&'m str, &'m str>,
@@ -80,6 +82,7 @@ impl<'m> Version<'m> {
             pool,
             roots: &compiled.roots,
             uses: Uses::new(contract, &types, &extensions),
+            input_types: input_types(&services),
             services,
             types,
             extensions,

@@ -48,6 +48,8 @@ pub(crate) use self::read::{OwnSyntax, read_field_with};
 pub use self::read::{ReadError, Unknown, read_field, read_message};
 use self::table::Table;
 pub(crate) use self::table::Tables;
+#[cfg(feature = "rest")]
+pub(crate) use self::table::is_reserved_name;
 pub(crate) use self::write::EncodedJson;
 pub use self::write::{MessageJson, Unset};
 #[cfg(feature = "rest")]

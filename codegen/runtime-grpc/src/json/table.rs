@@ -227,6 +227,25 @@ impl Form {
     }
 }
 
+/// Returns true if a message reserves a field name, in its proto spelling or in camel case.
+pub(crate) fn is_reserved_name(message: &MessageDescriptor, name: &[u8]) -> bool {
+    message.reserved_names().any(|reserved| {
+        reserved.as_bytes() == name || default_json_name(reserved).eq(name.iter().copied())
+    })
+}
+
+/// The JSON name of a field without `json_name`: `page_size` becomes `pageSize`.
+fn default_json_name(name: &str) -> impl Iterator<Item = u8> {
+    let mut previous = 0;
+    name.bytes().filter_map(move |letter| {
+        match (std::mem::replace(&mut previous, letter), letter) {
+            (_, b'_') => None,
+            (b'_', _) => Some(letter.to_ascii_uppercase()),
+            _ => Some(letter),
+        }
+    })
+}
+
 fn declared_field(field: &FieldDescriptor, tables: &Tables) -> Field {
     let oneof = field.containing_oneof();
     let others = oneof.iter().flat_map(OneofDescriptor::fields).filter(|other| other != field);

@@ -7,6 +7,7 @@ use std::collections::BTreeMap;
 use prost_reflect::{FieldDescriptor, Kind};
 use tonic::Status;
 
+use super::mask_paths::Scope;
 use super::merge::record_at;
 use super::message::invalid_body;
 use super::parameters::{Parameter, is_in_body, is_in_path, parameters};
@@ -14,13 +15,15 @@ use super::routes::{Route, fields_along};
 use crate::json::Encoder;
 use crate::json::document::{Document, Json};
 
-/// Each parameter must have a field of its own, unless it is `ignored`.
+/// Each parameter must have a field of its own, unless it is `ignored` or its field is retired.
 pub(super) fn check_query(route: &Route, query: &str, ignored: &[String]) -> Result<(), Status> {
     let request = route.method.input();
     let mut by_numbers: BTreeMap<Vec<u32>, Parameter<'_>> = BTreeMap::new();
     for parameter in parameters(query) {
         let parameter = parameter?;
-        let reason = match fields_along(&request, parameter.path_and_key().0) {
+        let (path, _) = parameter.path_and_key();
+        let reason = match fields_along(&request, path) {
+            None if Scope::of_message(request.clone()).is_retired(path) => continue,
             None => "the request has no such field",
             Some(fields) if is_in_path(route, &fields) => "the path sets this field",
             Some(fields) if is_in_body(route, &fields) => "this field belongs in the body",

@@ -15,6 +15,7 @@ use std::borrow::Cow;
 use prost_reflect::{FieldDescriptor, Kind, MessageDescriptor};
 
 use super::routes::find_field;
+use crate::json::is_reserved_name;
 use crate::validation::update_mask::{QUOTE, WILDCARD, split};
 
 /// What the next segment of a path can name.
@@ -64,6 +65,27 @@ impl Scope {
             scope = scope.enter(segment, &mut resolved)?;
         }
         Some(resolved)
+    }
+
+    /// Returns true if the path leads to or through a field name that its message reserves.
+    pub(super) fn is_retired(&self, path: &str) -> bool {
+        let mut scope = self.clone();
+        for segment in split(path, '.') {
+            match scope.clone().enter(segment, &mut String::new()) {
+                Some(inner) => scope = inner,
+                None => return scope.reserves(segment) && split(path, '.').all(is_well_formed),
+            }
+        }
+        false
+    }
+
+    fn reserves(&self, name: &str) -> bool {
+        match self {
+            Self::Fields(message) | Self::Items(Kind::Message(message)) => {
+                is_reserved_name(message, name.as_bytes())
+            }
+            _ => false,
+        }
     }
 
     /// Whether an invalid path goes on after the key of a scalar, as `labels.example.com` does.

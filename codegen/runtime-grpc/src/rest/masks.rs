@@ -45,7 +45,7 @@ pub(super) struct MaskReader {
     pub(super) is_strict: bool,
 }
 
-/// Refuses the paths that a [`MaskReader`] refuses, but leaves their conversion to ProtoJSON.
+/// Refuses and skips the same paths as a [`MaskReader`], but converts the others as ProtoJSON does.
 pub(super) struct MaskCheck(pub(super) MaskReader);
 
 impl Masks {
@@ -136,14 +136,34 @@ impl MaskReader {
         field: &FieldDescriptor,
         text: &'t str,
     ) -> Option<impl Iterator<Item = Result<String, String>> + use<'t>> {
-        let mask = self.masks.0.iter().find(|mask| mask.field == *field)?;
-        Some(mask_paths::paths(text).map(move |path| {
+        let mask = self.find(field)?;
+        Some(self.kept_paths(mask, text).map(move |path| {
             match mask.roots.iter().find_map(|root| root.resolve(path)) {
                 Some(resolved) => Ok(resolved),
-                None if self.is_strict && mask.is_checked => Err(mask.refusal(path)),
+                None if self.checks(mask) && !mask.is_retired(path) => Err(mask.refusal(path)),
                 None => Ok(Scope::Unknown.resolve(path).unwrap_or_else(|| path.to_owned())),
             }
         }))
+    }
+
+    fn find(&self, field: &FieldDescriptor) -> Option<&Mask> {
+        self.masks.0.iter().find(|mask| mask.field == *field)
+    }
+
+    fn checks(&self, mask: &Mask) -> bool {
+        self.is_strict && mask.is_checked
+    }
+
+    /// The paths in a mask's text, without those of retired fields. If there are no others, these
+    /// stay, because an empty mask stands for all fields.
+    fn kept_paths<'t>(
+        &self,
+        mask: &'t Mask,
+        text: &'t str,
+    ) -> impl Iterator<Item = &'t str> + use<'t> {
+        let skips_retired =
+            self.checks(mask) && mask_paths::paths(text).any(|path| !mask.is_retired(path));
+        mask_paths::paths(text).filter(move |path| !(skips_retired && mask.is_retired(path)))
     }
 }
 
@@ -154,14 +174,7 @@ impl OwnSyntax for MaskReader {
         text: &str,
         out: &mut Vec<u8>,
     ) -> Option<Result<(), String>> {
-        let mut paths = self.read(field, text)?;
-        let record = OpenRecord::of(field, out);
-        let result = paths.try_for_each(|path| {
-            Content::Delimited(path?.as_bytes()).push(PATHS, out);
-            Ok(())
-        });
-        record.close(out);
-        Some(result)
+        Some(append_mask(field, self.read(field, text)?, out))
     }
 }
 
@@ -170,13 +183,40 @@ impl OwnSyntax for MaskCheck {
         &self,
         field: &FieldDescriptor,
         text: &str,
-        _: &mut Vec<u8>,
+        out: &mut Vec<u8>,
     ) -> Option<Result<(), String>> {
-        self.0.read(field, text)?.find_map(Result::err).map(Err)
+        if let Some(refusal) = self.0.read(field, text)?.find_map(Result::err) {
+            return Some(Err(refusal));
+        }
+
+        // ProtoJSON would keep the paths of retired fields.
+        let mask = self.0.find(field)?;
+        mask_paths::paths(text).find(|path| mask.is_retired(path))?;
+        let paths = self.0.kept_paths(mask, text).map(mask_paths::snake_case);
+        Some(append_mask(field, paths.map(Ok), out))
     }
 }
 
+fn append_mask(
+    field: &FieldDescriptor,
+    mut paths: impl Iterator<Item = Result<String, String>>,
+    out: &mut Vec<u8>,
+) -> Result<(), String> {
+    let record = OpenRecord::of(field, out);
+    let result = paths.try_for_each(|path| {
+        Content::Delimited(path?.as_bytes()).push(PATHS, out);
+        Ok(())
+    });
+    record.close(out);
+    result
+}
+
 impl Mask {
+    fn is_retired(&self, path: &str) -> bool {
+        self.roots.iter().any(|root| root.is_retired(path))
+            && self.roots.iter().all(|root| root.resolve(path).is_none())
+    }
+
     fn refusal(&self, path: &str) -> String {
         match self.roots.first() {
             Some(scope @ Scope::Fields(root)) => {

@@ -6,14 +6,14 @@ use std::ops::Range;
 use prost_reflect::{FieldDescriptor, Value};
 use tonic::Status;
 
-use super::mask_paths::{Scope, quoted};
+use super::mask_paths::{Scope, quoted, snake_case};
 use super::masks::PATHS;
 use super::message::invalid_body;
 use super::request::too_large;
 use super::routes::find_field;
 use crate::json::document::Json;
 use crate::json::wire::{Content, OpenRecord};
-use crate::json::{Encoder, Tables, Unknown};
+use crate::json::{Encoder, Tables, Unknown, is_reserved_name};
 
 /// How the keys of a `Struct` are written in a path.
 #[derive(Clone, Copy)]
@@ -52,9 +52,17 @@ pub(super) fn derive(
     keys: Keys,
     limit: usize,
 ) -> Result<Vec<u8>, Status> {
-    let mut paths = Paths { tables, text: String::new(), found: Vec::new(), size: 0, limit, keys };
+    let mut paths = Paths {
+        tables,
+        text: String::new(),
+        found: Vec::new(),
+        retired: None,
+        size: 0,
+        limit,
+        keys,
+    };
     paths.visit("", &Scope::of_field(body), json)?;
-    let Paths { text, mut found, .. } = paths;
+    let Paths { text, mut found, retired, .. } = paths;
     let path = |range: &Range<usize>| text.as_bytes().get(range.clone()).unwrap_or_default();
     found.sort_unstable_by_key(path);
 
@@ -62,6 +70,10 @@ pub(super) fn derive(
     let record = OpenRecord::of(mask, &mut encoded);
     for range in &found {
         Content::Delimited(path(range)).push(PATHS, &mut encoded);
+    }
+    // An empty mask would stand for all fields.
+    if let Some(retired) = retired.filter(|_| found.is_empty()) {
+        Content::Delimited(retired.as_bytes()).push(PATHS, &mut encoded);
     }
     record.close(&mut encoded);
     Ok(encoded)
@@ -77,6 +89,8 @@ struct Paths<'t> {
     /// All paths, one after the other.
     text: String,
     found: Vec<Range<usize>>,
+    /// The path of the first retired field, which isn't among the others.
+    retired: Option<String>,
     /// Each path repeats the names of its outer properties, so a small body can have a huge mask.
     size: usize,
     limit: usize,
@@ -103,9 +117,13 @@ impl Paths<'_> {
             |name: &str| if path.is_empty() { name.to_owned() } else { format!("{path}.{name}") };
         for (name, value) in object.properties() {
             if let Scope::Fields(message) = scope {
+                let field = find_field(message, name);
+                if field.is_none() && is_reserved_name(message, name.as_bytes()) {
+                    self.retired.get_or_insert_with(|| inside(&snake_case(name)));
+                    continue;
+                }
                 // Skipping a misspelled name could leave an empty mask, which stands for all
                 // fields.
-                let field = find_field(message, name);
                 let field = field
                     .ok_or_else(|| invalid_body(format!("{}: unknown field", inside(name))))?;
                 // The reader skips a misspelled value of an enum, so its path in the mask would

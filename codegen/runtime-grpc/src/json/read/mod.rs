@@ -19,7 +19,7 @@ use self::scalar::{map_key, read_scalar};
 use self::well_known::outline;
 use super::USUAL_SIZE;
 use super::document::{Document, Json, Object, Properties, checked_text};
-use super::table::{Field, Form, Shape, Table, Tables};
+use super::table::{Field, Form, Shape, Table, Tables, is_reserved_name};
 use super::wire::{Content, OpenRecord};
 
 /// The treatment of properties and names of enum values that the protos do not have.
@@ -124,7 +124,9 @@ pub(crate) struct Encoder<'t> {
     order: Order,
     depth: usize,
     unknown: Unknown,
-    /// Whether repeated names and extensions are errors too. A handler would not receive them.
+    /// Whether this reads a strict server's request. Repeated names and extensions are then errors
+    /// too, since a handler wouldn't receive them. Reserved names are skipped, since older callers
+    /// still send retired fields.
     is_lossless: bool,
     limit: usize,
 }
@@ -292,6 +294,9 @@ impl<'t> Encoder<'t> {
                     }
                 }
                 (None, Unknown::Ignore) => continue,
+                (None, _) if self.is_lossless && is_reserved_name(&table.descriptor, name) => {
+                    continue;
+                }
                 (None, Unknown::Reject) => Err(ReadError::new("unknown field")),
             };
             result.map_err(|error| error.inside(checked_text(name)))?;

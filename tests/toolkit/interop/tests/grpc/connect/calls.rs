@@ -109,6 +109,11 @@ async fn json_follows_strict_and_lenient() {
     // This is how a generated client writes `labels.my_key`.
     let mask = r#"{"updateMask":"lineNumber,labels.myKey"}"#;
     assert_eq!(call(layer(), "Edit", mask).await["text"], "line_number labels.my_key");
+
+    // The paths of retired fields are skipped, unless that would leave the mask empty.
+    let retired = r#"{"line":{"fontSize":9},"updateMask":"fontSize,lineNumber"}"#;
+    assert_eq!(call(layer(), "Edit", retired).await["text"], "line_number");
+    assert_eq!(call(layer(), "Edit", r#"{"updateMask":"fontSize"}"#).await["text"], "font_size");
 }
 
 #[tokio::test]

@@ -87,6 +87,10 @@ impl Version {
         serde_json::from_str(self.item).unwrap()
     }
 
+    fn reserves(&self, field: &str) -> bool {
+        self.proto.contains(&format!("reserved '{field}';"))
+    }
+
     /// The response of `Find`.
     fn found(&self) -> Value {
         let mut item = self.item();
@@ -138,12 +142,13 @@ fn success(frame: Bytes) -> Response<Body> {
 }
 
 #[test]
-fn diff_calls_the_versions_compatible() {
+fn diff_says_that_only_a_retired_enum_value_breaks_callers() {
     for (old, new) in VERSIONS.iter().zip(&VERSIONS[1..]) {
         let changes = judge(&old.model(), &new.model()).changes;
         assert!(changes.len() > 5);
         for change in changes {
-            assert!(!change.breaks.names().any(|name| name == "callers"), "{}", change.sentence);
+            let is_retired_value = change.rule.id == "enum-value-retired";
+            assert_eq!(change.breaks.hurts_callers(), is_retired_value, "{}", change.sentence);
         }
     }
 }
@@ -184,7 +189,8 @@ async fn check_requests(client: &Version, server: &Version, url: &str) -> usize 
     let known = server.item();
     let fields = own.as_object().unwrap().iter().filter(|(name, _)| *name != "values");
     let fields = fields.map(|(name, value)| {
-        (name.as_str(), value.clone(), known.get(name).is_none().then_some(name.as_str()))
+        let is_unknown = known.get(name).is_none() && !server.reserves(name);
+        (name.as_str(), value.clone(), is_unknown.then_some(name.as_str()))
     });
     let values = own["values"].as_array().unwrap().iter().map(|value| {
         let is_known = known["values"].as_array().unwrap().contains(value);
@@ -195,6 +201,7 @@ async fn check_requests(client: &Version, server: &Version, url: &str) -> usize 
     for (name, value, lacking) in fields.chain(values) {
         let result = (client.call)(url, "Echo", &json!({ name: value })).await;
         match (result, lacking) {
+            (Ok(received), None) if server.reserves(name) => assert!(received[name].is_null()),
             (Ok(received), None) => assert_eq!(received[name], value, "{name}"),
             (Err(error), Some(part)) if error.contains("status: 400") && error.contains(part) => {
                 refusals += 1;

@@ -37,6 +37,7 @@ pub(super) struct Api<'g> {
     structs: OnceCell<Structs>,
 }
 
+#[derive(Clone)]
 pub(super) struct Trait {
     pub(super) name: String,
     /// The module from which it is imported: `api::server`.
@@ -101,6 +102,11 @@ impl<'g> Api<'g> {
 }
 
 impl Trait {
+    /// A copy that only has these methods.
+    pub(super) fn with_methods(&self, methods: &[&TraitItemFn]) -> Self {
+        Self { methods: methods.iter().copied().cloned().collect(), ..self.clone() }
+    }
+
     /// The item that a name in a signature refers to; `None` for keywords and primitive types.
     pub(super) fn origin(&self, name: &str) -> Option<Import> {
         let named = self.origins.iter().find(|import| import.alias == name).cloned();

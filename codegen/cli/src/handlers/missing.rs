@@ -11,6 +11,7 @@ use syn::TraitItemFn;
 
 use super::declared::{Api, Place, Trait};
 use super::files::{self, APP};
+use super::moved::{self, Move};
 use super::outline::{Implementation, Outlines};
 use super::scope::Scope;
 use super::sources::{Package, Surveys};
@@ -32,6 +33,7 @@ pub(crate) enum Mode {
 /// Names the handlers that are missing, if the project has any others.
 pub(crate) fn note_missing(target: &Target, generation: &Generation, surveys: &mut Surveys) {
     let Some(users) = User::all(target, generation, surveys) else { return };
+    note_moves(&users);
     let gaps = gaps(&users);
     if !gaps.is_empty() {
         eprintln!(
@@ -52,7 +54,9 @@ pub(crate) fn add_missing(
     for path in users.iter().flat_map(|user| &user.broken) {
         eprintln!("warning: skipping `{}` because it isn't valid Rust", shown(path));
     }
-    if users.iter().all(|user| user.found.is_empty() && user.broken.is_empty()) {
+    note_moves(&users);
+    let has_moves = users.iter().any(|user| !user.moves.is_empty());
+    if !has_moves && users.iter().all(|user| user.found.is_empty() && user.broken.is_empty()) {
         let name = || library_name(target.config.name.as_deref().unwrap_or("api"));
         let name = users.first().map_or_else(name, |user| user.api.name.clone());
         let package = users.first().map_or(Path::new("."), |user| &user.package.folder);
@@ -61,7 +65,7 @@ pub(crate) fn add_missing(
     }
 
     let gaps = gaps(&users);
-    if gaps.is_empty() {
+    if gaps.is_empty() && !has_moves {
         eprintln!("no handlers are missing");
     }
     let mut edits = Edits::default();
@@ -83,6 +87,14 @@ pub(crate) fn add_missing(
     Ok(())
 }
 
+fn note_moves(users: &[User<'_>]) {
+    let mut moves = users.iter().flat_map(|user| &user.moves).peekable();
+    if moves.peek().is_some() {
+        eprintln!("note: some operations now belong to another trait");
+    }
+    moves.for_each(|one| eprintln!("  help: {one}"));
+}
+
 /// For a project that has no handlers, and so no place for them.
 fn print_all(api: &Api<'_>) {
     let traits: Vec<&Trait> = api.traits.iter().collect();
@@ -100,18 +112,19 @@ struct User<'g> {
     package: Package,
     api: Api<'g>,
     found: Vec<Found>,
+    moves: Vec<Move>,
     /// Files with errors of syntax.
     broken: Vec<PathBuf>,
 }
 
 /// An implementation of a generated trait.
-struct Found {
+pub(super) struct Found {
     file: PathBuf,
     /// Its position among the implementations in that file.
     index: usize,
-    implementation: Rc<Implementation>,
+    pub(super) implementation: Rc<Implementation>,
     /// The position of the trait in the crate.
-    of_trait: usize,
+    pub(super) of_trait: usize,
 }
 
 impl<'g> User<'g> {
@@ -151,7 +164,15 @@ impl<'g> User<'g> {
                 }
             }
         }
-        Self { package, api, found, broken }
+        let moves = moved::find(&package, &api, &found, outlines);
+        Self { package, api, found, moves, broken }
+    }
+
+    /// The existing handlers for a method of the trait at `position`.
+    fn moves_to(&self, position: usize, method: &TraitItemFn) -> impl Iterator<Item = &Move> {
+        self.moves
+            .iter()
+            .filter(move |one| one.to_trait == position && method.sig.ident == one.method)
     }
 }
 
@@ -171,8 +192,12 @@ fn gaps<'u>(users: &'u [User<'u>]) -> Vec<Gap<'u>> {
         || users.iter().flat_map(|user| user.found.iter().map(move |found| (user, found)));
     for (user, next_to) in all_found().filter(|(_, found)| !found.implementation.has_macro) {
         let Some(declared) = user.api.traits.get(next_to.of_trait) else { continue };
-        let methods = declared.methods.iter().filter(|method| !next_to.implementation.has(method));
-        let methods: Vec<&TraitItemFn> = methods.collect();
+        let is_written = |method| {
+            let mut moves = user.moves_to(next_to.of_trait, method);
+            next_to.implementation.has(method)
+                || moves.any(|one| one.type_name == next_to.implementation.type_name)
+        };
+        let methods: Vec<_> = declared.methods.iter().filter(|one| !is_written(one)).collect();
         if !methods.is_empty() {
             gaps.push(Gap { user, declared, methods, next_to, is_whole_trait: false });
         }
@@ -188,8 +213,13 @@ fn gaps<'u>(users: &'u [User<'u>]) -> Vec<Gap<'u>> {
     }
     let implemented: BTreeSet<usize> = all_found().map(|(_, found)| found.of_trait).collect();
     for (position, declared) in user.api.traits.iter().enumerate() {
-        if !implemented.contains(&position) && !is_declined(user, declared) {
-            let methods = declared.methods.iter().collect();
+        if implemented.contains(&position) || is_declined(user, declared) {
+            continue;
+        }
+        let is_moved =
+            |method| users.iter().any(|user| user.moves_to(position, method).count() > 0);
+        let methods: Vec<_> = declared.methods.iter().filter(|one| !is_moved(one)).collect();
+        if !methods.is_empty() || declared.methods.is_empty() {
             gaps.push(Gap { user, declared, methods, next_to, is_whole_trait: true });
         }
     }
@@ -220,7 +250,8 @@ impl Gap<'_> {
         let folder = &self.user.package.folder;
         if self.is_whole_trait {
             let owner = &neighbour.type_name;
-            insert::formatted(&stub::implementation(api, self.declared, owner, spell), folder)
+            let declared = self.declared.with_methods(&self.methods);
+            insert::formatted(&stub::implementation(api, &declared, owner, spell), folder)
         } else {
             insert::formatted_methods(
                 &stub::handlers(api, self.declared, &self.methods, spell),
@@ -280,8 +311,8 @@ impl Edits {
         let stem = files::file_stem(gap.declared, &is_taken)?;
         self.change(package, &root, |text| insert::module(text, &identifier(&stem)))?;
 
-        let code =
-            insert::formatted(&files::own_file(&gap.user.api, gap.declared), &package.folder);
+        let declared = gap.declared.with_methods(&gap.methods);
+        let code = insert::formatted(&files::own_file(&gap.user.api, &declared), &package.folder);
         self.0.insert(path(&stem), (None, code));
         Some(path(&stem))
     }

@@ -16,6 +16,7 @@
 //! | `outline` | finds the implementations in those files |
 //! | `trait_index` | tells which trait each of them is for |
 //! | `missing` | compares them with the traits |
+//! | `moved` | finds the handlers that now belong to another trait |
 //! | `insert` | adds code to a file of the user |
 //! | `unserved` | warns about gRPC handlers that no server uses |
 
@@ -23,6 +24,7 @@ mod declared;
 mod files;
 mod insert;
 mod missing;
+mod moved;
 mod oidc;
 mod outline;
 mod patterns;

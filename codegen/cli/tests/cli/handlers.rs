@@ -5,7 +5,7 @@ use std::path::PathBuf;
 use counterpart_test_support::drift::write_if_changed;
 
 use crate::command::DOCUMENT;
-use crate::init::{package, read};
+use crate::init::{empty, package, read};
 use crate::workspace::run;
 
 const HANDLER: &str = "    async fn list_pets(&self, _: Call, _: ListPetsRequest) -> ListPetsResult { todo!(\"}\") }\n";
@@ -101,5 +101,62 @@ fn code_that_is_not_understood_stays_as_it_is() {
         let printed = run(&root, "generate --handlers", 0);
         assert!(printed.contains(message), "{printed}");
         assert_eq!(read(&root, "src/main.rs"), code);
+    }
+}
+
+/// A document with an operation for each `name:tag`.
+fn tagged(operations: &str) -> String {
+    let path = |operation: &str| {
+        let (name, tag) = operation.split_once(':').expect("each operation has a tag");
+        format!(
+            "  /{name}: {{ get: {{ operationId: {name}, tags: [{tag}], responses: {{ '204': {{ description: Done. }} }} }} }}\n"
+        )
+    };
+    let paths: String = operations.split(' ').map(path).collect();
+    format!("openapi: 3.1.0\ninfo: {{ title: Zoo, version: 1.0.0 }}\npaths:\n{paths}")
+}
+
+#[test]
+fn a_handler_whose_operation_changes_its_tag_is_moved_instead_of_added() {
+    for (before, after, target, added) in [
+        ("feed:pets pay:shop", "feed:animals pay:shop", "Animals", None),
+        ("feed:pets pay:shop", "feed:animals wash:animals pay:shop", "Animals", Some("wash")),
+        ("feed:pets wash:pets pay:shop", "feed:shop wash:pets pay:shop", "Shop", None),
+        ("feed:pets pay:pets", "feed:animals pay:animals", "Animals", None),
+    ] {
+        let root = empty("handlers-moved");
+        write_if_changed(&root.join("zoo.yaml"), &tagged(before));
+        run(&root, "init zoo.yaml", 0);
+        write_if_changed(&root.join("zoo.yaml"), &tagged(after));
+
+        let file = if before.contains("shop") { "src/handlers/pets.rs" } else { "src/handlers.rs" };
+        let advice = format!("move `feed` from `impl Pets` in `{file}` to `impl {target}`");
+        for command in ["generate", "generate --handlers"] {
+            let printed = run(&root, command, 0);
+            assert!(printed.contains(&advice), "{printed}");
+            assert_eq!(printed.contains("a handler for"), added.is_some(), "{printed}");
+        }
+
+        let files = std::fs::read_dir(root.join("src/handlers")).into_iter().flatten().flatten();
+        let files = files.map(|entry| entry.path()).chain([root.join("src/handlers.rs")]);
+        let code: String = files.flat_map(std::fs::read_to_string).collect();
+        for name in ["feed", "pay"].into_iter().chain(added) {
+            assert_eq!(code.matches(&format!("fn {name}(")).count(), 1, "{after}\n{code}");
+        }
+    }
+}
+
+#[test]
+fn a_method_of_another_trait_or_type_is_not_taken_for_a_moved_handler() {
+    for other in [
+        "trait Health {} impl Health for App { fn ping() {} }",
+        "use other::prelude::*; impl Health for App { fn ping() {} }",
+        "use other::Health; impl Health for App { fn ping() {} }",
+        "impl Health for Double { fn ping() {} }",
+    ] {
+        let code = format!("use api::prelude::*;\n{other}\nimpl Api for App {{\n{HANDLER}}}\n");
+        let printed = run(&project("handlers-unmoved", &code), "generate --handlers", 0);
+        assert!(printed.contains("added a handler for `ping`"), "{printed}");
+        assert!(!printed.contains("move `ping`"), "{printed}");
     }
 }

@@ -83,6 +83,16 @@ impl Workspace {
         Ok(Self { root: root.to_owned(), folders })
     }
 
+    /// Returns true if the search would find a crate in this folder, which doesn't have to exist.
+    pub fn covers(&self, folder: &Path) -> bool {
+        let metadata = workspace_root(&self.root).map(|(_, metadata)| metadata);
+        let excluded = metadata.unwrap_or_default().exclude;
+        let is_excluded = |folder: &Path| excluded.iter().any(|one| self.root.join(one) == folder);
+        let mut below_root = folder.ancestors().take_while(|above| *above != self.root);
+        folder.starts_with(&self.root)
+            && below_root.all(|above| is_searched(above) && !is_excluded(above))
+    }
+
     /// Each folder that has a valid `Cargo.toml`, with its content.
     pub fn manifests(&self) -> impl Iterator<Item = (&Path, toml::Table)> {
         self.folders.iter().filter_map(|folder| {

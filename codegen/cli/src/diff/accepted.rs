@@ -31,6 +31,8 @@ pub(crate) struct Entry {
     pub(crate) id: String,
     pub(crate) old_version: Option<String>,
     pub(super) reason: String,
+    /// True if the old revision's file already had the entry, so its change is probably history.
+    pub(super) is_inherited: bool,
 }
 
 impl Accepted {
@@ -46,6 +48,23 @@ impl Accepted {
         Self::read_with(path, |_| Err(refusal.to_owned()))
     }
 
+    /// Marks the lines that an older version of the file also has, which then cause no warnings.
+    pub(super) fn mark_inherited(&mut self, old_content: &[u8]) {
+        let Ok(old) = Self::parse(String::new(), old_content, |exemption| exemption) else {
+            return;
+        };
+        for entry in &mut self.entries {
+            entry.is_inherited = old
+                .entries
+                .iter()
+                .any(|known| known.id == entry.id && known.old_version == entry.old_version);
+        }
+        for exemption in &mut self.exemptions {
+            exemption.is_inherited =
+                old.exemptions.iter().any(|known| known.has_same_conditions(exemption));
+        }
+    }
+
     fn read_with(
         path: &Path,
         admit: impl Fn(Result<Exemption, String>) -> Result<Exemption, String>,
@@ -53,7 +72,15 @@ impl Accepted {
         let file = path.display().to_string();
         let bytes =
             std::fs::read(path).map_err(|error| format!("failed to read `{file}`: {error}"))?;
-        let text = decode(&bytes).replace("\r\n", "\n").replace(['\u{feff}', '\u{200b}'], "");
+        Self::parse(file, &bytes, admit)
+    }
+
+    fn parse(
+        file: String,
+        bytes: &[u8],
+        admit: impl Fn(Result<Exemption, String>) -> Result<Exemption, String>,
+    ) -> Result<Self, String> {
+        let text = decode(bytes).replace("\r\n", "\n").replace(['\u{feff}', '\u{200b}'], "");
         let lines = (1..).zip(text.split(['\n', '\r']).map(str::trim));
         let mut entries = Vec::new();
         let mut exemptions = Vec::new();
@@ -90,7 +117,13 @@ impl Entry {
             && hash.len() == HASH_LENGTH
             && hash.bytes().all(|byte| byte.is_ascii_hexdigit());
         let reason = reason.trim_start().trim_start_matches('#').trim().to_owned();
-        is_id.then(|| Self { line, id: id.to_ascii_lowercase(), old_version, reason })
+        is_id.then(|| Self {
+            line,
+            id: id.to_ascii_lowercase(),
+            old_version,
+            reason,
+            is_inherited: false,
+        })
     }
 
     pub(super) fn accepts(&self, change: &Change, old_version: Option<&str>) -> bool {

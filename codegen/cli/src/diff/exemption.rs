@@ -27,6 +27,8 @@ pub(super) struct Exemption {
     pub(super) line: usize,
     pub(super) reason: String,
     pub(super) needs_sunset: bool,
+    /// True if the old revision's file already had the exemption.
+    pub(super) is_inherited: bool,
     rule: Option<String>,
     path: Option<String>,
     package: Option<String>,
@@ -81,6 +83,11 @@ impl Exemption {
             return Err(format!("duplicate `{name}=`; use a separate line for each value"));
         }
         Ok(self)
+    }
+
+    pub(super) fn has_same_conditions(&self, other: &Self) -> bool {
+        (&self.rule, &self.path, &self.package, self.needs_sunset)
+            == (&other.rule, &other.path, &other.package, other.needs_sunset)
     }
 
     /// The conditions on a path or a package that no part of either version meets, such as

@@ -28,6 +28,8 @@ pub(crate) struct Findings<'a> {
     pub(crate) has_changed_gaps: bool,
     pub(super) unused: Vec<UnusedEntry>,
     pub(super) step: &'a VersionStep,
+    /// True if no change fails the command, as for a workspace's crate without an accept file.
+    pub(super) is_advisory: bool,
 }
 
 pub(crate) struct Finding<'a> {
@@ -97,6 +99,7 @@ impl<'a> Findings<'a> {
             has_changed_gaps: verdict.report.has_uncompared_changes,
             unused: Vec::new(),
             step: &verdict.step,
+            is_advisory: false,
         };
         findings.sort();
         findings
@@ -111,6 +114,18 @@ impl<'a> Findings<'a> {
             finding.open_uses = finding.change.uses.iter().filter(is_serious).collect();
         }
         self.sort();
+    }
+
+    /// Makes a proto's new request fields and enum values fail the command too.
+    pub(super) fn fail_on_new_input(&mut self) {
+        for finding in &mut self.changes {
+            finding.is_serious |= finding.change.is_new_input;
+        }
+        self.sort();
+    }
+
+    pub(super) fn fails(&self) -> bool {
+        !self.is_advisory && self.changes.iter().any(Finding::fails)
     }
 
     pub(super) fn search_examples(&mut self, diff: &'a Diff) {
@@ -137,7 +152,7 @@ impl<'a> Findings<'a> {
             let is_affected = |finding: &Finding<'_>| {
                 is_named(finding.change) || finding.change.uses.iter().any(is_named)
             };
-            if !self.changes.iter().any(is_affected) {
+            if !entry.is_inherited && !self.changes.iter().any(is_affected) {
                 self.unused.push(UnusedEntry {
                     file: accepted.file.clone(),
                     line: entry.line,
@@ -276,8 +291,16 @@ impl Finding<'_> {
         }
     }
 
+    /// Returns true unless the change is compatible and needs no entry in an accept file.
+    pub(super) fn needs_attention(&self) -> bool {
+        self.is_serious || self.group() != Group::Compatible
+    }
+
     /// `breaks callers, Rust names`, or `compatible`.
     pub(crate) fn verdict(&self) -> String {
+        if self.is_serious && self.group() == Group::Compatible {
+            return "compatible, but new to handlers".to_owned();
+        }
         verdict(self.change.breaks)
     }
 

@@ -30,7 +30,13 @@ impl NewVersion<'_> {
     }
 }
 
-pub(super) fn report(findings: &Findings<'_>, new: NewVersion<'_>) -> String {
+/// The last annotation has the `title`, the `remarks` and a summary.
+pub(super) fn report(
+    findings: &Findings<'_>,
+    new: NewVersion<'_>,
+    title: &str,
+    mut remarks: Vec<String>,
+) -> String {
     let mut all = changes(findings, new);
     for entry in &findings.unused {
         let mut annotation =
@@ -40,15 +46,15 @@ pub(super) fn report(findings: &Findings<'_>, new: NewVersion<'_>) -> String {
         all.push(annotation);
     }
 
-    let summary = vec![findings.summary(), findings.step.to_string()];
-    all.push(Annotation::new(Level::Notice, "counterpart diff", summary));
+    remarks.extend([findings.summary(), findings.step.to_string()]);
+    all.push(Annotation::new(Level::Notice, title, remarks));
     all.iter().map(ToString::to_string).collect()
 }
 
 /// Compatible changes get no annotation, since a step can show only a few.
 pub(crate) fn changes(findings: &Findings<'_>, new: NewVersion<'_>) -> Vec<Annotation> {
-    let breaking = findings.changes.iter().filter(|finding| finding.group() != Group::Compatible);
-    let mut all: Vec<Annotation> = breaking.map(|finding| change(finding, new)).collect();
+    let breaking = findings.changes.iter().filter(|finding| finding.needs_attention());
+    let mut all: Vec<Annotation> = breaking.map(|finding| change(finding, findings, new)).collect();
 
     for gap in &findings.gaps {
         let annotation =
@@ -58,10 +64,10 @@ pub(crate) fn changes(findings: &Findings<'_>, new: NewVersion<'_>) -> Vec<Annot
     all
 }
 
-fn change(finding: &Finding<'_>, new: NewVersion<'_>) -> Annotation {
+fn change(finding: &Finding<'_>, findings: &Findings<'_>, new: NewVersion<'_>) -> Annotation {
     let level = match finding.excuse() {
         Some(_) => Level::Notice,
-        None if finding.fails() => Level::Error,
+        None if finding.fails() && !findings.is_advisory => Level::Error,
         None => Level::Warning,
     };
 

@@ -8,7 +8,7 @@ use serde_json::{Value, json};
 use super::example::Example;
 use super::findings::{Finding, Findings, Location};
 
-pub(super) fn report(findings: &Findings<'_>) -> String {
+pub(super) fn object(findings: &Findings<'_>) -> Value {
     let gaps = findings.gaps.iter();
     let gaps = gaps.map(
         |gap| json!({ "message": gap.sentence, "position": gap.location.as_ref().map(position) }),
@@ -18,11 +18,11 @@ pub(super) fn report(findings: &Findings<'_>) -> String {
         .iter()
         .map(|entry| json!({ "id": entry.id, "file": entry.file, "line": entry.line }));
     let step = findings.step;
-    let report = json!({
+    json!({
         "changes": findings.changes.iter().map(change).collect::<Value>(),
         "not_compared": gaps.collect::<Value>(),
         "unused_entries": unused.collect::<Value>(),
-        "fails": findings.changes.iter().any(Finding::fails),
+        "fails": findings.fails(),
         "version": {
             "old": step.old,
             "new": step.new,
@@ -30,8 +30,7 @@ pub(super) fn report(findings: &Findings<'_>) -> String {
             "enough": (step.fit != Fit::Unknown).then_some(step.fit == Fit::Enough),
             "suggested": step.suggested,
         },
-    });
-    to_text(&report) + "\n"
+    })
 }
 
 pub(crate) fn change(finding: &Finding<'_>) -> Value {

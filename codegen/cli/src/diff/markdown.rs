@@ -10,12 +10,12 @@ use crate::report::counted;
 
 /// GitHub rejects comments of more than 65,536 characters. The rest is left for the end of the
 /// report and for text that a workflow adds.
-const MAX_BYTES: usize = 60_000;
+pub(super) const MAX_BYTES: usize = 60_000;
 
 /// Longer sentences and values are cut off, so that a single one cannot fill the comment.
 const MAX_CHARACTERS: usize = 500;
 
-pub(super) fn report(findings: &Findings<'_>) -> String {
+pub(super) fn report(findings: &Findings<'_>, max_bytes: usize) -> String {
     let changes = findings.changes.iter().map(|finding| (section(finding), change(finding)));
     let gaps = findings.gaps.iter().map(|gap| {
         let location =
@@ -31,7 +31,7 @@ pub(super) fn report(findings: &Findings<'_>) -> String {
     let mut text = format!("## API changes\n\n{}\n", findings.summary());
     let mut last_section = "";
     while let Some((section, item)) = items.next() {
-        if text.len() + item.len() > MAX_BYTES {
+        if text.len() + item.len() > max_bytes {
             let rest = counted(1 + items.count(), "more entry does", "more entries do");
             text += &format!(
                 "\n{rest} not fit in this comment; run `counterpart diff` for the full list.\n"
@@ -78,7 +78,7 @@ fn change(finding: &Finding<'_>) -> String {
             .as_ref()
             .filter(|reason| !reason.is_empty())
             .map(|reason| format!("reason: {}", sentence(reason))),
-        (finding.group() != Group::Compatible).then(|| format!("id: {}", code(&finding.id))),
+        finding.needs_attention().then(|| format!("id: {}", code(&finding.id))),
     ];
     let first = format!("- **{}**: {}\n", finding.verdict(), sentence(&finding.sentence));
     details.into_iter().flatten().fold(first, |text, detail| text + "  - " + &detail + "\n")
@@ -143,7 +143,7 @@ fn is_plain(word: &str) -> bool {
 }
 
 /// A code span, whose fence is longer than any run of backticks in it.
-fn code(text: &str) -> String {
+pub(super) fn code(text: &str) -> String {
     let text = escape(&shortened(text)).into_owned();
     match text.split(|found| found != '`').map(str::len).max().unwrap_or(0) {
         _ if text.is_empty() => text,

@@ -1,6 +1,11 @@
 //! `counterpart diff`: compares two versions of a contract, and reports whom each change breaks.
+//!
+//! `comparison` turns the versions into `findings`, applying the file that `accepted` and
+//! `exemption` read. `text`, `json`, `markdown`, `github` and `entries` are the formats, and
+//! `workspace` repeats all this for every generated crate.
 
 pub(crate) mod accepted;
+mod comparison;
 mod entries;
 mod example;
 mod exemption;
@@ -11,20 +16,19 @@ mod languages;
 mod markdown;
 mod rules;
 mod text;
+pub(crate) mod workspace;
 
 use std::path::PathBuf;
 
 use clap::{Args, ValueEnum};
 use counterpart_build::config::Inputs;
-use counterpart_build::verdict::{Breaks, Report};
-use counterpart_diagnostic::Diagnostics;
-use counterpart_diagnostic::render;
+use counterpart_build::verdict::Breaks;
 
-use crate::diagnostics;
 use crate::exit_status::ExitStatus;
-use crate::source::{self, Command, Location, Versions};
+use crate::source::{Command, Location, Versions};
 use accepted::Accepted;
 pub(crate) use accepted::decode;
+use comparison::Comparison;
 use exemption::Moment;
 pub(crate) use findings::{Finding, Findings};
 
@@ -37,6 +41,7 @@ Examples:
   counterpart diff v1.4.0: protos -I vendor                   compare against the same path at a tag
   counterpart diff main: crds --format markdown               format as a pull request comment
   counterpart diff main: openapi.yaml --accept accepted.txt   allow intentional breaking changes
+  counterpart diff --workspace main: --fail-on handlers       check every generated crate
 
 An accept file lists one change per line: its ID, then a reason. `--format accepted` prints these
 lines for you. An `exempt` line accepts every change that meets its conditions (`*` is a wildcard):
@@ -62,6 +67,19 @@ pub(crate) struct Diff {
     /// The new version: an OpenAPI document; a `.proto` file, proto directory or descriptor set; or
     /// a CRD file or directory. Uses the same syntax as OLD [default: the project's contract]
     new: Option<PathBuf>,
+    /// Compare the contract of every generated crate in the Cargo workspace with OLD, which must be
+    /// `REVISION:`.
+    ///
+    /// A crate's accept file is the `accepted-changes.txt` next to its `counterpart.toml`. A crate
+    /// without that file is reported, but never fails. New and removed crates, and unreadable old
+    /// versions, are also only reported. A moved crate is recognized by its `name`, and types-only
+    /// crates are skipped.
+    ///
+    /// `--format json` prints an object with `fails` and `crates`. Each crate has `name`, `path`,
+    /// `old_path`, `accept_file`, `fails`, `error`, the usual `report`, and a `status` of
+    /// `compared`, `new`, `removed`, `unreadable` or `old-unreadable`.
+    #[arg(long, conflicts_with_all = ["new", "include", "old_include", "overlay", "accept", "rules"])]
+    workspace: bool,
     /// Directory to search for proto imports. Can be repeated. When comparing a git revision, the
     /// directory is read from that revision.
     #[arg(short = 'I', long, value_name = "FOLDER", aliases = ["proto_path", "proto-path"])]
@@ -133,6 +151,9 @@ enum Format {
 enum Party {
     /// Servers written for the old version
     Implementations,
+    /// Like `implementations`, plus new proto fields and enum values in requests, unless they're
+    /// `OUTPUT_ONLY`
+    Handlers,
     /// Code that depends on bindings generated from the protos
     Source,
     /// Code that uses the generated crate
@@ -142,7 +163,7 @@ enum Party {
 impl From<Party> for Breaks {
     fn from(party: Party) -> Self {
         match party {
-            Party::Implementations => Self::IMPLEMENTATIONS,
+            Party::Implementations | Party::Handlers => Self::IMPLEMENTATIONS,
             Party::Source => Self::SOURCE,
             Party::RustNames => Self::RUST_NAMES,
         }
@@ -150,68 +171,31 @@ impl From<Party> for Breaks {
 }
 
 pub(crate) fn run(arguments: &Diff) -> Result<ExitStatus, String> {
-    if arguments.old.is_none() {
+    let Some(old) = &arguments.old else {
         anstream::print!("{}", rules::list(arguments.format)?);
         return Ok(ExitStatus::Success);
+    };
+    if arguments.workspace {
+        return workspace::run(arguments, old);
     }
+
     let accepted = arguments.accept.as_deref().map(Accepted::read).transpose()?;
-    let versions = versions(arguments)?;
-    source::print_note(&[&versions.old, &versions.new]);
-    let shown = |text: &str| versions.shown(text);
-    let diff = versions.compare().map_err(|error| shown(&error))?;
+    let comparison = Comparison::new(versions(arguments)?)?;
+    comparison.print_diagnostics(arguments.format);
+    let mut findings = comparison.findings().map_err(|obstacle| obstacle.message().to_owned())?;
+    comparison.judge(&mut findings, arguments, accepted.as_ref());
 
-    let print = |found: &Diagnostics, format| {
-        use crate::arguments::Format::{Github, Text};
-        let format = if format == Format::Github { Github } else { Text };
-        diagnostics::print_diagnostics(found, &diff.sources, &shown, format);
-    };
-    // The lines of the old version are not those of a pull request.
-    print(&diff.old.faults, Format::Text);
-    print(&diff.new.faults, arguments.format);
-    print(&diff.unused_actions, arguments.format);
-    let Some(verdict) = &diff.verdict else {
-        let faulty = if diff.new.faults.has_errors() { "new" } else { "old" };
-        return Err(format!("the {faulty} version has errors, so nothing was compared"));
-    };
-    // A reference that was broken before must not block every later change, nor the one that
-    // repairs it.
-    if diff.new.faults.len() > diff.old.faults.len() {
-        return Err("the new version has broken references, so nothing was compared".to_owned());
-    }
-
-    let mut findings = Findings::new(verdict, &diff.sources, &shown);
-    findings.fail_on(
-        arguments.fail_on.iter().fold(Breaks::NOTHING, |all, party| all.and((*party).into())),
-    );
-    findings.search_examples(&diff);
-    if let Some(accepted) = &accepted {
-        findings.accept(accepted);
-        findings.exempt(accepted, arguments.today.unwrap_or_else(Moment::now));
-        warn_about_unmatched_conditions(accepted, &verdict.report);
-        if accepted.exemptions.iter().any(|exemption| exemption.needs_sunset) {
-            for sunset in findings.unreadable_sunsets().into_iter().map(render::escape) {
-                eprintln!(
-                    "warning: ignoring `x-sunset: {sunset}`: expected a date such as 2030-01-31"
-                );
-            }
-        }
-    }
     let report = match arguments.format {
         Format::Text => text::report(&findings),
-        Format::Json => json::report(&findings),
-        Format::Markdown => markdown::report(&findings),
-        Format::Github => github::report(
-            &findings,
-            github::NewVersion { path: &versions.new.path, sources: &diff.sources },
-        ),
+        Format::Json => json::to_text(&json::object(&findings)) + "\n",
+        Format::Markdown => markdown::report(&findings, markdown::MAX_BYTES),
+        Format::Github => {
+            github::report(&findings, comparison.new_version(), "counterpart diff", Vec::new())
+        }
         Format::Accepted => entries::report(&findings),
     };
     anstream::print!("{report}");
-    Ok(if findings.changes.iter().any(Finding::fails) {
-        ExitStatus::Failure
-    } else {
-        ExitStatus::Success
-    })
+    Ok(if findings.fails() { ExitStatus::Failure } else { ExitStatus::Success })
 }
 
 fn versions(arguments: &Diff) -> Result<Versions, String> {
@@ -226,20 +210,6 @@ fn versions(arguments: &Diff) -> Result<Versions, String> {
     };
     let old_include = if old_include.is_empty() { include } else { old_include };
     Versions::find(at(old.as_slice(), old_include), at(new.as_slice(), include))
-}
-
-fn warn_about_unmatched_conditions(accepted: &Accepted, report: &Report) {
-    for exemption in &accepted.exemptions {
-        for condition in exemption.unmatched_conditions(report) {
-            eprintln!(
-                "warning: {}:{}: `{}` matches nothing in either version; use a single full name, \
-                 or `*` as a wildcard",
-                accepted.file,
-                exemption.line,
-                render::escape(&condition)
-            );
-        }
-    }
 }
 
 fn date(text: &str) -> Result<Moment, &'static str> {

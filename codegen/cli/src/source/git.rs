@@ -80,6 +80,14 @@ impl Export {
         listed.chain(known.as_deref()).collect::<BTreeSet<_>>().into_iter().map(copy).collect()
     }
 
+    /// The content of a file, by its path in the working tree.
+    pub(super) fn content(&self, file: &Path) -> Option<Vec<u8>> {
+        match self.tree.object(&self.in_repository(file)?).ok()? {
+            Object::File(content) => Some(content),
+            Object::Folder(_) | Object::Missing => None,
+        }
+    }
+
     /// Copies a contract with the files that it refers to, and returns its path in the copy.
     pub(super) fn contract(&self, file: &Path, overlays: &[PathBuf]) -> Result<PathBuf, String> {
         let outside = || format!("`{}` is outside the git repository", file.display());

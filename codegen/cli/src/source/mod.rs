@@ -11,12 +11,13 @@
 //! The generator reads only files, so the others are copied to a temporary folder. `owners` chooses
 //! the crate whose imports and options a document gets. `overlay_rules` decides which overlays
 //! apply, and `overlays` acts on that and tells the user. `versions` makes the two contracts of
-//! `diff` comparable.
+//! `diff` comparable, and `revision` finds the old ones for `diff --workspace`.
 
 mod git;
 mod overlay_rules;
 mod overlays;
 mod owners;
+mod revision;
 mod tree;
 mod versions;
 
@@ -36,6 +37,7 @@ use self::overlay_rules::Situation;
 use self::overlays::SavedOverlays;
 pub(crate) use self::overlays::print_note;
 use self::owners::Owners;
+pub(crate) use self::revision::Revision;
 pub(crate) use self::versions::Versions;
 use crate::arguments::Format;
 use crate::remote::{self, Credentials, Download};
@@ -285,9 +287,13 @@ impl Source {
             .in_revision(location, &crates)
             .map_err(|error| diagnostics::unreadable(error, location.format, &shown))?;
 
-        let mut source = Self::new(location, owners)?;
-        source.take_overlays_from(&export)?;
-        let files = &mut source.files;
+        Self::new(location, owners)?.copied_from(export, revision)
+    }
+
+    /// Replaces the files with their copies from a revision.
+    fn copied_from(mut self, export: Export, revision: &str) -> Result<Self, String> {
+        self.take_overlays_from(&export)?;
+        let files = &mut self.files;
         for path in std::iter::once(&mut files.first).chain(&mut files.others) {
             *path = export.contract(path, &files.overlays)?;
         }
@@ -296,8 +302,8 @@ impl Source {
             *argument = include.argument_for(&export.include(include.folder())?);
         }
 
-        let copy = TemporaryCopy { folder: export.folder, prefix };
-        Ok(Self { copy: Some(copy), ..source.with_overlays_decided() })
+        let copy = TemporaryCopy { folder: export.folder, prefix: format!("{revision}:") };
+        Ok(Self { copy: Some(copy), ..self.with_overlays_decided() })
     }
 
     /// Returns true if the contract's crate has its `QUERY` operations.

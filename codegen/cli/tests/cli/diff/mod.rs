@@ -15,6 +15,7 @@ mod pull_requests;
 pub(crate) mod revisions;
 mod sources;
 mod uncompared;
+mod workspace;
 
 use std::path::{Path, PathBuf};
 

@@ -9,7 +9,7 @@ use counterpart_build::Build;
 use counterpart_test_support::components::component;
 use counterpart_test_support::random::{folder_size, sample_within};
 
-use super::{check, folder_with, lines, report};
+use super::{check, folder_with, lines, report, run};
 use crate::command::{counterpart, text};
 
 const SHOP: &str = "syntax = 'proto3';
@@ -126,4 +126,55 @@ fn build_of(protos: &Path, entries: &str, includes: &str) -> Build {
         .split(' ')
         .map(|folder| protos.join(folder))
         .fold(entries.fold(first, Build::input), Build::include)
+}
+
+const LIBRARY: &str = "syntax = 'proto3';
+import 'google/api/field_behavior.proto';
+service Library { rpc Add(Request) returns (Response); }
+message Request { map<string, Book> books = 1; }
+message Book { Genre genre = 1; Audit audit = 2 [(google.api.field_behavior) = OUTPUT_ONLY]; }
+enum Genre { option allow_alias = true; GENRE_UNSPECIFIED = 0; NONE = 0; POETRY = 1; }
+message Audit { State state = 1; }
+enum State { STATE_UNSPECIFIED = 0; }
+message Response { Shelf shelf = 1; }
+enum Shelf { SHELF_UNSPECIFIED = 0; TOP = 1; }
+message Event { string id = 1; }
+";
+
+/// The exit code of `diff` with these flags, after a replacement in [`LIBRARY`].
+fn check_exit_code(from: &str, to: &str, flags: &str, code: i32) {
+    assert!(LIBRARY.contains(from), "{from}");
+    let new = LIBRARY.replace(from, to);
+    let folder = folder_with(&[("old/library.proto", LIBRARY), ("new/library.proto", &new)]);
+    run(&folder, &format!("diff old/library.proto new/library.proto{flags}"), code);
+}
+
+#[test]
+fn handlers_only_fail_on_the_additions_that_a_request_can_carry() {
+    let output_only = "bool lent = 9 [(google.api.field_behavior) = OUTPUT_ONLY];";
+    for (place, addition, code) in [
+        ("books = 1;", "bool dry_run = 9;", 1),
+        ("genre = 1;", "bool lent = 9;", 1),
+        ("POETRY = 1;", "DRAMA = 2;", 1),
+        ("POETRY = 1;", "VERSE = 1;", 0),
+        ("genre = 1;", output_only, 0),
+        ("state = 1;", "string editor = 9;", 0),
+        ("STATE_UNSPECIFIED = 0;", "LOST = 1;", 0),
+        ("shelf = 1;", "int32 row = 9;", 0),
+        ("TOP = 1;", "BOTTOM = 2;", 0),
+        ("id = 1;", "string source = 9;", 0),
+    ] {
+        let extended = format!("{place} {addition}");
+        check_exit_code(place, &extended, " --fail-on handlers", code);
+        check_exit_code(place, &extended, " --fail-on implementations", 0);
+    }
+
+    let method = "rpc Put(Request) returns (Response); rpc Add";
+    check_exit_code("rpc Add", method, " --fail-on handlers", 1);
+}
+
+#[test]
+fn a_retired_enum_value_only_breaks_requests() {
+    check_exit_code("POETRY = 1;", "reserved 1; reserved 'POETRY';", "", 1);
+    check_exit_code("TOP = 1;", "reserved 1; reserved 'TOP';", " --fail-on implementations", 0);
 }

@@ -1,0 +1,129 @@
+//! The steps from two versions of a contract to the findings, with or without `--workspace`.
+
+use counterpart_build::Verdict;
+use counterpart_build::verdict::{Breaks, Report};
+use counterpart_diagnostic::{Diagnostics, render};
+
+use super::accepted::Accepted;
+use super::exemption::Moment;
+use super::github::NewVersion;
+use super::{Diff, Findings, Format, Party};
+use crate::diagnostics;
+use crate::source::{self, Versions};
+
+pub(super) struct Comparison {
+    versions: Versions,
+    diff: counterpart_build::Diff,
+}
+
+/// The reason why nothing was compared, by the version that's at fault.
+pub(super) enum Obstacle {
+    Old(String),
+    New(String),
+}
+
+impl Comparison {
+    pub(super) fn new(versions: Versions) -> Result<Self, String> {
+        source::print_note(&[&versions.old, &versions.new]);
+        let diff = versions.compare().map_err(|error| versions.shown(&error))?;
+        Ok(Self { versions, diff })
+    }
+
+    pub(super) fn print_diagnostics(&self, format: Format) {
+        // The lines of the old version are not those of a pull request.
+        self.print(&self.diff.old.faults, Format::Text);
+        self.print_new_diagnostics(format);
+    }
+
+    pub(super) fn print_new_diagnostics(&self, format: Format) {
+        self.print(&self.diff.new.faults, format);
+        self.print(&self.diff.unused_actions, format);
+    }
+
+    pub(super) fn verdict(&self) -> Result<&Verdict, Obstacle> {
+        let counterpart_build::Diff { old, new, verdict, .. } = &self.diff;
+        let message = |fault| format!("the {fault}, so nothing was compared");
+        match verdict {
+            None if new.faults.has_errors() => {
+                Err(Obstacle::New(message("new version has errors")))
+            }
+            None => Err(Obstacle::Old(message("old version has errors"))),
+            // A reference that was broken before must not block every later change, nor the one
+            // that repairs it.
+            Some(_) if new.faults.len() > old.faults.len() => {
+                Err(Obstacle::New(message("new version has broken references")))
+            }
+            Some(verdict) => Ok(verdict),
+        }
+    }
+
+    /// The findings, before `--fail-on` and the accept file apply.
+    pub(super) fn findings(&self) -> Result<Findings<'_>, Obstacle> {
+        Ok(Findings::new(self.verdict()?, &self.diff.sources, &|text| self.versions.shown(text)))
+    }
+
+    /// Decides which findings fail the command, and adds examples to them.
+    pub(super) fn judge<'a>(
+        &'a self,
+        findings: &mut Findings<'a>,
+        arguments: &Diff,
+        accepted: Option<&Accepted>,
+    ) {
+        let parties = arguments.fail_on.iter().map(|party| Breaks::from(*party));
+        findings.fail_on(parties.fold(Breaks::NOTHING, Breaks::and));
+        if arguments.fail_on.contains(&Party::Handlers) {
+            findings.fail_on_new_input();
+        }
+        findings.search_examples(&self.diff);
+
+        let Some((accepted, verdict)) = accepted.zip(self.diff.verdict.as_ref()) else { return };
+        findings.accept(accepted);
+        findings.exempt(accepted, arguments.today.unwrap_or_else(Moment::now));
+        warn_about_unmatched_conditions(accepted, &verdict.report);
+        if accepted.exemptions.iter().any(|exemption| exemption.needs_sunset) {
+            for sunset in findings.unreadable_sunsets().into_iter().map(render::escape) {
+                eprintln!(
+                    "warning: ignoring `x-sunset: {sunset}`: expected a date such as 2030-01-31"
+                );
+            }
+        }
+    }
+
+    /// Adds examples to findings that never fail the command.
+    pub(super) fn advise<'a>(&'a self, findings: &mut Findings<'a>) {
+        findings.is_advisory = true;
+        findings.search_examples(&self.diff);
+    }
+
+    pub(super) fn new_version(&self) -> NewVersion<'_> {
+        NewVersion { path: &self.versions.new.path, sources: &self.diff.sources }
+    }
+
+    fn print(&self, found: &Diagnostics, format: Format) {
+        use crate::arguments::Format::{Github, Text};
+        let format = if format == Format::Github { Github } else { Text };
+        let shown = |text: &str| self.versions.shown(text);
+        diagnostics::print_diagnostics(found, &self.diff.sources, &shown, format);
+    }
+}
+
+impl Obstacle {
+    pub(super) fn message(&self) -> &str {
+        let (Self::Old(message) | Self::New(message)) = self;
+        message
+    }
+}
+
+fn warn_about_unmatched_conditions(accepted: &Accepted, report: &Report) {
+    for exemption in accepted.exemptions.iter().filter(|exemption| !exemption.is_inherited) {
+        for condition in exemption.unmatched_conditions(report) {
+            eprintln!(
+                "warning: {}:{}: `{}` matches nothing in either version; use a single full name, \
+                 or `*` as a wildcard",
+                accepted.file,
+                exemption.line,
+                render::escape(&condition)
+            );
+        }
+    }
+}

@@ -1,0 +1,165 @@
+//! `counterpart diff --workspace`: compares the contract of every generated crate with a revision.
+//!
+//! `pairs` finds each crate's old version, and `report` formats the results. A crate opts in to
+//! failing by having an [accept file](ACCEPT_FILE); all others are only reported.
+
+mod pairs;
+mod report;
+
+use std::path::{Path, PathBuf};
+
+use clap::ValueEnum;
+use counterpart_diagnostic::render::escape;
+
+use self::pairs::{Crate, Pairs};
+use self::report::{Outcome, Report, Section};
+use super::accepted::Accepted;
+use super::comparison::{Comparison, Obstacle};
+use super::{Diff, Format, entries};
+use crate::exit_status::ExitStatus;
+use crate::project::exists;
+use crate::source::{Revision, Source, Versions};
+use crate::{repository, shell};
+
+/// The name of a crate's accept file, next to its `counterpart.toml`.
+pub(crate) const ACCEPT_FILE: &str = "accepted-changes.txt";
+
+pub(super) fn run(arguments: &Diff, argument: &Path) -> Result<ExitStatus, String> {
+    let argument = argument.to_string_lossy();
+    let name = argument.strip_suffix(':').ok_or_else(|| {
+        format!("`--workspace` expects a git revision such as `main:`, found `{argument}`")
+    })?;
+    let revision = Revision::open(name)?;
+    let Pairs { current, removed } = Pairs::find(&revision)?;
+
+    let mut run = Run {
+        arguments,
+        revision: &revision,
+        report: Report::new(arguments.format, current.len()),
+        unaccepted: Vec::new(),
+        unreadable: Vec::new(),
+    };
+    for (new, old) in &current {
+        run.add_crate(new, old.as_ref());
+    }
+    for old in &removed {
+        let section = Section { subject: old, old: None, accept_file: None };
+        run.report.add(&section, &Outcome::Removed);
+    }
+    run.finish()
+}
+
+struct Run<'a> {
+    arguments: &'a Diff,
+    revision: &'a Revision,
+    report: Report,
+    /// The accept file of each crate with failing changes, and the lines that would accept them.
+    unaccepted: Vec<(PathBuf, String)>,
+    /// The crates that fail because they can't be read.
+    unreadable: Vec<String>,
+}
+
+impl Run<'_> {
+    fn add_crate(&mut self, new: &Crate, old: Option<&Crate>) {
+        let accept_file = Some(new.folder.join(ACCEPT_FILE)).filter(|file| exists(file));
+        let section = Section { subject: new, old, accept_file: accept_file.as_deref() };
+        let Err(obstacle) = self.compare(&section) else { return };
+
+        let path = escape(&new.path()).into_owned();
+        if matches!(obstacle, Obstacle::New(_)) && accept_file.is_some() {
+            eprintln!("error: failed to compare `{path}`: {}", obstacle.message());
+            self.unreadable.push(format!("`{path}`"));
+        } else {
+            eprintln!("warning: failed to compare `{path}`: {}", obstacle.message());
+        }
+        self.report.add(&section, &Outcome::Unreadable(&obstacle));
+    }
+
+    /// Adds the crate to the report, unless there's an obstacle.
+    fn compare(&mut self, section: &Section<'_>) -> Result<(), Obstacle> {
+        let accepted = section.accept_file.map(Accepted::read).transpose();
+        let mut accepted = accepted.map_err(Obstacle::New)?;
+        // Annotations of errors would suggest that a crate without the file has failed.
+        let format = if accepted.is_some() { self.arguments.format } else { Format::Text };
+        let Some(old) = section.old else {
+            check_readable(section.subject, format)?;
+            self.report.add(section, &Outcome::New);
+            return Ok(());
+        };
+
+        let comparison = match self.read_versions(old, section.subject) {
+            Ok(comparison) => comparison,
+            Err(message) => {
+                check_readable(section.subject, format)?;
+                return Err(Obstacle::Old(message));
+            }
+        };
+        comparison.print_diagnostics(format);
+
+        let old_file = self.revision.file(&old.folder.join(ACCEPT_FILE));
+        if let Some((accepted, old_file)) = accepted.as_mut().zip(old_file) {
+            accepted.mark_inherited(&old_file);
+        }
+        let mut findings = comparison.findings()?;
+        match &accepted {
+            Some(accepted) => comparison.judge(&mut findings, self.arguments, Some(accepted)),
+            None => comparison.advise(&mut findings),
+        }
+
+        if let Some(file) = section.accept_file.filter(|_| findings.fails()) {
+            self.unaccepted.push((file.to_owned(), entries::of_failures(&findings)));
+        }
+        self.report.add(section, &Outcome::Compared(&findings, comparison.new_version()));
+        Ok(())
+    }
+
+    fn read_versions(&self, old: &Crate, new: &Crate) -> Result<Comparison, String> {
+        let old = self.revision.contract(old.owner.as_ref()?)?;
+        Comparison::new(Versions { old, new: Source::of_crate(new.owner.as_ref()?)? })
+    }
+
+    fn finish(self) -> Result<ExitStatus, String> {
+        let fails = !self.unaccepted.is_empty() || !self.unreadable.is_empty();
+        anstream::print!("{}", self.report.text(fails));
+
+        if !self.unaccepted.is_empty() && self.arguments.format != Format::Accepted {
+            for (file, lines) in &self.unaccepted {
+                eprintln!(
+                    "\nerror: some contract changes haven't been accepted\n  \
+                     help: check that callers and handlers are ready for them, then add these \
+                     lines to `{}`, with a reason after each ID:\n\n{lines}",
+                    escape(&file.to_string_lossy())
+                );
+            }
+            eprintln!("note: to print these lines locally, run `{}`", self.local_command());
+        }
+        if !self.unreadable.is_empty() {
+            return Err(format!("failed to compare {}", self.unreadable.join(", ")));
+        }
+        Ok(if fails { ExitStatus::Failure } else { ExitStatus::Success })
+    }
+
+    /// The command that prints the missing lines in another checkout.
+    fn local_command(&self) -> String {
+        // In CI, `HEAD^` is the base of a merge commit that the author doesn't have.
+        let name = &self.revision.name;
+        let is_relative = name.starts_with("HEAD^") || name.starts_with("HEAD~");
+        let commit = is_relative.then(|| repository::git(&["rev-parse", "--short", name]).ok());
+        let revision = format!("{}:", commit.flatten().as_ref().unwrap_or(name).trim());
+
+        let mut command = format!("counterpart diff --workspace {}", shell::quoted(&revision));
+        for party in self.arguments.fail_on.iter().filter_map(ValueEnum::to_possible_value) {
+            command += &format!(" --fail-on {}", party.get_name());
+        }
+        command + " --format accepted"
+    }
+}
+
+/// Fails if a crate's contract can't even be compared with itself.
+fn check_readable(subject: &Crate, format: Format) -> Result<(), Obstacle> {
+    let read = || Source::of_crate(subject.owner.as_ref()?);
+    let compare = || Comparison::new(Versions { old: read()?, new: read()? });
+    let comparison = compare().map_err(Obstacle::New)?;
+    comparison.print_new_diagnostics(format);
+    comparison.verdict().map(drop)
+}

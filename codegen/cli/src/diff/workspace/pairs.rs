@@ -1,0 +1,91 @@
+//! Pairs the crates of a workspace with those of a revision.
+
+use std::path::{Path, PathBuf};
+
+use counterpart_build::config::{self, Config, Owner, Side, Workspace, package_name};
+
+use crate::project::normalized;
+use crate::source::Revision;
+
+/// A generated crate in the working tree or in a revision.
+pub(super) struct Crate {
+    /// Relative to the current folder, and empty for that folder itself.
+    pub(super) folder: PathBuf,
+    pub(super) name: String,
+    /// The error is the reason why `counterpart.toml` can't be read.
+    pub(super) owner: Result<Owner, String>,
+}
+
+/// The crates that have a contract to compare, in the order of their paths.
+pub(super) struct Pairs {
+    /// Each crate of the working tree, with its old version unless it's new.
+    pub(super) current: Vec<(Crate, Option<Crate>)>,
+    pub(super) removed: Vec<Crate>,
+}
+
+impl Pairs {
+    pub(super) fn find(revision: &Revision) -> Result<Self, String> {
+        let here = Path::new(".");
+        let workspace = Workspace::around(here)?;
+        let (mut old, elsewhere): (Vec<Crate>, Vec<Crate>) = revision
+            .crates()?
+            .into_iter()
+            .filter_map(|(folder, options)| Crate::new(&folder, options))
+            .partition(|one| workspace.covers(&normalized(&here.join(&one.folder))));
+
+        // A workspace without crates is only expected if its last one was removed.
+        let saved =
+            if old.is_empty() { config::saved_crates(here)? } else { config::search_crates(here)? };
+        let current = saved.iter().filter_map(|saved| {
+            Crate::new(
+                &saved.folder,
+                Config::read(&saved.folder).map_err(String::from).transpose()?,
+            )
+        });
+        let mut current: Vec<_> = current.map(|one| (one, None)).collect();
+
+        if old.is_empty() {
+            // The whole workspace may have moved.
+            let is_gone = |one: &Crate| !one.folder.join(config::FILE).exists();
+            let mut gone = elsewhere.into_iter().filter(is_gone).collect();
+            pair(&mut current, &mut gone, |new, old| new.name == old.name);
+        }
+        pair(&mut current, &mut old, |new, old| new.name == old.name && new.folder == old.folder);
+        pair(&mut current, &mut old, |new, old| new.name == old.name);
+        pair(&mut current, &mut old, |new, old| new.folder == old.folder);
+        Ok(Self { current, removed: old })
+    }
+}
+
+impl Crate {
+    /// Returns `None` for a types-only crate, whose changes appear in the contracts that use it.
+    fn new(folder: &Path, options: Result<Config, String>) -> Option<Self> {
+        let readable = options.as_ref().ok();
+        if readable.is_some_and(|options| options.only == Some(Side::Types)) {
+            return None;
+        }
+
+        let folder = counterpart_document::load::normalize(folder);
+        let name = readable.and_then(|options| options.name.clone());
+        let name = name.unwrap_or_else(|| package_name(&normalized(&Path::new(".").join(&folder))));
+        let owner = options.map(|options| Owner::new(&folder, options));
+        Some(Self { folder, name, owner })
+    }
+
+    /// The folder as reports show it.
+    pub(super) fn path(&self) -> String {
+        let path = self.folder.to_string_lossy().replace(std::path::MAIN_SEPARATOR, "/");
+        if path.is_empty() { ".".to_owned() } else { path }
+    }
+}
+
+/// Gives each crate that has no old version yet the first one that matches it.
+fn pair(
+    current: &mut [(Crate, Option<Crate>)],
+    unpaired: &mut Vec<Crate>,
+    is_match: fn(&Crate, &Crate) -> bool,
+) {
+    for (new, old) in current.iter_mut().filter(|(_, old)| old.is_none()) {
+        *old = unpaired.iter().position(|old| is_match(new, old)).map(|at| unpaired.remove(at));
+    }
+}

@@ -1,0 +1,149 @@
+//! `diff --workspace`. The tests of a new service's workflow cover the changes that fail it.
+
+use std::fs;
+use std::path::{Path, PathBuf};
+
+use serde_json::Value;
+
+use super::revisions::{commit, git, repository};
+use super::{pets, run, write};
+use crate::command::counterpart;
+
+const DIFF: &str = "diff --workspace main:";
+const OPTIONS: &str = "document = 'pets.yaml'\nname = 'pets'\n";
+
+/// A workspace whose crate `api` has an accept file, and whose crate `client` has none.
+fn workspace() -> PathBuf {
+    repository(&[
+        ("Cargo.toml", "workspace.metadata.counterpart.exclude = ['frozen']"),
+        ("api/counterpart.toml", OPTIONS),
+        ("api/pets.yaml", &pets("1.0.0", 9)),
+        ("api/accepted-changes.txt", ""),
+        ("client/counterpart.toml", "document = 'pets.yaml'"),
+        ("client/pets.yaml", &pets("1.0.0", 9)),
+        ("common/counterpart.toml", "document = '../api/pets.yaml'\nonly = 'types'"),
+        ("frozen/counterpart.toml", OPTIONS),
+        (".hidden/counterpart.toml", OPTIONS),
+    ])
+}
+
+fn stdout(folder: &Path, format: &str) -> String {
+    let output = counterpart(folder, &["diff", "--workspace", "main:", "--format", format]);
+    String::from_utf8(output.stdout).unwrap()
+}
+
+/// `PATH STATUS`, and `fails` if it does, for each crate. Also checks the exit code.
+fn statuses(folder: &Path, code: i32) -> String {
+    run(folder, DIFF, code);
+    let report: Value = serde_json::from_str(&stdout(folder, "json")).unwrap();
+    assert_eq!(report["fails"], code != 0);
+    let line = |one: &Value| {
+        let fails = if one["fails"] == true { " fails" } else { "" };
+        format!("{} {}{fails}", one["path"], one["status"]).replace('"', "")
+    };
+    report["crates"].as_array().unwrap().iter().map(line).collect::<Vec<_>>().join(", ")
+}
+
+#[test]
+fn only_a_crate_with_an_accept_file_fails() {
+    let root = workspace();
+    write(&root, &[("client/pets.yaml", &pets("1.0.0", 3))]);
+    assert_eq!(statuses(&root, 0), "api compared, client compared");
+    assert!(stdout(&root, "markdown").contains("### Breaking"));
+    assert!(stdout(&root, "github").contains("::warning file=client/pets.yaml"));
+    assert_eq!(stdout(&root, "accepted"), "");
+
+    write(&root, &[("api/pets.yaml", &pets("1.0.0", 3))]);
+    assert_eq!(statuses(&root, 1), "api compared fails, client compared");
+    assert_eq!(statuses(&root.join("api"), 1), ". compared fails, ../client compared");
+    assert!(stdout(&root, "github").contains("::error file=api/pets.yaml"));
+
+    write(&root, &[("api/accepted-changes.txt", &stdout(&root, "accepted"))]);
+    assert_eq!(statuses(&root, 0), "api compared, client compared");
+}
+
+#[test]
+fn a_moved_crate_is_compared_with_the_removed_one_of_its_name() {
+    let root = workspace();
+    git(&root, "mv api server");
+    git(&root, "rm --quiet -r client common frozen .hidden");
+    write(&root, &[("server/pets.yaml", &pets("1.0.0", 3))]);
+    assert_eq!(statuses(&root, 1), "server compared fails, client removed");
+    assert!(run(&root, DIFF, 1).contains("This crate was moved from `api`."));
+
+    // A crate that takes over the directory is new.
+    write(&root, &[("api/counterpart.toml", "document = '../server/pets.yaml'")]);
+    assert_eq!(statuses(&root, 1), "api new, server compared fails, client removed");
+
+    git(&root, "add --all");
+    git(&root, "checkout --quiet main -- frozen .hidden");
+    fs::create_dir(root.join("backend")).unwrap();
+    git(&root, "mv Cargo.toml api server backend");
+    assert_eq!(statuses(&root.join("backend"), 1), "api new, server compared fails");
+}
+
+#[test]
+fn only_an_unreadable_new_version_with_an_accept_file_fails() {
+    let broken_reference = pets("1.0.0", 9).replace("type: string", "$ref: gone.yaml");
+    for (file, content) in [
+        ("pets.yaml", "openapi: ["),
+        ("pets.yaml", &broken_reference),
+        ("counterpart.toml", "document = ["),
+        ("counterpart.toml", "document = 'gone.yaml'"),
+    ] {
+        let root = workspace();
+        write(&root, &[(&format!("client/{file}"), content)]);
+        assert_eq!(statuses(&root, 0), "api compared, client unreadable");
+        write(&root, &[(&format!("api/{file}"), content)]);
+        assert_eq!(statuses(&root, 2), "api unreadable fails, client unreadable");
+        if content == broken_reference {
+            continue;
+        }
+
+        commit(&root);
+        assert_eq!(statuses(&root, 2), "api unreadable fails, client unreadable");
+        git(&root, "checkout --quiet HEAD^ -- .");
+        assert_eq!(statuses(&root, 0), "api old-unreadable, client old-unreadable");
+    }
+}
+
+#[test]
+fn a_new_crate_with_an_accept_file_must_be_readable() {
+    let root = workspace();
+    write(
+        &root,
+        &[("zoo/counterpart.toml", "document = 'zoo.yaml'"), ("zoo/accepted-changes.txt", "")],
+    );
+    assert_eq!(statuses(&root, 2), "api compared, client compared, zoo unreadable fails");
+    write(&root, &[("zoo/zoo.yaml", &pets("1.0.0", 9))]);
+    assert_eq!(statuses(&root, 0), "api compared, client compared, zoo new");
+}
+
+#[test]
+fn only_new_lines_of_an_accept_file_cause_warnings() {
+    let root = workspace();
+    let lines = "operation-removed:0123456789ab\nexempt path=/gone\n";
+    write(&root, &[("api/accepted-changes.txt", lines)]);
+    assert_eq!(run(&root, DIFF, 0).matches("warning").count(), 2);
+
+    commit(&root);
+    git(&root, "mv api server");
+    let printed = run(&root, &format!("{DIFF} --today 2030-01-31"), 0);
+    assert!(!printed.contains("warning"), "{printed}");
+}
+
+#[test]
+fn invalid_input_fails() {
+    let root = workspace();
+    for (arguments, message) in [
+        ("trunk:", "git revision `trunk` not found"),
+        ("main", "expects a git revision such as `main:`"),
+        ("main: api/pets.yaml", "cannot be used with"),
+    ] {
+        let printed = run(&root, &format!("diff --workspace {arguments}"), 2);
+        assert!(printed.contains(message), "{printed}");
+    }
+
+    write(&root, &[("api/accepted-changes.txt", "everything")]);
+    assert!(run(&root, DIFF, 2).contains("accepted-changes.txt:1: expected a change ID"));
+}

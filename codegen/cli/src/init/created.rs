@@ -15,7 +15,7 @@ use crate::installation::Installation;
 use crate::project::{exists, library_name, normalized};
 use crate::service::contract::ContractCopy;
 use crate::service::folder::fitted;
-use crate::service::{Code, Service, call, replace_once};
+use crate::service::{Code, Service, call, change_check, replace_once};
 use crate::shell;
 use crate::target::Target;
 
@@ -91,7 +91,10 @@ pub(super) fn project(
         installation: runtime.unwrap_or_else(RuntimeSource::of_this_command).installation(here)?,
     };
 
-    let served = needs.has_server.then(|| service.code(generation).ok()).flatten();
+    let mut served = needs.has_server.then(|| service.code(generation).ok()).flatten();
+    let checked = served.as_mut().filter(|_| service.has_present_interface());
+    let check_note =
+        checked.and_then(|code| change_check::add(&service, generation, &mut code.files));
     let (kind, Code { files, next }) = match served {
         Some(code) => ("service", code),
         None => ("package", program(&service, generation, needs)?),
@@ -107,7 +110,7 @@ pub(super) fn project(
              document, or patch it with an overlay\n"
         )
     });
-    let note = note.unwrap_or_default();
+    let note = check_note.unwrap_or_default() + &note.unwrap_or_default();
     Ok(format!("{note}created the `{name}` {kind}; next:\n  {}", next.trim_start()))
 }
 

@@ -6,6 +6,7 @@
 mod allocator;
 mod base_path;
 pub(crate) mod call;
+pub(crate) mod change_check;
 pub(crate) mod contract;
 pub(crate) mod folder;
 mod grpc;
@@ -39,10 +40,6 @@ const INSTALLATION: &str = "cargo install counterpart-cli";
 /// The workflow's first Cargo step, and the steps that the current interface adds before it.
 const FIRST_STEP: &str = "      - run: cargo fmt --check\n";
 const BUILD_CACHE: &str = include_str!("../../templates/service/build_cache.yml");
-
-/// The workflow's last step, and the job that the current interface adds after it.
-const LAST_STEP: &str = "      - run: counterpart generate --check --workspace\n";
-const CHANGES_JOB: &str = include_str!("../../templates/service/changes_job.yml");
 
 /// The command in the README that follows a change of the contract.
 const REGENERATION: &str = "counterpart generate --handlers";
@@ -112,12 +109,9 @@ impl Service {
             let command = format!("counterpart generate -o {}", shell::quoted(folder));
             format!("{command:0$}", REGENERATION.len())
         };
-        let (cache, job) =
-            if self.has_present_interface() { (BUILD_CACHE, CHANGES_JOB) } else { ("", "") };
-        let job = replace_once(job, &[(INSTALLATION, self.installation.clone())]);
+        let cache = if self.has_present_interface() { BUILD_CACHE } else { "" };
         let names = [
             (FIRST_STEP, cache.replace("\r\n", "\n") + FIRST_STEP),
-            (LAST_STEP, format!("{LAST_STEP}{job}")),
             (INSTALLATION, self.installation.clone()),
             (REGENERATION, regeneration),
             ("my_service_api", self.library()),

@@ -5,8 +5,12 @@
 
 use std::time::Duration;
 
+use crate::byte_set::ByteSet;
+
 /// The name of the header or metadata key that carries a request ID.
 pub const REQUEST_ID: &str = "x-request-id";
+
+const REQUEST_ID_BYTES: ByteSet = ByteSet::ALPHANUMERIC.with(b"-_.:+/=");
 
 /// The most time that's reserved for a handler to respond after an upstream call times out.
 const MAX_MARGIN: Duration = Duration::from_millis(100);
@@ -51,6 +55,13 @@ pub trait ForwardOpeningDeadline {
     /// Like `with_deadline_from`, but a response stream only has to open before the deadline.
     #[must_use]
     fn with_opening_deadline_from(&self, call: &impl IncomingCall) -> Self;
+}
+
+/// Returns `true` if a caller-supplied request ID is acceptable. It must be short, and only contain
+/// characters that are safe in logs and shells.
+#[inline]
+pub fn is_request_id(id: &[u8]) -> bool {
+    (1..=128).contains(&id.len()) && REQUEST_ID_BYTES.split(id).1.is_empty()
 }
 
 /// Returns how long upstream calls may take, leaving the handler a margin to respond.

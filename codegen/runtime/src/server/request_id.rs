@@ -1,5 +1,7 @@
 //! Request ids.
 
+#[doc(inline)]
+pub use counterpart_formats::forwarding::is_request_id;
 use http::{HeaderMap, HeaderValue};
 use std::hash::{BuildHasher, RandomState};
 use std::sync::LazyLock;
@@ -26,24 +28,6 @@ impl RequestId {
         self.0.clone()
     }
 }
-
-/// Returns `true` if a caller-supplied request ID is acceptable. It must be short, and only contain
-/// characters that are safe in logs and shells.
-pub fn is_request_id(id: &[u8]) -> bool {
-    (1..=128).contains(&id.len()) && id.iter().all(|byte| SANE[usize::from(*byte)])
-}
-
-/// The bytes that are allowed in ids. A lookup takes 6 instructions less than comparisons.
-const SANE: [bool; 256] = {
-    let mut sane = [false; 256];
-    let mut byte = 0_u8;
-    while byte < 128 {
-        sane[byte as usize] = byte.is_ascii_alphanumeric()
-            || matches!(byte, b'-' | b'_' | b'.' | b':' | b'+' | b'/' | b'=');
-        byte += 1;
-    }
-    sane
-};
 
 /// Generates 128 bits that start at a random value and never repeat within a process.
 fn new() -> HeaderValue {

@@ -140,12 +140,15 @@ mod proxies;
 mod redacted;
 #[cfg(feature = "rest")]
 pub mod rest;
-#[cfg(any(feature = "metrics", feature = "rest"))]
+#[cfg(feature = "server")]
+pub mod serving;
+#[cfg(feature = "server")]
 mod shared_port;
 mod span;
 pub mod standard;
 mod strict;
 mod timeout;
+mod unread_body;
 pub mod validation;
 
 /// Only for generated code. What a release has generated keeps compiling with all of 0.1.

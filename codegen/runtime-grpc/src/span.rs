@@ -1,9 +1,11 @@
 //! The span of a call, with the fields that OpenTelemetry's semantic conventions specify for gRPC.
 //!
-//! The fields contain nothing that the other side has chosen, except for the status code.
+//! The fields contain nothing that the other side has chosen, except for the status code and a
+//! well-formed request ID.
 
 use std::fmt;
 
+use counterpart_formats::forwarding::{REQUEST_ID, is_request_id};
 use tonic::Code;
 use tonic::codegen::http::{HeaderMap, Uri};
 use tracing::field::Empty;
@@ -128,6 +130,7 @@ fn server_span(method: Option<&dyn fmt::Display>, metadata: &HeaderMap) -> Optio
         otel.kind = "server",
         rpc.system.name = "grpc",
         rpc.method = %method.unwrap_or(&UNKNOWN_METHOD),
+        request_id = request_id(metadata),
         trace_id = Empty,
         rpc.status_code = Empty,
         declared_error = Empty,
@@ -140,6 +143,10 @@ fn server_span(method: Option<&dyn fmt::Display>, metadata: &HeaderMap) -> Optio
         None => {}
     }
     (!span.is_disabled()).then_some(span)
+}
+
+fn request_id(metadata: &HeaderMap) -> Option<&str> {
+    metadata.get(REQUEST_ID).filter(|id| is_request_id(id.as_bytes()))?.to_str().ok()
 }
 
 fn record_status(span: &Span, side: Side, code: Code) {

@@ -14,12 +14,13 @@ use tower_layer::{Identity, Stack};
 use super::RestLayer;
 use super::own_routes::RestoreVersion;
 use crate::RestBindings;
+use crate::serving::{Lifecycle, LifecycleLayer, ServerBuilder};
 
 /// Returns a builder for a gRPC, gRPC-Web and REST server, with the same settings as
 /// [`standard::server`](crate::standard::server()).
 pub fn server(bindings: RestBindings) -> Builder {
     let transport = crate::standard::server().accept_http1(true);
-    Builder { transport, rest: RestLayer::new(bindings), layers: Identity::new() }
+    Builder { transport, rest: RestLayer::new(bindings), layers: Identity::new(), lifecycle: None }
 }
 
 /// A REST-aware replacement for tonic's server builder.
@@ -36,6 +37,8 @@ pub struct Builder<L = Identity, F = Identity> {
     transport: Server<F>,
     rest: RestLayer,
     layers: L,
+    /// It learns the contract's routes in `add_routes`, when they're complete.
+    lifecycle: Option<Lifecycle>,
 }
 
 /// Offers settings of tonic's builder that never respond to a request themselves.
@@ -85,13 +88,15 @@ impl<L, F> Builder<L, F> {
             transport: self.transport,
             rest: RestLayer { has_later_layers, ..self.rest },
             layers: Stack::new(layer, self.layers),
+            lifecycle: self.lifecycle,
         }
     }
 
     /// Adds a layer that runs before transcoding, so it sees requests and responses as the client
     /// does. Use this for CORS. Layers run in the order they're added.
     pub fn front_layer<N>(self, layer: N) -> Builder<L, Stack<N, F>> {
-        Builder { transport: self.transport.layer(layer), rest: self.rest, layers: self.layers }
+        let Self { transport, rest, layers, lifecycle } = self;
+        Builder { transport: transport.layer(layer), rest, layers, lifecycle }
     }
 
     /// Serves all protocols over TLS. Only HTTP/2 is advertised via ALPN, so the handshake fails
@@ -125,6 +130,14 @@ impl<L, F> Builder<L, F> {
     }
 }
 
+impl<L, F> ServerBuilder for Builder<L, F> {
+    type Output = Builder<L, Stack<LifecycleLayer, F>>;
+
+    fn with_lifecycle(self, layer: LifecycleLayer) -> Self::Output {
+        Self { lifecycle: Some(layer.0.clone()), ..self }.accept_http1(true).front_layer(layer)
+    }
+}
+
 impl<L: Clone, F: Clone> Builder<L, F> {
     /// Creates a tonic router containing this service. Use the router to add more services and
     /// start serving.
@@ -142,6 +155,9 @@ impl<L: Clone, F: Clone> Builder<L, F> {
     /// Creates a tonic router containing these services. Use `Routes::from(axum_router)` to add
     /// your own routes, which receive any request whose path has no REST binding.
     pub fn add_routes(self, routes: Routes) -> Router<Stack<L, Stack<RestLayer, F>>> {
+        if let Some(lifecycle) = &self.lifecycle {
+            lifecycle.prefer_contract(|path| self.rest.routes.has_exact_get(path));
+        }
         let routes = if self.rest.hides_versions() {
             routes.into_axum_router().layer(RestoreVersion(())).into()
         } else {

@@ -65,6 +65,7 @@ use tonic_web::GrpcWebLayer;
 use tower_layer::Layer;
 
 pub use self::builder::{Builder, server};
+pub(crate) use self::connect::BinaryConnect;
 use self::connect::{ConnectCall, Protocol};
 pub(crate) use self::request::BodyLimit;
 use self::response::Reply;
@@ -73,7 +74,9 @@ use self::settings::{Reading, Settings};
 use crate::RestBindings;
 use crate::bindings::Defaults;
 use crate::json::Names;
+use crate::serving::OwnRoute;
 use crate::shared_port::{bar_from_services, is_grpc};
+use crate::unread_body::close_if_unread;
 
 type Responding<E> = Pin<Box<dyn Future<Output = Result<http::Response<Body>, E>> + Send>>;
 
@@ -137,6 +140,7 @@ impl RestLayer {
     /// - With the `gzip` feature, requests may be compressed. Responses never are.
     /// - The service's `max_decoding_message_size` limits each message, both before and after
     ///   decompression. A larger one fails with `out_of_range`.
+    /// - A message that can't be decoded fails with `invalid_argument`.
     /// - A request stream reaches the handler as it arrives, and has no
     ///   [`body_timeout`](Self::body_timeout).
     /// - If a call fails before its response starts, its trailers are sent as headers.
@@ -253,7 +257,20 @@ where
     }
 
     fn call(&mut self, request: http::Request<RequestBody>) -> Self::Future {
-        let mut request = request.map(Body::new);
+        close_if_unread(request.map(Body::new), |request| self.dispatch(request))
+    }
+}
+
+impl<S, ResponseBody> Rest<S>
+where
+    S: Service<http::Request<Body>, Response = http::Response<ResponseBody>>,
+    S::Future: Send + 'static,
+    S::Error: Into<StdError> + Send + 'static,
+    ResponseBody: HttpBody<Data = Bytes> + Send + 'static,
+    ResponseBody::Error: Into<StdError>,
+{
+    /// Serves a request with the protocol that it asks for.
+    fn dispatch(&mut self, mut request: http::Request<Body>) -> Responding<S::Error> {
         let layer = &self.layer;
         let mut inner = Timed { service: &mut self.inner, timeout: layer.settings.timeout };
         let shares_port = layer.defaults == Defaults::Strict;
@@ -284,7 +301,11 @@ where
             }
         }
 
-        let unmatched = match layer.routes.find(request.method(), request.uri().path()) {
+        let found = match request.extensions().get() {
+            Some(OwnRoute) => Err(Unmatched::Path),
+            None => layer.routes.find(request.method(), request.uri().path()),
+        };
+        let unmatched = match found {
             Ok(matched) => return translate(request, matched, &layer.settings, inner),
             Err(unmatched) => unmatched,
         };

@@ -3,7 +3,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
-use counterpart_formats::path_template::PathTemplate;
+use counterpart_formats::path_template::{PathTemplate, Segment};
 use prost_reflect::{DescriptorPool, FieldDescriptor, MessageDescriptor, MethodDescriptor};
 use tonic::codegen::http::{Method, Uri};
 
@@ -80,6 +80,13 @@ impl Routes {
     /// Returns a route of the method at `/package.Service/Method`.
     pub(super) fn find_by_grpc_path(&self, path: &str) -> Option<&Arc<Route>> {
         self.by_grpc_path.get(path)
+    }
+
+    /// Returns true if a `GET` route matches this path, and no other.
+    pub(super) fn has_exact_get(&self, path: &str) -> bool {
+        let is_literal = |segment: &Segment| matches!(segment, Segment::Literal(_));
+        let found = self.find(&Method::GET, path);
+        found.is_ok_and(|matched| matched.route.template.segments.iter().all(is_literal))
     }
 
     pub(super) fn find(&self, method: &Method, path: &str) -> Result<Matched, Unmatched> {

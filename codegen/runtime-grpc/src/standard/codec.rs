@@ -5,9 +5,9 @@ use std::sync::Arc;
 
 use bytes::Buf as _;
 use prost::Message;
-use tonic::Status;
 use tonic::codec::{BufferSettings, Codec, DecodeBuf, Decoder, EncodeBuf, Encoder};
 use tonic::codegen::http::uri::PathAndQuery;
+use tonic::{Code, Status};
 use tonic_prost::{ProstDecoder, ProstEncoder};
 
 use super::decoded_size::{DecodedLimit, Direction};
@@ -33,6 +33,8 @@ pub(super) struct SizedCodec<S, R> {
     sent: Count,
     received: Count,
     limit: Option<MethodLimit>,
+    /// The status for a received message that can't be decoded.
+    corrupt_code: Code,
     messages: PhantomData<fn(S) -> R>,
 }
 
@@ -52,6 +54,7 @@ struct MethodLimit {
 pub(super) struct LimitedDecoder<R> {
     decoder: ProstDecoder<R>,
     limit: Option<MethodLimit>,
+    corrupt_code: Code,
 }
 
 /// The numbers of messages in both directions.
@@ -81,20 +84,33 @@ impl Shape {
             path: PathAndQuery::from_static(path),
             direction: Direction::Response,
         });
-        SizedCodec { sent: self.requests, received: self.responses, limit, messages: PhantomData }
+        SizedCodec {
+            sent: self.requests,
+            received: self.responses,
+            limit,
+            corrupt_code: Code::Internal,
+            messages: PhantomData,
+        }
     }
 
     pub(super) fn server_codec<S, R>(
         self,
         path: Option<&PathAndQuery>,
         limit: Option<DecodedLimit>,
+        corrupt_code: Code,
     ) -> SizedCodec<S, R> {
         let limit = limit.zip(path).map(|(limit, path)| MethodLimit {
             limit,
             path: path.clone(),
             direction: Direction::Request,
         });
-        SizedCodec { sent: self.responses, received: self.requests, limit, messages: PhantomData }
+        SizedCodec {
+            sent: self.responses,
+            received: self.requests,
+            limit,
+            corrupt_code,
+            messages: PhantomData,
+        }
     }
 }
 
@@ -119,7 +135,7 @@ impl<S: Message + 'static, R: Message + Default + 'static> Codec for SizedCodec<
 
     fn decoder(&mut self) -> LimitedDecoder<R> {
         let decoder = ProstDecoder::new(self.received.buffer());
-        LimitedDecoder { decoder, limit: self.limit.clone() }
+        LimitedDecoder { decoder, limit: self.limit.clone(), corrupt_code: self.corrupt_code }
     }
 }
 
@@ -160,7 +176,7 @@ impl<R: Message + Default> Decoder for LimitedDecoder<R> {
             // tonic has the whole message in one piece.
             limit.check(path.path(), *direction, buffer.chunk())?;
         }
-        self.decoder.decode(buffer)
+        self.decoder.decode(buffer).map_err(|error| Status::new(self.corrupt_code, error.message()))
     }
 
     fn buffer_settings(&self) -> BufferSettings {

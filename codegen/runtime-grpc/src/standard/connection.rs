@@ -9,8 +9,8 @@ use crate::{CONNECTION_WINDOW, STREAM_WINDOW};
 /// With tonic's defaults, the connection is dropped if a handler falls behind on many small
 /// messages.
 ///
-/// To serve on TCP, pass [`incoming(listener)`](super::incoming) to `serve_with_incoming`. There's
-/// no idle timeout setting for connections.
+/// To serve on TCP, pass [`incoming(listener)`](super::incoming) to `serve_with_incoming`. tonic
+/// closes idle HTTP/1 connections after 30 seconds, and has no setting for that.
 ///
 /// The builder's `timeout` applies to all calls, even if the client doesn't set a deadline. This is
 /// tonic's timeout, so it reports `CANCELLED` and only runs until the response starts.

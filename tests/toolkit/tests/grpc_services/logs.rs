@@ -5,6 +5,7 @@ use std::sync::{Arc, Mutex};
 
 use tracing::subscriber::{DefaultGuard, NoSubscriber};
 use tracing::{Dispatch, Level};
+use tracing_subscriber::fmt::format::FmtSpan;
 
 pub(crate) struct Logs {
     buffer: Buffer,
@@ -22,9 +23,19 @@ impl Logs {
     }
 
     pub(crate) fn capture_up_to(level: Level) -> Self {
+        Self::start(level, FmtSpan::NONE)
+    }
+
+    /// Also captures a line for each call when its span closes.
+    pub(crate) fn capture_calls() -> Self {
+        Self::start(Level::INFO, FmtSpan::CLOSE)
+    }
+
+    fn start(level: Level, span_events: FmtSpan) -> Self {
         let buffer = Buffer::default();
         let writer = buffer.clone();
         let builder = tracing_subscriber::fmt().with_max_level(level).with_ansi(false);
+        let builder = builder.with_span_events(span_events);
         let subscriber = builder.with_writer(move || writer.clone()).finish();
         Self {
             buffer,

@@ -12,6 +12,10 @@ mod decoded_size;
 mod desk;
 mod errors;
 mod generated;
+#[cfg(feature = "full")]
+mod http1;
+#[cfg(feature = "full")]
+mod lifecycle;
 #[cfg(unix)]
 mod listener;
 mod logs;
@@ -23,6 +27,7 @@ mod resending;
 mod restarts;
 mod retries;
 mod shop;
+mod spans;
 mod streams;
 mod strict;
 #[cfg(feature = "full")]

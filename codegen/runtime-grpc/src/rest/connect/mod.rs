@@ -36,6 +36,10 @@ pub(super) enum Codec {
     Json,
 }
 
+/// An extension of each request whose messages reach the service as a Connect client encoded them.
+#[derive(Clone, Copy)]
+pub(crate) struct BinaryConnect;
+
 /// A call that is served as Connect, with everything needed to convert its request and response.
 #[derive(Clone)]
 pub(super) struct Call {

@@ -17,7 +17,7 @@ use tonic::body::Body;
 use tonic::codegen::http::request::Parts;
 use tonic::codegen::http::{HeaderValue, Method, Request, Uri};
 
-use super::{Call, Codec, has_envelopes};
+use super::{BinaryConnect, Call, Codec, has_envelopes};
 use crate::json::document::Document;
 use crate::rest::frames::{self, Framed, Messages};
 use crate::rest::masks::{MaskCheck, MaskReader};
@@ -51,6 +51,9 @@ pub(super) fn to_grpc(call: &Call, request: Request<Body>) -> Result<Request<Bod
         parts.headers.insert("grpc-timeout", timeout);
     }
     let Original { uri, limit, .. } = rewrite_head(&mut parts, &call.route);
+    if call.codec == Codec::Proto {
+        parts.extensions.insert(BinaryConnect);
+    }
 
     let call = call.clone();
     let body = if has_envelopes(&call.route) {

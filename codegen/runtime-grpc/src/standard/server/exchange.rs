@@ -14,7 +14,7 @@ use tokio::sync::mpsc;
 use tonic::body::Body;
 use tonic::codegen::http;
 use tonic::server::{Grpc, StreamingService};
-use tonic::{Request, Response, Status, Streaming};
+use tonic::{Code, Request, Response, Status, Streaming};
 
 use super::call::{Naming, split_path};
 use super::failure::{internal_error, not_implemented};
@@ -167,6 +167,17 @@ impl Exchange {
         Self { request: noticing_cancellation(self.request).map(Body::new), ..self }
     }
 
+    /// Returns the status for a message that can't be decoded. gRPC prescribes `INTERNAL`, which
+    /// Connect would send as a 500.
+    #[cfg_attr(not(feature = "rest"), allow(clippy::unused_self, reason = "only Connect differs"))]
+    fn corrupt_code(&self) -> Code {
+        #[cfg(feature = "rest")]
+        if self.request.extensions().get::<crate::rest::BinaryConnect>().is_some() {
+            return Code::InvalidArgument;
+        }
+        Code::Internal
+    }
+
     /// Every kind of call is a stream in both directions for tonic, which reads nothing of the
     /// request then. So no message of an unknown caller is decoded.
     fn respond<Q: Wire, R: Wire, S, F>(
@@ -178,9 +189,11 @@ impl Exchange {
         S: Stream<Item = Result<R, Status>> + Send + 'static,
         F: Future<Output = Result<Response<S>, Status>> + Send,
     {
+        let corrupt_code = self.corrupt_code();
         let Self { request, settings, mut naming } = self;
         let uri = request.uri().clone();
-        let codec = shape.server_codec::<R, Q>(uri.path_and_query(), settings.decoded_limit);
+        let codec =
+            shape.server_codec::<R, Q>(uri.path_and_query(), settings.decoded_limit, corrupt_code);
         let mut grpc = settings.apply(Grpc::new(codec));
         let span = RpcSpan::server(Some(&uri.path().trim_start_matches('/')), request.headers());
         let span_labels = span.is_open().then(|| Arc::clone(naming.labels.get_or_insert_default()));

@@ -33,6 +33,7 @@ pub use self::shared::SharedHandlers;
 pub use self::streams::{Interrupted, Receiver, Sender};
 use super::StatusError;
 use super::decoded_size::{DEFAULT_LIMIT, DecodedLimit, MessageSizes};
+use crate::unread_body::close_if_unread;
 
 /// The generated choice of a handler for each method of a service.
 pub trait Routes: Send + Sync + 'static {
@@ -232,8 +233,11 @@ where
             body_limit.set(limit);
         }
         let is_ours = call::split_path(request.uri().path()).0 == R::SERVICE;
-        let exchange = Exchange::new(request.map(Body::new), Arc::clone(&self.settings));
-        if is_ours { Arc::clone(&self.routes).route(exchange) } else { exchange.unknown() }
+        // tonic's `GrpcWebLayer` leaves the HTTP version, so its calls can be HTTP/1.
+        close_if_unread(request.map(Body::new), |request| {
+            let exchange = Exchange::new(request, Arc::clone(&self.settings));
+            if is_ours { Arc::clone(&self.routes).route(exchange) } else { exchange.unknown() }
+        })
     }
 }
 

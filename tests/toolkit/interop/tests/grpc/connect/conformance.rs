@@ -60,28 +60,18 @@ impl Suite {
         std::fs::write(&config, json!({ "features": features }).to_string()).unwrap();
 
         let skipped = format!("@{}/../grpc/programs/connect/{skipped}", env!("CARGO_MANIFEST_DIR"));
-        let report = self.run(&config, ["--skip", &skipped]);
+        let report = self.run(&config, &skipped);
         println!("{protocols:?}\n{report}");
-
-        // If the server refuses an HTTP/1.1 request before it has read the body, it closes the
-        // connection, and the client may see that first.
-        let failed = report.lines().filter_map(|line| line.strip_prefix("FAILED: "));
-        let failed: Vec<_> = failed.map(|name| name.trim_end_matches(':')).collect();
-        for name in &failed {
-            assert!(name.contains("HTTPVersion:1/"), "{report}");
-            let retry = self.run(&config, ["--run", name]);
-            assert!(retry.contains("\n1 passed, 0 failed"), "{retry}");
-        }
 
         let total = report.lines().find_map(|line| line.strip_prefix("Total cases: "));
         let total: usize = total.unwrap_or_else(|| panic!("{report}")).parse().unwrap();
-        assert!(report.contains(&format!("\n{} passed, ", total - failed.len())), "{report}");
+        assert!(report.contains(&format!("\n{total} passed, 0 failed")), "{report}");
         total
     }
 
-    fn run(&self, config: &Path, selection: [&str; 2]) -> String {
+    fn run(&self, config: &Path, skipped: &str) -> String {
         let mut command = Command::new(&self.runner);
-        command.args(["--mode", "server", "--conf"]).arg(config).args(selection);
+        command.args(["--mode", "server", "--conf"]).arg(config).args(["--skip", skipped]);
         let output = command.arg("--").arg(&self.server).output().unwrap();
         String::from_utf8_lossy(&[output.stdout, output.stderr].concat()).into_owned()
     }

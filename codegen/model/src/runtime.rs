@@ -90,6 +90,8 @@ capabilities! {
     GrpcListener = Release(0, 1, 8),
     /// The `ForwardOpeningDeadline` trait.
     OpeningDeadlines = Release(0, 1, 9),
+    /// The `standard::serving` module.
+    GrpcLifecycle = Release(0, 1, 12),
 }
 
 /// A release's major, minor and patch version. All the runtime libraries are released together.

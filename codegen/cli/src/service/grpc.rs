@@ -40,6 +40,7 @@ const METHOD: &str = "shop.v1.Shop/GetOrder";
 const SUGGESTED_SERVICE: &str = "{constructor}(app.clone())";
 const ROUTE: &str = ".add_service(my_service_api::shop::service(app.clone()))";
 const BUILDER: &str = "grpc::server()";
+const ATTACHED_BUILDER: &str = "lifecycle.attach(grpc::server())";
 const INCOMING: &str = "grpc::incoming(listener)";
 const FEATURES: &str = r#"["metrics"]"#;
 const VARIABLES: &str = "| Variable | Description | Default |";
@@ -49,6 +50,15 @@ const CALL: &str = "get_order(my_service_api::types::GetOrderRequest::default())
 /// The replacement for [`INCOMING`] if the project pins an older runtime.
 const TONIC_INCOMING: &str =
     "grpc::tonic::transport::server::TcpIncoming::from(listener).with_nodelay(Some(true))";
+
+/// The lines that are left out if the project pins a runtime without `Lifecycle`.
+const LIFECYCLE_LINES: [&str; 3] = [
+    "        // Serve `/healthz` and `/readyz` without authentication, and raise the limit on open \
+     files.\n        let lifecycle = grpc::serving::Lifecycle::new(&self.routes).await;\n",
+    "            lifecycle.begin_shutdown();\n",
+    "Point your load balancer's health check at `/readyz`, which fails during the shutdown \
+     delay.\n",
+];
 
 /// The lines of the Dockerfile that are only right for HTTP, with their replacements.
 const IMAGE_SETTINGS: [(&str, &str); 2] = [
@@ -134,8 +144,17 @@ pub(super) fn code(
         parts.push((INCOMING, TONIC_INCOMING.to_owned()));
     }
     let has_rest = serves_rest(contract, project.interface);
-    if has_rest {
-        parts.extend(rest_parts(project));
+    let builder = if has_rest {
+        parts.extend(rest_parts());
+        format!("grpc::rest::server({api}::REST_BINDINGS)")
+    } else {
+        BUILDER.to_owned()
+    };
+    if contract.runtime.has(Capability::GrpcLifecycle) {
+        parts.push((BUILDER, builder));
+    } else {
+        parts.push((ATTACHED_BUILDER, builder));
+        parts.extend(LIFECYCLE_LINES.map(|line| (line, String::new())));
     }
 
     let mut templates = [&TEMPLATES[..], &program].concat();
@@ -161,9 +180,8 @@ pub(crate) fn has_explicit_route(service: &str, method: &StandardMethod) -> bool
     method.bindings.iter().any(|binding| binding.template != default)
 }
 
-fn rest_parts(project: &Service) -> [(&'static str, String); 3] {
+fn rest_parts() -> [(&'static str, String); 2] {
     [
-        (BUILDER, format!("grpc::rest::server({}::REST_BINDINGS)", project.library())),
         (FEATURES, r#"["metrics", "rest"]"#.to_owned()),
         (VARIABLES, format!("{ABOUT_REST}{VARIABLES}")),
     ]

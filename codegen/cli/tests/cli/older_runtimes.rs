@@ -9,7 +9,7 @@ use std::path::{Path, PathBuf};
 use counterpart_build::generate_workspace;
 use counterpart_test_support::drift::write_if_changed;
 
-use crate::init::{contents, package, read};
+use crate::init::{contents, empty, package, read};
 use crate::workspace::run;
 
 const VERSION: &str = env!("CARGO_PKG_VERSION");
@@ -176,6 +176,27 @@ fn code_that_cannot_be_omitted_is_refused_with_a_way_out() {
     run(&root, &move_back, 0);
     lock(&root, "counterpart", "0.1.4", &format!("git+{URL}?rev=aaaa#aaaa"));
     assert!(run(&root, "generate", 0).contains("generator: version 0.1.4"));
+}
+
+#[test]
+fn a_new_grpc_service_only_has_health_endpoints_if_its_runtime_does() {
+    let route = "import 'google/api/annotations.proto';
+        service Routed { rpc Get(Item) returns (Item) { option (google.api.http).get = '/a'; } }";
+    let builders = [("", "grpc::server()"), (route, "grpc::rest::server(api::REST_BINDINGS)")];
+    for (index, (addition, builder)) in builders.into_iter().enumerate() {
+        for (version, has_endpoints) in [("0.1.11", false), (VERSION, true)] {
+            let root = empty(&format!("older-service-{index}-{has_endpoints}"));
+            write_if_changed(&root.join("stock.proto"), &format!("{PROTO}{addition}"));
+            run(&root, &format!("init stock.proto -I . --name api --runtime {URL}#v{version}"), 0);
+
+            let server = read(&root, "src/lib.rs");
+            assert!(server.contains(builder), "{server}");
+            assert_eq!(server.matches("lifecycle").count(), if has_endpoints { 3 } else { 0 });
+            for text in [server, read(&root, "README.md")] {
+                assert_eq!(text.contains("/readyz"), has_endpoints, "{text}");
+            }
+        }
+    }
 }
 
 /// Creates a package with a generated `api` crate, and an unused 0.1.6 runtime in `old`.

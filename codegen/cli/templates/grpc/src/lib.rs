@@ -81,8 +81,10 @@ impl Server {
     ) -> Result<(), Box<dyn Error>> {
         let stopping = tokio::sync::Notify::new();
         let connections = grpc::incoming(listener);
+        // Serve `/healthz` and `/readyz` without authentication, and raise the limit on open files.
+        let lifecycle = grpc::serving::Lifecycle::new(&self.routes).await;
         // Without keepalive pings, a stream would hang forever if the client's network failed.
-        let router = grpc::server()
+        let router = lifecycle.attach(grpc::server())
             .http2_keepalive_interval(Some(Duration::from_secs(60)))
             // Serve `/metrics` without authentication. Scrapers need HTTP/1 to reach it.
             .accept_http1(true)
@@ -90,6 +92,7 @@ impl Server {
             .add_routes(self.routes);
         let deadline = async {
             stop.await;
+            lifecycle.begin_shutdown();
             report(&self.health, &self.names, ServingStatus::NotServing).await;
             tokio::time::sleep(self.shutdown_delay).await;
             end_watches(self.health, &self.names).await;

@@ -47,6 +47,7 @@ pub mod gitea;
 #[cfg(feature = "certificates")]
 pub mod identity;
 pub mod issuer;
+pub mod load;
 pub mod markdown;
 pub mod namespace;
 pub mod nginx;

@@ -11,6 +11,7 @@ use std::sync::{Mutex, PoisonError};
 
 use crate::cargo::{cargo, messages};
 use crate::root;
+use crate::wait::eventually_blocking;
 
 /// The path of a program such as `counterpart-server`, or of an example such as `examples/seed`.
 ///
@@ -61,6 +62,24 @@ impl Program {
         let mut line = String::new();
         BufReader::new(output).read_line(&mut line).map_err(|error| error.to_string())?;
         line.trim().strip_prefix("listening on http://").map(str::to_owned).ok_or(line)
+    }
+
+    /// Sends a signal such as `HUP`, and returns true if that succeeds.
+    #[must_use]
+    pub fn signal(&self, name: &str) -> bool {
+        let kill = format!("kill -{name} {}", self.0.id());
+        Command::new("sh").args(["-c", &kill]).status().is_ok_and(|status| status.success())
+    }
+
+    /// Sends SIGTERM, and waits for the process.
+    ///
+    /// # Panics
+    ///
+    /// If it doesn't exit successfully.
+    pub fn terminate(&mut self) {
+        assert!(self.signal("TERM"));
+        let status = eventually_blocking("the program exits", || self.0.try_wait().ok().flatten());
+        assert!(status.success(), "the program ended with {status}");
     }
 
     /// Kills the process, unless it has ended, and waits for it.

@@ -25,6 +25,8 @@ mod features;
 mod forms;
 #[cfg(feature = "full")]
 mod generated_crates;
+#[cfg(all(feature = "full", unix))]
+mod grpc_proxies;
 #[cfg(feature = "full")]
 mod grpc_service;
 #[cfg(feature = "full")]

@@ -20,7 +20,7 @@ use counterpart_proto::openapi::{Forms, MARKER};
 
 use crate::build::Build;
 use crate::config::{Config, Purpose};
-use crate::product::{is_fault, is_new_fault};
+use crate::options::query_method::QueryFallback;
 
 /// The name that diagnostics give to the document of protos, which is in no file.
 const REST_DOCUMENT: &str = "openapi-of-protos.json";
@@ -262,18 +262,18 @@ fn lower_with_valid_queries(
         // A resolver reports each broken reference only once.
         let resolver = Resolver::new(workspace, version);
         let (lowered, found) = lower_for_tools(&resolver, options.clone());
-        (lowered.map(|lowered| lowered.contract), found)
+        let declares_query = lowered.as_ref().is_some_and(|lowered| lowered.declares_query);
+        ((lowered.map(|lowered| lowered.contract), found), declares_query)
     };
     let of_crate = options.clone();
     options.query_method = QueryMethod::Lowered;
-    let (contract, found) = lower(options);
+    let ((contract, found), declares_query) = lower(options);
 
-    if of_crate.query_method != QueryMethod::Lowered && found.iter().any(is_fault) {
-        let (without_query, known) = lower(&of_crate);
-        if found.iter().any(is_new_fault(&known)) {
-            *options = of_crate;
-            return (without_query, known);
-        }
+    if of_crate.query_method != QueryMethod::Lowered
+        && let Some(fallback) = QueryFallback::find(declares_query, &found, || lower(&of_crate).0)
+    {
+        *options = of_crate;
+        return (Some(fallback.reading), fallback.diagnostics);
     }
     (contract, found)
 }

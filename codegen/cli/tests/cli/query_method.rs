@@ -191,6 +191,9 @@ fn diff_skips_a_faulty_operation_without_the_key() {
             let printed = run(&api, &format!("diff {versions}"), 1);
             assert!(printed.contains("unsupported-part-changed"), "{printed}");
             assert!(!printed.contains("operation-removed"), "{printed}");
+            let fault = if faulty.contains("Gone") { "Gone" } else { "x-counterpart" };
+            let gap = printed.lines().find(|line| line.contains("skipped due to an error"));
+            assert!(gap.is_some_and(|line| line.contains(fault)), "{printed}");
         }
     }
 

@@ -140,6 +140,8 @@ pub struct Lowered<'w> {
     pub unselected: Vec<(&'w str, Method)>,
     /// The number of selected webhooks and callbacks, including those that are skipped.
     pub selected_webhooks: usize,
+    /// True if the document has a `QUERY` operation, even if the contract doesn't.
+    pub declares_query: bool,
     /// Errors in the rules for pages, and suggested ones.
     pub pages: PageReport,
     /// How the expanded document will spell a problem's constants.
@@ -235,6 +237,7 @@ fn lower_document<'w>(
     let sites: Vec<Site<'w>> = selected.into_iter().chain(others).collect();
     misdescribed::check(&mut lowering, &drafts, &sites);
     let options = lowering.options.clone();
+    let declares_query = lowering.skipped.declares_query;
     let (mut lowered, mut diagnostics) = contract(lowering, drafts, settings);
     lowered.pages = paging::apply(&options, &sites, &mut lowered.contract, &mut diagnostics);
     (
@@ -243,6 +246,7 @@ fn lower_document<'w>(
             unselected,
             exclusion,
             selected_webhooks: webhooks.len(),
+            declares_query,
             ..lowered
         }),
         diagnostics,
@@ -381,6 +385,7 @@ fn contract<'a>(
         unknown_selections: Vec::new(),
         unselected: Vec::new(),
         selected_webhooks: 0,
+        declares_query: false,
         pages: PageReport::default(),
         constants: Constants::default(),
         exclusion: None,

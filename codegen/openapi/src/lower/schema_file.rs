@@ -75,6 +75,7 @@ pub(super) fn lower<'a>(lowering: Lowering<'a>, settings: &Settings) -> (Lowered
         unknown_selections: Vec::new(),
         unselected: Vec::new(),
         selected_webhooks: 0,
+        declares_query: false,
         pages: PageReport::default(),
         constants: crate::Constants::default(),
         exclusion: None,

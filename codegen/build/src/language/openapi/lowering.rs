@@ -20,9 +20,9 @@ use crate::build::Build;
 use crate::document::dialect::Dialect;
 use crate::extern_schemas;
 use crate::language::{merging, sections, unrolled};
-use crate::options::query_method::has_query;
+use crate::options::query_method::{QueryFallback, has_query};
 use crate::pipeline::Stages as _;
-use crate::product::{Product, Stage, is_fault, is_new_fault};
+use crate::product::{Product, Stage};
 use crate::versions::directory::published_versions;
 
 /// The version to lower.
@@ -156,16 +156,23 @@ fn lower_workspace(
     };
 
     let (mut loaded, mut found) = read(true);
-    if let Some(with) = &mut loaded
-        && (has_query(&with.model.contract) || found.diagnostics.iter().any(is_fault))
-        && let (Some(mut without), known) = read(false)
-    {
-        if !build.has_query_method && found.diagnostics.iter().any(is_new_fault(&known.diagnostics))
+    if let Some(with) = &mut loaded {
+        let read_without_query = || {
+            let (without, known) = read(false);
+            (without.map(|without| (without, known.declared)), known.diagnostics)
+        };
+        if !build.has_query_method
+            && let Some(fallback) = QueryFallback::find(
+                with.model.declares_query,
+                &found.diagnostics,
+                read_without_query,
+            )
         {
-            without.model.skips_query = true;
-            (*with, found) = (without, known);
+            (*with, found.declared) = fallback.reading;
+            found.diagnostics = fallback.diagnostics;
+            with.model.query_fault = Some(fallback.reason);
         } else if has_query(&with.model.contract) {
-            with.model.without_query = Some(Box::new(without.model));
+            with.model.without_query = read(false).0.map(|without| Box::new(without.model));
         }
     }
     product.diagnostics.extend(found.diagnostics);

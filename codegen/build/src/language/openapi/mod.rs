@@ -7,7 +7,7 @@ use std::path::{Path, PathBuf};
 
 use counterpart_check::evolution::Versioned as _;
 use counterpart_check::evolution::judge::{self, Document};
-use counterpart_check::verdict::{Report, Rule};
+use counterpart_check::verdict::{NotCompared, Position, Report, Rule, Side};
 use counterpart_check::{discriminator, lint};
 use counterpart_diagnostic::Diagnostics;
 use counterpart_emit::outline::Outline;
@@ -91,7 +91,14 @@ impl Stages for OpenApi {
     }
 
     fn judge(old: &Model, new: &Model) -> Report {
-        new.judge_since(old)
+        let mut report = new.judge_since(old);
+        let mut faults = [(Side::New, new), (Side::Old, old)].into_iter();
+        let fault = faults.find_map(|(side, model)| Some((side, model.query_fault.as_ref()?)));
+        report.not_compared.extend(fault.map(|(side, fault)| NotCompared {
+            sentence: fault.message.clone(),
+            position: fault.labels.first().map(|label| Position { side, span: label.span }),
+        }));
+        report
     }
 
     /// `readOnly` and `writeOnly` don't affect the model of every property.

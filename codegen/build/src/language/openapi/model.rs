@@ -7,6 +7,7 @@
 use counterpart_check::evolution::judge::{self, Document};
 use counterpart_check::evolution::{Change, Versioned};
 use counterpart_check::verdict::Report;
+use counterpart_diagnostic::Diagnostic;
 use counterpart_model::{Contract, Member, Remainder};
 use counterpart_openapi::Lowered;
 
@@ -24,8 +25,10 @@ pub(crate) struct Model {
     pub(super) ignores_sections: bool,
     /// A compared document with `QUERY` operations, as it's read if they're skipped.
     pub(super) without_query: Option<Box<Model>>,
-    /// True if a compared document's `QUERY` operations are skipped because they add a fault.
-    pub(super) skips_query: bool,
+    /// True if the document has a `QUERY` operation, even if the contract doesn't.
+    pub(super) declares_query: bool,
+    /// The fault due to which a compared document's `QUERY` operations are skipped.
+    pub(super) query_fault: Option<Diagnostic>,
 }
 
 impl Model {
@@ -47,8 +50,8 @@ impl Model {
     pub(crate) fn judge_since(&self, old: &Self) -> Report {
         // Operations that only one side skips would appear to be added or removed.
         match (&old.without_query, &self.without_query) {
-            (Some(old), _) if self.skips_query => return self.judge_since(old),
-            (_, Some(new)) if old.skips_query => return new.judge_since(old),
+            (Some(old), _) if self.query_fault.is_some() => return self.judge_since(old),
+            (_, Some(new)) if old.query_fault.is_some() => return new.judge_since(old),
             _ => {}
         }
 
@@ -126,7 +129,8 @@ impl Model {
             unfollowed: None,
             ignores_sections: false,
             without_query: None,
-            skips_query: false,
+            declares_query: lowered.declares_query,
+            query_fault: None,
         }
     }
 }

@@ -227,6 +227,7 @@ pub(super) fn path_item<'a>(
     }
     for (name, node) in items.iter().copied().flat_map(declared_operations) {
         let Some(method) = METHODS.iter().find(|method| method.as_str() == name) else { continue };
+        lowering.skipped.declares_query |= *method == Method::Query;
         if *method == Method::Query && lowering.options.query_method != QueryMethod::Lowered {
             report_query(lowering, node);
             continue;

@@ -166,7 +166,8 @@ impl RestLayer {
     /// Responds with 400 if any part of a request wouldn't reach the handler, such as a misspelled
     /// field, or if a `PATCH` has no fields to update.
     ///
-    /// This is the default, except in crates generated with an interface before `v4`.
+    /// This is the default, except in crates generated with an interface before `v4`. Field names
+    /// that the message reserves are skipped, since older callers still send retired fields.
     ///
     /// | Request | Error message |
     /// |---|---|

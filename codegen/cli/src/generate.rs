@@ -108,7 +108,7 @@ pub(crate) fn generate_crate(
     if target.is_new && !arguments.check && !arguments.dry_run {
         after_creation();
     }
-    target.print_notes(&generation, surveys, arguments.format);
+    target.print_notes_on_code(&generation, surveys, arguments.format);
     if arguments.dry_run && !arguments.handlers && arguments.format == Format::Text {
         crate::init::server_gaps::print_all_edits(&generation);
     }

@@ -177,7 +177,9 @@ fn a_contracts_own_files_get_no_message() {
 
 #[test]
 fn each_command_that_writes_names_private_files() {
-    for command in [GENERATE, "publish openapi.yaml", "new a --from openapi.yaml"] {
+    for command in
+        ["init openapi.yaml", GENERATE, "publish openapi.yaml", "new a --from openapi.yaml"]
+    {
         let root = repository("commands");
         refer_to(&root.join("openapi.yaml"), &["prod%2Eenv", "../notes.md", ".docker/config.json"]);
         let expected = [
@@ -187,6 +189,24 @@ fn each_command_that_writes_names_private_files() {
         ];
         assert_eq!(named(&run(&root, command, 0)), expected, "{command}");
     }
+}
+
+#[test]
+fn a_large_contract_outside_the_repository_takes_one_line() {
+    let root = repository("outside");
+    let mut files: Vec<String> = (0..21).map(|number| format!("{number}.yaml")).collect();
+    files.push("key.pem".to_owned());
+    for file in &files {
+        write_if_changed(&root.join("../spec").join(file), "a: 1");
+    }
+    let files: Vec<&str> = files.iter().map(String::as_str).collect();
+    refer_to(&root.join("../spec/openapi.yaml"), &files);
+
+    let expected = [
+        "21 documents in `../spec`, which is outside the repository",
+        "`../spec/key.pem` is outside the repository",
+    ];
+    assert_eq!(named(&run(&root, "init ../spec/openapi.yaml", 0)), expected);
 }
 
 #[test]

@@ -13,7 +13,7 @@ use super::span::{self, CallName};
 use super::verdict::{Attempt, History, Idempotence};
 use super::{Client, Operation};
 use crate::message::body::Body;
-use crate::message::{InternalCause, Read, Response, Statuses};
+use crate::message::{FieldTypeIds, InternalCause, Read, Response, Statuses};
 use http::StatusCode;
 use std::any::TypeId;
 use std::pin::{Pin, pin};
@@ -147,7 +147,7 @@ impl EndedCall {
             Err(failure) => failure,
         };
 
-        let report = circumstances.report_failure(&failure, Q::Response::FIELD_TYPES);
+        let report = circumstances.report_failure(&failure, Q::Response::FIELD_TYPE_IDS);
         Err(Error::from_failure(failure, report))
     }
 
@@ -202,8 +202,8 @@ impl Circumstances {
         self.expected.covering(status.as_u16()).all(|one| one.spec.statuses == Statuses::Default)
     }
 
-    /// `field_types` are [those](Response::FIELD_TYPES) of the operation's successes.
-    fn report_failure(mut self, failure: &Failure, field_types: &[&[&str]]) -> Report {
+    /// `field_types` are [those](Response::FIELD_TYPE_IDS) of the operation's successes.
+    fn report_failure(mut self, failure: &Failure, field_types: FieldTypeIds) -> Report {
         let mismatch = match failure {
             Failure::Undocumented(response) if self.is_redirected_write(response.status) => {
                 Mismatch::Status

@@ -2,15 +2,19 @@
 //! alone does not reveal.
 
 use crate::client::Client;
+use crate::client::closest::is_problem;
 use crate::client::credential::WITHOUT_SCHEME;
 use crate::client::forwarding::FORWARDED;
 use crate::client::incoming::{Candidate, ExpectedResponses, Head, Side};
 use crate::client::reply::RawResponse;
 use crate::client::server_message::one_line;
+use crate::json::decoding::failure::reports_failure;
+use crate::json::{Json, Mode};
 use crate::message::media::{essence, is_json};
-use crate::message::{Format, Place, RequestSpec};
+use crate::message::{FieldTypeIds, Format, Place, RequestSpec};
 use http::HeaderMap;
 use http::header::{CONTENT_DISPOSITION, LOCATION};
+use std::any::TypeId;
 
 /// The maximum number of characters that are shown of a redirect's target.
 const LONGEST_TARGET: usize = 200;
@@ -32,18 +36,18 @@ pub(super) fn hint(client: &Client, spec: &RequestSpec, response: &RawResponse) 
 
 /// Names the overlay for a file or a stream that arrived in place of JSON without a schema, which
 /// is how frameworks describe a handler that they know nothing about. `field_types` are
-/// [those](crate::message::Response::FIELD_TYPES) of the operation's successes.
+/// [those](crate::message::Response::FIELD_TYPE_IDS) of the operation's successes.
 pub(in crate::client) fn overlay_for_untyped_json(
     head: &Head,
     expected: ExpectedResponses,
-    field_types: &[&[&str]],
+    field_types: FieldTypeIds,
 ) -> Option<String> {
     let Candidate { side, variant, spec, .. } =
         expected.covering(head.status.as_u16()).min_by_key(Candidate::rank)?;
     let body = spec.fields.iter().position(|field| field.place == Place::Body)?;
     let is_untyped = side == Side::Response
         && spec.media().iter().all(|media| matches!(media.format, Format::Json))
-        && field_types.get(variant)?.get(body)?.rsplit([':', ' ']).next() == Some("Json");
+        && field_types.get(variant)?.get(body)?() == TypeId::of::<Json>();
 
     let label = essence(head.media_type().unwrap_or_default()).to_ascii_lowercase();
     // This is more likely a proxy's sign-in page than a file.
@@ -57,6 +61,32 @@ pub(in crate::client) fn overlay_for_untyped_json(
         "the document describes this response as untyped JSON, so if it's a file or a stream, use \
          an overlay to replace its `content` with `{{ {content}: {{}} }}`"
     ))
+}
+
+/// The next step after a tolerant client has failed to decode a response. Only a success with JSON
+/// that reports no failure suggests a wrong document. The text has nothing from the call.
+pub(super) fn overlay_for_mismatch(spec: &RequestSpec, response: &RawResponse) -> Option<String> {
+    let RawResponse { status, headers, body, .. } = response;
+    let is_result = status.is_success()
+        && Mode::Tolerant.scan(body).is_ok()
+        && !reports_failure(body)
+        && !is_problem(&Head::new(*status, headers.clone()));
+    // A webhook has no path, and `conform` doesn't call it.
+    let path = spec.path.split('?').next().filter(|path| is_result && path.starts_with('/'))?;
+
+    let only = format!("--only '{} {}'", spec.method, path.replace('\'', r"'\''"));
+    Some(if matches!(spec.method, "GET" | "OPTIONS" | "TRACE" | "QUERY") {
+        format!(
+            "to repair the document, run `counterpart conform SERVER --write-overlay \
+             observed.yaml {only}`, with `--value` for parameters and `--header` for credentials"
+        )
+    } else {
+        format!(
+            "`counterpart conform --write-overlay` can repair the document, but doesn't call a \
+             write by default; see \"Generating an overlay from real responses\" in the manual, \
+             and use `{only}`"
+        )
+    })
 }
 
 /// The text omits the password and the query of the target, which can be a signature, and the path

@@ -1,6 +1,6 @@
 //! What is known about a failed call, and the text that says it.
 
-use super::hint::hint;
+use super::hint::{hint, overlay_for_mismatch};
 use super::validation_message::ValidationMessage;
 use super::{DecodeFailure, TransportError, UNSENDABLE, UndocumentedResponse};
 use crate::client::closest::Mismatch;
@@ -9,6 +9,7 @@ use crate::client::server_message::{one_line, repeats_status, server_message};
 use crate::client::span::CallName;
 use crate::client::verdict::{History, Idempotence, Verdict};
 use crate::client::{Client, Transport};
+use crate::json::DecodeError;
 use crate::message::{Effect, InternalCause};
 use bytes::Bytes;
 use http::{HeaderMap, StatusCode};
@@ -38,6 +39,7 @@ pub(crate) struct Report {
     pub(in crate::client) mismatch: Mismatch,
     /// True if an error response is invalid because it's empty, and only `default` covers it.
     pub(in crate::client) is_bare_error: bool,
+    is_tolerant: bool,
     history: History,
     pub(crate) verdict: Verdict,
 }
@@ -82,6 +84,7 @@ impl Report {
             hints: Vec::new(),
             mismatch: Mismatch::Label,
             is_bare_error: false,
+            is_tolerant: client.mode().is_tolerant(),
             history,
             verdict,
         }
@@ -155,7 +158,19 @@ impl Report {
             f.write_str(")")?;
         }
         self.hints.iter().try_for_each(|hint| write!(f, "; {hint}"))?;
+        self.repair(reason).iter().try_for_each(|repair| write!(f, "; {repair}"))?;
         self.internal_cause.iter().try_for_each(|cause| write!(f, "; the server logged: {cause}"))
+    }
+
+    /// How to repair the document, if a body doesn't match it.
+    fn repair(&self, reason: Reason<'_>) -> Option<String> {
+        let is_mismatch = match reason {
+            Reason::Decode(failure) => matches!(failure.error, Some(DecodeError::Invalid(_))),
+            Reason::Undocumented(_) => matches!(self.mismatch, Mismatch::Content(_)),
+            _ => false,
+        };
+        let response = self.response.as_ref().filter(|_| self.is_tolerant && is_mismatch)?;
+        overlay_for_mismatch(self.name.spec, response)
     }
 
     /// Quotes the server, without repeating the status or a message.

@@ -11,10 +11,20 @@ impl Value<'_> {
     /// it. That's an error which shares a few names with the documented type.
     #[cfg(any(feature = "client", feature = "server"))]
     pub(crate) fn looks_like_error(self) -> bool {
+        self.tape.notes.lost() > 0 && self.reports_failure()
+    }
+
+    #[cfg(any(feature = "client", feature = "server"))]
+    fn reports_failure(self) -> bool {
         self.kind() == Kind::Object
-            && self.tape.notes.lost() > 0
             && (failure_property(self, "").is_some() || has_failure_code(self))
     }
+}
+
+/// Returns true if a JSON body reports a failure. `counterpart conform` repairs no such body.
+#[cfg(feature = "client")]
+pub fn reports_failure(body: &[u8]) -> bool {
+    crate::json::Mode::Tolerant.tape(body).is_ok_and(|tape| Value::root(&tape).reports_failure())
 }
 
 /// The property by which an object reports a failure in one of the usual ways. Some documents

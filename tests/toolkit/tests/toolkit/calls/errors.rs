@@ -99,7 +99,10 @@ async fn an_undocumented_response_is_blamed_on_what_the_client_cannot_accept() {
     ] {
         let error = error_for(tolerance, status, label, body).await;
         assert_eq!(error.kind(), ErrorKind::Undocumented, "{error}");
-        assert!(error.to_string().ends_with(end), "{error}");
+        let text = error.to_string();
+        let reason = text.split("; to repair the document").next().unwrap_or_default();
+        assert!(reason.ends_with(end), "{error}");
+        assert_eq!(reason != text, end == VIOLATION, "{error}");
         assert_eq!(error.violations().len(), usize::from(end == VIOLATION));
     }
 }

@@ -13,8 +13,8 @@ use serde_json::{Value, json};
 use crate::support::{Received, Reply, all, complaints, document, listen};
 
 const TOKEN: &str = "sesame";
-const OUTPUT: &str = "observed.yaml";
-const DOCUMENT: &str = "openapi.yaml";
+pub(crate) const OUTPUT: &str = "observed.yaml";
+pub(crate) const DOCUMENT: &str = "openapi.yaml";
 
 const PATHS: &str = "info: { title: Pets, version: 1.0.0 }
 paths:
@@ -81,19 +81,19 @@ fn pets(request: &Received) -> Reply {
 }
 
 /// A folder with a document, and its server.
-struct Project {
-    folder: PathBuf,
+pub(crate) struct Project {
+    pub(crate) folder: PathBuf,
     url: String,
 }
 
-struct Run {
+pub(crate) struct Run {
     /// The responses that differ from the document.
     differences: Vec<String>,
-    written: WrittenOverlay,
+    pub(crate) written: WrittenOverlay,
 }
 
 impl Project {
-    fn new(
+    pub(crate) fn new(
         name: &str,
         document: &str,
         respond: impl FnMut(&Received) -> Reply + Send + 'static,
@@ -111,7 +111,7 @@ impl Project {
         fs::write(self.folder.join(file), text).unwrap();
     }
 
-    fn read(&self, file: &str) -> String {
+    pub(crate) fn read(&self, file: &str) -> String {
         fs::read_to_string(self.folder.join(file)).unwrap()
     }
 
@@ -142,7 +142,7 @@ impl Project {
         Ok(Run { differences: differences.map(str::to_owned).collect(), written: overlay.write()? })
     }
 
-    fn run(&self, overlays: &[&str], output: &str) -> Run {
+    pub(crate) fn run(&self, overlays: &[&str], output: &str) -> Run {
         self.try_run(overlays, output).unwrap()
     }
 
@@ -155,7 +155,7 @@ impl Project {
         first
     }
 
-    fn assert_is_corrected(&self, overlays: &[&str]) {
+    pub(crate) fn assert_is_corrected(&self, overlays: &[&str]) {
         self.write("rest.yaml", "");
         let run = self.run(overlays, "rest.yaml");
         assert_eq!(run.differences, [""; 0], "{}", self.read(overlays.last().unwrap()));
@@ -420,7 +420,7 @@ fn the_schema_of_an_error_is_named_after_its_status_or_operation() {
 
 #[test]
 fn an_envelope_is_added_around_the_schema() {
-    let body = json!({ "trace": "t", "result": { "data": { "label": "north" } } });
+    let body = json!({ "4711": "t", "result": { "data": { "label": "north" } } });
     for required in [json!([]), json!(["label"])] {
         let locker =
             json!({ "required": required, "properties": { "label": { "type": "string" } } });

@@ -2,7 +2,7 @@
 
 use std::collections::BTreeSet;
 
-use counterpart_document::load::Node;
+use counterpart_document::load::{Identity, Node};
 use counterpart_model::Literal;
 use counterpart_openapi::member_step;
 
@@ -12,11 +12,31 @@ use super::source::Source;
 pub(super) struct Actions {
     pub(super) list: Vec<Literal>,
     pub(super) omissions: BTreeSet<String>,
+    /// The schemas that an action has made the first variant of a union.
+    moved: BTreeSet<Identity>,
 }
 
 impl Actions {
+    /// Where a value is after the actions so far: `$.paths['/pets'].get.parameters[0]`.
+    pub(super) fn path(&self, node: Node<'_>) -> String {
+        let Some(parent) = node.parent() else { return "$".to_owned() };
+        let index = || parent.items().position(|item| item == node).unwrap_or_default();
+        let step = node.key().map_or_else(|| format!("[{}]", index()), member_step);
+        let variant = if self.is_moved(node) { ".anyOf[0]" } else { "" };
+        format!("{}{step}{variant}", self.path(parent))
+    }
+
+    /// Makes later actions find a schema in the first variant of the union that replaces it.
+    pub(super) fn note_moved(&mut self, schema: Node<'_>) {
+        self.moved.insert(schema.identity());
+    }
+
+    pub(super) fn is_moved(&self, schema: Node<'_>) -> bool {
+        self.moved.contains(&schema.identity())
+    }
+
     pub(super) fn update(&mut self, target: Node<'_>, description: &str, value: Literal) {
-        self.push(&json_path(target), description, ("update", value));
+        self.push(&self.path(target), description, ("update", value));
     }
 
     pub(super) fn remove(&mut self, target: &str, description: &str) {
@@ -56,14 +76,4 @@ pub(super) fn object<'n>(members: impl IntoIterator<Item = (&'n str, Literal)>) 
 
 pub(super) fn text(text: &str) -> Literal {
     Literal::String(text.to_owned())
-}
-
-/// `$.paths['/pets'].get.parameters[0]`
-pub(super) fn json_path(node: Node<'_>) -> String {
-    let Some(parent) = node.parent() else { return "$".to_owned() };
-    let step = match node.key() {
-        Some(name) => member_step(name),
-        None => format!("[{}]", parent.items().position(|item| item == node).unwrap_or_default()),
-    };
-    json_path(parent) + &step
 }

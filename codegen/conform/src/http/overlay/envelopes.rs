@@ -8,7 +8,7 @@ use counterpart_openapi::literal;
 use counterpart_values::resources::title;
 
 use super::Observation;
-use super::action::{Actions, json_path, object, text};
+use super::action::{Actions, object, text};
 use super::shape::is_identifier;
 use super::source::Source;
 use crate::http::envelope::Misfit;
@@ -76,6 +76,6 @@ fn wrap(schema: Node<'_>, path: &[String], difference: &str, actions: &mut Actio
             ("properties", object([(name.as_str(), inner)])),
         ])
     });
-    actions.remove(&json_path(schema), "The next action moves this schema into an envelope");
+    actions.remove(&actions.path(schema), "The next action moves this schema into an envelope");
     actions.update(holder, difference, object([("schema", envelope)]));
 }

@@ -73,10 +73,10 @@ impl OutputFile {
         }
         // Even the result of an earlier run can have actions for responses that this one does not
         // reach.
-        if !present.is_empty() {
+        if !present.is_empty() && present != format!("{HEAD}{NO_ACTIONS}") {
             return Err(format!(
-                "refusing to overwrite `{name}`; delete it, or append to it by also passing it as \
-                 the last `--overlay`"
+                "refusing to overwrite `{name}`; delete it, or append to it by making it the last \
+                 `overlay` in `counterpart.toml` or the last `--overlay`"
             ));
         }
         let list = if actions.is_empty() {

@@ -3,7 +3,10 @@
 //! Each response is reduced to its differences from the document as it arrives, and no body is
 //! kept. `responses` handles statuses and undeclared error bodies, `unions` the error bodies that
 //! have another type than the declared one, `envelopes` the bodies that wrap the declared one,
-//! and `schemas` the values that a declared schema refuses.
+//! and `schemas` the values within a declared body.
+//!
+//! `walk` finds those values. `wrong_types` and `undeclared` have the rules for two kinds of them,
+//! and ask `usage` and `sent` what a repair would break, and what the run itself has caused.
 //!
 //! All read the document and not the model, because an action needs the place of a keyword as it
 //! is written.
@@ -12,42 +15,54 @@ mod action;
 mod envelopes;
 mod error_schemas;
 mod file;
+mod keywords;
 mod responses;
 mod schemas;
+mod sent;
 mod shape;
 mod source;
+mod undeclared;
 mod unions;
+mod usage;
+mod walk;
+mod wrong_types;
 mod yaml;
 
 use std::collections::BTreeSet;
 use std::path::{Path, PathBuf};
 use std::sync::{Arc, Mutex, PoisonError};
 
+use counterpart::__private::reports_failure;
 use counterpart_document::load::Node;
-use counterpart_model::{Contract, Operation};
+use counterpart_model::{Contract, Operation, Status};
 use counterpart_openapi::node_at;
 use counterpart_values::fault::Rule;
 use counterpart_values::resources::title;
+use serde_json::Value;
 
 use super::client::Response;
 use super::envelope::Misfit;
 use super::hints::Hints;
 use super::id::Key;
-use super::response::Comparison;
+use super::response::{Comparison, compare, find_misfit};
 use crate::Validator;
 use action::Actions;
 use envelopes::Envelopes;
 use error_schemas::ErrorSchemas;
 use file::OutputFile;
+use keywords::refuses_type_of;
 use responses::Cases;
 use schemas::Deviations;
+use sent::SentValues;
 pub(super) use source::Texts;
 use source::{Original, Source};
 use unions::Unions;
+use walk::Walk;
 
 /// An overlay that adds to a document what its server does: statuses, error bodies, envelopes,
-/// `null`, values of enums, and required properties that are missing. Responses with a status from
-/// 500 on are ignored.
+/// `null`, values of enums, other types, undeclared properties, and required properties that are
+/// missing. Responses with a status from 500 on are ignored, as are successes that report a
+/// failure.
 ///
 /// ```no_run
 /// # use counterpart_conform::http::{Client, Document, Format, Options, Overlay, Plan, Report};
@@ -87,6 +102,9 @@ struct Observations {
     unions: Unions,
     /// The differences for which there is no kind of action.
     others: BTreeSet<String>,
+    /// A sentence for each success that reports a failure, and doesn't match its schema.
+    failures: BTreeSet<String>,
+    sent: SentValues,
 }
 
 /// A response, and what a run knows about it.
@@ -135,6 +153,9 @@ impl Overlay {
         for difference in &observations.others {
             actions.omit(difference, "this kind of mismatch can't be fixed automatically");
         }
+        for failure in &observations.failures {
+            actions.omit(failure, "a repair would make that a success");
+        }
 
         // The new schemas come before the actions that refer to them.
         let users = std::mem::take(&mut actions.list);
@@ -146,6 +167,11 @@ impl Overlay {
             actions: actions.list.len(),
             omissions: actions.omissions.into_iter().collect(),
         })
+    }
+
+    /// Records the value of a parameter, a part or a body that is about to be sent.
+    pub(super) fn note_sent(&self, name: &str, value: &Value) {
+        self.observations.lock().unwrap_or_else(PoisonError::into_inner).sent.note(name, value);
     }
 
     pub(super) fn observe(&self, observation: &Observation<'_>) {
@@ -160,35 +186,104 @@ impl Overlay {
             return;
         };
         let mut observations = self.observations.lock().unwrap_or_else(PoisonError::into_inner);
-        observations.cases.observe(operation, observation);
-        let schema = declared_schema(&source, operation, observation);
-        if let Some(schema) = schema {
-            observations.envelopes.observe(observation, schema);
+        observations.add(&source, operation, observation);
+    }
+}
+
+impl Observations {
+    fn add<'w>(&mut self, source: &Source<'w>, operation: Node<'w>, observation: &Observation<'_>) {
+        let Observation { response, comparison, misfit, .. } = *observation;
+        // A repair would turn this failure into a success.
+        if response.status < 300 && reports_failure(&response.body) {
+            if !comparison.mismatches.is_empty() || misfit.is_some() {
+                let (title, status) = (title(observation.operation), response.status);
+                let sentence = format!("{title} responds with {status} and reports a failure");
+                self.failures.insert(sentence);
+            }
+            return;
         }
+        // Declaring the status now would copy the schema without its repairs.
+        if self.compare_as_declared(source, operation, observation).is_some_and(|count| count > 0) {
+            return;
+        }
+
+        self.cases.observe(operation, observation);
+        let schema = declared_schema(source, operation, observation);
+        if let Some(schema) = schema {
+            self.envelopes.observe(observation, schema);
+        }
+        let body = schema.zip(response.json());
+
         // An envelope is missing the required properties, but the object inside it isn't.
-        let is_envelope = matches!(observation.misfit, Some(Misfit::Envelope(_)));
-        if observation.comparison.mismatches.is_empty() || is_envelope {
+        if let Some(Misfit::Envelope(path)) = misfit {
+            // An inline schema is copied into the envelope, and would lose its repairs.
+            if let Some((schema, body)) = &body
+                && let Some(referenced) = source.step(*schema)
+                && let Some(inner) = path.iter().try_fold(body, |outer, name| outer.get(name))
+            {
+                Walk { is_valid: false, ..self.walk(source, observation) }.run(referenced, inner);
+            }
             return;
         }
 
         let mut deviations = 0;
-        if let Some(schema) = schema
-            && let Some(body) = observation.response.json()
-        {
-            if observations.unions.observe(&source, observation, schema, &body) {
+        if let Some((schema, body)) = body {
+            if observation.has_invalid_body()
+                && self.unions.observe(source, observation, schema, &body)
+            {
                 return;
             }
-            deviations = observations.deviations.observe(&source, observation, schema, &body);
+            deviations = self.walk(source, observation).run(schema, &body);
         }
+        for mismatch in &comparison.mismatches {
+            self.others.extend(other_difference(observation, &mismatch.key, deviations));
+        }
+    }
 
-        for mismatch in &observation.comparison.mismatches {
-            observations.others.extend(other_difference(observation, &mismatch.key, deviations));
-        }
+    /// Compares an undeclared 200 or 201 with the operation's only success, as which a tolerant
+    /// client reads it. Returns the number of deviations, or `None` for any other response.
+    fn compare_as_declared<'w>(
+        &mut self,
+        source: &Source<'w>,
+        node: Node<'w>,
+        observation: &Observation<'_>,
+    ) -> Option<usize> {
+        let Observation { contract, validator, operation, response, comparison, .. } = *observation;
+        let [success] = &operation.responses[..] else { return None };
+        let (Status::Exact(status @ (200 | 201)), 200 | 201, None) =
+            (success.status, response.status, comparison.status)
+        else {
+            return None;
+        };
+
+        let response = &Response { status, ..response.clone() };
+        let comparison = &compare(contract, validator, operation, response);
+        let observation = &Observation { response, comparison, ..*observation };
+        let (schema, body) = declared_schema(source, node, observation).zip(response.json())?;
+        let is_other_body = find_misfit(contract, validator, operation, response).is_some()
+            || refuses_type_of(source, schema, &body);
+        (!is_other_body).then(|| self.walk(source, observation).run(schema, &body))
+    }
+
+    fn walk<'a, 'w, 'o>(
+        &'a mut self,
+        source: &'a Source<'w>,
+        observation: &'a Observation<'o>,
+    ) -> Walk<'a, 'w, 'o> {
+        let is_valid = !observation.has_invalid_body();
+        let (sent, found) = (&self.sent, &mut self.deviations);
+        Walk { source, observation, sent, found, is_valid, count: 0 }
+    }
+}
+
+impl Observation<'_> {
+    fn has_invalid_body(&self) -> bool {
+        self.comparison.mismatches.iter().any(|one| matches!(*one.key, Key::InvalidBody(..)))
     }
 }
 
 /// A sentence about a mismatch that the other modules leave alone. `deviations` is the number of
-/// those that `schemas` has found in the body.
+/// those that `walk` has found in the body.
 fn other_difference(observation: &Observation<'_>, key: &Key, deviations: usize) -> Option<String> {
     let status = observation.response.status;
     let detail = match key {
@@ -198,9 +293,10 @@ fn other_difference(observation: &Observation<'_>, key: &Key, deviations: usize)
                 Rule::Enum(_)
                     | Rule::Required(_)
                     | Rule::Type { .. }
+                    | Rule::Format(_)
                     | Rule::Boolean { .. }
                     | Rule::Integer { .. }
-            );
+            ) || is_beyond_format(&fault.rule);
             if is_usual && deviations > 0 {
                 return None;
             }
@@ -216,6 +312,13 @@ fn other_difference(observation: &Observation<'_>, key: &Key, deviations: usize)
         _ => return None,
     };
     Some(format!("{} responds with {status} and {detail}", title(observation.operation)))
+}
+
+/// Returns true if a number exceeds the range of `int32` or `uint32`.
+fn is_beyond_format(rule: &Rule) -> bool {
+    let (Rule::Minimum(excess) | Rule::Maximum(excess)) = rule else { return false };
+    let limits = [i32::MIN.into(), i32::MAX.into(), i64::from(u32::MAX)];
+    excess.limit.parse().is_ok_and(|limit: i64| limits.contains(&limit))
 }
 
 fn declared_schema<'w>(

@@ -7,14 +7,14 @@
 use std::cmp::Reverse;
 use std::collections::{BTreeMap, BTreeSet};
 
-use counterpart_document::load::{Document, Identity, Node};
+use counterpart_document::load::{Identity, Node};
 use counterpart_formats::media_type::lowercase_essence;
 use counterpart_model::{Literal, Status};
 use counterpart_openapi::literal;
 use counterpart_values::resources::title;
 
 use super::Observation;
-use super::action::{Actions, json_path, object, text};
+use super::action::{Actions, object, text};
 use super::error_schemas::{ErrorSchemas, Occurrence, reason_phrase};
 use super::shape::Shape;
 use super::source::{Dialect, Source, items, response, swagger_schema};
@@ -185,7 +185,8 @@ impl Edit<'_> {
             }
         }
         if let Some(reference) = self.replaced {
-            actions.remove(&json_path(reference), "The next action replaces this shared response");
+            actions
+                .remove(&actions.path(reference), "The next action replaces this shared response");
         }
         let update = self
             .path
@@ -348,7 +349,7 @@ fn similar_success(observation: &Observation<'_>) -> Option<Status> {
 /// The shared responses that some operation uses for success, so that they must not get the body of
 /// an error.
 pub(super) fn used_for_success(source: &Source<'_>) -> BTreeSet<Identity> {
-    let nodes = source.resolver.workspace().documents().flat_map(Document::nodes);
+    let nodes = source.nodes();
     let mut found = BTreeSet::new();
     for responses in nodes.filter(|node| node.key() == Some("responses")) {
         let is_success = |name: &str| name.starts_with(['1', '2', '3']);
@@ -389,7 +390,7 @@ fn has_reference(node: Node<'_>) -> bool {
         || node.items().any(has_reference)
 }
 
-fn is_json(media_type: &str) -> bool {
+pub(super) fn is_json(media_type: &str) -> bool {
     media_type.ends_with("/json") || media_type.ends_with("+json")
 }
 

@@ -1,39 +1,44 @@
-//! Widens the declared schemas by `null`, by values of enums, and by required properties that were
-//! missing.
+//! Collects what `walk` finds, and widens the declared schemas by it.
+//!
+//! This file writes the actions for `null`, values of enums and missing required properties.
+//! `wrong_types` and `undeclared` write the others.
 
-use std::collections::{BTreeMap, BTreeSet, HashSet};
+use std::collections::{BTreeMap, BTreeSet};
 
-use counterpart_diagnostic::Diagnostics;
 use counterpart_document::load::{Identity, Node};
-use counterpart_model::Literal;
+use counterpart_model::{Literal, Operation};
 use counterpart_openapi::{literal, path_string};
 use counterpart_values::json;
 use counterpart_values::resources::title;
-use serde_json::{Map, Value};
 
-use super::Observation;
-use super::action::{Actions, json_path, object, text};
-use super::shape::type_name;
-use super::source::{Dialect, Source, items};
+use super::action::{Actions, object, text};
+use super::keywords::{allows_type, enum_lacks_null};
+use super::source::{Dialect, Source, is_within, items};
+use super::usage::Usage;
+use super::{undeclared, wrong_types};
 use crate::http::listing::listed;
 
-/// More new values than these, or longer ones, are likely to be data and not constants.
-const MAX_VALUES: usize = 16;
-const MAX_VALUE_LENGTH: usize = 64;
-
-/// The number of nested references and lists through which `null` is traced.
-const MAX_NESTING: usize = 8;
+/// More new values than these are likely to be data and not constants.
+pub(super) const MAX_VALUES: usize = 16;
 
 #[derive(Debug, Default)]
 pub(super) struct Deviations(BTreeMap<(Identity, Kind), Deviation>);
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
-enum Kind {
+pub(super) enum Kind {
     Values,
     Missing,
     Null,
-    /// A value has another type, which no action corrects.
-    Type,
+    /// A value that the schema's Rust type can't hold.
+    Type(Remedy),
+    Undeclared(Remedy),
+}
+
+#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+pub(super) enum Remedy {
+    Repair,
+    /// With the reason, as a clause.
+    Leave(&'static str),
 }
 
 #[derive(Debug)]
@@ -41,296 +46,128 @@ struct Deviation {
     /// The first operation in the alphabet that has shown it, so that the order of requests makes
     /// no difference.
     operation: String,
-    /// The new values as JSON, or the names of the missing properties.
+    /// The new values as JSON, or the names of properties or types.
     texts: BTreeSet<String>,
 }
 
 impl Deviations {
-    /// Returns the number of deviations in this body.
-    pub(super) fn observe<'w>(
+    /// Records a deviation, and returns its texts.
+    pub(super) fn note(
         &mut self,
-        source: &Source<'w>,
-        observation: &Observation<'_>,
-        schema: Node<'w>,
-        body: &Value,
-    ) -> usize {
-        let mut walk = Walk { source, observation, found: self, count: 0 };
-        walk.visit(&[schema], body);
-        walk.count
-    }
-
-    /// Whether an action will change a schema, or one that is written inside it.
-    pub(super) fn has_any_within(&self, source: &Source<'_>, schema: Node<'_>) -> bool {
-        let nodes = self.0.keys().filter_map(|(identity, _)| source.node(*identity));
-        let mut around =
-            nodes.flat_map(|node| std::iter::successors(Some(node), |one| one.parent()));
-        around.any(|node| node.identity() == schema.identity())
-    }
-
-    pub(super) fn describe(&self, source: &Source<'_>, actions: &mut Actions) {
-        for ((identity, kind), Deviation { operation, texts }) in &self.0 {
-            let Some(schema) = source.node(*identity) else { continue };
-            let is_data = *kind == Kind::Values && texts.len() > MAX_VALUES;
-            let difference = match kind {
-                Kind::Values => format!("{operation} responds with values that aren't in the enum"),
-                Kind::Missing => format!("{operation} responds without {}", listed(texts)),
-                Kind::Null => format!("{operation} responds with null"),
-                Kind::Type => {
-                    format!("{operation} responds with a value of type {}", listed(texts))
-                }
-            };
-            if !actions.can_reach(source, schema, &difference) {
-                continue;
-            }
-            match kind {
-                Kind::Values if is_data => {
-                    actions.omit(
-                        &difference,
-                        &format!(
-                            "`{}` would need more than {MAX_VALUES} new values",
-                            source.place(schema)
-                        ),
-                    );
-                }
-                Kind::Values => {
-                    let values =
-                        texts.iter().filter_map(|value| value.parse().ok()).map(json::literal);
-                    actions.update(
-                        schema,
-                        &difference,
-                        object([("enum", Literal::Array(values.collect()))]),
-                    );
-                }
-                Kind::Missing => actions.remove(&required_target(schema, texts), &difference),
-                Kind::Null => allow_null(source, schema, &difference, actions),
-                Kind::Type => {
-                    let reason = format!("`{}` declares a different type", source.place(schema));
-                    actions.omit(&difference, &reason);
-                }
-            }
-        }
-    }
-}
-
-/// Compares a body with its schema.
-struct Walk<'a, 'w, 'o> {
-    source: &'a Source<'w>,
-    observation: &'a Observation<'o>,
-    found: &'a mut Deviations,
-    count: usize,
-}
-
-impl<'w> Walk<'_, 'w, '_> {
-    /// All of the schemas apply to the value. The depth of JSON limits the recursion.
-    fn visit(&mut self, schemas: &[Node<'w>], value: &Value) {
-        let source = self.source;
-        if value.is_null() {
-            for schema in
-                schemas.iter().filter(|schema| refuses_null(source, **schema, MAX_NESTING))
-            {
-                self.note(*schema, Kind::Null);
-            }
-            return;
-        }
-        let parts = flatten(source, schemas, Some(value));
-        if let Some(part) = parts.iter().find(|part| !allows_type_of(**part, value)) {
-            self.note(*part, Kind::Type).insert(type_name(value).to_owned());
-            return;
-        }
-
-        match value {
-            _ if parts.is_empty() => {}
-            Value::Array(values) => {
-                let lists = parts.iter().filter(|part| part.get("prefixItems").is_none());
-                let inner: Vec<Node<'w>> = lists.filter_map(|part| part.get("items")).collect();
-                values.iter().for_each(|item| self.visit(&inner, item));
-            }
-            Value::Object(members) => {
-                self.note_missing(&parts, members);
-                members
-                    .iter()
-                    .for_each(|(name, member)| self.visit(&property(&parts, name), member));
-            }
-            _ => parts.iter().for_each(|part| self.note_value(*part, value)),
-        }
-    }
-
-    fn note(&mut self, schema: Node<'w>, kind: Kind) -> &mut BTreeSet<String> {
-        self.count += 1;
-        let operation = title(self.observation.operation);
+        schema: Node<'_>,
+        kind: Kind,
+        operation: &Operation,
+    ) -> &mut BTreeSet<String> {
+        let operation = title(operation);
         let first = || Deviation { operation: operation.clone(), texts: BTreeSet::new() };
-        let deviation = self.found.0.entry((schema.identity(), kind)).or_insert_with(first);
+        let deviation = self.0.entry((schema.identity(), kind)).or_insert_with(first);
         if operation < deviation.operation {
             deviation.operation = operation;
         }
         &mut deviation.texts
     }
 
-    fn note_missing(&mut self, parts: &[Node<'w>], members: &Map<String, Value>) {
-        for part in parts {
-            let required = items(*part, "required").into_iter().filter_map(Node::as_str);
-            for name in required.filter(|name| !members.contains_key(*name)) {
-                let schemas = flatten(self.source, &property(parts, name), None);
-                if !schemas.iter().any(|schema| is_true(*schema, "writeOnly")) {
-                    self.note(*part, Kind::Missing).insert(name.to_owned());
+    /// Whether an action will change a schema, or one that is written inside it.
+    pub(super) fn has_any_within(&self, source: &Source<'_>, schema: Node<'_>) -> bool {
+        let mut nodes = self.0.keys().filter_map(|(identity, _)| source.node(*identity));
+        nodes.any(|node| is_within(node, schema))
+    }
+
+    pub(super) fn describe(&self, source: &Source<'_>, actions: &mut Actions) {
+        let usage = Usage::new(source);
+        let entries = self.0.iter().filter_map(|((identity, kind), deviation)| {
+            Some((source.node(*identity)?, *kind, deviation))
+        });
+        // A union copies its schema, so it precedes the actions for what's inside that schema.
+        let (mut unions, others): (Vec<_>, Vec<_>) =
+            entries.partition(|(_, kind, _)| *kind == Kind::Type(Remedy::Repair));
+        unions.sort_by_key(|(schema, ..)| schema.pointer());
+
+        for (schema, kind, deviation) in unions.into_iter().chain(others) {
+            let texts = self.remaining_texts(schema, kind, deviation);
+            if texts.is_empty() && kind != Kind::Null {
+                continue;
+            }
+            let difference = format!("{} responds {}", deviation.operation, kind.phrase(&texts));
+            if !actions.can_reach(source, schema, &difference) {
+                continue;
+            }
+
+            let repair = Repair { source, usage: &usage, schema, difference: &difference };
+            match kind {
+                Kind::Values => allow_values(&repair, &texts, actions),
+                Kind::Missing => {
+                    actions.remove(&required_target(schema, &texts, actions), &difference);
+                }
+                Kind::Null if actions.is_moved(schema) => {}
+                Kind::Null => allow_null(source, schema, &difference, actions),
+                Kind::Type(Remedy::Repair) => {
+                    let was_null = self.0.contains_key(&(schema.identity(), Kind::Null));
+                    let null = was_null.then_some("null");
+                    let names: Vec<&str> = texts.iter().map(String::as_str).chain(null).collect();
+                    wrong_types::widen(&repair, &names, actions);
+                }
+                Kind::Undeclared(Remedy::Repair) => undeclared::declare(&repair, &texts, actions),
+                Kind::Type(Remedy::Leave(reason)) | Kind::Undeclared(Remedy::Leave(reason)) => {
+                    repair.omit(reason, actions);
                 }
             }
         }
     }
 
-    fn note_value(&mut self, schema: Node<'w>, value: &Value) {
-        let known = items(schema, "enum");
-        let written = match value {
-            Value::String(written) if known.iter().any(|item| item.as_str().is_some()) => {
-                written.clone()
-            }
-            Value::Number(number)
-                if number.is_i64() && known.iter().any(|item| item.as_i64().is_some()) =>
-            {
-                number.to_string()
-            }
-            _ => return,
+    /// Settles responses that disagree: one reason to repair a type is enough, and so is one
+    /// reason to leave a property undeclared.
+    fn remaining_texts(&self, schema: Node<'_>, kind: Kind, own: &Deviation) -> BTreeSet<String> {
+        let prevails = |other: Kind| {
+            matches!(
+                (kind, other),
+                (Kind::Type(Remedy::Leave(_)), Kind::Type(Remedy::Repair))
+                    | (Kind::Undeclared(Remedy::Repair), Kind::Undeclared(Remedy::Leave(_)))
+            )
         };
-        let is_known = known.iter().any(|item| item.scalar_text() == Some(written.as_str()));
-        // A server that has accepted an invalid value of this run shows it later.
-        let is_ours =
-            || (self.observation.is_private)(&written) || (self.observation.was_written)(&written);
-        if is_known || written.len() > MAX_VALUE_LENGTH || is_ours() {
-            return;
-        }
-        let values = self.note(schema, Kind::Values);
-        if values.len() <= MAX_VALUES {
-            values.insert(value.to_string());
-        }
+        let rivals =
+            self.0.iter().filter(|((at, other), _)| *at == schema.identity() && prevails(*other));
+        rivals.fold(own.texts.clone(), |texts, (_, rival)| &texts - &rival.texts)
     }
 }
 
-/// The schemas with the targets of their references and the parts of their `allOf`. With a value,
-/// the result also has the variants of unions that this value selects.
-fn flatten<'w>(source: &Source<'w>, schemas: &[Node<'w>], value: Option<&Value>) -> Vec<Node<'w>> {
-    let mut parts = Vec::new();
-    let mut waiting = schemas.to_vec();
-    let mut seen = HashSet::new();
-    while let Some(schema) = waiting.pop() {
-        if !seen.insert(schema.identity()) {
-            continue;
-        }
-        waiting.extend(source.step(schema));
-        if !is_only_reference(source, schema) {
-            waiting.extend(items(schema, "allOf"));
-            waiting.extend(value.and_then(|value| variant(source, schema, value)));
-            parts.push(schema);
+impl Kind {
+    /// Completes "`GET /pets` responds".
+    fn phrase(self, texts: &BTreeSet<String>) -> String {
+        match self {
+            Self::Values => "with values that aren't in the enum".to_owned(),
+            Self::Missing => format!("without {}", listed(texts)),
+            Self::Null => "with null".to_owned(),
+            Self::Type(_) => format!("with a value of type {}", listed(texts)),
+            Self::Undeclared(Remedy::Repair) => "with undeclared properties".to_owned(),
+            Self::Undeclared(_) => format!("with the undeclared {}", listed(texts)),
         }
     }
-    parts
 }
 
-/// Before OpenAPI 3.1, the keywords next to `$ref` have no effect.
-fn is_only_reference(source: &Source<'_>, schema: Node<'_>) -> bool {
-    source.dialect != Dialect::V3_1 && schema.get("$ref").is_some()
+/// A schema that is about to be changed.
+pub(super) struct Repair<'a, 'w> {
+    pub(super) source: &'a Source<'w>,
+    pub(super) usage: &'a Usage<'w>,
+    pub(super) schema: Node<'w>,
+    /// A sentence about what the server has done.
+    pub(super) difference: &'a str,
 }
 
-fn is_true(schema: Node<'_>, keyword: &str) -> bool {
-    schema.get(keyword).and_then(Node::as_bool) == Some(true)
-}
-
-fn property<'w>(parts: &[Node<'w>], name: &str) -> Vec<Node<'w>> {
-    let of_part = |part: &Node<'w>| {
-        let additional =
-            part.get("additionalProperties").filter(|_| part.get("patternProperties").is_none());
-        part.get("properties").and_then(|properties| properties.get(name)).or(additional)
-    };
-    parts.iter().filter_map(of_part).collect()
-}
-
-fn variants(schema: Node<'_>) -> Vec<Node<'_>> {
-    [items(schema, "oneOf"), items(schema, "anyOf")].concat()
-}
-
-/// The variant that the discriminator names, or else the only one with the type and the constants
-/// of a value. If several could be meant, none is changed.
-fn variant<'w>(source: &Source<'w>, union: Node<'w>, value: &Value) -> Option<Node<'w>> {
-    let mut candidates = variants(union);
-    let tagged = union.get("discriminator").and_then(|discriminator| {
-        let tag = value.get(discriminator.get("propertyName")?.as_str()?)?.as_str()?;
-        let mapped = discriminator.get("mapping").and_then(|mapping| mapping.get(tag));
-        let mapped = mapped.and_then(|mapped| {
-            source.resolver.resolve_mapping(mapped, &mut Diagnostics::default())
-        });
-        mapped.or_else(|| {
-            candidates.iter().filter_map(|one| source.step(*one)).find(|one| one.key() == Some(tag))
-        })
-    });
-    candidates.retain(|one| {
-        flatten(source, &[*one], None).iter().all(|part| could_describe(*part, value))
-    });
-    tagged.or(candidates.first().copied().filter(|_| candidates.len() == 1))
-}
-
-fn could_describe(schema: Node<'_>, value: &Value) -> bool {
-    let mut properties = schema.get("properties").into_iter().flat_map(Node::members);
-    let has_constants = properties.all(|property| {
-        let only = property
-            .value
-            .get("enum")
-            .filter(|values| values.len() == 1)
-            .and_then(|values| values.item(0));
-        let constant =
-            property.value.get("const").or(only).and_then(|node| json::constant(&literal(node)));
-        constant.zip(value.get(property.name)).is_none_or(|(constant, found)| constant == *found)
-    });
-    has_constants && allows_type_of(schema, value)
-}
-
-/// Returns true if no value of this type can match a schema, or any of its variants.
-pub(super) fn refuses_type_of<'w>(source: &Source<'w>, schema: Node<'w>, value: &Value) -> bool {
-    let refuses = |schema: Node<'w>| {
-        flatten(source, &[schema], None).iter().any(|part| !allows_type_of(*part, value))
-    };
-    let refuses_in_all_variants = |part: &Node<'w>| {
-        let variants = variants(*part);
-        !variants.is_empty() && variants.into_iter().all(refuses)
-    };
-    refuses(schema) || flatten(source, &[schema], None).iter().any(refuses_in_all_variants)
-}
-
-fn allows_type_of(schema: Node<'_>, value: &Value) -> bool {
-    let is_whole = value.as_f64().is_some_and(|number| number.fract() == 0.0);
-    allows_type(schema, type_name(value))
-        || (value.is_number() && allows_type(schema, "number"))
-        || (is_whole && allows_type(schema, "integer"))
-}
-
-fn allows_type(schema: Node<'_>, name: &str) -> bool {
-    schema
-        .get("type")
-        .is_none_or(|types| types.items().chain([types]).any(|one| one.scalar_text() == Some(name)))
-}
-
-fn enum_lacks_null(schema: Node<'_>) -> bool {
-    schema.get("enum").is_some_and(|values| !values.items().any(Node::is_null))
-}
-
-fn refuses_null<'w>(source: &Source<'w>, schema: Node<'w>, nesting: usize) -> bool {
-    if nesting == 0 || (source.dialect == Dialect::Swagger && is_true(schema, "x-nullable")) {
-        return false;
+impl Repair<'_, '_> {
+    pub(super) fn omit(&self, reason: &str, actions: &mut Actions) {
+        let place = self.source.place(self.schema);
+        actions.omit(self.difference, &format!("`{place}` stays as it is, because {reason}"));
     }
-    let refuses = |inner: Node<'w>| refuses_null(source, inner, nesting - 1);
-    if is_only_reference(source, schema) {
-        return source.step(schema).is_some_and(refuses);
+}
+
+fn allow_values(repair: &Repair<'_, '_>, values: &BTreeSet<String>, actions: &mut Actions) {
+    if values.len() > MAX_VALUES {
+        return repair.omit(&format!("it would need more than {MAX_VALUES} new values"), actions);
     }
-    let parts = items(schema, "allOf");
-    let variants = variants(schema);
-    let is_nullable = is_true(schema, "nullable")
-        || parts.iter().any(|part| part.len() == 1 && is_true(*part, "nullable"));
-    // Generated code has a struct for properties even without `type`.
-    let is_struct = schema.get("type").is_none() && schema.get("properties").is_some();
-    !is_nullable
-        && (is_struct
-            || !allows_type(schema, "null")
-            || enum_lacks_null(schema)
-            || source.step(schema).into_iter().chain(parts).any(refuses)
-            || (!variants.is_empty() && variants.into_iter().all(refuses)))
+    let values = values.iter().filter_map(|value| value.parse().ok()).map(json::literal);
+    let update = object([("enum", Literal::Array(values.collect()))]);
+    actions.update(repair.schema, repair.difference, update);
 }
 
 /// Changes the place in which `null` was found, and not a schema to which it refers, since other
@@ -359,7 +196,7 @@ fn allow_null(source: &Source<'_>, schema: Node<'_>, difference: &str, actions: 
     }
     if let Some(replaced) = replaced {
         actions.remove(
-            &json_path(replaced),
+            &actions.path(replaced),
             "The next action moves this into a schema that allows null",
         );
     }
@@ -405,8 +242,8 @@ fn null_as_type(schema: Node<'_>) -> Option<Change<'_>> {
 }
 
 /// Selects names in `required`, or the whole list, which must not be empty.
-fn required_target(schema: Node<'_>, missing: &BTreeSet<String>) -> String {
-    let list = format!("{}.required", json_path(schema));
+fn required_target(schema: Node<'_>, missing: &BTreeSet<String>, actions: &Actions) -> String {
+    let list = format!("{}.required", actions.path(schema));
     if missing.len() == items(schema, "required").len() {
         return list;
     }

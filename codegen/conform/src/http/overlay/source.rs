@@ -8,7 +8,7 @@ use std::sync::Arc;
 
 use counterpart_build::LoadedDocument;
 use counterpart_diagnostic::{Diagnostics, Sources, render};
-use counterpart_document::load::{Identity, Node, Version, Workspace};
+use counterpart_document::load::{Document, Identity, Node, Version, Workspace};
 use counterpart_document::resolve::{Position, Resolver};
 
 use crate::http::response::is_in_range;
@@ -95,6 +95,11 @@ impl<'w> Source<'w> {
         Some(self.resolver.workspace().document(identity.source)?.node(identity.node))
     }
 
+    /// All values of all files.
+    pub(super) fn nodes(&self) -> impl Iterator<Item = Node<'w>> + use<'w> {
+        self.resolver.workspace().documents().flat_map(Document::nodes)
+    }
+
     /// The object at the end of all references.
     pub(super) fn follow(&self, node: Node<'w>) -> Option<Node<'w>> {
         Some(self.resolver.follow(node, Position::Object, &mut Diagnostics::default())?.node)
@@ -150,6 +155,12 @@ pub(super) fn schema<'w>(response: Node<'w>, media_type: &str) -> Option<Node<'w
 pub(super) fn swagger_schema(response: Node<'_>) -> Option<Node<'_>> {
     let is_definition = response.parent().and_then(Node::key) == Some("definitions");
     if is_definition { Some(response) } else { response.get("schema") }
+}
+
+/// Returns true if a value is `outer`, or is written inside it.
+pub(super) fn is_within(node: Node<'_>, outer: Node<'_>) -> bool {
+    let mut around = std::iter::successors(Some(node), |inner| inner.parent());
+    around.any(|one| one.identity() == outer.identity())
 }
 
 /// The items of a keyword such as `allOf`.

@@ -12,10 +12,11 @@ use counterpart_values::resources::title;
 use serde_json::Value;
 
 use super::Observation;
-use super::action::{Actions, json_path, object};
+use super::action::{Actions, object};
 use super::error_schemas::{ErrorSchemas, Occurrence};
+use super::keywords::refuses_type_of;
 use super::responses::used_for_success;
-use super::schemas::{Deviations, refuses_type_of};
+use super::schemas::Deviations;
 use super::shape::{Shape, type_name};
 use super::source::Source;
 use crate::http::listing::listed;
@@ -120,7 +121,7 @@ impl Union {
         }
 
         let union = object([("anyOf", Literal::Array(variants))]);
-        actions.remove(&json_path(schema), "The next action moves this schema into a union");
+        actions.remove(&actions.path(schema), "The next action moves this schema into a union");
         actions.update(holder, &self.difference(), object([("schema", union)]));
     }
 }

@@ -83,6 +83,10 @@ impl<'c> Session<'c> {
             probe.draft.present().for_each(|(_, value)| self.known.provenance.note_written(value));
         }
 
+        if let Some(overlay) = &self.plan.overlay {
+            probe.draft.present().for_each(|(input, value)| overlay.note_sent(input.name, value));
+        }
+
         match self.deliver(probe, &cleared) {
             Ok(Delivery { response, postponement }) => {
                 // The document has to declare a status such as 429, too.

@@ -1,0 +1,224 @@
+//! Compares a body with its schema, value by value, and notes the deviations.
+
+use std::collections::BTreeSet;
+
+use counterpart_document::load::Node;
+use serde_json::{Map, Value};
+
+use super::Observation;
+use super::keywords::{
+    flatten, is_true, is_union, property, refuses_null, shares_property, tag_property,
+};
+use super::schemas::{Deviations, Kind, MAX_VALUES, Remedy};
+use super::sent::SentValues;
+use super::shape::type_name;
+use super::source::{Source, is_within, items};
+use super::{undeclared, wrong_types};
+
+/// Longer values of an enum are likely to be data and not constants.
+const MAX_VALUE_LENGTH: usize = 64;
+
+pub(super) struct Walk<'a, 'w, 'o> {
+    pub(super) source: &'a Source<'w>,
+    pub(super) observation: &'a Observation<'o>,
+    pub(super) sent: &'a SentValues,
+    pub(super) found: &'a mut Deviations,
+    /// If the body is valid, it can only have undeclared properties.
+    pub(super) is_valid: bool,
+    /// The number of deviations that make the body invalid.
+    pub(super) count: usize,
+}
+
+/// A value in a body.
+#[derive(Clone, Copy)]
+pub(super) struct Position<'v> {
+    pub(super) value: &'v Value,
+    /// The name of the closest property, if the value is in one.
+    pub(super) name: &'v str,
+    pub(super) is_body: bool,
+    pub(super) is_in_array: bool,
+    pub(super) is_in_union: bool,
+}
+
+/// A schema that applies to a value.
+#[derive(Clone, Copy)]
+struct Place<'w> {
+    schema: Node<'w>,
+    /// Set for the items of a referenced array or map. Other places use that schema too, so a wrong
+    /// type changes the one that refers to it. This has that one, and the type of its value.
+    referrer: Option<(Node<'w>, &'static str)>,
+}
+
+impl<'w> Place<'w> {
+    /// The place of an item or property of `container`, which this place describes.
+    fn inner(self, schema: Node<'w>, container: &Value) -> Self {
+        let is_property = schema.parent().and_then(Node::key) == Some("properties");
+        let referrer = match self.referrer {
+            _ if is_property => None,
+            None if !is_within(schema, self.schema) => Some((self.schema, type_name(container))),
+            outer => outer,
+        };
+        Self { schema, referrer }
+    }
+}
+
+impl<'w> Walk<'_, 'w, '_> {
+    /// Returns the number of deviations that make the body invalid.
+    pub(super) fn run(mut self, schema: Node<'w>, value: &Value) -> usize {
+        let body =
+            Position { value, name: "", is_body: true, is_in_array: false, is_in_union: false };
+        self.visit(&[Place { schema, referrer: None }], body);
+        self.count
+    }
+
+    /// All of the places apply to the value. The depth of JSON limits the recursion.
+    fn visit(&mut self, places: &[Place<'w>], at: Position<'_>) {
+        let (source, value) = (self.source, at.value);
+        let schemas: Vec<Node<'w>> = places.iter().map(|place| place.schema).collect();
+        if value.is_null() {
+            return self.note_null(&schemas);
+        }
+        let parts = flatten(source, &schemas, Some(value));
+        if parts.is_empty() || (!self.is_valid && self.note_type(places, &parts, at)) {
+            return;
+        }
+
+        let own_parts: Vec<_> =
+            places.iter().map(|one| (*one, flatten(source, &[one.schema], Some(value)))).collect();
+        let inner_places = |find: &dyn Fn(&[Node<'w>]) -> Vec<Node<'w>>| {
+            let mut inner = Vec::new();
+            for (place, parts) in &own_parts {
+                inner.extend(find(parts).into_iter().map(|schema| place.inner(schema, value)));
+            }
+            inner
+        };
+        let is_in_union = at.is_in_union || parts.iter().any(|part| is_union(*part));
+        let inside = Position { is_body: false, is_in_union, ..at };
+
+        match value {
+            Value::Array(values) => {
+                let places = inner_places(&|parts| {
+                    let lists = parts.iter().filter(|part| part.get("prefixItems").is_none());
+                    lists.filter_map(|part| part.get("items")).collect()
+                });
+                for value in values {
+                    self.visit(&places, Position { value, is_in_array: true, ..inside });
+                }
+            }
+            Value::Object(members) => {
+                self.note_undeclared(&parts, at);
+                if !self.is_valid {
+                    self.note_missing(&parts, members);
+                }
+                for (name, value) in members {
+                    // A discriminator with another type would no longer select a variant.
+                    let is_tag = parts.iter().any(|part| tag_property(*part) == Some(name));
+                    if !is_tag || value.is_string() || value.is_null() {
+                        let places = inner_places(&|parts| property(parts, name));
+                        self.visit(&places, Position { value, name, ..inside });
+                    }
+                }
+            }
+            _ if self.is_valid => {}
+            _ => parts.iter().for_each(|part| self.note_value(*part, value)),
+        }
+    }
+
+    fn note(&mut self, schema: Node<'w>, kind: Kind) -> &mut BTreeSet<String> {
+        self.count += usize::from(!matches!(kind, Kind::Undeclared(_)));
+        self.found.note(schema, kind, self.observation.operation)
+    }
+
+    fn note_null(&mut self, schemas: &[Node<'w>]) {
+        for schema in schemas {
+            if !self.is_valid && refuses_null(self.source, *schema) {
+                self.note(*schema, Kind::Null);
+            }
+        }
+    }
+
+    /// Returns true if the value has a wrong type.
+    fn note_type(&mut self, places: &[Place<'w>], parts: &[Node<'w>], at: Position<'_>) -> bool {
+        let source = self.source;
+        let is_wrong = |place: &&Place<'w>| !wrong_types::holds(source, place.schema, at.value);
+        let wrong: Vec<&Place<'w>> = places.iter().filter(is_wrong).collect();
+        if wrong.is_empty() {
+            return false;
+        }
+
+        let remedy = if self.sent.has_value(at.name, at.value) {
+            Remedy::Leave("the run has sent that value")
+        } else {
+            wrong_types::remedy(source, parts, at, &self.observation.response.body)
+        };
+        // Documents often describe a list by the schema of its items.
+        let objects = at.value.as_array().filter(|items| {
+            !items.is_empty() && items.iter().all(|item| shares_property(parts, item))
+        });
+
+        for place in wrong {
+            let (schema, name) = place.referrer.unwrap_or((place.schema, type_name(at.value)));
+            let is_listed = remedy == Remedy::Repair
+                && place.referrer.is_none()
+                && schema.get("$ref").is_some();
+            let objects = objects.filter(|_| is_listed);
+            let name = if objects.is_some() { wrong_types::LIST } else { name };
+            self.note(schema, Kind::Type(remedy)).insert(name.to_owned());
+
+            for value in objects.into_iter().flatten() {
+                let item =
+                    Position { value, is_body: false, is_in_array: true, is_in_union: true, ..at };
+                self.visit(&[*place], item);
+            }
+        }
+        true
+    }
+
+    fn note_undeclared(&mut self, parts: &[Node<'w>], at: Position<'_>) {
+        let Some(holder) = undeclared::holder(self.source, parts, at.value) else { return };
+        for (name, remedy) in undeclared::find(parts, at, self.observation, self.sent) {
+            let names = self.note(holder, Kind::Undeclared(remedy));
+            if names.len() <= undeclared::MAX_NAMES {
+                names.insert(name.to_owned());
+            }
+        }
+    }
+
+    fn note_missing(&mut self, parts: &[Node<'w>], members: &Map<String, Value>) {
+        for part in parts {
+            let required = items(*part, "required").into_iter().filter_map(Node::as_str);
+            for name in required.filter(|name| !members.contains_key(*name)) {
+                let schemas = flatten(self.source, &property(parts, name), None);
+                if !schemas.iter().any(|schema| is_true(*schema, "writeOnly")) {
+                    self.note(*part, Kind::Missing).insert(name.to_owned());
+                }
+            }
+        }
+    }
+
+    fn note_value(&mut self, schema: Node<'w>, value: &Value) {
+        let known = items(schema, "enum");
+        let written = match value {
+            Value::String(written) if known.iter().any(|item| item.as_str().is_some()) => {
+                written.clone()
+            }
+            Value::Number(number)
+                if number.is_i64() && known.iter().any(|item| item.as_i64().is_some()) =>
+            {
+                number.to_string()
+            }
+            _ => return,
+        };
+        let is_known = known.iter().any(|item| item.scalar_text() == Some(written.as_str()));
+        // A server that has accepted an invalid value of this run shows it later.
+        let is_ours =
+            || (self.observation.is_private)(&written) || (self.observation.was_written)(&written);
+        if is_known || written.len() > MAX_VALUE_LENGTH || is_ours() {
+            return;
+        }
+        let values = self.note(schema, Kind::Values);
+        if values.len() <= MAX_VALUES {
+            values.insert(value.to_string());
+        }
+    }
+}

@@ -1,0 +1,250 @@
+//! Which wrong types and undeclared properties an overlay repairs, in each version of OpenAPI.
+
+#![expect(clippy::unwrap_used, reason = "a test fails by a panic")]
+
+use counterpart_build::{Build, Interface, Sides};
+use serde_json::Value;
+
+use crate::overlay::{DOCUMENT, OUTPUT, Project};
+use crate::support::{Received, Reply};
+
+const VERSIONS: [&str; 3] = ["2.0", "3.0.3", "3.1.0"];
+
+/// `$Name` in a row refers to one of these.
+const SCHEMAS: &str = "
+    User: { type: object, properties: { name: { type: string } } }
+    Tags: { type: array, items: { type: string } }
+    Stamp: { type: string, readOnly: true }
+    Pet: { type: object, required: [kind], properties: { kind: { type: string } }, discriminator: TAG }
+    Cat: { allOf: [$Pet, { properties: { lives: { type: integer }, pet_id: { type: string } } }] }";
+
+/// A document in which `GET /value` returns `Value`. `POST /value` takes it in `request_type`.
+fn document(version: &str, value: &str, request_type: Option<&str>) -> String {
+    let is_swagger = version == "2.0";
+    let body = |media_type: &str| {
+        let schema = "schema: $Value";
+        if is_swagger {
+            schema.to_owned()
+        } else {
+            format!("content: {{ {media_type}: {{ {schema} }} }}")
+        }
+    };
+    let post = request_type.map(|media_type| {
+        let body = body(media_type);
+        let input = if is_swagger {
+            format!("parameters: [{{ name: body, in: body, required: true, {body} }}]")
+        } else {
+            format!("requestBody: {{ required: true, {body} }}")
+        };
+        format!("    post: {{ {input}, responses: {{ '204': {{ description: Done. }} }} }}\n")
+    });
+    let (key, section, start, tag) = if is_swagger {
+        ("swagger", "definitions:", "#/definitions", "kind")
+    } else {
+        ("openapi", "components:\n  schemas:", "#/components/schemas", "{ propertyName: kind }")
+    };
+
+    let mut text = format!(
+        "{key}: '{version}'\ninfo: {{ title: Values, version: 1.0.0 }}\npaths:\n  /value:\n{}    \
+         get: {{ responses: {{ '200': {{ description: A value., {} }} }} }}\n\
+         {section}{SCHEMAS}\n    Value: {value}\n",
+        post.unwrap_or_default(),
+        body("application/json"),
+    );
+    for name in ["User", "Tags", "Stamp", "Pet", "Value"] {
+        text = text.replace(&format!("${name}"), &format!("{{ $ref: '{start}/{name}' }}"));
+    }
+    text.replace("TAG", tag).replace("SCHEMAS", start)
+}
+
+fn project(document: &str, respond: impl FnMut(&Received) -> Reply + Send + 'static) -> Project {
+    Project::new(&std::thread::current().name().unwrap().replace("::", "-"), document, respond)
+}
+
+fn answering(document: &str, status: u16, body: &str) -> Project {
+    let body: Value = body.parse().unwrap();
+    project(document, move |request| match (&*request.method, &*request.target) {
+        ("GET", "/value") => Reply::json(status, &body),
+        ("POST", "/value") => Reply::empty(204),
+        _ => Reply::empty(404),
+    })
+}
+
+/// Asserts that one run repairs the document, and that a tolerant client then has `code`.
+fn assert_repaired(project: &Project, code: &str) {
+    let omissions = project.run(&[], OUTPUT).written.omissions;
+    let context = format!("{}\n{}", project.read(DOCUMENT), project.read(OUTPUT));
+    assert_eq!(omissions, [""; 0], "{context}");
+    project.assert_is_corrected(&[OUTPUT]);
+    assert!(!project.read(OUTPUT).contains("secret"), "{context}");
+
+    let build = Build::new(project.folder.join(DOCUMENT)).overlay(project.folder.join(OUTPUT));
+    let build = build.interface(Interface::V4).sides(Sides::Client).tolerant();
+    let product = build.generate(&mut |_| ()).unwrap().into_product();
+    let generated: String = product.files.iter().map(|file| file.text.as_str()).collect();
+    assert!(generated.contains(code), "{code}\n{context}");
+}
+
+/// Asserts that a run writes no action, and gives this reason, or none.
+fn assert_left(project: &Project, reason: &str) {
+    let written = project.run(&[], OUTPUT).written;
+    let context = format!("{}\n{}\n{written:?}", project.read(DOCUMENT), project.read(OUTPUT));
+    assert_eq!(written.actions, 0, "{context}");
+    assert_eq!(written.omissions.is_empty(), reason.is_empty(), "{context}");
+    assert!(written.omissions.concat().contains(reason), "{context}");
+}
+
+fn with_property(schema: &str) -> String {
+    format!("{{ type: object, required: [a], properties: {{ a: {schema} }} }}")
+}
+
+#[test]
+fn a_property_of_a_wrong_type_becomes_a_union() {
+    let rows = [
+        ("{ type: string }", r#"{"b":"secret"}"#, "Object(JsonObject)"),
+        ("{ type: boolean }", r#""secret""#, "String(String)"),
+        ("{ type: integer }", "1.5", "Number(f64)"),
+        ("{ type: integer, format: int32 }", "5000000000", "pub struct ValueA(i64)"),
+        ("{ type: string, format: date-time }", r#""""#, "DateTime(DateTime)"),
+        ("{ type: string, format: date-time }", "1700000000.5", "Number(f64)"),
+        ("{ type: string, enum: [x, z] }", "1", "Integer(i64)"),
+        ("{ enum: [x, z] }", "false", "Boolean(bool)"),
+        ("$User", "[]", "User(User)"),
+        ("$User", r#"[{"name":"secret"}]"#, "Array(Vec<User>)"),
+        ("{ allOf: [$User], description: A. }", "7", "User(User)"),
+        ("{ type: array, items: $User }", "[7, {}, null]", "pub a: Vec<Option<"),
+        ("{ type: object, additionalProperties: { type: string } }", r#"{"secret":[]}"#, "Array("),
+        ("$Tags", "[{}]", "pub type Tags = Vec<String>"),
+        ("{ anyOf: [$User, { type: string }] }", r#"{"name":7}"#, "pub name: Option<UserName>"),
+        ("$Pet", r#"{"kind":"Cat","lives":"9"}"#, "pub lives: Option<CatLives>"),
+        (
+            "{ type: array, items: { type: object, required: [c], properties: { b: { type: string } } } }",
+            r#"[false, {"b":[], "new":1}]"#,
+            "pub new: Option<Json>",
+        ),
+    ];
+    for version in VERSIONS {
+        for (schema, value, code) in rows {
+            let document = document(version, &with_property(schema), None);
+            assert_repaired(&answering(&document, 200, &format!(r#"{{"a":{value}}}"#)), code);
+        }
+    }
+
+    for schema in ["{ type: [string, 'null'] }", "{ anyOf: [{ type: string }, { type: 'null' }] }"]
+    {
+        let document = document("3.1.0", &with_property(schema), None);
+        assert_repaired(&answering(&document, 200, r#"{"a":{}}"#), "pub a: Option<ValueA>");
+    }
+}
+
+#[test]
+fn a_body_of_another_structure_becomes_a_union() {
+    let rows = [
+        ("$User", r#"[{"name":null}]"#, "Array(Vec<"),
+        ("{ type: array, items: $User }", r#"{"results":[]}"#, "Object(JsonObject)"),
+    ];
+    for version in VERSIONS {
+        for (schema, body, code) in rows {
+            assert_repaired(&answering(&document(version, schema, None), 200, body), code);
+        }
+    }
+}
+
+#[test]
+fn undeclared_properties_go_to_the_most_specific_schema() {
+    let rows = [
+        ("{ type: array, items: $User }", r#"[{"name":"a","new":"secret"}]"#, "User"),
+        ("{ allOf: [$User, { properties: { b: {} } }] }", r#"{"name":"a","new":[]}"#, "Value"),
+        ("{ allOf: [$User], description: A. }", r#"{"name":"a","new":null}"#, "User"),
+        ("$Pet", r#"{"kind":"Cat","lives":9,"new":1}"#, "Cat"),
+        ("$User", r#"{"data":{"name":"a","new":1}}"#, "User"),
+    ];
+    for version in VERSIONS {
+        for (schema, body, holder) in rows {
+            let project = answering(&document(version, schema, None), 200, body);
+            assert_repaired(&project, "pub new: Option<Json>");
+            let overlay = project.read(OUTPUT);
+            assert!(overlay.contains(&format!(".{holder}\"")), "{overlay}");
+        }
+    }
+}
+
+#[test]
+fn some_bodies_get_no_repair() {
+    const TOLERATED: &str = "a tolerant client reads that";
+    const FAILURE: &str = "reports a failure";
+    let page = "{ type: object, properties: { items: $Tags } }";
+    let referenced =
+        "{ properties: { a: { type: string }, b: { $ref: 'SCHEMAS/Value/properties/a' } } }";
+    let rows = [
+        (with_property("{ type: string }"), r#"{"error":"down"}"#, FAILURE),
+        (with_property("{ type: string }"), r#"{"a":[],"ok":false}"#, FAILURE),
+        (with_property("{ type: string }"), r#"{"a":"b","code":500}"#, ""),
+        (with_property("{ type: string }"), r#"{"a":7}"#, TOLERATED),
+        (with_property("{ type: number }"), r#"{"a":"19.90"}"#, TOLERATED),
+        (with_property("{ type: object }"), r#"{"a":[]}"#, TOLERATED),
+        (with_property("{ type: string, format: date }"), r#"{"a":[2026,3,4]}"#, TOLERATED),
+        (with_property("{ anyOf: [$User, $Tags] }"), r#"{"a":true}"#, TOLERATED),
+        (referenced.to_owned(), r#"{"a":[]}"#, "other schemas refer to it"),
+        ("$User".to_owned(), r#""down""#, "may be an error message"),
+        ("$Tags".to_owned(), r#"{"message":"down"}"#, "may be an error message"),
+        ("$User".to_owned(), r#"{"name":"a","Name":"a"}"#, "another spelling"),
+        ("$User".to_owned(), r#"{"name":"a","ann":1,"4711":2}"#, ""),
+        ("$User".to_owned(), r#"{"name":"a","ann":{"login":"ann"}}"#, ""),
+        (with_property("$User"), r#"{"a":{"ann":1}}"#, ""),
+        (
+            "{ properties: { a: {} }, additionalProperties: true }".to_owned(),
+            r#"{"a":1,"b":2}"#,
+            "",
+        ),
+        (page.to_owned(), r#"{"items":[],"facets":[]}"#, "a page's list"),
+    ];
+    for version in VERSIONS {
+        for (schema, body, reason) in &rows {
+            assert_left(&answering(&document(version, schema, None), 200, body), reason);
+        }
+    }
+}
+
+#[test]
+fn an_undeclared_success_repairs_the_schema_as_which_it_is_read() {
+    let project = answering(&document("3.1.0", "$User", None), 201, r#"{"name":[]}"#);
+    project.run(&[], OUTPUT);
+    assert!(project.read(OUTPUT).contains("User.properties.name"), "{}", project.read(OUTPUT));
+    project.run(&[OUTPUT], OUTPUT);
+    project.assert_is_corrected(&[OUTPUT]);
+}
+
+#[test]
+fn requests_stay_as_they_are() {
+    const JSON: Option<&str> = Some("application/json");
+    const MULTIPART: Option<&str> = Some("multipart/form-data");
+    let text = with_property("{ type: string }");
+    let wrong = r#"{"a":{"b":"secret"}}"#;
+
+    for version in VERSIONS {
+        let shared = |schema: &str, body| answering(&document(version, schema, JSON), 200, body);
+        assert_repaired(&shared(&text, wrong), "String(String)");
+        assert_repaired(&shared(&with_property("$Stamp"), wrong), "pub struct ValueRequest");
+        assert_left(&shared("$User", r#"{"name":"a","new":1}"#), "requests use it too");
+        assert_left(&shared("$Pet", r#"{"kind":"Cat","new":1}"#), "requests use it too");
+    }
+
+    let form = |schema: &str| answering(&document("3.0.3", schema, MULTIPART), 200, wrong);
+    assert_left(&form(&text), "requests would encode it differently");
+    let read_only = "{ properties: { a: { type: string, readOnly: true }, b: { type: string } } }";
+    assert_repaired(&form(read_only), "Object(JsonObject)");
+}
+
+#[test]
+fn a_value_that_the_run_has_sent_is_no_evidence() {
+    let document = document("3.1.0", "$User", None).replace(
+        "get: {",
+        "get: { parameters: [{ name: name, in: query, required: true, schema: { type: boolean } }],",
+    );
+    let echo = project(&document, |request| match request.query("name").map(str::parse::<bool>) {
+        Some(Ok(name)) => Reply::json(200, &serde_json::json!({ "name": name })),
+        _ => Reply::empty(500),
+    });
+    assert_left(&echo, "the run has sent that value");
+}

@@ -3,6 +3,7 @@
 mod accepted;
 mod dry_run;
 mod interruption;
+mod overlay;
 mod pages;
 mod selection;
 
@@ -13,7 +14,7 @@ use clap::{Args, ValueEnum};
 use counterpart_build::LoadedDocument;
 use counterpart_build::config::{Inputs, Owner};
 use counterpart_conform::http::{
-    self, Calls, Client, Document, Hints, Options, Outcome, Overlay, Plan, Report, Selection,
+    self, Calls, Client, Document, Options, Outcome, Overlay, Plan, Report, Selection,
 };
 use counterpart_diagnostic::codes;
 use counterpart_diagnostic::render::escape;
@@ -25,7 +26,6 @@ use crate::diagnostics::print_diagnostics;
 use crate::diff::accepted::Accepted;
 use crate::exit_status::ExitStatus;
 use crate::remote;
-use crate::report::counted;
 use crate::source::{self, Command, Location, Source};
 
 const CONFORM_HELP: &str =
@@ -117,7 +117,7 @@ pub(crate) struct Conform {
     #[arg(long, value_name = "FILE")]
     pub(crate) overlay: Vec<PathBuf>,
     /// Write an overlay that adds the server's actual behavior to the document. If the file is also
-    /// the last `--overlay`, append to it.
+    /// the crate's last overlay, or the last `--overlay`, append to it.
     ///
     /// Other non-empty files are never overwritten. You get a warning for each response mismatch
     /// the overlay can't fix, such as a string that's too long or a schema defined in another file.
@@ -337,7 +337,12 @@ fn read(
         credentials: Some(&credentials),
         format,
     };
-    let source = Source::find(location)?;
+    let mut source = Source::find(location)?;
+    // New actions build on the overlay to which they're appended, and on those before it.
+    let output = arguments.write_overlay.as_deref().zip(source.omitted_overlays.last());
+    if output.is_some_and(|(output, last)| overlay::is_same_file(output, last)) {
+        source.apply_client_overlays();
+    }
     source::print_note(&[&source]);
     let loaded = source.load()?;
     let mut refusals = loaded.diagnostics.clone();
@@ -369,7 +374,8 @@ pub(crate) fn run(arguments: &Conform) -> Result<ExitStatus, String> {
     let contract = &document.contract;
     let title = format!("{} {}", contract.title, contract.version.text);
     let output = arguments.write_overlay.as_deref();
-    let overlay = output.map(|path| open_overlay(path, arguments, &source, &hints)).transpose()?;
+    let open = |path| Overlay::open(path, &hints, &source.files.overlays);
+    let overlay = output.map(open).transpose()?;
     let selection = select_operations(arguments, &source, (&document, &hints))?;
     let plan = plan(arguments, &document)?.select(selection.clone()).hints(hints);
     if arguments.dry_run {
@@ -407,7 +413,7 @@ pub(crate) fn run(arguments: &Conform) -> Result<ExitStatus, String> {
         eprintln!("pass `--all` to also call operations that may modify data");
     }
     if let Some((overlay, path)) = overlay.zip(output) {
-        write_overlay(&overlay, path)?;
+        overlay::write(&overlay, path, &source, contract)?;
     }
     Ok(if code == 0 { ExitStatus::Success } else { ExitStatus::Failure })
 }
@@ -440,36 +446,6 @@ fn first_path_parameter(operation: &Operation) -> Option<&str> {
         PathPart::Parameter(name) => Some(name.as_str()),
         PathPart::Literal(_) => None,
     })
-}
-
-/// Only a typed overlay is added to, and never one that the run has taken from the crate.
-fn open_overlay(
-    path: &Path,
-    arguments: &Conform,
-    source: &Source,
-    hints: &Hints,
-) -> Result<Overlay, String> {
-    let applied = &source.files.overlays;
-    let real = path.canonicalize().ok();
-    let is_applied = real.is_some() && applied.iter().any(|own| own.canonicalize().ok() == real);
-    if is_applied && arguments.overlay.is_empty() {
-        return Err(format!(
-            "`{}` is one of the crate's overlays; to append to it, also pass it as the last \
-             `--overlay`",
-            path.display()
-        ));
-    }
-    Overlay::open(path, hints, applied)
-}
-
-fn write_overlay(overlay: &Overlay, path: &Path) -> Result<(), String> {
-    let written = overlay.write()?;
-    for omission in &written.omissions {
-        eprintln!("warning: not added to the overlay: {}", escape(omission));
-    }
-    let actions = counted(written.actions, "action", "actions");
-    eprintln!("wrote {actions} to {}", path.display());
-    Ok(())
 }
 
 fn options(arguments: &Conform, document: &Document) -> Result<Options, String> {

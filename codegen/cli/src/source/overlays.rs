@@ -99,6 +99,16 @@ impl Source {
         decide(self.situation, None) == Decision::Skipped(Reason::ClientOnly)
     }
 
+    /// Reads the contract with its client's overlays after all.
+    pub(crate) fn apply_client_overlays(&mut self) {
+        if self.skips_client_overlays() {
+            self.files.overlays = std::mem::take(&mut self.omitted_overlays);
+            if let Some(saved) = self.saved_overlays.first_mut() {
+                saved.omission = None;
+            }
+        }
+    }
+
     fn skip_overlays(&mut self, reason: Reason) {
         if let Some(saved) = self.saved_overlays.first_mut() {
             saved.omission = Some(saved.explain(reason));

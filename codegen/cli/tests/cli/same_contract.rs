@@ -250,13 +250,6 @@ fn a_revision_has_the_files_that_only_its_overlays_refer_to() {
 }
 
 #[test]
-fn conform_does_not_add_to_an_overlay_that_it_took_from_the_crate() {
-    let root = project("");
-    let line = format!("conform {} --write-overlay fix.yaml", Site::start(&[]).url);
-    assert!(run(&root, &line, 2).contains("is one of the crate's overlays"));
-}
-
-#[test]
 fn a_workspace_that_cannot_be_searched_gets_a_warning() {
     let root = project("");
     write(&root, &[("Cargo.toml", "[workspace")]);

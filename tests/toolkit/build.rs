@@ -18,6 +18,12 @@ fn construct(document: &str, name: &str) -> Build {
     Build::new(format!("constructs/{document}.yaml")).name(name).interface(Interface::V4)
 }
 
+/// A tolerant client for a document that its server doesn't match.
+fn observed(name: &str) -> Build {
+    let build = Build::new("repairs/observed.yaml").name(name).interface(Interface::V4);
+    build.sides(Sides::Client).tolerant()
+}
+
 fn openapi() {
     construct("callers", "callers").sides(Sides::Server).compile();
     construct("conventions", "conventions").compile();
@@ -39,6 +45,8 @@ fn openapi() {
     construct("notations", "notations").compile();
     construct("notes", "notes").compile();
     construct("oauth", "invoices").compile();
+    observed("observed-before").compile();
+    observed("observed-after").overlay("repairs/observed-overlay.yaml").compile();
     paging("paging").accept("CP1123").compile();
     construct("plain", "plain").accept("CP2905").compile();
     construct("plain", "plain-client").sides(Sides::Client).accept("CP2905").compile();

@@ -6,6 +6,7 @@
 #![expect(clippy::unwrap_used, reason = "a test fails by a panic")]
 
 mod decoding;
+mod observed;
 mod warnings;
 
 use std::fmt::Display;

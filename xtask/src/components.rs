@@ -396,6 +396,27 @@ pub(crate) const PEERS: &[Component] = &[
         needs: "`go install github.com/oapi-codegen/oapi-codegen/v2/cmd/oapi-codegen@v2.9.0`",
     },
     Component {
+        name: "openapi-generator",
+        variable: "COUNTERPART_OPENAPI_GENERATOR",
+        program: None,
+        needs: "the jar of `org.openapitools:openapi-generator-cli:7.27.0` from Maven Central, a \
+                JDK and Maven",
+    },
+    Component {
+        name: "openapi-python-client",
+        variable: "COUNTERPART_OPENAPI_PYTHON_CLIENT",
+        program: None,
+        needs: "the Python of a virtual environment with `pip install \
+                openapi-python-client==0.29.1 python-dateutil urllib3`",
+    },
+    Component {
+        name: "openapi-typescript",
+        variable: "COUNTERPART_OPENAPI_TYPESCRIPT",
+        program: None,
+        needs: "the folder `node_modules` after `npm install openapi-typescript@7.13.0 \
+                openapi-fetch@0.17.0 typescript@5.9.3`, and Node.js",
+    },
+    Component {
         name: "documents of Docker and Iceberg",
         variable: "COUNTERPART_VENDOR_DOCUMENTS",
         program: None,

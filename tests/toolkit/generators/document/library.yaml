@@ -59,8 +59,7 @@ paths:
       requestBody:
         required: true
         content:
-          application/json: &change { schema: { $ref: '#/components/schemas/Change' } }
-          application/merge-patch+json: *change
+          application/json: { schema: { $ref: '#/components/schemas/Change' } }
       responses: *echo
 components:
   schemas:

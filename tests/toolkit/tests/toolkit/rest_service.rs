@@ -5,7 +5,7 @@
 
 use std::fs;
 use std::io::Read as _;
-use std::path::Path;
+use std::path::{Path, PathBuf};
 use std::process::{Command, Stdio};
 
 use counterpart_test_support::cargo::shared_target;
@@ -68,7 +68,7 @@ fn conform_and_chromium_call_a_new_service() {
     let Some(chromium) = soak_component("COUNTERPART_CHROMIUM") else {
         return;
     };
-    let project = Path::new(env!("CARGO_TARGET_TMPDIR")).join("rest-notes");
+    let project = empty_project("rest-notes");
     create_service(&project);
     let mut command = Command::new(shared_target().join("debug/rest-notes"));
     // The log would share stdout with the browser's results.
@@ -92,22 +92,38 @@ fn conform_and_chromium_call_a_new_service() {
 }
 
 fn create_service(project: &Path) {
-    let _ = fs::remove_dir_all(project);
-    // `init` looks for no project above a repository.
-    fs::create_dir_all(project.join(".git")).unwrap();
     write_if_changed(&project.join("notes.proto"), PROTO);
-    let runtime = root().join("codegen/runtime");
-    run(counterpart(project).args(["init", "notes.proto", "-I", ".", "--runtime"]).arg(runtime));
+    init_service(project, &["notes.proto", "-I", "."]);
 
-    let edit = |file: &str, change: &dyn Fn(String) -> String| {
-        let path = project.join(file);
-        fs::write(&path, change(fs::read_to_string(&path).unwrap())).unwrap();
-    };
     let fill_in =
         |text: String, body: &&str| text.replacen("Err(grpc::Failure::Unimplemented)", body, 1);
-    edit("src/handlers/notes.rs", &|text| HANDLERS.iter().fold(text, fill_in));
-    edit("Cargo.toml", &|text| without_profile_overrides(&text) + &manifest_table());
+    edit(project, "src/handlers/notes.rs", |text| HANDLERS.iter().fold(text, fill_in));
     write_if_changed(&project.join("src/handlers/page.html"), PAGE);
+    build_service(project);
+}
+
+/// Creates the directory for a service, whose program gets the same name.
+pub(crate) fn empty_project(name: &str) -> PathBuf {
+    let project = Path::new(env!("CARGO_TARGET_TMPDIR")).join(name);
+    let _ = fs::remove_dir_all(&project);
+    // `init` looks for no project above a repository.
+    fs::create_dir_all(project.join(".git")).unwrap();
+    project
+}
+
+pub(crate) fn init_service(project: &Path, contract: &[&str]) {
+    let runtime = root().join("codegen/runtime");
+    run(counterpart(project).arg("init").args(contract).arg("--runtime").arg(runtime));
+}
+
+pub(crate) fn edit(project: &Path, file: &str, change: impl FnOnce(String) -> String) {
+    let path = project.join(file);
+    fs::write(&path, change(fs::read_to_string(&path).unwrap())).unwrap();
+}
+
+/// Compiles a service into the shared target directory, with the workspace's third-party crates.
+pub(crate) fn build_service(project: &Path) {
+    edit(project, "Cargo.toml", |text| without_profile_overrides(&text) + &manifest_table());
     fs::copy(root().join("Cargo.lock"), project.join("Cargo.lock")).unwrap();
 
     let printed = run(reusing_cargo(project).args(["build", "--quiet"]));
@@ -120,7 +136,7 @@ fn counterpart(folder: &Path) -> Command {
     command
 }
 
-fn run(command: &mut Command) -> String {
+pub(crate) fn run(command: &mut Command) -> String {
     let output = command.output().unwrap();
     let text = String::from_utf8([output.stdout, output.stderr].concat()).unwrap();
     assert!(output.status.success(), "{command:?}\n{text}");

@@ -3,6 +3,8 @@
 
 #![expect(clippy::unwrap_used, reason = "a test fails by a panic")]
 
+#[cfg(unix)]
+mod generators;
 mod keys;
 mod real_clients;
 

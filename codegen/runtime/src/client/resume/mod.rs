@@ -71,7 +71,9 @@ use std::task::{Context, Poll, ready};
 /// client's timeouts and [retries](super::Repetition).
 ///
 /// An attempt makes progress if its stream stays open for five seconds or advances the ID. Once the
-/// server has set an ID, any event counts too, but heartbeats don't.
+/// server has set an ID, any event counts too, but heartbeats don't. Until then, a call that isn't
+/// idempotent makes no progress by staying open if it yields events, since the server may be
+/// ignoring the saved ID and running it again.
 ///
 /// # The end of the stream
 ///
@@ -190,7 +192,7 @@ impl<'c, T: 'c, E: 'static> ResumableEvents<'c, T, E> {
                             return Poll::Ready(Ok(Some(Err(error))));
                         }
                         end => {
-                            position.end_response(opened.elapsed());
+                            position.end_response(opened.elapsed(), call);
                             Step::after_response(events, end.and_then(Result::err), call, position)
                                 .map_err(|reason| reason.into_error(call))?
                         }

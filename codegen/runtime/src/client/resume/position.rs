@@ -31,6 +31,7 @@ pub(super) struct Position {
     /// True if an event with an ID has arrived on the current connection.
     is_id_checked: bool,
     has_events: bool,
+    events_in_attempt: u64,
     attempts_since_progress: u32,
 }
 
@@ -39,6 +40,7 @@ impl Position {
     pub(super) fn begin_attempt(&mut self) -> Option<&str> {
         self.attempts_since_progress += 1;
         self.is_id_checked = false;
+        self.events_in_attempt = 0;
         self.previous_id.clone_from(&self.last_id);
         self.last_id.as_deref()
     }
@@ -65,6 +67,7 @@ impl Position {
         }
 
         self.has_events = true;
+        self.events_in_attempt += 1;
         // With only a saved ID, a server that knows no IDs would repeat its events forever.
         if self.last_id.is_some() {
             self.attempts_since_progress = 0;
@@ -73,9 +76,13 @@ impl Position {
     }
 
     /// Counts a response that has ended as progress if it was stable or has advanced the ID.
-    pub(super) fn end_response(&mut self, time_open: Duration) {
+    pub(super) fn end_response(&mut self, time_open: Duration, call: &CallSummary) {
+        // A server that knows no IDs runs a `POST` again, and the time that takes is no progress.
+        let may_be_rerun =
+            !call.is_idempotent && self.last_id.is_none() && self.events_in_attempt > 0;
+        let is_stable = time_open >= STABLE_AFTER && !may_be_rerun;
         let has_new_id = self.last_id.is_some() && self.last_id != self.previous_id;
-        if has_new_id || time_open >= STABLE_AFTER {
+        if has_new_id || is_stable {
             self.attempts_since_progress = 0;
         }
     }

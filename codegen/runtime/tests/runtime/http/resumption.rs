@@ -292,6 +292,28 @@ async fn a_saved_id_counts_until_the_server_sets_or_clears_it() {
 }
 
 #[tokio::test(start_paused = true)]
+async fn a_saved_id_does_not_make_a_slow_post_run_forever() {
+    const RUN: &str = "data:0~~~~~";
+    const QUIET: &str = ":ping~~~~~";
+    const RUNS: &[&str] = &[RUN, RUN, RUN, RUN, RUN, RUN, "204"];
+    for (steps, items, ids) in [
+        (RUNS, "0 0 0 0 0 Transport", "55555"),
+        (&[RUN, QUIET, QUIET, QUIET, QUIET, QUIET, "204"], "0", "5555555"),
+    ] {
+        let (script, client) = Script::new(steps);
+        let events = ResumableEvents::new(|options| {
+            client.call(Generate {}).with_options(options).with_header("last-event-id", "5")
+        });
+        assert_eq!((&*read(events).await, &*script.ids()), (items, ids), "{steps:?}");
+    }
+
+    // A feed may open each connection with a greeting.
+    let (_, client) = Script::new(RUNS);
+    let events = ResumableEvents::new(|it| client.call(Watch { after: Some(5) }).with_options(it));
+    assert_eq!(read(events).await, "0 0 0 0 0 0");
+}
+
+#[tokio::test(start_paused = true)]
 async fn a_stream_of_strings_ends_if_its_last_event_is_done() {
     for (steps, words, ids) in [
         (&["id:1 data:a|data:[DONE]", "404"][..], "a [DONE]", "-"),

@@ -32,7 +32,8 @@ impl Build {
     /// It also fails because of a top-level `code`, `errcode`, `error_code`, `errorCode`,
     /// `status_code`, `statusCode` or `status` when:
     ///
-    /// - The code is negative or between 400 and 599, with or without quotes.
+    /// - The code is negative or between 400 and 599, with or without quotes. This also
+    ///   applies to `Code`, `ErrorCode` and `StatusCode`, but not to text such as `"00501"`.
     /// - The item array is missing or `null`, and `status` is `error`, `fail`, `failed` or
     ///   `failure`, in any letter case.
     /// - The code differs from the last non-empty page, unless both values are absent, 0 or between

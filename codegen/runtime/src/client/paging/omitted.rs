@@ -17,6 +17,8 @@ use http::HeaderMap;
 
 /// Arrays that accompany a list, also an empty one. The generator has the same names.
 const REMARKS: &[&str] = &["errors", "warnings", "links", "schemas"];
+/// The result codes of APIs that capitalize their properties, such as Alibaba Cloud's.
+const CAPITALIZED_CODES: [&str; 3] = ["Code", "ErrorCode", "StatusCode"];
 /// The values of `status` that report a failure, in any letter case.
 const FAILURE_WORDS: [&str; 4] = ["error", "fail", "failed", "failure"];
 /// The most arrays of a response that are examined, since each needs a decoding of the response.
@@ -124,16 +126,19 @@ pub(super) struct FailureSign {
     pub(super) is_word: bool,
 }
 
+/// The signs of failure among a response's top-level properties that the rule doesn't read.
 pub(super) fn failure_signs(root: Value<'_>, paging: &Paging) -> Vec<FailureSign> {
     let sign = |name: &'static str| {
         let value = root.get(name).filter(|_| !paging.reads_property(name))?;
         let value = value.tape.raw(value.node).trim_matches('"');
-        let is_code = matches!(value.parse::<i64>(), Ok(..0 | 400..600));
+        // `"00501"` is a postal code, and `"+420"` a calling code.
+        let is_code =
+            !value.starts_with(['0', '+']) && matches!(value.parse::<i64>(), Ok(..0 | 400..600));
         let is_word =
             name == "status" && FAILURE_WORDS.iter().any(|word| value.eq_ignore_ascii_case(word));
         (is_code || is_word).then(|| FailureSign { name, value: value.to_owned(), is_word })
     };
-    RESULT_CODES.into_iter().filter_map(sign).collect()
+    RESULT_CODES.into_iter().chain(CAPITALIZED_CODES).filter_map(sign).collect()
 }
 
 /// Checks that a response without items reports no failure. `usual` are the signs that the previous

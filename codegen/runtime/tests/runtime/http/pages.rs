@@ -122,6 +122,8 @@ fn a_first_page_fails_by_its_code_or_status() {
         (json!({ "errcode": 599, "data": { "list": [] } }), false),
         (json!({ "code": "-1", "data": {} }), false),
         (json!({ "code": 1, "status": "503" }), false),
+        (json!({ "Code": "403", "Message": "denied", "data": {} }), false),
+        (json!({ "StatusCode": 500, "data": null }), false),
         (json!({ "status": "Error" }), false),
         (json!({ "status": "fail", "data": {} }), false),
         (json!({ "status": "FAILURE", "data": { "list": null } }), false),
@@ -131,6 +133,9 @@ fn a_first_page_fails_by_its_code_or_status() {
         (json!({ "code": 399 }), true),
         (json!({ "code": 600 }), true),
         (json!({ "code": "20000" }), true),
+        (json!({ "code": "00501", "data": { "list": [] } }), true),
+        (json!({ "code": "+420", "data": { "list": [] } }), true),
+        (json!({ "Code": "200", "data": {} }), true),
         (json!({ "code": 0, "data": { "code": 500 } }), true),
         (json!({ "code": 500, "data": { "list": [1] } }), true),
     ] {
@@ -169,6 +174,7 @@ fn a_refused_position_only_ends_a_list_if_it_may_be_beyond_the_end() {
         for (last, ends_at_start, ends_later) in [
             (json!({ "code": 404 }), true, true),
             (json!({ "status": "416" }), true, true),
+            (json!({ "Code": 404, "data": [] }), true, true),
             (json!({ "code": 404, "status": "failed" }), true, true),
             (json!({ "code": "400" }), false, true),
             (json!({ "status": "fail" }), false, true),

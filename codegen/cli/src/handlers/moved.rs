@@ -106,7 +106,11 @@ fn vacancies<'f>(api: &Api<'_>, found: &'f [Found]) -> BTreeMap<String, Vec<Vaca
 /// Returns true if an `impl` names a trait that can only have come from the generated crate.
 fn is_of_former_trait(implementation: &Implementation, api: &Api<'_>, package: &Package) -> bool {
     let name = implementation.path.rsplit("::").next().unwrap_or_default();
-    let meanings = implementation.scope.meanings(&implementation.path);
+    let mut meanings = implementation.scope.meanings(&implementation.path);
+    if implementation.path.contains("::") {
+        // A path such as `billing::server::Pets` starts with a crate, not with a name from a glob.
+        meanings = meanings.pop().into_iter().collect();
+    }
     let (in_api, elsewhere): (Vec<_>, Vec<_>) =
         meanings.iter().partition(|path| path.split("::").next() == Some(&api.name));
     let declaration = format!("trait {name}");
@@ -117,6 +121,8 @@ fn is_of_former_trait(implementation: &Implementation, api: &Api<'_>, package: &
 
     !in_api.is_empty()
         && !is_own
+        // Traits such as `Iterator` need no import, so they also seem to come from a glob.
+        && implementation.has_async_method
         // This trait still exists, but isn't among those that need handlers.
         && name != "PartialHandlers"
         // Another generated crate may have an operation of the same name.

@@ -45,6 +45,8 @@ pub(super) struct Implementation {
     pub(super) is_plain: bool,
     /// The names of its methods.
     pub(super) methods: Vec<String>,
+    /// True if any of them is an `async fn`.
+    pub(super) has_async_method: bool,
     /// A macro in it can add further methods.
     pub(super) has_macro: bool,
     /// The names of the module around it.
@@ -94,15 +96,16 @@ impl FileOutline {
 impl Implementation {
     fn new(item: &ItemImpl, scope: &Rc<Scope>, module: &Path) -> Option<Rc<Self>> {
         let (path, _) = item.trait_.as_ref()?;
-        let methods = item.items.iter().filter_map(|item| match item {
-            ImplItem::Fn(method) => Some(method.sig.ident.to_string()),
+        let mut signatures = item.items.iter().filter_map(|item| match item {
+            ImplItem::Fn(method) => Some(&method.sig),
             _ => None,
         });
         Some(Rc::new(Self {
             path: path_text(path),
             type_name: item.self_ty.to_token_stream().to_string(),
             is_plain: module == Path::new("") && item.generics.params.is_empty(),
-            methods: methods.collect(),
+            methods: signatures.clone().map(|signature| signature.ident.to_string()).collect(),
+            has_async_method: signatures.any(|signature| signature.asyncness.is_some()),
             has_macro: item.items.iter().any(|item| matches!(item, ImplItem::Macro(_))),
             scope: Rc::clone(scope),
         }))

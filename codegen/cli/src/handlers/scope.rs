@@ -105,7 +105,7 @@ impl Scope {
         if self.has(root) { format!("::{path}") } else { path.to_owned() }
     }
 
-    /// The full paths that a path in this module can stand for.
+    /// The full paths that a path in this module can stand for. Those from globs come first.
     pub(super) fn meanings(&self, path: &str) -> Vec<String> {
         let (first, rest) = path.split_once("::").unwrap_or((path, ""));
         let named = |import: &&Import| !import.is_glob() && import.alias == first;

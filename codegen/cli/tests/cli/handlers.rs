@@ -149,14 +149,30 @@ fn a_handler_whose_operation_changes_its_tag_is_moved_instead_of_added() {
 #[test]
 fn a_method_of_another_trait_or_type_is_not_taken_for_a_moved_handler() {
     for other in [
-        "trait Health {} impl Health for App { fn ping() {} }",
-        "use other::prelude::*; impl Health for App { fn ping() {} }",
-        "use other::Health; impl Health for App { fn ping() {} }",
-        "impl Health for Double { fn ping() {} }",
+        "trait Health {} impl Health for App { async fn ping() {} }",
+        "use other::prelude::*; impl Health for App { async fn ping() {} }",
+        "use other::Health; impl Health for App { async fn ping() {} }",
+        "impl other::server::Health for App { async fn ping() {} }",
+        "impl Health for Double { async fn ping() {} }",
     ] {
         let code = format!("use api::prelude::*;\n{other}\nimpl Api for App {{\n{HANDLER}}}\n");
         let printed = run(&project("handlers-unmoved", &code), "generate --handlers", 0);
         assert!(printed.contains("added a handler for `ping`"), "{printed}");
         assert!(!printed.contains("move `ping`"), "{printed}");
     }
+}
+
+#[test]
+fn a_method_of_a_standard_trait_is_not_taken_for_a_moved_handler() {
+    let root = empty("handlers-iterator");
+    write_if_changed(&root.join("zoo.yaml"), &tagged("feed:pets"));
+    run(&root, "init zoo.yaml", 0);
+    let code = read(&root, "src/handlers.rs") + "impl Iterator for Queue { fn next() {} }\n";
+    write_if_changed(&root.join("src/handlers.rs"), &code);
+    write_if_changed(&root.join("zoo.yaml"), &tagged("feed:pets next:tour"));
+
+    let printed = run(&root, "generate --handlers", 0);
+
+    assert!(printed.contains("added a handler for `next`"), "{printed}");
+    assert!(!printed.contains("move `next`"), "{printed}");
 }

@@ -8,7 +8,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::fmt;
 use std::path::{Path, PathBuf};
 
-use counterpart_build::{Build, Generation, Include};
+use counterpart_build::{Build, Generation, Include, Language};
 use counterpart_diagnostic::is_hidden_path;
 use counterpart_diagnostic::render::escape;
 use counterpart_document::load::has_document_extension;
@@ -29,10 +29,10 @@ enum Reason {
     Hidden,
     Ignored,
     OutsideRepository,
-    /// There's no repository, so the contract's directory takes its place.
+    /// There's no repository, or git failed, so the contract's directory takes its place.
     OutsideDirectory,
-    /// There's no repository, or git failed. This doesn't count for documents, or every new project
-    /// with a split contract would get the warning.
+    /// Git can't be asked about a file in that directory. This doesn't count for documents, or
+    /// every new project with a split contract would get the warning.
     Unchecked,
 }
 
@@ -67,7 +67,9 @@ pub(crate) fn warn(build: &Build, generation: &Generation, output: &Path) {
 fn describe(build: &Build, generation: &Generation, output: &Path) -> Vec<String> {
     let inputs = build.inputs();
     let includes = build.includes().iter().map(|include| real(Include::new(include).folder()));
-    let given = inputs.iter().chain(generation.published_versions()).map(|path| real(path));
+    // A snapshot can come with a third party's contract, and be a link to any other contract.
+    let snapshots = generation.published_versions().iter().filter(|path| !is_linked(path));
+    let given = inputs.iter().chain(snapshots).map(|path| real(path));
     let given: BTreeSet<PathBuf> = given.chain(includes).collect();
 
     // Snapshots count too, since generated code lists the changes since each one.
@@ -75,14 +77,15 @@ fn describe(build: &Build, generation: &Generation, output: &Path) -> Vec<String
     let files = product.documents.iter().chain(&product.published);
     let mut files: BTreeMap<PathBuf, &PathBuf> =
         files.rev().map(|path| (real(path), path)).collect();
-    files.retain(|file, _| !given.contains(file) && !is_declarations(file));
+    files.retain(|file, _| !given.contains(file) && !is_declarations(file, generation.language()));
     let Some(input) = inputs.first().filter(|_| !files.is_empty()) else { return Vec::new() };
 
     let shown_directory = if input.is_dir() { input.clone() } else { input.with_file_name(".") };
     let directory = real(&shown_directory);
     let chosen: Vec<&PathBuf> = given.iter().filter(|path| path.is_dir()).collect();
     let probes = chosen.iter().copied().chain([&directory]).map(|path| path.join(ANY_FILE));
-    let paths: Vec<PathBuf> = files.keys().cloned().chain(probes).collect();
+    let root = input.file_name().filter(|_| !input.is_dir()).map(|name| directory.join(name));
+    let paths: Vec<PathBuf> = files.keys().cloned().chain(probes).chain(root.clone()).collect();
     let reasons = find_reasons(&paths, &directory, output);
 
     // Whether a document is only private because its whole directory is.
@@ -100,7 +103,9 @@ fn describe(build: &Build, generation: &Generation, output: &Path) -> Vec<String
 
     let mut lines = Vec::new();
     let covered = files.keys().filter(|file| is_covered_by(&directory, file)).count();
+    // A `.gitignore` that lists what to keep ignores `ANY_FILE` too, but not the root document.
     if let Some(&reason) = reasons.get(&directory.join(ANY_FILE))
+        && root.is_none_or(|root| reasons.get(&root) == Some(&reason))
         && (covered > MAX_LISTED || (covered > 0 && reason == Reason::Ignored))
     {
         files.retain(|file, _| !is_covered_by(&directory, file));
@@ -109,7 +114,7 @@ fn describe(build: &Build, generation: &Generation, output: &Path) -> Vec<String
         lines.push(format!("{documents} in `{shown}`, which {reason}"));
     }
     lines.extend(files.iter().filter_map(|(file, path)| {
-        let link = (normalized(path) != *file).then(|| format!(" (really `{}`)", file.display()));
+        let link = is_linked(path).then(|| format!(" (really `{}`)", file.display()));
         Some(format!("`{}`{} {}", path.display(), link.unwrap_or_default(), reasons.get(file)?))
     }));
     lines
@@ -137,6 +142,12 @@ fn find_reasons(paths: &[PathBuf], directory: &Path, output: &Path) -> BTreeMap<
         }
     }
     add_ignored(top, &inside, &mut reasons);
+
+    for (path, reason) in &mut reasons {
+        if *reason == Reason::Unchecked && !path.starts_with(directory) {
+            *reason = Reason::OutsideDirectory;
+        }
+    }
     reasons
 }
 
@@ -172,11 +183,16 @@ fn real(path: &Path) -> PathBuf {
     path.canonicalize().unwrap_or_else(|_| normalized(path))
 }
 
+/// Returns true if a path leads through a symbolic link.
+fn is_linked(path: &Path) -> bool {
+    real(path) != normalized(path)
+}
+
 fn is_document(file: &Path) -> bool {
     has_document_extension(file) || file.extension().is_some_and(|extension| extension == "proto")
 }
 
-/// A proto's declarations are found by its name, not by a reference.
-fn is_declarations(file: &Path) -> bool {
-    file.to_string_lossy().ends_with(".counterpart.toml")
+/// Returns true for a proto's declarations, which are found by its name, not by a reference.
+fn is_declarations(file: &Path, language: Language) -> bool {
+    language != Language::OpenApi && file.to_string_lossy().ends_with(".counterpart.toml")
 }

@@ -297,6 +297,48 @@ fn without_git_the_output_is_the_same_and_other_files_than_documents_are_named()
 }
 
 #[test]
+fn if_git_fails_documents_outside_the_contracts_directory_are_named() {
+    let root = repository("git-fails");
+    std::fs::remove_file(root.join(".git/HEAD")).unwrap();
+    write_if_changed(&root.join("spec/pet.yaml"), "a: 1");
+    refer_to(&root.join("spec/openapi.yaml"), &["pet.yaml", "../secrets.json"]);
+
+    let output = run(&root, "generate spec/openapi.yaml --output api", 0);
+    assert_eq!(named(&output), ["`secrets.json` is outside the contract's directory"]);
+}
+
+#[test]
+fn a_gitignore_that_lists_what_to_keep_doesnt_ignore_the_directory() {
+    let root = repository("kept-files");
+    write_if_changed(&root.join(".gitignore"), "*\n!openapi.yaml\n");
+    describe_with(&root, "secrets.json#/value");
+    assert_eq!(named(&run(&root, GENERATE, 0)), ["`secrets.json` is ignored by git"]);
+}
+
+#[test]
+fn a_reference_to_a_protos_declarations_is_named() {
+    let root = repository("declarations");
+    write_if_changed(&root.join("../a.counterpart.toml"), SECRET);
+    describe_with(&root, "../a.counterpart.toml");
+    let expected = ["`../a.counterpart.toml` is outside the repository"];
+    assert_eq!(named(&run(&root, GENERATE, 0)), expected);
+}
+
+#[test]
+fn a_snapshot_that_links_to_a_private_contract_is_named() {
+    let root = repository("linked-snapshot");
+    refer_to(&root.join("openapi.yaml"), &[]);
+    refer_to(&root.join("../private.yaml"), &[]);
+    std::fs::create_dir(root.join("published")).unwrap();
+    symlink("../../private.yaml", root.join("published/1.0.0.yaml")).unwrap();
+
+    let real = root.join("../private.yaml").canonicalize().unwrap();
+    let expected =
+        format!("`published/1.0.0.yaml` (really `{}`) is outside the repository", real.display());
+    assert_eq!(named(&run(&root, GENERATE, 0)), [expected]);
+}
+
+#[test]
 fn a_snapshots_references_are_named() {
     let root = repository("snapshot");
     refer_to(&root.join("openapi.yaml"), &[]);

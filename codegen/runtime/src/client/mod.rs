@@ -136,7 +136,10 @@ pub use {
 
 // Only `counterpart conform` uses these.
 #[doc(hidden)]
-pub use paging::{ListStart, ListWalk};
+pub use {
+    crate::json::decoding::failure::reports_failure,
+    paging::{ListStart, ListWalk},
+};
 
 #[doc(hidden)]
 pub use crate::legacy::client::*;

@@ -37,8 +37,6 @@ pub mod names {
     }
     pub use super::functions::*;
     pub use crate::json::Tape;
-    #[cfg(feature = "client")]
-    pub use crate::json::decoding::failure::reports_failure;
     pub use crate::json::decoding::union::{
         OpenUnion, ReadOnAnyTape, ReadVariant, SchemaId, UnionRule, Variants,
     };

@@ -32,7 +32,7 @@ use std::collections::BTreeSet;
 use std::path::{Path, PathBuf};
 use std::sync::{Arc, Mutex, PoisonError};
 
-use counterpart::__private::reports_failure;
+use counterpart::client::reports_failure;
 use counterpart_document::load::Node;
 use counterpart_model::{Contract, Operation, Status};
 use counterpart_openapi::node_at;

@@ -1,12 +1,15 @@
 //! The inputs and the output of an operation, as a caller sees them.
 
-use counterpart_model::{Content, Operation, Presence, RequestBody, Response, Status, Type};
+use counterpart_model::{
+    Content, Operation, Parameter, ParameterStyle, Place, Presence, RequestBody, Response, Status,
+    Type,
+};
 
 use super::content::body_type;
 use super::parameter::parameter_docs;
 use super::{place_in_request, request_fields};
 use crate::context::scope::Scope;
-use crate::print::docs::Paragraphs;
+use crate::print::docs::{Paragraphs, one_line};
 
 /// A parameter or the body.
 pub(crate) struct Input<'c> {
@@ -60,7 +63,7 @@ pub(crate) fn inputs<'c>(operation: &'c Operation, scope: &mut Scope<'_>) -> Vec
         inputs.push(Input {
             field: &parameter.name.rust,
             ty: if is_text { "String".to_owned() } else { scope.ty(&parameter.ty) },
-            docs: parameter_docs(parameter, scope),
+            docs: with_empty_list(parameter_docs(parameter, scope), parameter, scope),
             is_required,
             is_deprecated: parameter.deprecated,
             kind: if is_text { InputKind::Text } else { InputKind::Plain },
@@ -84,6 +87,24 @@ pub(crate) fn inputs<'c>(operation: &'c Operation, scope: &mut Scope<'_>) -> Vec
         (!input.is_required, input.is_required.then(|| argument_order(operation, input.field)))
     });
     inputs
+}
+
+/// Warns in the setter of an optional query list that an empty one isn't the same as none.
+fn with_empty_list(docs: Paragraphs, parameter: &Parameter, scope: &Scope<'_>) -> Paragraphs {
+    use ParameterStyle::{Form, PipeDelimited, SpaceDelimited};
+
+    let is_optional_list = parameter.place == Place::Query
+        && parameter.presence != Presence::Required
+        && matches!(parameter.style, Form { .. } | SpaceDelimited | PipeDelimited)
+        && matches!(scope.contract.types.behind(&parameter.ty), Type::Array(_));
+    if !is_optional_list {
+        return docs;
+    }
+    docs.and(format!(
+        "An empty list is sent as `{}=`, which usually matches nothing. `None` omits the \
+         parameter.",
+        one_line(&parameter.name.wire)
+    ))
 }
 
 /// The key by which the required input in this field is sorted among the arguments.

@@ -45,6 +45,8 @@ pub enum LossKind {
     PossibleFile,
     /// A number is untyped JSON.
     Number,
+    /// A request's property only takes objects, although it may have another type.
+    Object,
     /// A property or a header has no field.
     Field,
     /// An operation needs an `Authorization` header, but has no argument or scheme for it.
@@ -72,6 +74,7 @@ impl LossKind {
             Self::File => "files that are read as text",
             Self::PossibleFile => "strings that may be files",
             Self::Number => "numbers without a type",
+            Self::Object => "nullable objects that may have another type",
             Self::Field => "missing fields",
             Self::Credential => "operations without their `Authorization` header",
             Self::Name => "unreadable method names",

@@ -1,10 +1,11 @@
-//! Notes about data that a new HTTP client would lose without any error. The document is valid, so
-//! they aren't warnings.
+//! Notes for a new HTTP client: about data that it would lose without any error, and about names
+//! that are only cheap to change at the start.
 
 use std::collections::BTreeSet;
 
 use counterpart_build::Generation;
 use counterpart_build::config::{self, Side};
+use counterpart_diagnostic::codes;
 use counterpart_diagnostic::render::escape;
 use counterpart_model::references::in_shape;
 use counterpart_model::{
@@ -21,6 +22,16 @@ pub(super) fn print(target: &Target, generation: &Generation) {
         return;
     }
 
+    if side == Some(Side::Client) && has_repeated_ids(generation) {
+        eprintln!(
+            "note: some operations share an `operationId`, so their methods are named after their \
+             paths\n  \
+             help: to keep the IDs for the operations under one path, add `keep-repeated-ids = \
+             \"/\"` (or a prefix such as `\"/api/v1\"`) at the top of `{}`, and run `counterpart \
+             generate`; adding it later renames methods",
+            target.folder.join(config::FILE).display()
+        );
+    }
     if side == Some(Side::Client)
         && let Some(operation) = lossy_round_trip(contract)
     {
@@ -51,6 +62,11 @@ pub(super) fn print(target: &Target, generation: &Generation) {
             escape(&operation.names.wire)
         );
     }
+}
+
+/// The short report for a client only counts this warning. Others print it, with the key.
+fn has_repeated_ids(generation: &Generation) -> bool {
+    generation.product().diagnostics.iter().any(|one| one.code == codes::operation::OPERATION_ID)
 }
 
 /// Swagger 2.0 defaults to commas, so its generators declare them whatever the server reads.

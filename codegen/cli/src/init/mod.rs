@@ -33,8 +33,12 @@ use crate::{installation, pages, report, service};
 const MANY_OPERATIONS: usize = 400;
 
 /// The warnings whose fixes change a client's names or types, which is only cheap at the start.
-const FIRST_ADVICE: [&Code; 3] =
-    [codes::lint::HASHED_OPERATION_ID, codes::lint::ARRAY_STREAM, codes::lint::UNTYPED_NUMBER];
+const FIRST_ADVICE: [&Code; 4] = [
+    codes::lint::HASHED_OPERATION_ID,
+    codes::lint::ARRAY_STREAM,
+    codes::lint::UNTYPED_NUMBER,
+    codes::lint::NULLABLE_OBJECT,
+];
 
 pub(crate) fn run(arguments: &Init) -> Result<ExitStatus, String> {
     let input = arguments.options.input.paths();

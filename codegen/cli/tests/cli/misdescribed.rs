@@ -208,6 +208,57 @@ fn a_number_gets_its_type() {
 }
 
 #[test]
+fn a_nullable_object_in_a_request_takes_any_value() {
+    let schema = "{ properties: { nickname: { type: object, nullable: true } } }";
+    check(OPENAPI, &post("application/json", schema), "CP2935", "with_nickname(nickname: Json)");
+}
+
+#[test]
+fn a_reference_to_a_section_is_replaced_by_all_its_entries() {
+    let schemes =
+        "{ bearer: { type: http, scheme: bearer }, basic: { type: http, scheme: basic } }";
+    let paths = format!(
+        "{{ /a: {{ get: {{ security: [{{ bearer: [] }}], {DONE} }}, \
+         put: {{ security: [{{ basic: [] }}], {DONE} }} }} }}"
+    );
+    let rows = [
+        ("{ securitySchemes: { $ref: part.yaml } }", schemes.to_owned()),
+        ("{ $ref: part.yaml }", format!("securitySchemes: {schemes}")),
+    ];
+    for (components, part) in rows {
+        let root = package("misdescribed-sections");
+        let head = "openapi: 3.0.3\ninfo: { title: Shop, version: 1.0.0 }";
+        let document = format!("{head}\npaths: {paths}\ncomponents: {components}");
+        fs::write(root.join("openapi.yaml"), document).unwrap();
+        fs::write(root.join("part.yaml"), part).unwrap();
+
+        let printed = run(&root, &format!("{INIT} --dry-run"), 0);
+        let actions: Vec<&str> = printed.lines().filter(|line| line.starts_with("  - ")).collect();
+        let overlay = format!("overlay: 1.1.0\nactions:\n{}", actions.join("\n"));
+        fs::write(root.join("overlay.yaml"), overlay).unwrap();
+        let after = run(&root, &format!("{INIT} --overlay overlay.yaml"), 0);
+        let is_whole = after.contains("2 of 2 operations") && !after.contains("CP");
+        assert!(is_whole, "{printed}\n{after}");
+    }
+}
+
+#[test]
+fn repeated_ids_name_their_key_and_a_list_setter_warns_of_empty_lists() {
+    let list = |name: &str, is_required: bool| {
+        format!("{{ name: {name}, in: query, required: {is_required}, schema: {{ type: array }} }}")
+    };
+    let parameters = format!("[{}, {}]", list("tag", false), list("id", true));
+    let item = format!("{{ get: {{ operationId: list, parameters: {parameters}, {DONE} }} }}");
+    let root = project("misdescribed-ids", Form::OpenApi, &format!("/a: {item}, /v1/a: {item}"));
+
+    let printed = run(&root, INIT, 0);
+    assert!(printed.contains("add `keep-repeated-ids = \"/\"`"), "{printed}");
+    let source = source_text(&root.join("api/src"));
+    assert!(source.contains("An empty list is sent as `tag=`"), "{source}");
+    assert!(!source.contains("sent as `id=`"), "{source}");
+}
+
+#[test]
 fn form_parameters_move_into_the_body() {
     let title = "{ name: title, in: formData, required: true, schema: { type: string } }";
     let pages = "{ name: pages, in: formData, type: integer }";

@@ -196,4 +196,14 @@ crate::code::codes! {
     ///
     /// Call the operation with a WebSocket library instead.
     PROTOCOL_SWITCH = "CP2934" "a client can't switch protocols";
+    /// Some frameworks write `type: object` for any nullable property, such as a string. A client
+    /// can then only send an object or `null`.
+    ///
+    /// ```yaml
+    /// nickname: { type: object, nullable: true }
+    /// ```
+    ///
+    /// Remove the `type` to get `Json`, which also holds objects. Only `init --only client` reports
+    /// this.
+    NULLABLE_OBJECT = "CP2935" "a request's nullable object may be another type";
 }

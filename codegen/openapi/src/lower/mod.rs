@@ -239,6 +239,8 @@ fn lower_document<'w>(
     let options = lowering.options.clone();
     let declares_query = lowering.skipped.declares_query;
     let (mut lowered, mut diagnostics) = contract(lowering, drafts, settings);
+    let workspace = lowered.resolver.workspace();
+    misdescribed::objects::check(workspace, &options, &lowered.contract.types, &mut diagnostics);
     lowered.pages = paging::apply(&options, &sites, &mut lowered.contract, &mut diagnostics);
     (
         Some(Lowered {

@@ -3,14 +3,22 @@
 //! Lowering takes `$ref` for the name of an entry, so it reports an invalid path, status or header,
 //! and later misses the real entries. All of those diagnostics have the same fix.
 
-use std::collections::HashMap;
+use std::cell::RefCell;
+use std::collections::{HashMap, HashSet};
 
 use counterpart_diagnostic::{Diagnostics, codes};
 use counterpart_document::load::Node;
 use counterpart_document::resolve::{Position, Resolver};
 use counterpart_formats::json_pointer;
+use counterpart_model::Literal;
 
-use super::overlay::yaml_string;
+use super::overlay::{self, yaml_string};
+use super::schema::literal;
+use crate::files::reference_to;
+
+/// The most diagnostics that get actions, and the most sections that `components` may have. Each
+/// lists a whole section, so a document could multiply their size.
+const MAX_OFFERS: usize = 32;
 
 /// Replaces the help of each diagnostic that such a reference causes.
 pub(super) fn explain(resolver: &Resolver<'_>, diagnostics: &mut Diagnostics) {
@@ -25,7 +33,7 @@ pub(super) fn explain(resolver: &Resolver<'_>, diagnostics: &mut Diagnostics) {
     let mut for_schemes = None;
     for section in workspace.section_references() {
         let Some(reference) = section.get("$ref") else { continue };
-        let help = help(&silent, section, reference);
+        let help = (help(&silent, section, reference), section);
         let mut places = vec![section.span(), reference.place(), reference.span()];
         if section.source() == workspace.root().source() {
             let pointer = section.pointer();
@@ -41,14 +49,73 @@ pub(super) fn explain(resolver: &Resolver<'_>, diagnostics: &mut Diagnostics) {
         by_place.extend(places.into_iter().map(|place| (place, help.clone())));
     }
 
+    // A section can have hundreds of entries, and cause as many diagnostics.
+    let offered = RefCell::new(HashSet::new());
     diagnostics.amend(|found| {
         let help = if found.code == codes::operation::SECURITY_UNKNOWN {
             for_schemes.as_ref()
         } else {
             by_place.get(&found.labels.first()?.span)
         };
-        Some(found.clone().help(help?))
+        let (advice, section) = help?;
+        let mut offered = offered.borrow_mut();
+        let is_first = offered.len() < MAX_OFFERS && offered.insert((found.code.id, *section));
+        let actions = if is_first { actions(&silent, *section) } else { Vec::new() };
+        Some(found.clone().help_with_actions(advice, &actions))
     });
+}
+
+/// Returns the actions that replace the reference with all entries of the section.
+fn actions<'w>(resolver: &Resolver<'w>, section: Node<'w>) -> Vec<String> {
+    let workspace = resolver.workspace();
+    let Some(path) = overlay::target(workspace, section) else { return Vec::new() };
+    match entries(resolver, section) {
+        Some(Literal::Object(mut entries)) if !entries.is_empty() => {
+            // An entry next to the reference takes precedence.
+            entries.retain(|(name, _)| section.get(name).is_none());
+            vec![
+                overlay::remove_at(&format!("{path}['$ref']")),
+                overlay::update_at(&path, &Literal::Object(entries).to_json()),
+            ]
+        }
+        Some(list @ Literal::Array(_)) => {
+            let name = yaml_string(section.key().unwrap_or_default());
+            overlay::replace(workspace, section, &format!("{{ {name}: {} }}", list.to_json()))
+        }
+        _ => Vec::new(),
+    }
+}
+
+/// Returns a section with a reference to each entry, or with a copy where OpenAPI allows none.
+fn entries<'w>(resolver: &Resolver<'w>, section: Node<'w>) -> Option<Literal> {
+    let workspace = resolver.workspace();
+    let target = resolver.follow(section, Position::Object, &mut Diagnostics::default())?.node;
+    let name = section.key().unwrap_or_default();
+    if ["info", "tags", "servers", "security", "externalDocs"].contains(&name) {
+        return Some(literal(target));
+    }
+
+    if name == "components" && target.len() > MAX_OFFERS {
+        return None;
+    }
+
+    let entry = |entry: Node<'w>| {
+        let is_extension =
+            name != "headers" && entry.key().is_some_and(|key| key.starts_with("x-"));
+        if !entry.is_object() || is_extension {
+            return Some(literal(entry));
+        }
+        if name == "components" && entry.key() != Some(name) {
+            return entries(resolver, entry);
+        }
+        let reference = Literal::String(reference_to(workspace, workspace.root(), entry));
+        Some(Literal::Object(vec![("$ref".to_owned(), reference)]))
+    };
+    if target.is_array() {
+        return target.items().map(entry).collect::<Option<_>>().map(Literal::Array);
+    }
+    let members = target.members().map(|one| Some((one.name.to_owned(), entry(one.value)?)));
+    members.collect::<Option<_>>().map(Literal::Object)
 }
 
 /// Shows how to refer to the section's first entry.

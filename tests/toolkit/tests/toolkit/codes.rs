@@ -200,6 +200,8 @@ fn with_options(fixture: &Fixture) -> Option<Build> {
         .contains(&&*fixture.code)
     {
         Some(build.sides(Sides::Client).tolerant())
+    } else if fixture.code == codes::lint::NULLABLE_OBJECT.id {
+        Some(build.sides(Sides::Client).tolerant().advise(codes::lint::NULLABLE_OBJECT))
     } else if fixture.code == codes::lint::SECRET_IN_ALIAS.id {
         Some(build.sides(Sides::Client).schema_type("Pin", "String"))
     } else if fixture.code == codes::lint::INVALID_EXAMPLE.id {

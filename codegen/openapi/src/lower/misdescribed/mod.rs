@@ -5,6 +5,7 @@
 //! warning offers the overlay that leads to the right type. A generated server does what its
 //! document says, so nothing is reported without a client.
 
+pub(super) mod objects;
 mod responses;
 mod streams;
 mod uploads;

@@ -134,6 +134,9 @@ impl Connection {
     /// A layer can't report the version, since its only link to the connection is `ConnectInfo`,
     /// and `remote_addr` needs that to be tonic's type. TLS hides the version, so it always counts.
     fn inspect_write(&mut self, bytes: &[u8]) {
+        if self.protocol == Protocol::Other {
+            return;
+        }
         let is_first = self.protocol == Protocol::Unknown;
         if is_first {
             let is_http1 = bytes.starts_with(b"HTTP/1.");

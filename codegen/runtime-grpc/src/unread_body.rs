@@ -20,13 +20,16 @@ type Responding<E> = Pin<Box<dyn Future<Output = Result<Response<Body>, E>> + Se
 /// read. A stream can still read the rest.
 #[inline]
 pub(crate) fn close_if_unread<E: 'static>(
-    mut request: Request<Body>,
+    request: Request<Body>,
     serve: impl FnOnce(Request<Body>) -> Responding<E>,
 ) -> Responding<E> {
-    let is_read = is_plain_http1(&request).then(|| watch(request.body_mut())).flatten();
-    let responding = serve(request);
-    let Some(is_read) = is_read else { return responding };
+    if !is_plain_http1(&request) || request.body().is_end_stream() {
+        return serve(request);
+    }
 
+    let is_read = Arc::<AtomicBool>::default();
+    let watch = |inner| Body::new(WatchedBody { inner, is_read: Arc::clone(&is_read) });
+    let responding = serve(request.map(watch));
     Box::pin(async move {
         let mut response = responding.await?;
         if !is_read.load(Ordering::Relaxed) {
@@ -57,16 +60,7 @@ fn is_plain_http1(request: &Request<Body>) -> bool {
     request.version() < Version::HTTP_2 && !has_tls()
 }
 
-/// Returns a flag that's set once the body has been read, or `None` if it's empty.
-fn watch(body: &mut Body) -> Option<Arc<AtomicBool>> {
-    if body.is_end_stream() {
-        return None;
-    }
-    let is_read = Arc::default();
-    *body = Body::new(WatchedBody { inner: std::mem::take(body), is_read: Arc::clone(&is_read) });
-    Some(is_read)
-}
-
+/// A request body that sets a flag once it has been read.
 struct WatchedBody {
     inner: Body,
     is_read: Arc<AtomicBool>,

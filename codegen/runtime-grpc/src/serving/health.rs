@@ -15,11 +15,11 @@ const HEALTH_CHECK: &str = "/grpc.health.v1.Health/Check";
 /// The value of `HealthCheckResponse.ServingStatus` for a healthy server.
 const SERVING: i32 = 1;
 
-pub(super) fn liveness() -> Response<Body> {
+pub(super) fn liveness() -> Response<&'static str> {
     text(StatusCode::OK, "ok")
 }
 
-pub(super) async fn readiness(lifecycle: Lifecycle) -> Response<Body> {
+pub(super) async fn readiness(lifecycle: Lifecycle) -> Response<&'static str> {
     if lifecycle.is_stopping() {
         text(StatusCode::SERVICE_UNAVAILABLE, "shutting down")
     } else if is_serving(lifecycle.0.routes.clone()).await {
@@ -61,8 +61,8 @@ pub(super) async fn has_exact_get(routes: &Routes, path: &'static str) -> bool {
     response.status() == StatusCode::OK
 }
 
-fn text(status: StatusCode, text: &'static str) -> Response<Body> {
-    let mut response = Response::new(Body::new(text.to_owned()));
+fn text(status: StatusCode, text: &'static str) -> Response<&'static str> {
+    let mut response = Response::new(text);
     *response.status_mut() = status;
     let headers = response.headers_mut();
     headers.insert(header::CONTENT_TYPE, HeaderValue::from_static("text/plain; charset=utf-8"));

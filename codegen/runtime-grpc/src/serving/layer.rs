@@ -4,18 +4,17 @@ use std::pin::Pin;
 use std::sync::atomic::Ordering;
 use std::task::{Context, Poll, ready};
 
-use bytes::Bytes;
 use pin_project_lite::pin_project;
-use tonic::body::Body;
+use tonic::codegen::Service;
 use tonic::codegen::http::{Method, Request, Response, Version};
-use tonic::codegen::{Body as HttpBody, Service, StdError};
 use tower_layer::Layer;
 
+use super::body::ResponseBody;
 use super::{Lifecycle, OwnRoute, READINESS, health};
 use crate::shared_port::{bar_from_services, is_grpc};
 use crate::unread_body::close_connection;
 
-type EndpointFuture = Pin<Box<dyn Future<Output = Response<Body>> + Send>>;
+type EndpointFuture = Pin<Box<dyn Future<Output = Response<&'static str>> + Send>>;
 
 /// The layer that [`Lifecycle::attach`] adds to a builder.
 #[derive(Debug, Clone)]
@@ -39,9 +38,8 @@ pub struct LifecycleService<S> {
 impl<S, RequestBody, B> Service<Request<RequestBody>> for LifecycleService<S>
 where
     S: Service<Request<RequestBody>, Response = Response<B>>,
-    B: HttpBody<Data = Bytes, Error: Into<StdError>> + Send + 'static,
 {
-    type Response = Response<Body>;
+    type Response = Response<ResponseBody<B>>;
     type Error = S::Error;
     type Future = ResponseFuture<S::Future>;
 
@@ -49,6 +47,7 @@ where
         self.inner.poll_ready(context)
     }
 
+    #[inline]
     fn call(&mut self, mut request: Request<RequestBody>) -> Self::Future {
         let is_http1 = request.version() < Version::HTTP_2;
         // Accepting HTTP/1 must not let a form on another site call a method.
@@ -56,20 +55,18 @@ where
             bar_from_services(&mut request);
         }
 
-        let source = match serve_endpoint(&self.lifecycle, &mut request) {
-            Some(future) => Source::Endpoint { future },
-            None => Source::Inner { future: self.inner.call(request) },
-        };
-        ResponseFuture { source, lifecycle: is_http1.then(|| self.lifecycle.clone()) }
+        let lifecycle = is_http1.then(|| self.lifecycle.clone());
+        if matches!(*request.method(), Method::GET | Method::HEAD)
+            && let Some(future) = serve_endpoint(&self.lifecycle, &mut request)
+        {
+            return ResponseFuture::Endpoint { future, lifecycle };
+        }
+        ResponseFuture::Inner { future: self.inner.call(request), lifecycle }
     }
 }
 
 /// Serves a request for a health endpoint, unless a route replaces it.
-#[inline]
 fn serve_endpoint<B>(lifecycle: &Lifecycle, request: &mut Request<B>) -> Option<EndpointFuture> {
-    if !matches!(*request.method(), Method::GET | Method::HEAD) {
-        return None;
-    }
     let path = request.uri().path();
     let endpoint = lifecycle.0.endpoints.iter().find(|endpoint| endpoint.path == path)?;
 
@@ -87,36 +84,34 @@ fn serve_endpoint<B>(lifecycle: &Lifecycle, request: &mut Request<B>) -> Option<
 
 pin_project! {
     /// The response of a [`LifecycleService`].
-    pub struct ResponseFuture<F> {
-        #[pin]
-        source: Source<F>,
-        // Only set for HTTP/1, since HTTP/2 has `GOAWAY` and forbids the `Connection` header.
-        lifecycle: Option<Lifecycle>,
-    }
-}
-
-pin_project! {
-    #[project = SourceProjection]
-    enum Source<F> {
-        Endpoint { future: EndpointFuture },
-        Inner { #[pin] future: F },
+    ///
+    /// `lifecycle` is only set for HTTP/1, since HTTP/2 forbids `Connection: close`.
+    #[project = Projection]
+    pub enum ResponseFuture<F> {
+        Endpoint { future: EndpointFuture, lifecycle: Option<Lifecycle> },
+        Inner { #[pin] future: F, lifecycle: Option<Lifecycle> },
     }
 }
 
 impl<F, B, E> Future for ResponseFuture<F>
 where
     F: Future<Output = Result<Response<B>, E>>,
-    B: HttpBody<Data = Bytes, Error: Into<StdError>> + Send + 'static,
 {
-    type Output = Result<Response<Body>, E>;
+    type Output = Result<Response<ResponseBody<B>>, E>;
 
+    #[inline]
     fn poll(self: Pin<&mut Self>, context: &mut Context<'_>) -> Poll<Self::Output> {
-        let this = self.project();
-        let mut response = match this.source.project() {
-            SourceProjection::Endpoint { future } => ready!(future.as_mut().poll(context)),
-            SourceProjection::Inner { future } => ready!(future.poll(context))?.map(Body::new),
+        let (mut response, lifecycle) = match self.project() {
+            Projection::Endpoint { future, lifecycle } => {
+                let response = ready!(future.as_mut().poll(context));
+                (response.map(|text| ResponseBody::Text { text }), lifecycle)
+            }
+            Projection::Inner { future, lifecycle } => {
+                let response = ready!(future.poll(context))?;
+                (response.map(|body| ResponseBody::Inner { body }), lifecycle)
+            }
         };
-        if this.lifecycle.as_ref().is_some_and(Lifecycle::is_stopping) {
+        if lifecycle.as_ref().is_some_and(Lifecycle::is_stopping) {
             close_connection(&mut response);
         }
         Poll::Ready(Ok(response))

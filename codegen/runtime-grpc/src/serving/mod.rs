@@ -1,6 +1,7 @@
 //! What a server needs to run behind a proxy or a load balancer. See [`Lifecycle`].
 
-// `layer` sees each request, and `health` has what the two endpoints ask the server's routes.
+// `layer` sees each request, `health` decides the endpoints' responses, and `body` carries them.
+mod body;
 mod health;
 mod layer;
 

@@ -9,6 +9,7 @@ use tokio::net::TcpListener;
 use tonic::service::{InterceptorLayer, Routes};
 use tonic_health::ServingStatus;
 use tonic_health::server::health_reporter;
+use tower_http::cors::CorsLayer;
 
 use crate::generated::services::grpc::serving::Lifecycle;
 use crate::generated::services::grpc::{self, Status};
@@ -105,16 +106,18 @@ async fn only_an_exact_get_route_replaces_an_endpoint() {
 }
 
 #[tokio::test]
-async fn later_layers_do_not_see_probes() {
+async fn probes_pass_through_earlier_layers_but_not_later_ones() {
     let routes = Routes::new(health_reporter().1);
     let listener = TcpListener::bind("127.0.0.1:0").await.unwrap();
     let address = listener.local_addr().unwrap();
     let refuse = InterceptorLayer::new(|_| Err(Status::unauthenticated("")));
-    let builder = Lifecycle::new(&routes).await.attach(grpc::rest::server(WILDCARD)).layer(refuse);
+    let builder = grpc::rest::server(WILDCARD).front_layer(CorsLayer::permissive());
+    let builder = Lifecycle::new(&routes).await.attach(builder).layer(refuse);
     tokio::spawn(builder.add_routes(routes).serve_with_incoming(grpc::incoming(listener)));
 
     assert!(probe(address, "/tea").await.starts_with("401"));
-    assert_eq!(probe(address, "/readyz").await, "200 ok");
+    let response = request(&mut Caller::connect(address).await, "/readyz").await;
+    assert!(response.ends_with("\r\nok") && response.contains("allow-origin"), "{response}");
 }
 
 #[tokio::test]

@@ -100,9 +100,9 @@ components:
 ";
 
 /// Generates a crate with these options, and returns its document, which must be valid.
-fn served(name: &str, options: &str) -> Value {
+fn served(name: &str, document: &str, options: &str) -> Value {
     let root = package(name);
-    write_if_changed(&root.join("openapi.yaml"), DOCUMENT);
+    write_if_changed(&root.join("openapi.yaml"), document);
     let options = format!("document = '../openapi.yaml'\n{options}");
     write_if_changed(&root.join("api/counterpart.toml"), &options);
     run(&root, "generate --output api", 0);
@@ -127,7 +127,7 @@ fn an_exclusion_removes_what_only_excluded_operations_use() {
         "interface = 'v4'\ntag = 'pets'\noperation = '!secretProgress'",
         "interface = 'v1'\ntag = '!internal'",
     ] {
-        let document = served("served-excluding", options);
+        let document = served("served-excluding", DOCUMENT, options);
         assert!(!document.to_string().to_lowercase().contains("secret"), "{options}\n{document:#}");
 
         let schemas = "Cat,Color,Disc,Dog,Gone,Note,Pet,Problem,Puppy,Shape,Unused,a b/c";
@@ -141,8 +141,82 @@ fn an_exclusion_removes_what_only_excluded_operations_use() {
 
 #[test]
 fn a_selection_without_an_exclusion_only_removes_paths() {
-    let document = served("served-selecting", "interface = 'v4'\ntag = 'pets'");
+    let document = served("served-selecting", DOCUMENT, "interface = 'v4'\ntag = 'pets'");
     assert_eq!(keys(&document["paths"]), ["/pets"]);
     assert_eq!(keys(&document["webhooks"]), ["petAdded", "secretAudit"]);
     assert_eq!(document["components"]["schemas"]["SecretLock"], json!({ "type": "string" }));
+}
+
+/// Bundlers such as swagger-cli write a schema where it's first used, and refer to it from there.
+#[test]
+fn a_target_in_an_excluded_operation_moves_to_the_components() {
+    const SHARING: &str = "openapi: 3.1.0
+info: { title: Pets, version: 1.0.0 }
+paths:
+  /pets:
+    post:
+      operationId: addPet
+      parameters: [{ $ref: '#/paths/~1secret/get/parameters/0' }]
+      requestBody:
+        content:
+          application/json:
+            schema: { $ref: '#/webhooks/secret/post/requestBody/content/application~1json/schema/properties/pet' }
+      responses: { '204': { description: Done. } }
+  /secret:
+    get:
+      tags: [internal]
+      parameters: [{ name: depth, in: query, schema: { type: integer } }]
+      responses: { '204': { $ref: '#/webhooks/secret/post/responses/204' } }
+webhooks:
+  secret:
+    post:
+      tags: [internal]
+      requestBody:
+        content:
+          application/json:
+            schema:
+              properties:
+                age: { $ref: '#/components/schemas/Age', maximum: 30 }
+                pet:
+                  properties:
+                    age: { $ref: '#/webhooks/secret/post/requestBody/content/application~1json/schema/properties/age' }
+                    mother: { $ref: '#/webhooks/secret/post/requestBody/content/application~1json/schema/properties/pet' }
+      responses: { '204': { description: Secret. } }
+components:
+  schemas:
+    Age: { type: integer }
+";
+    let document = served("served-sharing", SHARING, "interface = 'v4'\ntag = '!internal'");
+    assert!(!document.to_string().to_lowercase().contains("secret"), "{document:#}");
+
+    let target = |holder: &Value| document.pointer(&holder["$ref"].as_str().unwrap()[1..]).unwrap();
+    let operation = &document["paths"]["/pets"]["post"];
+    assert_eq!(target(&operation["parameters"][0])["name"], "depth");
+    let pet = target(&operation["requestBody"]["content"]["application/json"]["schema"]);
+    assert_eq!(target(&pet["properties"]["mother"]), pet);
+    let age = target(&pet["properties"]["age"]);
+    assert_eq!(age["maximum"], 30);
+    assert_eq!(target(age), &json!({ "type": "integer" }));
+}
+
+#[test]
+fn an_exclusion_removes_the_tags_that_only_excluded_operations_have() {
+    const TAGGED: &str = "openapi: 3.2.0
+info: { title: Pets, version: 1.0.0 }
+tags:
+  - { name: guide }
+  - { name: animals }
+  - { name: pets, parent: animals }
+  - { name: internal }
+  - { name: audit, parent: internal }
+x-tagGroups: [{ name: All, tags: [pets, audit] }, { name: Staff, tags: [internal] }]
+paths:
+  /pets:
+    get: { tags: [pets], responses: &done { '204': { description: Done. } } }
+    delete: { tags: [internal, audit, animals, pets], responses: *done }
+";
+    let document = served("served-tags", TAGGED, "interface = 'v4'\ntag = '!internal'");
+    let names = document["tags"].as_array().unwrap().iter().map(|tag| &tag["name"]);
+    assert_eq!(names.collect::<Vec<_>>(), ["guide", "animals", "pets"]);
+    assert_eq!(document["x-tagGroups"], json!([{ "name": "All", "tags": ["pets"] }]));
 }

@@ -3,7 +3,7 @@
 mod inline;
 
 use self::inline::Inlining;
-use super::json::{entry, object, string};
+use super::json::{self, entry, object, string};
 use crate::Lowered;
 use crate::files::{Entries, Family, FamilyMember, fragment};
 use crate::lower::schema::literal;
@@ -13,6 +13,7 @@ use counterpart_document::load::{Identity, Node};
 use counterpart_document::resolve::{Position, Resolver};
 use counterpart_model::Literal;
 use std::collections::{BTreeSet, HashMap, HashSet, VecDeque};
+use std::rc::Rc;
 
 /// For each discriminator, pairs of a value and the reference that its `mapping` must have.
 pub(super) type Mappings = HashMap<Identity, Vec<(String, String)>>;
@@ -25,6 +26,8 @@ pub(super) struct Bundle<'a> {
     /// Schemas that are copied even if nothing refers to them, such as a parent's children.
     variants: Vec<Node<'a>>,
     mappings: Mappings,
+    /// The document without its excluded operations. `None` unless there is an exclusion.
+    draft: Option<Rc<Literal>>,
     /// New references to values that were copied from other files.
     taken: HashMap<Identity, String>,
     /// Values from other files that still have to be copied to `components`, with their new name.
@@ -46,6 +49,7 @@ impl<'a> Bundle<'a> {
             entries: None,
             variants: Vec::new(),
             mappings: Mappings::new(),
+            draft: None,
             taken: HashMap::new(),
             waiting: VecDeque::new(),
             names: HashMap::new(),
@@ -74,6 +78,11 @@ impl<'a> Bundle<'a> {
 
     pub(super) fn with_mappings(self, mappings: Mappings) -> Self {
         Self { mappings, ..self }
+    }
+
+    /// Copies a target that `draft` lacks to `components`, as if it were in another file.
+    pub(super) fn with_draft(self, draft: Option<Rc<Literal>>) -> Self {
+        Self { draft, ..self }
     }
 
     /// Finds the discriminator values whose schemas this finished bundle has renamed. If several
@@ -202,7 +211,7 @@ impl<'a> Bundle<'a> {
         self.inlining.charge(target, self.depth);
         let mut copy = self.copy(target, place);
         for member in entry.members().filter(|member| member.name != "$ref") {
-            if let Some(value) = super::json::entry(&mut copy, member.name) {
+            if let Some(value) = json::entry(&mut copy, member.name) {
                 *value = literal(member.value);
             }
         }
@@ -211,22 +220,34 @@ impl<'a> Bundle<'a> {
 
     fn reference(&mut self, holder: Node<'a>, written: Node<'a>, kind: Kind) -> Literal {
         let own = holder.source() == self.root.source();
-        if own && written.as_str().is_some_and(|text| text.starts_with('#')) {
+        let is_internal = own && written.as_str().is_some_and(|text| text.starts_with('#'));
+        if is_internal && self.draft.is_none() {
             return literal(written);
         }
         let position = if kind == Kind::Schema { Position::Schema } else { Position::Object };
         let Some(resolved) = self.resolver.follow(holder, position, &mut self.said) else {
             return literal(written);
         };
+        if is_internal && !self.is_excluded(resolved.direct_target()) {
+            return literal(written);
+        }
         // An alias has a name of its own, which can be a discriminator value.
-        let keeps_aliases = self.entries.is_some() && kind == Kind::Schema;
+        let keeps_aliases = is_internal || (self.entries.is_some() && kind == Kind::Schema);
         let target = if keeps_aliases { resolved.direct_target() } else { resolved.node };
         string(self.address(target, kind))
     }
 
+    /// Returns true for a value in the root document that an exclusion removes with its operation.
+    fn is_excluded(&self, value: Node<'a>) -> bool {
+        value.source() == self.root.source()
+            && self.draft.as_ref().is_some_and(|draft| json::at(draft, &value.pointer()).is_none())
+    }
+
     /// Returns the reference to a value that already has a place in the new document.
     fn known_address(&self, target: Node<'a>) -> Option<String> {
-        let pointer = if target.source() == self.root.source() {
+        let pointer = if self.is_excluded(target) {
+            None
+        } else if target.source() == self.root.source() {
             Some(target.pointer())
         } else {
             self.entries.as_ref().and_then(|entries| entries.pointer(entries.target(target)))
@@ -300,12 +321,8 @@ impl<'a> Bundle<'a> {
             let text = member.value.as_str().unwrap_or_default();
             let own = node.source() == self.root.source();
             let holds_here = own && (text.starts_with('#') || !text.contains(['/', '#', '.']));
-            let target = if holds_here {
-                None
-            } else {
-                self.resolver.resolve_mapping(member.value, &mut self.said)
-            };
-            let value = match target {
+            let target = self.resolver.resolve_mapping(member.value, &mut self.said);
+            let value = match target.filter(|target| !holds_here || self.is_excluded(*target)) {
                 Some(target) => string(self.address(target, Kind::Schema)),
                 None => literal(member.value),
             };

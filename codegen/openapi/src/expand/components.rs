@@ -1,8 +1,9 @@
-//! Removes the components that only excluded operations use from the expanded document.
+//! Removes the components and tags that only excluded operations use from the expanded document.
 //!
 //! A component that no operation ever used stays, and so does everything that it refers to.
 
-use super::json::{get, items, members};
+use super::json::{get, get_mut, items, members};
+use super::tags;
 use counterpart_formats::json_pointer;
 use counterpart_model::Literal;
 use percent_encoding::percent_decode_str;
@@ -14,9 +15,13 @@ type Id = (String, String);
 /// Stands for the section in the [`Id`] of a reference such as `#pet`.
 const ANCHOR: &str = "$anchor";
 
+/// Stands for the section in the [`Id`] of a tag.
+const TAG: &str = "$tag";
+
 /// Returns the components that a document names outside of `components`.
 pub(super) fn used_directly(document: &Literal) -> Vec<Id> {
-    let sections = members(document).iter().filter(|(key, _)| key != "components");
+    let sections =
+        members(document).iter().filter(|(key, _)| key != "components" && key != tags::GROUPS);
     sections
         .flat_map(|(key, value)| targets(key, value).into_iter().chain(used_by(value)))
         .collect()
@@ -41,7 +46,7 @@ pub(super) fn used_indirectly(document: &Literal, mut roots: Vec<Id>) -> HashSet
     used
 }
 
-/// Removes the components in `formerly_used` that the rest of the document no longer uses.
+/// Removes the components and tags in `formerly_used` that the rest of the document no longer uses.
 pub(super) fn remove_unused(document: &mut Literal, formerly_used: &HashSet<Id>) {
     // Bundling has inlined each path item, so these are only copies, also of excluded operations.
     let may_be_unused = |id: &Id| formerly_used.contains(id) || id.0 == "pathItems";
@@ -49,11 +54,10 @@ pub(super) fn remove_unused(document: &mut Literal, formerly_used: &HashSet<Id>)
     roots.extend(components(document).map(|(id, _)| id).filter(|id| !may_be_unused(id)));
     let used = used_indirectly(document, roots);
 
-    let Literal::Object(root) = document else { return };
-    let Some((_, Literal::Object(sections))) = root.iter_mut().find(|(key, _)| key == "components")
-    else {
-        return;
-    };
+    let unused_tags = formerly_used.difference(&used).filter(|(section, _)| section == TAG);
+    tags::remove(document, unused_tags.map(|(_, name)| name.as_str()).collect());
+
+    let Some(Literal::Object(sections)) = get_mut(document, "components") else { return };
     for (section, entries) in sections {
         if let Literal::Object(entries) = entries {
             entries.retain(|(name, _)| used.contains(&(section.clone(), name.clone())));
@@ -128,6 +132,10 @@ fn targets(key: &str, value: &Literal) -> Vec<Id> {
         ("security", Literal::Array(requirements)) => {
             let schemes = requirements.iter().flat_map(members);
             schemes.filter_map(|(name, _)| by_name_or_reference("securitySchemes", name)).collect()
+        }
+        ("tags", Literal::Array(names)) => {
+            let names = names.iter().filter_map(Literal::as_str);
+            names.map(|name| (TAG.to_owned(), name.to_owned())).collect()
         }
         ("discriminator", _) => {
             let mapping = get(value, "mapping").into_iter().flat_map(members);

@@ -1,5 +1,6 @@
 //! JSON output with indentation, in the order of the document.
 
+use counterpart_formats::json_pointer;
 use counterpart_model::Literal;
 
 pub(super) fn pretty(value: &Literal) -> String {
@@ -52,6 +53,20 @@ fn line(depth: usize, out: &mut String) {
 pub(super) fn get<'v>(value: &'v Literal, name: &str) -> Option<&'v Literal> {
     let Literal::Object(members) = value else { return None };
     members.iter().find(|(known, _)| known == name).map(|(_, member)| member)
+}
+
+/// Returns the value at a JSON pointer.
+pub(super) fn at<'v>(value: &'v Literal, pointer: &str) -> Option<&'v Literal> {
+    pointer.split('/').skip(1).try_fold(value, |value, token| match value {
+        Literal::Array(items) => items.get(token.parse::<usize>().ok()?),
+        _ => get(value, &json_pointer::unescape(token)),
+    })
+}
+
+/// Like [`get`], for a member that will be changed.
+pub(super) fn get_mut<'v>(value: &'v mut Literal, name: &str) -> Option<&'v mut Literal> {
+    let Literal::Object(members) = value else { return None };
+    members.iter_mut().find(|(known, _)| known == name).map(|(_, member)| member)
 }
 
 /// Returns the members of an object. Any other value has none.

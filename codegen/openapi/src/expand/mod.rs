@@ -6,12 +6,13 @@
 //! result gives the same problems again.
 //!
 //! Operations outside the selection are omitted. An exclusion is meant to keep a part of the API
-//! private, so it also omits `webhooks` and the `components` that only this part uses.
+//! private, so it also omits `webhooks`, and the `components` and `tags` that only this part uses.
 
 mod bundle;
 mod components;
 mod json;
 mod problems;
+mod tags;
 mod webhooks;
 
 pub use problems::Constants;
@@ -22,11 +23,20 @@ use bundle::Bundle;
 use counterpart_document::load::place::ADDITIONAL_OPERATIONS;
 use counterpart_model::{Contract, Literal, Method};
 use std::collections::BTreeMap;
+use std::rc::Rc;
 
 /// Returns the expanded document as JSON.
 pub fn expand(lowered: &Lowered<'_>) -> String {
     let bundle = || Bundle::new(lowered.resolver).with_entries(lowered);
     let exclusion = lowered.exclusion.as_ref();
+    // A reference can point into an excluded operation. A draft shows which targets are left.
+    let draft = exclusion.map(|exclusion| {
+        let mut draft = copy(lowered, &mut bundle(), None);
+        webhooks::remove_excluded(&mut draft, exclusion);
+        Rc::new(draft)
+    });
+    let bundle = || bundle().with_draft(draft.clone());
+
     let mut first = bundle();
     let document = copy(lowered, &mut first, exclusion);
     // A variant's name is only known when everything has been copied.

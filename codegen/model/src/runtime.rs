@@ -90,7 +90,7 @@ capabilities! {
     GrpcListener = Release(0, 1, 8),
     /// The `ForwardOpeningDeadline` trait.
     OpeningDeadlines = Release(0, 1, 9),
-    /// The `standard::serving` module.
+    /// The gRPC runtime's `serving` module.
     GrpcLifecycle = Release(0, 1, 12),
 }
 

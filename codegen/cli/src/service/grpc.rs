@@ -52,9 +52,10 @@ const TONIC_INCOMING: &str =
     "grpc::tonic::transport::server::TcpIncoming::from(listener).with_nodelay(Some(true))";
 
 /// The lines that are left out if the project pins a runtime without `Lifecycle`.
-const LIFECYCLE_LINES: [&str; 3] = [
+const LIFECYCLE_LINES: [&str; 4] = [
+    "use my_service_api::counterpart_grpc::serving::Lifecycle;\n",
     "        // Serve `/healthz` and `/readyz` without authentication, and raise the limit on open \
-     files.\n        let lifecycle = grpc::serving::Lifecycle::new(&self.routes).await;\n",
+     files.\n        let lifecycle = Lifecycle::new(&self.routes).await;\n",
     "            lifecycle.begin_shutdown();\n",
     "Point your load balancer's health check at `/readyz`, which fails during the shutdown \
      delay.\n",

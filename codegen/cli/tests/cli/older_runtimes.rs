@@ -192,6 +192,7 @@ fn a_new_grpc_service_only_has_health_endpoints_if_its_runtime_does() {
             let server = read(&root, "src/lib.rs");
             assert!(server.contains(builder), "{server}");
             assert_eq!(server.matches("lifecycle").count(), if has_endpoints { 3 } else { 0 });
+            assert_eq!(server.contains("Lifecycle"), has_endpoints, "{server}");
             for text in [server, read(&root, "README.md")] {
                 assert_eq!(text.contains("/readyz"), has_endpoints, "{text}");
             }

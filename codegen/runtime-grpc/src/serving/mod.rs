@@ -1,5 +1,8 @@
 //! What a server needs to run behind a proxy or a load balancer. See [`Lifecycle`].
 
+// `standard` doesn't re-export this module, because `use grpc::*` would then hide a proto package
+// such as `tensorflow.serving`.
+//
 // `layer` sees each request, `health` decides the endpoints' responses, and `body` carries them.
 mod body;
 mod health;
@@ -23,11 +26,13 @@ const READINESS: &str = "/readyz";
 /// ```no_run
 /// # use std::time::Duration;
 /// # use counterpart_grpc::standard as grpc;
+/// use counterpart_grpc::serving::Lifecycle; // Or `api::counterpart_grpc::serving::Lifecycle`.
+///
 /// # async fn serve(routes: tonic::service::Routes) -> Result<(), Box<dyn std::error::Error>> {
 /// # let listener = tokio::net::TcpListener::bind("127.0.0.1:50051").await?;
 /// # let signal = async {};
 /// // `routes` includes tonic-health's service.
-/// let lifecycle = grpc::serving::Lifecycle::new(&routes).await;
+/// let lifecycle = Lifecycle::new(&routes).await;
 /// let router = lifecycle.attach(grpc::server()).add_routes(routes);
 /// let stop = async {
 ///     signal.await;

@@ -18,7 +18,7 @@
 //! | Feature | Adds |
 //! |---|---|
 //! | `client` | `connect` and `endpoint` |
-//! | `server` | `server`, `incoming` and `serving` |
+//! | `server` | `server` and `incoming` |
 //! | `tls` | TLS in tonic's builders, and `https://` with the system's certificates in `connect` |
 //! | `gzip` | `CompressionEncoding::Gzip` |
 //! | `metrics` | `RequestMetrics`, which counts and times calls for Prometheus |
@@ -54,8 +54,6 @@ pub use crate::listener::incoming;
 pub use crate::metrics::RequestMetrics;
 #[cfg(feature = "rest")]
 pub use crate::rest;
-#[cfg(feature = "server")]
-pub use crate::serving;
 
 /// Types for calling other services: retries, pagers, erased errors and forwarding.
 // They have their own module because programs glob-import `grpc::*` next to their messages.

@@ -4,6 +4,7 @@ use std::net::SocketAddr;
 
 use axum::Router;
 use axum::routing::{get, post};
+use counterpart_grpc::serving::Lifecycle;
 use counterpart_grpc::{RestBindings, rest_bindings};
 use tokio::net::TcpListener;
 use tonic::service::{InterceptorLayer, Routes};
@@ -11,7 +12,6 @@ use tonic_health::ServingStatus;
 use tonic_health::server::health_reporter;
 use tower_http::cors::CorsLayer;
 
-use crate::generated::services::grpc::serving::Lifecycle;
 use crate::generated::services::grpc::{self, Status};
 use crate::generated::services::{FILE_DESCRIPTOR_SET, shop};
 use crate::http1::{CLOSE, Caller};
@@ -144,6 +144,20 @@ async fn during_the_shutdown_delay_http_1_responses_close_their_connection() {
         assert_eq!(probe(address, "/healthz").await, "200 ok");
         connect(address).await.get(item("tea", 1)).await.unwrap();
     }
+}
+
+#[test]
+#[deny(ambiguous_glob_imports)]
+fn a_glob_import_of_grpc_does_not_hide_a_package_named_serving() {
+    mod tensorflow {
+        pub(super) mod serving {
+            pub(crate) const MODEL: &str = "resnet";
+        }
+    }
+    use grpc::*;
+    use tensorflow::*;
+
+    assert_eq!(Request::new(serving::MODEL).into_inner(), "resnet");
 }
 
 #[cfg(target_os = "linux")]

@@ -6,6 +6,7 @@ mod service_list;
 use std::error::Error;
 use std::time::Duration;
 
+use my_service_api::counterpart_grpc::serving::Lifecycle;
 use my_service_api::grpc;
 use my_service_api::grpc::tonic::service::Routes;
 use tokio::net::TcpListener;
@@ -82,7 +83,7 @@ impl Server {
         let stopping = tokio::sync::Notify::new();
         let connections = grpc::incoming(listener);
         // Serve `/healthz` and `/readyz` without authentication, and raise the limit on open files.
-        let lifecycle = grpc::serving::Lifecycle::new(&self.routes).await;
+        let lifecycle = Lifecycle::new(&self.routes).await;
         // Without keepalive pings, a stream would hang forever if the client's network failed.
         let router = lifecycle.attach(grpc::server())
             .http2_keepalive_interval(Some(Duration::from_secs(60)))

@@ -9,6 +9,9 @@ use super::owners::Owners;
 use super::{Command, Location, Source, new_folder, with_prefix};
 use crate::arguments::Format;
 
+/// A crate's folder in the working tree, and its options at a revision or why they're unreadable.
+type StoredCrate = (PathBuf, Result<Config, String>);
+
 pub(crate) struct Revision {
     pub(crate) name: String,
     export: Export,
@@ -19,8 +22,8 @@ impl Revision {
         Ok(Self { name: name.to_owned(), export: Export::new(name, new_folder()?)? })
     }
 
-    /// Every crate in the repository: its folder in the working tree, and its options.
-    pub(crate) fn crates(&self) -> Result<Vec<(PathBuf, Result<Config, String>)>, String> {
+    /// Returns every crate in the repository.
+    pub(crate) fn crates(&self) -> Result<Vec<StoredCrate>, String> {
         let prefix = format!("{}:", self.name);
         let read = |(folder, copy): (PathBuf, PathBuf)| {
             let options = Config::read(&copy).map_err(|error| {

@@ -156,6 +156,6 @@ fn target(reference: &str) -> Option<Id> {
     let Some(pointer) = fragment.strip_prefix("/components/") else {
         return (!fragment.starts_with('/')).then(|| (ANCHOR.to_owned(), fragment.to_string()));
     };
-    let mut tokens = pointer.split('/').map(|token| json_pointer::unescape(token).to_string());
+    let mut tokens = pointer.split('/').map(json_pointer::unescape);
     tokens.next().zip(tokens.next())
 }

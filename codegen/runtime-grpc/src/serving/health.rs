@@ -43,21 +43,21 @@ async fn is_serving(routes: Routes) -> bool {
 ///
 /// axum can't list its routes, so this sends a request to a copy in which no handler runs.
 pub(super) async fn has_exact_get(routes: &Routes, path: &'static str) -> bool {
-    let router = routes.clone().into_axum_router();
-    if !router.has_routes() {
+    let probe = routes.clone().into_axum_router();
+    if !probe.has_routes() {
         return false;
     }
     let report = async |parameters: RawPathParams, _: axum::extract::Request, _: Next| {
         if parameters.iter().next().is_none() { StatusCode::OK } else { StatusCode::NOT_FOUND }
     };
-    let mut router = router
+    let mut probe = probe
         .reset_fallback()
         .route_layer(from_fn(report))
         .method_not_allowed_fallback(async || StatusCode::METHOD_NOT_ALLOWED);
 
     let mut request = Request::new(Body::empty());
     *request.uri_mut() = Uri::from_static(path);
-    let Ok(response) = router.call(request).await;
+    let Ok(response) = probe.call(request).await;
     response.status() == StatusCode::OK
 }
 

@@ -76,8 +76,8 @@ fn envelope(message: &str) -> String {
 async fn serve(routes: Routes, metrics: RequestMetrics) -> SocketAddr {
     let listener = TcpListener::bind("127.0.0.1:0").await.unwrap();
     let address = listener.local_addr().unwrap();
-    let router = grpc::rest::server(BINDINGS).accept_connect().layer(metrics).add_routes(routes);
-    tokio::spawn(router.serve_with_incoming(grpc::incoming(listener)));
+    let server = grpc::rest::server(BINDINGS).accept_connect().layer(metrics).add_routes(routes);
+    tokio::spawn(server.serve_with_incoming(grpc::incoming(listener)));
     address
 }
 

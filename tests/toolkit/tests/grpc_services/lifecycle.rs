@@ -39,8 +39,8 @@ async fn serve(routes: Routes, bindings: &[RestBindings]) -> (SocketAddr, Lifecy
         let builder = others.iter().copied().fold(builder, grpc::rest::Builder::with_bindings);
         tokio::spawn(builder.add_routes(routes).serve_with_incoming(incoming));
     } else {
-        let router = lifecycle.attach(grpc::server()).add_routes(routes);
-        tokio::spawn(router.serve_with_incoming(incoming));
+        let server = lifecycle.attach(grpc::server()).add_routes(routes);
+        tokio::spawn(server.serve_with_incoming(incoming));
     }
     (address, lifecycle)
 }

@@ -74,7 +74,10 @@ fn print_changes(before: &Contract, after: &Contract) {
     let mut lines = Vec::new();
     for (name, old) in &before {
         let Some(new) = after.get(name) else { continue };
-        let changed = new.difference(old).map(|(part, _)| format!("`{part}`"));
+        let changed = new.difference(old).map(|(part, _)| match part {
+            Some(name) => format!("`{name}`"),
+            None => "its underlying type".to_owned(),
+        });
         let mut changed: Vec<String> = changed.collect();
         if changed.len() > MAX_FIELDS {
             let others = changed.split_off(MAX_FIELDS).len();
@@ -90,7 +93,8 @@ fn print_changes(before: &Contract, after: &Contract) {
 }
 
 /// The fields or variants of a generated type, each with a text that differs if its type does.
-type Outline = BTreeSet<(String, String)>;
+/// An alias or a newtype has one entry without a name.
+type Outline = BTreeSet<(Option<String>, String)>;
 
 fn outlines(contract: &Contract) -> BTreeMap<String, Outline> {
     let types = &contract.types;
@@ -100,17 +104,17 @@ fn outlines(contract: &Contract) -> BTreeMap<String, Outline> {
             Shape::Object(object) => {
                 let fields = object.members.iter().map(|member| {
                     let ty = type_key(&member.ty, types);
-                    (member.name.rust.clone(), format!("{:?} {ty}", member.presence))
+                    (Some(member.name.rust.clone()), format!("{:?} {ty}", member.presence))
                 });
                 fields.collect()
             }
             Shape::Enum(values) => {
-                values.variants.iter().map(|one| (one.rust.clone(), String::new())).collect()
+                values.variants.iter().map(|one| (Some(one.rust.clone()), String::new())).collect()
             }
             Shape::Untagged(union) => {
-                union.variants.iter().map(|one| (one.rust.clone(), String::new())).collect()
+                union.variants.iter().map(|one| (Some(one.rust.clone()), String::new())).collect()
             }
-            Shape::Alias(ty) | Shape::Newtype(ty) => [("0".to_owned(), type_key(ty, types))].into(),
+            Shape::Alias(ty) | Shape::Newtype(ty) => [(None, type_key(ty, types))].into(),
             Shape::Tagged(_) => continue,
         };
         all.insert(definition.name.rust.clone(), outline);
@@ -121,10 +125,11 @@ fn outlines(contract: &Contract) -> BTreeMap<String, Outline> {
         keys.map(|key| key.unwrap_or_default() + ",").collect()
     };
     for operation in &contract.operations {
-        let successes = operation.responses.iter().map(|one| (one.rust.clone(), body(&one.media)));
+        let successes =
+            operation.responses.iter().map(|one| (Some(one.rust.clone()), body(&one.media)));
         let errors = operation.errors.iter().map(|one| match &one.kind {
-            ErrorKind::Codeless { media, .. } => (one.rust.clone(), body(media)),
-            _ => (one.rust.clone(), String::new()),
+            ErrorKind::Codeless { media, .. } => (Some(one.rust.clone()), body(media)),
+            _ => (Some(one.rust.clone()), String::new()),
         });
         all.insert(operation.names.response.clone(), successes.collect());
         all.insert(operation.names.error.clone(), errors.collect());

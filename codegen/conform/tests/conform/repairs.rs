@@ -138,16 +138,38 @@ fn a_property_of_a_wrong_type_becomes_a_union() {
 }
 
 #[test]
-fn a_body_of_another_structure_becomes_a_union() {
+fn a_body_with_another_layout_gets_a_schema_that_refuses_failures() {
+    let list = "{ type: array, items: $User }";
+    let list_of_required =
+        format!("{{ type: array, items: {} }}", with_property("{ type: string }"));
+    let page = "{ type: object, properties: { results: { type: array, items: $User } } }";
     let rows = [
-        ("$User", r#"[{"name":null}]"#, "Array(Vec<"),
-        ("{ type: array, items: $User }", r#"{"results":[]}"#, "Object(JsonObject)"),
+        ("$User", r#"[{"name":null}]"#, "Ok(Vec<types::Value>)"),
+        (page, r#"[{"name":null}]"#, "Ok(Vec<types::User>)"),
+        (page, "[]", "Ok(Vec<types::User>)"),
+        (list, r#"{"results":[{"name":null}],"warnings":[]}"#, "pub results: "),
+        (&list_of_required, r#"{"a":"secret"}"#, "pub a: String"),
     ];
     for version in VERSIONS {
         for (schema, body, code) in rows {
-            assert_repaired(&answering(&document(version, schema, None), 200, body), code);
+            let project = answering(&document(version, schema, None), 200, body);
+            assert_repaired(&project, code);
+            assert!(!project.read(OUTPUT).contains("anyOf"), "{}", project.read(OUTPUT));
         }
     }
+}
+
+#[test]
+fn a_body_keeps_its_schema_if_some_responses_match_it() {
+    let document = document("3.1.0", "{ type: array, items: $User }", None).replace(
+        "get: {",
+        "get: { parameters: [{ name: paged, in: query, schema: { type: boolean } }],",
+    );
+    let project = project(&document, |request| match request.query("paged") {
+        Some("true") => Reply::json(200, &serde_json::json!({ "results": [] })),
+        _ => Reply::json(200, &serde_json::json!([])),
+    });
+    assert_left(&project, "other responses with that schema differ");
 }
 
 #[test]
@@ -173,6 +195,8 @@ fn undeclared_properties_go_to_the_most_specific_schema() {
 fn some_bodies_get_no_repair() {
     const TOLERATED: &str = "a tolerant client reads that";
     const FAILURE: &str = "reports a failure";
+    const ERROR_MESSAGE: &str = "would also accept an error message";
+    let errors_in_list = format!("{{ type: array, items: {} }}", with_property("{ type: string }"));
     let page = "{ type: object, properties: { items: $Tags } }";
     let referenced =
         "{ properties: { a: { type: string }, b: { $ref: 'SCHEMAS/Value/properties/a' } } }";
@@ -186,8 +210,14 @@ fn some_bodies_get_no_repair() {
         (with_property("{ type: string, format: date }"), r#"{"a":[2026,3,4]}"#, TOLERATED),
         (with_property("{ anyOf: [$User, $Tags] }"), r#"{"a":true}"#, TOLERATED),
         (referenced.to_owned(), r#"{"a":[]}"#, "other schemas refer to it"),
-        ("$User".to_owned(), r#""down""#, "may be an error message"),
-        ("$Tags".to_owned(), r#"{"message":"down"}"#, "may be an error message"),
+        ("$User".to_owned(), r#""down""#, ERROR_MESSAGE),
+        ("$User".to_owned(), r#"[{"error":"down"}]"#, ERROR_MESSAGE),
+        ("$User".to_owned(), "[]", "no item"),
+        ("{ type: array, items: $User }".to_owned(), r#"{"name":"a"}"#, ERROR_MESSAGE),
+        (with_property("{ type: string }"), r#"{"detail":"Not found"}"#, "no nested object"),
+        (errors_in_list, r#"[{"error":"down"}]"#, "can't be fixed automatically"),
+        ("$User".to_owned(), r#"{"name":"a","ann":{"age":1},"bob":{"age":2}}"#, ""),
+        ("$Tags".to_owned(), r#"{"message":"down"}"#, ERROR_MESSAGE),
         ("$User".to_owned(), r#"{"name":"a","Name":"a"}"#, "another spelling"),
         ("$User".to_owned(), r#"{"name":"a","ann":1,"4711":2}"#, ""),
         ("$User".to_owned(), r#"{"name":"a","ann":{"login":"ann"}}"#, ""),
@@ -213,6 +243,37 @@ fn an_undeclared_success_repairs_the_schema_as_which_it_is_read() {
     assert!(project.read(OUTPUT).contains("User.properties.name"), "{}", project.read(OUTPUT));
     project.run(&[OUTPUT], OUTPUT);
     project.assert_is_corrected(&[OUTPUT]);
+}
+
+#[test]
+fn the_list_of_a_page_does_not_become_a_union() {
+    let document = document("3.1.0", &with_property("$Tags"), None).replace(
+        "get: {",
+        "get: { parameters: [{ name: cursor, in: query, schema: { type: string } }],",
+    );
+    let page = project(&document, |_| Reply::json(200, &serde_json::json!({ "a": { "1": "b" } })));
+    assert_left(&page, "loses its pager");
+}
+
+#[test]
+fn an_unrelated_object_is_repaired_in_an_error_response() {
+    let document = document("3.1.0", &with_property("{ type: string }"), None);
+    let project = answering(&document.replace("'200'", "'404'"), 404, r#"{"error":"gone"}"#);
+    project.run(&[], OUTPUT);
+    assert!(project.read(OUTPUT).contains("Value.required"), "{}", project.read(OUTPUT));
+}
+
+#[test]
+fn appended_actions_have_the_line_endings_of_their_file() {
+    let project = answering(&document("3.1.0", "$User", None), 200, r#"{"name":[]}"#);
+    let start = "overlay: 1.0.0\r\nactions:\r\n  - { target: $.info, update: { title: A } }\r\n";
+    std::fs::write(project.folder.join(OUTPUT), start).unwrap();
+    assert_eq!(project.run(&[OUTPUT], OUTPUT).written.actions, 2);
+    let overlay = project.read(OUTPUT);
+    assert!(
+        overlay.starts_with(start) && !overlay.replace("\r\n", "").contains('\n'),
+        "{overlay:?}"
+    );
 }
 
 #[test]

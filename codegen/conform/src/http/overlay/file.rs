@@ -92,13 +92,18 @@ impl OutputFile {
 fn extended(name: &str, text: &str, actions: &[Literal]) -> Option<String> {
     let document = parsed(name, text)?;
     let list = document.root().get("actions")?;
-    let extended = if let Some(start) = text.strip_suffix(NO_ACTIONS) {
+    let mut extended = if let Some(start) = text.strip_suffix(NO_ACTIONS) {
         format!("{start}actions:\n{}", yaml::list(actions, 2))
     } else if list.written().starts_with('[') {
         in_brackets(text, list, actions)?
     } else {
         in_block(text, list, actions)?
     };
+    let has_only_crlf = text.contains('\n') && !text.replace("\r\n", "").contains('\n');
+    if has_only_crlf {
+        extended = extended.replace("\r\n", "\n").replace('\n', "\r\n");
+    }
+
     // An unusual layout must not turn the actions into something else.
     let expected: Vec<Literal> =
         list.items().map(counterpart_openapi::literal).chain(actions.iter().cloned()).collect();

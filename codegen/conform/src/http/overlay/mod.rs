@@ -2,7 +2,7 @@
 //!
 //! Each response is reduced to its differences from the document as it arrives, and no body is
 //! kept. `responses` handles statuses and undeclared error bodies, `unions` the error bodies that
-//! have another type than the declared one, `envelopes` the bodies that wrap the declared one,
+//! have another type than the declared one, `envelopes` the bodies with another `layout`,
 //! and `schemas` the values within a declared body.
 //!
 //! `walk` finds those values. `wrong_types` and `undeclared` have the rules for two kinds of them,
@@ -16,6 +16,7 @@ mod envelopes;
 mod error_schemas;
 mod file;
 mod keywords;
+mod layout;
 mod responses;
 mod schemas;
 mod sent;
@@ -51,6 +52,7 @@ use envelopes::Envelopes;
 use error_schemas::ErrorSchemas;
 use file::OutputFile;
 use keywords::refuses_type_of;
+use layout::Layout;
 use responses::Cases;
 use schemas::Deviations;
 use sent::SentValues;
@@ -209,19 +211,22 @@ impl Observations {
 
         self.cases.observe(operation, observation);
         let schema = declared_schema(source, operation, observation);
-        if let Some(schema) = schema {
-            self.envelopes.observe(observation, schema);
-        }
         let body = schema.zip(response.json());
+        let layout = body
+            .as_ref()
+            .and_then(|(schema, body)| Layout::find(source, observation, *schema, body));
+        if let Some(schema) = schema {
+            self.envelopes.observe(observation, schema, layout.as_ref());
+        }
 
-        // An envelope is missing the required properties, but the object inside it isn't.
-        if let Some(Misfit::Envelope(path)) = misfit {
-            // An inline schema is copied into the envelope, and would lose its repairs.
-            if let Some((schema, body)) = &body
-                && let Some(referenced) = source.step(*schema)
-                && let Some(inner) = path.iter().try_fold(body, |outer, name| outer.get(name))
-            {
-                Walk { is_valid: false, ..self.walk(source, observation) }.run(referenced, inner);
+        // An envelope is missing the required properties, but the object inside it isn't. In a
+        // success, an unrelated object may be an error message, which has to stay invalid.
+        let is_other_error = response.status >= 300 && misfit == Some(&Misfit::Unrelated);
+        if let Some(layout) = layout.filter(|_| !is_other_error) {
+            let content =
+                body.as_ref().and_then(|(schema, body)| layout.content(source, *schema, body));
+            if let Some((part, values)) = content {
+                self.walk_references(source, observation, part, values);
             }
             return;
         }
@@ -263,6 +268,24 @@ impl Observations {
         let is_other_body = find_misfit(contract, validator, operation, response).is_some()
             || refuses_type_of(source, schema, &body);
         (!is_other_body).then(|| self.walk(source, observation).run(schema, &body))
+    }
+
+    /// Compares values with what a schema or its items refer to. The inline parts are about to be
+    /// copied, and would lose their repairs.
+    fn walk_references<'w>(
+        &mut self,
+        source: &Source<'w>,
+        observation: &Observation<'_>,
+        schema: Node<'w>,
+        values: &[Value],
+    ) {
+        for value in values {
+            if let Some(referenced) = source.step(schema) {
+                Walk { is_valid: false, ..self.walk(source, observation) }.run(referenced, value);
+            } else if let Some((item, items)) = schema.get("items").zip(value.as_array()) {
+                self.walk_references(source, observation, item, items);
+            }
+        }
     }
 
     fn walk<'a, 'w, 'o>(

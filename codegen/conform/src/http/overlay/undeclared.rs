@@ -76,6 +76,9 @@ pub(super) fn find<'v>(
     let is_in_contract =
         |name: &str| observation.contract.types.all_members().any(|one| one.name.wire == name);
     named.retain(|(name, _)| !sent.has_name(name) || is_in_contract(name));
+    if are_alike(named.iter().map(|(_, value)| *value)) {
+        named.retain(|(name, _)| is_in_contract(name));
+    }
 
     let is_page = !at.is_in_array && is_page(parts, at.value, observation);
     let remedy = |name: &str, value: &Value| {
@@ -131,6 +134,13 @@ fn is_data(name: &str, value: &Value, observation: &Observation<'_>) -> bool {
         || inner.any(|one| one == name)
 }
 
+/// Returns true for several objects with the same properties, like a map's values.
+fn are_alike<'v>(values: impl Iterator<Item = &'v Value>) -> bool {
+    let names = |value: &'v Value| Some(value.as_object()?.keys().collect::<BTreeSet<_>>());
+    let Some(all) = values.map(names).collect::<Option<Vec<_>>>() else { return false };
+    all.len() > 1 && all.iter().all(|names| !names.is_empty() && Some(names) == all.first())
+}
+
 /// Returns true if a name gives the same Rust field as a different, declared one.
 fn is_respelled(parts: &[Node<'_>], name: &str) -> bool {
     declared(parts).any(|property| property.name != name && folded(property.name) == folded(name))
@@ -138,25 +148,31 @@ fn is_respelled(parts: &[Node<'_>], name: &str) -> bool {
 
 /// Returns true if a pagination rule could find its list in this object.
 fn is_page(parts: &[Node<'_>], value: &Value, observation: &Observation<'_>) -> bool {
-    let Observation { contract, operation, .. } = *observation;
+    let operation = observation.operation;
     let lists = declared(parts).filter(|property| {
         let is_array = value.get(property.name).is_some_and(Value::is_array);
         (is_array || types(property.value) == ["array"]) && !is_remark(property.name)
     });
     let lists = lists.count();
 
-    let media = operation.body.iter().flat_map(|body| &body.media);
-    let properties = media.filter_map(Media::json).flat_map(|ty| contract.types.properties_of(ty));
-    let parameters = operation.parameters.iter().map(|parameter| &parameter.name);
-    let usual = [CURSOR_PARAMETERS, LAST_ITEM_PARAMETERS, OFFSET_PARAMETERS, PAGE_PARAMETERS];
-    let mut inputs = parameters.chain(properties.map(|property| &property.name));
-    if inputs.any(|name| usual.concat().contains(&folded(&name.wire).as_str())) {
+    if has_paging_input(observation) {
         return lists > 0;
     }
 
     // A list that is paged by links has no such input.
     let is_resource = last_segment(operation).contains('{') || value.get("id").is_some();
     lists == 1 && is_reading(operation) && !is_resource
+}
+
+/// Returns true if a parameter or a body property has a usual name for selecting a page.
+pub(super) fn has_paging_input(observation: &Observation<'_>) -> bool {
+    let Observation { contract, operation, .. } = *observation;
+    let media = operation.body.iter().flat_map(|body| &body.media);
+    let properties = media.filter_map(Media::json).flat_map(|ty| contract.types.properties_of(ty));
+    let parameters = operation.parameters.iter().map(|parameter| &parameter.name);
+    let usual = [CURSOR_PARAMETERS, LAST_ITEM_PARAMETERS, OFFSET_PARAMETERS, PAGE_PARAMETERS];
+    let mut inputs = parameters.chain(properties.map(|property| &property.name));
+    inputs.any(|name| usual.concat().contains(&folded(&name.wire).as_str()))
 }
 
 fn folded(name: &str) -> String {

@@ -2,7 +2,9 @@
 
 use std::collections::BTreeSet;
 
+use counterpart::client::reports_failure;
 use counterpart_document::load::Node;
+use counterpart_openapi::is_remark;
 use serde_json::{Map, Value};
 
 use super::Observation;
@@ -35,7 +37,6 @@ pub(super) struct Position<'v> {
     pub(super) value: &'v Value,
     /// The name of the closest property, if the value is in one.
     pub(super) name: &'v str,
-    pub(super) is_body: bool,
     pub(super) is_in_array: bool,
     pub(super) is_in_union: bool,
 }
@@ -65,8 +66,7 @@ impl<'w> Place<'w> {
 impl<'w> Walk<'_, 'w, '_> {
     /// Returns the number of deviations that make the body invalid.
     pub(super) fn run(mut self, schema: Node<'w>, value: &Value) -> usize {
-        let body =
-            Position { value, name: "", is_body: true, is_in_array: false, is_in_union: false };
+        let body = Position { value, name: "", is_in_array: false, is_in_union: false };
         self.visit(&[Place { schema, referrer: None }], body);
         self.count
     }
@@ -93,7 +93,7 @@ impl<'w> Walk<'_, 'w, '_> {
             inner
         };
         let is_in_union = at.is_in_union || parts.iter().any(|part| is_union(*part));
-        let inside = Position { is_body: false, is_in_union, ..at };
+        let inside = Position { is_in_union, ..at };
 
         match value {
             Value::Array(values) => {
@@ -107,7 +107,7 @@ impl<'w> Walk<'_, 'w, '_> {
             }
             Value::Object(members) => {
                 self.note_undeclared(&parts, at);
-                if !self.is_valid {
+                if !self.is_valid && !self.is_error_message(&parts, value) {
                     self.note_missing(&parts, members);
                 }
                 for (name, value) in members {
@@ -148,8 +148,12 @@ impl<'w> Walk<'_, 'w, '_> {
 
         let remedy = if self.sent.has_value(at.name, at.value) {
             Remedy::Leave("the run has sent that value")
+        } else if wrong_types::is_tolerated(parts, at, &self.observation.response.body) {
+            Remedy::Leave("a tolerant client reads that")
+        } else if self.is_list_of_page(parts, at) {
+            Remedy::Leave("a page's list must be an array, or its operation loses its pager")
         } else {
-            wrong_types::remedy(source, parts, at, &self.observation.response.body)
+            Remedy::Repair
         };
         // Documents often describe a list by the schema of its items.
         let objects = at.value.as_array().filter(|items| {
@@ -166,12 +170,19 @@ impl<'w> Walk<'_, 'w, '_> {
             self.note(schema, Kind::Type(remedy)).insert(name.to_owned());
 
             for value in objects.into_iter().flatten() {
-                let item =
-                    Position { value, is_body: false, is_in_array: true, is_in_union: true, ..at };
+                let item = Position { value, is_in_array: true, is_in_union: true, ..at };
                 self.visit(&[*place], item);
             }
         }
         true
+    }
+
+    fn is_list_of_page(&self, parts: &[Node<'w>], at: Position<'_>) -> bool {
+        let is_property = !at.name.is_empty() && !at.is_in_array;
+        is_property
+            && !is_remark(at.name)
+            && parts.iter().any(|part| part.get("items").is_some())
+            && undeclared::has_paging_input(self.observation)
     }
 
     fn note_undeclared(&mut self, parts: &[Node<'w>], at: Position<'_>) {
@@ -182,6 +193,13 @@ impl<'w> Walk<'_, 'w, '_> {
                 names.insert(name.to_owned());
             }
         }
+    }
+
+    /// Returns true for an error in place of a success's object, as in `[{"error":"down"}]`.
+    fn is_error_message(&self, parts: &[Node<'w>], value: &Value) -> bool {
+        self.observation.response.status < 300
+            && !shares_property(parts, value)
+            && reports_failure(value.to_string().as_bytes())
     }
 
     fn note_missing(&mut self, parts: &[Node<'w>], members: &Map<String, Value>) {

@@ -1,4 +1,4 @@
-//! Repairs a property or body whose Rust type can't hold what the server sends, by making it a
+//! Repairs a property or item whose Rust type can't hold what the server sends, by making it a
 //! union of the declared schema and the observed type.
 //!
 //! ```yaml
@@ -16,10 +16,8 @@ use counterpart_openapi::{literal, path_string};
 use serde_json::Value;
 
 use super::action::{Actions, object, text};
-use super::keywords::{
-    allows_type_of, flatten, is_true, is_union, refuses_type_of, shares_property, types,
-};
-use super::schemas::{Remedy, Repair};
+use super::keywords::{allows_type_of, flatten, is_true, is_union, refuses_type_of, types};
+use super::schemas::Repair;
 use super::source::{Dialect, Source, items};
 use super::walk::Position;
 
@@ -52,36 +50,14 @@ pub(super) fn holds<'w>(source: &Source<'w>, schema: Node<'w>, value: &Value) ->
             .all(|part| fits_type(*part, value) && !refuses_type_of(source, *part, value))
 }
 
-/// Decides about a value that the parts don't [hold](holds). `body` is the whole response.
-pub(super) fn remedy<'w>(
-    source: &Source<'w>,
-    parts: &[Node<'w>],
-    at: Position<'_>,
-    body: &[u8],
-) -> Remedy {
-    if is_tolerated(parts, at, body) {
-        return Remedy::Leave("a tolerant client reads that");
-    }
-    if !at.is_body {
-        return Remedy::Repair;
-    }
-
-    // In place of a list, an object is only plausible as a page or an item.
-    let lists: Vec<Node<'w>> = parts.iter().filter_map(|part| part.get("items")).collect();
-    let is_plausible = match at.value {
-        Value::Object(members) => {
-            lists.is_empty()
-                || members.values().any(Value::is_array)
-                || shares_property(&flatten(source, &lists, None), at.value)
-        }
-        other => other.is_array(),
-    };
-    if is_plausible { Remedy::Repair } else { Remedy::Leave("such a body may be an error message") }
-}
-
 /// Adds a variant for each of these names of types.
 pub(super) fn widen(repair: &Repair<'_, '_>, names: &[&str], actions: &mut Actions) {
     let Repair { source, usage, schema, difference } = *repair;
+    let is_body =
+        schema.key() == Some("schema") && schema.parent().and_then(Node::key) != Some("properties");
+    if is_body {
+        return repair.omit("a union would also accept an error message", actions);
+    }
     if usage.is_referenced(schema) {
         return repair.omit("other schemas refer to it", actions);
     }
@@ -151,8 +127,9 @@ fn fits_format(schema: Node<'_>, value: &Value) -> bool {
     !is_parsed || decodes(schema, &value.to_string())
 }
 
-/// Returns true if a tolerant client reads a value of a wrong type.
-fn is_tolerated(parts: &[Node<'_>], at: Position<'_>, body: &[u8]) -> bool {
+/// Returns true if a tolerant client reads a value that the parts don't [hold](holds).
+/// `body` is the whole response.
+pub(super) fn is_tolerated(parts: &[Node<'_>], at: Position<'_>, body: &[u8]) -> bool {
     let has = |keyword: &str| parts.iter().any(|part| part.get(keyword).is_some_and(has_content));
     let is_free_form =
         !["properties", "additionalProperties", "patternProperties"].into_iter().any(has);

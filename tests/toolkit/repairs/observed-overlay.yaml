@@ -2,13 +2,6 @@
 overlay: 1.0.0
 info: { title: Observed responses, version: 1.0.0 }
 actions:
-  - target: "$.components.responses.Users.content['application/json'].schema['$ref']"
-    description: "The next action moves these keywords into a union."
-    remove: true
-  - target: "$.components.responses.Users.content['application/json'].schema"
-    description: "GET /users responds with a value of type array of the declared object."
-    update:
-      anyOf: [{ $ref: "#/components/schemas/User" }, { type: array, items: { $ref: "#/components/schemas/User" } }]
   - target: "$.components.schemas.Project.properties.meta['type']"
     description: "The next action moves these keywords into a union."
     remove: true
@@ -42,3 +35,9 @@ actions:
   - target: "$.components.schemas.Import"
     description: "GET /import responds with undeclared properties."
     update: { properties: { task_ids: {} } }
+  - target: "$.components.responses.Users.content['application/json'].schema"
+    description: "The next action replaces this schema."
+    remove: true
+  - target: "$.components.responses.Users.content['application/json']"
+    description: "GET /users responds with 200 and a list of the declared object."
+    update: { schema: { type: array, items: { $ref: "#/components/schemas/User" } } }

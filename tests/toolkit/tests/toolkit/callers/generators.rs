@@ -9,6 +9,7 @@ use std::process::{Command, Stdio};
 
 use counterpart_test_support::cargo::shared_target;
 use counterpart_test_support::components::soak_component;
+use counterpart_test_support::markdown::blocks;
 use counterpart_test_support::programs::Program;
 use counterpart_test_support::root;
 
@@ -49,6 +50,22 @@ fn clients_call_the_rest_routes_of_a_proto() {
     fs::copy(source.join("handlers.rs"), project.join("src/handlers/library.rs")).unwrap();
 
     tools.check(&project, &source, ["GENRE_POETRY 9007199254740993\nLENT\nRESERVED\n"; 4]);
+}
+
+#[test]
+fn the_guide_quotes_these_programs() {
+    let unindented = |text: &str| text.lines().map(str::trim).collect::<Vec<_>>().join("\n");
+    let page = fs::read_to_string(root().join("docs/guide/other-languages.md")).unwrap();
+    let blocks = blocks(&page);
+    for (head, file) in [
+        ("ts call.mts", "call.mts"),
+        ("python call.py", "with_python_client.py"),
+        ("java Call.java", "Call.java"),
+    ] {
+        let block = blocks.iter().find(|block| block.head == head).unwrap();
+        let program = fs::read_to_string(source("document").join(file)).unwrap();
+        assert!(unindented(&program).contains(&unindented(&block.text)), "{head}");
+    }
 }
 
 fn source(contract: &str) -> PathBuf {

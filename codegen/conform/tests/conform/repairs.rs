@@ -256,6 +256,15 @@ fn the_list_of_a_page_does_not_become_a_union() {
 }
 
 #[test]
+fn an_item_of_a_paged_list_is_not_taken_for_the_page() {
+    let parameter = "parameters: [{ name: page, in: query, schema: { type: integer } }],";
+    let document = document("3.0.3", &with_property("$Tags"), None)
+        .replace("get: {", &format!("get: {{ {parameter}"));
+    let list = project(&document, |_| Reply::json(200, &serde_json::json!([{ "a": 7 }])));
+    assert_repaired(&list, "Integer(i64)");
+}
+
+#[test]
 fn an_unrelated_object_is_repaired_in_an_error_response() {
     let document = document("3.1.0", &with_property("{ type: string }"), None);
     let project = answering(&document.replace("'200'", "'404'"), 404, r#"{"error":"gone"}"#);

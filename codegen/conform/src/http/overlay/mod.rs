@@ -2,8 +2,8 @@
 //!
 //! Each response is reduced to its differences from the document as it arrives, and no body is
 //! kept. `responses` handles statuses and undeclared error bodies, `unions` the error bodies that
-//! have another type than the declared one, `envelopes` the bodies with another `layout`,
-//! and `schemas` the values within a declared body.
+//! have another type than the declared one, `envelopes` the bodies whose `layout` differs from
+//! their schema's, such as a list for an object, and `schemas` the values within a declared body.
 //!
 //! `walk` finds those values. `wrong_types` and `undeclared` have the rules for two kinds of them,
 //! and ask `usage` and `sent` what a repair would break, and what the run itself has caused.
@@ -192,6 +192,14 @@ impl Overlay {
     }
 }
 
+/// The values in a body with another layout that the declared schema describes.
+#[derive(Clone, Copy)]
+enum Values<'v> {
+    /// Each stands for a whole body, so it may be a page.
+    Bodies(&'v [Value]),
+    Items(&'v [Value]),
+}
+
 impl Observations {
     fn add<'w>(&mut self, source: &Source<'w>, operation: Node<'w>, observation: &Observation<'_>) {
         let Observation { response, comparison, misfit, .. } = *observation;
@@ -219,13 +227,18 @@ impl Observations {
             self.envelopes.observe(observation, schema, layout.as_ref());
         }
 
-        // An envelope is missing the required properties, but the object inside it isn't. In a
-        // success, an unrelated object may be an error message, which has to stay invalid.
+        // An envelope is missing the required properties, but the object inside it isn't. An
+        // unrelated object is only repaired in an error response: in a success, it may be an error
+        // message, which has to stay invalid.
         let is_other_error = response.status >= 300 && misfit == Some(&Misfit::Unrelated);
         if let Some(layout) = layout.filter(|_| !is_other_error) {
             let content =
                 body.as_ref().and_then(|(schema, body)| layout.content(source, *schema, body));
             if let Some((part, values)) = content {
+                let values = match layout {
+                    Layout::List => Values::Items(values),
+                    _ => Values::Bodies(values),
+                };
                 self.walk_references(source, observation, part, values);
             }
             return;
@@ -270,20 +283,25 @@ impl Observations {
         (!is_other_body).then(|| self.walk(source, observation).run(schema, &body))
     }
 
-    /// Compares values with what a schema or its items refer to. The inline parts are about to be
-    /// copied, and would lose their repairs.
+    /// Compares values with what a schema or its items refer to. Inline parts are skipped, since
+    /// `envelopes` copies them into the new schema without any repairs.
     fn walk_references<'w>(
         &mut self,
         source: &Source<'w>,
         observation: &Observation<'_>,
         schema: Node<'w>,
-        values: &[Value],
+        values: Values<'_>,
     ) {
+        let (values, is_item) = match values {
+            Values::Bodies(values) => (values, false),
+            Values::Items(values) => (values, true),
+        };
         for value in values {
             if let Some(referenced) = source.step(schema) {
-                Walk { is_valid: false, ..self.walk(source, observation) }.run(referenced, value);
+                let walk = Walk { is_valid: false, is_item, ..self.walk(source, observation) };
+                walk.run(referenced, value);
             } else if let Some((item, items)) = schema.get("items").zip(value.as_array()) {
-                self.walk_references(source, observation, item, items);
+                self.walk_references(source, observation, item, Values::Items(items));
             }
         }
     }
@@ -295,7 +313,7 @@ impl Observations {
     ) -> Walk<'a, 'w, 'o> {
         let is_valid = !observation.has_invalid_body();
         let (sent, found) = (&self.sent, &mut self.deviations);
-        Walk { source, observation, sent, found, is_valid, count: 0 }
+        Walk { source, observation, sent, found, is_valid, is_item: false, count: 0 }
     }
 }
 

@@ -27,6 +27,8 @@ pub(super) struct Walk<'a, 'w, 'o> {
     pub(super) found: &'a mut Deviations,
     /// If the body is valid, it can only have undeclared properties.
     pub(super) is_valid: bool,
+    /// True if the walk starts at an item of a list, which can't be a page.
+    pub(super) is_item: bool,
     /// The number of deviations that make the body invalid.
     pub(super) count: usize,
 }
@@ -66,7 +68,7 @@ impl<'w> Place<'w> {
 impl<'w> Walk<'_, 'w, '_> {
     /// Returns the number of deviations that make the body invalid.
     pub(super) fn run(mut self, schema: Node<'w>, value: &Value) -> usize {
-        let body = Position { value, name: "", is_in_array: false, is_in_union: false };
+        let body = Position { value, name: "", is_in_array: self.is_item, is_in_union: false };
         self.visit(&[Place { schema, referrer: None }], body);
         self.count
     }

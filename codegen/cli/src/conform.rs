@@ -12,7 +12,7 @@ use std::time::Duration;
 
 use clap::{Args, ValueEnum};
 use counterpart_build::LoadedDocument;
-use counterpart_build::config::{Inputs, Owner};
+use counterpart_build::config::{Inputs, Owner, is_same_file};
 use counterpart_conform::http::{
     self, Calls, Client, Document, Options, Outcome, Overlay, Plan, Report, Selection,
 };
@@ -340,7 +340,7 @@ fn read(
     let mut source = Source::find(location)?;
     // New actions build on the overlay to which they're appended, and on those before it.
     let output = arguments.write_overlay.as_deref().zip(source.omitted_overlays.last());
-    if output.is_some_and(|(output, last)| overlay::is_same_file(output, last)) {
+    if output.is_some_and(|(output, last)| output.exists() && is_same_file(output, last)) {
         source.apply_client_overlays();
     }
     source::print_note(&[&source]);

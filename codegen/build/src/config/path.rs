@@ -81,7 +81,7 @@ fn relative_resolved(path: &Path, folder: &Path) -> Result<String, String> {
 }
 
 /// Returns true if both paths lead to the same place, at which nothing has to exist.
-pub(crate) fn is_same_file(one: &Path, other: &Path) -> bool {
+pub fn is_same_file(one: &Path, other: &Path) -> bool {
     // The empty path is the current folder.
     let [one, other] = [one, other].map(|path| resolve(&Path::new(".").join(path)).ok());
     one.is_some() && one == other

@@ -3,7 +3,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::path::Path;
 
-use counterpart_build::config::{self, relative};
+use counterpart_build::config::{self, is_same_file, relative};
 use counterpart_conform::http::Overlay;
 use counterpart_diagnostic::render::escape;
 use counterpart_model::{Contract, ErrorKind, Media, Shape, Type, Types};
@@ -40,10 +40,6 @@ pub(super) fn write(
     }
     eprintln!("help: review the overlay, then {}", escape(&next_step(path, source)?));
     Ok(())
-}
-
-pub(super) fn is_same_file(one: &Path, other: &Path) -> bool {
-    one.canonicalize().is_ok_and(|one| other.canonicalize().is_ok_and(|other| one == other))
 }
 
 fn next_step(path: &Path, source: &Source) -> Result<String, String> {

@@ -170,9 +170,10 @@ pub(super) fn has_paging_input(observation: &Observation<'_>) -> bool {
     let media = operation.body.iter().flat_map(|body| &body.media);
     let properties = media.filter_map(Media::json).flat_map(|ty| contract.types.properties_of(ty));
     let parameters = operation.parameters.iter().map(|parameter| &parameter.name);
-    let usual = [CURSOR_PARAMETERS, LAST_ITEM_PARAMETERS, OFFSET_PARAMETERS, PAGE_PARAMETERS];
+    let usual =
+        [CURSOR_PARAMETERS, LAST_ITEM_PARAMETERS, OFFSET_PARAMETERS, PAGE_PARAMETERS].concat();
     let mut inputs = parameters.chain(properties.map(|property| &property.name));
-    inputs.any(|name| usual.concat().contains(&folded(&name.wire).as_str()))
+    inputs.any(|name| usual.contains(&folded(&name.wire).as_str()))
 }
 
 fn folded(name: &str) -> String {

@@ -44,45 +44,18 @@ const STATE: &str = "/_mock/state";
 
 /// Responds to the requests of an OpenAPI document.
 ///
-/// # Examples and generated values
+/// The manual's page on `mock` (`docs/mock.md`) says how it chooses a response, and what it can't
+/// do. These details aren't there:
 ///
-/// A request that equals a named example gets the response with an example of that name. The names
-/// `default` and `example`, also with a number as in `example-1`, are an exception. Editors give
-/// them to examples that have nothing to do with each other, so a request that equals such an
-/// example still gets a successful response.
-///
-/// The invalid parts of an example are replaced, and `Mock-Note` names the example. Generated
-/// values are the same for the same path and query. They suit the name of their property, repeat
-/// path parameters such as the `id`, and omit `writeOnly` properties. The `Location` of a creation
-/// is the path of the resource in the body, unless that header field has an example. In an item of
-/// a list, a generated property named `index` has the position of that item. A successful response
-/// has no `error`, unless its schema requires one. A generated list has up to two items, and is the
-/// only page: it has no next cursor, and its `total` is at most 2. An optional `Link` is not sent,
-/// so that loops over pages end.
-///
-/// # Preferences
-///
-/// The header field `Prefer` selects a response. If the operation lacks the status in `code=404`,
-/// the mock sends its `4XX` or `default`. A preference that cannot be met gets the status 400 with
-/// a list of `choices`. An invalid request is rejected whatever it prefers.
-///
-/// # Protos
-///
-/// In the REST interface of protos, a list has an empty `nextPageToken`. For a route such as
-/// `/v1/{name=shelves/*/books/*}`, the `name` in a response repeats the path, as in
-/// `shelves/1/books/a`. A wrong method gets 405 with `Allow`. The mock knows fields only by their
-/// JSON names, matches `**` with one segment, and invents the type of an `Any`, also in the
-/// `details` of an error that declares a `detail`. Unlike a generated server, it requires the media
-/// type `application/json`, and padding in base64.
-///
-/// # Limits
-///
-/// - Of operations that no request distinguishes, such as `/files` and `/files#share`, only one
-///   responds.
+/// - Generated values suit the name of their property. The `Location` of a creation is the path of
+///   the resource in the body, unless that header has an example. In a list's item, a generated
+///   `index` is the item's position. A successful response has no `error`, unless its schema
+///   requires one.
+/// - A generated list's `total` is at most 2, and an optional `Link` isn't sent.
+/// - For protos, a list has an empty `nextPageToken`, and a wrong method gets 405 with `Allow`. For
+///   a route such as `/v1/{name=shelves/*/books/*}`, the `name` in a response repeats the path.
 /// - If a schema allows no value because the alternatives of a `oneOf` overlap, the mock sends one
 ///   of them with a `Mock-Note`.
-/// - An XML response needs an `xml.name` or a schema in `components`; without one, another media
-///   type is sent.
 /// - A pattern such as `{path=**}` matches several segments only if the mock reads the document as
 ///   `v4` does.
 pub struct Mock {
@@ -153,68 +126,8 @@ impl Mock {
     /// Keeps the resources that callers create, so that they can read, list, change and delete
     /// them. Beyond `limit` resources or 64 MiB, a request that adds more gets the status 507.
     ///
-    /// `PUT` replaces a resource. It also creates the resource at its path, if it declares 201 or
-    /// if no `POST` creates such resources. A property that responses require keeps its stored
-    /// value if a change omits or clears it, since no server could remove it. In a list, that holds
-    /// for an item with the same `id`, or one that was sent without a change. `PATCH` takes a merge
-    /// patch or a JSON Patch, and follows an `updateMask` in the query. A resource may be in an
-    /// envelope such as `{"data": …}` or `{"todo": …}`.
-    ///
-    /// A task that `POST /projects/1/tasks` creates at `/tasks/7` is in the list
-    /// `/projects/1/tasks`, but is not deleted with the project. A request for a missing resource,
-    /// or for anything below it, gets the operation's 404, and `Mock-Note` names the operation that
-    /// creates it. If the operation declares no 404, the mock sends that status anyway, except that
-    /// a `DELETE` then succeeds.
-    ///
-    /// Resources that no operation creates, such as `/settings` or `/countries/{code}`, exist from
-    /// the start with generated values. A change of such a resource shows when you read it, but not
-    /// in a list such as `/countries`, which is always generated.
-    ///
-    /// The response of an action such as `POST /todos/1/archive`, which changes nothing, repeats
-    /// the values of the request wherever a property of that name allows them.
-    ///
-    /// # Ids and other values
-    ///
-    /// Ids count from 1, or are random if their schema or one of their paths allows no such number,
-    /// as with `format: uuid`. The caller chooses the id by sending its property, unless that is
-    /// `readOnly`. An id that is taken gets the operation's 409, or else its 422 or 400. Ids are
-    /// compared as text, so a UUID in capitals is another id. If the path has a name, as
-    /// `/teams/{name}` does, a change of that property moves the resource.
-    ///
-    /// | property that the request lacks | value |
-    /// |---|---|
-    /// | one with a `default` | the default |
-    /// | one that requests can set | none, or an empty one if responses require it |
-    /// | one that a path parameter names, such as `listId` | that of the path |
-    /// | a flag, a list or a count that only the server sets | `false`, `[]` or 0 |
-    /// | a time such as `closedAt` | none |
-    /// | any other, such as `createdAt` | its example, or a generated one |
-    ///
-    /// The mock does not store the `readOnly`, `writeOnly` and undeclared properties of a request.
-    /// If the schema of a response does not allow a stored value, the mock sends a generated value
-    /// instead, and `Mock-Note` says so.
-    ///
-    /// # Filters and pages
-    ///
-    /// A query parameter with the name of a property selects the resources with that value, as in
-    /// `?done=true`. So does a declared parameter with its singular or plural: `?tag=a` filters by
-    /// `tags`, and `?ids=1&ids=2` by `id`. `Mock-Note` names each declared query parameter that had
-    /// no effect, such as `q` or `sort`. With such a parameter, `DELETE /todos` deletes nothing.
-    ///
-    /// These parameters select a page, in any spelling such as `page_size` or `page[size]`:
-    ///
-    /// | purpose | usual names |
-    /// |---|---|
-    /// | size | `limit`, `pageSize`, `perPage`, `maxResults`, `size` |
-    /// | number | `page`, `pageNumber` |
-    /// | offset | `offset`, `skip`, `startIndex` |
-    /// | cursor | `cursor`, `pageToken`, `after`, `startingAfter` |
-    ///
-    /// Without a size in the request or a default for it, the first page has all resources. Pages
-    /// count from 1 and offsets from 0, unless the parameter's `default` or a page's `minimum` of 0
-    /// shows otherwise. Properties such as `total`, `totalPages`, `hasMore` and `next` agree with
-    /// the page, and so do declared header fields such as `X-Total-Count` and `Link`. The last page
-    /// has no next cursor, and a page after it is empty.
+    /// The manual's page on `mock` (`docs/mock.md`) has the rules for IDs, stored values, filters
+    /// and pagination.
     #[must_use]
     pub fn with_state(self, limit: usize) -> Self {
         self.with_store(Arc::new(Mutex::new(Store::new(limit))))

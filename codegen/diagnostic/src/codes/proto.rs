@@ -479,9 +479,9 @@ crate::code::codes! {
     ///
     /// If a gateway serves the routes, add this code to `accept`.
     UNSERVED_ROUTES = "CP5081" "REST routes aren't served";
-    /// In a project scaffolded by 0.1.6 or earlier, health checks and reflection only cover the
-    /// services listed in `SERVICES`, in `src/lib.rs`. Update that list when you add or rename a
-    /// service, or change its package.
+    /// If a project's `src/lib.rs` has a `SERVICES` list, health checks and reflection only cover
+    /// the services in it. Update that list when you add or rename a service, or change its
+    /// package.
     UNLISTED_SERVICE = "CP5082" "service is missing from health checks and reflection";
 
     /// A name can't be used in Rust, so you need to rename it. Either it consists entirely of

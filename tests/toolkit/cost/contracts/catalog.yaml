@@ -1,11 +1,17 @@
 openapi: 3.2.0
 info: { title: Catalog, version: 1.0.0 }
+servers:
+  - url: https://catalog.example/v1
 paths:
-  /products/{id}:
+  /shops/{shop}/products/{id}:
+    parameters:
+      - { name: shop, in: path, required: true, schema: { type: string } }
+      - { name: id, in: path, required: true, schema: { type: integer, format: int64 } }
+      - { name: currency, in: query, schema: { type: string } }
+      - { name: locale, in: query, schema: { type: string } }
     get:
       operationId: getProduct
-      parameters:
-        - { name: id, in: path, required: true, schema: { type: integer, format: int64 } }
+      security: [{ bearer: [] }]
       responses:
         '200':
           description: The product.
@@ -13,9 +19,9 @@ paths:
         '404':
           description: The product doesn't exist.
           content: { application/json: { schema: { $ref: '#/components/schemas/Failure' } } }
-  /products:
     post:
       operationId: createProduct
+      security: [{ bearer: [] }]
       requestBody:
         required: true
         content: { application/json: { schema: { $ref: '#/components/schemas/Product' } } }
@@ -23,6 +29,7 @@ paths:
         '201':
           description: The new product.
           content: { application/json: { schema: { $ref: '#/components/schemas/Product' } } }
+  /products:
     get:
       operationId: listProducts
       parameters:
@@ -68,6 +75,8 @@ paths:
                     contentMediaType: application/json
                     contentSchema: { $ref: '#/components/schemas/Change' }
 components:
+  securitySchemes:
+    bearer: { type: http, scheme: bearer }
   schemas:
     Product:
       type: object

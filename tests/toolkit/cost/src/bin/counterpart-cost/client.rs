@@ -133,7 +133,7 @@ fn perform(caller: Caller, call: Call, address: SocketAddr, rounds: &[u32]) -> O
     let runtime = tokio::runtime::Builder::new_current_thread().enable_all().build()?;
     match caller {
         Caller::Ours => runtime.block_on(generated(call, transport(&base)?, rounds)),
-        Caller::ByHand => runtime.block_on(by_hand(call, &plain_reqwest()?, &base, rounds)),
+        Caller::ByHand => runtime.block_on(by_hand(call, &plain_reqwest().build()?, &base, rounds)),
     }
 }
 
@@ -141,11 +141,11 @@ pub(crate) fn transport(base: &str) -> Outcome<ReqwestTransport> {
     Ok(ReqwestTransport::with_builder(reqwest::Client::builder().no_proxy(), base)?)
 }
 
-/// Like our transport, this client turns off reqwest's redirects and retries.
-pub(crate) fn plain_reqwest() -> Outcome<reqwest::Client> {
+/// Like our transport, this builder turns off reqwest's redirects and retries.
+pub(crate) fn plain_reqwest() -> reqwest::ClientBuilder {
     let once = reqwest::retry::never().max_retries_per_request(0);
     let builder = reqwest::Client::builder().no_proxy();
-    Ok(builder.redirect(reqwest::redirect::Policy::none()).retry(once).build()?)
+    builder.redirect(reqwest::redirect::Policy::none()).retry(once)
 }
 
 /// Each number in `rounds` is a number of calls, after which there is a checkpoint.

@@ -13,10 +13,14 @@ use serde_json::Value;
 
 use super::clients::{self, LastResult};
 use super::data::{List, Page, article, not_found, product};
-use super::script::Script;
-use crate::client::{Caller, plain_reqwest, transport};
+use super::script::{BASE_PATH, Script};
+use crate::client::{Caller, transport};
 
+// The parameters of the small calls.
+pub(super) const SHOP: &str = "kitchen-corner";
 pub(super) const PRODUCT_ID: i64 = 4711;
+pub(super) const CURRENCY: &str = "EUR";
+pub(super) const LOCALE: &str = "en-US";
 
 /// What a client does in one repetition. A list has five pages of 100 items.
 #[derive(Debug, Clone, Copy, ValueEnum)]
@@ -39,11 +43,16 @@ pub(crate) enum Task {
 }
 
 impl Task {
+    /// Returns true for a call about one product, which has two path parameters, two query
+    /// parameters, a bearer token and a timeout.
+    pub(super) fn is_small(self) -> bool {
+        matches!(self, Self::Get | Self::Post | Self::NotFound)
+    }
+
     /// The highest acceptable ratio of our instructions to the handwritten client's.
     fn aim(self) -> f64 {
         match self {
-            Self::Get | Self::Post => 1.0,
-            Self::NotFound => 1.15,
+            Self::Get | Self::Post | Self::NotFound => 1.05,
             Self::ItemsOfObjects | Self::ItemsOfTexts => 0.9,
             Self::ItemsByNumber => 1.05,
             Self::PagesOfObjects | Self::PagesOfTexts => 1.65,
@@ -62,10 +71,11 @@ impl Task {
     }
 
     fn script(self) -> Outcome<Script> {
-        let one_product = format!("/products/{PRODUCT_ID}");
+        let one_product =
+            format!("/shops/{SHOP}/products/{PRODUCT_ID}?currency={CURRENCY}&locale={LOCALE}");
         match self {
             Self::Get => Script::single(&one_product, StatusCode::OK, &product(PRODUCT_ID)),
-            Self::Post => Script::single("/products", StatusCode::CREATED, &product(PRODUCT_ID)),
+            Self::Post => Script::single(&one_product, StatusCode::CREATED, &product(PRODUCT_ID)),
             Self::NotFound => Script::single(&one_product, StatusCode::NOT_FOUND, &not_found()),
             Self::ItemsOfObjects | Self::PagesOfObjects => Script::cursors("/products", product),
             Self::ItemsOfTexts | Self::PagesOfTexts => Script::cursors("/articles", article),
@@ -139,13 +149,11 @@ pub(crate) fn repeat(caller: Caller, task: Task, address: SocketAddr, rounds: &[
 }
 
 fn perform(caller: Caller, task: Task, address: SocketAddr, rounds: &[u32]) -> Outcome<LastResult> {
-    let base = format!("http://{address}");
+    let base = format!("http://{address}{BASE_PATH}");
     let runtime = tokio::runtime::Builder::new_current_thread().enable_all().build()?;
     match caller {
         Caller::Ours => runtime.block_on(clients::generated(task, transport(&base)?, rounds)),
-        Caller::ByHand => {
-            runtime.block_on(clients::by_hand(task, &plain_reqwest()?, &base, rounds))
-        }
+        Caller::ByHand => runtime.block_on(clients::by_hand(task, &base, rounds)),
     }
 }
 

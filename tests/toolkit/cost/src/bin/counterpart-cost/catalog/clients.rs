@@ -1,23 +1,28 @@
 //! Each task, written with the generated client and with reqwest and serde_json.
 //!
-//! The handwritten client has no timeout, retries or validation, and only reads the `data` lines
-//! of an event stream.
+//! The handwritten client has no retries or validation, and only reads the `data` lines of an
+//! event stream. It only has a timeout for the small calls.
 
 use std::future::poll_fn;
 use std::hint::black_box;
 use std::pin::Pin;
+use std::time::Duration;
 
 use counterpart::client::{ListPages, ReqwestTransport};
 use counterpart_cost::Outcome;
 use counterpart_cost::catalog::prelude::*;
 use futures_core::Stream;
-use reqwest::StatusCode;
+use reqwest::header::{ACCEPT, ACCEPT_ENCODING, AUTHORIZATION, HeaderMap, HeaderValue};
+use reqwest::{Method, StatusCode, Url};
 use serde::Serialize;
 use serde::de::DeserializeOwned;
 
-use super::calls::{PRODUCT_ID, Task};
+use super::calls::{CURRENCY, LOCALE, PRODUCT_ID, SHOP, Task};
 use super::data::{Article, Change, Failure, Page, Product, product};
-use crate::client::{run_rounds, send, with_json};
+use crate::client::{plain_reqwest, run_rounds, send, with_json};
+
+const TOKEN: &str = "0123456789abcdef0123456789abcdef01234567";
+const TIMEOUT: Duration = Duration::from_secs(10);
 
 /// Encodes the result of a task's last repetition as JSON.
 pub(super) type LastResult = Box<dyn FnOnce() -> Outcome<Vec<u8>>>;
@@ -27,18 +32,25 @@ pub(super) async fn generated(
     transport: ReqwestTransport,
     rounds: &[u32],
 ) -> Outcome<LastResult> {
-    let client = Client::new(transport);
+    let mut client = Client::new(transport);
+    if task.is_small() {
+        client = client.with_bearer(TOKEN).with_timeout(TIMEOUT);
+    }
+
+    let get_product = || client.get_product(SHOP, PRODUCT_ID).currency(CURRENCY).locale(LOCALE);
     Ok(match task {
-        Task::Get => ours(run(rounds, async || Ok(client.get_product(PRODUCT_ID).await?)).await?),
+        Task::Get => ours(run(rounds, async || Ok(get_product().await?)).await?),
         Task::Post => {
             let input = || Ok(counterpart::decode(&serde_json::to_vec(&product(PRODUCT_ID))?)?);
-            let post = async |product| Ok(client.create_product(product).await?);
+            let post = async |product| {
+                let call = client.create_product(SHOP, PRODUCT_ID, product);
+                Ok(call.currency(CURRENCY).locale(LOCALE).await?)
+            };
             ours(run_rounds(rounds, input, post).await?)
         }
         Task::NotFound => {
             let get = async || {
-                let error =
-                    client.get_product(PRODUCT_ID).await.err().ok_or("expected an error")?;
+                let error = get_product().await.err().ok_or("expected an error")?;
                 let GetProductError::NotFound(failure) = error.into_problem()?;
                 Ok(failure)
             };
@@ -89,25 +101,29 @@ where
     Ok(items)
 }
 
-pub(super) async fn by_hand(
-    task: Task,
-    http: &reqwest::Client,
-    base: &str,
-    rounds: &[u32],
-) -> Outcome<LastResult> {
+pub(super) async fn by_hand(task: Task, base: &str, rounds: &[u32]) -> Outcome<LastResult> {
+    let http = handwritten_client(task)?;
     let get = |path: &str| http.get(format!("{base}{path}"));
-    let get_product = || http.get(format!("{base}/products/{}", black_box(PRODUCT_ID)));
+    let one_product = |method| -> Outcome<_> {
+        let (shop, id) = black_box((SHOP, PRODUCT_ID));
+        let url = format!("{base}/shops/{shop}/products/{id}");
+        // The same as `RequestBuilder::query`, which needs an additional feature of reqwest.
+        let url = Url::parse_with_params(&url, [("currency", CURRENCY), ("locale", LOCALE)])?;
+        Ok(http.request(method, url))
+    };
     Ok(match task {
-        Task::Get => theirs(run(rounds, async || send::<Product>(get_product()).await).await?),
+        Task::Get => {
+            theirs(run(rounds, async || send::<Product>(one_product(Method::GET)?).await).await?)
+        }
         Task::Post => {
             let post = async |product: Product| {
-                send::<Product>(with_json(http.post(format!("{base}/products")), &product)?).await
+                send::<Product>(with_json(one_product(Method::POST)?, &product)?).await
             };
             theirs(run_rounds(rounds, || Ok(product(PRODUCT_ID)), post).await?)
         }
         Task::NotFound => {
             let get = async || -> Outcome<Failure> {
-                let response = get_product().send().await?;
+                let response = one_product(Method::GET)?.send().await?;
                 if response.status() != StatusCode::NOT_FOUND {
                     return Err("expected an error".into());
                 }
@@ -130,6 +146,26 @@ pub(super) async fn by_hand(
             theirs(run(rounds, async || send::<Page<Article>>(get("/articles")).await).await?)
         }
     })
+}
+
+/// A reqwest client that sends the same headers as the generated one.
+fn handwritten_client(task: Task) -> Outcome<reqwest::Client> {
+    let accept =
+        if matches!(task, Task::Events) { "text/event-stream" } else { "application/json" };
+    let headers = HeaderMap::from_iter([
+        (ACCEPT, HeaderValue::from_static(accept)),
+        // reqwest's `gzip` feature would add this one, but also change our transport's cost.
+        (ACCEPT_ENCODING, HeaderValue::from_static("gzip")),
+    ]);
+
+    let mut builder = plain_reqwest().default_headers(headers);
+    if task.is_small() {
+        let mut token = HeaderValue::try_from(format!("Bearer {TOKEN}"))?;
+        token.set_sensitive(true);
+        let credentials = HeaderMap::from_iter([(AUTHORIZATION, token)]);
+        builder = builder.default_headers(credentials).timeout(TIMEOUT);
+    }
+    Ok(builder.build()?)
 }
 
 async fn follow_cursors<T: DeserializeOwned>(

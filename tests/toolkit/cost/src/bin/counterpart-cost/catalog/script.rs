@@ -9,7 +9,7 @@ use std::task::{Context, Poll};
 
 use axum::body::{Body, Bytes};
 use axum::http::header::CONTENT_TYPE;
-use axum::http::{Method, StatusCode, Uri};
+use axum::http::{HeaderMap, Method, StatusCode, Uri};
 use axum::response::{IntoResponse, Response};
 use counterpart_cost::Outcome;
 use counterpart_cost::listening::Server;
@@ -19,12 +19,15 @@ use serde_json::{Value, to_value, to_vec};
 
 use super::data::{Page, change, product};
 
+/// The path in the URL of the contract's server.
+pub(super) const BASE_PATH: &str = "/v1";
+
 const PAGES: i64 = 5;
 const PAGE_SIZE: i64 = 100;
 const EVENTS: i64 = 10_000;
 
-/// The method, target and JSON body of a request.
-pub(super) type Received = (Method, Uri, Option<Value>);
+/// The method, target, headers and JSON body of a request.
+pub(super) type Received = (Method, Uri, HeaderMap, Option<Value>);
 
 pub(super) struct Script {
     /// The response for each path and query.
@@ -76,14 +79,14 @@ impl Script {
     /// Starts a server, which reports its requests to `log`.
     pub(super) fn serve(self, log: Option<mpsc::Sender<Received>>) -> Outcome<Server> {
         let responses = Arc::new(self.responses);
-        let handler = move |method: Method, target: Uri, body: Bytes| async move {
+        let handler = move |method: Method, target: Uri, headers: HeaderMap, body: Bytes| async move {
             let response = responses.get(&target.to_string()).cloned();
             if let Some(log) = log {
-                let _ = log.send((method, target, serde_json::from_slice(&body).ok()));
+                let _ = log.send((method, target, headers, serde_json::from_slice(&body).ok()));
             }
             response.ok_or(StatusCode::BAD_REQUEST)
         };
-        Server::start(axum::Router::new().fallback(handler))
+        Server::start(axum::Router::new().nest(BASE_PATH, axum::Router::new().fallback(handler)))
     }
 
     fn expecting<T: Serialize>(ids: Range<i64>, item: fn(i64) -> T) -> Outcome<Self> {

@@ -114,6 +114,9 @@ struct Server {
     /// The path of the base URL without its trailing `/`, which precedes the path of every
     /// operation.
     prefix: String,
+    /// The result of [`Transport::base_url`]. Every 404 and every traced call asks for it, and
+    /// building it takes 4,900 instructions.
+    base_url: Option<http::Uri>,
     /// The query of the base URL.
     query: String,
     /// `Authorization` for the user and password of the base URL.
@@ -236,15 +239,17 @@ impl Server {
         let _ = (base.set_username(""), base.set_password(None));
         base.set_query(None);
         let prefix = base.path().trim_end_matches('/').to_owned();
+        let base_url = format!("{}{prefix}", base.origin().ascii_serialization()).parse().ok();
         base.set_path(&"_".repeat(256));
-        Self { client, settings, blank: base, prefix, query, login }
+        Self { client, settings, blank: base, prefix, base_url, query, login }
     }
 
     fn url(&self, target: &http::Uri) -> Url {
         let mut url = self.blank.clone();
         match &*self.prefix {
             "" => url.set_path(target.path()),
-            prefix => url.set_path(&format!("{prefix}{}", target.path())),
+            // `format!` would take 700 more instructions.
+            prefix => url.set_path(&[prefix, target.path()].concat()),
         }
         let own = target.query().unwrap_or_default();
         if self.query.is_empty() {
@@ -293,8 +298,7 @@ fn failure(error: ::reqwest::Error) -> TransportError {
 
 impl Transport for ReqwestTransport {
     fn base_url(&self) -> Option<http::Uri> {
-        let server = self.server.as_ref().ok()?;
-        format!("{}{}", server.blank.origin().ascii_serialization(), server.prefix).parse().ok()
+        self.server.as_ref().ok()?.base_url.clone()
     }
 
     fn may_send_again(&self) -> bool {

@@ -3,6 +3,55 @@
 //! Later stages never read a document. Whatever the model cannot express is reported here, with its
 //! position.
 
+// How the files fit together, in the order in which `lower_document` uses them:
+//
+// 1. The document's top level.
+//    - `document.rs` reads the root object, the version and `servers`.
+//    - `x_counterpart/` parses our extension, including the order of a server's request checks.
+//    - `security.rs` reads the security schemes, and later each operation's requirements.
+// 2. Finding the operations. Each becomes a `Site`: its place in the document, and its names.
+//    - `operation/` finds the operations, webhooks and callbacks, and derives their method names.
+//    - `path_item.rs` lists a path item's methods, and `path.rs` parses path templates.
+//    - `selection.rs` applies the user's choice of tags and operations, and words its errors.
+// 3. Lowering each selected site to a `Draft`. `operation/mod.rs` calls these:
+//    - `parameter/` lowers path, query, header and cookie parameters, with their styles.
+//    - `body/` lowers the content of requests and responses: JSON, forms, multipart, XML and event
+//      streams. It also has response headers. `media_type.rs` decides which kind a media type is.
+//    - `operation/response.rs` lowers `responses`, whose keys `status.rs` parses and names.
+//    - `problem/` finds the error codes in error responses and in `x-counterpart`, and names them.
+//    - `policy/` lowers the policies in `x-counterpart`, such as permissions and audit logs.
+//    - `operation/mistakes.rs` warns about common mistakes in an operation.
+//    - `schema/` turns each JSON Schema in those into a type, and has its own overview.
+//      `pattern/` translates the regular expressions in schemas.
+// 4. Assembling the contract, in `contract` and `finish` below.
+//    - `schema/finish/` completes the types, for example by boxing recursive ones.
+//    - `faults/` chooses and fills in the error responses that a generated server sends by itself,
+//      as for an invalid body or an unknown path.
+//    - `service.rs` groups the operations into traits by their tags.
+//    - `mixed_versions.rs` and `sections.rs` correct the help of earlier diagnostics, for a file in
+//      another OpenAPI version and for a `$ref` to a whole section.
+//    - `skipped.rs` matches each skipped operation or body with the diagnostic that explains it.
+// 5. Pagination. `paging/` applies the user's rules, which give a client its pagers, and suggests
+//    rules from parameter names. The `page` policy of `x-counterpart` is in `policy/` instead.
+//
+// Before and after step 4, `misdescribed/` warns about valid operations that probably don't match
+// their server, such as an upload with no place for the file. With `Options::only_schemas`,
+// `schema_file.rs` replaces all five steps.
+//
+// The steps share these:
+//
+// - `context.rs` has their state, `Lowering`, and reads fields, reporting unknown or mistyped ones.
+// - `names/` turns names into Rust identifiers, and handles reserved words and collisions.
+// - `conjuncts.rs` looks up a schema's properties and keywords without lowering it.
+// - `overlay.rs` writes the overlay actions that a diagnostic's help offers.
+//
+// `counterpart-build` calls two more parts on the result. `names/keep/` restores the names of a
+// published version, and `server_gaps.rs` lists what a generated server can't send or accept.
+//
+// A diagnostic's message is in the file that detects the problem, or in `schema/messages.rs`. Its
+// code and explanation are in `counterpart-diagnostic`. Loading files, applying overlays and
+// converting Swagger 2.0 all happen earlier, in `counterpart-document`.
+
 mod body;
 mod conjuncts;
 mod context;
@@ -194,71 +243,50 @@ fn lower_document<'w>(
         let (lowered, diagnostics) = schema_file::lower(lowering, settings);
         return (Some(lowered), diagnostics);
     }
-    document::root(&mut lowering);
-    if lowering.options.selection.is_empty() && !lowering.options.has(Difference::Webhooks) {
-        document::webhooks(&mut lowering);
-    }
-    lowering.notation = x_counterpart::read(&mut lowering);
-    lowering.schemes = security::schemes(&mut lowering);
-    problem::compact::register(&mut lowering);
-    let Sites { operations: sites, mut webhooks } = sites(&mut lowering);
-    lowering.expand_selection(&sites, &webhooks);
-    skipped::add_unread_operations(&mut lowering, &sites);
-    let mut unknown_selections = lowering.options.selection.unknown(&sites, &webhooks);
-    if !unknown_selections.is_empty() && lowering.skipped.has_optional_query {
-        unknown_selections.push(format!(
-            "  note: `QUERY` operations only match if you {}",
-            path_item::QUERY_HELP
-        ));
-    }
-    unknown_selections.extend(operation::unknown_preferred_path(&lowering.options, &sites));
-    let (selected, others) = lowering.options.selection.split(sites);
-    let unselected = others.iter().map(|site| (site.path, site.method)).collect();
-    let mut drafts: Vec<_> =
-        selected.iter().flat_map(|site| operation::lower(&mut lowering, site)).collect();
-    move_skipped_last(&mut drafts);
+
+    read_root(&mut lowering);
+    let Sites { operations, webhooks } = sites(&mut lowering);
+    lowering.expand_selection(&operations, &webhooks);
+    skipped::add_unread_operations(&mut lowering, &operations);
+    let selected = selection::apply(&lowering, operations, &webhooks);
+
+    let mut drafts = lower_sites(&mut lowering, &selected.operations);
     long_running(&mut lowering, &mut drafts);
-    lowering.problems.before_webhooks = lowering.problems.all().len();
-    let shared = problem::vocabulary::scan(&mut lowering, &webhooks);
-    lowering.problems.shared.extend(shared);
-    let exclusion = lowering.options.selection.exclusion(&webhooks);
-    webhooks.retain(|site| lowering.options.selection.has_webhook(site, &selected));
-    let is_nothing_left = selected.is_empty() && webhooks.is_empty();
-    if is_nothing_left
-        && lowering.options.selection.has_exclusions()
-        && unknown_selections.is_empty()
-    {
-        unknown_selections.push("every selected operation is also excluded".to_owned());
-    }
-    let mut webhook_drafts: Vec<_> =
-        webhooks.iter().flat_map(|site| operation::lower(&mut lowering, site)).collect();
-    move_skipped_last(&mut webhook_drafts);
-    drafts.extend(webhook_drafts);
-    let sites: Vec<Site<'w>> = selected.into_iter().chain(others).collect();
+    begin_webhook_problems(&mut lowering, &webhooks);
+    drafts.extend(lower_sites(&mut lowering, selected.webhooks.iter().copied()));
+
+    let unselected = selected.others.iter().map(|site| (site.path, site.method)).collect();
+    let sites: Vec<Site<'w>> = selected.operations.into_iter().chain(selected.others).collect();
     misdescribed::check(&mut lowering, &drafts, &sites);
+
     let options = lowering.options.clone();
-    let declares_query = lowering.skipped.declares_query;
     let (mut lowered, mut diagnostics) = contract(lowering, drafts, settings);
+
+    // These two steps need the finished types.
     let workspace = lowered.resolver.workspace();
     misdescribed::objects::check(workspace, &options, &lowered.contract.types, &mut diagnostics);
     lowered.pages = paging::apply(&options, &sites, &mut lowered.contract, &mut diagnostics);
-    (
-        Some(Lowered {
-            unknown_selections,
-            unselected,
-            exclusion,
-            selected_webhooks: webhooks.len(),
-            declares_query,
-            ..lowered
-        }),
-        diagnostics,
-    )
+
+    let lowered = Lowered {
+        unknown_selections: selected.errors,
+        unselected,
+        exclusion: selected.exclusion,
+        selected_webhooks: selected.webhooks.len(),
+        ..lowered
+    };
+    (Some(lowered), diagnostics)
 }
 
-/// Keeps the operations that a server skips from affecting the order of its traits, which is also
-/// the order of its router's type parameters.
-fn move_skipped_last(drafts: &mut [Draft<'_>]) {
-    drafts.sort_by_key(|draft| draft.operation.is_skipped());
+/// Checks the document's top level, and reads what its operations refer to by name: the root's
+/// `x-counterpart`, the security schemes and the error codes.
+fn read_root(lowering: &mut Lowering<'_>) {
+    document::root(lowering);
+    if lowering.options.selection.is_empty() && !lowering.options.has(Difference::Webhooks) {
+        document::webhooks(lowering);
+    }
+    lowering.notation = x_counterpart::read(lowering);
+    lowering.schemes = security::schemes(lowering);
+    problem::compact::register(lowering);
 }
 
 struct Sites<'a> {
@@ -290,6 +318,27 @@ fn sites<'a>(lowering: &mut Lowering<'a>) -> Sites<'a> {
     Sites { operations: sites, webhooks }
 }
 
+/// Lowers operations or webhooks. Those that can't be lowered are reported and left out.
+fn lower_sites<'a: 's, 's>(
+    lowering: &mut Lowering<'a>,
+    sites: impl IntoIterator<Item = &'s Site<'a>>,
+) -> Vec<Draft<'a>> {
+    let mut drafts: Vec<_> =
+        sites.into_iter().flat_map(|site| operation::lower(lowering, site)).collect();
+    // The operations that a server skips mustn't affect the order of its traits, which is also the
+    // order of its router's type parameters.
+    drafts.sort_by_key(|draft| draft.operation.is_skipped());
+    drafts
+}
+
+/// Records where the operations' problems end, and finds the webhooks' shared error schemas.
+/// Webhooks come second so that their problems can't take the names of the operations' problems.
+fn begin_webhook_problems<'a>(lowering: &mut Lowering<'a>, webhooks: &[Site<'a>]) {
+    lowering.problems.before_webhooks = lowering.problems.all().len();
+    let shared = problem::vocabulary::scan(lowering, webhooks);
+    lowering.problems.shared.extend(shared);
+}
+
 /// Completes the policies that need all operations.
 fn long_running<'a>(lowering: &mut Lowering<'a>, drafts: &mut [Draft<'a>]) {
     let mut found = Vec::new();
@@ -307,6 +356,7 @@ fn long_running<'a>(lowering: &mut Lowering<'a>, drafts: &mut [Draft<'a>]) {
     }
 }
 
+/// Assembles the contract. The caller fills in what the selection and the pagination rules add.
 fn contract<'a>(
     mut lowering: Lowering<'a>,
     drafts: Vec<Draft<'a>>,
@@ -338,6 +388,7 @@ fn contract<'a>(
     let schemes = std::mem::take(&mut lowering.schemes.all);
     let is_whole = lowering.options.selection.is_empty();
     let is_merged = lowering.options.merges_files;
+    let declares_query = lowering.skipped.declares_query;
     let (problems, finished) = finish(lowering, drafts);
     let Finished {
         types,
@@ -387,7 +438,7 @@ fn contract<'a>(
         unknown_selections: Vec::new(),
         unselected: Vec::new(),
         selected_webhooks: 0,
-        declares_query: false,
+        declares_query,
         pages: PageReport::default(),
         constants: Constants::default(),
         exclusion: None,

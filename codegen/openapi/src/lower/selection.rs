@@ -1,6 +1,8 @@
 //! Selects a part of the operations of a document.
 
-use super::operation::Site;
+use super::context::Lowering;
+use super::operation::{Site, unknown_preferred_path};
+use super::path_item::QUERY_HELP;
 use crate::expand::Exclusion;
 use counterpart_diagnostic::nearest_name;
 use counterpart_document::load::Node;
@@ -22,6 +24,42 @@ pub struct Selection {
     pub operations: Vec<String>,
     /// The exclusions without their `!`. Only [`expanded`](Self::expanded) can tell them apart.
     excluded: Option<Box<Self>>,
+}
+
+/// The result of applying a [`Selection`] to a document.
+pub(super) struct Selected<'s, 'a> {
+    pub(super) operations: Vec<Site<'a>>,
+    /// The operations that aren't selected.
+    pub(super) others: Vec<Site<'a>>,
+    pub(super) webhooks: Vec<&'s Site<'a>>,
+    pub(super) exclusion: Option<Exclusion>,
+    /// Messages about options that match nothing, or that leave nothing to generate.
+    pub(super) errors: Vec<String>,
+}
+
+/// Applies the selection in the options, which must already be [expanded](Selection::expanded).
+pub(super) fn apply<'s, 'a>(
+    lowering: &Lowering<'a>,
+    operations: Vec<Site<'a>>,
+    webhooks: &'s [Site<'a>],
+) -> Selected<'s, 'a> {
+    let selection = &lowering.options.selection;
+    let mut errors = selection.unknown(&operations, webhooks);
+    if !errors.is_empty() && lowering.skipped.has_optional_query {
+        errors.push(format!("  note: `QUERY` operations only match if you {QUERY_HELP}"));
+    }
+    errors.extend(unknown_preferred_path(&lowering.options, &operations));
+
+    let exclusion = selection.exclusion(webhooks);
+    let (operations, others) = selection.split(operations);
+    let webhooks: Vec<_> =
+        webhooks.iter().filter(|site| selection.has_webhook(site, &operations)).collect();
+
+    let is_nothing_left = operations.is_empty() && webhooks.is_empty();
+    if is_nothing_left && selection.has_exclusions() && errors.is_empty() {
+        errors.push("every selected operation is also excluded".to_owned());
+    }
+    Selected { operations, others, webhooks, exclusion, errors }
 }
 
 impl Selection {
@@ -59,7 +97,7 @@ impl Selection {
         selected
     }
 
-    pub(super) fn has_exclusions(&self) -> bool {
+    fn has_exclusions(&self) -> bool {
         self.excluded.is_some()
     }
 
@@ -68,7 +106,7 @@ impl Selection {
     }
 
     /// Splits the operations into the selected ones, with all that they need, and the others.
-    pub(super) fn split<'a>(&self, sites: Vec<Site<'a>>) -> (Vec<Site<'a>>, Vec<Site<'a>>) {
+    fn split<'a>(&self, sites: Vec<Site<'a>>) -> (Vec<Site<'a>>, Vec<Site<'a>>) {
         let mut selected: BTreeSet<String> = BTreeSet::new();
         let mut waiting: Vec<&Site<'a>> = sites.iter().filter(|site| self.contains(site)).collect();
         while let Some(site) = waiting.pop() {
@@ -83,7 +121,7 @@ impl Selection {
     }
 
     /// Returns true if a webhook is selected, or an operation that has it as a callback.
-    pub(super) fn has_webhook(&self, site: &Site<'_>, selected: &[Site<'_>]) -> bool {
+    fn has_webhook(&self, site: &Site<'_>, selected: &[Site<'_>]) -> bool {
         let callers = site.webhook.as_ref().map_or(&[][..], |webhook| &webhook.callers);
         if callers.is_empty() {
             return self.contains(site);
@@ -93,7 +131,7 @@ impl Selection {
     }
 
     /// Describes the webhooks and callbacks that the expanded document must omit.
-    pub(super) fn exclusion(&self, webhooks: &[Site<'_>]) -> Option<Exclusion> {
+    fn exclusion(&self, webhooks: &[Site<'_>]) -> Option<Exclusion> {
         let excluded = self.excluded.as_ref()?;
         let mut exclusion = Exclusion {
             tags: excluded.tags.clone(),

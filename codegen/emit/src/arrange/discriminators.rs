@@ -1,4 +1,23 @@
-//! The discriminators of unions, which follow from the variants.
+//! Removes a union's discriminator field from the structs of its variants.
+//!
+//! Say `Pet` is a union of `Cat` and `Dog` with the discriminator `kind`, and both schemas declare
+//! `kind` as a string. With a field for it, a program could build a cat that claims to be a dog:
+//!
+//! ```text
+//! Pet::Cat(Cat { kind: "dog".into(), lives: 9 })   // with the field
+//! Pet::Cat(Cat { lives: 9 })                       // without it; `Pet` writes `"kind": "cat"`
+//! ```
+//!
+//! So a struct loses the field, and the union reads and writes the property instead, if the variant
+//! always determines its value. The struct keeps the field in these cases:
+//!
+//! - It's also used outside a union, as in `Shelter { mascot: Cat }`, where nothing else would
+//!   write `kind`.
+//! - Several values select it, such as `cat` and `kitten`, and only the field tells them apart.
+//! - Its unions have different discriminators, such as `kind` and `type`.
+//! - It's shared with other contracts, which may use it outside a union.
+//!
+//! The model calls the discriminator a *tag*.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -12,21 +31,17 @@ use counterpart_model::{
 use super::directions;
 use crate::interface::Interface;
 
-/// A field of a variant's type that holds the discriminator.
+/// Whether a discriminator field that a struct has kept can contradict its variant.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(crate) enum Discriminator {
-    /// Every value of the field selects the variant.
+    /// It can't: the field is a required enum, and all of its values select this variant.
     Fixed,
-    /// The field can have values that do not select the variant.
+    /// It can, as a `String` can. The union replaces a wrong value when it writes the variant.
     Free,
 }
 
-/// Removes the discriminator from types that are only used as variants of unions. The union reads
-/// and writes it instead. Returns whether there is such a type.
-///
-/// Types that are also used elsewhere keep the field, because any value is valid there. So do types
-/// that several values select, which may differ in their meaning, and types that other contracts
-/// can use elsewhere.
+/// Removes the discriminator field from each struct that doesn't need it. Returns true if any
+/// struct has changed.
 pub(super) fn remove(contract: &mut Contract) -> bool {
     let removable = only_variants(contract);
     let ids: Vec<TypeId> = contract.types.iter().map(|(id, _)| id).collect();
@@ -41,8 +56,11 @@ pub(super) fn remove(contract: &mut Contract) -> bool {
     !removable.is_empty()
 }
 
-/// Returns true if a type keeps its discriminator only because an operation without a handler uses
-/// it outside of its union.
+/// Returns true if a struct keeps its discriminator field only because of an operation that the
+/// server skips.
+///
+/// For example, if only such an operation returns a `Cat` outside its `Pet` union, then generating
+/// that operation for the client adds a field to the `Cat` that handlers use.
 pub fn skipped_operations_change_types(contract: &Contract, interface: Interface) -> bool {
     if !interface.has(Difference::RequestTypes)
         || !contract.all_operations().any(Operation::is_skipped)
@@ -63,7 +81,8 @@ pub fn skipped_operations_change_types(contract: &Contract, interface: Interface
     !without.is_subset(&with)
 }
 
-/// The types that lose their discriminator, and its name.
+/// Returns the structs that lose their discriminator field, each with the property's name, which is
+/// never `None`.
 fn only_variants(contract: &mut Contract) -> BTreeMap<TypeId, Option<String>> {
     let mut removable = removable(&contract.types);
     let others = used_elsewhere(contract);
@@ -73,7 +92,8 @@ fn only_variants(contract: &mut Contract) -> BTreeMap<TypeId, Option<String>> {
     removable
 }
 
-/// Marks the variants of a union whose discriminator is removed from their type.
+/// Makes a union read and write the discriminator for the variants that lose their field. Call it
+/// before removing the fields, since it copies whether each one was required.
 fn adopt(types: &mut Types, union: TypeId, removable: &BTreeMap<TypeId, Option<String>>) {
     let Shape::Tagged(tagged) = &types.get(union).shape else { return };
     let removed_field = |variant: &UnionVariant| {
@@ -94,8 +114,8 @@ fn adopt(types: &mut Types, union: TypeId, removable: &BTreeMap<TypeId, Option<S
     }
 }
 
-/// The types of variants with the discriminator as a field, and its name; `None` if they need the
-/// field.
+/// Returns each struct that has a field for its union's discriminator, with the property's name.
+/// The name is `None` if several values select the struct, or if its unions disagree on the name.
 fn removable(types: &Types) -> BTreeMap<TypeId, Option<String>> {
     let mut found: BTreeMap<TypeId, Option<String>> = BTreeMap::new();
     for (_, definition) in types.iter() {
@@ -120,7 +140,7 @@ fn has_field(types: &Types, union: &TaggedUnion, variant: &UnionVariant) -> bool
     discriminator_of(types, union, variant).is_some()
 }
 
-/// The discriminator of a variant, if it is a field of the variant's type.
+/// Classifies the discriminator field of a variant's struct, if it has such a field.
 pub(crate) fn discriminator_of(
     types: &Types,
     union: &TaggedUnion,
@@ -148,13 +168,14 @@ fn is_fixed(types: &Types, member: &Member, tags: &[String]) -> bool {
         && matches!(values, Shape::Enum(values) if values.variants.iter().all(|variant| is_tag(&variant.value)))
 }
 
-/// All types that are used otherwise than as a variant with the discriminator as a field.
+/// Returns the structs that appear anywhere other than in a union whose discriminator they have as
+/// a field: for example as a body, a property or an array item.
 fn used_elsewhere(contract: &mut Contract) -> BTreeSet<TypeId> {
     let mut used = Vec::new();
     for (_, definition) in contract.types.iter() {
         in_assertions(&mut definition.assertions.clone(), &mut |id| used.push(*id));
         match &definition.shape {
-            // An alias is only another name. What counts is where it is used.
+            // Declaring an alias isn't a use. Uses of the alias count, through `object_of`.
             Shape::Alias(Type::Named(_)) => {}
             Shape::Tagged(union) => {
                 for variant in union

@@ -1,10 +1,18 @@
-//! Inspections and removals, which have no settings and so use the variables of the last apply.
+//! Plans inspections and removals with the module as it was last applied.
 //!
-//! These variables fit the module as it was then, so that is used too. The edited module only tells
-//! what an apply would change, and helps out if the applied one no longer works.
+//! Say a database was applied with `size = 10`, and the operator then renames the module's `size`
+//! variable to `disk_size`. A request to inspect or remove the database has no settings, so the
+//! only values at hand are the stored ones, and `size = 10` doesn't fit the edited module.
 //!
-//! An edit such as `prevent_destroy` changes no resource, but must reach later removals. So it is
-//! reported as drift, for which the control plane sends an update.
+//! So each apply keeps a *snapshot* of the module, and inspections and removals plan the snapshot
+//! with the stored variables. The edited module is only planned in two cases:
+//!
+//! - An inspection needs to report what the next apply would change.
+//! - The snapshot fails to plan, for example because it reads a file that's gone.
+//!
+//! This means that an edit such as adding `prevent_destroy` doesn't affect removals until it's
+//! applied. Since it changes no resource, nothing would trigger that apply. An inspection therefore
+//! reports the edit itself as drift, and the control plane responds with an update.
 
 use counterpart_provisioner_starter::{Failure, Inspected, Target};
 use counterpart_tofu::{Error, Pins, Plan, Variables, Workspace};
@@ -14,11 +22,11 @@ use super::instance::Instance;
 use super::record::Record;
 use super::{Module, declarations, review};
 
-/// The damage of such an edit. Keep the words: the control plane skips this very text for the plans
-/// of earlier releases, which have not reported it.
+/// The drift message for an edit that changes no resource. Don't reword it: the control plane
+/// matches this text to ignore it for plans that were saved by releases that didn't report it.
 const EDITED: &str = "the module has changed since the last apply";
 
-/// What a plan with the variables of the last apply is for.
+/// Selects a normal plan for an inspection, or a destroy plan for a removal.
 #[derive(Clone, Copy)]
 pub(super) enum Purpose {
     Inspection,
@@ -30,11 +38,13 @@ pub(super) struct Replanned {
     pub(super) workspace: Workspace,
     pub(super) variables: Variables,
     pub(super) plan: Plan,
-    /// Set if a removal needs an apply to see the module as it is now.
+    /// True if the module has an unapplied edit that could affect a removal.
     needs_snapshot: bool,
 }
 
 impl Module {
+    /// Reports a resource's drift (`damage`), and its settings if nothing but the module has
+    /// changed. Returns `None` if the resource no longer exists.
     pub(super) async fn inspect_instance(
         &self,
         instance: &Instance,
@@ -45,8 +55,8 @@ impl Module {
             return Ok(Some(Inspected::new(Map::new(), vec![damage])));
         }
 
-        // Unlike a mere refresh, a plan tells the drift that matters from attributes that the
-        // module leaves open.
+        // A refresh alone would also report attributes that the module doesn't set. A plan only
+        // shows the drift that an apply would undo.
         let Replanned { mut workspace, mut variables, plan, mut needs_snapshot } =
             self.plan_applied(instance, target, Purpose::Inspection).await?;
         if plan.resources().is_empty() && !plan.changes().is_empty() {
@@ -73,7 +83,8 @@ impl Module {
         }
         damage.extend(secrets);
         if !damage.is_empty() {
-            // No variable can be read from a resource, so it is unknown which of them still hold.
+            // Variables can't be read back from resources, so after drift, any of the stored
+            // settings may be wrong. Report none.
             return Ok(Some(Inspected::new(Map::new(), damage)));
         }
 
@@ -87,6 +98,8 @@ impl Module {
         Ok(Some(Inspected::new(variables, damage)))
     }
 
+    /// Plans the snapshot, and falls back to the edited module if that fails and there is an edit.
+    /// If both fail, the error is the snapshot's.
     pub(super) async fn plan_applied(
         &self,
         instance: &Instance,
@@ -103,7 +116,8 @@ impl Module {
 
         if matches!(purpose, Purpose::Removal) {
             refuse_protected(&error)?;
-            // A failed refresh ends a plan before it comes to `prevent_destroy`.
+            // A failed refresh stops a plan before it checks `prevent_destroy`, so check again
+            // without refreshing.
             let mut workspace = self.open_applied(instance, target).await?;
             workspace.skip_refresh();
             if let Err(error) = self.plan_again(workspace, instance, purpose).await {
@@ -111,13 +125,13 @@ impl Module {
             }
         }
 
-        // The edit may be the repair, as for a data source that cannot be read any more.
+        // The edit may fix the failure, for example by removing a data source that's gone.
         let edited = self.plan_edited(instance, target, purpose).await.map_err(|_| error)?;
         Ok(Replanned { needs_snapshot, ..edited })
     }
 
-    /// The operator's values, such as a password, may have changed since the last apply. The module
-    /// need not know all of them, nor all earlier settings.
+    /// Returns the last apply's variables, overridden by the operator's current `variables`, such
+    /// as a rotated password. Variables that the workspace's module doesn't declare are dropped.
     pub(super) async fn last_variables(
         &self,
         workspace: &mut Workspace,
@@ -125,7 +139,8 @@ impl Module {
     ) -> Result<Variables, Error> {
         let mut variables = workspace.applied_variables()?.unwrap_or_default();
         variables.extend(self.declaration.fixed(&instance.name));
-        // A resource that was never applied has no values, but must still be removable.
+        // Loading the module may need values that a resource doesn't have if it was never applied.
+        // That mustn't prevent its removal.
         let Some(declared) = declarations(workspace, &variables).await? else {
             return Ok(variables);
         };
@@ -158,14 +173,16 @@ impl Module {
         Ok(Replanned { workspace, variables, plan, needs_snapshot })
     }
 
-    /// Returns true if the type has gone on to other downloads than these.
+    /// Returns true if the resource type now pins other versions of providers or child modules, as
+    /// it does after `upgrade-modules`.
     fn has_other_pins(&self, pins: &Pins) -> Result<bool, Failure> {
         let Some(shared) = self.instances.pins.read()? else { return Ok(false) };
         Ok(!shared.is_empty() && shared != *pins)
     }
 }
 
-/// An edit that was never applied does not lift `prevent_destroy`.
+/// Fails if `prevent_destroy` is why the snapshot's plan failed. Falling back to the edited module
+/// would let an edit that was never applied lift that protection.
 fn refuse_protected(error: &Error) -> Result<(), Failure> {
     if !error.is_prevented_destroy() {
         return Ok(());

@@ -1,28 +1,61 @@
 //! Works out whether a successful request created a resource, and where that resource is.
 //!
-//! # When a resource counts as created by this run
+//! Say a server has pets 1 to 3. Before its first `POST /pets`, the run lists them, and finds
+//! nothing at `/pets/4`. What it concludes then depends on the response:
 //!
-//! The run may change its own resources, and deletes them during cleanup. These are all the ways in
-//! which a resource becomes its own. Each linked function also lists what rules that way out, such
-//! as having seen the resource before.
+//! | response | conclusion |
+//! |---|---|
+//! | 201 `{"id": 4}` | The run created pet 4. |
+//! | 201 `{"id": 3}` | Pet 3 was already there, whatever the status says. |
+//! | 200 `{"id": 4}` | The run created pet 4 if 201 isn't declared and `GET /pets/4` now works. |
 //!
-//! 1. [`at_request_path`]: `PUT /pets/rex` returned 201, or succeeded at an address that the guard
-//!    had checked. `POST /pets/rex` needs both a 201 and a made-up name.
-//! 2. [`in_collection`]: `POST /pets` returned it with a 201, or at an address that the run owns or
-//!    has emptied. If the operation doesn't declare 201, another status leads to 5.
-//! 3. [`by_schema`]: `POST /repos/ann/notes/forks` returned it under a name that the request made
-//!    up. Any other name leads to 6.
-//! 4. [`by_id_property`]: `POST /submit` returned a `jobId` whose address the run owns or has
-//!    emptied. An unknown ID leads to 5 if the path says that it creates jobs, and to 6 otherwise.
-//! 5. [`for_creation`]: the request chose its ID, it's located under one of the run's resources, an
-//!    equivalent request returned a different resource, it filled a vacant number, or the operation
-//!    has already been shown to create resources.
-//! 6. [`for_action`]: the operation has filled a vacant number, or the resource consists of the
-//!    request's values and the list has grown by it.
-//! 7. [`Learner::confirm_if_new`]: it failed 5, but an equivalent request has since passed, and it
-//!    has a made-up name or the list has grown by it.
-//! 8. [`to_returned_name`] and [`to_sent_name`]: a request renamed one of the run's resources to
-//!    this address. [`Learner::rename`] moves the run's resources under it too.
+//! The run *owns* the resources that it created: it may change them, and deletes them during
+//! cleanup. A wrong guess would destroy someone's data, so it leaves a resource alone unless
+//! there's evidence that the resource is new.
+//!
+//! # Terms
+//!
+//! - An *address* is a resource's path, such as `/pets/4`.
+//! - The *vacancy* is the first unused number that the run found before posting: 4 in the example.
+//! - A *made-up* name is a random one from this run, which no existing resource can have.
+//! - Two requests are *equivalent* if they only differ in values that can't select existing data,
+//!   such as made-up names.
+//!
+//! # When the run owns a resource
+//!
+//! These are all the ways. Each linked function also lists what rules that way out, such as having
+//! seen the resource before.
+//!
+//! The first four find the resource's address, and often settle the question:
+//!
+//! 1. [`at_request_path`]: `PUT /pets/rex` returned 201, or succeeded after the guard in `safety`
+//!    had checked that address. `POST /pets/rex` needs both a 201 and a made-up name.
+//! 2. [`in_collection`]: `POST /pets` returned a pet with status 201. With another status, the
+//!    operation mustn't declare 201, and the pet needs the proof in 5.
+//! 3. [`by_schema`]: `POST /repos/ann/notes/forks` returned a repository with a made-up name from
+//!    the request. With any other name, it needs the proof in 6.
+//! 4. [`by_id_property`]: `POST /submit` returned a `jobId`. The job needs the proof in 5 if the
+//!    path says that it creates jobs, and the proof in 6 otherwise.
+//!
+//! In 2 and 4, no proof is needed if the run owns that address, or has deleted what was there.
+//!
+//! 5. [`for_creation`], for an operation that's meant to create, like `POST /jobs`. One of these
+//!    is enough:
+//!    - The request chose the job's ID.
+//!    - The job is under one of the run's resources.
+//!    - An equivalent request returned a different job, so the operation isn't a get-or-create.
+//!    - The job filled the vacancy.
+//!    - The operation has already been shown to create resources.
+//! 6. [`for_action`], for an operation that might return an existing resource, like
+//!    `POST /jobs/claim`. Either the operation has filled the vacancy, now or earlier, or the job
+//!    consists of the request's values and has been added to the list.
+//!
+//! The last two apply later:
+//!
+//! 7. [`Learner::confirm_if_new`]: a resource failed 5, but an equivalent request has since passed
+//!    it. The resource must also have a made-up name, or have been added to the list.
+//! 8. [`to_returned_name`] and [`to_sent_name`]: a request renamed one of the run's resources, so
+//!    the run owns the new address. [`Learner::rename`] moves the resources under it too.
 //!
 //! [`Learner::learn_written`] tries 8, then 1, then the first of 2 to 4 that finds an address.
 //! Outside this module, `Session::restore_if_unchanged` only takes back what the run owned before a
@@ -33,8 +66,8 @@
 //! The decisions are in [`rules`]. The other files gather evidence and apply the outcome:
 //!
 //! - `survey` records what a collection holds before the first `POST`.
-//! - `addressing` and `distant` find a returned resource's address, and `pathless` counts resources
-//!   that have none.
+//! - `addressing` finds a returned resource's address. `distant` does so if the resource isn't in
+//!   the collection that was posted to, as in 3 and 4. `pathless` counts resources with no address.
 //! - `ownership` handles 1 to 4, `confirmation` 5 to 7, and `renaming` 8.
 //!
 //! [`at_request_path`]: rules::claim::at_request_path
@@ -82,22 +115,26 @@ pub(super) struct Learner<'l, 'c> {
 pub(super) struct Creations {
     /// Whether the operation has been shown to create resources.
     is_proven: bool,
-    /// Whether it's an action that has created a resource at the next vacant number.
+    /// Whether it's an action (rule 6) that has filled the vacancy, and so numbers its resources
+    /// with a counter.
     has_counter: bool,
-    /// Whether a returned number has led to a different resource. If so, a number that can't be
-    /// read back isn't trusted.
+    /// Whether reading back a returned number has ever shown a different resource, as when the
+    /// issue with `id` 7 isn't the one at `/issues/7`. If so, a number that can't be read back
+    /// isn't trusted.
     has_led_to_another: bool,
     unconfirmed: Vec<Unconfirmed>,
-    /// The requests that succeeded under the run's resources, as in [`Unconfirmed::request`].
+    /// The [selective values](Learner::selective_values) of each request that created a resource
+    /// under one of the run's own. Two equivalent ones prove that the operation creates resources.
     below_own: Vec<Vec<Option<Value>>>,
     pathless: Vec<Pathless>,
     /// How many searches for a resource's address have failed.
     misses: usize,
-    /// How many resources have had all their properties tried as the path parameter.
+    /// How often the run has tried a listed item's properties in turn, to find the one that its
+    /// path takes.
     key_searches: usize,
     /// How many consecutive searches for a distant resource have failed.
     distant_misses: usize,
-    /// The kind of the last distant resource that was found.
+    /// The path of the last distant resource that was found, such as `/jobs/{jobId}`.
     distant_kind: Option<ItemPath>,
     survey: Survey,
 }

@@ -114,7 +114,11 @@ fn a_property_of_a_wrong_type_becomes_a_union() {
         ("{ allOf: [$User], description: A. }", "7", "User(User)"),
         ("{ type: array, items: $User }", "[7, {}, null]", "pub a: Vec<Option<"),
         ("{ type: object, additionalProperties: { type: string } }", r#"{"secret":[]}"#, "Array("),
-        ("$Tags", "[{}]", "pub type Tags = Vec<String>"),
+        (
+            "{ properties: { id: {}, b: $Tags } }",
+            r#"{"id":1,"b":[{}]}"#,
+            "pub type Tags = Vec<String>",
+        ),
         ("{ anyOf: [$User, { type: string }] }", r#"{"name":7}"#, "pub name: Option<UserName>"),
         ("$Pet", r#"{"kind":"Cat","lives":"9"}"#, "pub lives: Option<CatLives>"),
         (
@@ -253,6 +257,26 @@ fn the_list_of_a_page_does_not_become_a_union() {
     );
     let page = project(&document, |_| Reply::json(200, &serde_json::json!({ "a": { "1": "b" } })));
     assert_left(&page, "loses its pager");
+}
+
+#[test]
+fn a_list_that_is_paged_by_links_does_not_become_a_union() {
+    let document = document("3.1.0", &with_property("$Tags"), None);
+    // `Tags` is shared, so a wrong item would also change the property that refers to it.
+    for body in [r#"{"a":{}}"#, r#"{"a":[{}]}"#] {
+        assert_left(&answering(&document, 200, body), "loses its pager");
+    }
+}
+
+#[test]
+fn the_list_of_a_resource_or_an_error_becomes_a_union() {
+    let resource = document("3.1.0", "{ properties: { id: {}, a: $Tags } }", None);
+    assert_repaired(&answering(&resource, 200, r#"{"id":1,"a":7}"#), "Integer(i64)");
+
+    let error = document("3.1.0", &with_property("$Tags"), None).replace("'200'", "'404'");
+    let project = answering(&error, 404, r#"{"a":7}"#);
+    project.run(&[], OUTPUT);
+    assert!(project.read(OUTPUT).contains("anyOf"), "{}", project.read(OUTPUT));
 }
 
 #[test]

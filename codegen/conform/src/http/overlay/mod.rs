@@ -6,7 +6,8 @@
 //! their schema's, such as a list for an object, and `schemas` the values within a declared body.
 //!
 //! `walk` finds those values. `wrong_types` and `undeclared` have the rules for two kinds of them,
-//! and ask `usage` and `sent` what a repair would break, and what the run itself has caused.
+//! and `usage` and `page` know what a repair would break. `sent` knows what the run itself has
+//! caused.
 //!
 //! All read the document and not the model, because an action needs the place of a keyword as it
 //! is written.
@@ -17,6 +18,7 @@ mod error_schemas;
 mod file;
 mod keywords;
 mod layout;
+mod page;
 mod responses;
 mod schemas;
 mod sent;

@@ -6,23 +6,18 @@
 use std::collections::BTreeSet;
 
 use counterpart_document::load::Node;
-use counterpart_model::Media;
-use counterpart_openapi::{
-    CURSOR_PARAMETERS, LAST_ITEM_PARAMETERS, OFFSET_PARAMETERS, PAGE_PARAMETERS, is_remark,
-};
 use counterpart_values::names::words;
-use counterpart_values::resources::{is_reading, last_segment};
 use serde_json::Value;
 
 use super::Observation;
 use super::action::{Actions, object};
-use super::keywords::{declared, flatten, is_union, shares_property, types, variant};
+use super::keywords::{declared, flatten, is_union, shares_property, variant};
+use super::page;
 use super::schemas::{Remedy, Repair};
-use super::sent::SentValues;
 use super::shape::is_identifier;
 use super::source::{Source, items};
 use super::usage::children;
-use super::walk::Position;
+use super::walk::{Position, Walk};
 
 /// An object with more new names than these is likely to be a map.
 pub(super) const MAX_NAMES: usize = 128;
@@ -53,12 +48,12 @@ pub(super) fn holder<'w>(
 }
 
 /// Returns the undeclared properties of an object in a success, and what to do about each.
-pub(super) fn find<'v>(
-    parts: &[Node<'_>],
+pub(super) fn find<'v, 'w>(
+    walk: &Walk<'_, 'w, '_>,
+    parts: &[Node<'w>],
     at: Position<'v>,
-    observation: &Observation<'_>,
-    sent: &SentValues,
 ) -> Vec<(&'v str, Remedy)> {
+    let Walk { source, observation, sent, .. } = *walk;
     let Some(members) = at.value.as_object().filter(|_| observation.response.status < 300) else {
         return Vec::new();
     };
@@ -80,7 +75,7 @@ pub(super) fn find<'v>(
         named.retain(|(name, _)| is_in_contract(name));
     }
 
-    let is_page = !at.is_in_array && is_page(parts, at.value, observation);
+    let is_page = !page::lists(source, parts, at, observation).is_empty();
     let remedy = |name: &str, value: &Value| {
         if is_respelled(parts, name) {
             Remedy::Leave(RESPELLED)
@@ -143,39 +138,7 @@ fn are_alike<'v>(values: impl Iterator<Item = &'v Value>) -> bool {
 
 /// Returns true if a name gives the same Rust field as a different, declared one.
 fn is_respelled(parts: &[Node<'_>], name: &str) -> bool {
-    declared(parts).any(|property| property.name != name && folded(property.name) == folded(name))
-}
-
-/// Returns true if a pagination rule could find its list in this object.
-fn is_page(parts: &[Node<'_>], value: &Value, observation: &Observation<'_>) -> bool {
-    let operation = observation.operation;
-    let lists = declared(parts).filter(|property| {
-        let is_array = value.get(property.name).is_some_and(Value::is_array);
-        (is_array || types(property.value) == ["array"]) && !is_remark(property.name)
-    });
-    let lists = lists.count();
-
-    if has_paging_input(observation) {
-        return lists > 0;
-    }
-
-    // A list that is paged by links has no such input.
-    let is_resource = last_segment(operation).contains('{') || value.get("id").is_some();
-    lists == 1 && is_reading(operation) && !is_resource
-}
-
-/// Returns true if a parameter or a body property has a usual name for selecting a page.
-pub(super) fn has_paging_input(observation: &Observation<'_>) -> bool {
-    let Observation { contract, operation, .. } = *observation;
-    let media = operation.body.iter().flat_map(|body| &body.media);
-    let properties = media.filter_map(Media::json).flat_map(|ty| contract.types.properties_of(ty));
-    let parameters = operation.parameters.iter().map(|parameter| &parameter.name);
-    let usual =
-        [CURSOR_PARAMETERS, LAST_ITEM_PARAMETERS, OFFSET_PARAMETERS, PAGE_PARAMETERS].concat();
-    let mut inputs = parameters.chain(properties.map(|property| &property.name));
-    inputs.any(|name| usual.contains(&folded(&name.wire).as_str()))
-}
-
-fn folded(name: &str) -> String {
-    words(name).concat()
+    let letters = words(name).concat();
+    declared(parts)
+        .any(|property| property.name != name && words(property.name).concat() == letters)
 }

@@ -4,7 +4,6 @@ use std::collections::BTreeSet;
 
 use counterpart::client::reports_failure;
 use counterpart_document::load::Node;
-use counterpart_openapi::is_remark;
 use serde_json::{Map, Value};
 
 use super::Observation;
@@ -15,7 +14,7 @@ use super::schemas::{Deviations, Kind, MAX_VALUES, Remedy};
 use super::sent::SentValues;
 use super::shape::type_name;
 use super::source::{Source, is_within, items};
-use super::{undeclared, wrong_types};
+use super::{page, undeclared, wrong_types};
 
 /// Longer values of an enum are likely to be data and not constants.
 const MAX_VALUE_LENGTH: usize = 64;
@@ -41,6 +40,8 @@ pub(super) struct Position<'v> {
     pub(super) name: &'v str,
     pub(super) is_in_array: bool,
     pub(super) is_in_union: bool,
+    /// True if the closest property is a page's list.
+    is_in_page_list: bool,
 }
 
 /// A schema that applies to a value.
@@ -55,9 +56,8 @@ struct Place<'w> {
 impl<'w> Place<'w> {
     /// The place of an item or property of `container`, which this place describes.
     fn inner(self, schema: Node<'w>, container: &Value) -> Self {
-        let is_property = schema.parent().and_then(Node::key) == Some("properties");
         let referrer = match self.referrer {
-            _ if is_property => None,
+            _ if is_property(schema) => None,
             None if !is_within(schema, self.schema) => Some((self.schema, type_name(container))),
             outer => outer,
         };
@@ -68,7 +68,13 @@ impl<'w> Place<'w> {
 impl<'w> Walk<'_, 'w, '_> {
     /// Returns the number of deviations that make the body invalid.
     pub(super) fn run(mut self, schema: Node<'w>, value: &Value) -> usize {
-        let body = Position { value, name: "", is_in_array: self.is_item, is_in_union: false };
+        let body = Position {
+            value,
+            name: "",
+            is_in_array: self.is_item,
+            is_in_union: false,
+            is_in_page_list: false,
+        };
         self.visit(&[Place { schema, referrer: None }], body);
         self.count
     }
@@ -112,12 +118,15 @@ impl<'w> Walk<'_, 'w, '_> {
                 if !self.is_valid && !self.is_error_message(&parts, value) {
                     self.note_missing(&parts, members);
                 }
+
+                let lists = page::lists(source, &parts, at, self.observation);
                 for (name, value) in members {
                     // A discriminator with another type would no longer select a variant.
                     let is_tag = parts.iter().any(|part| tag_property(*part) == Some(name));
                     if !is_tag || value.is_string() || value.is_null() {
                         let places = inner_places(&|parts| property(parts, name));
-                        self.visit(&places, Position { value, name, ..inside });
+                        let is_in_page_list = lists.contains(name.as_str());
+                        self.visit(&places, Position { value, name, is_in_page_list, ..inside });
                     }
                 }
             }
@@ -152,8 +161,6 @@ impl<'w> Walk<'_, 'w, '_> {
             Remedy::Leave("the run has sent that value")
         } else if wrong_types::is_tolerated(parts, at, &self.observation.response.body) {
             Remedy::Leave("a tolerant client reads that")
-        } else if self.is_list_of_page(parts, at) {
-            Remedy::Leave("a page's list must be an array, or its operation loses its pager")
         } else {
             Remedy::Repair
         };
@@ -164,6 +171,12 @@ impl<'w> Walk<'_, 'w, '_> {
 
         for place in wrong {
             let (schema, name) = place.referrer.unwrap_or((place.schema, type_name(at.value)));
+            let remedy = match remedy {
+                Remedy::Repair if at.is_in_page_list && is_property(schema) => Remedy::Leave(
+                    "a page's list must be an array, or its operation loses its pager",
+                ),
+                other => other,
+            };
             let is_listed = remedy == Remedy::Repair
                 && place.referrer.is_none()
                 && schema.get("$ref").is_some();
@@ -179,17 +192,9 @@ impl<'w> Walk<'_, 'w, '_> {
         true
     }
 
-    fn is_list_of_page(&self, parts: &[Node<'w>], at: Position<'_>) -> bool {
-        let is_property = !at.name.is_empty() && !at.is_in_array;
-        is_property
-            && !is_remark(at.name)
-            && parts.iter().any(|part| part.get("items").is_some())
-            && undeclared::has_paging_input(self.observation)
-    }
-
     fn note_undeclared(&mut self, parts: &[Node<'w>], at: Position<'_>) {
         let Some(holder) = undeclared::holder(self.source, parts, at.value) else { return };
-        for (name, remedy) in undeclared::find(parts, at, self.observation, self.sent) {
+        for (name, remedy) in undeclared::find(self, parts, at) {
             let names = self.note(holder, Kind::Undeclared(remedy));
             if names.len() <= undeclared::MAX_NAMES {
                 names.insert(name.to_owned());
@@ -241,4 +246,8 @@ impl<'w> Walk<'_, 'w, '_> {
             values.insert(value.to_string());
         }
     }
+}
+
+fn is_property(schema: Node<'_>) -> bool {
+    schema.parent().and_then(Node::key) == Some("properties")
 }

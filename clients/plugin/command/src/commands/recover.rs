@@ -45,7 +45,15 @@ pub(super) async fn recover(project: &Project, arguments: &Recover) -> Result<()
             checks = list(session, &record, arguments.limit).await?;
         }
         checks.retain(is_unrecorded);
-        session.reporter.done(&report(&stack.name, checks, record.facts.unrecorded.as_ref()))
+
+        let elsewhere = record.facts.unrecorded.as_ref().filter(|_| checks.is_empty());
+        // In text, this warning is part of the summary, which JSON omits.
+        if let Some(elsewhere) = elsewhere
+            && session.reporter.is_json()
+        {
+            session.reporter.note(&format!("note: {}", elsewhere.describe()));
+        }
+        session.reporter.done(&report(&stack.name, checks, elsewhere))
     };
     project.with_provider_of(&record.plan, &REFRESH, work).await
 }

@@ -8,7 +8,7 @@ paths:
       - { name: shop, in: path, required: true, schema: { type: string } }
       - { name: id, in: path, required: true, schema: { type: integer, format: int64 } }
       - { name: currency, in: query, schema: { type: string } }
-      - { name: locale, in: query, schema: { type: string } }
+      - { name: buyer, in: query, schema: { type: string } }
     get:
       operationId: getProduct
       security: [{ bearer: [] }]

@@ -137,7 +137,7 @@ fn perform(caller: Caller, call: Call, address: SocketAddr, rounds: &[u32]) -> O
     }
 }
 
-pub(crate) fn transport(base: &str) -> Outcome<ReqwestTransport> {
+fn transport(base: &str) -> Outcome<ReqwestTransport> {
     Ok(ReqwestTransport::with_builder(reqwest::Client::builder().no_proxy(), base)?)
 }
 

@@ -13,14 +13,15 @@ use serde_json::Value;
 
 use super::clients::{self, LastResult};
 use super::data::{List, Page, article, not_found, product};
-use super::script::{BASE_PATH, Script};
-use crate::client::{Caller, transport};
+use super::script::Script;
+use crate::client::Caller;
 
 // The parameters of the small calls.
 pub(super) const SHOP: &str = "kitchen-corner";
 pub(super) const PRODUCT_ID: i64 = 4711;
 pub(super) const CURRENCY: &str = "EUR";
-pub(super) const LOCALE: &str = "en-US";
+/// Like a timestamp or a search text, this value needs percent-encoding.
+pub(super) const BUYER: &str = "ada.lovelace@example.com";
 
 /// What a client does in one repetition. A list has five pages of 100 items.
 #[derive(Debug, Clone, Copy, ValueEnum)]
@@ -71,8 +72,9 @@ impl Task {
     }
 
     fn script(self) -> Outcome<Script> {
+        let buyer = BUYER.replace('@', "%40");
         let one_product =
-            format!("/shops/{SHOP}/products/{PRODUCT_ID}?currency={CURRENCY}&locale={LOCALE}");
+            format!("/shops/{SHOP}/products/{PRODUCT_ID}?currency={CURRENCY}&buyer={buyer}");
         match self {
             Self::Get => Script::single(&one_product, StatusCode::OK, &product(PRODUCT_ID)),
             Self::Post => Script::single(&one_product, StatusCode::CREATED, &product(PRODUCT_ID)),
@@ -149,11 +151,10 @@ pub(crate) fn repeat(caller: Caller, task: Task, address: SocketAddr, rounds: &[
 }
 
 fn perform(caller: Caller, task: Task, address: SocketAddr, rounds: &[u32]) -> Outcome<LastResult> {
-    let base = format!("http://{address}{BASE_PATH}");
     let runtime = tokio::runtime::Builder::new_current_thread().enable_all().build()?;
     match caller {
-        Caller::Ours => runtime.block_on(clients::generated(task, transport(&base)?, rounds)),
-        Caller::ByHand => runtime.block_on(clients::by_hand(task, &base, rounds)),
+        Caller::Ours => runtime.block_on(clients::generated(task, address, rounds)),
+        Caller::ByHand => runtime.block_on(clients::by_hand(task, address, rounds)),
     }
 }
 

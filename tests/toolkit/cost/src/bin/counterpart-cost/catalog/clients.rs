@@ -5,6 +5,7 @@
 
 use std::future::poll_fn;
 use std::hint::black_box;
+use std::net::SocketAddr;
 use std::pin::Pin;
 use std::time::Duration;
 
@@ -17,10 +18,14 @@ use reqwest::{Method, StatusCode, Url};
 use serde::Serialize;
 use serde::de::DeserializeOwned;
 
-use super::calls::{CURRENCY, LOCALE, PRODUCT_ID, SHOP, Task};
+use super::calls::{BUYER, CURRENCY, PRODUCT_ID, SHOP, Task};
 use super::data::{Article, Change, Failure, Page, Product, product};
+use super::script::BASE_PATH;
 use crate::client::{plain_reqwest, run_rounds, send, with_json};
 
+/// The server's hostname, which both clients resolve to its address. An IP address and a port would
+/// favor the generated client: they're slower to parse, and the other client parses them once more.
+const HOST: &str = "catalog.example";
 const TOKEN: &str = "0123456789abcdef0123456789abcdef01234567";
 const TIMEOUT: Duration = Duration::from_secs(10);
 
@@ -29,22 +34,23 @@ pub(super) type LastResult = Box<dyn FnOnce() -> Outcome<Vec<u8>>>;
 
 pub(super) async fn generated(
     task: Task,
-    transport: ReqwestTransport,
+    address: SocketAddr,
     rounds: &[u32],
 ) -> Outcome<LastResult> {
-    let mut client = Client::new(transport);
+    let builder = reqwest::Client::builder().no_proxy().resolve(HOST, address);
+    let mut client = Client::new(ReqwestTransport::with_builder(builder, base_url())?);
     if task.is_small() {
         client = client.with_bearer(TOKEN).with_timeout(TIMEOUT);
     }
 
-    let get_product = || client.get_product(SHOP, PRODUCT_ID).currency(CURRENCY).locale(LOCALE);
+    let get_product = || client.get_product(SHOP, PRODUCT_ID).currency(CURRENCY).buyer(BUYER);
     Ok(match task {
         Task::Get => ours(run(rounds, async || Ok(get_product().await?)).await?),
         Task::Post => {
             let input = || Ok(counterpart::decode(&serde_json::to_vec(&product(PRODUCT_ID))?)?);
             let post = async |product| {
                 let call = client.create_product(SHOP, PRODUCT_ID, product);
-                Ok(call.currency(CURRENCY).locale(LOCALE).await?)
+                Ok(call.currency(CURRENCY).buyer(BUYER).await?)
             };
             ours(run_rounds(rounds, input, post).await?)
         }
@@ -101,14 +107,19 @@ where
     Ok(items)
 }
 
-pub(super) async fn by_hand(task: Task, base: &str, rounds: &[u32]) -> Outcome<LastResult> {
-    let http = handwritten_client(task)?;
+pub(super) async fn by_hand(
+    task: Task,
+    address: SocketAddr,
+    rounds: &[u32],
+) -> Outcome<LastResult> {
+    let http = handwritten_client(task, address)?;
+    let base = base_url();
     let get = |path: &str| http.get(format!("{base}{path}"));
     let one_product = |method| -> Outcome<_> {
         let (shop, id) = black_box((SHOP, PRODUCT_ID));
         let url = format!("{base}/shops/{shop}/products/{id}");
         // The same as `RequestBuilder::query`, which needs an additional feature of reqwest.
-        let url = Url::parse_with_params(&url, [("currency", CURRENCY), ("locale", LOCALE)])?;
+        let url = Url::parse_with_params(&url, [("currency", CURRENCY), ("buyer", BUYER)])?;
         Ok(http.request(method, url))
     };
     Ok(match task {
@@ -148,8 +159,12 @@ pub(super) async fn by_hand(task: Task, base: &str, rounds: &[u32]) -> Outcome<L
     })
 }
 
+fn base_url() -> String {
+    format!("http://{HOST}{BASE_PATH}")
+}
+
 /// A reqwest client that sends the same headers as the generated one.
-fn handwritten_client(task: Task) -> Outcome<reqwest::Client> {
+fn handwritten_client(task: Task, address: SocketAddr) -> Outcome<reqwest::Client> {
     let accept =
         if matches!(task, Task::Events) { "text/event-stream" } else { "application/json" };
     let headers = HeaderMap::from_iter([
@@ -158,7 +173,7 @@ fn handwritten_client(task: Task) -> Outcome<reqwest::Client> {
         (ACCEPT_ENCODING, HeaderValue::from_static("gzip")),
     ]);
 
-    let mut builder = plain_reqwest().default_headers(headers);
+    let mut builder = plain_reqwest().resolve(HOST, address).default_headers(headers);
     if task.is_small() {
         let mut token = HeaderValue::try_from(format!("Bearer {TOKEN}"))?;
         token.set_sensitive(true);

@@ -95,7 +95,7 @@ pub(crate) fn push(out: &mut String, text: &str, keep: Keep) {
 }
 
 /// Returns true if a text is written as it is in all parts of a URL.
-pub(crate) fn is_plain(text: &[u8]) -> bool {
+fn is_plain(text: &[u8]) -> bool {
     text.iter().fold(true, |all, byte| all & is_unreserved(*byte))
 }
 

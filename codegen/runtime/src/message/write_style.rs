@@ -41,7 +41,8 @@ pub(crate) fn members(value: Value<'_>) -> Vec<(Cow<'_, str>, Value<'_>)> {
     pairs.filter(|(_, value)| !value.is_null()).collect()
 }
 
-fn encoded(out: &mut String, parameter: &Parameter, text: &str) {
+/// Appends a text with the percent-encoding that its parameter needs.
+pub(super) fn encoded(out: &mut String, parameter: &Parameter, text: &str) {
     match parameter.place {
         Place::Header | Place::Part => out.push_str(text),
         Place::Cookie if parameter.is_verbatim => out.push_str(text),

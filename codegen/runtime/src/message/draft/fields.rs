@@ -4,10 +4,10 @@ use super::overlap::add_once;
 use super::{Draft, add};
 use crate::json::encoding::written_into;
 use crate::json::{Encode, Kind, Tape, Value, error_text};
-use crate::message::percent::{Keep, Plus, decode, is_cookie_octet, is_plain, push};
+use crate::message::percent::{Keep, Plus, decode, is_cookie_octet, push};
 use crate::message::segments::{self, has_dot_segment};
 use crate::message::unrepresentable::objection;
-use crate::message::write_style::{pairs, scalar, text};
+use crate::message::write_style::{encoded, pairs, scalar, text};
 use crate::message::{Parameter, Place, Style};
 use http::{HeaderName, HeaderValue};
 use std::borrow::Cow;
@@ -55,15 +55,17 @@ impl Draft {
     /// Writes a field from its JSON. Most are scalars in the default style, which need no tape:
     /// that takes a quarter of the instructions.
     fn field(&mut self, parameter: &'static Parameter, json: &[u8]) {
-        let text = unquoted(json).filter(|_| parameter.kind.is_scalar() && !parameter.is_passed);
-        let plain = || str::from_utf8(text.filter(|text| is_plain(text))?).ok();
+        let is_scalar = parameter.kind.is_scalar() && !parameter.is_passed;
+        let Some(text) = unquoted(json).filter(|_| is_scalar) else {
+            return self.styled_field(parameter, json);
+        };
         match (parameter.place, parameter.style) {
             (Place::Path, Style::Simple) if parameter.segments.is_none() => {
-                let Some(text) = plain() else { return self.styled_field(parameter, json) };
-                self.path(parameter, Some(text.to_owned()));
+                let mut segment = String::with_capacity(text.len());
+                encoded(&mut segment, parameter, text);
+                self.path(parameter, Some(segment));
             }
             (Place::Query, Style::Form) if !self.may_overlap => {
-                let Some(text) = plain() else { return self.styled_field(parameter, json) };
                 if self.query.is_empty() {
                     self.query = String::with_capacity(USUAL_QUERY);
                 } else {
@@ -71,13 +73,9 @@ impl Draft {
                 }
                 push(&mut self.query, parameter.name, Keep::Unreserved);
                 self.query.push('=');
-                self.query.push_str(text);
+                encoded(&mut self.query, parameter, text);
             }
-            (Place::Header, Style::Simple)
-                if text.is_some_and(|text| text.iter().all(|byte| *byte != b'\\')) =>
-            {
-                self.header(parameter, text);
-            }
+            (Place::Header, Style::Simple) => self.header(parameter, Some(text.as_bytes())),
             _ => self.styled_field(parameter, json),
         }
     }
@@ -200,13 +198,14 @@ impl Draft {
     }
 }
 
-/// The text of a boolean or a number, or that of a string with its escapes.
-fn unquoted(json: &[u8]) -> Option<&[u8]> {
-    match json {
-        [b'"', text @ .., b'"'] => Some(text),
-        [b't' | b'f' | b'-' | b'0'..=b'9', ..] => Some(json.strip_suffix(b".0").unwrap_or(json)),
-        _ => None,
-    }
+/// The text of a boolean or a number, or that of a string without escapes.
+fn unquoted(json: &[u8]) -> Option<&str> {
+    let text = match json {
+        [b'"', text @ .., b'"'] if !text.contains(&b'\\') => text,
+        [b't' | b'f' | b'-' | b'0'..=b'9', ..] => json.strip_suffix(b".0").unwrap_or(json),
+        _ => return None,
+    };
+    str::from_utf8(text).ok()
 }
 
 #[cfg(test)]
@@ -248,6 +247,7 @@ mod tests {
     fn scalars_are_written_as_by_the_general_code() {
         static PARAMETERS: &[Parameter] = &[
             Parameter::path("a b"),
+            Parameter::path("a").reserved(),
             Parameter::path("a").label(),
             Parameter::path("a").matrix(),
             Parameter::query("a[]"),
@@ -264,6 +264,8 @@ mod tests {
             r#""..""#,
             r#""1.0""#,
             r#""a b,c/ü%&=""#,
+            r#""a/../b?c#d:e@f+g""#,
+            r#""a\"b\\""#,
             r#""a\nb""#,
             "\"\u{7f}\"",
         ];

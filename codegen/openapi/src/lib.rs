@@ -55,6 +55,7 @@ pub use {
     lower::overlay::{member_step, node_at, quoted as path_string},
     lower::paging::{
         CURSOR_PARAMETERS, LAST_ITEM_PARAMETERS, OFFSET_PARAMETERS, PAGE_PARAMETERS, is_remark,
+        may_be_paged,
     },
     lower::path_item::declared_operations,
     lower::server_gaps::ServerGaps,

@@ -269,9 +269,50 @@ fn a_list_that_is_paged_by_links_does_not_become_a_union() {
 }
 
 #[test]
+fn a_page_is_recognized_by_its_response_or_by_any_parameter() {
+    let rows = [
+        ("{ id: {}, a: $Tags, next: {} }", "", r#"{"a":7}"#),
+        ("{ a: $Tags, b: $Tags, has_more: {} }", "", r#"{"a":7}"#),
+        ("{ a: $Tags, total_count: {} }", "", r#"{"a":7}"#),
+        ("{ links: $Tags, next_cursor: {} }", "", r#"{"links":7}"#),
+        ("{ data: { properties: { a: $Tags } }, next: {} }", "", r#"{"data":{"a":7}}"#),
+        (
+            "{ a: $Tags, bookmark: {} }",
+            "parameters: [{ name: bookmark, in: query, schema: { type: string } }],",
+            r#"{"a":7}"#,
+        ),
+    ];
+    for (properties, parameters, body) in rows {
+        let document = document("3.1.0", &format!("{{ properties: {properties} }}"), None)
+            .replace("get: {", &format!("get: {{ {parameters}"));
+        let body: Value = body.parse().unwrap();
+        assert_left(&project(&document, move |_| Reply::json(200, &body)), "loses its pager");
+    }
+}
+
+#[test]
+fn a_page_keeps_its_list_if_an_error_shares_its_schema() {
+    for version in VERSIONS {
+        let document = document(version, "{ properties: { a: $Tags, next: {} } }", None)
+            .replace("'200': {", "'200': &page {")
+            .replace(" } }\ncomponents", ", '404': *page } }\ncomponents")
+            .replace(" } }\ndefinitions", ", '404': *page } }\ndefinitions");
+        assert_left(&answering(&document, 404, r#"{"a":7}"#), "loses its pager");
+    }
+}
+
+#[test]
 fn the_list_of_a_resource_or_an_error_becomes_a_union() {
-    let resource = document("3.1.0", "{ properties: { id: {}, a: $Tags } }", None);
-    assert_repaired(&answering(&resource, 200, r#"{"id":1,"a":7}"#), "Integer(i64)");
+    let rows = [
+        ("{ id: {}, items: $Tags, total: {} }", r#"{"id":1,"items":7}"#),
+        ("{ name: {}, roles: $Tags }", r#"{"roles":7}"#),
+        ("{ id: {}, address: { properties: { lines: $Tags } } }", r#"{"address":{"lines":7}}"#),
+        ("{ a: $Tags, warnings: $Tags, next: {} }", r#"{"a":[],"warnings":7}"#),
+    ];
+    for (properties, body) in rows {
+        let resource = document("3.1.0", &format!("{{ properties: {properties} }}"), None);
+        assert_repaired(&answering(&resource, 200, body), "Integer(i64)");
+    }
 
     let error = document("3.1.0", &with_property("$Tags"), None).replace("'200'", "'404'");
     let project = answering(&error, 404, r#"{"a":7}"#);

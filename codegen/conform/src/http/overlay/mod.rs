@@ -55,6 +55,7 @@ use error_schemas::ErrorSchemas;
 use file::OutputFile;
 use keywords::refuses_type_of;
 use layout::Layout;
+use page::PageLists;
 use responses::Cases;
 use schemas::Deviations;
 use sent::SentValues;
@@ -109,6 +110,8 @@ struct Observations {
     /// A sentence for each success that reports a failure, and doesn't match its schema.
     failures: BTreeSet<String>,
     sent: SentValues,
+    /// `None` until the first body is compared.
+    page_lists: Option<PageLists>,
 }
 
 /// A response, and what a run knows about it.
@@ -315,7 +318,9 @@ impl Observations {
     ) -> Walk<'a, 'w, 'o> {
         let is_valid = !observation.has_invalid_body();
         let (sent, found) = (&self.sent, &mut self.deviations);
-        Walk { source, observation, sent, found, is_valid, is_item: false, count: 0 }
+        let page_lists =
+            self.page_lists.get_or_insert_with(|| PageLists::new(source, observation.contract));
+        Walk { source, observation, sent, page_lists, found, is_valid, is_item: false, count: 0 }
     }
 }
 

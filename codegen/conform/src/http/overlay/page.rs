@@ -1,57 +1,73 @@
-//! Recognizes responses that may be pages, so that no repair costs an operation its pager.
+//! Finds the arrays that may be a page's list, so that no repair costs an operation its pager.
 //!
-//! A pagination rule needs to find one array in `{"items": [...]}`. It no longer does if `items`
-//! becomes a union, or if a second array is declared next to it.
+//! A pagination rule no longer fits `{"items": [...]}` if `items` becomes a union. That happens
+//! whichever response led to the repair: an error may share the page's schema, and an album may
+//! embed the first page of its tracks. So the lists come from all of the document's operations.
 
-use std::collections::BTreeSet;
+use std::collections::HashSet;
 
-use counterpart_document::load::Node;
-use counterpart_model::Media;
-use counterpart_openapi::{
-    CURSOR_PARAMETERS, LAST_ITEM_PARAMETERS, OFFSET_PARAMETERS, PAGE_PARAMETERS, is_remark,
-};
-use counterpart_values::resources::{is_reading, last_segment};
+use counterpart_document::load::{Identity, Member, Node};
+use counterpart_model::{Contract, Operation};
+use counterpart_openapi::{is_remark, may_be_paged, node_at};
 
-use super::Observation;
-use super::keywords::{declared, flatten, types};
-use super::source::Source;
-use super::walk::Position;
-use crate::http::pages::folded;
+use super::keywords::{declared, flatten, types, variants};
+use super::source::{self, Source};
 
-/// Returns the properties of an object in which a pagination rule could find its list. There are
-/// none unless the object may be a page.
-pub(super) fn lists<'w>(
-    source: &Source<'w>,
-    parts: &[Node<'w>],
-    at: Position<'_>,
-    observation: &Observation<'_>,
-) -> BTreeSet<&'w str> {
-    if at.is_in_array || observation.response.status >= 300 {
-        return BTreeSet::new();
+/// The schemas of the properties in which a pagination rule could find its list.
+#[derive(Debug)]
+pub(super) struct PageLists(HashSet<Identity>);
+
+impl PageLists {
+    pub(super) fn new(source: &Source<'_>, contract: &Contract) -> Self {
+        let paged = contract.operations.iter().filter(|one| may_be_paged(one, &contract.types));
+        let mut lists = HashSet::new();
+        for operation in paged {
+            let mut arrays = array_properties(source, success_schemas(source, operation));
+            // An array such as `errors` or `links` is only the list if there's no other.
+            if arrays.iter().any(|array| !is_remark(array.name)) {
+                arrays.retain(|array| !is_remark(array.name));
+            }
+            lists.extend(arrays.iter().map(|array| array.value.identity()));
+        }
+        Self(lists)
     }
 
-    let is_array = |schema: Node<'_>| schema.get("items").is_some() || types(schema) == ["array"];
-    let arrays = declared(parts).filter(|property| {
-        flatten(source, &[property.value], at.value.get(property.name)).into_iter().any(is_array)
-    });
-    let lists: BTreeSet<&str> =
-        arrays.map(|property| property.name).filter(|name| !is_remark(name)).collect();
-
-    // A list that's paged by links has no paging input, so it's recognized by its shape.
-    let operation = observation.operation;
-    let is_resource = last_segment(operation).contains('{') || at.value.get("id").is_some();
-    let may_have_links = lists.len() == 1 && is_reading(operation) && !is_resource;
-    if may_have_links || has_paging_input(observation) { lists } else { BTreeSet::new() }
+    pub(super) fn contains(&self, schema: Node<'_>) -> bool {
+        self.0.contains(&schema.identity())
+    }
 }
 
-/// Returns true if a parameter or a body property has a usual name for selecting a page.
-fn has_paging_input(observation: &Observation<'_>) -> bool {
-    let Observation { contract, operation, .. } = *observation;
-    let media = operation.body.iter().flat_map(|body| &body.media);
-    let properties = media.filter_map(Media::json).flat_map(|ty| contract.types.properties_of(ty));
-    let parameters = operation.parameters.iter().map(|parameter| &parameter.name);
-    let usual =
-        [CURSOR_PARAMETERS, LAST_ITEM_PARAMETERS, OFFSET_PARAMETERS, PAGE_PARAMETERS].concat();
-    let mut inputs = parameters.chain(properties.map(|property| &property.name));
-    inputs.any(|name| usual.contains(&folded(&name.wire).as_str()))
+fn success_schemas<'w>(source: &Source<'w>, operation: &Operation) -> Vec<Node<'w>> {
+    let node = node_at(source.resolver.workspace(), &operation.origin);
+    let schemas = operation.responses.iter().filter_map(|success| {
+        let response = source.follow(source::response(node?, &success.status.key())?)?;
+        let media = success.media.iter().find(|media| media.json().is_some())?;
+        source::schema(response, &media.media_type)
+    });
+    schemas.collect()
+}
+
+/// Returns the properties that are arrays, also in nested objects, but not in an array's items.
+fn array_properties<'w>(source: &Source<'w>, mut waiting: Vec<Node<'w>>) -> Vec<Member<'w>> {
+    let is_array = |part: &Node<'_>| part.get("items").is_some() || types(*part) == ["array"];
+    let mut arrays = Vec::new();
+    let mut seen = HashSet::new();
+    while let Some(object) = waiting.pop() {
+        let parts = with_variants(source, object);
+        for property in declared(&parts).filter(|one| seen.insert(one.value.identity())) {
+            if with_variants(source, property.value).iter().any(is_array) {
+                arrays.push(property);
+            } else {
+                waiting.push(property.value);
+            }
+        }
+    }
+    arrays
+}
+
+/// Flattens a schema and its variants, such as the array in `anyOf: [{type: array}, {type: null}]`.
+fn with_variants<'w>(source: &Source<'w>, schema: Node<'w>) -> Vec<Node<'w>> {
+    let parts = flatten(source, &[schema], None);
+    let variants: Vec<Node<'w>> = parts.iter().copied().flat_map(variants).collect();
+    [parts, flatten(source, &variants, None)].concat()
 }

@@ -12,7 +12,6 @@ use serde_json::Value;
 use super::Observation;
 use super::action::{Actions, object};
 use super::keywords::{declared, flatten, is_union, shares_property, variant};
-use super::page;
 use super::schemas::{Remedy, Repair};
 use super::shape::is_identifier;
 use super::source::{Source, items};
@@ -53,7 +52,7 @@ pub(super) fn find<'v, 'w>(
     parts: &[Node<'w>],
     at: Position<'v>,
 ) -> Vec<(&'v str, Remedy)> {
-    let Walk { source, observation, sent, .. } = *walk;
+    let Walk { observation, sent, .. } = *walk;
     let Some(members) = at.value.as_object().filter(|_| observation.response.status < 300) else {
         return Vec::new();
     };
@@ -75,12 +74,14 @@ pub(super) fn find<'v, 'w>(
         named.retain(|(name, _)| is_in_contract(name));
     }
 
-    let is_page = !page::lists(source, parts, at, observation).is_empty();
+    let is_page = declared(parts).any(|property| walk.is_page_list(property.value));
     let remedy = |name: &str, value: &Value| {
         if is_respelled(parts, name) {
             Remedy::Leave(RESPELLED)
         } else if is_page && value.is_array() {
-            Remedy::Leave("a second array would make a page's list ambiguous")
+            // A pager reports an empty page that has an undeclared array. Once that's declared, the
+            // pager would end without an error.
+            Remedy::Leave("that array may be a page's list under another name")
         } else {
             Remedy::Repair
         }

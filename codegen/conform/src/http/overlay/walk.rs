@@ -10,11 +10,12 @@ use super::Observation;
 use super::keywords::{
     flatten, is_true, is_union, property, refuses_null, shares_property, tag_property,
 };
+use super::page::PageLists;
 use super::schemas::{Deviations, Kind, MAX_VALUES, Remedy};
 use super::sent::SentValues;
 use super::shape::type_name;
 use super::source::{Source, is_within, items};
-use super::{page, undeclared, wrong_types};
+use super::{undeclared, wrong_types};
 
 /// Longer values of an enum are likely to be data and not constants.
 const MAX_VALUE_LENGTH: usize = 64;
@@ -23,6 +24,7 @@ pub(super) struct Walk<'a, 'w, 'o> {
     pub(super) source: &'a Source<'w>,
     pub(super) observation: &'a Observation<'o>,
     pub(super) sent: &'a SentValues,
+    pub(super) page_lists: &'a PageLists,
     pub(super) found: &'a mut Deviations,
     /// If the body is valid, it can only have undeclared properties.
     pub(super) is_valid: bool,
@@ -38,10 +40,7 @@ pub(super) struct Position<'v> {
     pub(super) value: &'v Value,
     /// The name of the closest property, if the value is in one.
     pub(super) name: &'v str,
-    pub(super) is_in_array: bool,
     pub(super) is_in_union: bool,
-    /// True if the closest property is a page's list.
-    is_in_page_list: bool,
 }
 
 /// A schema that applies to a value.
@@ -56,8 +55,9 @@ struct Place<'w> {
 impl<'w> Place<'w> {
     /// The place of an item or property of `container`, which this place describes.
     fn inner(self, schema: Node<'w>, container: &Value) -> Self {
+        let is_property = schema.parent().and_then(Node::key) == Some("properties");
         let referrer = match self.referrer {
-            _ if is_property(schema) => None,
+            _ if is_property => None,
             None if !is_within(schema, self.schema) => Some((self.schema, type_name(container))),
             outer => outer,
         };
@@ -68,15 +68,13 @@ impl<'w> Place<'w> {
 impl<'w> Walk<'_, 'w, '_> {
     /// Returns the number of deviations that make the body invalid.
     pub(super) fn run(mut self, schema: Node<'w>, value: &Value) -> usize {
-        let body = Position {
-            value,
-            name: "",
-            is_in_array: self.is_item,
-            is_in_union: false,
-            is_in_page_list: false,
-        };
+        let body = Position { value, name: "", is_in_union: false };
         self.visit(&[Place { schema, referrer: None }], body);
         self.count
+    }
+
+    pub(super) fn is_page_list(&self, schema: Node<'_>) -> bool {
+        !self.is_item && self.page_lists.contains(schema)
     }
 
     /// All of the places apply to the value. The depth of JSON limits the recursion.
@@ -110,7 +108,7 @@ impl<'w> Walk<'_, 'w, '_> {
                     lists.filter_map(|part| part.get("items")).collect()
                 });
                 for value in values {
-                    self.visit(&places, Position { value, is_in_array: true, ..inside });
+                    self.visit(&places, Position { value, ..inside });
                 }
             }
             Value::Object(members) => {
@@ -118,15 +116,12 @@ impl<'w> Walk<'_, 'w, '_> {
                 if !self.is_valid && !self.is_error_message(&parts, value) {
                     self.note_missing(&parts, members);
                 }
-
-                let lists = page::lists(source, &parts, at, self.observation);
                 for (name, value) in members {
                     // A discriminator with another type would no longer select a variant.
                     let is_tag = parts.iter().any(|part| tag_property(*part) == Some(name));
                     if !is_tag || value.is_string() || value.is_null() {
                         let places = inner_places(&|parts| property(parts, name));
-                        let is_in_page_list = lists.contains(name.as_str());
-                        self.visit(&places, Position { value, name, is_in_page_list, ..inside });
+                        self.visit(&places, Position { value, name, ..inside });
                     }
                 }
             }
@@ -172,8 +167,8 @@ impl<'w> Walk<'_, 'w, '_> {
         for place in wrong {
             let (schema, name) = place.referrer.unwrap_or((place.schema, type_name(at.value)));
             let remedy = match remedy {
-                Remedy::Repair if at.is_in_page_list && is_property(schema) => Remedy::Leave(
-                    "a page's list must be an array, or its operation loses its pager",
+                Remedy::Repair if self.is_page_list(schema) => Remedy::Leave(
+                    "it may be a page's list, and an operation loses its pager if that's a union",
                 ),
                 other => other,
             };
@@ -185,7 +180,7 @@ impl<'w> Walk<'_, 'w, '_> {
             self.note(schema, Kind::Type(remedy)).insert(name.to_owned());
 
             for value in objects.into_iter().flatten() {
-                let item = Position { value, is_in_array: true, is_in_union: true, ..at };
+                let item = Position { value, is_in_union: true, ..at };
                 self.visit(&[*place], item);
             }
         }
@@ -246,8 +241,4 @@ impl<'w> Walk<'_, 'w, '_> {
             values.insert(value.to_string());
         }
     }
-}
-
-fn is_property(schema: Node<'_>) -> bool {
-    schema.parent().and_then(Node::key) == Some("properties")
 }

@@ -255,8 +255,7 @@ fn size(draft: &Draft<'_>, operation: &Operation, paging: &Paging, types: &Types
     Some(Size { spot: spot(draft, input)?, allowed })
 }
 
-/// Spells a name like those in `CURSOR_PARAMETERS`: `pagetoken` for `page_token` and `pageToken`.
-pub(crate) fn folded(name: &str) -> String {
+pub(super) fn folded(name: &str) -> String {
     name.chars().filter(char::is_ascii_alphanumeric).map(|c| c.to_ascii_lowercase()).collect()
 }
 

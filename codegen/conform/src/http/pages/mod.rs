@@ -39,7 +39,6 @@ use super::report::{self, Check, Level, Outcome, Report};
 use super::selection::Selection;
 use examination::{Verdict, examine};
 use list::List;
-pub(super) use list::folded;
 use walk::{Budget, Walker};
 
 /// Checks whether the pagers of a client would deliver each item of a server once.

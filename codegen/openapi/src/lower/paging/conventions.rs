@@ -1,13 +1,14 @@
-//! Recognizes pages by the names that APIs commonly use. The results are only ever suggested.
+//! Recognizes pages by the names that APIs commonly use. A name never gives an operation a pager
+//! by itself: the rules found here are only suggested.
 //!
 //! Names are compared in lower case and without punctuation, so `nextcursor` stands for
 //! `next_cursor` and `NextCursor`.
 
 use super::agreement::has_url_format;
 use super::extensions::property;
-use super::fit::{json_request, query, response_headers};
+use super::fit::{is_array, json_request, query, response_header, response_headers};
 use super::rule::PageRule;
-use counterpart_model::{Docs, Member, Operation, Place, Type, Types};
+use counterpart_model::{Docs, Member, Method, Operation, Place, Type, Types};
 
 /// Objects around the properties that describe a page.
 pub(super) const ENVELOPES: &[&str] = &[
@@ -170,6 +171,41 @@ pub(super) fn candidates(operation: &Operation, types: &Types) -> Vec<PageRule> 
         [rule.clone(), PageRule { items: written(ITEMS), ..rule }]
     };
     rules.into_iter().flat_map(with_items).collect()
+}
+
+/// Returns true if a user may have a pagination rule for an operation, even if none is suggested.
+pub fn may_be_paged(operation: &Operation, types: &Types) -> bool {
+    let Some(body) = operation.page_body() else { return false };
+    if !matches!(operation.method, Method::Get | Method::Query | Method::Post) {
+        return false;
+    }
+    let inputs = inputs(operation, types);
+    let outputs = properties(types, body.ty, "", DEPTH);
+    let has_input = |lists: &[&[&str]]| find(&inputs, &lists.concat()).is_some();
+    let has_output = |lists: &[&[&str]]| find(&outputs, &lists.concat()).is_some();
+
+    if has_input(&[CURSOR_PARAMETERS, LAST_ITEM_PARAMETERS, OFFSET_PARAMETERS, PAGE_PARAMETERS])
+        || has_output(&[URLS, CURSORS, MORE])
+        || response_header(operation, "Link").is_some()
+        || header_rule(operation, None, types).is_some()
+    {
+        return true;
+    }
+
+    // Any parameter could be a cursor, and a `Link` header is often undocumented. But an order has
+    // `items` and a `total` too, so these signs don't count for a single resource.
+    let is_like_list = !inputs.is_empty()
+        || types.properties_of(body.ty).count() == 1
+        || has_output(&[ITEMS, TOTALS, PAGE_COUNTS]);
+    operation.method.is_safe() && is_like_list && !is_resource(operation, body.ty, types)
+}
+
+/// Returns true for `GET /users/{name}`, and for a body like `{"id": 1}` or `{"data": {"id": 1}}`.
+fn is_resource(operation: &Operation, body: &Type, types: &Types) -> bool {
+    let has_id = |object: &Type| types.properties_of(object).any(|one| one.name.wire == "id");
+    let values = || types.properties_of(body).map(|property| &property.ty);
+    let is_wrapped = values().any(has_id) && !values().any(|value| is_array(types, value));
+    operation.path.text.trim_end_matches('/').ends_with('}') || has_id(body) || is_wrapped
 }
 
 /// Returns true if an operation's response has a property for the number of all items or pages.

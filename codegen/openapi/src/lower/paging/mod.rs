@@ -12,7 +12,7 @@ mod suggest;
 
 pub use arrays::is_remark;
 pub use conventions::{
-    CURSOR_PARAMETERS, LAST_ITEM_PARAMETERS, OFFSET_PARAMETERS, PAGE_PARAMETERS,
+    CURSOR_PARAMETERS, LAST_ITEM_PARAMETERS, OFFSET_PARAMETERS, PAGE_PARAMETERS, may_be_paged,
 };
 pub use rule::PageRule;
 pub use suggest::PageSuggestion;

@@ -9,6 +9,15 @@
 //! are not supported, since they can take exponential time. Such patterns are reported and not
 //! enforced.
 
+// How the files fit together:
+//
+// - `guards.rs` splits off the look-ahead at the beginning.
+// - `translate.rs` translates alternatives, groups and repetitions.
+// - `class.rs` translates character classes such as `[a-z]`.
+// - `atom.rs` translates single characters and escapes, such as `\d` and `\p{Letter}`, both inside
+//   and outside a class.
+// - `cursor.rs` is the position in the pattern, and `failure.rs` says why one isn't enforced.
+
 mod atom;
 mod class;
 mod cursor;

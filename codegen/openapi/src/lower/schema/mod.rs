@@ -2,14 +2,14 @@
 //!
 //! A schema is lowered in these steps:
 //!
-//! 1. The [`reader`] reads the keywords of one schema ([`read`]), and combines them with `$ref` and
-//!    `allOf` ([`gather`]). The result is called [`facts`]. Properties and items stay lists of
-//!    schemas that must all be satisfied.
-//! 2. If a schema only refers to another one ([`pointed`]), the type of the other schema is used.
-//! 3. Otherwise, [`shape`] creates a type. Structs, enums and other types with a name get a
-//!    definition. Components keep their name, and inline schemas get one from their position.
-//!    Identical inline schemas use the same definition ([`share`]).
-//! 4. Keywords for which there is no type become assertions ([`assert`]). What only they declare
+//! 1. [`reading`] reads the keywords and extensions of one schema, and combines them with `$ref`
+//!    and `allOf`. The result is called *facts*. Properties and items stay lists of schemas that
+//!    must all be satisfied. The directory has its own overview.
+//! 2. If a schema only refers to another one, the type of the other schema is used.
+//! 3. Otherwise, [`shapes`] creates a type, or [`union`] does for `oneOf` and `anyOf`. Structs,
+//!    enums and other types with a name get a definition. Components keep their name, and inline
+//!    schemas get one from their position. Identical inline schemas use the same definition.
+//! 4. Keywords for which there is no type become assertions ([`checks`]). What only they declare
 //!    is reported ([`unheld`]).
 //! 5. [`finish`] inserts boxes into recursive types, and determines which types are used in
 //!    requests and responses.
@@ -27,7 +27,7 @@
 //!   difference.
 //! - If the schemas of `oneOf` differ in their JSON type, or in the value of a property, the first
 //!   match is used. Otherwise, all schemas are checked, since exactly one must match. It is
-//!   reported if a value can match two of them ([`sample`]).
+//!   reported if a value can match two of them ([`checks::sample`]).
 //! - The schemas of `anyOf` are tried in the order that preserves most of a value: constants before
 //!   strings, integers before other numbers, and objects with more required properties before those
 //!   with fewer.

@@ -17,7 +17,8 @@
 //! - Its unions have different discriminators, such as `kind` and `type`.
 //! - It's shared with other contracts, which may use it outside a union.
 //!
-//! The model calls the discriminator a *tag*.
+//! The model calls the discriminator a *tag*. Interfaces without [`Difference::RequestTypes`]
+//! always keep the field.
 
 use std::collections::{BTreeMap, BTreeSet};
 

@@ -1,5 +1,8 @@
 //! Plans inspections and removals with the module as it was last applied.
 //!
+//! The control plane asks for an *inspection* to find drift: differences between a resource and
+//! what was applied. A *removal* destroys the resource.
+//!
 //! Say a database was applied with `size = 10`, and the operator then renames the module's `size`
 //! variable to `disk_size`. A request to inspect or remove the database has no settings, so the
 //! only values at hand are the stored ones, and `size = 10` doesn't fit the edited module.
@@ -43,8 +46,8 @@ pub(super) struct Replanned {
 }
 
 impl Module {
-    /// Reports a resource's drift (`damage`), and its settings if nothing but the module has
-    /// changed. Returns `None` if the resource no longer exists.
+    /// Reports a resource's drift, which the API calls `damage`. Also reports its settings, unless
+    /// there's drift other than [`EDITED`]. Returns `None` if the resource no longer exists.
     pub(super) async fn inspect_instance(
         &self,
         instance: &Instance,

@@ -48,7 +48,8 @@
 //!    - The operation has already been shown to create resources.
 //! 6. [`for_action`], for an operation that might return an existing resource, like
 //!    `POST /jobs/claim`. Either the operation has filled the vacancy, now or earlier, or the job
-//!    consists of the request's values and has been added to the list.
+//!    has been added to the list and has the request's values wherever `POST /jobs` sends made-up
+//!    strings. A claimed job would still have its old ones.
 //!
 //! The last two apply later:
 //!
@@ -58,8 +59,9 @@
 //!    the run owns the new address. [`Learner::rename`] moves the resources under it too.
 //!
 //! [`Learner::learn_written`] tries 8, then 1, then the first of 2 to 4 that finds an address.
-//! Outside this module, `Session::restore_if_unchanged` only takes back what the run owned before a
-//! `DELETE` that had no effect.
+//!
+//! Only one other place marks a resource as owned: if a `DELETE` of the run's resource succeeds but
+//! the resource is still there, `Session::restore_if_unchanged` marks it again.
 //!
 //! # Files
 //!

@@ -6,7 +6,7 @@ use tonic::codegen::http::HeaderName;
 use tonic::metadata::MetadataMap;
 
 /// A name that is given as text would be checked again for each call.
-static GRPC_TIMEOUT: HeaderName = HeaderName::from_static("grpc-timeout");
+pub(crate) static GRPC_TIMEOUT: HeaderName = HeaderName::from_static("grpc-timeout");
 
 /// Longer timeouts are shortened to this, since they would overflow the clock or the header.
 pub(crate) const MAX_TIMEOUT: Duration = Duration::from_hours(365 * 24);

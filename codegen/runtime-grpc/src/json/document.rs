@@ -84,9 +84,23 @@ impl Document {
     /// Parses a JSON text. Unlike `Deserialize`, this sees the digits that serde_json rounds away.
     #[cfg(any(feature = "rest", test))]
     pub(crate) fn parse(json: &[u8]) -> serde_json::Result<Self> {
-        let mut deserializer = serde_json::Deserializer::from_slice(json);
-        let document = Self::read(&mut deserializer, &mut Spellings::new(json))?;
-        deserializer.end().map(|()| document)
+        // Checking the UTF-8 of the whole text saves 6% of a large call, compared with checking
+        // each string. If it's invalid, serde_json finds the first error and its position.
+        match str::from_utf8(json) {
+            Ok(text) => Self::read_to_end(serde_json::Deserializer::from_str(text), json),
+            Err(_) => Self::read_to_end(serde_json::Deserializer::from_slice(json), json),
+        }
+    }
+
+    #[cfg(any(feature = "rest", test))]
+    fn read_to_end<'de>(
+        mut deserializer: serde_json::Deserializer<impl serde_json::de::Read<'de>>,
+        json: &[u8],
+    ) -> serde_json::Result<Self> {
+        let mut records = Vec::with_capacity(super::first_capacity(json.len()));
+        Append(&mut records, &mut Spellings::new(json)).deserialize(&mut deserializer)?;
+        deserializer.end()?;
+        Ok(Self(records))
     }
 
     /// Parses a sequence of JSON texts. Stop at the first error.

@@ -91,6 +91,9 @@ impl Messages {
         Poll::Ready(match ready!(self.poll_framed(context, usize::MAX)) {
             Framed::Message { bytes, .. } => Received::Message(bytes),
             Framed::TooLarge => Received::End(internal("a response message is too large")),
+            // Parsing would clone the trailers, only to remove the status from them. Skipping it
+            // saves about 1,200 instructions.
+            Framed::End(trailers) if is_plain_ok(&trailers) => Received::End(Status::ok("")),
             Framed::End(trailers) => Received::End(
                 Status::from_header_map(&trailers)
                     .unwrap_or_else(|| internal("the response has no status")),
@@ -107,7 +110,17 @@ impl Messages {
             }
             let trailers = match ready!(Pin::new(&mut self.body).poll_frame(context)) {
                 Some(Ok(frame)) => match frame.into_data() {
-                    Ok(data) => {
+                    Ok(mut data) => {
+                        // tonic sends a single message in one piece, which needs no copy. That
+                        // saves about 400 instructions for a small one.
+                        if self.buffer.is_empty()
+                            && let Some((flags, length)) = parse_header(&data)
+                            && length <= limit
+                            && length == data.len() - HEADER_SIZE
+                        {
+                            data.advance(HEADER_SIZE);
+                            return Poll::Ready(Framed::Message { flags, bytes: data });
+                        }
                         self.buffer.extend_from_slice(&data);
                         continue;
                     }
@@ -126,8 +139,7 @@ impl Messages {
     }
 
     fn take_message(&mut self, limit: usize) -> Option<Framed> {
-        let [flags, length @ ..] = *self.buffer.first_chunk::<HEADER_SIZE>()?;
-        let length = usize::try_from(u32::from_be_bytes(length)).ok()?;
+        let (flags, length) = parse_header(&self.buffer)?;
         if length > limit {
             return Some(Framed::TooLarge);
         }
@@ -137,4 +149,18 @@ impl Messages {
         self.buffer.advance(HEADER_SIZE);
         Some(Framed::Message { flags, bytes: self.buffer.split_to(length).freeze() })
     }
+}
+
+/// Returns the flags and the length of the message whose frame starts `bytes`.
+fn parse_header(bytes: &[u8]) -> Option<(u8, usize)> {
+    let [flags, length @ ..] = *bytes.first_chunk::<HEADER_SIZE>()?;
+    Some((flags, usize::try_from(u32::from_be_bytes(length)).ok()?))
+}
+
+/// Returns true if the trailers have the `OK` status and nothing else.
+fn is_plain_ok(trailers: &HeaderMap) -> bool {
+    trailers
+        .iter()
+        .map(|(name, value)| (name.as_str(), value.as_bytes()))
+        .eq([("grpc-status", &b"0"[..])])
 }

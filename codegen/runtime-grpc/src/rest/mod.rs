@@ -65,9 +65,8 @@ use tonic_web::GrpcWebLayer;
 use tower_layer::Layer;
 
 pub use self::builder::{Builder, server};
-pub(crate) use self::connect::BinaryConnect;
 use self::connect::{ConnectCall, Protocol};
-pub(crate) use self::request::BodyLimit;
+pub(crate) use self::request::{EncodedBy, Translated};
 use self::response::Reply;
 use self::routes::{Matched, Routes, Unmatched};
 use self::settings::{Reading, Settings};

@@ -11,19 +11,40 @@ use tonic::Status;
 use tonic::body::Body;
 use tonic::codegen::Body as _;
 use tonic::codegen::http::request::Parts;
-use tonic::codegen::http::{HeaderMap, HeaderValue, Method, Request, Uri, Version, header};
+use tonic::codegen::http::{
+    HeaderMap, HeaderName, HeaderValue, Method, Request, Uri, Version, header,
+};
 use tonic::codegen::tokio_stream::{self, StreamExt as _};
 
 use super::message::Source;
 use super::routes::{Matched, Route};
 use super::settings::Settings;
-use crate::timeout::parse_timeout;
+use crate::timeout::{GRPC_TIMEOUT, parse_timeout};
 
 /// tonic's default for a received message.
 const DEFAULT_LIMIT: usize = 4 << 20;
 
-/// An extension of each translated request, in which the service leaves its limit for messages
-/// before it reads one.
+// A name that is given as text would be checked again for each call.
+static GRPC_ENCODING: HeaderName = HeaderName::from_static("grpc-encoding");
+static GRPC_ACCEPT_ENCODING: HeaderName = HeaderName::from_static("grpc-accept-encoding");
+
+/// The extension of each request that was REST or Connect. A second extension would make the map
+/// grow, which takes about 500 instructions.
+#[derive(Debug, Clone)]
+pub(crate) struct Translated {
+    pub(crate) limit: BodyLimit,
+    pub(crate) encoded_by: EncodedBy,
+}
+
+/// The source of the binary messages that reach the service.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub(crate) enum EncodedBy {
+    /// A Connect client with the binary codec.
+    Client,
+    Layer,
+}
+
+/// The place where the service leaves its limit for messages, before it reads one.
 #[derive(Debug, Clone, Default)]
 pub(crate) struct BodyLimit(Arc<OnceLock<usize>>);
 
@@ -46,7 +67,7 @@ pub(super) struct Original {
 }
 
 pub(super) fn deadline(headers: &HeaderMap) -> Result<Option<Instant>, Status> {
-    let Some(value) = headers.get("grpc-timeout") else { return Ok(None) };
+    let Some(value) = headers.get(&GRPC_TIMEOUT) else { return Ok(None) };
     let timeout = value.to_str().ok().and_then(parse_timeout);
     let timeout =
         timeout.ok_or_else(|| Status::invalid_argument("the header `grpc-timeout` is invalid"))?;
@@ -61,7 +82,8 @@ pub(super) fn to_grpc(
     settings: Arc<Settings>,
 ) -> Request<Body> {
     let (mut parts, body) = request.into_parts();
-    let Original { uri, content_type, limit } = rewrite_head(&mut parts, &matched.route);
+    let Original { uri, content_type, limit } =
+        rewrite_head(&mut parts, &matched.route, EncodedBy::Layer);
 
     let reading = async move {
         let limit = limit.get();
@@ -85,20 +107,23 @@ pub(super) fn to_grpc(
 }
 
 /// Turns a request's head into the head of a gRPC call to the route's method.
-pub(super) fn rewrite_head(parts: &mut Parts, route: &Route) -> Original {
+pub(super) fn rewrite_head(parts: &mut Parts, route: &Route, encoded_by: EncodedBy) -> Original {
     let uri = std::mem::replace(&mut parts.uri, route.grpc_uri.clone());
     let content_type =
         parts.headers.insert(header::CONTENT_TYPE, HeaderValue::from_static("application/grpc"));
-    // The messages between this layer and the service are never compressed.
-    for name in ["content-length", "grpc-encoding", "grpc-accept-encoding"] {
-        parts.headers.remove(name);
+    parts.headers.remove(header::CONTENT_LENGTH);
+    // The messages between this layer and the service are never compressed. These names are rare,
+    // and scanning a few headers saves the 400 instructions for hashing them.
+    if parts.headers.keys().any(|name| name == GRPC_ENCODING || name == GRPC_ACCEPT_ENCODING) {
+        parts.headers.remove(&GRPC_ENCODING);
+        parts.headers.remove(&GRPC_ACCEPT_ENCODING);
     }
     parts.method = Method::POST;
     // gRPC needs HTTP/2, and later layers such as tonic-web refuse it with another version.
     parts.version = Version::HTTP_2;
 
     let limit = BodyLimit::default();
-    parts.extensions.insert(limit.clone());
+    parts.extensions.insert(Translated { limit: limit.clone(), encoded_by });
     Original { uri, content_type, limit }
 }
 

@@ -13,7 +13,6 @@ use futures_core::Stream;
 use http_body::Frame;
 use http_body_util::{Full, StreamBody};
 use prost_reflect::DynamicMessage;
-use serde::Serialize as _;
 use serde_json::json;
 use tokio::time::{Sleep, sleep};
 use tonic::body::Body;
@@ -265,12 +264,11 @@ fn content(reply: &Reply, encoded: Bytes) -> Result<Content, Status> {
     let spelling = reply.settings.spelling(route);
     let json = EncodedJson::new(&route.tables, &descriptor, &encoded, Unset::Write)
         .with_spelling(spelling);
-    let mut serializer = serde_json::Serializer::new(&mut bytes);
-    let written = match &route.response_body {
-        Part::Whole => json.serialize(&mut serializer),
-        Part::Field(field) => json.serialize_field(field.number(), &mut serializer),
+    let field = match &route.response_body {
+        Part::Whole => None,
+        Part::Field(field) => Some(field.number()),
     };
-    written.map_err(internal)?;
+    json.append(field, &mut bytes).map_err(internal)?;
     bytes.extend_from_slice(after.as_bytes());
     let media_type =
         if route.method.is_server_streaming() { lines_media_type() } else { json_media_type() };

@@ -29,6 +29,9 @@ pub(super) struct Route {
     pub(super) template: PathTemplate,
     pub(super) grpc_uri: Uri,
     pub(super) method: MethodDescriptor,
+    /// Whether either direction is a stream. Asking the descriptor would add about 100 instructions
+    /// to each Connect call.
+    pub(super) has_stream: bool,
     /// The field tables of the method's contract.
     pub(super) tables: Arc<Tables>,
     /// For each variable of the template, the fields that lead from the request to its value.
@@ -149,6 +152,7 @@ impl Route {
             http_method,
             template,
             grpc_uri,
+            has_stream: method.is_client_streaming() || method.is_server_streaming(),
             method,
             tables,
             path_fields,

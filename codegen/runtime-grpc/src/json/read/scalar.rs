@@ -62,7 +62,12 @@ pub(super) fn read_scalar<'d>(
 pub(crate) fn enum_number(descriptor: &EnumDescriptor, json: &Json<'_>) -> Option<i32> {
     match json {
         Json::String(name) => {
-            descriptor.get_value_by_name(checked_text(name)).map(|value| value.number())
+            // Finding the name among the first few saves the 300 instructions for hashing it.
+            let mut first = descriptor.enum_descriptor_proto().value.iter().take(8);
+            match first.find(|value| value.name().as_bytes() == *name) {
+                Some(value) => Some(value.number()),
+                None => Some(descriptor.get_value_by_name(checked_text(name))?.number()),
+            }
         }
         Json::Null if descriptor.full_name() == "google.protobuf.NullValue" => Some(0),
         other => integer(other),

@@ -1,6 +1,8 @@
 //! Converts the encoding of a message to JSON.
 
 mod scalar;
+#[cfg(any(feature = "rest", test))]
+mod text;
 mod untyped;
 
 use std::cmp::Reverse;
@@ -50,11 +52,22 @@ pub(crate) struct Spelling {
     pub(crate) writes_any_path: bool,
 }
 
+/// How the value of a `string` field reaches the serializer.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+enum Strings {
+    /// As a `str`, which any serializer takes.
+    Checked,
+    /// As bytes, which only the formatter in `text.rs` takes for a string.
+    #[cfg_attr(not(feature = "rest"), allow(dead_code, reason = "only REST writes text itself"))]
+    Unchecked,
+}
+
 #[derive(Debug, Clone, Copy)]
 struct Style<'a> {
     tables: &'a Tables,
     unset: Unset,
     spelling: Spelling,
+    strings: Strings,
     depth: usize,
 }
 
@@ -104,7 +117,13 @@ impl<'a> EncodedJson<'a> {
         bytes: &'a [u8],
         unset: Unset,
     ) -> Self {
-        let style = Style { tables, unset, spelling: Spelling::default(), depth: 0 };
+        let style = Style {
+            tables,
+            unset,
+            spelling: Spelling::default(),
+            strings: Strings::Checked,
+            depth: 0,
+        };
         Self { table, bytes, style }
     }
 
@@ -115,7 +134,7 @@ impl<'a> EncodedJson<'a> {
 
     /// Writes only the field with this number. If it is not set, it has its default value.
     #[inline(never)]
-    pub(crate) fn serialize_field<S: Serializer>(
+    fn serialize_field<S: Serializer>(
         &self,
         number: u32,
         serializer: S,
@@ -402,7 +421,7 @@ impl Serialize for FieldJson<'_, '_> {
             (Shape::List | Shape::Packed, _) => self.write_list(serializer),
             (_, Some(table)) => self.write_message(table, serializer),
             (_, None) => match records.last() {
-                Some(content) => write_content(content, &field.kind, serializer),
+                Some(content) => write_content(content, &field.kind, style.strings, serializer),
                 None => write_default(&Value::default_value(&field.kind), &field.kind, serializer),
             },
         }
@@ -424,7 +443,7 @@ impl Serialize for ItemJson<'_> {
             let bytes = content.message().map_err(Error::custom)?;
             return EncodedJson { table, bytes, style }.serialize(serializer);
         }
-        write_content(content, &field.kind, serializer)
+        write_content(content, &field.kind, style.strings, serializer)
     }
 }
 

@@ -7,6 +7,7 @@ use prost_reflect::{EnumDescriptor, Kind, Value};
 use serde::ser::Error;
 use serde::{Serialize, Serializer};
 
+use super::Strings;
 use crate::json::document::{IMPRECISE, checked_text};
 use crate::json::wire::{Content, Malformed, Scalar};
 
@@ -52,8 +53,12 @@ impl Serialize for Key<'_> {
 pub(super) fn write_content<S: Serializer>(
     content: Content<'_>,
     kind: &Kind,
+    strings: Strings,
     serializer: S,
 ) -> Result<S::Ok, S::Error> {
+    if let (Kind::String, Content::Delimited(text), Strings::Unchecked) = (kind, content, strings) {
+        return serializer.serialize_bytes(text);
+    }
     write_scalar(content.scalar(kind).map_err(Error::custom)?, kind, serializer)
 }
 

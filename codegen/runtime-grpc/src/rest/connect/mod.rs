@@ -16,6 +16,7 @@ mod negotiation;
 mod request;
 mod response;
 
+use std::pin::pin;
 use std::sync::Arc;
 
 use tonic::body::Body;
@@ -35,10 +36,6 @@ pub(super) enum Codec {
     Proto,
     Json,
 }
-
-/// An extension of each request whose messages reach the service as a Connect client encoded them.
-#[derive(Clone, Copy)]
-pub(crate) struct BinaryConnect;
 
 /// A call that is served as Connect, with everything needed to convert its request and response.
 #[derive(Clone)]
@@ -72,7 +69,8 @@ impl Call {
                 let response = responding.await.map_err(Into::<StdError>::into);
                 response::convert(&self, response).await
             };
-            let response = until(deadline, converting).await;
+            // If `until` took the future itself, each call would copy it several times.
+            let response = until(deadline, pin!(converting)).await;
             Ok(response.unwrap_or_else(|status| response::failure(&self, &status)))
         })
     }
@@ -96,5 +94,5 @@ impl Codec {
 
 /// If either direction is a stream, both use envelopes.
 fn has_envelopes(route: &Route) -> bool {
-    route.method.is_client_streaming() || route.method.is_server_streaming()
+    route.has_stream
 }

@@ -3,6 +3,8 @@
 //! Any page can make a browser send a `GET`, or a `POST` of a form or plain text, without a CORS
 //! preflight. The refusals here keep such requests from causing a side effect.
 
+use std::borrow::Cow;
+
 use prost_types::method_options::IdempotencyLevel;
 use tonic::Status;
 use tonic::body::Body;
@@ -26,8 +28,8 @@ pub(in crate::rest) fn negotiate(request: &Request<Body>, route: &Route) -> Prot
     let is_get = request.method() == Method::GET;
     let is_post = request.method() == Method::POST;
     let has_parameter = |name| parameter(request.uri(), name).is_some();
-    let is_connect = request.headers().contains_key(VERSION)
-        || media_type == "application/proto"
+    let is_connect = media_type == "application/proto"
+        || request.headers().contains_key(&VERSION)
         || media_type.starts_with("application/connect+")
         || (is_get && (has_parameter("encoding") || has_parameter("connect")));
 
@@ -67,10 +69,16 @@ pub(in crate::rest) fn negotiate(request: &Request<Body>, route: &Route) -> Prot
 }
 
 /// Returns the media type in lowercase and without parameters. It's empty if there is none.
-fn media_type(headers: &HeaderMap) -> String {
-    let value = headers.get(header::CONTENT_TYPE).and_then(|value| value.to_str().ok());
-    let essence = value.and_then(|value| value.split(';').next());
-    essence.unwrap_or_default().trim().to_ascii_lowercase()
+fn media_type(headers: &HeaderMap) -> Cow<'static, str> {
+    let Some(value) = headers.get(header::CONTENT_TYPE) else { return "".into() };
+    // The usual values need no parsing and no copy, which saves over 500 instructions.
+    if let Some(usual) = ["application/proto", "application/json"].iter().find(|name| value == name)
+    {
+        return (*usual).into();
+    }
+
+    let essence = value.to_str().ok().and_then(|value| value.split(';').next());
+    essence.unwrap_or_default().trim().to_ascii_lowercase().into()
 }
 
 /// Returns true for `application/json` and types such as `application/merge-patch+json`.

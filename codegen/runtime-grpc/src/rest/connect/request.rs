@@ -1,6 +1,7 @@
 //! Turns a Connect request into a gRPC request. No message is read or decoded until the service
 //! asks for it.
 
+use std::borrow::Cow;
 use std::pin::Pin;
 use std::sync::Arc;
 use std::task::{Context, Poll, ready};
@@ -15,19 +16,25 @@ use tokio::time::{Sleep, sleep};
 use tonic::Status;
 use tonic::body::Body;
 use tonic::codegen::http::request::Parts;
-use tonic::codegen::http::{HeaderValue, Method, Request, Uri};
+use tonic::codegen::http::{HeaderName, HeaderValue, Method, Request, Uri, header};
 
-use super::{BinaryConnect, Call, Codec, has_envelopes};
+use super::{Call, Codec, has_envelopes};
 use crate::json::document::Document;
+use crate::json::first_capacity;
 use crate::rest::frames::{self, Framed, Messages};
 use crate::rest::masks::{MaskCheck, MaskReader};
 use crate::rest::message::{check_limits, invalid_body};
 use crate::rest::parameters::{Parameter, parameters};
 use crate::rest::request::{
-    BodyLimit, Original, cut_off, lazy_body, read_body, rewrite_head, too_large, too_slow,
+    BodyLimit, EncodedBy, Original, cut_off, lazy_body, read_body, rewrite_head, too_large,
+    too_slow,
 };
+use crate::timeout::GRPC_TIMEOUT;
 
-pub(super) const VERSION: &str = "connect-protocol-version";
+// A name that is given as text would be checked again for each call, with about 200 instructions.
+pub(super) static VERSION: HeaderName = HeaderName::from_static("connect-protocol-version");
+static TIMEOUT: HeaderName = HeaderName::from_static("connect-timeout-ms");
+static STREAM_ENCODING: HeaderName = HeaderName::from_static("connect-content-encoding");
 
 /// The flag of an envelope whose message is compressed.
 const COMPRESSED: u8 = 1;
@@ -44,16 +51,17 @@ pub(super) fn to_grpc(call: &Call, request: Request<Body>) -> Result<Request<Bod
     let is_get = parts.method == Method::GET;
     check_version(&parts)?;
     let compression = take_compression(call, &mut parts)?;
-    if let Some(timeout) = parts.headers.get("connect-timeout-ms") {
+    if let Some(timeout) = parts.headers.get(&TIMEOUT) {
         let timeout = grpc_timeout(timeout).ok_or_else(|| {
             Status::invalid_argument("`Connect-Timeout-Ms` must be a number of up to 10 digits")
         })?;
-        parts.headers.insert("grpc-timeout", timeout);
+        parts.headers.insert(&GRPC_TIMEOUT, timeout);
     }
-    let Original { uri, limit, .. } = rewrite_head(&mut parts, &call.route);
-    if call.codec == Codec::Proto {
-        parts.extensions.insert(BinaryConnect);
-    }
+    let encoded_by = match call.codec {
+        Codec::Proto => EncodedBy::Client,
+        Codec::Json => EncodedBy::Layer,
+    };
+    let Original { uri, limit, .. } = rewrite_head(&mut parts, &call.route, encoded_by);
 
     let call = call.clone();
     let body = if has_envelopes(&call.route) {
@@ -73,7 +81,7 @@ pub(super) fn to_grpc(call: &Call, request: Request<Body>) -> Result<Request<Bod
             } else {
                 read_body(body, limit, call.settings.body_timeout).await?
             };
-            to_frame(&call, &compression.decompress(message.into(), limit)?, limit)
+            to_frame(&call, &compression.decompress(&message, limit)?, limit)
         })
     };
     Ok(Request::from_parts(parts, body))
@@ -86,7 +94,7 @@ pub(super) fn parameter<'q>(uri: &'q Uri, name: &str) -> Option<Parameter<'q>> {
 
 /// The version is optional, but a later one might give the request another meaning.
 fn check_version(parts: &Parts) -> Result<(), Status> {
-    if parts.headers.get(VERSION).is_some_and(|version| version != "1") {
+    if parts.headers.get(&VERSION).is_some_and(|version| version != "1") {
         return Err(Status::invalid_argument("expected `Connect-Protocol-Version: 1`"));
     }
     if parts.method == Method::GET
@@ -107,9 +115,11 @@ fn take_compression(call: &Call, parts: &mut Parts) -> Result<Compression, Statu
         return Compression::from_name(name.value()?.as_bytes());
     }
 
-    let header =
-        if has_envelopes(&call.route) { "connect-content-encoding" } else { "content-encoding" };
-    let name = parts.headers.remove(header);
+    let name = if has_envelopes(&call.route) {
+        parts.headers.remove(&STREAM_ENCODING)
+    } else {
+        parts.headers.remove(header::CONTENT_ENCODING)
+    };
     name.map_or(Ok(Compression::Identity), |name| Compression::from_name(name.as_bytes()))
 }
 
@@ -156,6 +166,7 @@ fn to_frame(call: &Call, message: &[u8], limit: usize) -> Result<Bytes, Status> 
         encoder.own_syntax = Some(Box::new(MaskCheck(reader)));
     }
     let document = Document::parse(message).map_err(invalid_body)?;
+    encoder.bytes.reserve(first_capacity(message.len()));
     encoder.encode_message(&route.method.input(), &document.root()).map_err(invalid_body)?;
     check_limits(&encoder, limit)?;
     frames::encode(0, &encoder.bytes)
@@ -180,19 +191,19 @@ impl Compression {
         not(feature = "gzip"),
         allow(unused_variables, clippy::unnecessary_wraps, reason = "only gzip can fail")
     )]
-    fn decompress(self, message: Bytes, limit: usize) -> Result<Bytes, Status> {
+    fn decompress(self, message: &[u8], limit: usize) -> Result<Cow<'_, [u8]>, Status> {
         match self {
             #[cfg(feature = "gzip")]
             Self::Gzip if !message.is_empty() => {
                 use std::io::Read as _;
 
-                let decoder = flate2::bufread::MultiGzDecoder::new(&message[..]);
+                let decoder = flate2::bufread::MultiGzDecoder::new(message);
                 let mut plain = Vec::new();
                 let read = decoder.take((limit as u64).saturating_add(1)).read_to_end(&mut plain);
                 read.map_err(|_| invalid_body("failed to decompress it as gzip"))?;
                 if plain.len() > limit { Err(too_large(limit)) } else { Ok(plain.into()) }
             }
-            _ => Ok(message),
+            _ => Ok(message.into()),
         }
     }
 }
@@ -216,8 +227,8 @@ impl RequestEnvelopes {
             return self.poll_timer(context).map(|()| Err(too_slow()));
         };
 
-        let message = match framed {
-            Framed::Message { flags: 0, bytes } => Ok(bytes),
+        let message = match &framed {
+            Framed::Message { flags: 0, bytes } => Ok(Cow::Borrowed(bytes.as_ref())),
             Framed::Message { flags: COMPRESSED, bytes }
                 if self.compression != Compression::Identity =>
             {

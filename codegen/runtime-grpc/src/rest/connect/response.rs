@@ -14,7 +14,7 @@ use tonic::{Code, Status};
 
 use super::error::{empty_stream, end_of_stream, unary_error};
 use super::{Call, Codec, has_envelopes};
-use crate::json::{EncodedJson, Spelling, Unset};
+use crate::json::{EncodedJson, Spelling, Unset, first_capacity};
 use crate::proxies::disable_buffering;
 use crate::rest::error::{internal, of_layer};
 use crate::rest::frames::{self, Messages, Received};
@@ -32,12 +32,20 @@ pub(super) async fn convert(
         Err(error) => return failure(call, &of_layer(error)),
     };
 
+    // Most heads only have a media type. Replacing it, instead of filtering the head into a new
+    // one, saves about 3,000 instructions.
+    if parts.headers.len() == 1 && !has_envelopes(&call.route) {
+        let mut response = unary(call, parts.headers, Messages::new(body)).await;
+        *response.extensions_mut() = parts.extensions;
+        return response;
+    }
+
     // If the call ends at once, gRPC mixes its trailers with its headers. They all stay headers,
     // so that `Set-Cookie` works and stays hidden from scripts.
     let mut response = match Status::from_header_map(&parts.headers) {
         Some(status) => failure(call, &status),
         None if has_envelopes(&call.route) => stream(call, Messages::new(body)),
-        None => unary(call, Messages::new(body)).await,
+        None => unary(call, HeaderMap::new(), Messages::new(body)).await,
     };
     remove_transport_fields(&mut parts.headers);
     response.headers_mut().extend(metadata(&parts.headers, ""));
@@ -56,27 +64,32 @@ pub(super) fn failure(call: &Call, status: &Status) -> Response<Body> {
     }
 }
 
-async fn unary(call: &Call, mut messages: Messages) -> Response<Body> {
+/// `headers` are those of a successful response.
+async fn unary(call: &Call, headers: HeaderMap, mut messages: Messages) -> Response<Body> {
     let first = messages.receive().await;
     let result = messages.only_message(first).await;
-    let (mut response, status) =
-        match result.and_then(|(message, status)| Ok((encode(call, message)?, status))) {
-            Ok((message, status)) => (success(call, Body::new(Full::new(message))), status),
-            Err(status) => (failure(call, &status), status),
-        };
-    response.headers_mut().extend(metadata(status.metadata().as_ref(), "trailer-"));
+    let (mut response, status) = match result
+        .and_then(|(message, status)| Ok((encode(call, message)?, status)))
+    {
+        Ok((message, status)) => (success(call, headers, Body::new(Full::new(message))), status),
+        Err(status) => (failure(call, &status), status),
+    };
+    if !status.metadata().is_empty() {
+        response.headers_mut().extend(metadata(status.metadata().as_ref(), "trailer-"));
+    }
     response
 }
 
 fn stream(call: &Call, messages: Messages) -> Response<Body> {
     let envelopes = ResponseEnvelopes { call: call.clone(), messages: Some(messages) };
-    let mut response = success(call, Body::new(StreamBody::new(envelopes)));
+    let mut response = success(call, HeaderMap::new(), Body::new(StreamBody::new(envelopes)));
     disable_buffering(response.headers_mut());
     response
 }
 
-fn success(call: &Call, body: Body) -> Response<Body> {
+fn success(call: &Call, headers: HeaderMap, body: Body) -> Response<Body> {
     let mut response = Response::new(body);
+    *response.headers_mut() = headers;
     response.headers_mut().insert(header::CONTENT_TYPE, call.media_type());
     response
 }
@@ -90,7 +103,9 @@ fn encode(call: &Call, message: Bytes) -> Result<Bytes, Status> {
     // Generated clients can only read the mask paths that ProtoJSON defines.
     let spelling = Spelling { names: call.settings.names, writes_any_path: false };
     let json = EncodedJson::new(&call.route.tables, &descriptor, &message, Unset::Omit);
-    serde_json::to_vec(&json.with_spelling(spelling)).map(Bytes::from).map_err(internal)
+    let mut text = Vec::with_capacity(first_capacity(2 * message.len()));
+    json.with_spelling(spelling).append(None, &mut text).map_err(internal)?;
+    Ok(text.into())
 }
 
 /// Returns a handler's metadata with a prefix, and without the names that gRPC or Connect reserve.

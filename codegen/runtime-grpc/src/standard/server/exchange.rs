@@ -161,7 +161,7 @@ impl Exchange {
     fn noticing_cancellation(self) -> Self {
         // A request from REST reports that itself, and its other errors have to reach the caller.
         #[cfg(feature = "rest")]
-        if self.request.extensions().get::<crate::rest::BodyLimit>().is_some() {
+        if self.request.extensions().get::<crate::rest::Translated>().is_some() {
             return self;
         }
         Self { request: noticing_cancellation(self.request).map(Body::new), ..self }
@@ -172,7 +172,9 @@ impl Exchange {
     #[cfg_attr(not(feature = "rest"), allow(clippy::unused_self, reason = "only Connect differs"))]
     fn corrupt_code(&self) -> Code {
         #[cfg(feature = "rest")]
-        if self.request.extensions().get::<crate::rest::BinaryConnect>().is_some() {
+        if let Some(translated) = self.request.extensions().get::<crate::rest::Translated>()
+            && translated.encoded_by == crate::rest::EncodedBy::Client
+        {
             return Code::InvalidArgument;
         }
         Code::Internal

@@ -228,9 +228,9 @@ where
     fn call(&mut self, request: http::Request<B>) -> ResponseFuture {
         #[cfg(feature = "rest")]
         if let Some(limit) = self.settings.max_request_size
-            && let Some(body_limit) = request.extensions().get::<crate::rest::BodyLimit>()
+            && let Some(translated) = request.extensions().get::<crate::rest::Translated>()
         {
-            body_limit.set(limit);
+            translated.limit.set(limit);
         }
         let is_ours = call::split_path(request.uri().path()).0 == R::SERVICE;
         // tonic's `GrpcWebLayer` leaves the HTTP version, so its calls can be HTTP/1.

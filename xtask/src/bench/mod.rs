@@ -57,6 +57,8 @@ enum Part {
     /// ProtoJSON for messages of several shapes, compared with pbjson, and a large message in gRPC
     /// and REST calls, compared with tonic.
     LargeMessages,
+    /// gRPC and Connect calls over a socket, compared with tonic.
+    Rpc,
     /// Generating and compiling.
     Generation,
     /// The provider-bundle service under load. `--only growth` selects its runs with up to
@@ -97,6 +99,9 @@ pub(crate) fn run(arguments: &Arguments) -> Outcome {
     }
     if wanted(Part::LargeMessages) {
         run_time::run_large_messages(arguments)?;
+    }
+    if wanted(Part::Rpc) {
+        run_time::run_rpc(arguments)?;
     }
     if wanted(Part::Generation) {
         generation::run(arguments)?;

@@ -91,6 +91,15 @@ pub(super) fn run_large_messages(arguments: &Arguments) -> Outcome {
     run_command(&mut program(&selection, arguments))
 }
 
+pub(super) fn run_rpc(arguments: &Arguments) -> Outcome {
+    // callgrind counts `rep movsb` once for each byte, so glibc has to copy with a loop instead.
+    let tunables = "glibc.cpu.x86_rep_movsb_threshold=1000000000:\
+                    glibc.cpu.x86_rep_stosb_threshold=1000000000";
+    let selection =
+        ["--package", "counterpart-cost", "--features", "grpc", "--bin", "counterpart-cost-rpc"];
+    run_command(program(&selection, arguments).env("GLIBC_TUNABLES", tunables))
+}
+
 pub(super) fn run_rest(arguments: &Arguments) -> Outcome {
     components::require("COUNTERPART_GRPC_GATEWAY")?;
     let mut bench = program(&["--package", "counterpart-bench"], arguments);

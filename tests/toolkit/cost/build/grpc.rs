@@ -8,6 +8,9 @@ pub(crate) fn generate() -> Result<(), Box<dyn std::error::Error>> {
         ours.interface(Interface::V4).sides(Sides::Server).compile();
     }
 
+    Build::new("contracts/echo.proto").include("contracts").interface(Interface::V4).compile();
+    tonic_prost_build::configure().compile_fds(protox::compile(["echo.proto"], ["contracts"])?)?;
+
     let descriptors = protox::compile(["shapes.proto", "shop.proto"], ["contracts", "../protos"])?;
     let mut pbjson = pbjson_build::Builder::new();
     for file in &descriptors.file {

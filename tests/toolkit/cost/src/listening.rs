@@ -1,6 +1,8 @@
-//! A server on a free port, and its side of the conversation with the process that measures it.
+//! A server on a free port, and both sides of its conversation with the process that measures it.
 
+use std::io::{BufRead, BufReader, Lines, Write};
 use std::net::SocketAddr;
+use std::process::{ChildStdin, ChildStdout};
 
 use nix::sys::resource::{UsageWho, getrusage};
 use nix::sys::time::TimeValLike;
@@ -46,5 +48,37 @@ impl Server {
             println!("{}", (usage.user_time() + usage.system_time()).num_microseconds());
         }
         Ok(())
+    }
+}
+
+/// The pipes of a process that behaves like [`Server::report_checkpoints`]. Dropping them stops it.
+#[derive(Debug)]
+pub struct Remote {
+    pub address: SocketAddr,
+    input: ChildStdin,
+    output: Lines<BufReader<ChildStdout>>,
+}
+
+/// The totals of a process since its start.
+#[derive(Debug, Clone, Copy)]
+pub struct Usage {
+    pub microseconds: f64,
+    /// Only the server in Go counts them.
+    pub allocations: Option<f64>,
+}
+
+impl Remote {
+    pub fn new(input: ChildStdin, output: ChildStdout) -> Outcome<Self> {
+        let mut output = BufReader::new(output).lines();
+        let address = output.next().ok_or("the server has not started")??.parse()?;
+        Ok(Self { address, input, output })
+    }
+
+    pub fn checkpoint(&mut self) -> Outcome<Usage> {
+        writeln!(self.input)?;
+        let line = self.output.next().ok_or("the server has stopped")??;
+        let mut numbers = line.split(' ').map(str::parse);
+        let microseconds = numbers.next().ok_or("the server printed no CPU time")??;
+        Ok(Usage { microseconds, allocations: numbers.next().transpose()? })
     }
 }

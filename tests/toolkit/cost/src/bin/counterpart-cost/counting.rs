@@ -2,12 +2,13 @@
 
 use counterpart_cost::Outcome;
 use counterpart_cost::callgrind::{Counts, Run, warm_up};
+use counterpart_cost::listening::Remote;
 use counterpart_cost::table::{Selection, begin_table};
 
 use crate::Arguments;
 use crate::chart::{self, Bar, Panel};
 use crate::connection::Connection;
-use crate::server::{ALLOCATOR_NOTE, Load, Program, Remote};
+use crate::server::{ALLOCATOR_NOTE, Load, Program};
 
 /// The name of each case, and the highest acceptable ratio of the instructions of the service from
 /// `init` to those of the baseline.

@@ -1,9 +1,6 @@
 //! The processes of the servers that are measured, and the requests that they get.
 
-use std::io::{BufRead, BufReader, Lines, Write};
-use std::net::SocketAddr;
 use std::path::PathBuf;
-use std::process::{ChildStdin, ChildStdout};
 
 use counterpart_cost::Outcome;
 use counterpart_cost::listening::Server;
@@ -98,38 +95,6 @@ impl Program {
 
     pub(crate) fn external(name: &'static str, path: PathBuf) -> Self {
         Self { name, path, arguments: Vec::new(), base_path: "" }
-    }
-}
-
-/// The pipes of a process that behaves like [`Server::report_checkpoints`]. Dropping them stops it.
-#[derive(Debug)]
-pub(crate) struct Remote {
-    pub(crate) address: SocketAddr,
-    input: ChildStdin,
-    output: Lines<BufReader<ChildStdout>>,
-}
-
-/// The totals of a process since its start.
-#[derive(Debug, Clone, Copy)]
-pub(crate) struct Usage {
-    pub(crate) microseconds: f64,
-    /// Only the server in Go counts them.
-    pub(crate) allocations: Option<f64>,
-}
-
-impl Remote {
-    pub(crate) fn new(input: ChildStdin, output: ChildStdout) -> Outcome<Self> {
-        let mut output = BufReader::new(output).lines();
-        let address = output.next().ok_or("the server has not started")??.parse()?;
-        Ok(Self { address, input, output })
-    }
-
-    pub(crate) fn checkpoint(&mut self) -> Outcome<Usage> {
-        writeln!(self.input)?;
-        let line = self.output.next().ok_or("the server has stopped")??;
-        let mut numbers = line.split(' ').map(str::parse);
-        let microseconds = numbers.next().ok_or("the server printed no CPU time")??;
-        Ok(Usage { microseconds, allocations: numbers.next().transpose()? })
     }
 }
 

@@ -10,7 +10,7 @@ use clap::ValueEnum;
 use counterpart::server::serve;
 use counterpart_cost::Outcome;
 use counterpart_cost::callgrind::{Profile, Run, warm_up};
-use counterpart_cost::listening::Server;
+use counterpart_cost::listening::{Remote, Server};
 use counterpart_cost::lists::prelude::*;
 use counterpart_cost::table::{Case, Selection, Side, argument};
 use serde::Serialize;
@@ -18,7 +18,6 @@ use serde_json::Value;
 
 use super::data::{List, Page, article, product};
 use crate::connection::Connection;
-use crate::server::Remote;
 
 #[derive(Debug, Clone, Copy, ValueEnum)]
 pub(crate) enum Responder {

@@ -66,11 +66,21 @@ fn tests_use_the_same_crates_and_features_as_the_build() {
 #[test]
 fn only_the_service_itself_has_debug_information() {
     let expected: toml::Table =
-        "dev.package = { '*'.debug = false, stock.debug = false }".parse().unwrap();
+        "package = { '*'.debug = false, stock.debug = false }".parse().unwrap();
     for contract in ["openapi.yaml", "stock.proto"] {
         let project = scaffold("debug-information", &format!("init {contract} --name stock"));
-        assert_eq!(manifest(&project)["profile"].as_table(), Some(&expected), "{contract}");
+        assert_eq!(manifest(&project)["profile"]["dev"].as_table(), Some(&expected), "{contract}");
     }
+}
+
+#[test]
+fn a_grpc_service_is_released_as_one_codegen_unit() {
+    let project = scaffold("codegen-units", "init stock.proto");
+    let manifest = manifest(&project);
+
+    let name = manifest["package"]["name"].as_str().unwrap();
+    let settings = &manifest["profile"]["release"]["package"][name];
+    assert_eq!(settings["codegen-units"].as_integer(), Some(1));
 }
 
 #[test]

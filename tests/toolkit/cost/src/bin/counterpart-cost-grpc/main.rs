@@ -30,7 +30,7 @@ fn main() -> Outcome {
     let mut json = Vec::from(compare_json::<Orders, theirs::Orders>("orders", text, [1.5, 2.5]));
     json.extend(shapes::cases());
     let calls = vec![
-        work("large call, gRPC", Some(1.05), calls::unary, calls::with_tonic),
+        work("large call, gRPC", Some(0.81), calls::unary, calls::with_tonic),
         work("large call, gRPC, scanned", None, calls::scanned, calls::with_tonic),
         work("large call, REST", None, calls::rest, calls::with_tonic),
     ];

@@ -3,7 +3,8 @@
 //! Later stages never read a document. Whatever the model cannot express is reported here, with its
 //! position.
 
-// How the files fit together, in the order in which `lower_document` uses them:
+// How the files fit together, in the order in which `lower_document` uses them. Each subdirectory
+// has its own overview in its `mod.rs`.
 //
 // 1. The document's top level.
 //    - `document.rs` reads the root object, the version and `servers`.
@@ -22,7 +23,7 @@
 //    - `policy/` lowers the policies in `x-counterpart`, such as permissions and audit logs.
 //    - `operation/mistakes.rs` warns about common mistakes in an operation.
 //    - `schema/` turns each JSON Schema in those into a type, and `pattern/` translates its
-//      regular expressions. Both have their own overviews.
+//      regular expressions.
 // 4. Assembling the contract, in `contract` and `finish` below.
 //    - `schema/finish/` completes the types, for example by boxing recursive ones.
 //    - `faults/` chooses and fills in the error responses that a generated server sends by itself,
@@ -32,8 +33,8 @@
 //      another OpenAPI version and for a `$ref` to a whole section.
 //    - `skipped.rs` matches each skipped operation or body with the diagnostic that explains it.
 // 5. Pagination. `paging/` applies the user's rules, which give a client its pagers, and suggests
-//    rules from the names of parameters and properties. It has its own overview. The `page` policy
-//    of `x-counterpart` is in `policy/` instead.
+//    rules from the names of parameters and properties. The `page` policy of `x-counterpart` is in
+//    `policy/` instead.
 //
 // Before and after step 4, `misdescribed/` warns about valid operations that probably don't match
 // their server, such as an upload with no place for the file. With `Options::only_schemas`,

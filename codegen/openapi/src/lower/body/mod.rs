@@ -1,4 +1,20 @@
-//! Request bodies.
+//! Request bodies, and the content and headers of responses.
+
+// How the files fit together:
+//
+// This file reads `requestBody`, and ignores it where OpenAPI 3.0 does, as on a `GET`.
+//
+// - `media.rs` lowers any `content` map. It handles JSON, text, bytes and JSON Lines itself.
+//   `synonyms.rs` drops media types that only repeat the JSON one, such as `text/json`.
+// - `form.rs` lowers `application/x-www-form-urlencoded` and reads `encoding`. `json_form.rs`
+//   decides whether a form is decoded into the type of the request's JSON.
+// - `multipart.rs` lowers `multipart/*` and each part's `contentType`. `parts.rs` suggests an
+//   overlay for parts that only a union or a condition declares.
+// - `xml.rs` lowers XML, with properties in `xml/object.rs`, and names and namespaces in
+//   `xml/names.rs`.
+// - `events.rs` lowers server-sent events: `itemSchema`, named events and `[DONE]`.
+// - `files.rs` warns about content that may be a file, but whose type can't hold bytes.
+// - `header.rs` lowers the `headers` of responses and parts.
 
 pub(super) mod events;
 mod files;

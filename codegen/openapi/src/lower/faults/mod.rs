@@ -1,5 +1,22 @@
 //! Determines the faults of each operation, and prepares the responses to them.
 
+// How the files fit together:
+//
+// A *fault* is a reason for a generated server to respond by itself, such as an invalid body or
+// missing credentials. This file stores the prepared responses, and reports `x-counterpart`
+// settings for faults that have no effect.
+//
+// 1. Choosing a response.
+//    - `answers.rs` uses the one in `x-counterpart.faults`. If there's none, `infer.rs` picks a
+//      documented one by its status, such as 422 or 400 for an invalid body.
+//    - `general.rs` picks a general error code, such as `invalid_request`.
+//    - `outside.rs` handles `x-counterpart.outside`, as for an unknown path or method.
+// 2. Filling it in. `prepare.rs` builds its body and headers.
+//    - `by_name.rs` fills well-known properties, such as `message`, `status` and lists of
+//      violations.
+//    - `last_resort.rs` fills the remaining required ones.
+// 3. `gaps.rs` reports the faults that are left without a response.
+
 mod answers;
 mod by_name;
 mod gaps;

@@ -5,6 +5,18 @@
 //! warning offers the overlay that leads to the right type. A generated server does what its
 //! document says, so nothing is reported without a client.
 
+// How the files fit together:
+//
+// This file runs these checks on each request body and success response:
+//
+// - `uploads.rs` finds uploads with no place for the file's bytes, such as a file in a JSON body.
+// - `streams.rs` finds a stream whose `schema` describes the whole event or an array of all items.
+// - `responses.rs` finds a success with an error's schema, and a redirect with its target's
+//   content.
+//
+// `objects.rs` runs separately, and finds nullable request objects without properties, which may
+// stand for any type.
+
 pub(super) mod objects;
 mod responses;
 mod streams;

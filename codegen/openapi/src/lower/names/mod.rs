@@ -67,6 +67,17 @@
 //!
 //! Once a version of the contract is published, its names are kept: see [`keep`].
 
+// How the files fit together:
+//
+// This file converts one name to `PascalCase` or `snake_case`.
+//
+// - `words.rs` splits a name into words and acronyms, and `symbols.rs` spells out `+` or `>=`.
+// - `reserved.rs` lists Rust's keywords and the identifiers that generated code uses.
+// - `claim.rs` lists a name's possible identifiers, and `scope.rs` resolves collisions among them.
+// - `keep/` restores a published version's names: operations and problems in `mod.rs`, types in
+//   `types.rs`, and fields and variants in `fields.rs`. `pairs.rs` matches the two versions' types,
+//   and `policy.rs` updates the field names in policies.
+
 mod claim;
 pub(crate) mod keep;
 mod reserved;

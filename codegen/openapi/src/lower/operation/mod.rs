@@ -1,5 +1,19 @@
 //! Operations: one method of one path, with its parameters, bodies, responses and errors.
 
+// How the files fit together:
+//
+// This file lowers one operation from its parts, and reads `tags`, `deprecated` and its docs.
+//
+// - `site.rs` finds the operations under `paths`, including `QUERY` and `additionalOperations`, and
+//   reads their `servers`. `webhook.rs` finds and names `webhooks` and `callbacks`.
+// - `overloads.rs` handles the operations in `x-ms-paths`.
+// - `naming.rs` derives method names, also for a missing or duplicate `operationId`.
+// - `alike.rs` picks the server's operation among conflicting paths, such as `/pets/{id}` and
+//   `/pets/{name}`.
+// - `response.rs` sorts `responses`, including `default`, into successes and errors.
+// - `mistakes.rs` warns about a path like `/users/:id`, a hash as `operationId`, an `Authorization`
+//   parameter, and a missing success response or response content.
+
 mod alike;
 mod mistakes;
 mod naming;

@@ -174,6 +174,8 @@ pub(super) fn candidates(operation: &Operation, types: &Types) -> Vec<PageRule> 
 }
 
 /// Returns true if a user may have a pagination rule for an operation, even if none is suggested.
+///
+/// `counterpart conform` uses this to avoid repairs that would break such a rule.
 pub fn may_be_paged(operation: &Operation, types: &Types) -> bool {
     let Some(body) = operation.page_body() else { return false };
     if !matches!(operation.method, Method::Get | Method::Query | Method::Post) {
@@ -192,8 +194,9 @@ pub fn may_be_paged(operation: &Operation, types: &Types) -> bool {
         return true;
     }
 
-    // Any parameter could be a cursor, and a `Link` header is often undocumented. But an order has
-    // `items` and a `total` too, so these signs don't count for a single resource.
+    // Weaker signs: any parameter could be a cursor, and a body with a single property may be paged
+    // by an undocumented `Link` header. An order has `items` and a `total` too, so these signs
+    // don't count for a single resource.
     let is_like_list = !inputs.is_empty()
         || types.properties_of(body.ty).count() == 1
         || has_output(&[ITEMS, TOTALS, PAGE_COUNTS]);

@@ -2,14 +2,15 @@
 
 // How the files fit together:
 //
-// 1. Applying a rule.
+// 1. Applying a rule. This file tries the rules on each operation.
 //    - `rule.rs` has a rule as the user writes it, and `fit.rs` matches it with an operation.
 //    - `first.rs` finds the number of the first page or item.
 //    - `arrays.rs` warns if the items could be in another array than the one that a rule reads.
 // 2. Suggesting rules for the other operations.
 //    - `conventions.rs` lists the usual names, such as `cursor` and `next_cursor`, and derives
 //      candidate rules from them. `extensions.rs` derives them from other generators' extensions.
-//    - `agreement.rs` and `look_alikes.rs` reject candidates whose types or descriptions disagree.
+//    - `agreement.rs` rejects a candidate whose types disagree with it, and `look_alikes.rs`
+//      rejects operations that only look like a paged list.
 //    - `suggest.rs` picks a few rules that cover most of the operations.
 
 mod agreement;

@@ -1,5 +1,19 @@
 //! Parameters of an operation, including those of its path item.
 
+// How the files fit together:
+//
+// This file merges the two lists and reads each parameter: `in`, `required`, `schema` or `content`,
+// `explode`, `allowReserved` and `allowEmptyValue`. It ignores `Accept`, `Content-Type` and
+// `Authorization` headers, and adds undeclared path parameters.
+//
+// - `kind.rs` decides how a parameter's text is parsed: as a string, number, array or object.
+//   `either.rs` does so for `oneOf` and `anyOf`.
+// - `style.rs` decides which `style`, such as `deepObject`, is allowed for a location and a kind.
+// - `segments.rs` lets a path parameter contain slashes, for `{parent=projects/*}` and
+//   `x-ms-skip-url-encoding`.
+// - `misplaced.rs` reports an unknown `in`, such as `formData` or `body` in OpenAPI 3.
+// - `field.rs` names the request's fields, also if two parameters have the same name.
+
 mod either;
 mod field;
 pub(super) mod kind;

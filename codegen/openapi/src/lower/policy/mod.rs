@@ -1,5 +1,15 @@
 //! Reads the policies of operations in `x-counterpart`.
 
+// How the files fit together:
+//
+// This file dispatches on the policy's key, and reads `body-limit` and `defer` itself.
+//
+// - `gate.rs` reads the permissions in `gate` and `rows`, and `long_running.rs` reads `operation`.
+// - `audit.rs`, `event.rs`, `page.rs`, `pass_through.rs` and `reject.rs` each read the policy with
+//   that name.
+// - `cursor.rs` gives the `Cursor` type to a `page` policy's `next` property.
+// - `pointer.rs` resolves a policy's JSON pointers to properties.
+
 mod audit;
 mod cursor;
 mod event;

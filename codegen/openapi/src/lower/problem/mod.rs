@@ -3,6 +3,18 @@
 //! A document defines the codes in the schemas of its error responses ([`plain`]), or under
 //! `x-counterpart` ([`compact`]).
 
+// How the files fit together:
+//
+// This file stores the document's problems, and merges identical ones.
+//
+// - `plain.rs` turns an error response's schema into one problem for each code. `pins.rs` finds the
+//   codes in `const` and `enum`, and `vocabulary.rs` detects a schema that lists all of an API's
+//   codes for every status.
+// - `compact.rs` builds the problems in `x-counterpart.problems`, and adds them to operations.
+// - `members.rs` decides where each property's value comes from, such as `status` or `detail`.
+// - `examples.rs` takes a code's documentation from the response's `examples`.
+// - `naming.rs` names the problems, their fields and the variants of error enums.
+
 pub(super) mod compact;
 mod examples;
 mod members;

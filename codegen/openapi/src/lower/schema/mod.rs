@@ -4,7 +4,7 @@
 //!
 //! 1. [`reading`] reads the keywords and extensions of one schema, and combines them with `$ref`
 //!    and `allOf`. The result is called *facts*. Properties and items stay lists of schemas that
-//!    must all be satisfied. The directory has its own overview.
+//!    must all be satisfied.
 //! 2. If a schema only refers to another one, the type of the other schema is used.
 //! 3. Otherwise, [`shapes`] creates a type, or [`union`] does for `oneOf` and `anyOf`. Structs,
 //!    enums and other types with a name get a definition. Components keep their name, and inline
@@ -13,6 +13,16 @@
 //!    is reported ([`unheld`]).
 //! 5. [`finish`] inserts boxes into recursive types, and determines which types are used in
 //!    requests and responses.
+//!
+//! This file has [`Schemas`], through which the rest of lowering gets a schema's type. The steps
+//! share these:
+//!
+//! - [`hint`] derives an inline schema's name from its position, and [`naming`] assigns the final
+//!   type names when several schemas want the same one.
+//! - [`messages`] words most diagnostics, and [`report`] deduplicates and groups them.
+//! - [`default_mapping`] reports a discriminator's `defaultMapping` as unsupported.
+//! - [`budget`] limits the number of inline schemas and properties that `allOf` and unions produce.
+//! - `print.rs` prints types for the snapshots in `tests/`.
 //!
 //! These rules are visible in generated code:
 //!

@@ -1,5 +1,16 @@
 //! Reads `x-counterpart`. Names are resolved later.
 
+// How the files fit together:
+//
+// This file lists the keys allowed at the root and on an operation, and reads `notation` and
+// `violations`. An operation's policies are lowered in `policy/`.
+//
+// - `problems.rs` reads `problems`: each code's status, members, headers, `retry` and `effect`.
+// - `faults.rs` reads `faults` and `outside`, and has the names of their keys.
+// - `phase_order.rs` reads `order`, and has the default order of a server's request checks.
+// - `read.rs` reads single values, such as strings, numbers and durations, and rejects unknown
+//   keys.
+
 mod faults;
 mod phase_order;
 mod problems;

@@ -1,5 +1,15 @@
 //! Completes the types after all schemas are lowered.
 
+// How the files fit together:
+//
+// This file runs the passes in this order, and `walk.rs` has their visitors.
+//
+// 1. `circles.rs` breaks `$ref` cycles, and turns recursive or very deep aliases into newtypes.
+// 2. `boxes.rs` adds `Box` to recursive and large types.
+// 3. `direction.rs` marks the types that requests and responses use, and makes required `readOnly`
+//    and `writeOnly` properties optional where needed.
+// 4. `finite.rs` reports types with no finite value, such as an object that requires itself.
+
 mod boxes;
 mod circles;
 mod direction;

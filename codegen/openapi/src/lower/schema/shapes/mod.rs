@@ -1,7 +1,17 @@
 //! Creates the type for the facts of a schema.
 //!
-//! [`shape`] chooses among the files for each JSON type. [`define`] and [`share`] give a type its
-//! definition.
+//! - [`shape`] dispatches on `type`. It lowers booleans, untyped schemas and lists such as
+//!   `type: [string, integer]` itself, and warns about keywords that don't apply to the type.
+//! - [`scalar`] lowers strings, with `pattern`, `minLength` and `maxLength`. [`mod@format`] looks
+//!   up their `format`.
+//! - [`limits`] lowers integers and numbers, with `format`, `minimum`, `maximum` and `multipleOf`.
+//! - [`enumeration`] lowers `enum` and `const`, and names the variants.
+//! - [`mod@array`] lowers lists and tuples, with `items`, `prefixItems`, `minItems` and
+//!   `uniqueItems`.
+//! - [`object`] chooses a struct or a map, and handles `additionalProperties`, `patternProperties`
+//!   and `propertyNames`. [`members`] lowers each property, with `required` and `default`.
+//! - [`define`] decides which schemas get a named type, and resolves a `$ref` to it. [`share`]
+//!   merges identical inline schemas, and [`cycles`] handles those that contain themselves.
 
 pub(super) mod array;
 pub(super) mod cycles;

@@ -7,6 +7,18 @@
 //! Lowering records the keywords that become checks. They are compared with the types at the end,
 //! since the type of a reference may be lowered later.
 
+// How the files fit together:
+//
+// This file records the keywords, runs these comparisons and reports their results:
+//
+// - `properties.rs` finds properties that are dropped because only a keyword such as `then` or
+//   `dependentSchemas` declares them.
+// - `one_way.rs` finds a `readOnly` or `writeOnly` that has no effect.
+// - `responses.rs` finds response types that drop a `writeOnly` property which the server probably
+//   sends, or that require `@odata.type`.
+//
+// `holder.rs` lists the structs, maps and arrays behind a type's aliases and unions.
+
 mod holder;
 mod one_way;
 mod properties;

@@ -1,5 +1,21 @@
 //! Lowers `oneOf` and `anyOf`.
 
+// How the files fit together:
+//
+// This file chooses a union's form: its only variant's type, a scalar, or a tagged or untagged
+// enum. A union that only adds constraints such as `required` to an object becomes an assertion.
+//
+// - `variants.rs` lowers and names the variants, and removes duplicates.
+// - `joined.rs` merges `const` values into one enum, and strings or numbers into one scalar.
+// - `tags.rs` reads `discriminator` and `mapping`, or finds a constant property to use as the tag.
+//   `selector.rs` handles a discriminator that's only inherited, or whose values aren't strings.
+// - `order.rs` decides which untagged variant is tried first, and `overlap.rs` warns if a value
+//   matches two variants of a `oneOf`.
+// - `subtypes.rs` turns a base schema with a discriminator into an enum, and `children.rs` finds
+//   the schemas that extend it with `allOf`.
+// - `unmapped.rs` warns about a missing `mapping`, and `families.rs` about an unused one.
+// - `events.rs` builds the unions that `body/events.rs` needs for server-sent events.
+
 mod children;
 mod events;
 mod families;

@@ -1,9 +1,11 @@
 //! Sends requests to a server, and compares its responses with the contract.
 
-// How the files fit together. `campaign/` runs `counterpart conform`, and has its own overview. It
-// decides which requests to send (`steps/`), which ones could harm existing data (`safety/`), which
-// resources the run has created (`learning/`), and when to wait or stop (`sender.rs`). The run's
-// settings are in its `options.rs`. It uses the other files in this order:
+// How the files fit together. Each subdirectory has its own overview in its `mod.rs`.
+//
+// `campaign/` runs `counterpart conform`. It decides which requests to send (`steps/`), which ones
+// could harm existing data (`safety/`), how to prepare and send each (`session/`), which resources
+// the run has created (`learning/`), and when to wait or stop (`sender.rs`). The run's settings are
+// in its `options.rs`. It uses the other files in this order:
 //
 // 1. Reading the document.
 //    - `document.rs` loads it, and `hints.rs` keeps the examples and links that the model drops.
@@ -38,8 +40,8 @@
 //      statuses reached, `trial_count.rs` the test cases that didn't run, `leftovers.rs` the test
 //      data left on the server, and `changes.rs` the existing data that has changed.
 //
-// Two features have their own directories and overviews. `overlay/` turns a run's responses into
-// an overlay that corrects the document. `pages/` checks pagination rules, without a campaign.
+// Two features have their own directories. `overlay/` turns a run's responses into an overlay that
+// corrects the document. `pages/` checks pagination rules, without a campaign.
 //
 // `operation_index.rs` is the key for a run's data about each operation, and `listing.rs` formats
 // lists in messages. `legacy.rs` keeps the old entry points working.

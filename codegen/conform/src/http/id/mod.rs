@@ -4,6 +4,14 @@
 //! **no text in this folder may change**. The texts look like messages, since the first ids were
 //! digests of those, but nobody sees them, and the messages of the report can be reworded freely.
 
+// How the files fit together:
+//
+// This file has a `Key` for each type of finding, maps it to the ID's prefix, and computes the
+// digests. Two files supply parts of a key:
+//
+// - `case.rs` identifies the test case, such as a missing parameter or a wrong credential.
+// - `rule.rs` identifies the schema keyword that a value violates, such as `maxLength` or `format`.
+
 mod case;
 mod rule;
 

@@ -1,16 +1,27 @@
 //! Turns what a server has done into an OpenAPI Overlay that corrects its document.
 //!
-//! Each response is reduced to its differences from the document as it arrives, and no body is
-//! kept. `responses` handles statuses and undeclared error bodies, `unions` the error bodies that
-//! have another type than the declared one, `envelopes` the bodies whose `layout` differs from
-//! their schema's, such as a list for an object, and `schemas` the values within a declared body.
+//! This file reduces each response to its differences from the document as it arrives, and keeps no
+//! body. It ignores 5xx responses, and lists the mismatches that have no repair. These repair the
+//! rest:
 //!
-//! `walk` finds those values. `wrong_types` and `undeclared` have the rules for two kinds of them,
-//! and `usage` and `page` know what a repair would break. `sent` knows what the run itself has
-//! caused.
+//! - `responses` adds undeclared statuses, media types and error bodies. `shape` infers such a
+//!   body's schema, and `error_schemas` names it, as in `ObservedNotFound`.
+//! - `unions` handles error bodies that have another type than the declared one.
+//! - `envelopes` replaces the schema of a wrapped body, or of a list in place of an object.
+//!   `layout` detects those.
+//! - `walk` compares a body with its schema. `schemas` then allows `null`, adds `enum` values and
+//!   relaxes `required`. `wrong_types` turns a property of the wrong type into a union, and
+//!   `undeclared` declares the extra properties that the server sends.
 //!
-//! All read the document and not the model, because an action needs the place of a keyword as it
-//! is written.
+//! Three files hold repairs back: `usage` knows which schemas requests use too, `page` which arrays
+//! a pager may need, and `sent` which values only echo the run's requests.
+//!
+//! `source` provides the document, and `keywords` interprets `$ref`, `allOf`, unions and `nullable`
+//! in each OpenAPI version. The repairs read the document and not the model, because an action
+//! needs the place of a keyword as it is written.
+//!
+//! `action` builds the actions and their JSONPath targets, `yaml` formats them, and `file` writes
+//! the overlay or appends to an existing one.
 
 mod action;
 mod envelopes;

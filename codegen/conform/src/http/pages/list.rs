@@ -255,6 +255,7 @@ fn size(draft: &Draft<'_>, operation: &Operation, paging: &Paging, types: &Types
     Some(Size { spot: spot(draft, input)?, allowed })
 }
 
+/// Normalizes a name for comparison: `page_token` and `pageToken` both become `pagetoken`.
 pub(super) fn folded(name: &str) -> String {
     name.chars().filter(char::is_ascii_alphanumeric).map(|c| c.to_ascii_lowercase()).collect()
 }

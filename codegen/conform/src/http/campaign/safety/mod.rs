@@ -58,6 +58,18 @@
 //!    item, or an own or named ID restricts it (`targets::is_restricted`).
 //!
 //! The replacements in `session` only help a request pass these checks, and can't bypass them.
+//!
+//! # Files
+//!
+//! - `guard` runs the checks above, and `gate` turns an allowed request into one that can be sent.
+//! - `targets` finds the resources that a path, a filter or a bulk body selects. `path_keys` tracks
+//!   whether a path parameter takes an ID or a name.
+//! - `names` and `keys` find values that could overwrite an existing item, as in an upsert.
+//! - `references` recognizes fields such as `noteId` as references, and `referents` finds out who
+//!   owns their targets.
+//! - `actions` tells a `POST` like `/trash/empty` from a creation or a search.
+//! - `readings` lists how a lenient server may misread a request, such as `true` as the ID 1.
+//! - `forecast` predicts the guard's decisions for `--dry-run`.
 
 mod actions;
 pub(super) mod forecast;

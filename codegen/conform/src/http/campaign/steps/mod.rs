@@ -1,16 +1,17 @@
 //! The steps of a run, in their order:
 //!
-//! - [`OutsideCheck`](outside::OutsideCheck) finds the base path, and tries undeclared paths and
-//!   methods.
-//! - [`FirstReads`](first_reads::FirstReads) records each list and singleton.
-//! - [`BaselineSearch`](baseline::BaselineSearch) finds the first success of each operation.
-//! - [`SecurityCheck`](security::SecurityCheck) repeats that with missing and wrong credentials.
-//! - [`Trials`](trials::Trials) sends its variants, and shares the time among the operations.
-//! - [`LifeCycle`](life_cycle::LifeCycle) takes new resources through their operations up to their
-//!   removal.
-//! - [`CleanUp`](clean_up::CleanUp) removes the rest, and lists what stays.
-//! - [`DamageCheck`](damage::DamageCheck) reads the existing data again.
-//! - [`Conclusion`](conclusion::Conclusion) writes the results into the report.
+//! - [`outside`] finds the base path in `servers`, and expects undeclared paths and methods to be
+//!   rejected, with an `Allow` header on a 405.
+//! - [`first_reads`] records each list and singleton before the first test.
+//! - [`baseline`] finds each operation's first successful request. Its `roles.rs` learns whether a
+//!   `POST` is an upsert, and by which fields.
+//! - [`security`] resends that request with missing, wrong and malformed credentials.
+//! - [`trials`] sends its valid and invalid variants, such as boundary values, omitted inputs and
+//!   malformed bodies, and judges the responses. It also shares the time among the operations.
+//! - [`life_cycle`] creates, uses and deletes a resource, and expects it to be gone.
+//! - [`clean_up`] deletes the remaining test data, and lists the leftovers.
+//! - [`damage`] rereads the existing data, and finds what has changed or disappeared.
+//! - [`conclusion`] writes the results into the report, and explains untested operations.
 
 pub(super) mod baseline;
 pub(super) mod clean_up;

@@ -7,7 +7,8 @@
 // has its own overview in its `mod.rs`.
 //
 // 1. The document's top level.
-//    - `document.rs` reads the root object, the version and `servers`.
+//    - `document.rs` reads the root object, the version, and each `servers` list with its
+//      variables.
 //    - `x_counterpart/` parses our extension, including the order of a server's request checks.
 //    - `security.rs` reads the security schemes, and later each operation's requirements.
 // 2. Finding the operations. Each becomes a `Site`: its place in the document, and its names.

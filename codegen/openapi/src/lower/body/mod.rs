@@ -2,12 +2,13 @@
 
 // How the files fit together:
 //
-// This file reads `requestBody`, and ignores it where OpenAPI 3.0 does, as on a `GET`.
+// This file reads `requestBody`, and ignores it on `GET`, `HEAD` and `TRACE` in OpenAPI 3.0.
 //
-// - `media.rs` lowers any `content` map. It handles JSON, text, bytes and JSON Lines itself.
-//   `synonyms.rs` drops media types that only repeat the JSON one, such as `text/json`.
+// - `media.rs` lowers a request's or response's `content` map. It handles JSON, text, bytes and
+//   JSON Lines itself. `synonyms.rs` drops media types that only repeat the JSON one, such as
+//   `text/json`.
 // - `form.rs` lowers `application/x-www-form-urlencoded` and reads `encoding`. `json_form.rs`
-//   decides whether a form is decoded into the type of the request's JSON.
+//   decides whether a server that takes JSON also accepts a form with the same schema.
 // - `multipart.rs` lowers `multipart/*` and each part's `contentType`. `parts.rs` suggests an
 //   overlay for parts that only a union or a condition declares.
 // - `xml.rs` lowers XML, with properties in `xml/object.rs`, and names and namespaces in

@@ -9,13 +9,17 @@
 // 1. Choosing a response.
 //    - `answers.rs` uses the one in `x-counterpart.faults`. If there's none, `infer.rs` picks a
 //      documented one by its status, such as 422 or 400 for an invalid body.
-//    - `general.rs` picks a general error code, such as `invalid_request`.
-//    - `outside.rs` handles `x-counterpart.outside`, as for an unknown path or method.
+//    - If that status has error codes, `general.rs` picks a general one, such as `invalid_request`.
+//    - `outside.rs` handles `x-counterpart.outside`: the responses to requests that reach no
+//      operation, such as those with an unknown path or method.
 // 2. Filling it in. `prepare.rs` builds its body and headers.
 //    - `by_name.rs` fills well-known properties, such as `message`, `status` and lists of
 //      violations.
-//    - `last_resort.rs` fills the remaining required ones.
-// 3. `gaps.rs` reports the faults that are left without a response.
+//    - `last_resort.rs` tries neutral values, such as `null` or `[]`, for the remaining required
+//      ones.
+// 3. `gaps.rs` reports a response in `x-counterpart.faults` that's undocumented or can't be filled
+//    in. It leaves faults with no response at all to the lints, except `denied` and
+//    `gate-unavailable`.
 
 mod answers;
 mod by_name;

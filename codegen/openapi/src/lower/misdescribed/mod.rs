@@ -7,15 +7,15 @@
 
 // How the files fit together:
 //
-// This file runs these checks on each request body and success response:
+// This file runs these checks on each operation:
 //
 // - `uploads.rs` finds uploads with no place for the file's bytes, such as a file in a JSON body.
 // - `streams.rs` finds a stream whose `schema` describes the whole event or an array of all items.
-// - `responses.rs` finds a success with an error's schema, and a redirect with its target's
-//   content.
+// - `responses.rs` finds a `default` response that's the only success but has an error's schema,
+//   and a redirect that declares the file it points to as its own content.
 //
-// `objects.rs` runs separately, and finds nullable request objects without properties, which may
-// stand for any type.
+// `objects.rs` runs separately, and finds nullable request objects without properties, which some
+// frameworks write for any nullable type.
 
 pub(super) mod objects;
 mod responses;

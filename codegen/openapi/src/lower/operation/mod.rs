@@ -4,15 +4,17 @@
 //
 // This file lowers one operation from its parts, and reads `tags`, `deprecated` and its docs.
 //
-// - `site.rs` finds the operations under `paths`, including `QUERY` and `additionalOperations`, and
-//   reads their `servers`. `webhook.rs` finds and names `webhooks` and `callbacks`.
+// - `site.rs` finds the operations under `paths`, and picks the `servers` list that applies to
+//   each. It skips `additionalOperations` other than `QUERY`. `webhook.rs` finds and names
+//   `webhooks` and `callbacks`.
 // - `overloads.rs` handles the operations in `x-ms-paths`.
 // - `naming.rs` derives method names, also for a missing or duplicate `operationId`.
 // - `alike.rs` picks the server's operation among conflicting paths, such as `/pets/{id}` and
 //   `/pets/{name}`.
 // - `response.rs` sorts `responses`, including `default`, into successes and errors.
-// - `mistakes.rs` warns about a path like `/users/:id`, a hash as `operationId`, an `Authorization`
-//   parameter, and a missing success response or response content.
+// - `mistakes.rs` warns about a path like `/users/:id`, a hash as `operationId`, a missing success
+//   response, and a `GET` without response content. It also records the loss if no security scheme
+//   replaces an ignored `Authorization` parameter.
 
 mod alike;
 mod mistakes;

@@ -9,8 +9,9 @@
 // 2. Suggesting rules for the other operations.
 //    - `conventions.rs` lists the usual names, such as `cursor` and `next_cursor`, and derives
 //      candidate rules from them. `extensions.rs` derives them from other generators' extensions.
-//    - `agreement.rs` rejects a candidate whose types disagree with it, and `look_alikes.rs`
-//      rejects operations that only look like a paged list.
+//    - `agreement.rs` rejects a candidate that doesn't suit the declared types, such as a URL as
+//      the cursor for an integer parameter, and `look_alikes.rs` rejects operations that only look
+//      like a paged list.
 //    - `suggest.rs` picks a few rules that cover most of the operations.
 
 mod agreement;

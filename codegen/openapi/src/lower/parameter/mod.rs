@@ -2,13 +2,15 @@
 
 // How the files fit together:
 //
-// This file merges the two lists and reads each parameter: `in`, `required`, `schema` or `content`,
-// `explode`, `allowReserved` and `allowEmptyValue`. It ignores `Accept`, `Content-Type` and
-// `Authorization` headers, and adds undeclared path parameters.
+// This file merges the path item's parameters with the operation's, and reads each one: `in`,
+// `required`, `schema` or `content`, `explode`, `allowReserved` and `allowEmptyValue`. It reports
+// `Accept`, `Content-Type` and `Authorization` headers as ignored, and adds undeclared path
+// parameters.
 //
-// - `kind.rs` decides how a parameter's text is parsed: as a string, number, array or object.
-//   `either.rs` does so for `oneOf` and `anyOf`.
+// - `kind.rs` decides a parameter's *kind*: whether its text is parsed as a string, number,
+//   boolean, array or object. `either.rs` does so for `oneOf` and `anyOf`.
 // - `style.rs` decides which `style`, such as `deepObject`, is allowed for a location and a kind.
+//   It also has the defaults for `style` and `explode`.
 // - `segments.rs` lets a path parameter contain slashes, for `{parent=projects/*}` and
 //   `x-ms-skip-url-encoding`.
 // - `misplaced.rs` reports an unknown `in`, such as `formData` or `body` in OpenAPI 3.

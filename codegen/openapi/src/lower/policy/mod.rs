@@ -4,7 +4,8 @@
 //
 // This file dispatches on the policy's key, and reads `body-limit` and `defer` itself.
 //
-// - `gate.rs` reads the permissions in `gate` and `rows`, and `long_running.rs` reads `operation`.
+// - `gate.rs` reads the permissions in `gate` and `rows`, and `long_running.rs` reads the
+//   `operation` policy, for work that continues after the response.
 // - `audit.rs`, `event.rs`, `page.rs`, `pass_through.rs` and `reject.rs` each read the policy with
 //   that name.
 // - `cursor.rs` gives the `Cursor` type to a `page` policy's `next` property.

@@ -5,13 +5,15 @@
 
 // How the files fit together:
 //
-// This file stores the document's problems, and merges identical ones.
+// A *problem* is one error code with its status, body and headers. This file stores the document's
+// problems, and merges identical ones.
 //
 // - `plain.rs` turns an error response's schema into one problem for each code. `pins.rs` finds the
-//   codes in `const` and `enum`, and `vocabulary.rs` detects a schema that lists all of an API's
-//   codes for every status.
+//   codes in `const` and `enum`, and `vocabulary.rs` finds the schemas that several statuses share.
+//   If such a schema has several codes, `plain.rs` warns and creates no problems for it.
 // - `compact.rs` builds the problems in `x-counterpart.problems`, and adds them to operations.
-// - `members.rs` decides where each property's value comes from, such as `status` or `detail`.
+// - `members.rs` decides which properties generated code fills in, such as the code and `status`,
+//   and which become fields.
 // - `examples.rs` takes a code's documentation from the response's `examples`.
 // - `naming.rs` names the problems, their fields and the variants of error enums.
 

@@ -17,9 +17,10 @@
 //! This file has [`Schemas`], through which the rest of lowering gets a schema's type. The steps
 //! share these:
 //!
-//! - [`hint`] derives an inline schema's name from its position, and [`naming`] assigns the final
-//!   type names when several schemas want the same one.
-//! - [`messages`] words most diagnostics, and [`report`] deduplicates and groups them.
+//! - [`hint`] derives an inline schema's name from its position, and [`naming`] assigns all final
+//!   type names and resolves their collisions.
+//! - [`messages`] has the general diagnostics, such as an unknown keyword, type or format. The
+//!   others are in the file that detects the problem. [`report`] deduplicates and groups them.
 //! - [`default_mapping`] reports a discriminator's `defaultMapping` as unsupported.
 //! - [`budget`] limits the number of inline schemas and properties that `allOf` and unions produce.
 //! - `print.rs` prints types for the snapshots in `tests/`.

@@ -2,9 +2,11 @@
 
 // How the files fit together:
 //
-// This file runs the passes in this order, and `walk.rs` has their visitors.
+// This file runs the passes in this order, and `walk.rs` has the functions with which they visit
+// nested types.
 //
-// 1. `circles.rs` breaks `$ref` cycles, and turns recursive or very deep aliases into newtypes.
+// 1. `circles.rs` replaces a schema that only refers to itself with any JSON value, and turns
+//    recursive or very deep aliases into newtypes.
 // 2. `boxes.rs` adds `Box` to recursive and large types.
 // 3. `direction.rs` marks the types that requests and responses use, and makes required `readOnly`
 //    and `writeOnly` properties optional where needed.

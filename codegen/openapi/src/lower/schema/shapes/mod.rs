@@ -1,7 +1,8 @@
 //! Creates the type for the facts of a schema.
 //!
-//! - [`shape`] dispatches on `type`. It lowers booleans, untyped schemas and lists such as
-//!   `type: [string, integer]` itself, and warns about keywords that don't apply to the type.
+//! - [`shape`] dispatches on `enum` and `const`, then on `oneOf` and `anyOf`, then on `type`. It
+//!   lowers booleans, untyped schemas and lists such as `type: [string, integer]` itself, and warns
+//!   about keywords that don't apply to the type.
 //! - [`scalar`] lowers strings, with `pattern`, `minLength` and `maxLength`. [`mod@format`] looks
 //!   up their `format`.
 //! - [`limits`] lowers integers and numbers, with `format`, `minimum`, `maximum` and `multipleOf`.
@@ -10,7 +11,7 @@
 //!   `uniqueItems`.
 //! - [`object`] chooses a struct or a map, and handles `additionalProperties`, `patternProperties`
 //!   and `propertyNames`. [`members`] lowers each property, with `required` and `default`.
-//! - [`define`] decides which schemas get a named type, and resolves a `$ref` to it. [`share`]
+//! - [`define`] decides which schemas get a named type, and finds the type for a `$ref`. [`share`]
 //!   merges identical inline schemas, and [`cycles`] handles those that contain themselves.
 
 pub(super) mod array;

@@ -15,7 +15,7 @@
 //   `dependentSchemas` declares them.
 // - `one_way.rs` finds a `readOnly` or `writeOnly` that has no effect.
 // - `responses.rs` finds response types that drop a `writeOnly` property which the server probably
-//   sends, or that require `@odata.type`.
+//   sends, or that require `@odata.type`, which servers usually omit.
 //
 // `holder.rs` lists the structs, maps and arrays behind a type's aliases and unions.
 

@@ -13,7 +13,8 @@
 //   matches two variants of a `oneOf`.
 // - `subtypes.rs` turns a base schema with a discriminator into an enum, and `children.rs` finds
 //   the schemas that extend it with `allOf`.
-// - `unmapped.rs` warns about a missing `mapping`, and `families.rs` about an unused one.
+// - `unmapped.rs` warns about a missing `mapping` if no required property tells the variants apart.
+//   `families.rs` records each discriminator's values, and warns about an unused `mapping`.
 // - `events.rs` builds the unions that `body/events.rs` needs for server-sent events.
 
 mod children;

@@ -18,8 +18,8 @@
 //      the server knows a parameter's valid values.
 //    - `wire.rs` serializes a draft as a path, a query, headers and a body.
 // 3. Sending it.
-//    - `client.rs` is the HTTP client. It also prints a request as a `curl` command, with secrets
-//      redacted and with the quoting in `shell.rs`.
+//    - `client.rs` is the HTTP client. It redacts the secrets that the user passed, and prints a
+//      request as a `curl` command, with the quoting in `shell.rs`.
 //    - `content_coding.rs` decompresses responses.
 // 4. Checking the response.
 //    - `response.rs` compares its status, headers, media type and body with the contract. Whether
@@ -32,7 +32,7 @@
 //      response.
 // 6. Reporting.
 //    - `symptom.rs` has a single finding, with its kind and heading. `excerpt.rs` quotes the part
-//      of the response that shows it.
+//      of the response that shows it, and masks the values under secret names such as `token`.
 //    - `id/` derives the ID by which users accept a finding. Its strings must never change.
 //    - `results.rs` groups the findings by operation and by cause, and sets accepted ones aside.
 //    - `report.rs` prints text, JSON or JUnit, and decides the exit code.

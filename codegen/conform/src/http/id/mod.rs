@@ -6,8 +6,8 @@
 
 // How the files fit together:
 //
-// This file has a `Key` for each type of finding, maps it to the ID's prefix, and computes the
-// digests. Two files supply parts of a key:
+// This file defines `Key`, with a variant for each type of finding. It derives a key's kind and
+// text, and computes the digests. Two files supply parts of a key:
 //
 // - `case.rs` identifies the test case, such as a missing parameter or a wrong credential.
 // - `rule.rs` identifies the schema keyword that a value violates, such as `maxLength` or `format`.

@@ -1,17 +1,17 @@
 //! Turns what a server has done into an OpenAPI Overlay that corrects its document.
 //!
 //! This file reduces each response to its differences from the document as it arrives, and keeps no
-//! body. It ignores 5xx responses, and lists the mismatches that have no repair. These repair the
-//! rest:
+//! body. It ignores 5xx responses, and lists the mismatches that have no repair, such as a success
+//! whose body reports a failure. These files repair the rest:
 //!
-//! - `responses` adds undeclared statuses, media types and error bodies. `shape` infers such a
-//!   body's schema, and `error_schemas` names it, as in `ObservedNotFound`.
-//! - `unions` handles error bodies that have another type than the declared one.
-//! - `envelopes` replaces the schema of a wrapped body, or of a list in place of an object.
-//!   `layout` detects those.
+//! - `responses` adds undeclared statuses, and the undeclared bodies and media types of errors.
+//!   `shape` infers an error body's schema, and `error_schemas` names it, as in `ObservedNotFound`.
+//! - `unions` turns an error's schema into a union if the server also sends a different JSON type.
+//! - `envelopes` replaces the schema if a body is wrapped in another object, or is a list instead
+//!   of an object or the reverse. `layout` detects those cases.
 //! - `walk` compares a body with its schema. `schemas` then allows `null`, adds `enum` values and
 //!   relaxes `required`. `wrong_types` turns a property of the wrong type into a union, and
-//!   `undeclared` declares the extra properties that the server sends.
+//!   `undeclared` declares the extra properties in successful responses.
 //!
 //! Three files hold repairs back: `usage` knows which schemas requests use too, `page` which arrays
 //! a pager may need, and `sent` which values only echo the run's requests.

@@ -61,7 +61,8 @@
 //!
 //! # Files
 //!
-//! - `guard` runs the checks above, and `gate` turns an allowed request into one that can be sent.
+//! - `gate` turns an allowed request into one that can be sent. It refuses requests to unselected
+//!   operations itself, and calls `guard` for the numbered checks above.
 //! - `targets` finds the resources that a path, a filter or a bulk body selects. `path_keys` tracks
 //!   whether a path parameter takes an ID or a name.
 //! - `names` and `keys` find values that could overwrite an existing item, as in an upsert.
@@ -69,7 +70,7 @@
 //!   owns their targets.
 //! - `actions` tells a `POST` like `/trash/empty` from a creation or a search.
 //! - `readings` lists how a lenient server may misread a request, such as `true` as the ID 1.
-//! - `forecast` predicts the guard's decisions for `--dry-run`.
+//! - `forecast` predicts from the document which operations the guard will allow, for `--dry-run`.
 
 mod actions;
 pub(super) mod forecast;

@@ -1,20 +1,22 @@
 //! Sends requests for the steps, and keeps what the responses show.
 //!
 //! A step first gets the request ready. `targets` points its path at a resource, which it creates
-//! if necessary, and sets `If-Match` and the body's ID to match. `renewal` gives it new names or
-//! resources if it cannot succeed twice, and `cascades` if the server has deleted its resources.
-//! Each [`Probe`] then takes this way:
+//! if necessary, and puts that resource's ID in the body and its `ETag` in `If-Match`. `renewal`
+//! gives it new names or resources if it cannot succeed twice, and `cascades` if the server has
+//! deleted its resources. Each [`Probe`] then takes this way:
 //!
 //! 1. `own_references` replaces the ids of existing resources in it, and `unique` their names and
 //!    keys.
 //! 2. `lookup` asks the guard, and reads the addresses that the guard needs to know about.
 //! 3. `exchange` passes it to the [`Sender`], compares the response with the document, decides
 //!    whether a 5xx is a finding, and hands a success to the [`Learner`].
-//! 4. `resources` reads what the request has written, and waits for it if it isn't there yet. It
-//!    deletes what an invalid request has created.
+//! 4. `resources` reads what the request has written, and reports a new resource that's still
+//!    missing after a short pause. If the request was invalid, it deletes the run's resource
+//!    instead.
 //!
 //! `path_keys` retries with a resource's name if its ID isn't found. `reporting` records findings,
-//! with secrets redacted. This file only has the [`Session`]'s state.
+//! with the user's secrets redacted and with a quote of the response from `http/excerpt.rs`. This
+//! file only has the [`Session`]'s state.
 //!
 //! These parts are one type because they call each other: a reference may need a new resource,
 //! whose creation takes the same way.

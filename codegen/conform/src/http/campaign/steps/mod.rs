@@ -1,13 +1,15 @@
-//! The steps of a run, in their order:
+//! The steps of a run, roughly in their order. Undeclared methods are only tried after the trials,
+//! and `DELETE` operations get their security checks and trials after the other operations.
 //!
 //! - [`outside`] finds the base path in `servers`, and expects undeclared paths and methods to be
 //!   rejected, with an `Allow` header on a 405.
 //! - [`first_reads`] records each list and singleton before the first test.
-//! - [`baseline`] finds each operation's first successful request. Its `roles.rs` learns whether a
-//!   `POST` is an upsert, and by which fields.
+//! - [`baseline`] finds each operation's first successful request. `baseline/roles.rs` learns
+//!   whether a `POST` is an upsert, and by which fields.
 //! - [`security`] resends that request with missing, wrong and malformed credentials.
-//! - [`trials`] sends its valid and invalid variants, such as boundary values, omitted inputs and
-//!   malformed bodies, and judges the responses. It also shares the time among the operations.
+//! - [`trials`] sends valid and invalid variants of that request, such as boundary values, omitted
+//!   inputs and malformed bodies, and judges the responses. It also shares the time among the
+//!   operations.
 //! - [`life_cycle`] creates, uses and deletes a resource, and expects it to be gone.
 //! - [`clean_up`] deletes the remaining test data, and lists the leftovers.
 //! - [`damage`] rereads the existing data, and finds what has changed or disappeared.

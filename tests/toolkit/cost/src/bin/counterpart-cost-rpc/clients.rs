@@ -12,21 +12,21 @@ use crate::ours::{grpc, mirror};
 use crate::theirs;
 use crate::theirs::mirror_client::MirrorClient;
 
-pub(crate) fn repeat_call(side: Side, address: SocketAddr, size: Size) -> Outcome {
+pub(crate) fn repeat_call(side: Side, address: SocketAddr, order_size: Size) -> Outcome {
     let runtime = tokio::runtime::Builder::new_current_thread().enable_all().build()?;
     let url = format!("http://{address}");
-    let order = size.order();
+    let order = order_size.order();
 
     match side {
         Side::Ours => {
             let client = mirror::Client::new(runtime.block_on(grpc::connect(url))?);
-            repeat(size, || Ok(runtime.block_on(client.echo(order.clone()))?))
+            repeat(order_size, || Ok(runtime.block_on(client.echo(order.clone()))?))
         }
         Side::Baseline => {
             let order = theirs::Order::decode(order.encode_to_vec().as_slice())?;
             let channel = runtime.block_on(Endpoint::from_shared(url)?.connect())?;
             let mut client = MirrorClient::new(channel);
-            repeat(size, || Ok(runtime.block_on(client.echo(order.clone()))?))
+            repeat(order_size, || Ok(runtime.block_on(client.echo(order.clone()))?))
         }
     }
 }

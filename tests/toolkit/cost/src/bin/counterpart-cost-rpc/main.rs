@@ -91,18 +91,18 @@ fn cases() -> Vec<Case> {
     servers.into_iter().chain([client]).collect()
 }
 
-fn profile_server(side: Side, protocol: Protocol, size: Size) -> Outcome<Profile> {
+fn profile_server(side: Side, protocol: Protocol, order_size: Size) -> Outcome<Profile> {
     let mut run = Run::start(&["serve", &argument(&side)])?;
     let (input, output) = run.pipes()?;
     let mut server = Remote::new(input, output)?;
-    let load = Load::new(server.address, protocol, size)?;
+    let load = Load::new(server.address, protocol, order_size)?;
 
-    for times in [warm_up(size.repetitions()), size.repetitions()] {
+    for times in [warm_up(order_size.repetitions()), order_size.repetitions()] {
         load.repeat_call(times)?;
         server.checkpoint()?;
     }
     drop(server);
-    run.finish(size.repetitions())
+    run.finish(order_size.repetitions())
 }
 
 /// Both clients call tonic's server.

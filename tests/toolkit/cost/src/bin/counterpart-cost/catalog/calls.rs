@@ -53,9 +53,8 @@ impl Task {
     /// The highest acceptable ratio of our instructions to the handwritten client's.
     fn aim(self) -> f64 {
         match self {
-            Self::Get | Self::Post | Self::NotFound => 1.05,
+            Self::Get | Self::Post | Self::NotFound | Self::ItemsByNumber => 1.05,
             Self::ItemsOfObjects | Self::ItemsOfTexts => 0.9,
-            Self::ItemsByNumber => 1.05,
             Self::PagesOfObjects | Self::PagesOfTexts => 1.65,
             Self::Events => 1.3,
             Self::LargeObjects => 0.58,

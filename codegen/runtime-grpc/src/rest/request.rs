@@ -28,8 +28,8 @@ const DEFAULT_LIMIT: usize = 4 << 20;
 static GRPC_ENCODING: HeaderName = HeaderName::from_static("grpc-encoding");
 static GRPC_ACCEPT_ENCODING: HeaderName = HeaderName::from_static("grpc-accept-encoding");
 
-/// The extension of each request that was REST or Connect. A second extension would make the map
-/// grow, which takes about 500 instructions.
+/// The extension of each request that was REST or Connect. Its fields aren't separate extensions,
+/// because the map would have to grow, which takes about 500 instructions.
 #[derive(Debug, Clone)]
 pub(crate) struct Translated {
     pub(crate) limit: BodyLimit,
@@ -41,6 +41,7 @@ pub(crate) struct Translated {
 pub(crate) enum EncodedBy {
     /// A Connect client with the binary codec.
     Client,
+    /// This layer, which transcodes REST requests and Connect's JSON.
     Layer,
 }
 

@@ -177,6 +177,7 @@ impl<S: Message> Encoder for SharedEncoder<S> {
     type Error = Status;
 
     fn encode(&mut self, message: Arc<S>, buffer: &mut EncodeBuf<'_>) -> Result<(), Status> {
+        // As in tonic's encoder, the buffer grows once. `Message::encode` wouldn't reserve room.
         buffer.reserve(message.encoded_len());
         message.encode_raw(buffer);
         Ok(())
@@ -210,7 +211,7 @@ impl<R: Message + Default> Decoder for LimitedDecoder<R> {
     }
 }
 
-/// prost checks each length against `remaining` before it advances.
+/// The slicing can't panic, since prost checks each length against `remaining` first.
 impl Buf for Input<'_> {
     #[inline]
     fn remaining(&self) -> usize {

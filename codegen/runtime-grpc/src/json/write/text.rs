@@ -50,7 +50,7 @@ fn write_escaped(out: impl io::Write, text: &[u8]) -> io::Result<()> {
     Ok(serde_json::to_writer(out, text)?)
 }
 
-/// Returns true if a text is ASCII without quotes, backslashes and control characters.
+/// Returns true if the text is ASCII without quotes, backslashes and control characters.
 #[inline(always)]
 fn is_plain(text: &[u8]) -> bool {
     match text.last_chunk() {
@@ -65,8 +65,10 @@ fn is_plain(text: &[u8]) -> bool {
 fn is_plain_word(bytes: &[u8; 8]) -> bool {
     let each = |byte: u8| u64::from_ne_bytes([byte; 8]);
     let word = u64::from_ne_bytes(*bytes);
-    // Subtracting sets the highest bit of an ASCII byte that is smaller. Exchanging the quote and
-    // the space puts the quote next to the control characters.
+
+    // Subtracting `n` from an ASCII byte sets its highest bit if the byte is less than `n`.
+    // The first XOR turns a quote into 0x20, and keeps the control characters below that. The
+    // second turns a backslash into 0.
     let controls_and_quotes = (word ^ each(b'"' ^ b' ')).wrapping_sub(each(b' ' + 1));
     let backslashes = (word ^ each(b'\\')).wrapping_sub(each(1));
     (word | controls_and_quotes | backslashes) & each(0x80) == 0

@@ -64,7 +64,7 @@ pub(super) fn failure(call: &Call, status: &Status) -> Response<Body> {
     }
 }
 
-/// `headers` are those of a successful response.
+/// Converts a single message and its trailers. The response only gets `headers` if it's a success.
 async fn unary(call: &Call, headers: HeaderMap, mut messages: Messages) -> Response<Body> {
     let first = messages.receive().await;
     let result = messages.only_message(first).await;

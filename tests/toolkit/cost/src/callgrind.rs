@@ -3,10 +3,12 @@
 //! The child calls [`checkpoint`] after its warm-up and after the measured work. Callgrind writes a
 //! file at each call, so the second file has only the measured work, of all threads.
 
+use std::net::SocketAddr;
 use std::path::{Path, PathBuf};
-use std::process::{Child, ChildStdin, ChildStdout, Command, Stdio};
+use std::process::{Child, Command, Stdio};
 
 use crate::Outcome;
+use crate::listening::Remote;
 
 /// Ends a part of the profile. Callgrind finds this function by its name.
 #[inline(never)]
@@ -69,13 +71,25 @@ impl Run {
         }
     }
 
-    pub fn pipes(&mut self) -> Outcome<(ChildStdin, ChildStdout)> {
-        Ok(self
-            .child
-            .stdin
-            .take()
-            .zip(self.child.stdout.take())
-            .ok_or("the pipes are already in use")?)
+    /// Measures a child that's a server. `connect` creates a client for its address, and `send`
+    /// sends a number of requests with that client: first the warm-up, and then the `repetitions`.
+    pub fn profile_server<C>(
+        mut self,
+        repetitions: u32,
+        connect: impl FnOnce(SocketAddr) -> Outcome<C>,
+        send: impl Fn(&mut C, u32) -> Outcome,
+    ) -> Outcome<Profile> {
+        let pipes = self.child.stdin.take().zip(self.child.stdout.take());
+        let (input, output) = pipes.ok_or("the server has no pipes")?;
+        let mut server = Remote::new(input, output)?;
+        let mut client = connect(server.address)?;
+
+        for times in [warm_up(repetitions), repetitions] {
+            send(&mut client, times)?;
+            server.checkpoint()?;
+        }
+        drop(server);
+        self.finish(repetitions)
     }
 
     /// Waits for the child, which did its work `repetitions` times between the two checkpoints.

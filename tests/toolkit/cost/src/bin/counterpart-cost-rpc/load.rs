@@ -14,7 +14,7 @@ use tokio::runtime::Runtime;
 
 use crate::orders::Size;
 
-/// The form of a call. It has a binary message and uses HTTP/2, unless its name says otherwise.
+/// The protocol of a call. Unless noted in the variant's name, it uses binary messages and HTTP/2.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(crate) enum Protocol {
     Grpc,

@@ -23,8 +23,7 @@ use std::net::SocketAddr;
 
 use clap::{Parser, Subcommand};
 use counterpart_cost::Outcome;
-use counterpart_cost::callgrind::{Profile, Run, warm_up};
-use counterpart_cost::listening::Remote;
+use counterpart_cost::callgrind::{Profile, Run};
 use counterpart_cost::table::{Case, Selection, Side, argument};
 
 use self::load::{Load, Protocol};
@@ -92,17 +91,9 @@ fn cases() -> Vec<Case> {
 }
 
 fn profile_server(side: Side, protocol: Protocol, order_size: Size) -> Outcome<Profile> {
-    let mut run = Run::start(&["serve", &argument(&side)])?;
-    let (input, output) = run.pipes()?;
-    let mut server = Remote::new(input, output)?;
-    let load = Load::new(server.address, protocol, order_size)?;
-
-    for times in [warm_up(order_size.repetitions()), order_size.repetitions()] {
-        load.repeat_call(times)?;
-        server.checkpoint()?;
-    }
-    drop(server);
-    run.finish(order_size.repetitions())
+    let run = Run::start(&["serve", &argument(&side)])?;
+    let connect = |address| Load::new(address, protocol, order_size);
+    run.profile_server(order_size.repetitions(), connect, |load, times| load.repeat_call(times))
 }
 
 /// Both clients call tonic's server.

@@ -1,8 +1,7 @@
 //! Counts the instructions and allocations of servers under callgrind.
 
 use counterpart_cost::Outcome;
-use counterpart_cost::callgrind::{Counts, Run, warm_up};
-use counterpart_cost::listening::Remote;
+use counterpart_cost::callgrind::{Counts, Run};
 use counterpart_cost::table::{Selection, begin_table};
 
 use crate::Arguments;
@@ -88,15 +87,9 @@ fn title(load: Load) -> &'static str {
 }
 
 fn count(selection: &Selection, case: &str, program: &Program, load: Load) -> Outcome<Counts> {
-    let mut run = Run::start_program(&program.path, &program.arguments)?;
-    let (input, output) = run.pipes()?;
-    let mut server = Remote::new(input, output)?;
-    let mut connection = Connection::open(server.address)?;
+    let run = Run::start_program(&program.path, &program.arguments)?;
     let request = load.request(program.base_path);
-    for times in [warm_up(load.repetitions()), load.repetitions()] {
-        connection.repeat(&request, times)?;
-        server.checkpoint()?;
-    }
-    drop(server);
-    selection.keep_and_count(case, program.name, &run.finish(load.repetitions())?)
+    let send = |connection: &mut Connection, times| connection.repeat(&request, times);
+    let profile = run.profile_server(load.repetitions(), Connection::open, send)?;
+    selection.keep_and_count(case, program.name, &profile)
 }

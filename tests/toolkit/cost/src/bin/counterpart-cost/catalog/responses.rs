@@ -9,8 +9,8 @@ use axum::routing::get;
 use clap::ValueEnum;
 use counterpart::server::serve;
 use counterpart_cost::Outcome;
-use counterpart_cost::callgrind::{Profile, Run, warm_up};
-use counterpart_cost::listening::{Remote, Server};
+use counterpart_cost::callgrind::{Profile, Run};
+use counterpart_cost::listening::Server;
 use counterpart_cost::lists::prelude::*;
 use counterpart_cost::table::{Case, Selection, Side, argument};
 use serde::Serialize;
@@ -99,17 +99,9 @@ pub(super) fn compare(selection: &Selection) -> Outcome {
 
 fn profile(responder: Responder, list: List) -> Outcome<Profile> {
     let repetitions = if matches!(list, List::SmallObjects | List::SmallTexts) { 100 } else { 4 };
-    let mut run = Run::start(&["respond", &argument(&responder), &argument(&list)])?;
-    let (input, output) = run.pipes()?;
-    let mut server = Remote::new(input, output)?;
-    let mut connection = Connection::open(server.address)?;
-    for times in [warm_up(repetitions), repetitions] {
-        connection.repeat(&request(list), times)?;
-        server.checkpoint()?;
-    }
-
-    drop(server);
-    run.finish(repetitions)
+    let run = Run::start(&["respond", &argument(&responder), &argument(&list)])?;
+    let send = |connection: &mut Connection, times| connection.repeat(&request(list), times);
+    run.profile_server(repetitions, Connection::open, send)
 }
 
 /// Fails unless our server and the baseline respond with the same JSON value.

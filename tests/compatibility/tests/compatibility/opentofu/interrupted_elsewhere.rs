@@ -37,8 +37,12 @@ fn recover_and_apply(sample: &Sample) {
     sample.run(&format!("{recover} --import terraform_data.disk disk-1"));
     sample.run(&format!("{PLUGIN_HOST} apply demo"));
     assert_eq!(stack_outputs(sample)["disk"], "disk-1");
-    let after = sample.run(&recover) + &sample.run(&format!("{recover} --json"));
-    assert!(!after.contains("ada@example"), "{after}");
+    for line in [format!("{recover} --json"), recover] {
+        let output = sample.command(&line).output().unwrap();
+        assert!(output.status.success(), "{output:?}");
+        let after = String::from_utf8([output.stdout, output.stderr].concat()).unwrap();
+        assert!(!after.contains("ada@example"), "{after}");
+    }
 }
 
 #[test]

@@ -44,8 +44,8 @@ const STATE: &str = "/_mock/state";
 
 /// Responds to the requests of an OpenAPI document.
 ///
-/// The manual's page on `mock` (`docs/mock.md`) says how it chooses a response, and what it can't
-/// do. These details aren't there:
+/// See `docs/mock.md` in the manual for response selection and limitations. The following details
+/// also apply:
 ///
 /// - Generated values suit the name of their property. The `Location` of a creation is the path of
 ///   the resource in the body, unless that header has an example. In a list's item, a generated

@@ -1,7 +1,7 @@
 //! Removes a union's discriminator field from the structs of its variants.
 //!
-//! Say `Pet` is a union of `Cat` and `Dog` with the discriminator `kind`, and both schemas declare
-//! `kind` as a string. With a field for it, a program could build a cat that claims to be a dog:
+//! For example, `Pet` is a union of `Cat` and `Dog`, and both schemas declare the `kind`
+//! discriminator as a string. If `Cat` had a `kind` field, a program could set it to `"dog"`:
 //!
 //! ```text
 //! Pet::Cat(Cat { kind: "dog".into(), lives: 9 })   // with the field

@@ -29,8 +29,8 @@ pub(super) struct Route {
     pub(super) template: PathTemplate,
     pub(super) grpc_uri: Uri,
     pub(super) method: MethodDescriptor,
-    /// Whether either direction is a stream. Asking the descriptor would add about 100 instructions
-    /// to each Connect call.
+    /// Whether the method is client- or server-streaming. Caching this saves about 100 instructions
+    /// per Connect call.
     pub(super) has_stream: bool,
     /// The field tables of the method's contract.
     pub(super) tables: Arc<Tables>,

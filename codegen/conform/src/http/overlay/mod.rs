@@ -13,8 +13,8 @@
 //!   relaxes `required`. `wrong_types` turns a property of the wrong type into a union, and
 //!   `undeclared` declares the extra properties in successful responses.
 //!
-//! Three files hold repairs back: `usage` knows which schemas requests use too, `page` which arrays
-//! a pager may need, and `sent` which values only echo the run's requests.
+//! Three files detect unsafe repairs: `usage` finds the schemas that requests also use, `page` the
+//! arrays that a pager may need, and `sent` the values that only echo the run's requests.
 //!
 //! `source` provides the document, and `keywords` interprets `$ref`, `allOf`, unions and `nullable`
 //! in each OpenAPI version. The repairs read the document and not the model, because an action

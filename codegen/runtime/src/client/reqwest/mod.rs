@@ -114,7 +114,7 @@ struct Server {
     /// The path of the base URL without its trailing `/`, which precedes the path of every
     /// operation.
     prefix: String,
-    /// The result of [`Transport::base_url`]. Every 404 and every traced call asks for it, and
+    /// The cached result of [`Transport::base_url`]. Every 404 and every traced call needs it, and
     /// building it takes 4,900 instructions.
     base_url: Option<http::Uri>,
     /// The query of the base URL.

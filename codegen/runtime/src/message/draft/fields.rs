@@ -198,7 +198,7 @@ impl Draft {
     }
 }
 
-/// The text of a boolean or a number, or that of a string without escapes.
+/// Returns the text of a boolean, a number, or a string without escapes.
 fn unquoted(json: &[u8]) -> Option<&str> {
     let text = match json {
         [b'"', text @ .., b'"'] if !text.contains(&b'\\') => text,

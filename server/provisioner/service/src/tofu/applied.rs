@@ -1,11 +1,11 @@
 //! Plans inspections and removals with the module as it was last applied.
 //!
-//! The control plane asks for an *inspection* to find drift: differences between a resource and
+//! The control plane requests an *inspection* to find drift: differences between a resource and
 //! what was applied. A *removal* destroys the resource.
 //!
-//! Say a database was applied with `size = 10`, and the operator then renames the module's `size`
-//! variable to `disk_size`. A request to inspect or remove the database has no settings, so the
-//! only values at hand are the stored ones, and `size = 10` doesn't fit the edited module.
+//! For example, a database is applied with `size = 10`, and the operator then renames the module's
+//! `size` variable to `disk_size`. Requests to inspect or remove the database have no settings, so
+//! only the stored values are available, and the edited module doesn't accept `size = 10`.
 //!
 //! So each apply keeps a *snapshot* of the module, and inspections and removals plan the snapshot
 //! with the stored variables. The edited module is only planned in two cases:

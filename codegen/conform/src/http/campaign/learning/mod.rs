@@ -1,12 +1,12 @@
 //! Works out whether a successful request created a resource, and where that resource is.
 //!
-//! Say a server has pets 1 to 3. Before its first `POST /pets`, the run lists them, and finds
-//! nothing at `/pets/4`. What it concludes then depends on the response:
+//! For example, a server has pets 1 to 3. Before its first `POST /pets`, the run lists them, and
+//! checks that `/pets/4` doesn't exist. The conclusion then depends on the response:
 //!
 //! | response | conclusion |
 //! |---|---|
 //! | 201 `{"id": 4}` | The run created pet 4. |
-//! | 201 `{"id": 3}` | Pet 3 was already there, whatever the status says. |
+//! | 201 `{"id": 3}` | Pet 3 already existed, despite the 201. |
 //! | 200 `{"id": 4}` | The run created pet 4 if 201 isn't declared and `GET /pets/4` now works. |
 //!
 //! The run *owns* the resources that it created: it may change them, and deletes them during
@@ -35,9 +35,10 @@
 //! 3. [`by_schema`]: `POST /repos/ann/notes/forks` returned a repository with a made-up name from
 //!    the request. With any other name, it needs the proof in 6.
 //! 4. [`by_id_property`]: `POST /submit` returned a `jobId`. The job needs the proof in 5 if the
-//!    path says that it creates jobs, and the proof in 6 otherwise.
+//!    path indicates that it creates jobs, and the proof in 6 otherwise.
 //!
-//! In 2 and 4, no proof is needed if the run owns that address, or has deleted what was there.
+//! Rules 2 and 4 need no proof if the run already owns the address, or has deleted the resource at
+//! that address.
 //!
 //! 5. [`for_creation`], for an operation that's meant to create, like `POST /jobs`. One of these
 //!    is enough:
@@ -120,9 +121,9 @@ pub(super) struct Creations {
     /// Whether it's an action (rule 6) that has filled the vacancy, and so numbers its resources
     /// with a counter.
     has_counter: bool,
-    /// Whether reading back a returned number has ever shown a different resource, as when the
-    /// issue with `id` 7 isn't the one at `/issues/7`. If so, a number that can't be read back
-    /// isn't trusted.
+    /// Whether a `GET` for a returned number has ever returned a different resource. For example,
+    /// `/issues/7` may not be the issue whose `id` is 7. If so, the run only trusts numbers that it
+    /// can read back.
     has_led_to_another: bool,
     unconfirmed: Vec<Unconfirmed>,
     /// The [selective values](Learner::selective_values) of each request that created a resource
@@ -131,8 +132,7 @@ pub(super) struct Creations {
     pathless: Vec<Pathless>,
     /// How many searches for a resource's address have failed.
     misses: usize,
-    /// How often the run has tried a listed item's properties in turn, to find the one that its
-    /// path takes.
+    /// How many times the run has searched a listed item's properties for its path parameter.
     key_searches: usize,
     /// How many consecutive searches for a distant resource have failed.
     distant_misses: usize,

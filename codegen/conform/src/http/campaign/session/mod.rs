@@ -3,7 +3,7 @@
 //! A step first gets the request ready. `targets` points its path at a resource, which it creates
 //! if necessary, and puts that resource's ID in the body and its `ETag` in `If-Match`. `renewal`
 //! gives it new names or resources if it cannot succeed twice, and `cascades` if the server has
-//! deleted its resources. Each [`Probe`] then takes this way:
+//! deleted its resources. Each [`Probe`] then goes through these steps:
 //!
 //! 1. `own_references` replaces the ids of existing resources in it, and `unique` their names and
 //!    keys.

@@ -5,21 +5,21 @@
 /// clear error above many confusing ones.
 ///
 /// ```
-/// counterpart_grpc::generated_for!("0.1", "run `cargo xtask regenerate` again");
+/// counterpart_grpc::generated_for!("0.2", "run `cargo xtask regenerate` again");
 /// ```
 ///
 /// ```compile_fail
-/// counterpart_grpc::generated_for!("0.0", "run `cargo xtask regenerate` again");
+/// counterpart_grpc::generated_for!("0.1", "run `cargo xtask regenerate` again");
 /// ```
 #[doc(hidden)]
 #[macro_export]
 macro_rules! generated_for {
-    ("0.1", $fix:literal) => {};
+    ("0.2", $fix:literal) => {};
     ($other:literal, $fix:literal) => {
         compile_error!(concat!(
             "this code was generated for `counterpart-grpc` ",
             $other,
-            ", but it is compiled with `counterpart-grpc` 0.1: ",
+            ", but it is compiled with `counterpart-grpc` 0.2: ",
             $fix
         ));
     };

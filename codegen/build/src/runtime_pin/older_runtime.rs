@@ -31,6 +31,7 @@ const RELEASED_COMMITS: &[(&str, &str)] = &[
     ("c0f3959743dcbe72f3f6986a1a29b98e0e2cba53", "0.1.9"),
     ("5ef1a01e7d4a607384fc47c87bf151db79abdd3f", "0.1.10"),
     ("4973a093f2ac8dbf8f74c3dea9acbba5a17dce7e", "0.1.11"),
+    ("769c0acfbc88913100da13a3417cb86bed5356ab", "0.1.12"),
 ];
 
 /// A runtime that is known to be older than the generator.

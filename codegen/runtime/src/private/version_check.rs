@@ -5,21 +5,21 @@
 /// clear error above many confusing ones.
 ///
 /// ```
-/// counterpart::generated_for!("0.1", "run `counterpart generate` again");
+/// counterpart::generated_for!("0.2", "run `counterpart generate` again");
 /// ```
 ///
 /// ```compile_fail
-/// counterpart::generated_for!("0.0", "run `counterpart generate` again");
+/// counterpart::generated_for!("0.1", "run `counterpart generate` again");
 /// ```
 #[doc(hidden)]
 #[macro_export]
 macro_rules! generated_for {
-    ("0.1", $fix:literal) => {};
+    ("0.2", $fix:literal) => {};
     ($other:literal, $fix:literal) => {
         compile_error!(concat!(
             "this code was generated for `counterpart` ",
             $other,
-            ", but it is compiled with `counterpart` 0.1: ",
+            ", but it is compiled with `counterpart` 0.2: ",
             $fix
         ));
     };

@@ -194,7 +194,7 @@ fn only_a_crate_of_v4_with_such_rules_has_the_feature() {
             build.include(root().join("tests/toolkit/protos")).layout(Layout::Crate(package));
         let files = build.generate(&mut |_| ()).unwrap().into_product().files;
         let manifest = files.iter().find(|file| file.path == "Cargo.toml").unwrap();
-        manifest.text.contains(r#"counterpart-grpc = { version = "0.1", features = ["cel"] }"#)
+        manifest.text.contains(r#"counterpart-grpc = { version = "0.2", features = ["cel"] }"#)
     };
     assert!(has_feature("booking.proto", Interface::V4));
     assert!(!has_feature("booking.proto", Interface::V3));

@@ -4,7 +4,7 @@
 use std::path::PathBuf;
 use std::process::Command;
 
-use counterpart_build::{Build, Interface, Layout, Membership, Package, Runtime, write};
+use counterpart_build::{Build, Layout, Membership, Package, Runtime, write};
 
 use crate::workspace::{self, Outcome, nested_cargo, root, target};
 
@@ -81,8 +81,7 @@ impl Project {
         let runtime = Runtime::Path(self.runtime.display().to_string());
         let layout =
             Layout::Crate(Package { name: name.clone(), runtime, membership: Membership::Plain });
-        let build =
-            Build::new(self.folder.join("openapi.yaml")).name(name).interface(Interface::V4);
+        let build = Build::new(self.folder.join("openapi.yaml")).name(name);
         let product = build.layout(layout).generate(&mut |_| ())?.into_product();
         if product.has_errors() {
             return Err("the contract has errors; `counterpart check` lists them".to_owned());

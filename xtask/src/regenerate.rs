@@ -6,8 +6,8 @@ use std::path::{MAIN_SEPARATOR, Path};
 use counterpart_build::diagnostic::render::{self, Style};
 use counterpart_build::write::{self, File};
 use counterpart_build::{
-    Build, Generation, Interface, Language, Layout, Package, Product, Project, ProjectKind,
-    Publication, Severity,
+    Build, Generation, Language, Layout, Package, Product, Project, ProjectKind, Publication,
+    Severity,
 };
 
 use crate::workspace::{Outcome, root};
@@ -94,7 +94,6 @@ fn objects(project: &Project) -> Outcome<Option<(String, Vec<File>)>> {
     let layout = Layout::Crate(Package { name: format!("{}-crds", package.name), ..package });
     let build =
         Build::new(&folder).name(&name).layout(layout).shown(shown(&folder)).command(COMMAND);
-    let build = project.interface().into_iter().fold(build, Build::interface);
     let files = complete(&build, &name)?.into_product().files;
     Ok(Some((name, files)))
 }
@@ -204,9 +203,6 @@ fn build(project: &Project) -> Outcome<Build> {
         // Protos are many files, so headers name their folder.
         return Ok(build.shown(shown(&project.folder)));
     }
-    // Without an `interface` key, a published crate has `v1` and a private one has `v2`.
-    let is_v2 = project.interface().is_none() && project.package.is_none();
-    let build = if is_v2 { build.interface(Interface::V2) } else { build };
     let build = if schema_file(project).is_some() { build.only_types() } else { build };
     let document = build.inputs().remove(0);
     Ok(build.shown(shown(&document)))
@@ -234,41 +230,6 @@ fn publish(name: &str) -> Outcome {
 #[cfg(test)]
 mod tests {
     use super::*;
-
-    const DOCUMENT: &str = "openapi: 3.1.0
-info: { title: Shop, version: 1.0.0 }
-paths: { /ping: { get: { operationId: ping, responses: { '204': { description: Up. } } } } }
-";
-    const PROTO: &str = "syntax = 'proto3'; package shop.v1;
-message Empty {}
-service Shop { rpc Ping(Empty) returns (Empty); }
-";
-
-    #[test]
-    fn a_contract_selects_its_interface() {
-        let contracts = std::env::temp_dir().join(format!("xtask-shop-{}", std::process::id()));
-        let put = |name, text: &str| write::replace(&contracts.join("shop").join(name), text);
-        put("openapi.yaml", DOCUMENT).unwrap();
-        put("shop.proto", PROTO).unwrap();
-        let generate = |keys: &str| -> Outcome<String> {
-            put("contract.toml", &format!("name = 'shop'\n{keys}")).unwrap();
-            let (files, _) = product(&counterpart_build::projects(&contracts)?[0])?;
-            Ok(files.into_iter().map(|file| file.text).collect())
-        };
-
-        for (keys, only_in_v4) in [
-            ("document = 'openapi.yaml'", "pub mod prelude;"),
-            ("document = 'openapi.yaml'\npackage = 'shop-api'", "pub mod prelude;"),
-            ("document = 'shop.proto'\nversion = '1.0.0'", "mask_backend_statuses"),
-        ] {
-            assert!(!generate(keys).unwrap().contains(only_in_v4), "{keys}");
-            let v4 = generate(&format!("{keys}\ninterface = 'v4'")).unwrap();
-            assert!(v4.contains(only_in_v4), "{keys}");
-        }
-        let error = generate("document = 'openapi.yaml'\ninterface = 'v9'").unwrap_err();
-        assert!(error.contains("unknown variant `v9`"), "{error}");
-        std::fs::remove_dir_all(contracts).unwrap();
-    }
 
     #[test]
     fn headers_have_slashes_on_windows() {

@@ -5,9 +5,8 @@ use std::path::{Component, Path, PathBuf};
 
 use counterpart_diagnostic::Diagnostics;
 use counterpart_document::resolve::Resolver;
-use counterpart_emit::{Enums, Evolution, Interface, Layout, Options, Settings, Sides};
+use counterpart_emit::{Enums, Evolution, Layout, Options, Settings, Sides};
 use counterpart_model::Contract;
-use counterpart_model::runtime::TargetRuntime;
 use counterpart_openapi::{Naming, PageOptions, Selection};
 use counterpart_proto::Include;
 
@@ -15,17 +14,16 @@ use crate::options::custom_types::OwnTypes;
 use crate::options::extern_schemas::ExternCrate;
 use crate::options::prost::Prost;
 use crate::project::Project;
-use crate::runtime_pin::OlderRuntime;
 
 /// A builder that generates code from a contract in any [`Language`](crate::Language). Finish with
 /// [`compile`](Self::compile) in a build script, or [`generate`](Self::generate) in other tools.
 ///
 /// ```no_run
-/// use counterpart_build::{Build, Interface, Sides};
+/// use counterpart_build::{Build, Sides};
 ///
-/// Build::new("petstore.yaml").interface(Interface::V4).name("pets").sides(Sides::Client).compile();
-/// Build::new("protos/orders.proto").input("protos/stock.proto").interface(Interface::V4).name("shop").compile();
-/// Build::new("crds").interface(Interface::V4).compile();
+/// Build::new("petstore.yaml").name("pets").sides(Sides::Client).compile();
+/// Build::new("protos/orders.proto").input("protos/stock.proto").name("shop").compile();
+/// Build::new("crds").compile();
 /// ```
 ///
 /// Build scripts don't read `counterpart.toml`. Instead, every key except `runtime` has a method of
@@ -73,7 +71,6 @@ pub struct Build {
     pub(crate) version: Option<String>,
     pub(crate) kubernetes_version: Option<counterpart_crd::KubernetesVersion>,
     pub(crate) layout: Layout,
-    pub(crate) older_runtime: Option<OlderRuntime>,
     /// Values of `[package]` in TOML, by key.
     pub(crate) package: BTreeMap<String, String>,
     pub(crate) is_sdk: bool,
@@ -95,7 +92,6 @@ pub struct Build {
     pub(crate) accepted: Vec<String>,
     /// The keys of `counterpart.toml` that weren't applied, although they can affect a report.
     pub(crate) ignored_keys: Vec<&'static str>,
-    pub(crate) interface: Interface,
     pub(crate) client: Client,
     #[cfg(feature = "progenitor")]
     pub(crate) progenitor: crate::options::progenitor::Choices,
@@ -110,6 +106,14 @@ pub struct Build {
     pub(crate) root: Option<PathBuf>,
     /// The `contract.toml` that the options come from.
     pub(crate) project: Option<Project>,
+}
+
+/// The argument of [`Build::interface`]. A script that names an earlier interface doesn't compile,
+/// because its program would behave differently.
+#[doc(hidden)]
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub enum Interface {
+    V4,
 }
 
 /// A further check of an OpenAPI document.
@@ -167,7 +171,6 @@ impl Build {
             version: None,
             kubernetes_version: None,
             layout: Layout::Modules,
-            older_runtime: None,
             package: BTreeMap::new(),
             is_sdk: false,
             recursive_types: None,
@@ -182,7 +185,6 @@ impl Build {
             vendor_directory: None,
             accepted: Vec::new(),
             ignored_keys: Vec::new(),
-            interface: Interface::default(),
             client: Client::Counterpart,
             #[cfg(feature = "progenitor")]
             progenitor: crate::options::progenitor::Choices::default(),
@@ -305,12 +307,10 @@ impl Build {
         self
     }
 
-    /// Selects the codegen edition, which determines the shapes and names of generated code. The
-    /// default is [`Interface::V1`].
-    #[doc(alias = "edition")]
+    /// Does nothing. Build scripts from the 0.1 manual call it.
+    #[doc(hidden)]
     #[must_use]
-    pub fn interface(mut self, interface: Interface) -> Self {
-        self.interface = interface;
+    pub fn interface(self, _: Interface) -> Self {
         self
     }
 
@@ -446,7 +446,6 @@ impl Build {
 
     pub(crate) fn settings(&self) -> Settings {
         let mut settings = Settings::default();
-        settings.interface = self.interface;
         settings.is_schema_crate = self.only_types;
         settings.is_sdk = self.is_sdk;
         settings.merges_files = self.merges_files;
@@ -457,13 +456,7 @@ impl Build {
         settings.derives.clone_from(&self.own.derives);
         settings.schema_derives.clone_from(&self.own.schema_derives);
         settings.schema_attributes.clone_from(&self.own.schema_attributes);
-        settings.runtime = self.target_runtime();
         settings
-    }
-
-    pub(crate) fn target_runtime(&self) -> TargetRuntime {
-        let older = self.older_runtime.as_ref();
-        older.map_or(TargetRuntime::Current, |older| TargetRuntime::Pinned(older.release))
     }
 
     pub(crate) fn options(&self, evolution: Option<Evolution>) -> Options {

@@ -6,7 +6,6 @@ use std::path::{Path, PathBuf};
 use counterpart_diagnostic::Severity;
 use counterpart_diagnostic::codes;
 use counterpart_diagnostic::render;
-use counterpart_model::interface::Difference;
 
 use crate::build::Build;
 use crate::language::Language;
@@ -19,14 +18,10 @@ impl Build {
     /// for `openapi.yaml`. Cargo reruns the build script whenever one of the contract's files
     /// changes.
     ///
-    /// Always set the [interface](Self::interface). For OpenAPI, the default interface doesn't
-    /// support webhooks, and skips the scope check if the authenticator doesn't report a caller's
-    /// scopes.
-    ///
     /// ```no_run
-    /// use counterpart_build::{Build, Interface};
+    /// use counterpart_build::Build;
     ///
-    /// Build::new("openapi.yaml").interface(Interface::V4).compile();
+    /// Build::new("openapi.yaml").compile();
     /// ```
     ///
     /// rust-analyzer can find the code in `OUT_DIR` as long as `cargo.buildScripts.enable` is on.
@@ -114,38 +109,7 @@ impl Build {
         for diagnostic in omitted.filter(|diagnostic| diagnostic.severity == Severity::Warning) {
             warnings.push(format!("{}; add it with `.input(…)`", diagnostic.message));
         }
-
-        if !self.is_for_progenitor() {
-            warnings.extend(self.interface_warnings(product));
-        }
         warnings
-    }
-
-    /// A line for each kind of loss that the present interface avoids. A script that names no
-    /// interface gets `v1`, and its author may not know that there is another one.
-    fn interface_warnings(&self, product: &Product) -> Vec<String> {
-        let corrections = [
-            (codes::lint::UNCHECKED_SCOPES, Difference::RequiredScopes),
-            (codes::operation::WEBHOOKS, Difference::Webhooks),
-            (codes::operation::CALLBACKS, Difference::Webhooks),
-            (codes::lint::LOSSY_UNION, Difference::OverlappingVariants),
-            (codes::lint::RESPONSE_TYPE_IN_REQUEST, Difference::NestedRequestTypes),
-            (codes::lint::NULL_NOT_SENT, Difference::NullFromServers),
-            (codes::lint::TOLERANCE_LIMIT, Difference::LooseObjects),
-            (codes::lower::LOST_VALUE, Difference::AllValidValues),
-            (codes::lower::ROUNDED_DECIMAL, Difference::ExactDecimals),
-            (codes::lower::SCHEMA_HOLDER, Difference::SchemasOfComponents),
-            (codes::operation::STREAM_TYPE, Difference::GatewayStreams),
-        ];
-        let input = self.first_input().display();
-        let fix = "call `.interface(Interface::V4)` on `counterpart_build::Build`";
-
-        let lacking = corrections.into_iter().filter(|(_, needed)| !self.interface.has(*needed));
-        let lines = lacking.filter_map(|(code, _)| {
-            let first = product.diagnostics.iter().find(|diagnostic| diagnostic.code == code)?;
-            Some(format!("{input}: {} ({code}); {fix}", first.message))
-        });
-        lines.collect()
     }
 
     /// The files and folders on which the result depends. `output` is the folder that is written
@@ -178,10 +142,7 @@ impl Build {
 
 #[cfg(test)]
 mod tests {
-    use counterpart_emit::Sides;
-
     use super::*;
-    use crate::Interface;
 
     const DOCUMENT: &str = "
         openapi: 3.1.0
@@ -200,41 +161,12 @@ mod tests {
         let document = format!("{DOCUMENT}\n        x-logo: {{ $ref: .env }}");
         std::fs::write(folder.join("shop.yaml"), document).unwrap();
 
-        let build = Build::new(folder.join("shop.yaml")).interface(Interface::V2);
+        let build = Build::new(folder.join("shop.yaml"));
         let warnings = build.warnings(build.generate(&mut |_| ()).unwrap().product());
         assert!(
             matches!(&warnings[..], [one] if one.starts_with("refused to use")),
             "{warnings:?}"
         );
         std::fs::remove_dir_all(&folder).unwrap();
-    }
-
-    #[test]
-    fn earlier_interfaces_warn_of_scopes_and_webhooks_without_failing() {
-        let path =
-            std::env::temp_dir().join(format!("counterpart-script-{}.yaml", std::process::id()));
-        std::fs::write(&path, DOCUMENT).unwrap();
-        let warnings = |build: Build| -> Vec<String> {
-            let product = build.generate(&mut |_| ()).unwrap().into_product();
-            assert!(!product.has_errors() && !product.files.is_empty());
-            build
-                .warnings(&product)
-                .iter()
-                .map(|line| line.replace(&format!("{}: ", path.display()), ""))
-                .collect()
-        };
-        let fix = "call `.interface(Interface::V4)` on `counterpart_build::Build`";
-        let scopes = format!(
-            "`purge` requires scopes, but callers are let through if the authenticator doesn't \
-             report any (CP2903); {fix}"
-        );
-        let webhooks = format!("webhook `paid` is not generated (CP1523); {fix}");
-
-        let build = || Build::new(&path).name("shop");
-        assert_eq!(warnings(build()), [&*scopes, &*webhooks]);
-        assert_eq!(warnings(build().interface(Interface::Legacy)), [&*scopes, &*webhooks]);
-        assert_eq!(warnings(build().sides(Sides::Client)), [&*webhooks]);
-        assert_eq!(warnings(build().interface(Interface::V2)), [""; 0]);
-        std::fs::remove_file(&path).unwrap();
     }
 }

@@ -4,7 +4,7 @@
 use std::path::{Path, PathBuf};
 
 use counterpart_document::load::Files;
-use counterpart_emit::{Enums, Interface, Layout, Sides};
+use counterpart_emit::{Enums, Layout, Sides};
 
 use crate::build::Build;
 use crate::document::dialect::Dialect;
@@ -66,18 +66,7 @@ impl Settings {
 ///
 /// Its successor is `Build::new(path)`, with its methods and `generate`.
 pub fn generate(settings: &Settings, progress: &mut dyn FnMut(Stage)) -> Product {
-    generate_with_interface(settings, Interface::default(), progress)
-}
-
-/// Like [`generate`], with the shapes and names of an interface.
-///
-/// Its successor is `Build::new(path)`, with its methods and `generate`.
-pub fn generate_with_interface(
-    settings: &Settings,
-    interface: Interface,
-    progress: &mut dyn FnMut(Stage),
-) -> Product {
-    Language::OpenApi.run(&build(settings).interface(interface), progress).into_product()
+    Language::OpenApi.run(&build(settings), progress).into_product()
 }
 
 /// Generates a client with progenitor's interface instead of Counterpart's own: see
@@ -98,22 +87,11 @@ pub fn generate_progenitor_client(
 ///
 /// Its successor is `Build::from(&project)`, with `generate`.
 pub fn generate_proto(project: &Project, command: &str) -> Product {
-    generate_proto_with_interface(project, command, Interface::default())
-}
-
-/// Like [`generate_proto`], with the shapes and names of an interface.
-///
-/// Its successor is `Build::from(&project)`, with `generate`.
-pub fn generate_proto_with_interface(
-    project: &Project,
-    command: &str,
-    interface: Interface,
-) -> Product {
     let build = Build::from(project).shown(format!("contracts/{}", project.name)).command(command);
-    Language::Proto.run(&build.interface(interface), &mut |_| ()).into_product()
+    Language::Proto.run(&build, &mut |_| ()).into_product()
 }
 
-/// Generates modules from a contract into `OUT_DIR`, with the default interface.
+/// Generates modules from a contract into `OUT_DIR`.
 ///
 /// Its successor is `Build::new(path).compile()`.
 pub fn compile(document: impl AsRef<Path>) {

@@ -14,12 +14,12 @@
 //! counterpart-build = { git = "REPOSITORY" }
 //! ```
 //!
-//! Specify the document and the [`Interface`] in `build.rs`:
+//! Specify the document in `build.rs`:
 //!
 //! ```no_run
-//! use counterpart_build::{Build, Interface};
+//! use counterpart_build::Build;
 //!
-//! Build::new("openapi.yaml").interface(Interface::V4).compile();
+//! Build::new("openapi.yaml").compile();
 //! ```
 //!
 //! Include the modules in your crate:
@@ -101,11 +101,11 @@ mod runtime_pin;
 mod versions;
 mod workspace;
 
-pub use build::Build;
+pub use build::{Build, Interface};
 pub use counterpart_check::verdict;
 pub use counterpart_crd::KubernetesVersion;
 pub use counterpart_diagnostic::{self as diagnostic, Diagnostics, Severity, Sources};
-pub use counterpart_emit::{Enums, Interface, Layout, Membership, Package, Runtime, Sides};
+pub use counterpart_emit::{Enums, Layout, Membership, Package, Runtime, Sides};
 pub use counterpart_openapi::{PageRule, PageSuggestion};
 #[cfg(feature = "progenitor")]
 pub use counterpart_progenitor::{

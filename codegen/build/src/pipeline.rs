@@ -125,9 +125,6 @@ pub(crate) fn run<S: Stages>(
         (product.files, product.page) = (Vec::new(), None);
     }
     present.finish(generation);
-    if let Some(contract) = &mut generation.grpc {
-        contract.runtime = build.target_runtime();
-    }
     add_root_attributes(build, generation);
 }
 

@@ -10,7 +10,6 @@ use counterpart_diagnostic::{Diagnostic, Diagnostics, Severity, Sources, Span, c
 use counterpart_emit::crate_root::RootAttributes;
 use counterpart_emit::outline::Outline;
 use counterpart_emit::{File, Runtime, Settings};
-use counterpart_model::runtime::TargetRuntime;
 use counterpart_model::{Contract, Version};
 use counterpart_openapi::PageReport;
 
@@ -31,7 +30,6 @@ pub struct Generation {
     /// finding those types regenerates their crates. `None` unless an OpenAPI document was emitted.
     pub(crate) settings: Option<Settings>,
     pub(crate) language: Language,
-    pub(crate) target_runtime: TargetRuntime,
     pub(crate) runtime_source: Option<Runtime>,
     pub(crate) summary: Option<String>,
     pub(crate) version: Option<Version>,
@@ -85,7 +83,6 @@ impl Generation {
             merge_advice: merging::Advice::default(),
             settings: None,
             language,
-            target_runtime: TargetRuntime::Current,
             runtime_source: None,
             summary: None,
             version: None,
@@ -112,12 +109,6 @@ impl Generation {
     /// Returns the generated files and diagnostics.
     pub fn product(&self) -> &Product {
         &self.product
-    }
-
-    /// Returns the runtime that the generated code compiles against.
-    #[doc(hidden)]
-    pub fn target_runtime(&self) -> TargetRuntime {
-        self.target_runtime
     }
 
     /// Returns the runtime's source in the generated manifest, if there is a manifest.

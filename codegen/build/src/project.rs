@@ -6,7 +6,7 @@ use counterpart_diagnostic::{Sources, Span};
 use counterpart_emit::{Layout, Membership, Package, Runtime};
 use serde::Deserialize;
 
-use crate::Interface;
+use crate::Language;
 use crate::build::Build;
 use crate::config::InterfaceName;
 use crate::versions::directory::{entries, published_versions};
@@ -71,14 +71,6 @@ impl Project {
         Package { name: name.clone(), runtime: Runtime::Workspace, membership }
     }
 
-    /// Reads the `interface` key from the contract's `contract.toml`.
-    ///
-    /// Returns `None` if the key or the file is missing. [`projects`] rejects an invalid value.
-    pub fn interface(&self) -> Option<Interface> {
-        let text = std::fs::read_to_string(self.folder.join(MANIFEST)).ok()?;
-        toml::from_str::<Manifest>(&text).ok()?.interface.map(Interface::from)
-    }
-
     /// The line with the version in `contract.toml`; the start of the file if there is none.
     pub(crate) fn version_place(&self, sources: &mut Sources) -> Span {
         let path = self.folder.join(MANIFEST);
@@ -98,7 +90,7 @@ impl Project {
     }
 }
 
-/// Creates a build for [`Project::generated_package`], using [`Project::interface`].
+/// Creates a build for [`Project::generated_package`].
 impl From<&Project> for Build {
     fn from(project: &Project) -> Self {
         let build = match &project.kind {
@@ -109,7 +101,6 @@ impl From<&Project> for Build {
         };
         let build = build.name(&project.name).layout(Layout::Crate(project.generated_package()));
         let build = build.published(project.published.clone());
-        let build = project.interface().into_iter().fold(build, Self::interface);
         Self { version: project.version.clone(), project: Some(project.clone()), ..build }
     }
 }
@@ -128,7 +119,8 @@ struct Manifest {
 ///
 /// # Errors
 ///
-/// Fails if a `contract.toml` can't be read or contains an unknown key.
+/// Fails if a `contract.toml` can't be read, contains an unknown key, or asks for an interface
+/// that no longer exists.
 pub fn projects(folder: &Path) -> Result<Vec<Project>, String> {
     let entries =
         std::fs::read_dir(folder).map_err(|error| format!("{}: {error}", folder.display()))?;
@@ -154,6 +146,10 @@ fn project(folder: &Path) -> Result<Project, String> {
     let text = std::fs::read_to_string(&path).map_err(|error| fault(&error))?;
     let manifest: Manifest = toml::from_str(&text).map_err(|error| fault(&error))?;
     let is_proto = counterpart_proto::is_proto_file(Path::new(&manifest.document));
+    if let Some(interface) = manifest.interface {
+        let language = if is_proto { Language::Proto } else { Language::OpenApi };
+        interface.check(language, &format!("`interface` from `{}`", path.display()))?;
+    }
     let kind = match &manifest.document {
         document if is_proto => ProjectKind::Proto { document: document.clone() },
         document => ProjectKind::OpenApi { document: folder.join(document) },

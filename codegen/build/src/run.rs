@@ -29,7 +29,6 @@ impl Build {
         let language = self.language()?;
         let accepted = warnings::accepted_codes(self)?;
         let mut generation = self.run_checked(language, |build| language.run(build, progress))?;
-        generation.target_runtime = self.target_runtime();
         if let Layout::Crate(package) = &self.layout {
             generation.runtime_source = Some(package.runtime.clone());
         }

@@ -5,7 +5,7 @@ use std::fmt;
 use std::path::{Path, PathBuf};
 
 use crate::config::{
-    PinChange, SavedCrate, check_saved_runtimes, credentials_warning, hide_credentials,
+    Config, PinChange, SavedCrate, check_upgraded, credentials_warning, hide_credentials,
     mixed_runtimes_warning, runtime_warning, saved_crates, source_of_this_library,
 };
 use crate::product::Product;
@@ -20,8 +20,7 @@ use crate::write::{self, File};
 /// If a crate's options don't set `runtime`, it keeps the path or git revision in its `Cargo.toml`,
 /// while a version requirement is updated to this library's version.
 /// [`diagnostics`](GeneratedWorkspace::diagnostics) warns if that runtime may be older than this
-/// library, or if the workspace uses several runtimes. If the runtime is known to be older,
-/// additions that need a newer one are omitted.
+/// library, or if the workspace uses several runtimes.
 ///
 /// ```no_run
 /// let workspace = counterpart_build::generate_workspace(".")?;
@@ -37,12 +36,12 @@ use crate::write::{self, File};
 /// directories can't be read. A broken contract doesn't stop the others from being generated, and
 /// is reported by the returned value's methods instead.
 ///
-/// It also fails if a crate's runtime is too old for code that can't be omitted. The message has
-/// the command that moves the runtime.
+/// It also fails if a crate's runtime is known to be older than this library, or if its options
+/// ask for an interface that no longer exists. The message has the step to take.
 pub fn generate_workspace(folder: impl AsRef<Path>) -> Result<GeneratedWorkspace, WorkspaceError> {
     let found = saved_crates(folder.as_ref()).map_err(WorkspaceError)?;
     let generator = source_of_this_library(folder.as_ref());
-    check_saved_runtimes(&found, &generator).map_err(WorkspaceError)?;
+    check_upgraded(&found, &generator).map_err(WorkspaceError)?;
 
     let mut workspace = GeneratedWorkspace {
         crates: Vec::new(),
@@ -53,6 +52,9 @@ pub fn generate_workspace(folder: impl AsRef<Path>) -> Result<GeneratedWorkspace
     let mut changes = Vec::new();
     for saved in found {
         let build = saved.build();
+        if let Ok(Some(options)) = Config::read(&saved.folder) {
+            workspace.warnings.extend(options.upgrade_warning(&saved.folder));
+        }
         if let Ok(build) = &build {
             workspace.warnings.extend(runtime_warning(build, &saved.folder, &generator));
         }
@@ -88,7 +90,7 @@ pub struct GeneratedWorkspace {
     changes: String,
     /// About runtime pins that change.
     notes: Vec<String>,
-    /// About runtimes that do not fit.
+    /// About runtimes that don't fit, and crates from 0.1.
     warnings: Vec<String>,
 }
 

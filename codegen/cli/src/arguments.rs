@@ -54,7 +54,6 @@ If there's nothing to serve, you get a smaller project:
     mut_arg("output", |output| output.help(
         "Directory for the generated crate [default: `api`, or the value of `--name`]"
     )),
-    mut_arg("interface", |interface| interface.hide(true)),
 )]
 pub(crate) struct Init {
     #[command(flatten)]
@@ -77,7 +76,8 @@ Examples:
 
 To change a crate's options, edit its `counterpart.toml`.
 
-To create a crate, use `counterpart init`.";
+`counterpart init` creates a crate and adds it to your project. To create one without editing
+`Cargo.toml`, run `counterpart generate CONTRACT --output DIRECTORY`.";
 
 /// The arguments of `generate` that describe a single crate.
 const FOR_ONE_CRATE: [&str; 16] = [
@@ -105,7 +105,7 @@ fn set_apart(argument: Arg) -> Arg {
     if id == "output" || !FOR_ONE_CRATE.contains(&id) {
         return argument;
     }
-    let heading = "Options for a single run, or for a new crate with an earlier interface";
+    let heading = "Options for a single run, or for a new crate";
     argument.hide_short_help(true).help_heading(heading)
 }
 
@@ -201,12 +201,11 @@ pub(crate) struct CrateOptions {
     /// `google-types=0.3`. The source is a version, git URL or path. Can be repeated.
     #[arg(long, value_name = "CRATE=SOURCE")]
     pub(crate) dependency: Vec<Dependency>,
-    /// Codegen edition, which determines the shapes and names of generated code [default: from
-    /// `counterpart.toml`; a new crate gets v2, or v1 for protos, or v3 with `--sdk`]
-    #[arg(long, value_parser = flag_values::interfaces(), value_name = "NAME")]
+    /// Does nothing. Commands from the 0.1 manual pass `v4`.
+    #[arg(long, hide = true, value_parser = flag_values::interfaces(), value_name = "NAME")]
     pub(crate) interface: Option<InterfaceName>,
     /// Where to get the `counterpart`, `counterpart-grpc` and `counterpart-kube` dependencies: a
-    /// version (`0.1`), a git URL (`https://…` or `https://…#REVISION`), or the path to the
+    /// version (`0.2`), a git URL (`https://…` or `https://…#REVISION`), or the path to the
     /// `counterpart` crate [default: the source this CLI was installed from]
     ///
     /// A copied binary, such as one from an archive, may not know its source. In that case it uses

@@ -3,7 +3,7 @@
 
 use std::collections::HashSet;
 
-use counterpart_build::config::{self, InterfaceName};
+use counterpart_build::config;
 use counterpart_build::{Build, Generation, Product};
 use counterpart_diagnostic::{Diagnostic, Sources};
 
@@ -33,12 +33,8 @@ pub(crate) fn run(check: &Check) -> Result<ExitStatus, String> {
 fn inspect(source: &Source, check: &Check) -> Result<ExitStatus, String> {
     source::print_note(&[source]);
     let build = for_check(source.build_to_inspect()?, check);
-    let mut generation = report::with_progress(&build)?;
-    let note = if source.owner.is_none() {
-        as_for_init(&mut generation, build)
-    } else {
-        note_on_ignored_keys(source, check, config::ignored_keys(&build), &generation)
-    };
+    let generation = report::with_progress(&build)?;
+    let note = note_on_ignored_keys(source, check, config::ignored_keys(&build), &generation);
     let product = generation.product();
 
     // The rules for pages are long, so they must not come between a failure and the result.
@@ -103,52 +99,6 @@ fn note_on_ignored_keys(
             owner.folder.join(config::FILE).display()
         )
     })
-}
-
-/// Replaces the result for a document without a crate by the one that a crate from `init` would
-/// have. Returns a note about the reports that differ.
-///
-/// `generation` has the earlier interface with which `check` was released. A document that passes
-/// with it has to go on passing, so only its kinds of reports are kept.
-fn as_for_init(generation: &mut Generation, build: Build) -> Option<String> {
-    let mut present =
-        report::with_progress(&build.interface(InterfaceName::PRESENT.into())).ok()?;
-    let earlier = generation.product();
-    // The reports after an error are missing, so they cannot be compared.
-    if present.product().has_errors() && !earlier.has_errors() {
-        let note = "showing diagnostics for an older interface because `init` would reject this \
-                    contract; run `counterpart init CONTRACT --dry-run` to see the errors";
-        return Some(note.to_owned());
-    }
-
-    let product = present.product();
-    let places: HashSet<_> =
-        product.diagnostics.iter().map(|found| code_and_place(found, &product.sources)).collect();
-    let is_omitted =
-        |found: &&Diagnostic| !places.contains(&code_and_place(found, &earlier.sources));
-    let omitted = earlier.diagnostics.iter().filter(is_omitted).count();
-
-    let kind = |found: &Diagnostic| (found.code.id, found.severity);
-    let kinds: HashSet<_> = earlier.diagnostics.iter().map(kind).collect();
-    let all = product.diagnostics.len();
-    if !earlier.has_errors() {
-        present.diagnostics_mut().retain(|found| kinds.contains(&kind(found)));
-    }
-    let withheld = all - present.product().diagnostics.len();
-    *generation = present;
-
-    let counts = [
-        (omitted, "with `generate` or a build script (both default to older interfaces)"),
-        (withheld, "in a crate created by `init`"),
-    ];
-    let clauses = counts.into_iter().filter(|(count, _)| *count > 0).map(|(count, condition)| {
-        format!(
-            "{count} more {} {condition}",
-            if count == 1 { "diagnostic" } else { "diagnostics" }
-        )
-    });
-    let clauses: Vec<String> = clauses.collect();
-    (!clauses.is_empty()).then(|| format!("this contract triggers {}", clauses.join(", and ")))
 }
 
 /// The code of a diagnostic with its file and offset, which are the same in each run.

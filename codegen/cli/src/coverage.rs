@@ -7,7 +7,7 @@ use std::process::Command;
 use clap::{Args, ValueEnum};
 use counterpart_build::config::saved_crates;
 use counterpart_build::coverage::{self, ContractReport, Report, VARIABLE};
-use counterpart_build::{Build, Interface, Language};
+use counterpart_build::{Build, Language};
 use serde_json::{Value, json};
 
 use crate::diff::decode;
@@ -128,8 +128,7 @@ impl Coverage {
         if build.language()? != Language::OpenApi {
             return Ok(self.include.iter().fold(build, Build::include));
         }
-        // This interface skips the fewest operations, so no error is overlooked.
-        Ok(self.overlay.iter().fold(build, Build::overlay).interface(Interface::V4))
+        Ok(self.overlay.iter().fold(build, Build::overlay))
     }
 
     fn records(&self) -> Result<PathBuf, String> {

@@ -31,32 +31,14 @@ pub(crate) fn enum_kinds() -> impl TypedValueParser<Value = EnumKind> {
     ])
 }
 
+/// The earlier names parse, so that they get the same error as in `counterpart.toml`.
 pub(crate) fn interfaces() -> impl TypedValueParser<Value = InterfaceName> {
     one_of(vec![
-        (
-            PossibleValue::new("legacy").help(
-                "For code written against the first release, where handlers return their error \
-                 enum without `Failure`",
-            ),
-            InterfaceName::Legacy,
-        ),
-        (PossibleValue::new("v1").help("Handlers return `Failure`"), InterfaceName::V1),
-        (
-            PossibleValue::new("v2").help(
-                "Adds webhooks, scope checks, more traits and simpler types for OpenAPI, and \
-                 lossless types for CRDs",
-            ),
-            InterfaceName::V2,
-        ),
-        (
-            PossibleValue::new("v3")
-                .help("Adds open unions, typed events and plainer types (default for `--sdk`)"),
-            InterfaceName::V3,
-        ),
-        (
-            PossibleValue::new("v4").help("Recommended for new servers and clients"),
-            InterfaceName::V4,
-        ),
+        (PossibleValue::new("legacy").hide(true), InterfaceName::Legacy),
+        (PossibleValue::new("v1").hide(true), InterfaceName::V1),
+        (PossibleValue::new("v2").hide(true), InterfaceName::V2),
+        (PossibleValue::new("v3").hide(true), InterfaceName::V3),
+        (PossibleValue::new("v4"), InterfaceName::V4),
     ])
 }
 

@@ -44,30 +44,16 @@ fn generate_selected(arguments: &Generate) -> Result<ExitStatus, String> {
         arguments.format,
     )?;
     let target = Target::new(&arguments.options)?;
-    let is_earlier = !target.config.is_present() && target.config.has_own_client();
     generate_crate(&target, arguments, &mut Surveys::default(), &|| {
         eprintln!(
             "use it in your crate with `cargo add --path {}`",
             shell::quoted(&target.folder.to_string_lossy())
         );
-        if is_earlier {
-            note_earlier_interface(arguments.format);
-        }
     })
 }
 
-/// Tells those who create a crate with an earlier interface how to get the present one.
-pub(crate) fn note_earlier_interface(format: Format) {
-    if format == Format::Text {
-        eprintln!(
-            "note: this crate uses an earlier interface; `counterpart init` creates crates with \
-             the current one"
-        );
-    }
-}
-
 fn generate_all(crates: &[SavedCrate], arguments: &Generate) -> Result<ExitStatus, String> {
-    config::check_saved_runtimes(crates, &installation::generator())?;
+    config::check_upgraded(crates, &installation::generator())?;
     let mut surveys = Surveys::default();
     project::for_each_crate(crates, "generating", |saved| {
         let config = project::owner_in(&saved.folder, arguments.format)?.map(|owner| owner.options);
@@ -86,6 +72,7 @@ pub(crate) fn generate_crate(
     let Some(generation) = target.generate(arguments.format)? else {
         return Ok(ExitStatus::Failure);
     };
+    let upgrade_warning = target.config.upgrade_warning(&target.folder);
     let pin_change = PinChange::find(&target.folder, &generation.product().files);
     // Writing replaces the crate's copy of the old contract.
     let changes = target.build.drift_note(&target.folder, &generation);
@@ -105,6 +92,9 @@ pub(crate) fn generate_crate(
     if let Some(change) = pin_change {
         eprintln!("note: {}", change.message(&installation::generator()));
     }
+    if let Some(warning) = upgrade_warning {
+        eprintln!("warning: {warning}");
+    }
     if target.is_new && !arguments.check && !arguments.dry_run {
         after_creation();
     }
@@ -116,7 +106,7 @@ pub(crate) fn generate_crate(
     if arguments.handlers {
         let mode = if arguments.dry_run { handlers::Mode::Print } else { handlers::Mode::Write };
         handlers::add_missing(target, &generation, surveys, mode)?;
-    } else if target.config.is_present() && !arguments.check {
+    } else if !arguments.check {
         handlers::note_missing(target, &generation, surveys);
     }
     // This comes after `add_missing`, so that it sees the handlers that were just added.

@@ -5,23 +5,19 @@
 use std::collections::BTreeSet;
 use std::path::{Path, PathBuf};
 
-use counterpart_build::config::{self, Config, Owner, SavedCrate, Side, Workspace, is_boundary};
+use counterpart_build::config::{self, Owner, SavedCrate, Side, Workspace, is_boundary};
 
 use crate::arguments::Format;
 use crate::diagnostics;
 use crate::exit_status::ExitStatus;
 
-/// The crates of a project from `counterpart init`, unless the current folder is one of them.
+/// The project's generated crates, unless the current folder is one of them.
 pub(crate) fn generated_crates() -> Option<Vec<SavedCrate>> {
     if Path::new(config::FILE).exists() {
         return None;
     }
     let crates = config::saved_crates(Path::new(".")).ok()?;
-    // A file that cannot be read is reported when its crate is used.
-    let counts = |saved: &SavedCrate| {
-        Config::read(&saved.folder).map_or(true, |found| found.is_some_and(|own| own.is_present()))
-    };
-    crates.iter().any(counts).then_some(crates)
+    (!crates.is_empty()).then_some(crates)
 }
 
 /// The crate in a folder, if it has a `counterpart.toml`. A mistake in that is reported in `format`.

@@ -6,8 +6,8 @@
 use std::path::{Path, PathBuf};
 
 use counterpart_build::config::{
-    self, Config, Contract, InterfaceName, Paths, Purpose, RuntimeSource, SavedCrate, Side,
-    for_crate, package_name,
+    self, Config, Contract, Paths, Purpose, RuntimeSource, SavedCrate, Side, for_crate,
+    package_name,
 };
 use counterpart_build::{Build, Generation, Membership, Package};
 use counterpart_diagnostic::codes;
@@ -46,6 +46,7 @@ impl Target {
         let language = build.language()?;
 
         let mut options = chosen_options(arguments, &saved, &folder)?;
+        options.check_interface(arguments.interface, language, &folder)?;
         let name = options.name.clone().unwrap_or_else(|| package_name(&folder));
         let runtime = options.runtime.clone().map(|runtime| runtime.in_folder(&folder));
         let runtime =
@@ -54,19 +55,16 @@ impl Target {
         let runtime = runtime.dependency(&folder, language)?;
         let package = Package { name: name.clone(), runtime, membership: Membership::Plain };
 
-        let new_interface =
-            if options.sdk { InterfaceName::V3 } else { InterfaceName::for_new_crate(language) };
         options.document = Paths::relative_to(&folder, &build.inputs())?;
         options.include = Paths::includes_relative_to(&folder, &contract.includes)?;
         options.overlay = Paths::relative_to(&folder, &contract.overlays)?;
         options.name = Some(name);
-        options.interface = options.interface.or(is_new.then_some(new_interface));
         if !is_new {
             note_unsaved_options(arguments, &options, &saved);
         }
 
         let build = for_crate(options.apply(build, Purpose::Generate)?, package)?;
-        let build = config::with_pinned_runtime(build, &folder);
+        config::check_runtime(&build, &folder, &installation::generator())?;
         Ok(Self { folder, build, config: options, is_new })
     }
 
@@ -83,7 +81,7 @@ impl Target {
     pub(crate) fn has_short_output(&self, format: Format) -> bool {
         let config = &self.config;
         let is_tolerant_client = config.tolerant && config.only == Some(Side::Client);
-        format == Format::Text && is_tolerant_client && config.is_present() && !config.sdk
+        format == Format::Text && is_tolerant_client && !config.sdk
     }
 
     /// Generates the files and prints the diagnostics. It is `None` if the contract has errors.
@@ -104,8 +102,6 @@ impl Target {
         }
         let product = generation.product();
         if !product.has_errors() {
-            let generator = installation::generator();
-            config::check_runtime(&self.build, &self.folder, &product.files, &generator)?;
             return Ok(Some(generation));
         }
 
@@ -133,7 +129,6 @@ fn chosen_options(
     options.client = arguments.client.or(options.client);
     options.enums = arguments.enums.or(options.enums);
     options.tolerant |= arguments.tolerant;
-    options.interface = arguments.interface.or(options.interface);
     // Both flags make one selection.
     if !arguments.tag.is_empty() || !arguments.operation.is_empty() {
         (options.tag, options.operation) =
@@ -159,7 +154,6 @@ fn note_unsaved_options(arguments: &CrateOptions, chosen: &Config, saved: &Confi
         ("client", "client", chosen.client != saved.client),
         ("enums", "enums", chosen.enums != saved.enums),
         ("tolerant", "tolerant", chosen.tolerant != saved.tolerant),
-        ("interface", "interface", chosen.interface != saved.interface),
         (
             "include",
             "include",

@@ -14,8 +14,7 @@ pub enum Interface {
     /// `Failure`, and both handlers and clients must specify a contract version, even if none is
     /// published.
     Legacy,
-    /// Handlers return `Failure`. This stays the default when newer interfaces are added.
-    #[default]
+    /// Handlers return `Failure`.
     V1,
     /// CRD types can read any object without losing data. For OpenAPI, `anyOf` keeps the properties
     /// of all matching schemas, and optional parameters and parts don't get an extra `Option` for
@@ -29,6 +28,7 @@ pub enum Interface {
     V3,
     /// The interface for new clients and servers, with the recommended defaults. Handlers return
     /// the response body directly, and each client method returns a call with setters.
+    #[default]
     V4,
 }
 

@@ -203,8 +203,8 @@ impl<'a> Project<'a> {
         self.write("src/main.rs", &self.main())?;
 
         let choice = match self.generator {
-            Generator::Counterpart => ["--only", "client", "--interface", "v4"].as_slice(),
-            Generator::Sdk(_) => &["--sdk", "--interface", "v4"],
+            Generator::Counterpart => ["--only", "client"].as_slice(),
+            Generator::Sdk(_) => &["--sdk"],
             Generator::Progenitor => &["--client", "progenitor"],
             Generator::OpenapiToRust => return self.generate_with_openapi_to_rust(document),
         };

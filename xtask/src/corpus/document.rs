@@ -6,9 +6,7 @@ use std::path::{Path, PathBuf};
 use std::process::Command;
 
 use counterpart_build::write;
-use counterpart_build::{
-    Build, Interface, Layout, Membership, Package, Product, Runtime, Severity,
-};
+use counterpart_build::{Build, Layout, Membership, Package, Product, Runtime, Severity};
 use serde::{Deserialize, Serialize};
 
 use crate::cost::Cost;
@@ -30,16 +28,11 @@ struct Variant {
 
 const BOTH: &str = "both";
 
-const VARIANTS: [Variant; 5] = [
+const VARIANTS: [Variant; 4] = [
     Variant { name: "client", change: None, features: "client" },
     Variant { name: "server", change: None, features: "server" },
     Variant { name: BOTH, change: None, features: "client,server" },
     Variant { name: "sdk", change: Some(Build::sdk), features: "client,full" },
-    Variant {
-        name: "v1",
-        change: Some(|build| build.interface(Interface::V1)),
-        features: "client,server",
-    },
 ];
 
 /// Generated code has this text once for each list.
@@ -155,7 +148,6 @@ pub(crate) fn build(document: &Path, shown: &str) -> Build {
     Build::new(document)
         .shown(shown)
         .name(name)
-        .interface(Interface::V4)
         .published(Vec::new())
         .layout(layout)
         .command("cargo xtask corpus")

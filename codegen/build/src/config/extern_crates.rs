@@ -6,7 +6,7 @@ use std::path::{Path, PathBuf};
 
 use super::git::parse_our_side;
 use super::search::root_around;
-use super::{Config, Contract, Inputs, Owner, Side, with_pinned_runtime};
+use super::{Config, Contract, Inputs, Owner, Side};
 use crate::Build;
 
 /// Returns the directory of each crate that's a path dependency, by its Rust path.
@@ -46,5 +46,5 @@ pub(crate) fn build_in(folder: &Path) -> Result<Option<Build>, String> {
 
     let build =
         Owner { folder: folder.to_owned(), options: saved }.for_generation(contract.build())?;
-    Ok(Some(with_pinned_runtime(build, folder)))
+    Ok(Some(build))
 }

@@ -1,7 +1,6 @@
 //! What each command does with each key of `counterpart.toml`.
 
 use counterpart_diagnostic::codes;
-use counterpart_model::interface::Difference;
 
 use super::{ClientInterface, Config, Side, custom_types};
 use crate::{Build, Enums};
@@ -39,7 +38,7 @@ impl Config {
             // These two make up the `Package` that `for_crate` takes.
             name: _,
             runtime: _,
-            // `Self::interface` reads this, since its default depends on `sdk`.
+            // This has no effect; see `interface_key.rs`.
             interface: _,
             accept,
             client,
@@ -69,13 +68,9 @@ impl Config {
             words,
         } = self;
 
-        // Every command follows the keys that change what a document means. `mock`, `conform` and
-        // `diff` were released without regard to the earlier interfaces.
+        // Every command follows the keys that change what a document means.
         build.merges_files |= merge_files;
         build.has_query_method |= query_method;
-        if self.is_present() {
-            build.interface = self.interface();
-        }
         if purpose == Purpose::Read {
             return Ok(build);
         }
@@ -89,7 +84,6 @@ impl Config {
         }
 
         // `check`, `publish` and `generate` follow the keys that shape types and diagnostics.
-        build.interface = self.interface();
         build.sides = self.sides();
         build.only_types = *only == Some(Side::Types);
         build.keeps_undeclared = *keep_undeclared_properties;
@@ -126,7 +120,7 @@ impl Config {
         build.is_sdk = *sdk;
         build.has_portable_openapi = *portable_openapi;
         build.is_tolerant = *tolerant || *sdk;
-        if self.is_tolerant_client() && self.is_present() {
+        if self.is_tolerant_client() {
             build = build.advise(codes::lint::UNDESCRIBED_BODY);
         }
         build.enums = enums.map(Enums::from);
@@ -149,8 +143,7 @@ impl Config {
         build.pages.generated.tags.clone_from(&self.tag.0);
         build.pages.generated.operations.clone_from(&self.operation.0);
         // The rest of tolerance would hide the document's mistakes and changes.
-        build.reconciles_properties =
-            self.is_tolerant_client() && build.interface.has(Difference::LooseObjects);
+        build.reconciles_properties = self.is_tolerant_client();
         // Progenitor-style clients have no pagers.
         if self.has_own_client() { build.suggest_pages() } else { build }
     }

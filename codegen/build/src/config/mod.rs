@@ -9,6 +9,7 @@ mod custom_types;
 mod extern_crates;
 mod git;
 mod input;
+mod interface_key;
 mod keys;
 mod owner;
 mod package;
@@ -25,23 +26,24 @@ use std::path::{Path, PathBuf};
 use serde::{Deserialize, Serialize};
 use toml::de::DeTable;
 
-pub use self::choices::{ClientInterface, EnumKind, InterfaceName, Side};
+pub use self::choices::{ClientInterface, EnumKind, Side};
 use self::custom_types::Choice;
 pub(crate) use self::extern_crates::build_in;
 pub use self::git::git_command;
 pub(crate) use self::git::{our_lines, read_toml};
 pub use self::input::{Contract, Inputs};
+pub use self::interface_key::InterfaceName;
 pub use self::keys::{Purpose, ignored_keys};
 pub use self::owner::{Owner, owners, owners_in_workspace};
 pub use self::package::{for_crate, package_name};
 pub use self::pages::SavedPages;
 pub use self::path::{is_same_file, relative, shell_word};
 pub(crate) use self::path::{resolve, with_stored_name};
-pub use self::saved_crate::SavedCrate;
+pub use self::saved_crate::{SavedCrate, check_upgraded};
 pub use self::search::{Workspace, is_boundary, root_around, saved_crates, search_crates};
 pub use self::unreadable::Unreadable;
 pub use crate::runtime_pin::*;
-use crate::{Include, Interface, KubernetesVersion, PageRule, Prost, Sides};
+use crate::{Include, KubernetesVersion, PageRule, Prost, Sides};
 
 pub const FILE: &str = "counterpart.toml";
 
@@ -89,7 +91,8 @@ pub struct Config {
     /// Codes of diagnostics.
     #[serde(default, skip_serializing_if = "Paths::is_empty")]
     pub(crate) accept: Paths,
-    pub interface: Option<InterfaceName>,
+    /// Only read by [`check_interface`](Self::check_interface) and its warning.
+    pub(crate) interface: Option<InterfaceName>,
     pub runtime: Option<RuntimeSource>,
     pub(crate) kubernetes_version: Option<KubernetesVersion>,
     #[serde(default, skip_serializing_if = "Paths::is_empty")]
@@ -236,19 +239,9 @@ impl Config {
         self.accept.0.iter().any(|id| id.eq_ignore_ascii_case(code.id))
     }
 
-    pub fn interface(&self) -> Interface {
-        let default = if self.sdk { Interface::V3 } else { Interface::default() };
-        self.interface.map_or(default, Interface::from)
-    }
-
     /// Returns false for a progenitor-style client.
     pub fn has_own_client(&self) -> bool {
         matches!(self.client, None | Some(ClientInterface::Counterpart))
-    }
-
-    /// Returns true if the crate has the interface of `counterpart init`.
-    pub fn is_present(&self) -> bool {
-        self.interface == Some(InterfaceName::PRESENT)
     }
 
     pub fn to_text(&self) -> String {

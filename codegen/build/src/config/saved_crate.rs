@@ -3,7 +3,9 @@
 use std::path::{Path, PathBuf};
 
 use super::{Config, Contract, FILE, Inputs, Purpose, for_crate, package_name, relative};
-use crate::runtime_pin::{OlderRuntime, RUNTIMES, VersionCaps, is_held_back};
+use crate::runtime_pin::{
+    RUNTIMES, RuntimeSource, VersionCaps, check_runtime_with_caps, is_held_back,
+};
 use crate::write::path_below;
 use crate::{Build, Language, Membership, Package, Runtime};
 
@@ -38,21 +40,40 @@ impl SavedCrate {
         let mut build =
             contract.ok_or_else(|| format!("`{FILE}` is missing the `document` key"))?.build();
         build.regenerated_workspace = super::search::root_around(folder);
-        // A nested workspace resolves its own versions.
-        let is_nested = build.regenerated_workspace.as_ref() != Some(&self.root);
-        let caps = if is_nested { &VersionCaps::default() } else { &self.caps };
 
         let language = build.language()?;
         let runtime = match saved.runtime.clone() {
             Some(source) => source.in_folder(folder).dependency(folder, language)?,
-            None => present_runtime(folder, &saved, language, caps)?,
+            None => present_runtime(folder, &saved, language, &self.caps())?,
         };
         let name = saved.name.as_ref().unwrap_or(&self.default_name).clone();
         let package = Package { name, runtime, membership: Membership::Plain };
-        let mut build = for_crate(saved.apply(build, Purpose::Generate)?, package)?;
-        build.older_runtime = OlderRuntime::find(&build, folder, caps);
-        Ok(build)
+        for_crate(saved.apply(build, Purpose::Generate)?, package)
     }
+
+    /// Fails if the crate asks for an earlier interface or runtime. Invalid options pass, since
+    /// [`build`](Self::build) reports them.
+    fn check_upgraded(&self, generator: &RuntimeSource) -> Result<(), String> {
+        let Ok(build) = self.build() else { return Ok(()) };
+        let saved = Config::read(&self.folder)?.unwrap_or_default();
+
+        saved.check_interface(None, build.language()?, &self.folder)?;
+        check_runtime_with_caps(&build, &self.folder, &self.caps(), generator)
+    }
+
+    /// The requirements that limit this crate's runtime. A nested workspace has its own.
+    fn caps(&self) -> VersionCaps {
+        let is_nested = super::search::root_around(&self.folder).as_ref() != Some(&self.root);
+        if is_nested { VersionCaps::default() } else { self.caps.clone() }
+    }
+}
+
+/// Fails if any crate asks for an earlier interface or runtime. Call it before writing any, since
+/// crates that share types have to be regenerated together.
+pub fn check_upgraded(crates: &[SavedCrate], generator: &RuntimeSource) -> Result<(), String> {
+    let refusals: Vec<String> =
+        crates.iter().filter_map(|saved| saved.check_upgraded(generator).err()).collect();
+    if refusals.is_empty() { Ok(()) } else { Err(refusals.join("\n")) }
 }
 
 /// The source of the runtime in the crate's manifest.

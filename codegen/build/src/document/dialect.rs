@@ -6,8 +6,6 @@
 use std::fmt;
 
 use counterpart_document::load::{Document, Node, Version, Workspace};
-use counterpart_emit::Interface;
-use counterpart_model::interface::Difference;
 
 /// The values of these keywords are data, and no schemas.
 const DATA: [&str; 5] = ["const", "default", "enum", "example", "examples"];
@@ -56,15 +54,11 @@ impl fmt::Display for Dialect {
 
 /// OpenAPI 3.0 if the files have a keyword in a form that only it allows, and none that only 3.1
 /// allows. Otherwise 3.1.
-pub(crate) fn of_schema_file(workspace: &Workspace, interface: Interface) -> Version {
+pub(crate) fn of_schema_file(workspace: &Workspace) -> Version {
     let nodes = workspace.documents().flat_map(Document::nodes);
     let mut signs = nodes.filter_map(sign).peekable();
     let is_earlier = signs.peek().is_some() && signs.all(|version| version == Version::V3_0);
-    if is_earlier && interface.has(Difference::DialectOfSchemaFiles) {
-        Version::V3_0
-    } else {
-        Version::V3_1
-    }
+    if is_earlier { Version::V3_0 } else { Version::V3_1 }
 }
 
 /// The only version that allows a keyword with this value.

@@ -2,7 +2,6 @@
 
 use std::path::PathBuf;
 
-use counterpart_model::interface::Difference;
 use counterpart_proto::openapi::{self, Forms};
 
 use crate::build::Build;
@@ -24,13 +23,7 @@ impl Build {
 
     /// Those of the document from which clients are generated.
     pub(crate) fn document_forms(&self) -> Forms {
-        if !self.interface.has(Difference::EvolvingDocuments) {
-            Forms::Canonical
-        } else if self.has_portable_openapi {
-            Forms::Portable
-        } else {
-            Forms::Evolving
-        }
+        if self.has_portable_openapi { Forms::Portable } else { Forms::Evolving }
     }
 
     /// Adds the files that it reads to `files`, even if they have errors.

@@ -65,11 +65,10 @@ impl DocumentInput {
         self
     }
 
-    /// Interprets the document the way the generator does for the given interface. The default is
-    /// [`Interface::V2`].
+    /// Does nothing, like [`Build::interface`].
+    #[doc(hidden)]
     #[must_use]
-    pub fn interface(mut self, interface: Interface) -> Self {
-        self.lowering.differences = interface.differences().collect();
+    pub fn interface(self, _: crate::Interface) -> Self {
         self
     }
 
@@ -240,15 +239,15 @@ pub(crate) fn lowering_options(build: &Build) -> Options {
     options.has_no_client = build.sides == Sides::Server;
     options.is_tolerant_client = build.is_tolerant && build.sides == Sides::Client;
     options.reconciles_properties = build.reconciles_properties;
-    // The clients of progenitor have its shapes and names, whichever interface is set.
-    let interface = if build.is_for_progenitor() { Interface::default() } else { build.interface };
+    // The clients of progenitor have its shapes and names.
+    let interface = if build.is_for_progenitor() { Interface::V1 } else { Interface::V4 };
     options.differences = interface.differences().collect();
     options
 }
 
 /// Returns the options with which tools read a document that has no known crate.
 fn build_for_tools() -> Build {
-    Build::new("api").interface(Interface::V2)
+    Build::new("api")
 }
 
 /// Lowers a document for tools, with its `QUERY` operations unless the crate skips them and they add

@@ -34,7 +34,7 @@ pub(super) fn changes(build: &Build, generated: &Crate<'_>) -> Result<Vec<Change
         changes.extend(descriptor_changes(build, generated, old, new));
     }
 
-    let rest = Build::new("api").interface(crate::Interface::V4);
+    let rest = Build::new("api");
     if let Some(copies) = openapi::load(&rest, generated)? {
         let all = copies.new.judge_since(&copies.old).changes.into_iter();
         changes.extend(all.filter(|change| change.rule.id == "operation-route-changed"));

@@ -160,10 +160,6 @@ fn check_options(borrower: &Build, lender: &Build, module: &str) -> Result<(), S
             "`{module}` in `{KEY}` has no types to reuse; only crates that are generated from \
              OpenAPI without `client = \"progenitor\"` do"
         ))
-    } else if lender.interface != borrower.interface {
-        Err(format!(
-            "`{module}` in `{KEY}` has another `interface`; use the same one in both crates"
-        ))
     } else if lender.keeps_undeclared && borrower.sides != Sides::Client {
         Err(format!(
             "a server cannot use the types of `{module}`, because its callers could pass any \

@@ -41,7 +41,7 @@ impl<'b> SchemaFile<'b> {
             ));
         }
 
-        let mut of_file = Build::new(path).only_types().interface(build.interface);
+        let mut of_file = Build::new(path).only_types();
         of_file.own.formats.clone_from(&build.own.formats);
         of_file.naming.words.clone_from(&build.naming.words);
         // If the crate's own setting is unknown, the compiler checks that it's the same.

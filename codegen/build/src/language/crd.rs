@@ -98,11 +98,10 @@ impl Stages for Definitions {
         }
 
         let version = build.kubernetes_version.unwrap_or_default();
-        self.0.runtime = build.target_runtime();
         product.files = counterpart_crd::emit_for_version(
             &self.0,
             options,
-            build.interface,
+            counterpart_emit::Interface::V4,
             version,
             &mut product.diagnostics,
         );

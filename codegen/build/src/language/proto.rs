@@ -6,7 +6,6 @@ use counterpart_check::verdict::{Report, Rule};
 use counterpart_diagnostic::{Diagnostic, codes};
 use counterpart_emit::outline::Outline;
 use counterpart_emit::{Layout, Options, Runtime, rpc};
-use counterpart_model::interface::Difference;
 use counterpart_model::rpc::Contract;
 use counterpart_proto::openapi;
 use counterpart_proto::{CelRules, Input, Model, Purpose, Request, Role, Search};
@@ -53,7 +52,7 @@ impl Protos {
             .collect();
 
         progress(Stage::Lower);
-        let input = with_cel_rules(build, input, cel);
+        let input = with_cel_rules(input, cel);
         let model =
             lower(build, input, build.version.as_deref().unwrap_or(UNVERSIONED), purpose, product)?;
         let of_project =
@@ -94,8 +93,8 @@ impl Stages for Protos {
                 Manifest::read(folder, &mut product.diagnostics)?;
             Search::new(entries, root).with_declarations(declarations)
         };
-        // It may have been published with an interface that compiles no rules.
-        let input = with_cel_rules(build, search(&files, product), CelRules::Uncompiled);
+        // A snapshot may be from a release that didn't compile rules, so they may be invalid.
+        let input = with_cel_rules(search(&files, product), CelRules::Uncompiled);
         lower(build, input, &version_of(folder), Purpose::Generation, product)
     }
 
@@ -112,11 +111,14 @@ impl Stages for Protos {
     }
 
     fn emit(&mut self, build: &Build, options: &Options, product: &mut Product) -> Outline {
-        let contract = &Contract { runtime: build.target_runtime(), ..self.0.contract().clone() };
+        let contract = self.0.contract();
         let descriptors = self.0.descriptors();
         let input = rpc::Input { contract, descriptors, options: &with_grpc_runtime(options) };
-        let (files, outline) =
-            rpc::emit_with_outline(input, build.interface, &mut product.diagnostics);
+        let (files, outline) = rpc::emit_with_outline(
+            input,
+            counterpart_emit::Interface::V4,
+            &mut product.diagnostics,
+        );
         product.files = files;
         if let Layout::Crate(_) = options.layout {
             let document = openapi::document(&self.0, build.document_forms(), &options.header());
@@ -145,10 +147,8 @@ fn search(search: &Search, product: &mut Product) -> Input {
     input
 }
 
-fn with_cel_rules(build: &Build, mut input: Input, cel: CelRules) -> Input {
-    if build.interface.has(Difference::CelRules) {
-        input.documents = input.documents.with_cel_rules(cel);
-    }
+fn with_cel_rules(mut input: Input, cel: CelRules) -> Input {
+    input.documents = input.documents.with_cel_rules(cel);
     input
 }
 

@@ -1,6 +1,6 @@
 //! Which options apply to each contract language, and to progenitor-style clients.
 
-use counterpart_emit::{Enums, Interface, Layout, Sides};
+use counterpart_emit::{Enums, Layout, Sides};
 
 use super::{UsageError, without_effect};
 use crate::build::Build;
@@ -14,7 +14,7 @@ pub(crate) fn check_options(build: &Build, language: Language) -> Result<(), Usa
              `[prost.message-attribute]`, or to `[prost.type-attribute]` to include enums"
         )));
     }
-    let options: [(&str, bool, &[Language]); 19] = [
+    let options: [(&str, bool, &[Language]); 18] = [
         ("-I", !build.includes.is_empty(), &[Proto]),
         ("--extern-package", !build.extern_packages.is_empty(), &[Proto]),
         ("--dependency", !build.dependencies.is_empty(), &[OpenApi, Proto]),
@@ -33,7 +33,6 @@ pub(crate) fn check_options(build: &Build, language: Language) -> Result<(), Usa
         ("query-method", build.has_query_method, &[OpenApi]),
         ("portable-openapi", build.has_portable_openapi, &[OpenApi, Proto]),
         ("recursive-types", build.recursive_types == Some(true), &[OpenApi]),
-        ("--interface legacy", build.interface == Interface::Legacy, &[OpenApi, Proto]),
     ];
     if let Some((flag, ..)) =
         options.iter().find(|(_, is_set, fitting)| *is_set && !fitting.contains(&language))
@@ -86,7 +85,6 @@ fn check_progenitor(build: &Build) -> Result<(), UsageError> {
         ("keep-repeated-ids", build.naming.keep_repeated_ids.is_some()),
         ("query-method", build.has_query_method),
         ("portable-openapi", build.has_portable_openapi),
-        ("--interface legacy", build.interface == Interface::Legacy),
     ];
     match options.iter().find(|(_, is_set)| *is_set) {
         Some((flag, _)) => Err(without_effect(flag, &"progenitor-style clients")),

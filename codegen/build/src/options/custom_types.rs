@@ -17,10 +17,9 @@ use crate::build::Build;
 /// using `FromStr` and `Display`, and other values using serde.
 ///
 /// ```no_run
-/// use counterpart_build::{Build, Interface, RustType};
+/// use counterpart_build::{Build, RustType};
 ///
 /// Build::new("openapi.yaml")
-///     .interface(Interface::V2)
 ///     .format_type("decimal", "rust_decimal::Decimal")
 ///     .schema_type("Sku", RustType::new("crate::Sku").via_serde())
 ///     .schema_derive("Order", "sqlx::FromRow")
@@ -141,10 +140,9 @@ impl Build {
     /// the name of its generated type. Fields and variants can't have attributes.
     ///
     /// ```no_run
-    /// use counterpart_build::{Build, Interface};
+    /// use counterpart_build::Build;
     ///
     /// Build::new("openapi.yaml")
-    ///     .interface(Interface::V4)
     ///     .schema_derive("Status", "sqlx::Type")
     ///     .schema_attribute("Status", r#"#[sqlx(rename_all = "snake_case")]"#)
     ///     .compile();

@@ -58,10 +58,10 @@ impl Build {
     /// decoded strictly, even if `upstream` is tolerant or has open enums.
     ///
     /// ```no_run
-    /// use counterpart_build::{Build, Interface, Sides};
+    /// use counterpart_build::{Build, Sides};
     ///
-    /// let bundles = Build::new("bundles.yaml").interface(Interface::V4).sides(Sides::Client);
-    /// let portal = Build::new("portal.yaml").interface(Interface::V4);
+    /// let bundles = Build::new("bundles.yaml").sides(Sides::Client);
+    /// let portal = Build::new("portal.yaml");
     /// portal.extern_schemas_from(&bundles, "crate::bundles").compile();
     /// bundles.compile();
     /// ```

@@ -14,10 +14,9 @@ impl Build {
     /// cover any operation.
     ///
     /// ```no_run
-    /// use counterpart_build::{Build, Interface, PageRule};
+    /// use counterpart_build::{Build, PageRule};
     ///
     /// Build::new("openapi.yaml")
-    ///     .interface(Interface::V2)
     ///     .pages(PageRule::cursor("after", "/meta/next").items("/data"))
     ///     .pages(PageRule::page_number("page").first(1))
     ///     .compile();

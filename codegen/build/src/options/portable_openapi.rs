@@ -1,13 +1,9 @@
 //! The `portable-openapi` setting, which spells `openapi.json` for other languages' generators.
 
 use counterpart_emit::Sides;
-use counterpart_model::runtime::Release;
 
 use crate::build::Build;
 use crate::language::Language;
-
-/// The first release whose CLI knows the key. Earlier ones refuse a `counterpart.toml` that has it.
-const SINCE: Release = Release(0, 1, 12);
 
 impl Build {
     /// Writes a crate's `openapi.json`, and [`rest_document`](Self::rest_document), in the spelling
@@ -25,14 +21,12 @@ impl Build {
     }
 
     /// Returns true if a new crate should get [`portable_openapi`](Self::portable_openapi): it has
-    /// a server, and the project's CI, which installs the CLI of the runtime's release, can read
-    /// the key.
+    /// a server.
     #[doc(hidden)]
     pub fn should_write_portable_openapi(&self, language: Language) -> bool {
-        let has_server = self.sides != Sides::Client
+        self.sides != Sides::Client
             && !self.only_types
             && !self.is_for_progenitor()
-            && language != Language::Crd;
-        has_server && self.older_runtime.as_ref().is_none_or(|older| older.release >= SINCE)
+            && language != Language::Crd
     }
 }

@@ -3,7 +3,6 @@
 use std::collections::BTreeMap;
 
 use counterpart_emit::rpc;
-use counterpart_model::interface::Difference;
 use counterpart_model::rpc::{PathSetting, ProstSettings};
 use serde::{Deserialize, Serialize};
 
@@ -136,7 +135,7 @@ impl Prost {
     }
 
     /// Implements `prost::Name` and `grpc::details::Detail` for all messages, so they can be packed
-    /// into an `Any` and used as error details. The `v4` interface always does this.
+    /// into an `Any` and used as error details. This is always on.
     #[must_use]
     pub fn enable_type_names(mut self) -> Self {
         self.enable_type_names = true;
@@ -179,14 +178,12 @@ impl Build {
         self
     }
 
-    /// The settings of the user, with the defaults of the interface.
+    /// The settings of the user, with our defaults.
     pub(crate) fn prost_settings(&self) -> ProstSettings {
         let mut prost = self.prost.clone();
-        if self.interface.has(Difference::MessageNames) {
-            // prost's own URLs have no domain, unlike those of all other languages.
-            let domain = prost.type_name_domain.entry(".".to_owned());
-            domain.or_insert_with(|| "type.googleapis.com".to_owned());
-        }
+        // prost's own URLs have no domain, unlike those of all other languages.
+        let domain = prost.type_name_domain.entry(".".to_owned());
+        domain.or_insert_with(|| "type.googleapis.com".to_owned());
         prost.settings()
     }
 

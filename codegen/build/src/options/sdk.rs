@@ -1,8 +1,7 @@
 //! SDKs: crates with a client that can be published.
 
-use counterpart_emit::{Interface, Layout, Membership, Sides};
+use counterpart_emit::{Layout, Membership, Sides};
 use counterpart_model::Contract;
-use counterpart_model::interface::Difference;
 
 use super::UsageError;
 use crate::build::Build;
@@ -11,8 +10,8 @@ use crate::output::manifest_text::ManifestText;
 
 impl Build {
     /// Generates an SDK from an OpenAPI document: a publishable [crate](Layout::Crate) with a
-    /// [tolerant](Self::tolerant) client. By default, it uses the [`V3`](Interface::V3) interface
-    /// and the reqwest transport. With [`V4`](Interface::V4), each tag gets its own Cargo feature.
+    /// [tolerant](Self::tolerant) client. It uses the reqwest transport by default, and each tag gets
+    /// its own Cargo feature.
     ///
     /// An SDK has two extra files that you can take over. [`write`](crate::write::write) never
     /// overwrites `src/extra.rs`, which is for handwritten code, and stops updating `README.md`
@@ -23,7 +22,7 @@ impl Build {
     /// ```no_run
     /// use counterpart_build::{Build, Layout, Membership, Package, Runtime, write};
     ///
-    /// let runtime = Runtime::Version("0.1".to_owned());
+    /// let runtime = Runtime::Version("0.2".to_owned());
     /// let package = Package { name: "pets".to_owned(), runtime, membership: Membership::Plain };
     /// let build = Build::new("pets.yaml").layout(Layout::Crate(package)).sdk().package_key("license", r#""MIT""#);
     /// write::write("pets".as_ref(), &build.generate(&mut |_| ())?.product().files)?;
@@ -35,9 +34,6 @@ impl Build {
         // Other choices are kept, so that `generate` refuses them.
         if self.sides == Sides::default() {
             self.sides = Sides::Client;
-        }
-        if self.interface == Interface::default() {
-            self.interface = Interface::V3;
         }
         self.tolerant()
     }
@@ -61,10 +57,6 @@ pub(super) fn check_options(build: &Build, language: Language) -> Result<(), Usa
             .to_owned()
     } else if build.sides != Sides::Client {
         "always generates a client without a server; remove `--only` or the `only` key".to_owned()
-    } else if !build.interface.has(Difference::OpenUnions) {
-        // Without them, a new variant in the API would break each published version of the SDK.
-        "requires interface `v3` or later; set `interface = \"v4\"`, or remove `--interface`"
-            .to_owned()
     } else {
         return Ok(());
     };
@@ -84,13 +76,8 @@ pub(crate) fn set_defaults(build: &Build, contract: &Contract, manifest: &mut Ma
             manifest.set("package", "version", contract.version.text.as_str());
         }
         manifest.set("package", "publish", true);
-        if !build.interface.has(Difference::RustVersion) {
-            manifest.set("package", "rust-version", env!("CARGO_PKG_RUST_VERSION"));
-        }
     }
-    let mut features = vec!["client", "reqwest"];
-    features.extend(build.interface.has(Difference::TagFeatures).then_some("full"));
-    manifest.set("features", "default", features);
+    manifest.set("features", "default", vec!["client", "reqwest", "full"]);
 
     // The README has an example, and handwritten code can have tests.
     manifest.set("lib", "test", true);

@@ -10,9 +10,9 @@ impl Build {
     /// skipped parts are always reported.
     ///
     /// ```no_run
-    /// use counterpart_build::{Build, Interface};
+    /// use counterpart_build::Build;
     ///
-    /// Build::new("openapi.yaml").interface(Interface::V4).accept("CP2901").compile();
+    /// Build::new("openapi.yaml").accept("CP2901").compile();
     /// ```
     #[doc(alias = "allow")]
     #[must_use]

@@ -3,7 +3,6 @@
 use std::collections::BTreeSet;
 
 use counterpart_emit::File;
-use counterpart_model::interface::Difference;
 use toml::Value;
 
 use super::manifest_text::ManifestText;
@@ -31,9 +30,7 @@ impl Generation {
 
 /// States the oldest Rust in the manifest of a crate from OpenAPI, unless it inherits a version.
 pub(crate) fn set_rust_version(build: &Build, generation: &mut Generation) {
-    let is_wanted = build.interface.has(Difference::RustVersion)
-        && generation.language == Language::OpenApi
-        && !build.is_for_progenitor();
+    let is_wanted = generation.language == Language::OpenApi && !build.is_for_progenitor();
     let manifest = generation.product.files.iter_mut().find(|file| file.path == "Cargo.toml");
     let Some(file) = manifest.filter(|_| is_wanted) else { return };
 
@@ -66,7 +63,7 @@ pub(crate) fn complete_manifest(build: &Build, generation: &mut Generation) {
         if !build.package.contains_key("include") {
             manifest.set("package", "include", include);
         }
-        add_runtime_version(build, &mut manifest);
+        add_runtime_version(&mut manifest);
         generation.publishing_notes = publishing_notes(&manifest.parsed());
     }
     file.text = manifest.text();
@@ -92,12 +89,9 @@ fn packaged_paths(generated: &[File]) -> Vec<String> {
 
 /// A package takes its dependencies from the registry, so cargo refuses one that has only a folder
 /// or a git repository.
-fn add_runtime_version(build: &Build, manifest: &mut ManifestText) {
+fn add_runtime_version(manifest: &mut ManifestText) {
     // Cargo also checks the version against the directory or repository.
-    let version = match &build.older_runtime {
-        Some(older) => older.release.to_string(),
-        None => env!("CARGO_PKG_VERSION").to_owned(),
-    };
+    let version = env!("CARGO_PKG_VERSION");
     for line in manifest.lines_mut("dependencies") {
         let Some((name, source)) = line.split_once(" = { ") else { continue };
         if RUNTIMES.iter().any(|(runtime, _)| *runtime == name)

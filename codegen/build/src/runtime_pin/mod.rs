@@ -2,7 +2,7 @@
 //!
 //! - `source.rs` parses and compares pins, each a version, a git revision or a path.
 //! - `older_runtime.rs` finds the release that Cargo will use, with the help of `lock_file.rs`.
-//! - `version_warnings.rs` reports a runtime that's older than the generator.
+//! - `version_warnings.rs` refuses a runtime that's older than the generator.
 //! - `workspace_pins.rs` reports a pin that changes, or that differs from other crates' pins.
 //! - `credentials.rs` reports a token in a pin's URL, and keeps it out of messages.
 
@@ -15,13 +15,13 @@ mod workspace_pins;
 
 pub(crate) use self::credentials::mask_credentials;
 pub use self::credentials::{credentials_warning, hide_credentials};
-pub use self::older_runtime::with_pinned_runtime;
-pub(crate) use self::older_runtime::{OlderRuntime, is_held_back};
+use self::older_runtime::OlderRuntime;
+pub(crate) use self::older_runtime::is_held_back;
 pub use self::source::{RuntimeSource, git_repository, is_runtime};
-pub(crate) use self::version_warnings::source_of_this_library;
 pub use self::version_warnings::{
-    check_runtime, check_saved_runtimes, is_source_of_generator, names_version, runtime_warning,
+    check_runtime, is_source_of_generator, names_version, runtime_warning,
 };
+pub(crate) use self::version_warnings::{check_runtime_with_caps, source_of_this_library};
 pub(crate) use self::workspace_pins::VersionCaps;
 pub use self::workspace_pins::{PinChange, mixed_runtimes_warning};
 

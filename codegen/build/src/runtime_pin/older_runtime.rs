@@ -5,7 +5,6 @@
 
 use std::path::{Path, PathBuf};
 
-use counterpart_model::runtime::Release;
 use semver::{Version, VersionReq};
 use toml::Value;
 
@@ -36,18 +35,12 @@ const RELEASED_COMMITS: &[(&str, &str)] = &[
 
 /// A runtime that is known to be older than the generator.
 #[derive(Debug, Clone)]
-pub(crate) struct OlderRuntime {
-    pub(crate) release: Release,
+pub(super) struct OlderRuntime {
+    pub(super) version: Version,
     /// The source in the generated manifest.
     pub(super) source: RuntimeSource,
     /// An edit outside the generated crate, without which moving its pin wouldn't help.
     pub(super) first_step: Option<String>,
-}
-
-/// Makes a build generate code for the runtime that its crate will get in `folder`.
-pub fn with_pinned_runtime(mut build: Build, folder: &Path) -> Build {
-    build.older_runtime = OlderRuntime::find(&build, folder, &VersionCaps::default());
-    build
 }
 
 /// Returns true if the workspace may stop resolving once the crate in `folder` requires the
@@ -61,7 +54,7 @@ pub(crate) fn is_held_back(folder: &Path, language: Language, caps: &VersionCaps
 }
 
 impl OlderRuntime {
-    pub(crate) fn find(build: &Build, folder: &Path, caps: &VersionCaps) -> Option<Self> {
+    pub(super) fn find(build: &Build, folder: &Path, caps: &VersionCaps) -> Option<Self> {
         let Layout::Crate(package) = &build.layout else { return None };
         let source = match &package.runtime {
             _ if build.is_for_progenitor() => return None,
@@ -76,8 +69,7 @@ impl OlderRuntime {
 
         let packages = runtime_packages(build.language().ok()?);
         let (version, first_step) = resolved_version(&source, folder, packages, caps)?;
-        let release = Release(version.major, version.minor, version.patch);
-        is_older(&version).then_some(Self { release, source, first_step })
+        is_older(&version).then_some(Self { version, source, first_step })
     }
 }
 

@@ -1,15 +1,13 @@
-//! Warns of a runtime that may be older than the generator, and refuses one that is too old.
+//! Warns of a runtime that may be older than the generator, and refuses one that is.
 
 use std::path::Path;
 
-use counterpart_emit::required_runtime::{may_be_too_old, required_release};
-use semver::{Version, VersionReq};
+use semver::Version;
 
 use super::lock_file::{Locked, locked_packages};
 use super::source::named_release;
-use super::{OlderRuntime, PinChange, RUNTIMES, RuntimeSource};
-use crate::config::{Config, FILE, SavedCrate, is_same_file, shell_word};
-use crate::write::File;
+use super::{OlderRuntime, RUNTIMES, RuntimeSource, VersionCaps};
+use crate::config::{Config, FILE, is_same_file, shell_word};
 use crate::{Build, Layout, Runtime};
 
 pub(super) const OWN_VERSION: &str = env!("CARGO_PKG_VERSION");
@@ -26,26 +24,10 @@ pub fn runtime_warning(build: &Build, folder: &Path, generator: &RuntimeSource) 
     }
 
     let headline = format!("`{}` uses a different runtime than the generator", folder.display());
-    if let Some(older) = &build.older_runtime {
-        return Some(format!(
-            "{headline}: {}; the crate may be missing fixes, and features that need a newer \
-             runtime are omitted\n  \
-             help: {}",
-            older.description(),
-            older.remedies(folder, generator)
-        ));
-    }
-
     let locked = Locked::find(folder, &RUNTIMES.map(|(name, _)| name));
     let (found, help) = match &package.runtime {
-        Runtime::Workspace | Runtime::Path(_) => return None,
-        Runtime::Version(requirement) => {
-            let version = locked.filter(|locked| locked.repository().is_none())?.version;
-            // Otherwise cargo chooses a later version by itself.
-            let stays = VersionReq::parse(requirement).ok()?.matches(&version);
-            let found = format!("version {version} (from `Cargo.lock`)");
-            (stays && is_older(&version)).then(|| (found, UPDATE.to_owned()))?
-        }
+        // `check_runtime` always knows the release of these.
+        Runtime::Workspace | Runtime::Path(_) | Runtime::Version(_) => return None,
         Runtime::Git { url, revision: Some(revision) } => {
             let locked =
                 locked.filter(|locked| locked.is_from_git(&format!("{url}?rev={revision}")));
@@ -71,26 +53,25 @@ pub fn runtime_warning(build: &Build, folder: &Path, generator: &RuntimeSource) 
     ))
 }
 
-/// Fails if writing `files` to `folder` would add code that the crate's runtime can't compile.
+/// Fails if the crate in `folder` would get a runtime from an earlier release than the generator's.
 pub fn check_runtime(
     build: &Build,
     folder: &Path,
-    files: &[File],
     generator: &RuntimeSource,
 ) -> Result<(), String> {
-    let Some(older) = doubtful_runtime(build) else { return Ok(()) };
-    // A project that already has such code may build without the feature that enables it.
-    let keeps_pin = PinChange::find(folder, files).is_none();
-    let added = files.iter().filter_map(|file| {
-        let required = required_release(file).filter(|required| *required > older.release)?;
-        let text = std::fs::read_to_string(folder.join(&file.path)).unwrap_or_default();
-        let before = required_release(&File { path: file.path.clone(), text });
-        (!keeps_pin || before < Some(required)).then_some(required)
-    });
-    let Some(required) = added.max() else { return Ok(()) };
+    check_runtime_with_caps(build, folder, &VersionCaps::default(), generator)
+}
 
+/// Like [`check_runtime`], with the `caps` that a workspace's crates share.
+pub(crate) fn check_runtime_with_caps(
+    build: &Build,
+    folder: &Path,
+    caps: &VersionCaps,
+    generator: &RuntimeSource,
+) -> Result<(), String> {
+    let Some(older) = OlderRuntime::find(build, folder, caps) else { return Ok(()) };
     Err(format!(
-        "the code for `{}` needs runtime {required} or later, but the crate uses {}; nothing was \
+        "the code for `{}` needs runtime {OWN_VERSION}, but the crate uses {}; nothing was \
          written\n  help: {}",
         folder.display(),
         older.description(),
@@ -98,36 +79,12 @@ pub fn check_runtime(
     ))
 }
 
-/// Runs [`check_runtime`] for all crates. Call it before writing any, since crates that share types
-/// have to be regenerated together. Other errors are left for that run to report.
-pub fn check_saved_runtimes(
-    crates: &[SavedCrate],
-    generator: &RuntimeSource,
-) -> Result<(), String> {
-    let mut refusals = Vec::new();
-    for saved in crates {
-        if let Ok(build) = saved.build()
-            && doubtful_runtime(&build).is_some()
-            && let Ok(generation) = build.generate(&mut |_| ())
-        {
-            let files = &generation.product().files;
-            refusals.extend(check_runtime(&build, &saved.folder, files, generator).err());
-        }
-    }
-    if refusals.is_empty() { Ok(()) } else { Err(refusals.join("\n")) }
-}
-
-/// The build's runtime, if it's too old for some contracts.
-fn doubtful_runtime(build: &Build) -> Option<&OlderRuntime> {
-    build.older_runtime.as_ref().filter(|older| may_be_too_old(older.release))
-}
-
 impl OlderRuntime {
     fn description(&self) -> String {
         if self.first_step.is_some() || matches!(self.source, RuntimeSource::Version(_)) {
-            return format!("version {}", self.release);
+            return format!("version {}", self.version);
         }
-        format!("version {} in `{}`", self.release, String::from(self.source.clone()))
+        format!("version {} in `{}`", self.version, String::from(self.source.clone()))
     }
 
     fn remedies(&self, folder: &Path, generator: &RuntimeSource) -> String {

@@ -5,7 +5,6 @@ use std::collections::{BTreeMap, BTreeSet};
 use counterpart_build::Generation;
 use counterpart_build::write::File;
 use counterpart_emit::identifier;
-use counterpart_model::interface::Difference;
 use counterpart_model::rpc::StandardService;
 
 use super::declared::{Api, Place, Trait};
@@ -18,13 +17,8 @@ pub(super) const APP: &str = "App";
 
 /// `src/handlers.rs`, and a file for each service if the generated crate has one too.
 pub(crate) fn new_files(generation: &Generation, service: &Service) -> Vec<File> {
-    let mut api = Api::new(generation, &service.library());
-    if !service.interface.has(Difference::Prelude) {
-        api.prelude.clear();
-    }
-    if service.has_present_interface() {
-        api = api.in_folders(&service.folder.join(&service.api_folder), &service.folder);
-    }
+    let api_folder = service.folder.join(&service.api_folder);
+    let api = Api::new(generation, &service.library()).in_folders(&api_folder, &service.folder);
     layout(&api, "Request handlers.")
 }
 
@@ -101,14 +95,6 @@ pub(super) fn module_code(api: &Api<'_>, traits: &[&Trait], modules: BTreeSet<St
             name.to_owned()
         });
     }
-    // The services of `counterpart new` keep their form: `impl server::Pets for App`.
-    let is_legacy = |own: &&&Trait| api.prelude.is_empty() && !matches!(own.place, Place::Grpc(_));
-    let mut gap = "\n";
-    for own in traits.iter().filter(is_legacy) {
-        used.remove(&Import::new(&own.module, &own.name));
-        used.extend(own.module.split_once("::").map(|(api, module)| Import::new(api, module)));
-        gap = "";
-    }
 
     let mut declared = modules;
     declared.insert(APP.to_owned());
@@ -118,7 +104,7 @@ pub(super) fn module_code(api: &Api<'_>, traits: &[&Trait], modules: BTreeSet<St
     let spell = &mut |module: &str, name: &str| scope.spell(module, name);
     let code = traits.iter().map(|declared| stub::implementation(api, declared, APP, spell));
     let code = patterns::explained(&code.collect::<Vec<_>>().join("\n"), "");
-    format!("{}{gap}use crate::{APP};\n\n{code}", import_lines(&imports, &scope))
+    format!("{}\nuse crate::{APP};\n\n{code}", import_lines(&imports, &scope))
 }
 
 /// The prelude if it has one of the used items, and an import for each other whose name is free.

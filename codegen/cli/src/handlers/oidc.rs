@@ -5,14 +5,13 @@ use std::path::Path;
 use counterpart_build::config::{hide_credentials, relative, shell_word};
 use counterpart_build::{Generation, Runtime};
 use counterpart_model::SchemeKind;
-use counterpart_model::runtime::Capability;
 
 /// Returns the comment for a package, whose generated crate is in `api_folder`. It's `None` if no
 /// scheme has bearer tokens, or if the runtime is older than the crate.
 pub(super) fn advice(generation: &Generation, api_folder: &Path, package: &Path) -> Option<String> {
     let schemes = &generation.product().contract.as_ref()?.schemes;
     let has_tokens = schemes.iter().any(|scheme| scheme.kind == SchemeKind::Bearer);
-    if !has_tokens || !generation.target_runtime().has(Capability::Oidc) {
+    if !has_tokens {
         return None;
     }
 

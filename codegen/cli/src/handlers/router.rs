@@ -1,12 +1,11 @@
 //! The router of a new service.
 
-use counterpart_build::Interface;
 use counterpart_emit::router_outline;
 use counterpart_model::Contract;
 
 /// An expression for the router of the generated crate, in which `app` handles everything.
-pub(crate) fn router(contract: &Contract, interface: Interface, api: &str, app: &str) -> String {
-    let router = router_outline(contract, interface);
+pub(crate) fn router(contract: &Contract, api: &str, app: &str) -> String {
+    let router = router_outline(contract, counterpart_emit::Interface::V4);
     let path = format!("{api}::server::{}", router.name);
     let keys = format!("{api}::counterpart::server::CursorKeys");
     let cursor_keys = format!(

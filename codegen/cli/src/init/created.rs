@@ -2,10 +2,9 @@
 
 use std::path::{Path, PathBuf};
 
-use counterpart_build::config::{InterfaceName, Paths, RuntimeSource, relative};
+use counterpart_build::Generation;
+use counterpart_build::config::{Paths, RuntimeSource, relative};
 use counterpart_build::write::{File, with_relative_paths};
-use counterpart_build::{Generation, Interface};
-use counterpart_model::interface::Difference;
 
 use super::manifest::{self, Entry};
 use super::needs::Needs;
@@ -86,17 +85,16 @@ pub(super) fn project(
         api: target.config.name.clone().unwrap_or_default(),
         api_folder: relative(&target.folder, here)?,
         contract: documents.collect::<Result<_, _>>()?,
-        interface: target.config.interface.unwrap_or(InterfaceName::PRESENT).into(),
         has_client: needs.has_client,
         installation: runtime.unwrap_or_else(RuntimeSource::of_this_command).installation(here)?,
     };
 
-    let mut served = needs.has_server.then(|| service.code(generation).ok()).flatten();
-    let checked = served.as_mut().filter(|_| service.has_present_interface());
-    let check_note =
-        checked.and_then(|code| change_check::add(&service, generation, &mut code.files));
+    let served = needs.has_server.then(|| service.code(generation).ok()).flatten();
     let (kind, Code { files, next }) = match served {
-        Some(code) => ("service", code),
+        Some(mut code) => {
+            change_check::add(&service, &mut code.files);
+            ("service", code)
+        }
         None => ("package", program(&service, generation, needs)?),
     };
     for file in fitted(here, files) {
@@ -110,7 +108,7 @@ pub(super) fn project(
              document, or patch it with an overlay\n"
         )
     });
-    let note = check_note.unwrap_or_default() + &note.unwrap_or_default();
+    let note = note.unwrap_or_default();
     Ok(format!("{note}created the `{name}` {kind}; next:\n  {}", next.trim_start()))
 }
 
@@ -121,7 +119,7 @@ fn program(project: &Service, generation: &Generation, needs: &Needs) -> Result<
     let entry = Entry { name: &project.api, path: project.api_folder.clone(), needs };
     manifest::add_to_package(&mut manifest, &entry, &[])?;
 
-    let (main, first_step) = match caller(&project.api, project.interface, generation) {
+    let (main, first_step) = match caller(&project.api, generation) {
         Some(main) => (main, Some(("cargo run -- URL".to_owned(), "makes an example call"))),
         None => (EMPTY.to_owned(), None),
     };
@@ -135,13 +133,13 @@ fn program(project: &Service, generation: &Generation, needs: &Needs) -> Result<
     Ok(Code { files, next: needs.next_steps(first_step) })
 }
 
-fn caller(api: &str, interface: Interface, generation: &Generation) -> Option<String> {
+fn caller(api: &str, generation: &Generation) -> Option<String> {
     let product = generation.product();
     product.files.iter().find(|file| file.path == "src/prelude.rs")?;
-    if !interface.has(Difference::OwnedCalls) || !generation.published_versions().is_empty() {
+    if !generation.published_versions().is_empty() {
         return None;
     }
-    let call = call::reading_call(product.contract.as_ref()?, interface)?;
+    let call = call::reading_call(product.contract.as_ref()?)?;
     Some(replace_once(CALLER, &[("my_api", library_name(api)), ("list_entries()", call)]))
 }
 

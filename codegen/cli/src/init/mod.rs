@@ -1,4 +1,4 @@
-//! `counterpart init`: gives a project a crate for a contract, with the present interface.
+//! `counterpart init`: gives a project a crate for a contract.
 //!
 //! `place` decides what is created where, and `needs` what a first program depends on. `manifest`
 //! adds that to a project, and `created` makes a new one. `imports` copies imported protos into
@@ -14,7 +14,7 @@ pub(crate) mod server_gaps;
 
 use std::path::{Path, PathBuf};
 
-use counterpart_build::config::{self, ClientInterface, Config, Contract, InterfaceName, Side};
+use counterpart_build::config::{self, ClientInterface, Config, Contract, Side};
 use counterpart_build::{Build, Generation, Language};
 use counterpart_diagnostic::render::escape;
 use counterpart_diagnostic::{Code, codes};
@@ -142,7 +142,6 @@ pub(crate) fn run(arguments: &Init) -> Result<ExitStatus, String> {
 /// Adds the choices that a newcomer could not know.
 fn with_advised_options(given: &CrateOptions, language: Language) -> CrateOptions {
     let mut options = given.clone();
-    options.interface.get_or_insert(InterfaceName::PRESENT);
 
     // Without a server, the API is that of another party, which may depart from its document.
     let is_own_client = matches!(options.client, None | Some(ClientInterface::Counterpart));

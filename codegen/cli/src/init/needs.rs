@@ -1,6 +1,6 @@
 //! What a first program needs next to the generated crate, and how it begins.
 
-use counterpart_build::config::{InterfaceName, Side};
+use counterpart_build::config::Side;
 use counterpart_build::{Generation, Language};
 
 use crate::project::library_name;
@@ -72,8 +72,7 @@ impl Needs {
         let is_types = target.config.only == Some(Side::Types);
         let has_client = !is_types && (has_file("/client.rs") || !target.config.has_own_client());
         let has_server = !is_types && has_file("/server.rs");
-        let interface = target.config.interface.unwrap_or(InterfaceName::PRESENT).into();
-        let has_rest = generation.grpc_contract().is_some_and(|one| serves_rest(one, interface));
+        let has_rest = generation.grpc_contract().is_some_and(serves_rest);
 
         let wanted: &[(&str, bool)] = match generation.language() {
             Language::OpenApi => {

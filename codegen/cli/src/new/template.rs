@@ -10,7 +10,7 @@ use std::io;
 use std::path::Path;
 
 use clap::builder::{PossibleValue, PossibleValuesParser, TypedValueParser};
-use counterpart_build::config::{InterfaceName, RuntimeSource};
+use counterpart_build::config::RuntimeSource;
 use counterpart_build::write::File;
 
 use crate::arguments::{CrateOptions, Format, Generate, Input};
@@ -195,8 +195,6 @@ fn generate_kinds(
         output: Some(folder.join("api")),
         name: Some(format!("{name}-api")),
         runtime: runtime.cloned(),
-        // The code of the template is written for it.
-        interface: Some(InterfaceName::V1),
         ..CrateOptions::default()
     };
     let target = Target::new(&options)?;

@@ -24,11 +24,10 @@ static ALLOCATOR: mimalloc::MiMalloc = mimalloc::MiMalloc;";
 
 /// Adds the allocator to the program and the manifest among the `files` of a service.
 ///
-/// Does nothing for an earlier interface, or if the service or its generated crate has the
-/// allocator's name: a program cannot use two crates of one name.
+/// Does nothing if the service or its generated crate has the allocator's name: a program cannot
+/// use two crates of one name.
 pub(super) fn add(project: &Service, comment: &str, files: &mut [File]) {
-    let is_name_taken = project.name == CRATE || project.api == CRATE;
-    if is_name_taken || !project.has_present_interface() {
+    if project.name == CRATE || project.api == CRATE {
         return;
     }
 

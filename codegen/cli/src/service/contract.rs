@@ -1,8 +1,8 @@
 //! The copy of the contract in a new service.
 
 use std::collections::BTreeSet;
-use std::path::{Path, PathBuf};
-use std::{fs, io};
+use std::io;
+use std::path::PathBuf;
 
 use counterpart_build::config::{Config, Paths};
 use counterpart_build::write::with_relative_paths;
@@ -88,20 +88,6 @@ impl ContractCopy {
                 .collect(),
             config: config(Paths(inputs), include),
         }
-    }
-
-    pub(crate) fn check_free(&self, project: &Path) -> io::Result<()> {
-        self.files
-            .iter()
-            .try_for_each(|(path, bytes)| super::folder::check_free(&project.join(path), bytes))
-    }
-
-    pub(crate) fn write(&self, project: &Path) -> io::Result<()> {
-        self.files.iter().try_for_each(|(path, bytes)| {
-            let path = project.join(path);
-            fs::create_dir_all(path.parent().unwrap_or(project))?;
-            fs::write(path, bytes)
-        })
     }
 }
 

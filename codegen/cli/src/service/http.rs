@@ -4,10 +4,9 @@ use counterpart_build::Generation;
 use counterpart_build::write::File;
 use counterpart_emit::router_outline;
 use counterpart_model::Contract;
-use counterpart_model::runtime::Capability;
 
 use super::base_path::base_path;
-use super::{Code, DOCKERFILE, DOCKERIGNORE, LEGACY_DOCKERFILE, Service, allocator, call};
+use super::{Code, DOCKERFILE, DOCKERIGNORE, Service, allocator, call};
 use crate::handlers;
 
 pub(super) const MANIFEST: &str = include_str!("../../templates/service/manifest.txt");
@@ -39,50 +38,25 @@ const READINESS_LINES: [&str; 2] = [
     "\nPoint your load balancer's health check at `/readyz`, which fails during that delay.\n",
 ];
 
-/// The operations in the router of [`LEGACY_SERVER`].
-const LEGACY_MOUNT: &str = "axum::Router::from(self.into_service())";
-
-/// The part of the manifest that only the test of [`LEGACY_SERVER`] needs.
-const FOR_LEGACY_TEST: &str =
-    "\n[dev-dependencies]\ntower = { version = \"0.5\", features = [\"util\"] }\n";
-
 /// The same URL in the README.
 const SERVES: &str = "serves http://127.0.0.1:8080";
 
 /// Files that differ only in names. They are those of a service `my-service` for the example
 /// document.
-const TEMPLATES: [(&str, &str); 4] = [
+const TEMPLATES: [(&str, &str); 8] = [
     (".dockerignore", DOCKERIGNORE),
     (".gitignore", "/target\n"),
     (".github/workflows/ci.yml", include_str!("../../templates/service/ci.yml")),
     ("Cargo.toml", MANIFEST),
-];
-
-const SERVER_FILES: [(&str, &str); 4] = [
     ("Dockerfile", DOCKERFILE),
     ("README.md", include_str!("../../templates/service/README.md")),
     ("src/lib.rs", include_str!("../../templates/service/src/lib.rs")),
     ("src/main.rs", include_str!("../../templates/service/src/main.rs")),
 ];
 
-/// The same for the released interfaces, whose projects keep their router.
-const LEGACY_SERVER: [(&str, &str); 5] = [
-    ("Dockerfile", LEGACY_DOCKERFILE),
-    ("README.md", include_str!("../../templates/service/legacy/README.md")),
-    ("src/lib.rs", include_str!("../../templates/service/legacy/lib.rs")),
-    ("src/main.rs", include_str!("../../templates/service/legacy/main.rs")),
-    ("tests/health.rs", include_str!("../../templates/service/legacy/health.rs")),
-];
-
 const EXAMPLE: &str = include_str!("../../templates/service/examples/client.rs");
 const TEST: &str = include_str!("../../templates/service/tests/calls.rs");
 const AUTHENTICATED_TEST: &str = include_str!("../../templates/service/tests/authenticated.rs");
-
-/// The example and the test for interfaces whose clients take a request.
-const LEGACY_CALLERS: [(&str, &str); 2] = [
-    ("examples/client.rs", include_str!("../../templates/service/legacy/client.rs")),
-    ("tests/calls.rs", include_str!("../../templates/service/legacy/calls.rs")),
-];
 
 pub(super) fn code(project: &Service, generation: &Generation) -> Result<Code, String> {
     let product = generation.product();
@@ -90,54 +64,38 @@ pub(super) fn code(project: &Service, generation: &Generation) -> Result<Code, S
     let has_server = product.files.iter().any(|file| file.path == "src/server.rs");
     let contract = product.contract.as_ref().filter(|_| has_server);
     let contract = contract.ok_or("the document has no operations to serve")?;
-    let mut parts = vec![(ROUTER, handlers::router(contract, project.interface, &api, "self"))];
+    let mut parts = vec![(ROUTER, handlers::router(contract, &api, "self"))];
 
     let path = base_path(contract).unwrap_or_default();
     if !path.is_empty() {
         parts.push((URL, format!("\"http://127.0.0.1:8080{path}\"")));
         parts.push((SERVES, format!("{SERVES}{path}")));
+        let mounted = format!("    let service = service.with_base_paths([\"{path}\"]);\n");
+        parts.push((SERVICE, format!("{SERVICE}{mounted}")));
     }
     let mut next = format!("cargo run                     {SERVES}{path}, with /docs\n");
 
-    let is_present = project.has_present_interface();
-    let mut templates = TEMPLATES.to_vec();
-    if is_present {
-        templates.extend(SERVER_FILES);
-        parts.extend(server_parts(&path));
-        let is_supported = generation.target_runtime().has(Capability::Readiness);
-        let is_taken = uses_readiness_path(contract, &path);
-        if is_supported && is_taken {
-            eprintln!(
-                "note: the service has no built-in readiness endpoint, because the contract uses \
-                 `{READINESS_PATH}`\n  \
-                 help: to fail a load balancer's checks during shutdown, add \
-                 `.with_readiness(PATH)` with an unused path in `src/main.rs`"
-            );
-        }
-        if is_taken || !is_supported {
-            parts.extend(READINESS_LINES.map(|line| (line, String::new())));
-        }
-    } else {
-        templates.extend(LEGACY_SERVER);
-        let mount = format!("axum::Router::new().nest_service(\"{path}\", self.into_service())");
-        parts.extend((!path.is_empty()).then_some((LEGACY_MOUNT, mount)));
+    if uses_readiness_path(contract, &path) {
+        eprintln!(
+            "note: the service has no built-in readiness endpoint, because the contract uses \
+             `{READINESS_PATH}`\n  \
+             help: to fail a load balancer's checks during shutdown, add \
+             `.with_readiness(PATH)` with an unused path in `src/main.rs`"
+        );
+        parts.extend(READINESS_LINES.map(|line| (line, String::new())));
     }
 
+    let mut templates = TEMPLATES.to_vec();
     let contract = product.contract.as_ref().filter(|_| project.has_simple_client(generation));
     if let Some(contract) = contract
-        && let Some(mut call) = call::example_call(contract, project.interface)
+        && let Some(mut call) = call::example_call(contract)
     {
-        if is_present {
-            templates.push(("examples/client.rs", EXAMPLE));
-            if let Some((testable, credentials)) = call::testable_call(contract, project.interface)
-            {
-                call = testable;
-                let test = if credentials.is_empty() { TEST } else { AUTHENTICATED_TEST };
-                templates.push(("tests/calls.rs", test));
-                parts.extend(credential_parts(project, contract, &credentials));
-            }
-        } else {
-            templates.extend(LEGACY_CALLERS);
+        templates.push(("examples/client.rs", EXAMPLE));
+        if let Some((testable, credentials)) = call::testable_call(contract) {
+            call = testable;
+            let test = if credentials.is_empty() { TEST } else { AUTHENTICATED_TEST };
+            templates.push(("tests/calls.rs", test));
+            parts.extend(credential_parts(project, contract, &credentials));
         }
         parts.push((CALL, call));
         next += "  cargo run --example client    calls it\n";
@@ -177,28 +135,12 @@ fn stub_location(stubs: &[File]) -> String {
 /// A dev-dependency for the transport would change the features of tokio, hyper and the runtime,
 /// so `cargo test` would compile them, and everything above them, a second time.
 fn features(project: &Service) -> &'static str {
-    if !project.has_client {
-        r#"["serve"]"#
-    } else if project.has_present_interface() {
-        FEATURES
-    } else {
-        r#"["reqwest-no-tls", "serve"]"#
-    }
+    if project.has_client { FEATURES } else { r#"["serve"]"# }
 }
 
 fn uses_readiness_path(contract: &Contract, base_path: &str) -> bool {
     let mut paths = contract.operations.iter().map(|operation| &operation.path.text);
     paths.any(|path| format!("{base_path}{path}") == READINESS_PATH)
-}
-
-/// The replacements that fit [`SERVER_FILES`] to a base path.
-fn server_parts(base_path: &str) -> Vec<(&'static str, String)> {
-    let mut parts = vec![(FOR_LEGACY_TEST, String::new())];
-    if !base_path.is_empty() {
-        let mounted = format!("    let service = service.with_base_paths([\"{base_path}\"]);\n");
-        parts.push((SERVICE, format!("{SERVICE}{mounted}")));
-    }
-    parts
 }
 
 /// The replacements that make [`EXAMPLE`] and [`AUTHENTICATED_TEST`] send these `credentials`.
@@ -208,8 +150,8 @@ fn credential_parts(
     credentials: &str,
 ) -> [(&'static str, String); 5] {
     let api = project.library();
-    let names = router_outline(contract, project.interface);
-    let router = handlers::router(contract, project.interface, &api, "App::default()");
+    let names = router_outline(contract, counterpart_emit::Interface::V4);
+    let router = handlers::router(contract, &api, "App::default()");
     [
         ("Client::new(url)", format!("Client::new(url){credentials}")),
         (".with_token(\"placeholder\")", credentials.to_owned()),

@@ -1,4 +1,4 @@
-//! The files of a new service for an OpenAPI document or for protos, which `init` and `new` share.
+//! The files of a new service for an OpenAPI document or for protos.
 //!
 //! The templates are those of a service `my-service`, whose generated crate is `my-service-api` in
 //! the folder `api`.
@@ -17,17 +17,14 @@ use std::path::{Path, PathBuf};
 
 use counterpart_build::config::RuntimeSource;
 use counterpart_build::write::File;
-use counterpart_build::{Generation, Interface, Language};
-use counterpart_model::interface::Difference;
+use counterpart_build::{Generation, Language};
 
 pub(crate) use self::grpc::{has_explicit_route, serves_rest};
 use crate::installation::Installation;
 use crate::project::library_name;
-use crate::shell;
 
 /// Files of both kinds of services for a container image.
 const DOCKERFILE: &str = include_str!("../../templates/service/Dockerfile");
-const LEGACY_DOCKERFILE: &str = include_str!("../../templates/service/legacy/Dockerfile");
 const DOCKERIGNORE: &str = "/.env\n/.git\n/target\n";
 
 /// The test that fails if the generated crate is out of date, and the runtime's name in it.
@@ -36,13 +33,6 @@ const RUNTIME: &str = "my-runtime";
 
 /// The installation of this command in templates.
 const INSTALLATION: &str = "cargo install counterpart-cli";
-
-/// The workflow's first Cargo step, and the steps that the current interface adds before it.
-const FIRST_STEP: &str = "      - run: cargo fmt --check\n";
-const BUILD_CACHE: &str = include_str!("../../templates/service/build_cache.yml");
-
-/// The command in the README that follows a change of the contract.
-const REGENERATION: &str = "counterpart generate --handlers";
 
 /// The service to create.
 pub(crate) struct Service {
@@ -55,7 +45,6 @@ pub(crate) struct Service {
     pub(crate) api_folder: String,
     /// The files or folders of the contract, relative to the service.
     pub(crate) contract: Vec<String>,
-    pub(crate) interface: Interface,
     pub(crate) has_client: bool,
     /// The shell command that installs this command, for CI.
     pub(crate) installation: String,
@@ -75,10 +64,8 @@ impl Service {
             Some(contract) => (grpc::code(self, contract, generation)?, "counterpart-grpc"),
             None => (http::code(self, generation)?, "counterpart"),
         };
-        if self.has_present_interface() {
-            let test = [("tests/generated_crate.rs", FRESHNESS_TEST)];
-            code.files.extend(self.fill_in(&test, &[(RUNTIME, runtime.to_owned())]));
-        }
+        let test = [("tests/generated_crate.rs", FRESHNESS_TEST)];
+        code.files.extend(self.fill_in(&test, &[(RUNTIME, runtime.to_owned())]));
         image::build_from_workspace(self, &mut code.files)?;
         generation.root_attributes().add_to_package(&self.name, &mut code.files);
         Ok(code)
@@ -87,11 +74,6 @@ impl Service {
     /// The name of the generated crate in Rust code.
     pub(crate) fn library(&self) -> String {
         library_name(&self.api)
-    }
-
-    /// Returns false for the earlier interfaces, whose programs keep their released form.
-    pub(crate) fn has_present_interface(&self) -> bool {
-        self.interface.has(Difference::OwnedCalls)
     }
 
     /// Returns true if there is a client as in the templates, which names no version.
@@ -103,17 +85,8 @@ impl Service {
     /// the contract.
     fn fill_in(&self, templates: &[(&str, &str)], parts: &[(&str, String)]) -> Vec<File> {
         let folder = &self.api_folder;
-        let regeneration = if self.interface.has(Difference::Prelude) {
-            REGENERATION.to_owned()
-        } else {
-            let command = format!("counterpart generate -o {}", shell::quoted(folder));
-            format!("{command:0$}", REGENERATION.len())
-        };
-        let cache = if self.has_present_interface() { BUILD_CACHE } else { "" };
         let names = [
-            (FIRST_STEP, cache.replace("\r\n", "\n") + FIRST_STEP),
             (INSTALLATION, self.installation.clone()),
-            (REGENERATION, regeneration),
             ("my_service_api", self.library()),
             ("my-service-api", self.api.clone()),
             ("my_service", library_name(&self.name)),

@@ -25,7 +25,7 @@ use std::fs::File;
 use std::io::{self, Read};
 use std::path::{Path, PathBuf};
 
-use counterpart_build::config::{Config, Contract, Inputs, InterfaceName, Owner, Purpose};
+use counterpart_build::config::{Config, Contract, Inputs, Owner, Purpose};
 use counterpart_build::{Build, DocumentInput, Include, Language, LoadedDocument};
 use counterpart_document::load::{Disk, MAX_BYTES};
 use tempfile::TempDir;
@@ -48,7 +48,7 @@ use crate::{diagnostics, project};
 #[derive(Clone, Copy)]
 pub(crate) struct Location<'a> {
     pub(crate) inputs: Inputs<'a>,
-    /// The crate to read the contract with, whatever its interface. Otherwise one is looked for.
+    /// The crate to read the contract with. Otherwise one is looked for.
     pub(crate) owner: Option<&'a Owner>,
     pub(crate) command: Command,
     pub(crate) credentials: Option<&'a Credentials<'a>>,
@@ -142,8 +142,7 @@ impl Source {
         } else if let Some(options) = self.options() {
             options.apply(build, Purpose::Inspect)
         } else {
-            let released = InterfaceName::for_new_crate(build.language()?);
-            Ok(build.suggest_pages().interface(released.into()))
+            Ok(build.suggest_pages())
         }
     }
 
@@ -313,12 +312,7 @@ impl Source {
 
     /// The options with which the contract is read.
     fn options(&self) -> Option<&Config> {
-        let options = self.owner.as_ref().map(|owner| &owner.options);
-        options.filter(|options| self.situation.role.is_input_of_crate() || options.is_present())
-    }
-
-    fn present_options(&self) -> Option<&Config> {
-        self.options().filter(|options| options.is_present())
+        self.owner.as_ref().map(|owner| &owner.options)
     }
 
     /// A build without options that's compared with the contract's published versions.

@@ -28,8 +28,7 @@ pub(super) enum Role {
     Document,
     /// The `openapi.json` that the crate has generated.
     Finished,
-    /// A named document without a crate, or of one with an earlier interface. The commands were
-    /// released without regard to those.
+    /// A named document without a crate.
     Foreign,
 }
 
@@ -91,7 +90,7 @@ pub(super) enum Decision {
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(super) enum Reason {
     AlreadyApplied,
-    /// The document has no crate with the present interface.
+    /// The document has no crate.
     Foreign,
     ReplacedByFlag,
     ClientOnly,
@@ -164,8 +163,7 @@ mod tests {
     const SERVER_PROJECT: Situation = Situation { role: Role::Project, ..SERVER };
     const CLIENT_PROJECT: Situation = Situation { role: Role::Project, ..CLIENT };
     const GENERATED: Situation = Situation { role: Role::Finished, ..SERVER };
-    const EARLIER_INTERFACE: Situation = Situation { role: Role::Foreign, ..SERVER };
-    const FILE: Situation = Situation { crate_kind: None, ..EARLIER_INTERFACE };
+    const FILE: Situation = Situation { role: Role::Foreign, crate_kind: None, ..SERVER };
     const URL: Situation = Situation { is_download: true, ..FILE };
 
     const CLIENT_ONLY: Decision = Skipped(Reason::ClientOnly);
@@ -185,14 +183,13 @@ mod tests {
             (CLIENT_PROJECT, Own),
             (Situation { crate_kind: Some(CrateKind::Client), ..SERVER }, Own),
             (GENERATED, ALREADY_APPLIED),
-            (EARLIER_INTERFACE, FOREIGN),
             (FILE, FOREIGN),
             (URL, FOREIGN),
             (with_flag(SERVER), REPLACED),
             (with_flag(CLIENT), REPLACED),
             (with_flag(SERVER_PROJECT), REPLACED),
             (with_flag(GENERATED), ALREADY_APPLIED),
-            (with_flag(EARLIER_INTERFACE), FOREIGN),
+            (with_flag(FILE), FOREIGN),
         ];
         for (situation, expected) in table {
             for command in [Check, Conform, Diff, Mock, Publish] {

@@ -39,7 +39,7 @@ impl SavedOverlays {
         const OTHER_IS_FOREIGN: &str = "the other version doesn't belong to a crate";
         match reason {
             Reason::AlreadyApplied => "it was generated with them already applied".to_owned(),
-            Reason::Foreign => "that crate uses an earlier interface".to_owned(),
+            Reason::Foreign => "the document doesn't belong to that crate".to_owned(),
             Reason::ReplacedByFlag => "`--overlay` replaces them".to_owned(),
             Reason::ClientOnly => format!(
                 "that crate has no server (to apply them, pass `--overlay` or run this in `{}`)",

@@ -111,7 +111,6 @@ impl Owners {
                 current.is_some_and(|current| current.folder == owner.folder),
                 judges_server && is_here(owner),
                 judges_server && owner.has_server(),
-                owner.options.is_present(),
                 is_here(owner),
                 document.is_some_and(|document| owner.has_generated(document)),
             ])
@@ -119,8 +118,7 @@ impl Owners {
 
         let situation = Situation {
             command: location.command,
-            // Both versions of a document are read in the same way, even if its interface has
-            // changed.
+            // Both versions of a document are read in the same way, even if its crate has changed.
             role: role_of(location, current.or(all.first())),
             found: if is_requested { Found::Here } else { found },
             crate_kind: all.first().map(|owner| crate_kind(owner, &all)),
@@ -135,8 +133,8 @@ fn role_of(location: Location<'_>, owner: Option<&Owner>) -> Role {
     let Some(document) = location.inputs.documents.first() else { return Role::Project };
     match owner {
         Some(owner) if owner.has_generated(document) => Role::Finished,
-        Some(owner) if owner.options.is_present() || location.owner.is_some() => Role::Document,
-        _ => Role::Foreign,
+        Some(_) => Role::Document,
+        None => Role::Foreign,
     }
 }
 

@@ -2,7 +2,7 @@
 
 use std::path::{Path, PathBuf};
 
-use counterpart_build::config::{Contract, InterfaceName, Owner, Purpose};
+use counterpart_build::config::{Contract, Owner, Purpose};
 use counterpart_build::verdict::NotCompared;
 use counterpart_build::{Build, Diff, Include};
 
@@ -21,7 +21,7 @@ impl Versions {
         let [old_argument, new_argument] = [full_argument(old, new), full_argument(new, old)];
         let mut new = Source::find(new.with_documents(new_argument.as_slice()))?;
 
-        // Next to the contract of the project, its document counts with any interface.
+        // An old version of the project's document is read with the project's crate.
         let is_of_project = |owner: &&Owner| {
             new.situation.role == Role::Project
                 && path_in(old).is_some_and(|path| owner.names(path))
@@ -96,11 +96,10 @@ fn build_to_compare(version: &Source, other: &Source) -> Result<Build, String> {
     for options in [version, other].into_iter().filter_map(Source::options) {
         build = options.apply(build, Purpose::Read)?;
     }
-    if let Some(options) = version.present_options().or(other.present_options()) {
-        return options.apply(build, Purpose::Compare);
+    match version.options().or(other.options()) {
+        Some(options) => options.apply(build, Purpose::Compare),
+        None => Ok(build),
     }
-    let released = InterfaceName::for_new_crate(build.language()?);
-    Ok(build.interface(released.into()))
 }
 
 /// The argument of a version. `REVISION:` takes the path of the other one, if that has any.

@@ -188,7 +188,7 @@ fn lower_as_configured(
 ) -> Option<OpenApi> {
     let is_bare = build.only_types && workspace.root().get("openapi").is_none();
     let version = if is_bare {
-        crate::document::dialect::of_schema_file(workspace, build.interface)
+        crate::document::dialect::of_schema_file(workspace)
     } else {
         Version::of(workspace.root(), &mut product.diagnostics)?
     };
@@ -239,7 +239,7 @@ fn lower_as_configured(
     }
     let expanded = (expands && !build.only_types).then(|| expand(&lowered));
     let server_gaps = (expands && !options.has_no_server).then(|| {
-        ServerGaps::new(&lowered, build.target_runtime(), |operation| {
+        ServerGaps::new(&lowered, counterpart_model::runtime::TargetRuntime::Current, |operation| {
             lint::missing_statuses(&lowered.contract, operation)
         })
     });
@@ -313,7 +313,8 @@ fn revised_options(
     revised.finite_cycles |= unrolled::wants_recursive_types(build)
         && unrolled::breaks_client(contract, diagnostics, options, build.sides);
     // Keeping an operation for the client mustn't change a type that handlers use.
-    revised.omits_skipped = skipped_operations_change_types(contract, build.interface);
+    revised.omits_skipped =
+        skipped_operations_change_types(contract, counterpart_emit::Interface::V4);
     (revised != *options).then_some(revised)
 }
 

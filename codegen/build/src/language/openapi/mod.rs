@@ -12,7 +12,6 @@ use counterpart_check::{discriminator, lint};
 use counterpart_diagnostic::Diagnostics;
 use counterpart_emit::outline::Outline;
 use counterpart_emit::{File, Options, Settings, Sides};
-use counterpart_model::interface::Difference;
 use counterpart_openapi::{PageReport, ServerGaps};
 
 use self::lowering::{Subject, count_supported, lower};
@@ -143,12 +142,6 @@ impl Stages for OpenApi {
         if build.sides != Sides::Server {
             diagnostics.extend(lint::protocol_switches(&self.model.contract));
         }
-        if !build.interface.has(Difference::OverlappingVariants) {
-            diagnostics.extend(lint::lossy_unions(&self.model.contract));
-        }
-        if !build.interface.has(Difference::RequiredScopes) && build.sides != Sides::Client {
-            diagnostics.extend(lint::unchecked_scopes(&self.model.contract));
-        }
         diagnostics
     }
 
@@ -193,7 +186,10 @@ impl Stages for OpenApi {
 
         let contract = &self.model.contract;
         if build.sides != Sides::Client {
-            self.notes.extend(counterpart_emit::missing_conversions(contract, build.interface));
+            self.notes.extend(counterpart_emit::missing_conversions(
+                contract,
+                counterpart_emit::Interface::V4,
+            ));
         }
         if build.is_judged {
             self.notes.extend(discriminator::suggestion(contract));

@@ -12,10 +12,9 @@ mod references;
 use std::collections::BTreeMap;
 use std::path::Path;
 
+use counterpart_build::Generation;
 use counterpart_build::config::FILE;
-use counterpart_build::{Generation, Interface};
 use counterpart_diagnostic::{Diagnostic, Diagnostics, Span, codes};
-use counterpart_model::interface::Difference;
 use counterpart_model::rpc::{Contract, StandardMethod};
 use syn::{Expr, Item};
 
@@ -59,7 +58,7 @@ pub(crate) fn warn_of_unserved(
             {
                 let mut files = services.iter().filter_map(|other| references.registration(other));
                 file = files.find(|file| file.starts_with(&implementor.package.folder));
-                warnings.push(unserved_service(implementor, file, target.config.interface()));
+                warnings.push(unserved_service(implementor, file));
             }
             if let Some(file) = file
                 && let Some(list) = lists.entry(file).or_insert_with(|| ServiceList::read(file))
@@ -147,17 +146,10 @@ fn find_unregistered<'a>(
 }
 
 /// Reports an unregistered service. `file` is where the package registers its other services.
-fn unserved_service(
-    implementor: &Implementor<'_>,
-    file: Option<&Path>,
-    interface: Interface,
-) -> Diagnostic {
+fn unserved_service(implementor: &Implementor<'_>, file: Option<&Path>) -> Diagnostic {
     let service = implementor.service;
     let Service { name, module, constructor, .. } = service;
     let api = &implementor.package.api;
-    let needs_masking =
-        service.standard_methods.is_some() && !interface.has(Difference::MaskedStatuses);
-    let masking = if needs_masking { ".mask_backend_statuses()" } else { "" };
     let place = file.map(|file| format!(" in `{}`", shown(file))).unwrap_or_default();
 
     let message = format!("`{name}` has handlers, but isn't added to a server");
@@ -166,7 +158,7 @@ fn unserved_service(
         .note(format!("the handlers are in `{}`", shown(implementor.file)));
     warning.help(format!(
         "add this line where you register your services{place}:\n    \
-         .add_service({api}::{module}::{constructor}(app.clone()){masking})\n\
+         .add_service({api}::{module}::{constructor}(app.clone()))\n\
          services don't share authenticators, so give this one its own unless it's public"
     ))
 }

@@ -4,28 +4,15 @@
 
 #![cfg_attr(rustfmt, rustfmt_skip)]
 
-pub mod catalog_entry;
-pub mod provider;
+pub mod admin_kedge_faros_sh;
+pub mod providers_kedge_faros_sh;
+pub use self::admin_kedge_faros_sh::v1alpha1::{Provider, provider};
+pub use self::providers_kedge_faros_sh::v1alpha1::{CatalogEntry, catalog_entry};
 
-pub use counterpart;
 pub use counterpart_kube;
 
-counterpart_kube::custom_resource! {
-    /// The entry of a provider in the catalogue. Each provider creates one in its own workspace, with
-    /// its own name. Entries with other names are ignored.
-    pub struct CatalogEntry: "providers.kedge.faros.sh" "v1alpha1" "catalogentries" ClusterResourceScope {
-        spec: catalog_entry::CatalogEntrySpec,
-        status: catalog_entry::CatalogEntryStatus,
-        definition: include_str!("../definitions/catalogentries.providers.kedge.faros.sh.yaml"),
-    }
-}
-
-counterpart_kube::custom_resource! {
-    /// A provider of the platform. For each of them, the hub creates a workspace and a kubeconfig with
-    /// access to it. Deleting the object deletes the workspace with everything in it.
-    pub struct Provider: "admin.kedge.faros.sh" "v1alpha1" "providers" ClusterResourceScope {
-        spec: provider::ProviderSpec,
-        status: provider::ProviderStatus,
-        definition: include_str!("../definitions/providers.admin.kedge.faros.sh.yaml"),
-    }
-}
+/// All CustomResourceDefinitions, as YAML.
+pub const DEFINITIONS: &[&str] = &[
+    include_str!("../definitions/catalogentries.providers.kedge.faros.sh.yaml"),
+    include_str!("../definitions/providers.admin.kedge.faros.sh.yaml"),
+];

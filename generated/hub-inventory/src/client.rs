@@ -4,30 +4,25 @@
 
 #![cfg_attr(rustfmt, rustfmt_skip)]
 
-use counterpart::client::{CallFuture, ClientOptions, Credential, TokenSource, Transport};
+use counterpart::call;
+use counterpart::client::{Credential, IntoTransport, TokenSource};
+use crate::types;
 use crate::operations::*;
 
-/// The hub serves these operations next to those of `hub-v2`, with the same tokens and problems.
-#[derive(Debug, Clone)]
-pub struct Client(counterpart::client::Client);
+pub use counterpart::client::Error;
 
 impl Client {
-    /// Creates a client that sends requests over `transport`.
-    pub fn new(transport: impl Transport + 'static) -> Self {
-        let client = counterpart::client::Client::new(transport);
+    /// Creates a client. `server` is either a base URL or a transport, such as an in-process
+    /// service.
+    pub fn new(server: impl IntoTransport) -> Self {
+        let client = counterpart::client::Client::for_server(server, "/", &[]);
         Self(client.named("hub-inventory"))
-    }
-
-    /// Replaces the current options.
-    #[must_use]
-    pub fn with_options(self, options: ClientOptions) -> Self {
-        Self(self.0.with_options(options))
     }
 
     /// Sets the credentials for the `bearer` security scheme.
     ///
-    /// If an operation declares `security`, the client only sends credentials for the first
-    /// alternative that it can fully satisfy, unless you use `ClientOptions::with_all_credentials`.
+    /// Each request includes every credential listed in its operation's `security`. If the
+    /// operation doesn't declare `security`, all credentials are sent.
     ///
     /// A token of the platform's identity provider.
     #[must_use]
@@ -35,16 +30,64 @@ impl Client {
         Self(self.0.with_credential("bearer", Credential::bearer(token)))
     }
 
+    /// Returns a client whose calls all time out shortly before the deadline of a handler's `call`,
+    /// if it has one. Shorter timeouts still apply.
+    /// For a streamed response, the deadline only covers opening the stream.
+    #[must_use]
+    pub fn with_deadline_from(&self, call: &impl counterpart::client::IncomingCall) -> Self {
+        Self(self.0.with_deadline_from(call))
+    }
+
+    /// Returns a client that sends the `Authorization` header of a handler's `call` instead of its
+    /// own. If the caller sent none, neither does the client.
+    #[must_use]
+    pub fn with_token_from(&self, call: &impl counterpart::client::IncomingCall) -> Self {
+        Self(self.0.with_token_from(call))
+    }
+}
+
+impl counterpart::client::forwarding::ForwardRequestId for Client {
+    fn with_request_id_from(&self, call: &impl counterpart::client::IncomingCall) -> Self {
+        Self(self.0.with_request_id_from(call))
+    }
+}
+
+impl Client {
     /// Counts the objects that disabling a provider would delete.
     ///
     /// The caller needs the right to disable the provider, and none on its kinds.
     ///
     /// `GET /api/inventory/orgs/{org}/workspaces/{ws}/providers/{name}`
+    ///
+    /// Arguments:
+    ///
+    /// - `org`: The organization.
+    /// - `ws`: The workspace within it.
+    /// - `name`: The provider.
+    ///
+    /// Returns [`types::ObjectCounts`] on success. See [`CountObjectsError`] for the documented
+    /// errors.
     #[inline]
     pub fn count_objects(
         &self,
-        request: &CountObjectsRequest,
-    ) -> CallFuture<'_, CountObjectsResponse, CountObjectsError> {
-        self.0.call(request)
+        org: impl Into<String>,
+        ws: impl Into<String>,
+        name: impl Into<String>,
+    ) -> CountObjectsCall {
+        self.call(CountObjectsRequest { org: org.into(), ws: ws.into(), name: name.into() })
     }
+}
+
+call! {
+    /// A call to `CountObjects`. Awaiting it sends the request and returns `types::ObjectCounts` on
+    /// success.
+    pub struct CountObjectsCall for Client:
+    CountObjectsRequest => CountObjectsResponse | CountObjectsError {}
+    output types::ObjectCounts = CountObjectsResponse::into_inner;
+}
+
+counterpart::generated_client! {
+    /// The hub serves these operations next to those of `hub-v2`, with the same tokens and
+    /// problems.
+    pub struct Client;
 }

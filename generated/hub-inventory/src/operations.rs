@@ -18,7 +18,7 @@ request! {
         /// The provider.
         pub name: String = path("name") => required string,
     }
-    new(org: String, ws: String, name: String);
+    new(org: impl Into<String>, ws: impl Into<String>, name: impl Into<String>) into(org, ws, name);
 }
 
 responses! {
@@ -31,18 +31,33 @@ responses! {
     inner Ok(0: types::ObjectCounts);
 }
 
+/// The documented errors for `CountObjects`.
+#[derive(Clone, PartialEq)]
+#[allow(clippy::all, reason = "depends on the contract")]
+pub enum CountObjectsError {
+    /// `401 unauthenticated`: The bearer token of the request is missing or invalid.
+    Unauthenticated(problem::Unauthenticated),
+    /// `403 not_a_member`: The workspace does not exist, or the caller may not disable the provider
+    /// there.
+    NotAMember(problem::NotAMember),
+    /// `500 internal`: The server failed. The reason is in its log.
+    Internal(problem::Internal),
+    /// `503 control_plane_unavailable`: The control plane does not respond.
+    ControlPlaneUnavailable(problem::ControlPlaneUnavailable),
+}
+
 problems! {
-    /// The documented errors for `CountObjects`.
-    #[derive(Clone, PartialEq)]
-    pub enum CountObjectsError by "code" {
-        /// `401 unauthenticated`: The bearer token of the request is missing or invalid.
+    impl for CountObjectsError by "code" {
         401 "unauthenticated" Unauthenticated(problem::Unauthenticated),
-        /// `403 not_a_member`: The workspace does not exist, or the caller may not disable the
-        /// provider there.
         403 "not_a_member" NotAMember(problem::NotAMember),
-        /// `500 internal`: The server failed. The reason is in its log.
         500 "internal" Internal(problem::Internal),
-        /// `503 control_plane_unavailable`: The control plane does not respond.
         503 "control_plane_unavailable" ControlPlaneUnavailable(problem::ControlPlaneUnavailable),
     }
 }
+
+/// The return type of the `CountObjects` handler.
+///
+/// Returning `Ok` sends a `200 OK` response.
+#[cfg(feature = "server")]
+pub type CountObjectsResult =
+    Result<types::ObjectCounts, counterpart::server::Failure<CountObjectsError>>;

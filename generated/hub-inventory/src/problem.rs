@@ -19,6 +19,14 @@ problem! {
     }
 }
 
+impl Unauthenticated {
+    /// Creates the problem with an explanation for the caller.
+    #[must_use]
+    pub fn because(detail: impl Into<String>) -> Self {
+        Self { detail: detail.into() }
+    }
+}
+
 problem! {
     /// `500 internal`: The server failed. The reason is in its log.
     pub struct Internal: 500 "internal" "application/problem+json" says detail, effect Unknown {
@@ -29,6 +37,14 @@ problem! {
         pub detail: String = required "detail" string,
         instance "instance",
         code "code",
+    }
+}
+
+impl Internal {
+    /// Creates the problem with an explanation for the caller.
+    #[must_use]
+    pub fn because(detail: impl Into<String>) -> Self {
+        Self { detail: detail.into() }
     }
 }
 
@@ -46,6 +62,14 @@ problem! {
     header "Retry-After" = "2";
 }
 
+impl ControlPlaneUnavailable {
+    /// Creates the problem with an explanation for the caller.
+    #[must_use]
+    pub fn because(detail: impl Into<String>) -> Self {
+        Self { detail: detail.into() }
+    }
+}
+
 problem! {
     /// `403 not_a_member`: The workspace does not exist, or the caller may not disable the provider
     /// there.
@@ -57,6 +81,14 @@ problem! {
         pub detail: String = required "detail" string,
         instance "instance",
         code "code",
+    }
+}
+
+impl NotAMember {
+    /// Creates the problem with an explanation for the caller.
+    #[must_use]
+    pub fn because(detail: impl Into<String>) -> Self {
+        Self { detail: detail.into() }
     }
 }
 
@@ -73,6 +105,14 @@ problem! {
     }
 }
 
+impl RouteNotFound {
+    /// Creates the problem with an explanation for the caller.
+    #[must_use]
+    pub fn because(detail: impl Into<String>) -> Self {
+        Self { detail: detail.into() }
+    }
+}
+
 problem! {
     /// `405 method_not_allowed`: The path exists, but not with this method. `Allow` lists its
     /// methods.
@@ -86,6 +126,19 @@ problem! {
         code "code",
     }
     header pub allow: String = header("Allow") => required text(1, usize::MAX);
+}
+
+counterpart::constructor! {
+    MethodNotAllowed [required detail, required allow]
+    new(allow: String, detail: String) into MethodNotAllowedFields;
+}
+
+impl MethodNotAllowed {
+    /// Creates the problem with an explanation for the caller.
+    #[must_use]
+    pub fn because(detail: impl Into<String>, allow: String) -> Self {
+        Self { detail: detail.into(), allow }
+    }
 }
 
 #[cfg(feature = "serde")]

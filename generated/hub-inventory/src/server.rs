@@ -4,12 +4,17 @@
 
 #![cfg_attr(rustfmt, rustfmt_skip)]
 
+use counterpart::adapter;
 use counterpart::server::{
-    AuthenticationFuture, Call, Caller, Exchange, Failure, Handler, HandlerFuture,
+    AuthenticationFuture, Call, Caller, Exchange, Failure, Handler, HandlerFuture, MappedRouter,
     PresentedCredentials, SecurityRequirement, Service, Token, Unauthenticated,
 };
 use crate::operations::*;
 use crate::surface::SURFACE;
+
+mod problem;
+
+pub use self::problem::Problem;
 
 /// The objects in a workspace.
 ///
@@ -25,7 +30,7 @@ pub trait Inventory: Send + Sync + 'static {
         &self,
         call: Call,
         request: CountObjectsRequest,
-    ) -> impl Future<Output = Result<CountObjectsResponse, Failure<CountObjectsError>>> + Send;
+    ) -> impl Future<Output = CountObjectsResult> + Send;
 }
 
 /// The credentials sent with a request, for each security scheme.
@@ -60,7 +65,24 @@ pub struct Router<S, I> {
 impl<S: Inventory, I: Authenticator> Router<S, I> {
     /// Converts the router into a tower service, which you can also turn into an `axum::Router`.
     pub fn into_service(self) -> Service {
-        Service::new(&SURFACE, self)
+        Service::new(&SURFACE, self).limit_decoded_size()
+    }
+
+    /// Maps errors of type `E`, which handlers propagate with `?`, to the contract's documented
+    /// errors.
+    ///
+    /// If `map` returns `None` or a problem that the operation doesn't declare, the error is
+    /// treated as an internal error. Call this once for each error type.
+    pub fn map_error<E: ::std::error::Error + 'static>(
+        self,
+        map: impl Fn(&E) -> Option<Problem> + Send + Sync + 'static,
+    ) -> MappedRouter<Problem> {
+        MappedRouter::new(self.into_service()).map_error(map)
+    }
+
+    /// Replaces the authenticator, for example in a test.
+    pub fn with_authenticator<T>(self, authenticator: T) -> Router<S, T> {
+        Router { authenticator, inventory: self.inventory }
     }
 }
 
@@ -79,8 +101,9 @@ where
 impl<S: Inventory, I: Authenticator> Handler for Router<S, I> {
     fn call<'a>(&'a self, exchange: Exchange<'a>) -> HandlerFuture<'a> {
         match exchange.operation() {
-            "CountObjects" => exchange.respond(
-                |call, request| self.inventory.count_objects(call, request)
+            "CountObjects" => exchange.respond_by(
+                adapter!(CountObjectsRequest, CountObjectsResult, CountObjectsResponse::Ok),
+                |call, request| self.inventory.count_objects(call, request),
             ),
             _ => exchange.unknown(),
         }

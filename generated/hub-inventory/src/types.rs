@@ -10,14 +10,20 @@ object! {
     /// The properties of every problem.
     pub struct Problem, open {
         /// A URI that ends with the code in kebab case.
+        ///
+        /// Format `uri`.
         pub r#type: Uri = required "type" value,
         /// A short title, which is always the same for a code.
         pub title: String = required "title" string,
         /// The status of the response.
-        pub status: u32 = required "status" u32(400, 599),
+        ///
+        /// From 400 to 599.
+        pub status: i32 = required "status" i32(400, 599),
         /// An explanation of this occurrence.
         pub detail: String = required "detail" string,
         /// The path of the request.
+        ///
+        /// Format `uri-reference`.
         pub instance: String = required "instance" text_where(&Text {
             format: Some(Format::UriReference),
             ..Text::ANY
@@ -25,6 +31,14 @@ object! {
         /// The code of the problem.
         pub code: String = required "code" string,
     }
+    new(
+        code: String,
+        detail: String,
+        instance: String,
+        status: i32,
+        title: String,
+        r#type: Uri,
+    ) into ProblemFields;
 }
 
 object! {
@@ -33,6 +47,7 @@ object! {
         /// One item for each kind that the workspace has from the provider, sorted by name.
         pub items: Vec<KindCount> = required "items" items(0, usize::MAX),
     }
+    new(items: Vec<KindCount>) into();
 }
 
 object! {
@@ -41,7 +56,16 @@ object! {
         /// The plural name with its group, as `kubectl` takes it.
         pub kind: String = required "kind" string,
         /// It is absent if the kind cannot be listed, and so may have any number of objects.
-        pub count: Option<u64> = optional "count" u64_if(0, i64::MAX as u64),
+        ///
+        /// At least 0.
+        pub count: Option<i64> = optional "count" i64_if(0, i64::MAX),
+    }
+    new(kind: impl Into<String>) into(kind);
+    setters {
+        /// It is absent if the kind cannot be listed, and so may have any number of objects.
+        ///
+        /// At least 0.
+        with_count(count: i64),
     }
 }
 

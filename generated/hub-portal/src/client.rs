@@ -4,30 +4,25 @@
 
 #![cfg_attr(rustfmt, rustfmt_skip)]
 
-use counterpart::client::{CallFuture, ClientOptions, Credential, TokenSource, Transport};
+use counterpart::call;
+use counterpart::client::{Credential, IntoTransport, TokenSource};
+use crate::types;
 use crate::operations::*;
 
-/// The hub serves these operations next to those of `hub-v2`, with the same tokens and problems.
-#[derive(Debug, Clone)]
-pub struct Client(counterpart::client::Client);
+pub use counterpart::client::Error;
 
 impl Client {
-    /// Creates a client that sends requests over `transport`.
-    pub fn new(transport: impl Transport + 'static) -> Self {
-        let client = counterpart::client::Client::new(transport);
+    /// Creates a client. `server` is either a base URL or a transport, such as an in-process
+    /// service.
+    pub fn new(server: impl IntoTransport) -> Self {
+        let client = counterpart::client::Client::for_server(server, "/", &[]);
         Self(client.named("hub-portal"))
-    }
-
-    /// Replaces the current options.
-    #[must_use]
-    pub fn with_options(self, options: ClientOptions) -> Self {
-        Self(self.0.with_options(options))
     }
 
     /// Sets the credentials for the `bearer` security scheme.
     ///
-    /// If an operation declares `security`, the client only sends credentials for the first
-    /// alternative that it can fully satisfy, unless you use `ClientOptions::with_all_credentials`.
+    /// Each request includes every credential listed in its operation's `security`. If the
+    /// operation doesn't declare `security`, all credentials are sent.
     ///
     /// A token of the platform's identity provider.
     #[must_use]
@@ -35,36 +30,100 @@ impl Client {
         Self(self.0.with_credential("bearer", Credential::bearer(token)))
     }
 
+    /// Returns a client whose calls all time out shortly before the deadline of a handler's `call`,
+    /// if it has one. Shorter timeouts still apply.
+    /// For a streamed response, the deadline only covers opening the stream.
+    #[must_use]
+    pub fn with_deadline_from(&self, call: &impl counterpart::client::IncomingCall) -> Self {
+        Self(self.0.with_deadline_from(call))
+    }
+
+    /// Returns a client that sends the `Authorization` header of a handler's `call` instead of its
+    /// own. If the caller sent none, neither does the client.
+    #[must_use]
+    pub fn with_token_from(&self, call: &impl counterpart::client::IncomingCall) -> Self {
+        Self(self.0.with_token_from(call))
+    }
+}
+
+impl counterpart::client::forwarding::ForwardRequestId for Client {
+    fn with_request_id_from(&self, call: &impl counterpart::client::IncomingCall) -> Self {
+        Self(self.0.with_request_id_from(call))
+    }
+}
+
+impl Client {
     /// Returns the names by which role bindings refer to the caller.
     ///
     /// `GET /api/portal/user`
+    ///
+    /// Returns [`types::User`] on success. See [`DescribeUserError`] for the documented errors.
     #[inline]
-    pub fn describe_user(
-        &self,
-        request: &DescribeUserRequest,
-    ) -> CallFuture<'_, DescribeUserResponse, DescribeUserError> {
-        self.0.call(request)
+    pub fn describe_user(&self) -> DescribeUserCall {
+        self.call(DescribeUserRequest {})
     }
 
     /// Lists the kinds that a provider adds to a workspace.
     ///
     /// `GET /api/portal/providers/{name}/kinds`
+    ///
+    /// Arguments:
+    ///
+    /// - `name`: The provider.
+    ///
+    /// Returns [`types::KindList`] on success. See [`ListKindsError`] for the documented errors.
     #[inline]
-    pub fn list_kinds(
-        &self,
-        request: &ListKindsRequest,
-    ) -> CallFuture<'_, ListKindsResponse, ListKindsError> {
-        self.0.call(request)
+    pub fn list_kinds(&self, name: impl Into<String>) -> ListKindsCall {
+        self.call(ListKindsRequest { name: name.into() })
     }
 
     /// Returns the content of a kubeconfig for a workspace, without any secret.
     ///
     /// `GET /api/portal/orgs/{org}/workspaces/{ws}/cluster`
+    ///
+    /// Arguments:
+    ///
+    /// - `org`: The organization.
+    /// - `ws`: The workspace within it.
+    ///
+    /// Returns [`types::Cluster`] on success. See [`DescribeClusterError`] for the documented
+    /// errors.
     #[inline]
     pub fn describe_cluster(
         &self,
-        request: &DescribeClusterRequest,
-    ) -> CallFuture<'_, DescribeClusterResponse, DescribeClusterError> {
-        self.0.call(request)
+        org: impl Into<String>,
+        ws: impl Into<String>,
+    ) -> DescribeClusterCall {
+        self.call(DescribeClusterRequest { org: org.into(), ws: ws.into() })
     }
+}
+
+call! {
+    /// A call to `DescribeUser`. Awaiting it sends the request and returns `types::User` on
+    /// success.
+    pub struct DescribeUserCall for Client:
+    DescribeUserRequest => DescribeUserResponse | DescribeUserError {}
+    output types::User = DescribeUserResponse::into_inner;
+}
+
+call! {
+    /// A call to `ListKinds`. Awaiting it sends the request and returns `types::KindList` on
+    /// success.
+    pub struct ListKindsCall for Client:
+    ListKindsRequest => ListKindsResponse | ListKindsError {}
+    output types::KindList = ListKindsResponse::into_inner;
+}
+
+call! {
+    /// A call to `DescribeCluster`. Awaiting it sends the request and returns `types::Cluster` on
+    /// success.
+    pub struct DescribeClusterCall for Client:
+    DescribeClusterRequest => DescribeClusterResponse | DescribeClusterError {}
+    output types::Cluster = DescribeClusterResponse::into_inner;
+}
+
+counterpart::generated_client! {
+    /// The hub serves these operations next to those of `hub-v2`, with the same tokens and
+    /// problems.
+    pub struct Client;
 }

@@ -11,7 +11,7 @@ request! {
     /// The request type for `DescribeUser`.
     #[derive(Clone)]
     pub struct DescribeUserRequest: GET "/api/portal/user" [["bearer"]] {}
-    new();
+    new() into();
 }
 
 responses! {
@@ -24,16 +24,28 @@ responses! {
     inner Ok(0: types::User);
 }
 
+/// The documented errors for `DescribeUser`.
+#[derive(Clone, PartialEq)]
+#[allow(clippy::all, reason = "depends on the contract")]
+pub enum DescribeUserError {
+    /// `401 unauthenticated`: The bearer token of the request is missing or invalid.
+    Unauthenticated(problem::Unauthenticated),
+    /// `500 internal`: The server failed. The reason is in its log.
+    Internal(problem::Internal),
+}
+
 problems! {
-    /// The documented errors for `DescribeUser`.
-    #[derive(Clone, PartialEq)]
-    pub enum DescribeUserError by "code" {
-        /// `401 unauthenticated`: The bearer token of the request is missing or invalid.
+    impl for DescribeUserError by "code" {
         401 "unauthenticated" Unauthenticated(problem::Unauthenticated),
-        /// `500 internal`: The server failed. The reason is in its log.
         500 "internal" Internal(problem::Internal),
     }
 }
+
+/// The return type of the `DescribeUser` handler.
+///
+/// Returning `Ok` sends a `200 OK` response.
+#[cfg(feature = "server")]
+pub type DescribeUserResult = Result<types::User, counterpart::server::Failure<DescribeUserError>>;
 
 request! {
     /// The request type for `ListKinds`.
@@ -42,7 +54,7 @@ request! {
         /// The provider.
         pub name: String = path("name") => required string,
     }
-    new(name: String);
+    new(name: impl Into<String>) into(name);
 }
 
 responses! {
@@ -55,20 +67,34 @@ responses! {
     inner Ok(0: types::KindList);
 }
 
+/// The documented errors for `ListKinds`.
+#[derive(Clone, PartialEq)]
+#[allow(clippy::all, reason = "depends on the contract")]
+pub enum ListKindsError {
+    /// `401 unauthenticated`: The bearer token of the request is missing or invalid.
+    Unauthenticated(problem::Unauthenticated),
+    /// `404 provider_not_found`: The catalogue has no provider with this name.
+    ProviderNotFound(problem::ProviderNotFound),
+    /// `500 internal`: The server failed. The reason is in its log.
+    Internal(problem::Internal),
+    /// `503 control_plane_unavailable`: The control plane does not respond.
+    ControlPlaneUnavailable(problem::ControlPlaneUnavailable),
+}
+
 problems! {
-    /// The documented errors for `ListKinds`.
-    #[derive(Clone, PartialEq)]
-    pub enum ListKindsError by "code" {
-        /// `401 unauthenticated`: The bearer token of the request is missing or invalid.
+    impl for ListKindsError by "code" {
         401 "unauthenticated" Unauthenticated(problem::Unauthenticated),
-        /// `404 provider_not_found`: The catalogue has no provider with this name.
         404 "provider_not_found" ProviderNotFound(problem::ProviderNotFound),
-        /// `500 internal`: The server failed. The reason is in its log.
         500 "internal" Internal(problem::Internal),
-        /// `503 control_plane_unavailable`: The control plane does not respond.
         503 "control_plane_unavailable" ControlPlaneUnavailable(problem::ControlPlaneUnavailable),
     }
 }
+
+/// The return type of the `ListKinds` handler.
+///
+/// Returning `Ok` sends a `200 OK` response.
+#[cfg(feature = "server")]
+pub type ListKindsResult = Result<types::KindList, counterpart::server::Failure<ListKindsError>>;
 
 request! {
     /// The request type for `DescribeCluster`.
@@ -79,7 +105,7 @@ request! {
         /// The workspace within it.
         pub ws: String = path("ws") => required string,
     }
-    new(org: String, ws: String);
+    new(org: impl Into<String>, ws: impl Into<String>) into(org, ws);
 }
 
 responses! {
@@ -92,20 +118,35 @@ responses! {
     inner Ok(0: types::Cluster);
 }
 
+/// The documented errors for `DescribeCluster`.
+#[derive(Clone, PartialEq)]
+#[allow(clippy::all, reason = "depends on the contract")]
+pub enum DescribeClusterError {
+    /// `401 unauthenticated`: The bearer token of the request is missing or invalid.
+    Unauthenticated(problem::Unauthenticated),
+    /// `403 not_a_member`: The workspace does not exist, or the caller may not enter it.
+    NotAMember(problem::NotAMember),
+    /// `500 internal`: The server failed. The reason is in its log.
+    Internal(problem::Internal),
+    /// `503 control_plane_unavailable`: The control plane does not respond.
+    ControlPlaneUnavailable(problem::ControlPlaneUnavailable),
+}
+
 problems! {
-    /// The documented errors for `DescribeCluster`.
-    #[derive(Clone, PartialEq)]
-    pub enum DescribeClusterError by "code" {
-        /// `401 unauthenticated`: The bearer token of the request is missing or invalid.
+    impl for DescribeClusterError by "code" {
         401 "unauthenticated" Unauthenticated(problem::Unauthenticated),
-        /// `403 not_a_member`: The workspace does not exist, or the caller may not enter it.
         403 "not_a_member" NotAMember(problem::NotAMember),
-        /// `500 internal`: The server failed. The reason is in its log.
         500 "internal" Internal(problem::Internal),
-        /// `503 control_plane_unavailable`: The control plane does not respond.
         503 "control_plane_unavailable" ControlPlaneUnavailable(problem::ControlPlaneUnavailable),
     }
 }
+
+/// The return type of the `DescribeCluster` handler.
+///
+/// Returning `Ok` sends a `200 OK` response.
+#[cfg(feature = "server")]
+pub type DescribeClusterResult =
+    Result<types::Cluster, counterpart::server::Failure<DescribeClusterError>>;
 
 counterpart::conversions! {
     group {

@@ -19,6 +19,14 @@ problem! {
     }
 }
 
+impl Unauthenticated {
+    /// Creates the problem with an explanation for the caller.
+    #[must_use]
+    pub fn because(detail: impl Into<String>) -> Self {
+        Self { detail: detail.into() }
+    }
+}
+
 problem! {
     /// `500 internal`: The server failed. The reason is in its log.
     pub struct Internal: 500 "internal" "application/problem+json" says detail, effect Unknown {
@@ -29,6 +37,14 @@ problem! {
         pub detail: String = required "detail" string,
         instance "instance",
         code "code",
+    }
+}
+
+impl Internal {
+    /// Creates the problem with an explanation for the caller.
+    #[must_use]
+    pub fn because(detail: impl Into<String>) -> Self {
+        Self { detail: detail.into() }
     }
 }
 
@@ -46,6 +62,14 @@ problem! {
     header "Retry-After" = "2";
 }
 
+impl ControlPlaneUnavailable {
+    /// Creates the problem with an explanation for the caller.
+    #[must_use]
+    pub fn because(detail: impl Into<String>) -> Self {
+        Self { detail: detail.into() }
+    }
+}
+
 problem! {
     /// `403 not_a_member`: The workspace does not exist, or the caller may not enter it.
     pub struct NotAMember: 403 "not_a_member" "application/problem+json" says detail, effect None {
@@ -56,6 +80,14 @@ problem! {
         pub detail: String = required "detail" string,
         instance "instance",
         code "code",
+    }
+}
+
+impl NotAMember {
+    /// Creates the problem with an explanation for the caller.
+    #[must_use]
+    pub fn because(detail: impl Into<String>) -> Self {
+        Self { detail: detail.into() }
     }
 }
 
@@ -72,6 +104,14 @@ problem! {
     }
 }
 
+impl ProviderNotFound {
+    /// Creates the problem with an explanation for the caller.
+    #[must_use]
+    pub fn because(detail: impl Into<String>) -> Self {
+        Self { detail: detail.into() }
+    }
+}
+
 problem! {
     /// `404 route_not_found`: No operation has this path.
     pub struct RouteNotFound: 404 "route_not_found" "application/problem+json" says detail, effect None {
@@ -82,6 +122,14 @@ problem! {
         pub detail: String = required "detail" string,
         instance "instance",
         code "code",
+    }
+}
+
+impl RouteNotFound {
+    /// Creates the problem with an explanation for the caller.
+    #[must_use]
+    pub fn because(detail: impl Into<String>) -> Self {
+        Self { detail: detail.into() }
     }
 }
 
@@ -98,6 +146,19 @@ problem! {
         code "code",
     }
     header pub allow: String = header("Allow") => required text(1, usize::MAX);
+}
+
+counterpart::constructor! {
+    MethodNotAllowed [required detail, required allow]
+    new(allow: String, detail: String) into MethodNotAllowedFields;
+}
+
+impl MethodNotAllowed {
+    /// Creates the problem with an explanation for the caller.
+    #[must_use]
+    pub fn because(detail: impl Into<String>, allow: String) -> Self {
+        Self { detail: detail.into(), allow }
+    }
 }
 
 #[cfg(feature = "serde")]

@@ -4,12 +4,17 @@
 
 #![cfg_attr(rustfmt, rustfmt_skip)]
 
+use counterpart::adapter;
 use counterpart::server::{
-    AuthenticationFuture, Call, Caller, Exchange, Failure, Handler, HandlerFuture,
+    AuthenticationFuture, Call, Caller, Exchange, Failure, Handler, HandlerFuture, MappedRouter,
     PresentedCredentials, SecurityRequirement, Service, Token, Unauthenticated,
 };
 use crate::operations::*;
 use crate::surface::SURFACE;
+
+mod problem;
+
+pub use self::problem::Problem;
 
 /// Names of users, kinds and clusters.
 ///
@@ -23,7 +28,7 @@ pub trait Portal: Send + Sync + 'static {
         &self,
         call: Call,
         request: DescribeUserRequest,
-    ) -> impl Future<Output = Result<DescribeUserResponse, Failure<DescribeUserError>>> + Send;
+    ) -> impl Future<Output = DescribeUserResult> + Send;
 
     /// Lists the kinds that a provider adds to a workspace.
     ///
@@ -32,7 +37,7 @@ pub trait Portal: Send + Sync + 'static {
         &self,
         call: Call,
         request: ListKindsRequest,
-    ) -> impl Future<Output = Result<ListKindsResponse, Failure<ListKindsError>>> + Send;
+    ) -> impl Future<Output = ListKindsResult> + Send;
 
     /// Returns the content of a kubeconfig for a workspace, without any secret.
     ///
@@ -41,9 +46,7 @@ pub trait Portal: Send + Sync + 'static {
         &self,
         call: Call,
         request: DescribeClusterRequest,
-    ) -> impl Future<
-        Output = Result<DescribeClusterResponse, Failure<DescribeClusterError>>
-    > + Send;
+    ) -> impl Future<Output = DescribeClusterResult> + Send;
 }
 
 /// The credentials sent with a request, for each security scheme.
@@ -78,7 +81,24 @@ pub struct Router<S, I> {
 impl<S: Portal, I: Authenticator> Router<S, I> {
     /// Converts the router into a tower service, which you can also turn into an `axum::Router`.
     pub fn into_service(self) -> Service {
-        Service::new(&SURFACE, self)
+        Service::new(&SURFACE, self).limit_decoded_size()
+    }
+
+    /// Maps errors of type `E`, which handlers propagate with `?`, to the contract's documented
+    /// errors.
+    ///
+    /// If `map` returns `None` or a problem that the operation doesn't declare, the error is
+    /// treated as an internal error. Call this once for each error type.
+    pub fn map_error<E: ::std::error::Error + 'static>(
+        self,
+        map: impl Fn(&E) -> Option<Problem> + Send + Sync + 'static,
+    ) -> MappedRouter<Problem> {
+        MappedRouter::new(self.into_service()).map_error(map)
+    }
+
+    /// Replaces the authenticator, for example in a test.
+    pub fn with_authenticator<T>(self, authenticator: T) -> Router<S, T> {
+        Router { authenticator, portal: self.portal }
     }
 }
 
@@ -97,12 +117,19 @@ where
 impl<S: Portal, I: Authenticator> Handler for Router<S, I> {
     fn call<'a>(&'a self, exchange: Exchange<'a>) -> HandlerFuture<'a> {
         match exchange.operation() {
-            "DescribeUser" => exchange.respond(
-                |call, request| self.portal.describe_user(call, request)
+            "DescribeUser" => exchange.respond_by(
+                adapter!(DescribeUserRequest, DescribeUserResult, DescribeUserResponse::Ok),
+                |call, request| self.portal.describe_user(call, request),
             ),
-            "ListKinds" => exchange.respond(|call, request| self.portal.list_kinds(call, request)),
-            "DescribeCluster" => exchange.respond(
-                |call, request| self.portal.describe_cluster(call, request)
+            "ListKinds" => exchange.respond_by(
+                adapter!(ListKindsRequest, ListKindsResult, ListKindsResponse::Ok),
+                |call, request| self.portal.list_kinds(call, request),
+            ),
+            "DescribeCluster" => exchange.respond_by(
+                adapter!(
+                    DescribeClusterRequest, DescribeClusterResult, DescribeClusterResponse::Ok,
+                ),
+                |call, request| self.portal.describe_cluster(call, request),
             ),
             _ => exchange.unknown(),
         }

@@ -10,14 +10,20 @@ object! {
     /// The properties of every problem.
     pub struct Problem, open {
         /// A URI that ends with the code in kebab case.
+        ///
+        /// Format `uri`.
         pub r#type: Uri = required "type" value,
         /// A short title, which is always the same for a code.
         pub title: String = required "title" string,
         /// The status of the response.
-        pub status: u32 = required "status" u32(400, 599),
+        ///
+        /// From 400 to 599.
+        pub status: i32 = required "status" i32(400, 599),
         /// An explanation of this occurrence.
         pub detail: String = required "detail" string,
         /// The path of the request.
+        ///
+        /// Format `uri-reference`.
         pub instance: String = required "instance" text_where(&Text {
             format: Some(Format::UriReference),
             ..Text::ANY
@@ -25,6 +31,14 @@ object! {
         /// The code of the problem.
         pub code: String = required "code" string,
     }
+    new(
+        code: String,
+        detail: String,
+        instance: String,
+        status: i32,
+        title: String,
+        r#type: Uri,
+    ) into ProblemFields;
 }
 
 object! {
@@ -35,6 +49,7 @@ object! {
         /// With their prefix.
         pub groups: Vec<String> = required "groups" items(0, usize::MAX),
     }
+    new(groups: Vec<String>, name: impl Into<String>) into(name);
 }
 
 object! {
@@ -43,6 +58,7 @@ object! {
         /// Sorted plural names with their groups, as `kubectl` takes them.
         pub items: Vec<String> = required "items" items(0, usize::MAX),
     }
+    new(items: Vec<String>) into();
 }
 
 object! {
@@ -53,7 +69,16 @@ object! {
         /// The `certificate-authority-data` of the hub's public address, if it has a private
         /// authority.
         pub authority: Option<String> = optional "authority" string_if,
+        /// A public OpenID Connect client, with which a credential plugin gets tokens.
         pub login: Option<Login> = optional "login" value_if,
+    }
+    new(id: impl Into<String>) into(id);
+    setters {
+        /// The `certificate-authority-data` of the hub's public address, if it has a private
+        /// authority.
+        with_authority(authority: String),
+        /// A public OpenID Connect client, with which a credential plugin gets tokens.
+        with_login(login: Login),
     }
 }
 
@@ -64,6 +89,7 @@ object! {
         pub client: String = required "client" string,
         pub scopes: Vec<String> = required "scopes" items(0, usize::MAX),
     }
+    new(client: String, issuer: String, scopes: Vec<String>) into LoginFields;
 }
 
 counterpart::eq_by_json! {

@@ -4,7 +4,7 @@
 
 #![cfg_attr(rustfmt, rustfmt_skip)]
 
-use counterpart::client::{ClientOptions, Credential, TokenSource, Transport};
+use counterpart::client::{Credential, IntoTransport, TokenSource};
 
 mod enablement;
 mod providers;
@@ -13,29 +13,27 @@ mod sign_in;
 mod tools;
 mod workspaces;
 
-/// A provider adds an API to the platform. Its administrator creates a `Provider` object with the
-/// Kubernetes API, and the provider itself creates a `CatalogEntry`. Both are described by the
-/// CustomResourceDefinitions of the contract `hub`. Tenants use the operations below.
-#[derive(Debug, Clone)]
-pub struct Client(counterpart::client::Client);
+pub use self::enablement::*;
+pub use self::providers::*;
+pub use self::proxies::*;
+pub use self::sign_in::*;
+pub use self::tools::*;
+pub use self::workspaces::*;
+
+pub use counterpart::client::Error;
 
 impl Client {
-    /// Creates a client that sends requests over `transport`.
-    pub fn new(transport: impl Transport + 'static) -> Self {
-        let client = counterpart::client::Client::new(transport);
+    /// Creates a client. `server` is either a base URL or a transport, such as an in-process
+    /// service.
+    pub fn new(server: impl IntoTransport) -> Self {
+        let client = counterpart::client::Client::for_server(server, "/", &[]);
         Self(client.named("hub-v2"))
-    }
-
-    /// Replaces the current options.
-    #[must_use]
-    pub fn with_options(self, options: ClientOptions) -> Self {
-        Self(self.0.with_options(options))
     }
 
     /// Sets the credentials for the `bearer` security scheme.
     ///
-    /// If an operation declares `security`, the client only sends credentials for the first
-    /// alternative that it can fully satisfy, unless you use `ClientOptions::with_all_credentials`.
+    /// Each request includes every credential listed in its operation's `security`. If the
+    /// operation doesn't declare `security`, all credentials are sent.
     ///
     /// A token of the platform's identity provider.
     #[must_use]
@@ -45,8 +43,8 @@ impl Client {
 
     /// Sets the credentials for the `provider` security scheme.
     ///
-    /// If an operation declares `security`, the client only sends credentials for the first
-    /// alternative that it can fully satisfy, unless you use `ClientOptions::with_all_credentials`.
+    /// Each request includes every credential listed in its operation's `security`. If the
+    /// operation doesn't declare `security`, all credentials are sent.
     ///
     /// The token in the kubeconfig of a provider.
     #[must_use]
@@ -56,12 +54,41 @@ impl Client {
 
     /// Sets the credentials for the `page` security scheme.
     ///
-    /// If an operation declares `security`, the client only sends credentials for the first
-    /// alternative that it can fully satisfy, unless you use `ClientOptions::with_all_credentials`.
+    /// Each request includes every credential listed in its operation's `security`. If the
+    /// operation doesn't declare `security`, all credentials are sent.
     ///
     /// A token of `CreatePageToken`.
     #[must_use]
     pub fn with_page(self, value: impl Into<TokenSource>) -> Self {
         Self(self.0.with_credential("page", Credential::header("X-Kedge-Page-Token", value)))
     }
+
+    /// Returns a client whose calls all time out shortly before the deadline of a handler's `call`,
+    /// if it has one. Shorter timeouts still apply.
+    /// For a streamed response, the deadline only covers opening the stream.
+    #[must_use]
+    pub fn with_deadline_from(&self, call: &impl counterpart::client::IncomingCall) -> Self {
+        Self(self.0.with_deadline_from(call))
+    }
+
+    /// Returns a client that sends the `Authorization` header of a handler's `call` instead of its
+    /// own. If the caller sent none, neither does the client.
+    /// It omits its own API key if an operation accepts either a token or a key.
+    #[must_use]
+    pub fn with_token_from(&self, call: &impl counterpart::client::IncomingCall) -> Self {
+        Self(self.0.with_token_from(call).with_forwarding_schemes(&["bearer", "provider"], &[]))
+    }
+}
+
+impl counterpart::client::forwarding::ForwardRequestId for Client {
+    fn with_request_id_from(&self, call: &impl counterpart::client::IncomingCall) -> Self {
+        Self(self.0.with_request_id_from(call))
+    }
+}
+
+counterpart::generated_client! {
+    /// A provider adds an API to the platform. Its administrator creates a `Provider` object with
+    /// the Kubernetes API, and the provider itself creates a `CatalogEntry`. Both are described by
+    /// the CustomResourceDefinitions of the contract `hub`. Tenants use the operations below.
+    pub struct Client;
 }

@@ -21,6 +21,14 @@ problem! {
     }
 }
 
+impl Unauthenticated {
+    /// Creates the problem with an explanation for the caller.
+    #[must_use]
+    pub fn because(detail: impl Into<String>) -> Self {
+        Self { detail: detail.into() }
+    }
+}
+
 problem! {
     /// `500 internal`: The server failed. The reason is in its log.
     pub struct Internal: 500 "internal" "application/problem+json" says detail, effect Unknown {
@@ -31,6 +39,14 @@ problem! {
         pub detail: String = required "detail" string,
         instance "instance",
         code "code",
+    }
+}
+
+impl Internal {
+    /// Creates the problem with an explanation for the caller.
+    #[must_use]
+    pub fn because(detail: impl Into<String>) -> Self {
+        Self { detail: detail.into() }
     }
 }
 
@@ -49,6 +65,14 @@ problem! {
     header "Retry-After" = "2";
 }
 
+impl ControlPlaneUnavailable {
+    /// Creates the problem with an explanation for the caller.
+    #[must_use]
+    pub fn because(detail: impl Into<String>) -> Self {
+        Self { detail: detail.into() }
+    }
+}
+
 problem! {
     /// `400 invalid_body`: The request body is malformed, or a property is missing or invalid.
     pub struct InvalidBody: 400 "invalid_body" "application/problem+json" says detail, effect None {
@@ -59,6 +83,14 @@ problem! {
         pub detail: String = required "detail" string,
         instance "instance",
         code "code",
+    }
+}
+
+impl InvalidBody {
+    /// Creates the problem with an explanation for the caller.
+    #[must_use]
+    pub fn because(detail: impl Into<String>) -> Self {
+        Self { detail: detail.into() }
     }
 }
 
@@ -75,6 +107,14 @@ problem! {
     }
 }
 
+impl BodyTooLarge {
+    /// Creates the problem with an explanation for the caller.
+    #[must_use]
+    pub fn because(detail: impl Into<String>) -> Self {
+        Self { detail: detail.into() }
+    }
+}
+
 problem! {
     /// `415 unsupported_media_type`: The request body is not `application/json`.
     pub struct UnsupportedMediaType: 415 "unsupported_media_type" "application/problem+json" says detail, effect None {
@@ -85,6 +125,14 @@ problem! {
         pub detail: String = required "detail" string,
         instance "instance",
         code "code",
+    }
+}
+
+impl UnsupportedMediaType {
+    /// Creates the problem with an explanation for the caller.
+    #[must_use]
+    pub fn because(detail: impl Into<String>) -> Self {
+        Self { detail: detail.into() }
     }
 }
 
@@ -102,6 +150,14 @@ problem! {
     }
 }
 
+impl SignInNotConfigured {
+    /// Creates the problem with an explanation for the caller.
+    #[must_use]
+    pub fn because(detail: impl Into<String>) -> Self {
+        Self { detail: detail.into() }
+    }
+}
+
 problem! {
     /// `400 sign_in_rejected`: The issuer rejects the code or the refresh token, or its token is
     /// not valid for the hub.
@@ -113,6 +169,14 @@ problem! {
         pub detail: String = required "detail" string,
         instance "instance",
         code "code",
+    }
+}
+
+impl SignInRejected {
+    /// Creates the problem with an explanation for the caller.
+    #[must_use]
+    pub fn because(detail: impl Into<String>) -> Self {
+        Self { detail: detail.into() }
     }
 }
 
@@ -129,6 +193,14 @@ problem! {
     }
 }
 
+impl IssuerUnavailable {
+    /// Creates the problem with an explanation for the caller.
+    #[must_use]
+    pub fn because(detail: impl Into<String>) -> Self {
+        Self { detail: detail.into() }
+    }
+}
+
 problem! {
     /// `400 tenant_mismatch`: The tenant headers name another workspace than the path.
     pub struct TenantMismatch: 400 "tenant_mismatch" "application/problem+json" says detail, effect None {
@@ -139,6 +211,14 @@ problem! {
         pub detail: String = required "detail" string,
         instance "instance",
         code "code",
+    }
+}
+
+impl TenantMismatch {
+    /// Creates the problem with an explanation for the caller.
+    #[must_use]
+    pub fn because(detail: impl Into<String>) -> Self {
+        Self { detail: detail.into() }
     }
 }
 
@@ -156,6 +236,14 @@ problem! {
     }
 }
 
+impl NotAMember {
+    /// Creates the problem with an explanation for the caller.
+    #[must_use]
+    pub fn because(detail: impl Into<String>) -> Self {
+        Self { detail: detail.into() }
+    }
+}
+
 problem! {
     /// `404 provider_not_found`: The catalogue has no provider with this name.
     pub struct ProviderNotFound: 404 "provider_not_found" "application/problem+json" says detail, effect None {
@@ -169,6 +257,14 @@ problem! {
     }
 }
 
+impl ProviderNotFound {
+    /// Creates the problem with an explanation for the caller.
+    #[must_use]
+    pub fn because(detail: impl Into<String>) -> Self {
+        Self { detail: detail.into() }
+    }
+}
+
 problem! {
     /// `403 not_this_provider`: The token belongs to another account than that of the provider.
     pub struct NotThisProvider: 403 "not_this_provider" "application/problem+json" says detail, effect None {
@@ -179,6 +275,14 @@ problem! {
         pub detail: String = required "detail" string,
         instance "instance",
         code "code",
+    }
+}
+
+impl NotThisProvider {
+    /// Creates the problem with an explanation for the caller.
+    #[must_use]
+    pub fn because(detail: impl Into<String>) -> Self {
+        Self { detail: detail.into() }
     }
 }
 
@@ -196,6 +300,14 @@ problem! {
     }
 }
 
+impl ClaimNotDeclared {
+    /// Creates the problem with an explanation for the caller.
+    #[must_use]
+    pub fn because(detail: impl Into<String>) -> Self {
+        Self { detail: detail.into() }
+    }
+}
+
 problem! {
     /// `409 provider_has_no_export`: The provider has no API that a workspace could use.
     pub struct ProviderHasNoExport: 409 "provider_has_no_export" "application/problem+json" says detail, effect None {
@@ -206,6 +318,14 @@ problem! {
         pub detail: String = required "detail" string,
         instance "instance",
         code "code",
+    }
+}
+
+impl ProviderHasNoExport {
+    /// Creates the problem with an explanation for the caller.
+    #[must_use]
+    pub fn because(detail: impl Into<String>) -> Self {
+        Self { detail: detail.into() }
     }
 }
 
@@ -221,7 +341,24 @@ problem! {
         instance "instance",
         code "code",
         /// These providers, which have to be enabled first.
+        ///
+        /// Each item: from 1 to 63 characters; matches `^[a-z0-9]([-a-z0-9]*[a-z0-9])?$`.
         pub missing: Vec<types::ProviderName> = required "missing" items(0, usize::MAX),
+    }
+}
+
+counterpart::constructor! {
+    DependenciesMissing [required detail, required missing]
+    new(detail: impl Into<String>, missing: Vec<types::ProviderName>) into(detail);
+}
+
+impl DependenciesMissing {
+    /// Creates the problem with an explanation for the caller.
+    ///
+    /// Also sets these required properties: `missing` to `[]`.
+    #[must_use]
+    pub fn because(detail: impl Into<String>) -> Self {
+        Self { detail: detail.into(), missing: counterpart::__private::from_contract("[]") }
     }
 }
 
@@ -239,6 +376,14 @@ problem! {
     header "Retry-After" = "5";
 }
 
+impl ProviderNotProvisioned {
+    /// Creates the problem with an explanation for the caller.
+    #[must_use]
+    pub fn because(detail: impl Into<String>) -> Self {
+        Self { detail: detail.into() }
+    }
+}
+
 problem! {
     /// `409 disable_in_progress`: The provider is being disabled in the workspace. It can be
     /// enabled again afterwards.
@@ -254,6 +399,14 @@ problem! {
     header "Retry-After" = "5";
 }
 
+impl DisableInProgress {
+    /// Creates the problem with an explanation for the caller.
+    #[must_use]
+    pub fn because(detail: impl Into<String>) -> Self {
+        Self { detail: detail.into() }
+    }
+}
+
 problem! {
     /// `409 binding_name_taken`: The workspace has an API binding with the provider's name that
     /// refers to another API.
@@ -265,6 +418,14 @@ problem! {
         pub detail: String = required "detail" string,
         instance "instance",
         code "code",
+    }
+}
+
+impl BindingNameTaken {
+    /// Creates the problem with an explanation for the caller.
+    #[must_use]
+    pub fn because(detail: impl Into<String>) -> Self {
+        Self { detail: detail.into() }
     }
 }
 
@@ -282,6 +443,14 @@ problem! {
     }
 }
 
+impl NamingConflict {
+    /// Creates the problem with an explanation for the caller.
+    #[must_use]
+    pub fn because(detail: impl Into<String>) -> Self {
+        Self { detail: detail.into() }
+    }
+}
+
 problem! {
     /// `409 provider_being_deleted`: The administrator has deleted the provider, so no further
     /// workspace can enable it.
@@ -296,6 +465,14 @@ problem! {
     }
 }
 
+impl ProviderBeingDeleted {
+    /// Creates the problem with an explanation for the caller.
+    #[must_use]
+    pub fn because(detail: impl Into<String>) -> Self {
+        Self { detail: detail.into() }
+    }
+}
+
 problem! {
     /// `409 required_by_others`: Other enabled providers require this one.
     pub struct RequiredByOthers: 409 "required_by_others" "application/problem+json" shows detail, effect None {
@@ -307,7 +484,24 @@ problem! {
         instance "instance",
         code "code",
         /// These providers, which have to be disabled first.
+        ///
+        /// Each item: from 1 to 63 characters; matches `^[a-z0-9]([-a-z0-9]*[a-z0-9])?$`.
         pub dependents: Vec<types::ProviderName> = required "dependents" items(0, usize::MAX),
+    }
+}
+
+counterpart::constructor! {
+    RequiredByOthers [required detail, required dependents]
+    new(dependents: Vec<types::ProviderName>, detail: impl Into<String>) into(detail);
+}
+
+impl RequiredByOthers {
+    /// Creates the problem with an explanation for the caller.
+    ///
+    /// Also sets these required properties: `dependents` to `[]`.
+    #[must_use]
+    pub fn because(detail: impl Into<String>) -> Self {
+        Self { detail: detail.into(), dependents: counterpart::__private::from_contract("[]") }
     }
 }
 
@@ -325,6 +519,14 @@ problem! {
     }
 }
 
+impl NotAProviderBinding {
+    /// Creates the problem with an explanation for the caller.
+    #[must_use]
+    pub fn because(detail: impl Into<String>) -> Self {
+        Self { detail: detail.into() }
+    }
+}
+
 problem! {
     /// `404 provider_has_no_ui`: The provider has no user interface.
     pub struct ProviderHasNoUi: 404 "provider_has_no_ui" "application/problem+json" says detail, effect None {
@@ -335,6 +537,14 @@ problem! {
         pub detail: String = required "detail" string,
         instance "instance",
         code "code",
+    }
+}
+
+impl ProviderHasNoUi {
+    /// Creates the problem with an explanation for the caller.
+    #[must_use]
+    pub fn because(detail: impl Into<String>) -> Self {
+        Self { detail: detail.into() }
     }
 }
 
@@ -351,6 +561,14 @@ problem! {
     }
 }
 
+impl ProviderHasNoBackend {
+    /// Creates the problem with an explanation for the caller.
+    #[must_use]
+    pub fn because(detail: impl Into<String>) -> Self {
+        Self { detail: detail.into() }
+    }
+}
+
 problem! {
     /// `403 provider_not_enabled`: The provider has an API, and the request names no workspace that
     /// has enabled it.
@@ -362,6 +580,14 @@ problem! {
         pub detail: String = required "detail" string,
         instance "instance",
         code "code",
+    }
+}
+
+impl ProviderNotEnabled {
+    /// Creates the problem with an explanation for the caller.
+    #[must_use]
+    pub fn because(detail: impl Into<String>) -> Self {
+        Self { detail: detail.into() }
     }
 }
 
@@ -380,6 +606,14 @@ problem! {
     header "Retry-After" = "1";
 }
 
+impl ProviderOverloaded {
+    /// Creates the problem with an explanation for the caller.
+    #[must_use]
+    pub fn because(detail: impl Into<String>) -> Self {
+        Self { detail: detail.into() }
+    }
+}
+
 problem! {
     /// `503 provider_not_ready`: The provider has an invalid address, fails its health check, or
     /// has stopped sending heartbeats.
@@ -393,6 +627,14 @@ problem! {
         code "code",
     }
     header "Retry-After" = "10";
+}
+
+impl ProviderNotReady {
+    /// Creates the problem with an explanation for the caller.
+    #[must_use]
+    pub fn because(detail: impl Into<String>) -> Self {
+        Self { detail: detail.into() }
+    }
 }
 
 problem! {
@@ -409,6 +651,14 @@ problem! {
     }
 }
 
+impl ProviderUnreachable {
+    /// Creates the problem with an explanation for the caller.
+    #[must_use]
+    pub fn because(detail: impl Into<String>) -> Self {
+        Self { detail: detail.into() }
+    }
+}
+
 problem! {
     /// `504 provider_timed_out`: The provider did not respond in time.
     pub struct ProviderTimedOut: 504 "provider_timed_out" "application/problem+json" says detail, effect Unknown {
@@ -419,6 +669,14 @@ problem! {
         pub detail: String = required "detail" string,
         instance "instance",
         code "code",
+    }
+}
+
+impl ProviderTimedOut {
+    /// Creates the problem with an explanation for the caller.
+    #[must_use]
+    pub fn because(detail: impl Into<String>) -> Self {
+        Self { detail: detail.into() }
     }
 }
 
@@ -435,6 +693,14 @@ problem! {
     }
 }
 
+impl McpServerNotFound {
+    /// Creates the problem with an explanation for the caller.
+    #[must_use]
+    pub fn because(detail: impl Into<String>) -> Self {
+        Self { detail: detail.into() }
+    }
+}
+
 problem! {
     /// `403 origin_not_allowed`: The request comes from a web page of another site.
     pub struct OriginNotAllowed: 403 "origin_not_allowed" "application/problem+json" says detail, effect None {
@@ -448,6 +714,14 @@ problem! {
     }
 }
 
+impl OriginNotAllowed {
+    /// Creates the problem with an explanation for the caller.
+    #[must_use]
+    pub fn because(detail: impl Into<String>) -> Self {
+        Self { detail: detail.into() }
+    }
+}
+
 problem! {
     /// `404 route_not_found`: No operation has this path.
     pub struct RouteNotFound: 404 "route_not_found" "application/problem+json" says detail, effect None {
@@ -458,6 +732,14 @@ problem! {
         pub detail: String = required "detail" string,
         instance "instance",
         code "code",
+    }
+}
+
+impl RouteNotFound {
+    /// Creates the problem with an explanation for the caller.
+    #[must_use]
+    pub fn because(detail: impl Into<String>) -> Self {
+        Self { detail: detail.into() }
     }
 }
 
@@ -476,6 +758,19 @@ problem! {
     header pub allow: String = header("Allow") => required text(1, usize::MAX);
 }
 
+counterpart::constructor! {
+    MethodNotAllowed [required detail, required allow]
+    new(allow: String, detail: String) into MethodNotAllowedFields;
+}
+
+impl MethodNotAllowed {
+    /// Creates the problem with an explanation for the caller.
+    #[must_use]
+    pub fn because(detail: impl Into<String>, allow: String) -> Self {
+        Self { detail: detail.into(), allow }
+    }
+}
+
 problem! {
     /// `408 request_timeout`: The request did not arrive in time.
     pub struct RequestTimeout: 408 "request_timeout" "application/problem+json" says detail, effect None {
@@ -486,6 +781,14 @@ problem! {
         pub detail: String = required "detail" string,
         instance "instance",
         code "code",
+    }
+}
+
+impl RequestTimeout {
+    /// Creates the problem with an explanation for the caller.
+    #[must_use]
+    pub fn because(detail: impl Into<String>) -> Self {
+        Self { detail: detail.into() }
     }
 }
 
@@ -502,6 +805,14 @@ problem! {
     }
 }
 
+impl UriTooLong {
+    /// Creates the problem with an explanation for the caller.
+    #[must_use]
+    pub fn because(detail: impl Into<String>) -> Self {
+        Self { detail: detail.into() }
+    }
+}
+
 problem! {
     /// `431 headers_too_large`: The header section is too large.
     pub struct HeadersTooLarge: 431 "headers_too_large" "application/problem+json" says detail, effect None {
@@ -512,6 +823,14 @@ problem! {
         pub detail: String = required "detail" string,
         instance "instance",
         code "code",
+    }
+}
+
+impl HeadersTooLarge {
+    /// Creates the problem with an explanation for the caller.
+    #[must_use]
+    pub fn because(detail: impl Into<String>) -> Self {
+        Self { detail: detail.into() }
     }
 }
 
@@ -527,6 +846,14 @@ problem! {
         code "code",
     }
     header "Retry-After" = "1";
+}
+
+impl Overloaded {
+    /// Creates the problem with an explanation for the caller.
+    #[must_use]
+    pub fn because(detail: impl Into<String>) -> Self {
+        Self { detail: detail.into() }
+    }
 }
 
 #[cfg(feature = "serde")]

@@ -8,12 +8,16 @@ use counterpart::{Format, Pattern, Text, Uri, object, string_enum, text_type};
 
 text_type! {
     /// The name of a provider.
+    ///
+    /// From 1 to 63 characters. Matches `^[a-z0-9]([-a-z0-9]*[a-z0-9])?$`.
     pub struct ProviderName =
         text_where(&Text { min: 1, max: 63, pattern: Some(&PROVIDER_NAME_PATTERN), ..Text::ANY });
 }
 
 text_type! {
     /// The name of an organization or of a workspace within one.
+    ///
+    /// From 1 to 63 characters. Matches `^[a-z0-9]([-a-z0-9]*[a-z0-9])?$`.
     pub struct WorkspaceName =
         text_where(&Text { min: 1, max: 63, pattern: Some(&WORKSPACE_NAME_PATTERN), ..Text::ANY });
 }
@@ -22,14 +26,20 @@ object! {
     /// The properties of every problem.
     pub struct Problem, open {
         /// A URI that ends with the code in kebab case.
+        ///
+        /// Format `uri`.
         pub r#type: Uri = required "type" value,
         /// A short title, which is always the same for a code.
         pub title: String = required "title" string,
         /// The status of the response.
-        pub status: u32 = required "status" u32(400, 599),
+        ///
+        /// From 400 to 599.
+        pub status: i32 = required "status" i32(400, 599),
         /// An explanation of this occurrence.
         pub detail: String = required "detail" string,
         /// The path of the request.
+        ///
+        /// Format `uri-reference`.
         pub instance: String = required "instance" text_where(&Text {
             format: Some(Format::UriReference),
             ..Text::ANY
@@ -37,6 +47,14 @@ object! {
         /// The code of the problem.
         pub code: String = required "code" string,
     }
+    new(
+        code: String,
+        detail: String,
+        instance: String,
+        status: i32,
+        title: String,
+        r#type: Uri,
+    ) into ProblemFields;
 }
 
 object! {
@@ -51,24 +69,34 @@ object! {
         /// Ties the token to this attempt, for `CompleteSignIn`.
         pub nonce: String = required "nonce" string,
     }
+    new(
+        authorization_url: String,
+        nonce: String,
+        state: String,
+        verifier: String,
+    ) into SignInAttemptFields;
 }
 
 object! {
     /// The code of the issuer, with the values of its attempt.
     pub struct SignInCode, closed {
+        /// From 1 to 4096 characters.
         pub code: String = required "code" text(1, 4096),
+        /// From 43 to 128 characters.
         pub verifier: String = required "verifier" text(43, 128),
+        /// From 1 to 128 characters.
         pub nonce: String = required "nonce" text(1, 128),
     }
-    new(code: String, nonce: String, verifier: String);
+    new(code: String, nonce: String, verifier: String) into SignInCodeFields;
 }
 
 object! {
     /// The refresh token of a session.
     pub struct SignInRenewal, closed {
+        /// From 1 to 8192 characters.
         pub refresh_token: String = required "refreshToken" text(1, 8192),
     }
-    new(refresh_token: String);
+    new(refresh_token: impl Into<String>) into(refresh_token);
 }
 
 object! {
@@ -77,11 +105,18 @@ object! {
         /// The bearer token for the other operations.
         pub token: String = required "token" string,
         /// Seconds until it expires.
-        pub expires_in: u64 = required "expiresIn" u64(0, i64::MAX as u64),
+        ///
+        /// At least 0.
+        pub expires_in: i64 = required "expiresIn" i64(0, i64::MAX),
         /// For `RenewSignIn`, if the issuer has sent one.
         pub refresh_token: Option<String> = optional "refreshToken" string_if,
         /// A name to show to the user.
         pub user: String = required "user" string,
+    }
+    new(expires_in: i64, token: String, user: String) into SessionFields;
+    setters {
+        /// For `RenewSignIn`, if the issuer has sent one.
+        with_refresh_token(refresh_token: String),
     }
 }
 
@@ -93,14 +128,22 @@ object! {
         /// name an organization then.
         pub complete: bool = required "complete" boolean,
     }
+    new(complete: bool, items: Vec<Workspace>) into();
 }
 
 object! {
     /// A workspace that the caller may enter.
     pub struct Workspace, open {
+        /// The name of an organization or of a workspace within one.
+        ///
+        /// From 1 to 63 characters. Matches `^[a-z0-9]([-a-z0-9]*[a-z0-9])?$`.
         pub org: WorkspaceName = required "org" value,
+        /// The name of an organization or of a workspace within one.
+        ///
+        /// From 1 to 63 characters. Matches `^[a-z0-9]([-a-z0-9]*[a-z0-9])?$`.
         pub name: WorkspaceName = required "name" value,
     }
+    new(name: WorkspaceName, org: WorkspaceName) into WorkspaceFields;
 }
 
 object! {
@@ -108,11 +151,15 @@ object! {
     pub struct ProviderList, open {
         pub items: Vec<Provider> = required "items" items(0, usize::MAX),
     }
+    new(items: Vec<Provider>) into();
 }
 
 object! {
     /// An entry of the catalogue.
     pub struct Provider, open {
+        /// The name of a provider.
+        ///
+        /// From 1 to 63 characters. Matches `^[a-z0-9]([-a-z0-9]*[a-z0-9])?$`.
         pub name: ProviderName = required "name" value,
         pub display_name: String = required "displayName" string,
         pub description: Option<String> = optional "description" string_if,
@@ -135,12 +182,40 @@ object! {
         /// Further pages that the portal links to.
         pub children: Option<Vec<ProviderPage>> = optional "children" items_if(0, usize::MAX),
         /// Providers that a workspace has to enable first.
+        ///
+        /// Each item: from 1 to 63 characters; matches `^[a-z0-9]([-a-z0-9]*[a-z0-9])?$`.
         pub dependencies: Vec<ProviderName> = required "dependencies" items(0, usize::MAX),
         /// The API that workspaces can enable. Some providers have none.
         pub api_export: Option<String> = optional "apiExport" string_if,
         /// The permissions that the provider asks for in each workspace.
         pub permission_claims: Vec<PermissionClaim> =
             required "permissionClaims" items(0, usize::MAX),
+    }
+    new(
+        dependencies: Vec<ProviderName>,
+        display_name: String,
+        has_backend: bool,
+        has_ui: bool,
+        name: ProviderName,
+        permission_claims: Vec<PermissionClaim>,
+        ready: bool,
+    ) into ProviderFields;
+    setters {
+        /// The API that workspaces can enable. Some providers have none.
+        with_api_export(api_export: String),
+        /// The page of the portal that takes the place of the user interface.
+        with_builtin_route(builtin_route: String),
+        /// The group of the portal that shows the provider.
+        with_category(category: String),
+        /// Further pages that the portal links to.
+        with_children(children: Vec<ProviderPage>),
+        with_description(description: String),
+        with_icon_url(icon_url: String),
+        /// Why it is not ready.
+        with_not_ready_reason(not_ready_reason: String),
+        with_vendor(vendor: String),
+        /// The version that the provider last reported, or else that of its catalogue entry.
+        with_version(version: String),
     }
 }
 
@@ -150,6 +225,7 @@ object! {
         pub display_name: String = required "displayName" string,
         pub builtin_route: String = required "builtinRoute" string,
     }
+    new(builtin_route: String, display_name: String) into ProviderPageFields;
 }
 
 object! {
@@ -160,41 +236,74 @@ object! {
         pub resource: String = required "resource" string,
         pub verbs: Vec<String> = required "verbs" items(0, usize::MAX),
     }
+    new(group: String, resource: String, verbs: Vec<String>) into PermissionClaimFields;
 }
 
 object! {
     /// The state of a provider.
     pub struct Heartbeat, closed {
         /// The running version.
+        ///
+        /// At most 64 characters.
         pub version: Option<String> = optional "version" text_if(0, 64),
         /// A word or sentence for administrators.
+        ///
+        /// At most 256 characters.
         pub status: Option<String> = optional "status" text_if(0, 256),
     }
-    new();
+    new() into();
+    setters {
+        /// A word or sentence for administrators.
+        ///
+        /// At most 256 characters.
+        with_status(status: String),
+        /// The running version.
+        ///
+        /// At most 64 characters.
+        with_version(version: String),
+    }
 }
 
 object! {
     /// Confirms a heartbeat.
     pub struct HeartbeatReceipt, open, pins("status" = "ok") {}
+    new() into();
 }
 
 object! {
     /// The permissions that the provider gets.
     pub struct EnableRequest, closed {
         /// Claims of the provider that the caller accepts.
-        pub accepted_claims: Option<Vec<AcceptedClaim>> = optional "acceptedClaims" items_if(0, 256) default Vec<AcceptedClaim> = counterpart::__private::from_contract("[]"),
+        ///
+        /// At most 256 items. Default: `[]`.
+        pub accepted_claims: Option<Vec<AcceptedClaim>> = optional "acceptedClaims" items_if(0, 256) default Vec<AcceptedClaim> = counterpart::__private::from_contract("[]") => "`[]`",
     }
-    new();
+    new() into();
+    setters {
+        /// Claims of the provider that the caller accepts.
+        ///
+        /// At most 256 items. Default: `[]`.
+        with_accepted_claims(accepted_claims: Vec<AcceptedClaim>),
+    }
 }
 
 object! {
     /// A claim, without its verbs. They are always those that the provider declares.
     pub struct AcceptedClaim, closed {
         /// The API group; empty for the core group.
-        pub group: Option<String> = optional "group" text_if(0, 253) default &str = "",
+        ///
+        /// At most 253 characters. Default: `""`.
+        pub group: Option<String> = optional "group" text_if(0, 253) default &str = "" => r#"`""`"#,
+        /// From 1 to 63 characters.
         pub resource: String = required "resource" text(1, 63),
     }
-    new(resource: String);
+    new(resource: impl Into<String>) into(resource);
+    setters {
+        /// The API group; empty for the core group.
+        ///
+        /// At most 253 characters. Default: `""`.
+        with_group(group: String),
+    }
 }
 
 object! {
@@ -207,16 +316,30 @@ object! {
         pub may_disable: bool = required "mayDisable" boolean,
         /// The providers whose pages, backends and tools the caller may use here. One with an API
         /// must be enabled.
+        ///
+        /// Each item: from 1 to 63 characters; matches `^[a-z0-9]([-a-z0-9]*[a-z0-9])?$`.
         pub usable: Vec<ProviderName> = required "usable" items(0, usize::MAX),
     }
+    new(
+        items: Vec<EnabledProvider>,
+        may_disable: bool,
+        may_enable: bool,
+        usable: Vec<ProviderName>,
+    ) into EnabledProviderListFields;
 }
 
 object! {
     /// A provider in a workspace.
     pub struct EnabledProvider, open {
+        /// The name of a provider.
+        ///
+        /// From 1 to 63 characters. Matches `^[a-z0-9]([-a-z0-9]*[a-z0-9])?$`.
         pub provider: ProviderName = required "provider" value,
         /// The name of the APIBinding.
         pub binding_name: String = required "bindingName" string,
+        /// `enabled`: the API can be used. `enabling`: it soon can. `disabling`: its objects are
+        /// being deleted. `broken`: the provider has removed the API, or the workspace has other
+        /// kinds with its names.
         pub state: EnablementState = required "state" value,
         /// What is being waited for, or what is wrong.
         pub message: Option<String> = optional "message" string_if,
@@ -229,12 +352,25 @@ object! {
         pub undecided_claims: Vec<PermissionClaim> =
             required "undecidedClaims" items(0, usize::MAX),
     }
+    new(
+        accepted_claims: Vec<PermissionClaim>,
+        binding_name: String,
+        provider: ProviderName,
+        rejected_claims: Vec<PermissionClaim>,
+        state: EnablementState,
+        undecided_claims: Vec<PermissionClaim>,
+    ) into EnabledProviderFields;
+    setters {
+        /// What is being waited for, or what is wrong.
+        with_message(message: String),
+    }
 }
 
 string_enum! {
     /// `enabled`: the API can be used. `enabling`: it soon can. `disabling`: its objects are being
     /// deleted. `broken`: the provider has removed the API, or the workspace has other kinds with
     /// its names.
+    #[derive(PartialOrd, Ord)]
     pub enum EnablementState {
         /// `enabled`
         Enabled = "enabled",
@@ -252,13 +388,17 @@ object! {
     pub struct PageToken, open {
         pub token: String = required "token" string,
         /// Seconds until the token expires.
-        pub expires_in: u64 = required "expiresIn" u64(1, i64::MAX as u64),
+        ///
+        /// At least 1.
+        pub expires_in: i64 = required "expiresIn" i64(1, i64::MAX),
     }
+    new(expires_in: i64, token: impl Into<String>) into(token);
 }
 
 string_enum! {
     /// `default` has all tools. `read-only` has those that their providers mark with
     /// `readOnlyHint`.
+    #[derive(PartialOrd, Ord)]
     pub enum McpServer {
         /// `default`
         Default = "default",
@@ -280,6 +420,63 @@ object! {
         pub scopes_supported: Option<Vec<String>> =
             optional "scopes_supported" items_if(0, usize::MAX),
     }
+    new(
+        authorization_servers: Vec<String>,
+        bearer_methods_supported: Vec<String>,
+        resource: String,
+    ) into ResourceMetadataFields;
+    setters {
+        with_scopes_supported(scopes_supported: Vec<String>),
+    }
+}
+
+counterpart::eq_by_json! {
+    AcceptedClaim,
+    EnableRequest,
+    EnabledProvider,
+    EnabledProviderList,
+    Heartbeat,
+    HeartbeatReceipt,
+    PageToken,
+    PermissionClaim,
+    Problem,
+    Provider,
+    ProviderList,
+    ProviderPage,
+    ResourceMetadata,
+    Session,
+    SignInAttempt,
+    SignInCode,
+    SignInRenewal,
+    Workspace,
+    WorkspaceList,
+}
+
+counterpart::hash_by_json! {
+    AcceptedClaim,
+    EnableRequest,
+    EnabledProvider,
+    EnabledProviderList,
+    Heartbeat,
+    HeartbeatReceipt,
+    PageToken,
+    PermissionClaim,
+    Problem,
+    Provider,
+    ProviderList,
+    ProviderPage,
+    ResourceMetadata,
+    Session,
+    SignInAttempt,
+    SignInCode,
+    SignInRenewal,
+    Workspace,
+    WorkspaceList,
+}
+
+counterpart::string_conversions! {
+    ProviderName,
+    WorkspaceName,
 }
 
 #[cfg(feature = "serde")]

@@ -21,6 +21,14 @@ problem! {
     header "WWW-Authenticate" = "Bearer";
 }
 
+impl Unauthenticated {
+    /// Creates the problem with an explanation for the caller.
+    #[must_use]
+    pub fn because(detail: impl Into<String>) -> Self {
+        Self { detail: detail.into() }
+    }
+}
+
 problem! {
     /// `500 internal`: The server failed. The reason is in its log.
     pub struct Internal: 500 "internal" "application/problem+json" says detail, effect Unknown {
@@ -31,6 +39,14 @@ problem! {
         pub detail: String = required "detail" string,
         instance "instance",
         code "code",
+    }
+}
+
+impl Internal {
+    /// Creates the problem with an explanation for the caller.
+    #[must_use]
+    pub fn because(detail: impl Into<String>) -> Self {
+        Self { detail: detail.into() }
     }
 }
 
@@ -49,6 +65,14 @@ problem! {
     header "Retry-After" = "2";
 }
 
+impl ControlPlaneUnavailable {
+    /// Creates the problem with an explanation for the caller.
+    #[must_use]
+    pub fn because(detail: impl Into<String>) -> Self {
+        Self { detail: detail.into() }
+    }
+}
+
 problem! {
     /// `400 invalid_body`: The request body is malformed, or a property is missing or invalid.
     pub struct InvalidBody: 400 "invalid_body" "application/problem+json" says detail, effect None {
@@ -59,6 +83,14 @@ problem! {
         pub detail: String = required "detail" string,
         instance "instance",
         code "code",
+    }
+}
+
+impl InvalidBody {
+    /// Creates the problem with an explanation for the caller.
+    #[must_use]
+    pub fn because(detail: impl Into<String>) -> Self {
+        Self { detail: detail.into() }
     }
 }
 
@@ -75,6 +107,14 @@ problem! {
     }
 }
 
+impl BodyTooLarge {
+    /// Creates the problem with an explanation for the caller.
+    #[must_use]
+    pub fn because(detail: impl Into<String>) -> Self {
+        Self { detail: detail.into() }
+    }
+}
+
 problem! {
     /// `415 unsupported_media_type`: The request body is not `application/json`.
     pub struct UnsupportedMediaType: 415 "unsupported_media_type" "application/problem+json" says detail, effect None {
@@ -85,6 +125,14 @@ problem! {
         pub detail: String = required "detail" string,
         instance "instance",
         code "code",
+    }
+}
+
+impl UnsupportedMediaType {
+    /// Creates the problem with an explanation for the caller.
+    #[must_use]
+    pub fn because(detail: impl Into<String>) -> Self {
+        Self { detail: detail.into() }
     }
 }
 
@@ -101,6 +149,14 @@ problem! {
     }
 }
 
+impl TenantHeaderMissing {
+    /// Creates the problem with an explanation for the caller.
+    #[must_use]
+    pub fn because(detail: impl Into<String>) -> Self {
+        Self { detail: detail.into() }
+    }
+}
+
 problem! {
     /// `400 tenant_mismatch`: The tenant headers name another workspace than the path.
     pub struct TenantMismatch: 400 "tenant_mismatch" "application/problem+json" says detail, effect None {
@@ -111,6 +167,14 @@ problem! {
         pub detail: String = required "detail" string,
         instance "instance",
         code "code",
+    }
+}
+
+impl TenantMismatch {
+    /// Creates the problem with an explanation for the caller.
+    #[must_use]
+    pub fn because(detail: impl Into<String>) -> Self {
+        Self { detail: detail.into() }
     }
 }
 
@@ -127,6 +191,14 @@ problem! {
     }
 }
 
+impl NotAMember {
+    /// Creates the problem with an explanation for the caller.
+    #[must_use]
+    pub fn because(detail: impl Into<String>) -> Self {
+        Self { detail: detail.into() }
+    }
+}
+
 problem! {
     /// `404 provider_not_found`: The catalogue has no provider with this name.
     pub struct ProviderNotFound: 404 "provider_not_found" "application/problem+json" says detail, effect None {
@@ -140,6 +212,14 @@ problem! {
     }
 }
 
+impl ProviderNotFound {
+    /// Creates the problem with an explanation for the caller.
+    #[must_use]
+    pub fn because(detail: impl Into<String>) -> Self {
+        Self { detail: detail.into() }
+    }
+}
+
 problem! {
     /// `403 not_this_provider`: The token belongs to another account than that of the provider.
     pub struct NotThisProvider: 403 "not_this_provider" "application/problem+json" says detail, effect None {
@@ -150,6 +230,14 @@ problem! {
         pub detail: String = required "detail" string,
         instance "instance",
         code "code",
+    }
+}
+
+impl NotThisProvider {
+    /// Creates the problem with an explanation for the caller.
+    #[must_use]
+    pub fn because(detail: impl Into<String>) -> Self {
+        Self { detail: detail.into() }
     }
 }
 
@@ -167,6 +255,14 @@ problem! {
     }
 }
 
+impl ClaimNotDeclared {
+    /// Creates the problem with an explanation for the caller.
+    #[must_use]
+    pub fn because(detail: impl Into<String>) -> Self {
+        Self { detail: detail.into() }
+    }
+}
+
 problem! {
     /// `409 provider_has_no_export`: The provider has no API that a workspace could use.
     pub struct ProviderHasNoExport: 409 "provider_has_no_export" "application/problem+json" says detail, effect None {
@@ -177,6 +273,14 @@ problem! {
         pub detail: String = required "detail" string,
         instance "instance",
         code "code",
+    }
+}
+
+impl ProviderHasNoExport {
+    /// Creates the problem with an explanation for the caller.
+    #[must_use]
+    pub fn because(detail: impl Into<String>) -> Self {
+        Self { detail: detail.into() }
     }
 }
 
@@ -192,7 +296,24 @@ problem! {
         instance "instance",
         code "code",
         /// These providers, which have to be enabled first.
+        ///
+        /// Each item: from 1 to 63 characters; matches `^[a-z0-9]([-a-z0-9]*[a-z0-9])?$`.
         pub missing: Vec<types::ProviderName> = required "missing" items(0, usize::MAX),
+    }
+}
+
+counterpart::constructor! {
+    DependenciesMissing [required detail, required missing]
+    new(detail: impl Into<String>, missing: Vec<types::ProviderName>) into(detail);
+}
+
+impl DependenciesMissing {
+    /// Creates the problem with an explanation for the caller.
+    ///
+    /// Also sets these required properties: `missing` to `[]`.
+    #[must_use]
+    pub fn because(detail: impl Into<String>) -> Self {
+        Self { detail: detail.into(), missing: counterpart::__private::from_contract("[]") }
     }
 }
 
@@ -210,6 +331,14 @@ problem! {
     header "Retry-After" = "5";
 }
 
+impl ProviderNotProvisioned {
+    /// Creates the problem with an explanation for the caller.
+    #[must_use]
+    pub fn because(detail: impl Into<String>) -> Self {
+        Self { detail: detail.into() }
+    }
+}
+
 problem! {
     /// `409 disable_in_progress`: The provider is being disabled in the workspace. It can be
     /// enabled again afterwards.
@@ -223,6 +352,14 @@ problem! {
         code "code",
     }
     header "Retry-After" = "5";
+}
+
+impl DisableInProgress {
+    /// Creates the problem with an explanation for the caller.
+    #[must_use]
+    pub fn because(detail: impl Into<String>) -> Self {
+        Self { detail: detail.into() }
+    }
 }
 
 problem! {
@@ -239,6 +376,14 @@ problem! {
     }
 }
 
+impl BindingNameTaken {
+    /// Creates the problem with an explanation for the caller.
+    #[must_use]
+    pub fn because(detail: impl Into<String>) -> Self {
+        Self { detail: detail.into() }
+    }
+}
+
 problem! {
     /// `409 required_by_others`: Other enabled providers require this one.
     pub struct RequiredByOthers: 409 "required_by_others" "application/problem+json" shows detail, effect None {
@@ -250,7 +395,24 @@ problem! {
         instance "instance",
         code "code",
         /// These providers, which have to be disabled first.
+        ///
+        /// Each item: from 1 to 63 characters; matches `^[a-z0-9]([-a-z0-9]*[a-z0-9])?$`.
         pub dependents: Vec<types::ProviderName> = required "dependents" items(0, usize::MAX),
+    }
+}
+
+counterpart::constructor! {
+    RequiredByOthers [required detail, required dependents]
+    new(dependents: Vec<types::ProviderName>, detail: impl Into<String>) into(detail);
+}
+
+impl RequiredByOthers {
+    /// Creates the problem with an explanation for the caller.
+    ///
+    /// Also sets these required properties: `dependents` to `[]`.
+    #[must_use]
+    pub fn because(detail: impl Into<String>) -> Self {
+        Self { detail: detail.into(), dependents: counterpart::__private::from_contract("[]") }
     }
 }
 
@@ -268,6 +430,14 @@ problem! {
     }
 }
 
+impl NotAProviderBinding {
+    /// Creates the problem with an explanation for the caller.
+    #[must_use]
+    pub fn because(detail: impl Into<String>) -> Self {
+        Self { detail: detail.into() }
+    }
+}
+
 problem! {
     /// `404 provider_has_no_ui`: The provider has no user interface.
     pub struct ProviderHasNoUi: 404 "provider_has_no_ui" "application/problem+json" says detail, effect None {
@@ -281,6 +451,14 @@ problem! {
     }
 }
 
+impl ProviderHasNoUi {
+    /// Creates the problem with an explanation for the caller.
+    #[must_use]
+    pub fn because(detail: impl Into<String>) -> Self {
+        Self { detail: detail.into() }
+    }
+}
+
 problem! {
     /// `404 provider_has_no_backend`: The provider has no backend.
     pub struct ProviderHasNoBackend: 404 "provider_has_no_backend" "application/problem+json" says detail, effect None {
@@ -291,6 +469,14 @@ problem! {
         pub detail: String = required "detail" string,
         instance "instance",
         code "code",
+    }
+}
+
+impl ProviderHasNoBackend {
+    /// Creates the problem with an explanation for the caller.
+    #[must_use]
+    pub fn because(detail: impl Into<String>) -> Self {
+        Self { detail: detail.into() }
     }
 }
 
@@ -309,6 +495,14 @@ problem! {
     header "Retry-After" = "10";
 }
 
+impl ProviderNotReady {
+    /// Creates the problem with an explanation for the caller.
+    #[must_use]
+    pub fn because(detail: impl Into<String>) -> Self {
+        Self { detail: detail.into() }
+    }
+}
+
 problem! {
     /// `502 provider_unreachable`: The connection to the provider failed, or ended before its
     /// response.
@@ -320,6 +514,14 @@ problem! {
         pub detail: String = required "detail" string,
         instance "instance",
         code "code",
+    }
+}
+
+impl ProviderUnreachable {
+    /// Creates the problem with an explanation for the caller.
+    #[must_use]
+    pub fn because(detail: impl Into<String>) -> Self {
+        Self { detail: detail.into() }
     }
 }
 
@@ -336,6 +538,14 @@ problem! {
     }
 }
 
+impl ProviderTimedOut {
+    /// Creates the problem with an explanation for the caller.
+    #[must_use]
+    pub fn because(detail: impl Into<String>) -> Self {
+        Self { detail: detail.into() }
+    }
+}
+
 problem! {
     /// `404 mcp_server_not_found`: The workspace has no MCP server with this name.
     pub struct McpServerNotFound: 404 "mcp_server_not_found" "application/problem+json" says detail, effect None {
@@ -349,6 +559,14 @@ problem! {
     }
 }
 
+impl McpServerNotFound {
+    /// Creates the problem with an explanation for the caller.
+    #[must_use]
+    pub fn because(detail: impl Into<String>) -> Self {
+        Self { detail: detail.into() }
+    }
+}
+
 problem! {
     /// `404 route_not_found`: No operation has this path.
     pub struct RouteNotFound: 404 "route_not_found" "application/problem+json" says detail, effect None {
@@ -359,6 +577,14 @@ problem! {
         pub detail: String = required "detail" string,
         instance "instance",
         code "code",
+    }
+}
+
+impl RouteNotFound {
+    /// Creates the problem with an explanation for the caller.
+    #[must_use]
+    pub fn because(detail: impl Into<String>) -> Self {
+        Self { detail: detail.into() }
     }
 }
 
@@ -377,6 +603,19 @@ problem! {
     header pub allow: String = header("Allow") => required text(1, usize::MAX);
 }
 
+counterpart::constructor! {
+    MethodNotAllowed [required detail, required allow]
+    new(allow: String, detail: String) into MethodNotAllowedFields;
+}
+
+impl MethodNotAllowed {
+    /// Creates the problem with an explanation for the caller.
+    #[must_use]
+    pub fn because(detail: impl Into<String>, allow: String) -> Self {
+        Self { detail: detail.into(), allow }
+    }
+}
+
 problem! {
     /// `408 request_timeout`: The request did not arrive in time.
     pub struct RequestTimeout: 408 "request_timeout" "application/problem+json" says detail, effect None {
@@ -387,6 +626,14 @@ problem! {
         pub detail: String = required "detail" string,
         instance "instance",
         code "code",
+    }
+}
+
+impl RequestTimeout {
+    /// Creates the problem with an explanation for the caller.
+    #[must_use]
+    pub fn because(detail: impl Into<String>) -> Self {
+        Self { detail: detail.into() }
     }
 }
 
@@ -403,6 +650,14 @@ problem! {
     }
 }
 
+impl UriTooLong {
+    /// Creates the problem with an explanation for the caller.
+    #[must_use]
+    pub fn because(detail: impl Into<String>) -> Self {
+        Self { detail: detail.into() }
+    }
+}
+
 problem! {
     /// `431 headers_too_large`: The header section is too large.
     pub struct HeadersTooLarge: 431 "headers_too_large" "application/problem+json" says detail, effect None {
@@ -413,6 +668,14 @@ problem! {
         pub detail: String = required "detail" string,
         instance "instance",
         code "code",
+    }
+}
+
+impl HeadersTooLarge {
+    /// Creates the problem with an explanation for the caller.
+    #[must_use]
+    pub fn because(detail: impl Into<String>) -> Self {
+        Self { detail: detail.into() }
     }
 }
 
@@ -428,6 +691,14 @@ problem! {
         code "code",
     }
     header "Retry-After" = "1";
+}
+
+impl Overloaded {
+    /// Creates the problem with an explanation for the caller.
+    #[must_use]
+    pub fn because(detail: impl Into<String>) -> Self {
+        Self { detail: detail.into() }
+    }
 }
 
 #[cfg(feature = "serde")]

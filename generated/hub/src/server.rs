@@ -5,10 +5,14 @@
 #![cfg_attr(rustfmt, rustfmt_skip)]
 
 use counterpart::server::{
-    AuthenticationFuture, Caller, Exchange, Failure, Handler, HandlerFuture, PresentedCredentials,
-    SecurityRequirement, Service, Token, Unauthenticated,
+    AuthenticationFuture, Caller, Exchange, Failure, Handler, HandlerFuture, MappedRouter,
+    PresentedCredentials, SecurityRequirement, Service, Token, Unauthenticated,
 };
 use crate::surface::SURFACE;
+
+mod problem;
+
+pub use self::problem::Problem;
 
 mod enablement;
 mod providers;
@@ -69,7 +73,30 @@ where
 {
     /// Converts the router into a tower service, which you can also turn into an `axum::Router`.
     pub fn into_service(self) -> Service {
-        Service::new(&SURFACE, self)
+        Service::new(&SURFACE, self).limit_decoded_size()
+    }
+
+    /// Maps errors of type `E`, which handlers propagate with `?`, to the contract's documented
+    /// errors.
+    ///
+    /// If `map` returns `None` or a problem that the operation doesn't declare, the error is
+    /// treated as an internal error. Call this once for each error type.
+    pub fn map_error<E: ::std::error::Error + 'static>(
+        self,
+        map: impl Fn(&E) -> Option<Problem> + Send + Sync + 'static,
+    ) -> MappedRouter<Problem> {
+        MappedRouter::new(self.into_service()).map_error(map)
+    }
+
+    /// Replaces the authenticator, for example in a test.
+    pub fn with_authenticator<T>(self, authenticator: T) -> Router<S1, S2, S3, S4, T> {
+        Router {
+            authenticator,
+            providers: self.providers,
+            enablement: self.enablement,
+            proxies: self.proxies,
+            tools: self.tools,
+        }
     }
 }
 

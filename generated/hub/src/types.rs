@@ -8,12 +8,16 @@ use counterpart::{Format, Pattern, Text, Uri, object, string_enum, text_type};
 
 text_type! {
     /// The name of a provider.
+    ///
+    /// From 1 to 63 characters. Matches `^[a-z0-9]([-a-z0-9]*[a-z0-9])?$`.
     pub struct ProviderName =
         text_where(&Text { min: 1, max: 63, pattern: Some(&PROVIDER_NAME_PATTERN), ..Text::ANY });
 }
 
 text_type! {
     /// The name of an organization or of a workspace within one.
+    ///
+    /// From 1 to 63 characters. Matches `^[a-z0-9]([-a-z0-9]*[a-z0-9])?$`.
     pub struct WorkspaceName =
         text_where(&Text { min: 1, max: 63, pattern: Some(&WORKSPACE_NAME_PATTERN), ..Text::ANY });
 }
@@ -22,14 +26,20 @@ object! {
     /// The properties of every problem.
     pub struct Problem, open {
         /// A URI that ends with the code in kebab case.
+        ///
+        /// Format `uri`.
         pub r#type: Uri = required "type" value,
         /// A short title, which is always the same for a code.
         pub title: String = required "title" string,
         /// The status of the response.
-        pub status: u32 = required "status" u32(400, 599),
+        ///
+        /// From 400 to 599.
+        pub status: i32 = required "status" i32(400, 599),
         /// An explanation of this occurrence.
         pub detail: String = required "detail" string,
         /// The path of the request.
+        ///
+        /// Format `uri-reference`.
         pub instance: String = required "instance" text_where(&Text {
             format: Some(Format::UriReference),
             ..Text::ANY
@@ -37,6 +47,14 @@ object! {
         /// The code of the problem.
         pub code: String = required "code" string,
     }
+    new(
+        code: String,
+        detail: String,
+        instance: String,
+        status: i32,
+        title: String,
+        r#type: Uri,
+    ) into ProblemFields;
 }
 
 object! {
@@ -44,11 +62,15 @@ object! {
     pub struct ProviderList, open {
         pub items: Vec<Provider> = required "items" items(0, usize::MAX),
     }
+    new(items: Vec<Provider>) into();
 }
 
 object! {
     /// An entry of the catalogue.
     pub struct Provider, open {
+        /// The name of a provider.
+        ///
+        /// From 1 to 63 characters. Matches `^[a-z0-9]([-a-z0-9]*[a-z0-9])?$`.
         pub name: ProviderName = required "name" value,
         pub display_name: String = required "displayName" string,
         pub description: Option<String> = optional "description" string_if,
@@ -71,12 +93,40 @@ object! {
         /// Further pages that the portal links to.
         pub children: Option<Vec<ProviderPage>> = optional "children" items_if(0, usize::MAX),
         /// Providers that a workspace has to enable first.
+        ///
+        /// Each item: from 1 to 63 characters; matches `^[a-z0-9]([-a-z0-9]*[a-z0-9])?$`.
         pub dependencies: Vec<ProviderName> = required "dependencies" items(0, usize::MAX),
         /// The API that workspaces can enable. Some providers have none.
         pub api_export: Option<String> = optional "apiExport" string_if,
         /// The permissions that the provider asks for in each workspace.
         pub permission_claims: Vec<PermissionClaim> =
             required "permissionClaims" items(0, usize::MAX),
+    }
+    new(
+        dependencies: Vec<ProviderName>,
+        display_name: String,
+        has_backend: bool,
+        has_ui: bool,
+        name: ProviderName,
+        permission_claims: Vec<PermissionClaim>,
+        ready: bool,
+    ) into ProviderFields;
+    setters {
+        /// The API that workspaces can enable. Some providers have none.
+        with_api_export(api_export: String),
+        /// The page of the portal that takes the place of the user interface.
+        with_builtin_route(builtin_route: String),
+        /// The group of the portal that shows the provider.
+        with_category(category: String),
+        /// Further pages that the portal links to.
+        with_children(children: Vec<ProviderPage>),
+        with_description(description: String),
+        with_icon_url(icon_url: String),
+        /// Why it is not ready.
+        with_not_ready_reason(not_ready_reason: String),
+        with_vendor(vendor: String),
+        /// The version that the provider last reported, or else that of its catalogue entry.
+        with_version(version: String),
     }
 }
 
@@ -86,6 +136,7 @@ object! {
         pub display_name: String = required "displayName" string,
         pub builtin_route: String = required "builtinRoute" string,
     }
+    new(builtin_route: String, display_name: String) into ProviderPageFields;
 }
 
 object! {
@@ -96,41 +147,74 @@ object! {
         pub resource: String = required "resource" string,
         pub verbs: Vec<String> = required "verbs" items(0, usize::MAX),
     }
+    new(group: String, resource: String, verbs: Vec<String>) into PermissionClaimFields;
 }
 
 object! {
     /// The state of a provider.
     pub struct Heartbeat, closed {
         /// The running version.
+        ///
+        /// At most 64 characters.
         pub version: Option<String> = optional "version" text_if(0, 64),
         /// A word or sentence for administrators.
+        ///
+        /// At most 256 characters.
         pub status: Option<String> = optional "status" text_if(0, 256),
     }
-    new();
+    new() into();
+    setters {
+        /// A word or sentence for administrators.
+        ///
+        /// At most 256 characters.
+        with_status(status: String),
+        /// The running version.
+        ///
+        /// At most 64 characters.
+        with_version(version: String),
+    }
 }
 
 object! {
     /// Confirms a heartbeat.
     pub struct HeartbeatReceipt, open, pins("status" = "ok") {}
+    new() into();
 }
 
 object! {
     /// The permissions that the provider gets.
     pub struct EnableRequest, closed {
         /// Claims of the provider that the caller accepts.
-        pub accepted_claims: Option<Vec<AcceptedClaim>> = optional "acceptedClaims" items_if(0, 256) default Vec<AcceptedClaim> = counterpart::__private::from_contract("[]"),
+        ///
+        /// At most 256 items. Default: `[]`.
+        pub accepted_claims: Option<Vec<AcceptedClaim>> = optional "acceptedClaims" items_if(0, 256) default Vec<AcceptedClaim> = counterpart::__private::from_contract("[]") => "`[]`",
     }
-    new();
+    new() into();
+    setters {
+        /// Claims of the provider that the caller accepts.
+        ///
+        /// At most 256 items. Default: `[]`.
+        with_accepted_claims(accepted_claims: Vec<AcceptedClaim>),
+    }
 }
 
 object! {
     /// A claim, without its verbs. They are always those that the provider declares.
     pub struct AcceptedClaim, closed {
         /// The API group; empty for the core group.
-        pub group: Option<String> = optional "group" text_if(0, 253) default &str = "",
+        ///
+        /// At most 253 characters. Default: `""`.
+        pub group: Option<String> = optional "group" text_if(0, 253) default &str = "" => r#"`""`"#,
+        /// From 1 to 63 characters.
         pub resource: String = required "resource" text(1, 63),
     }
-    new(resource: String);
+    new(resource: impl Into<String>) into(resource);
+    setters {
+        /// The API group; empty for the core group.
+        ///
+        /// At most 253 characters. Default: `""`.
+        with_group(group: String),
+    }
 }
 
 object! {
@@ -138,25 +222,42 @@ object! {
     pub struct EnabledProviderList, open {
         pub items: Vec<EnabledProvider> = required "items" items(0, usize::MAX),
     }
+    new(items: Vec<EnabledProvider>) into();
 }
 
 object! {
     /// A provider in a workspace.
     pub struct EnabledProvider, open {
+        /// The name of a provider.
+        ///
+        /// From 1 to 63 characters. Matches `^[a-z0-9]([-a-z0-9]*[a-z0-9])?$`.
         pub provider: ProviderName = required "provider" value,
         /// The name of the APIBinding.
         pub binding_name: String = required "bindingName" string,
+        /// `enabled`: the API can be used. `enabling`: it soon can. `disabling`: its objects are
+        /// being deleted. `broken`: the provider has removed the API.
         pub state: EnablementState = required "state" value,
         /// What is being waited for, or what is wrong.
         pub message: Option<String> = optional "message" string_if,
         /// Permissions that the provider asks for and does not have.
         pub rejected_claims: Vec<PermissionClaim> = required "rejectedClaims" items(0, usize::MAX),
     }
+    new(
+        binding_name: impl Into<String>,
+        provider: ProviderName,
+        rejected_claims: Vec<PermissionClaim>,
+        state: EnablementState,
+    ) into(binding_name);
+    setters {
+        /// What is being waited for, or what is wrong.
+        with_message(message: String),
+    }
 }
 
 string_enum! {
     /// `enabled`: the API can be used. `enabling`: it soon can. `disabling`: its objects are being
     /// deleted. `broken`: the provider has removed the API.
+    #[derive(PartialOrd, Ord)]
     pub enum EnablementState {
         /// `enabled`
         Enabled = "enabled",
@@ -174,19 +275,58 @@ object! {
     pub struct PageToken, open {
         pub token: String = required "token" string,
         /// Seconds until the token expires.
-        pub expires_in: u64 = required "expiresIn" u64(1, i64::MAX as u64),
+        ///
+        /// At least 1.
+        pub expires_in: i64 = required "expiresIn" i64(1, i64::MAX),
     }
+    new(expires_in: i64, token: impl Into<String>) into(token);
 }
 
 string_enum! {
     /// `default` has all tools. `read-only` has those that their providers mark with
     /// `readOnlyHint`.
+    #[derive(PartialOrd, Ord)]
     pub enum McpServer {
         /// `default`
         Default = "default",
         /// `read-only`
         ReadOnly = "read-only",
     }
+}
+
+counterpart::eq_by_json! {
+    AcceptedClaim,
+    EnableRequest,
+    EnabledProvider,
+    EnabledProviderList,
+    Heartbeat,
+    HeartbeatReceipt,
+    PageToken,
+    PermissionClaim,
+    Problem,
+    Provider,
+    ProviderList,
+    ProviderPage,
+}
+
+counterpart::hash_by_json! {
+    AcceptedClaim,
+    EnableRequest,
+    EnabledProvider,
+    EnabledProviderList,
+    Heartbeat,
+    HeartbeatReceipt,
+    PageToken,
+    PermissionClaim,
+    Problem,
+    Provider,
+    ProviderList,
+    ProviderPage,
+}
+
+counterpart::string_conversions! {
+    ProviderName,
+    WorkspaceName,
 }
 
 #[cfg(feature = "serde")]

@@ -4,41 +4,63 @@
 
 #![cfg_attr(rustfmt, rustfmt_skip)]
 
-use counterpart::client::{ClientOptions, Credential, TokenSource, Transport};
+use counterpart::client::{Credential, IntoTransport, TokenSource};
 use crate::version;
 
 mod clouds;
 mod provider_bundles;
 
-/// A provider bundle declares which Crossplane provider packages are installed, and the API version
-/// of their configuration. Each change is published as a new, immutable version. A Cloud pins one
-/// of these versions.
-#[derive(Debug, Clone)]
-pub struct Client(counterpart::client::Client);
+pub use self::clouds::*;
+pub use self::provider_bundles::*;
+
+pub use counterpart::client::Error;
 
 impl Client {
-    /// Creates a client that sends requests over `transport`.
+    /// Creates a client. `server` is either a base URL or a transport, such as an in-process
+    /// service.
     ///
     /// `version` is the contract version that your code was written for. The current version is
     /// `version::V1_0_0`.
-    pub fn new(transport: impl Transport + 'static, version: impl version::Current) -> Self {
+    pub fn new(server: impl IntoTransport, version: impl version::Current) -> Self {
         drop(version);
-        let client = counterpart::client::Client::new(transport);
+        let client = counterpart::client::Client::for_server(server, "/", &[]);
         Self(client.named("provider-bundles"))
-    }
-
-    /// Replaces the current options.
-    #[must_use]
-    pub fn with_options(self, options: ClientOptions) -> Self {
-        Self(self.0.with_options(options))
     }
 
     /// Sets the credentials for the `bearer` security scheme.
     ///
-    /// If an operation declares `security`, the client only sends credentials for the first
-    /// alternative that it can fully satisfy, unless you use `ClientOptions::with_all_credentials`.
+    /// Each request includes every credential listed in its operation's `security`. If the
+    /// operation doesn't declare `security`, all credentials are sent.
     #[must_use]
     pub fn with_bearer(self, token: impl Into<TokenSource>) -> Self {
         Self(self.0.with_credential("bearer", Credential::bearer(token)))
     }
+
+    /// Returns a client whose calls all time out shortly before the deadline of a handler's `call`,
+    /// if it has one. Shorter timeouts still apply.
+    /// For a streamed response, the deadline only covers opening the stream.
+    #[must_use]
+    pub fn with_deadline_from(&self, call: &impl counterpart::client::IncomingCall) -> Self {
+        Self(self.0.with_deadline_from(call))
+    }
+
+    /// Returns a client that sends the `Authorization` header of a handler's `call` instead of its
+    /// own. If the caller sent none, neither does the client.
+    #[must_use]
+    pub fn with_token_from(&self, call: &impl counterpart::client::IncomingCall) -> Self {
+        Self(self.0.with_token_from(call))
+    }
+}
+
+impl counterpart::client::forwarding::ForwardRequestId for Client {
+    fn with_request_id_from(&self, call: &impl counterpart::client::IncomingCall) -> Self {
+        Self(self.0.with_request_id_from(call))
+    }
+}
+
+counterpart::generated_client! {
+    /// A provider bundle declares which Crossplane provider packages are installed, and the API
+    /// version of their configuration. Each change is published as a new, immutable version. A
+    /// Cloud pins one of these versions.
+    pub struct Client;
 }

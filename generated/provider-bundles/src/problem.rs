@@ -21,6 +21,14 @@ problem! {
     header "WWW-Authenticate" = "Bearer";
 }
 
+impl Unauthenticated {
+    /// Creates the problem with an explanation for the caller.
+    #[must_use]
+    pub fn because(detail: impl Into<String>) -> Self {
+        Self { detail: detail.into() }
+    }
+}
+
 problem! {
     /// `403 permission_denied`: The caller lacks the permission that the operation requires.
     pub struct PermissionDenied: 403 "permission_denied" "application/problem+json" shows detail, effect None {
@@ -32,10 +40,48 @@ problem! {
         instance "instance",
         code "code",
         pub reason: types::DenialReason = required "reason" value,
+        /// Matches `^[0-7][0-9A-HJKMNP-TV-Z]{25}$`.
         pub correlation_id: types::CorrelationId = required "correlation_id" value,
         /// The usersets that were checked; empty if they would reveal that the object exists.
+        ///
+        /// Each item: matches `^[a-z][a-z0-9_]*:[^#:@\s]+#[a-z][a-z0-9_]*$`.
         pub relation_path: Option<Vec<types::Userset>> =
             optional "relation_path" items_if(0, usize::MAX),
+    }
+}
+
+counterpart::constructor! {
+    PermissionDenied [
+        required detail,
+        required reason,
+        required correlation_id,
+        optional relation_path,
+    ]
+    new(
+        correlation_id: types::CorrelationId,
+        detail: impl Into<String>,
+        reason: types::DenialReason,
+    ) into(detail);
+}
+
+impl PermissionDenied {
+    /// Creates the problem with an explanation for the caller.
+    #[must_use]
+    pub fn because(
+        detail: impl Into<String>,
+        correlation_id: types::CorrelationId,
+        reason: types::DenialReason,
+    ) -> Self {
+        Self { detail: detail.into(), reason, correlation_id, relation_path: None }
+    }
+}
+
+counterpart::constructor! {
+    impl PermissionDenied {
+        /// The usersets that were checked; empty if they would reveal that the object exists.
+        ///
+        /// Each item: matches `^[a-z][a-z0-9_]*:[^#:@\s]+#[a-z][a-z0-9_]*$`.
+        with_relation_path(relation_path: Vec<types::Userset>),
     }
 }
 
@@ -49,6 +95,14 @@ problem! {
         pub detail: String = required "detail" string,
         instance "instance",
         code "code",
+    }
+}
+
+impl Internal {
+    /// Creates the problem with an explanation for the caller.
+    #[must_use]
+    pub fn because(detail: impl Into<String>) -> Self {
+        Self { detail: detail.into() }
     }
 }
 
@@ -66,6 +120,14 @@ problem! {
     }
 }
 
+impl AuthzUnavailable {
+    /// Creates the problem with an explanation for the caller.
+    #[must_use]
+    pub fn because(detail: impl Into<String>) -> Self {
+        Self { detail: detail.into() }
+    }
+}
+
 problem! {
     /// `400 invalid_limit`: The limit is not an integer from 1 to 200.
     pub struct InvalidLimit: 400 "invalid_limit" "application/problem+json" says detail, effect None {
@@ -76,6 +138,14 @@ problem! {
         pub detail: String = required "detail" string,
         instance "instance",
         code "code",
+    }
+}
+
+impl InvalidLimit {
+    /// Creates the problem with an explanation for the caller.
+    #[must_use]
+    pub fn because(detail: impl Into<String>) -> Self {
+        Self { detail: detail.into() }
     }
 }
 
@@ -93,6 +163,14 @@ problem! {
     }
 }
 
+impl InvalidCursor {
+    /// Creates the problem with an explanation for the caller.
+    #[must_use]
+    pub fn because(detail: impl Into<String>) -> Self {
+        Self { detail: detail.into() }
+    }
+}
+
 problem! {
     /// `403 cursor_binding_mismatch`: The cursor was issued to another caller.
     pub struct CursorBindingMismatch: 403 "cursor_binding_mismatch" "application/problem+json" says detail, effect None {
@@ -103,6 +181,14 @@ problem! {
         pub detail: String = required "detail" string,
         instance "instance",
         code "code",
+    }
+}
+
+impl CursorBindingMismatch {
+    /// Creates the problem with an explanation for the caller.
+    #[must_use]
+    pub fn because(detail: impl Into<String>) -> Self {
+        Self { detail: detail.into() }
     }
 }
 
@@ -119,6 +205,14 @@ problem! {
     }
 }
 
+impl InvalidBody {
+    /// Creates the problem with an explanation for the caller.
+    #[must_use]
+    pub fn because(detail: impl Into<String>) -> Self {
+        Self { detail: detail.into() }
+    }
+}
+
 problem! {
     /// `413 request_body_too_large`: The request body is too large.
     pub struct RequestBodyTooLarge: 413 "request_body_too_large" "application/problem+json" says detail, effect None {
@@ -132,6 +226,14 @@ problem! {
     }
 }
 
+impl RequestBodyTooLarge {
+    /// Creates the problem with an explanation for the caller.
+    #[must_use]
+    pub fn because(detail: impl Into<String>) -> Self {
+        Self { detail: detail.into() }
+    }
+}
+
 problem! {
     /// `400 slug_immutable`: The patch contains the slug, which cannot be changed.
     pub struct SlugImmutable: 400 "slug_immutable" "application/problem+json" says detail, effect None {
@@ -142,6 +244,14 @@ problem! {
         pub detail: String = required "detail" string,
         instance "instance",
         code "code",
+    }
+}
+
+impl SlugImmutable {
+    /// Creates the problem with an explanation for the caller.
+    #[must_use]
+    pub fn because(detail: impl Into<String>) -> Self {
+        Self { detail: detail.into() }
     }
 }
 
@@ -159,6 +269,14 @@ problem! {
     }
 }
 
+impl ProviderImmutable {
+    /// Creates the problem with an explanation for the caller.
+    #[must_use]
+    pub fn because(detail: impl Into<String>) -> Self {
+        Self { detail: detail.into() }
+    }
+}
+
 problem! {
     /// `400 empty_patch`: The patch contains no change.
     pub struct EmptyPatch: 400 "empty_patch" "application/problem+json" says detail, effect None {
@@ -169,6 +287,14 @@ problem! {
         pub detail: String = required "detail" string,
         instance "instance",
         code "code",
+    }
+}
+
+impl EmptyPatch {
+    /// Creates the problem with an explanation for the caller.
+    #[must_use]
+    pub fn because(detail: impl Into<String>) -> Self {
+        Self { detail: detail.into() }
     }
 }
 
@@ -185,6 +311,14 @@ problem! {
     }
 }
 
+impl InvalidProviderBundleId {
+    /// Creates the problem with an explanation for the caller.
+    #[must_use]
+    pub fn because(detail: impl Into<String>) -> Self {
+        Self { detail: detail.into() }
+    }
+}
+
 problem! {
     /// `400 invalid_provider_bundle`: A property of the bundle is missing or invalid.
     pub struct InvalidProviderBundle: 400 "invalid_provider_bundle" "application/problem+json" says detail, effect None {
@@ -195,6 +329,14 @@ problem! {
         pub detail: String = required "detail" string,
         instance "instance",
         code "code",
+    }
+}
+
+impl InvalidProviderBundle {
+    /// Creates the problem with an explanation for the caller.
+    #[must_use]
+    pub fn because(detail: impl Into<String>) -> Self {
+        Self { detail: detail.into() }
     }
 }
 
@@ -211,6 +353,14 @@ problem! {
     }
 }
 
+impl ProviderBundleNotFound {
+    /// Creates the problem with an explanation for the caller.
+    #[must_use]
+    pub fn because(detail: impl Into<String>) -> Self {
+        Self { detail: detail.into() }
+    }
+}
+
 problem! {
     /// `409 provider_bundle_slug_conflict`: Another bundle has this slug.
     pub struct ProviderBundleSlugConflict: 409 "provider_bundle_slug_conflict" "application/problem+json" says detail, effect None {
@@ -221,6 +371,14 @@ problem! {
         pub detail: String = required "detail" string,
         instance "instance",
         code "code",
+    }
+}
+
+impl ProviderBundleSlugConflict {
+    /// Creates the problem with an explanation for the caller.
+    #[must_use]
+    pub fn because(detail: impl Into<String>) -> Self {
+        Self { detail: detail.into() }
     }
 }
 
@@ -237,6 +395,14 @@ problem! {
     }
 }
 
+impl ProviderBundleConflict {
+    /// Creates the problem with an explanation for the caller.
+    #[must_use]
+    pub fn because(detail: impl Into<String>) -> Self {
+        Self { detail: detail.into() }
+    }
+}
+
 problem! {
     /// `409 provider_bundle_stale`: The bundle was changed by another request at the same time.
     pub struct ProviderBundleStale: 409 "provider_bundle_stale" "application/problem+json" says detail, retry fresh_read(), effect None {
@@ -247,6 +413,14 @@ problem! {
         pub detail: String = required "detail" string,
         instance "instance",
         code "code",
+    }
+}
+
+impl ProviderBundleStale {
+    /// Creates the problem with an explanation for the caller.
+    #[must_use]
+    pub fn because(detail: impl Into<String>) -> Self {
+        Self { detail: detail.into() }
     }
 }
 
@@ -261,8 +435,26 @@ problem! {
         instance "instance",
         code "code",
         /// The number of these Clouds; absent if one was attached during the deletion.
-        pub referencing_clouds: Option<u64> =
-            optional "referencing_clouds" u64_if(1, i64::MAX as u64),
+        ///
+        /// At least 1.
+        pub referencing_clouds: Option<i64> = optional "referencing_clouds" i64_if(1, i64::MAX),
+    }
+}
+
+impl ProviderBundleReferenced {
+    /// Creates the problem with an explanation for the caller.
+    #[must_use]
+    pub fn because(detail: impl Into<String>) -> Self {
+        Self { detail: detail.into(), referencing_clouds: None }
+    }
+}
+
+counterpart::constructor! {
+    impl ProviderBundleReferenced {
+        /// The number of these Clouds; absent if one was attached during the deletion.
+        ///
+        /// At least 1.
+        with_referencing_clouds(referencing_clouds: i64),
     }
 }
 
@@ -280,6 +472,14 @@ problem! {
     }
 }
 
+impl ProviderBundlesNotProvisioned {
+    /// Creates the problem with an explanation for the caller.
+    #[must_use]
+    pub fn because(detail: impl Into<String>) -> Self {
+        Self { detail: detail.into() }
+    }
+}
+
 problem! {
     /// `400 invalid_cloud_id`: The id in the path is not a version 7 UUID.
     pub struct InvalidCloudId: 400 "invalid_cloud_id" "application/problem+json" says detail, effect None {
@@ -290,6 +490,14 @@ problem! {
         pub detail: String = required "detail" string,
         instance "instance",
         code "code",
+    }
+}
+
+impl InvalidCloudId {
+    /// Creates the problem with an explanation for the caller.
+    #[must_use]
+    pub fn because(detail: impl Into<String>) -> Self {
+        Self { detail: detail.into() }
     }
 }
 
@@ -307,6 +515,14 @@ problem! {
     }
 }
 
+impl InvalidCloud {
+    /// Creates the problem with an explanation for the caller.
+    #[must_use]
+    pub fn because(detail: impl Into<String>) -> Self {
+        Self { detail: detail.into() }
+    }
+}
+
 problem! {
     /// `404 cloud_not_found`: The Cloud has been deleted.
     pub struct CloudNotFound: 404 "cloud_not_found" "application/problem+json" says detail, effect None {
@@ -317,6 +533,14 @@ problem! {
         pub detail: String = required "detail" string,
         instance "instance",
         code "code",
+    }
+}
+
+impl CloudNotFound {
+    /// Creates the problem with an explanation for the caller.
+    #[must_use]
+    pub fn because(detail: impl Into<String>) -> Self {
+        Self { detail: detail.into() }
     }
 }
 
@@ -333,6 +557,14 @@ problem! {
     }
 }
 
+impl CloudSlugConflict {
+    /// Creates the problem with an explanation for the caller.
+    #[must_use]
+    pub fn because(detail: impl Into<String>) -> Self {
+        Self { detail: detail.into() }
+    }
+}
+
 problem! {
     /// `409 cloud_conflict`: A value other than the slug must be unique but is not.
     pub struct CloudConflict: 409 "cloud_conflict" "application/problem+json" says detail, effect None {
@@ -343,6 +575,14 @@ problem! {
         pub detail: String = required "detail" string,
         instance "instance",
         code "code",
+    }
+}
+
+impl CloudConflict {
+    /// Creates the problem with an explanation for the caller.
+    #[must_use]
+    pub fn because(detail: impl Into<String>) -> Self {
+        Self { detail: detail.into() }
     }
 }
 
@@ -359,6 +599,14 @@ problem! {
     }
 }
 
+impl CloudStale {
+    /// Creates the problem with an explanation for the caller.
+    #[must_use]
+    pub fn because(detail: impl Into<String>) -> Self {
+        Self { detail: detail.into() }
+    }
+}
+
 problem! {
     /// `409 provider_bundle_unavailable`: The bundle in the request has been deleted.
     pub struct ProviderBundleUnavailable: 409 "provider_bundle_unavailable" "application/problem+json" says detail, effect None {
@@ -372,6 +620,14 @@ problem! {
     }
 }
 
+impl ProviderBundleUnavailable {
+    /// Creates the problem with an explanation for the caller.
+    #[must_use]
+    pub fn because(detail: impl Into<String>) -> Self {
+        Self { detail: detail.into() }
+    }
+}
+
 problem! {
     /// `409 provider_mismatch`: The bundle and the Cloud have different providers.
     pub struct ProviderMismatch: 409 "provider_mismatch" "application/problem+json" says detail, effect None {
@@ -382,6 +638,14 @@ problem! {
         pub detail: String = required "detail" string,
         instance "instance",
         code "code",
+    }
+}
+
+impl ProviderMismatch {
+    /// Creates the problem with an explanation for the caller.
+    #[must_use]
+    pub fn because(detail: impl Into<String>) -> Self {
+        Self { detail: detail.into() }
     }
 }
 
@@ -399,6 +663,14 @@ problem! {
     }
 }
 
+impl ProviderBundleVersionUnknown {
+    /// Creates the problem with an explanation for the caller.
+    #[must_use]
+    pub fn because(detail: impl Into<String>) -> Self {
+        Self { detail: detail.into() }
+    }
+}
+
 problem! {
     /// `501 clouds_not_provisioned`: The operations on Clouds are disabled in this installation.
     /// The detail contains the name of the operation.
@@ -413,6 +685,14 @@ problem! {
     }
 }
 
+impl CloudsNotProvisioned {
+    /// Creates the problem with an explanation for the caller.
+    #[must_use]
+    pub fn because(detail: impl Into<String>) -> Self {
+        Self { detail: detail.into() }
+    }
+}
+
 problem! {
     /// `404 route_not_found`: No operation has this path.
     pub struct RouteNotFound: 404 "route_not_found" "application/problem+json" says detail, effect None {
@@ -423,6 +703,14 @@ problem! {
         pub detail: String = required "detail" string,
         instance "instance",
         code "code",
+    }
+}
+
+impl RouteNotFound {
+    /// Creates the problem with an explanation for the caller.
+    #[must_use]
+    pub fn because(detail: impl Into<String>) -> Self {
+        Self { detail: detail.into() }
     }
 }
 
@@ -441,6 +729,19 @@ problem! {
     header pub allow: String = header("Allow") => required text(1, usize::MAX);
 }
 
+counterpart::constructor! {
+    MethodNotAllowed [required detail, required allow]
+    new(allow: String, detail: String) into MethodNotAllowedFields;
+}
+
+impl MethodNotAllowed {
+    /// Creates the problem with an explanation for the caller.
+    #[must_use]
+    pub fn because(detail: impl Into<String>, allow: String) -> Self {
+        Self { detail: detail.into(), allow }
+    }
+}
+
 problem! {
     /// `408 request_timeout`: The request did not arrive in time.
     pub struct RequestTimeout: 408 "request_timeout" "application/problem+json" says detail, effect None {
@@ -451,6 +752,14 @@ problem! {
         pub detail: String = required "detail" string,
         instance "instance",
         code "code",
+    }
+}
+
+impl RequestTimeout {
+    /// Creates the problem with an explanation for the caller.
+    #[must_use]
+    pub fn because(detail: impl Into<String>) -> Self {
+        Self { detail: detail.into() }
     }
 }
 
@@ -467,6 +776,14 @@ problem! {
     }
 }
 
+impl UriTooLong {
+    /// Creates the problem with an explanation for the caller.
+    #[must_use]
+    pub fn because(detail: impl Into<String>) -> Self {
+        Self { detail: detail.into() }
+    }
+}
+
 problem! {
     /// `431 headers_too_large`: The header section is too large.
     pub struct HeadersTooLarge: 431 "headers_too_large" "application/problem+json" says detail, effect None {
@@ -477,6 +794,14 @@ problem! {
         pub detail: String = required "detail" string,
         instance "instance",
         code "code",
+    }
+}
+
+impl HeadersTooLarge {
+    /// Creates the problem with an explanation for the caller.
+    #[must_use]
+    pub fn because(detail: impl Into<String>) -> Self {
+        Self { detail: detail.into() }
     }
 }
 
@@ -491,7 +816,20 @@ problem! {
         instance "instance",
         code "code",
     }
-    header pub retry_after: u32 = header("Retry-After").whole() => required u32(1, i32::MAX as u32);
+    header pub retry_after: i32 = header("Retry-After").whole() => required i32(1, i32::MAX);
+}
+
+counterpart::constructor! {
+    Overloaded [required detail, required retry_after]
+    new(detail: impl Into<String>, retry_after: i32) into(detail);
+}
+
+impl Overloaded {
+    /// Creates the problem with an explanation for the caller.
+    #[must_use]
+    pub fn because(detail: impl Into<String>, retry_after: i32) -> Self {
+        Self { detail: detail.into(), retry_after }
+    }
 }
 
 #[cfg(feature = "serde")]

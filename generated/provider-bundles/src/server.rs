@@ -7,12 +7,16 @@
 
 use counterpart::server::{
     AuditEntry, AuditFuture, AuthenticationFuture, Caller, Check, CheckFuture, CursorKeys, Exchange,
-    Failure, Handler, HandlerFuture, PresentedCredentials, RowCheck, RowCheckFuture,
+    Failure, Handler, HandlerFuture, MappedRouter, PresentedCredentials, RowCheck, RowCheckFuture,
     SecurityRequirement, Service, Token, Unauthenticated, Unavailable, deny,
 };
 use crate::gate::Gate;
 use crate::operations::*;
 use crate::surface::SURFACE;
+
+mod problem;
+
+pub use self::problem::Problem;
 
 mod clouds;
 mod provider_bundles;
@@ -96,7 +100,31 @@ where
 {
     /// Converts the router into a tower service, which you can also turn into an `axum::Router`.
     pub fn into_service(self) -> Service {
-        Service::new(&SURFACE, self)
+        Service::new(&SURFACE, self).limit_decoded_size()
+    }
+
+    /// Maps errors of type `E`, which handlers propagate with `?`, to the contract's documented
+    /// errors.
+    ///
+    /// If `map` returns `None` or a problem that the operation doesn't declare, the error is
+    /// treated as an internal error. Call this once for each error type.
+    pub fn map_error<E: ::std::error::Error + 'static>(
+        self,
+        map: impl Fn(&E) -> Option<Problem> + Send + Sync + 'static,
+    ) -> MappedRouter<Problem> {
+        MappedRouter::new(self.into_service()).map_error(map)
+    }
+
+    /// Replaces the authenticator, for example in a test.
+    pub fn with_authenticator<T>(self, authenticator: T) -> Router<S1, S2, T, G, A> {
+        Router {
+            authenticator,
+            provider_bundles: self.provider_bundles,
+            clouds: self.clouds,
+            gate: self.gate,
+            cursors: self.cursors,
+            audit: self.audit,
+        }
     }
 }
 

@@ -11,6 +11,8 @@ use counterpart::{
 
 newtype! {
     /// The id of a bundle, a version 7 UUID.
+    ///
+    /// Format `uuid`. Matches `^[0-9A-Fa-f]{8}-[0-9A-Fa-f]{4}-7[0-9A-Fa-f]{3}-[89ABab][0-9A-Fa-f]{3}-[0-9A-Fa-f]{12}$`.
     #[derive(Copy, Eq, Hash, PartialOrd, Ord)]
     pub struct ProviderBundleId(Uuid) = with(
         |v| v.text_where(&Text {
@@ -18,10 +20,13 @@ newtype! {
             ..Text::ANY
         }).and_then(|_| v.value())
     );
+    deref Uuid;
 }
 
 newtype! {
     /// The id of a Cloud, a version 7 UUID.
+    ///
+    /// Format `uuid`. Matches `^[0-9A-Fa-f]{8}-[0-9A-Fa-f]{4}-7[0-9A-Fa-f]{3}-[89ABab][0-9A-Fa-f]{3}-[0-9A-Fa-f]{12}$`.
     #[derive(Copy, Eq, Hash, PartialOrd, Ord)]
     pub struct CloudId(Uuid) = with(
         |v| v.text_where(&Text {
@@ -29,21 +34,28 @@ newtype! {
             ..Text::ANY
         }).and_then(|_| v.value())
     );
+    deref Uuid;
 }
 
 text_type! {
     /// An opaque position in a list.
+    ///
+    /// From 1 to 512 characters.
     pub struct CursorSchema = text(1, 512);
 }
 
 text_type! {
     /// A unique handle that cannot be changed.
+    ///
+    /// From 1 to 63 characters. Matches `^[a-z0-9]+(-[a-z0-9]+)*$`.
     pub struct Slug =
         text_where(&Text { min: 1, max: 63, pattern: Some(&SLUG_PATTERN), ..Text::ANY });
 }
 
 text_type! {
     /// A display name without control characters.
+    ///
+    /// From 1 to 256 characters. Matches `^[^\u0000-\u001F\u007F-\u009F]+$`.
     pub struct DisplayName = text_where(&Text {
         min: 1,
         max: 256,
@@ -72,12 +84,16 @@ string_enum! {
 
 text_type! {
     /// The OCI repository of a package, without a tag or digest.
+    ///
+    /// From 1 to 255 characters. Matches `^[a-z0-9]([a-z0-9.-]*[a-z0-9])?(:[0-9]{1,5})?(/[a-z0-9]+((\.|_|__|-+)[a-z0-9]+)*)+$`.
     pub struct PackageSource =
         text_where(&Text { min: 1, max: 255, pattern: Some(&PACKAGE_SOURCE_PATTERN), ..Text::ANY });
 }
 
 text_type! {
     /// The tag or the digest that a package is pinned to.
+    ///
+    /// From 1 to 128 characters. Matches `^([A-Za-z0-9_][A-Za-z0-9._-]{0,127}|sha256:[0-9a-f]{64})$`.
     pub struct PackageVersion = text_where(&Text {
         min: 1,
         max: 128,
@@ -88,6 +104,8 @@ text_type! {
 
 text_type! {
     /// The API group and version of the ProviderConfig of all packages.
+    ///
+    /// From 1 to 317 characters. Matches `^[a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)+/v[0-9]+((alpha|beta)[0-9]+)?$`.
     pub struct ProviderConfigApiVersion = text_where(&Text {
         min: 1,
         max: 317,
@@ -98,21 +116,30 @@ text_type! {
 
 newtype! {
     /// The number of a published version, starting with 1.
+    ///
+    /// At least 1.
     #[derive(Copy, Eq, Hash, PartialOrd, Ord)]
-    pub struct VersionNumber(u64) = u64(1, i64::MAX as u64);
+    pub struct VersionNumber(i64) = i64(1, i64::MAX);
+    deref i64;
 }
 
 /// A time in UTC.
+///
+/// Format `date-time`.
 pub type Timestamp = DateTime;
 
 text_type! {
     /// The principal that published a version; empty for versions that are older than the history.
+    ///
+    /// At most 1041 characters. Matches `^((user|service_identity):[A-Za-z0-9/_|=+-]{1,1024})?$`.
     pub struct Publisher =
         text_where(&Text { max: 1041, pattern: Some(&PUBLISHER_PATTERN), ..Text::ANY });
 }
 
 text_type! {
     /// A principal, in the notation of the authorization backend.
+    ///
+    /// At most 1041 characters. Matches `^(user|service_identity):[A-Za-z0-9/_|=+-]{1,1024}$`.
     pub struct Subject =
         text_where(&Text { max: 1041, pattern: Some(&SUBJECT_PATTERN), ..Text::ANY });
 }
@@ -121,14 +148,20 @@ object! {
     /// The properties of every problem.
     pub struct Problem, open {
         /// A URI that ends with the code in kebab case.
+        ///
+        /// Format `uri`.
         pub r#type: Uri = required "type" value,
         /// A short title, which is always the same for a code.
         pub title: String = required "title" string,
         /// The status of the response.
-        pub status: u32 = required "status" u32(400, 599),
+        ///
+        /// From 400 to 599.
+        pub status: i32 = required "status" i32(400, 599),
         /// An explanation of this occurrence.
         pub detail: String = required "detail" string,
         /// The path of the request.
+        ///
+        /// Format `uri-reference`.
         pub instance: String = required "instance" text_where(&Text {
             format: Some(Format::UriReference),
             ..Text::ANY
@@ -136,28 +169,65 @@ object! {
         /// The code of the problem.
         pub code: String = required "code" string,
     }
+    new(
+        code: String,
+        detail: String,
+        instance: String,
+        status: i32,
+        title: String,
+        r#type: Uri,
+    ) into ProblemFields;
 }
 
 object! {
     /// A denial, with the part of its reason that the caller may know.
     pub struct PermissionDenied, open, pins("code" = "permission_denied") {
         /// A URI that ends with the code in kebab case.
+        ///
+        /// Format `uri`.
         pub r#type: Uri = required "type" value,
         /// A short title, which is always the same for a code.
         pub title: String = required "title" string,
         /// The status of the response.
-        pub status: u32 = required "status" u32(400, 599),
+        ///
+        /// From 400 to 599.
+        pub status: i32 = required "status" i32(400, 599),
         /// An explanation of this occurrence.
         pub detail: String = required "detail" string,
         /// The path of the request.
+        ///
+        /// Format `uri-reference`.
         pub instance: String = required "instance" text_where(&Text {
             format: Some(Format::UriReference),
             ..Text::ANY
         }),
+        /// The reason for the denial. Callers that may observe the object receive
+        /// `insufficient_relation`; all others receive `out_of_scope`, whether the object exists or
+        /// not.
         pub reason: DenialReason = required "reason" value,
+        /// The ULID of the denial in the audit log.
+        ///
+        /// Matches `^[0-7][0-9A-HJKMNP-TV-Z]{25}$`.
         pub correlation_id: CorrelationId = required "correlation_id" value,
         /// The usersets that were checked; empty if they would reveal that the object exists.
+        ///
+        /// Each item: matches `^[a-z][a-z0-9_]*:[^#:@\s]+#[a-z][a-z0-9_]*$`.
         pub relation_path: Option<Vec<Userset>> = optional "relation_path" items_if(0, usize::MAX),
+    }
+    new(
+        correlation_id: CorrelationId,
+        detail: String,
+        instance: String,
+        reason: DenialReason,
+        status: i32,
+        title: String,
+        r#type: Uri,
+    ) into PermissionDeniedFields;
+    setters {
+        /// The usersets that were checked; empty if they would reveal that the object exists.
+        ///
+        /// Each item: matches `^[a-z][a-z0-9_]*:[^#:@\s]+#[a-z][a-z0-9_]*$`.
+        with_relation_path(relation_path: Vec<Userset>),
     }
 }
 
@@ -178,39 +248,66 @@ string_enum! {
 
 text_type! {
     /// The ULID of the denial in the audit log.
+    ///
+    /// Matches `^[0-7][0-9A-HJKMNP-TV-Z]{25}$`.
     pub struct CorrelationId =
         text_where(&Text { pattern: Some(&CORRELATION_ID_PATTERN), ..Text::ANY });
 }
 
 text_type! {
     /// An object and one of its relations, such as `domain:acme#admin`.
+    ///
+    /// Matches `^[a-z][a-z0-9_]*:[^#:@\s]+#[a-z][a-z0-9_]*$`.
     pub struct Userset = text_where(&Text { pattern: Some(&USERSET_PATTERN), ..Text::ANY });
 }
 
 object! {
     /// A package of a declaration.
     pub struct CloudProviderPackage, closed {
+        /// The OCI repository of a package, without a tag or digest.
+        ///
+        /// From 1 to 255 characters. Matches `^[a-z0-9]([a-z0-9.-]*[a-z0-9])?(:[0-9]{1,5})?(/[a-z0-9]+((\.|_|__|-+)[a-z0-9]+)*)+$`.
         pub source: PackageSource = required "source" value,
+        /// The tag or the digest that a package is pinned to.
+        ///
+        /// From 1 to 128 characters. Matches `^([A-Za-z0-9_][A-Za-z0-9._-]{0,127}|sha256:[0-9a-f]{64})$`.
         pub version: PackageVersion = required "version" value,
     }
-    new(source: PackageSource, version: PackageVersion);
+    new(source: PackageSource, version: PackageVersion) into();
 }
 
 newtype! {
     /// The packages of a declaration. Sources are unique, and responses sort the packages by
     /// source.
+    ///
+    /// From 1 to 16 items.
     #[derive(Eq, Hash)]
     pub struct ProviderPackages(Vec<CloudProviderPackage>) =
         items_where(&Items { min: 1, max: 16, unique: Unique::By(&["source"]) });
+    deref Vec<CloudProviderPackage>;
 }
 
 object! {
     /// A complete bundle.
     pub struct ProviderBundleCreateRequest, closed {
+        /// A display name without control characters.
+        ///
+        /// From 1 to 256 characters. Matches `^[^\u0000-\u001F\u007F-\u009F]+$`.
         pub display_name: DisplayName = required "display_name" value,
+        /// A unique handle that cannot be changed.
+        ///
+        /// From 1 to 63 characters. Matches `^[a-z0-9]+(-[a-z0-9]+)*$`.
         pub slug: Slug = required "slug" value,
+        /// The provider that the packages belong to.
         pub provider: CloudProvider = required "provider" value,
+        /// The packages of a declaration. Sources are unique, and responses sort the packages by
+        /// source.
+        ///
+        /// From 1 to 16 items.
         pub provider_packages: ProviderPackages = required "provider_packages" value,
+        /// The API group and version of the ProviderConfig of all packages.
+        ///
+        /// From 1 to 317 characters. Matches `^[a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)+/v[0-9]+((alpha|beta)[0-9]+)?$`.
         pub provider_config_api_version: ProviderConfigApiVersion =
             required "provider_config_api_version" value,
     }
@@ -220,82 +317,201 @@ object! {
         provider_config_api_version: ProviderConfigApiVersion,
         provider_packages: ProviderPackages,
         slug: Slug,
-    );
+    ) into();
 }
 
 object! {
     /// The changes. Packages replace the whole list.
     pub struct ProviderBundlePatchRequest, closed {
+        /// A display name without control characters.
+        ///
+        /// From 1 to 256 characters. Matches `^[^\u0000-\u001F\u007F-\u009F]+$`.
         pub display_name: Option<DisplayName> = optional "display_name" value_if,
+        /// The packages of a declaration. Sources are unique, and responses sort the packages by
+        /// source.
+        ///
+        /// From 1 to 16 items.
         pub provider_packages: Option<ProviderPackages> = optional "provider_packages" value_if,
+        /// The API group and version of the ProviderConfig of all packages.
+        ///
+        /// From 1 to 317 characters. Matches `^[a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)+/v[0-9]+((alpha|beta)[0-9]+)?$`.
         pub provider_config_api_version: Option<ProviderConfigApiVersion> =
             optional "provider_config_api_version" value_if,
     }
-    new();
+    new() into();
+    setters {
+        /// A display name without control characters.
+        ///
+        /// From 1 to 256 characters. Matches `^[^\u0000-\u001F\u007F-\u009F]+$`.
+        with_display_name(display_name: DisplayName),
+        /// The API group and version of the ProviderConfig of all packages.
+        ///
+        /// From 1 to 317 characters. Matches `^[a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)+/v[0-9]+((alpha|beta)[0-9]+)?$`.
+        with_provider_config_api_version(provider_config_api_version: ProviderConfigApiVersion),
+        /// The packages of a declaration. Sources are unique, and responses sort the packages by
+        /// source.
+        ///
+        /// From 1 to 16 items.
+        with_provider_packages(provider_packages: ProviderPackages),
+    }
 }
 
 object! {
     /// A bundle with its latest declaration.
     pub struct ProviderBundleResponse, open {
+        /// The id of a bundle, a version 7 UUID.
+        ///
+        /// Format `uuid`. Matches `^[0-9A-Fa-f]{8}-[0-9A-Fa-f]{4}-7[0-9A-Fa-f]{3}-[89ABab][0-9A-Fa-f]{3}-[0-9A-Fa-f]{12}$`.
         pub id: ProviderBundleId = required "id" value,
+        /// A display name without control characters.
+        ///
+        /// From 1 to 256 characters. Matches `^[^\u0000-\u001F\u007F-\u009F]+$`.
         pub display_name: DisplayName = required "display_name" value,
+        /// A unique handle that cannot be changed.
+        ///
+        /// From 1 to 63 characters. Matches `^[a-z0-9]+(-[a-z0-9]+)*$`.
         pub slug: Slug = required "slug" value,
+        /// The provider that the packages belong to.
         pub provider: CloudProvider = required "provider" value,
+        /// The packages of a declaration. Sources are unique, and responses sort the packages by
+        /// source.
+        ///
+        /// From 1 to 16 items.
         pub provider_packages: ProviderPackages = required "provider_packages" value,
+        /// The API group and version of the ProviderConfig of all packages.
+        ///
+        /// From 1 to 317 characters. Matches `^[a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)+/v[0-9]+((alpha|beta)[0-9]+)?$`.
         pub provider_config_api_version: ProviderConfigApiVersion =
             required "provider_config_api_version" value,
+        /// The number of a published version, starting with 1.
+        ///
+        /// At least 1.
         pub latest_version: VersionNumber = required "latest_version" value,
+        /// A time in UTC.
+        ///
+        /// Format `date-time`.
         pub created_at: Timestamp = required "created_at" value,
+        /// A time in UTC.
+        ///
+        /// Format `date-time`.
         pub updated_at: Timestamp = required "updated_at" value,
     }
+    new(
+        created_at: Timestamp,
+        display_name: DisplayName,
+        id: ProviderBundleId,
+        latest_version: VersionNumber,
+        provider: CloudProvider,
+        provider_config_api_version: ProviderConfigApiVersion,
+        provider_packages: ProviderPackages,
+        slug: Slug,
+        updated_at: Timestamp,
+    ) into ProviderBundleResponseFields;
 }
 
 object! {
     /// A page of bundles, sorted by slug.
     pub struct ProviderBundleList, open {
+        /// At most 200 items.
         pub items: Vec<ProviderBundleResponse> = required "items" items(0, 200),
         pub next_cursor: Option<Cursor<Slug>> =
             optional "next_cursor" with_if(|v| v.cursor(&Text { min: 1, max: 512, ..Text::ANY })),
+    }
+    new(items: Vec<ProviderBundleResponse>) into();
+    setters {
+        with_next_cursor(next_cursor: Cursor<Slug>),
     }
 }
 
 object! {
     /// A Cloud that uses a bundle.
     pub struct ProviderBundleCloudRef, open {
+        /// The id of a Cloud, a version 7 UUID.
+        ///
+        /// Format `uuid`. Matches `^[0-9A-Fa-f]{8}-[0-9A-Fa-f]{4}-7[0-9A-Fa-f]{3}-[89ABab][0-9A-Fa-f]{3}-[0-9A-Fa-f]{12}$`.
         pub cloud_id: CloudId = required "cloud_id" value,
+        /// A unique handle that cannot be changed.
+        ///
+        /// From 1 to 63 characters. Matches `^[a-z0-9]+(-[a-z0-9]+)*$`.
         pub slug: Slug = required "slug" value,
+        /// A display name without control characters.
+        ///
+        /// From 1 to 256 characters. Matches `^[^\u0000-\u001F\u007F-\u009F]+$`.
         pub display_name: DisplayName = required "display_name" value,
+        /// The number of a published version, starting with 1.
+        ///
+        /// At least 1.
         pub provider_bundle_version: VersionNumber = required "provider_bundle_version" value,
     }
+    new(
+        cloud_id: CloudId,
+        display_name: DisplayName,
+        provider_bundle_version: VersionNumber,
+        slug: Slug,
+    ) into();
 }
 
 object! {
     /// A page of the Clouds that use a bundle, sorted by Cloud id.
     pub struct ProviderBundleCloudList, open {
+        /// At most 200 items.
         pub items: Vec<ProviderBundleCloudRef> = required "items" items(0, 200),
         pub next_cursor: Option<Cursor<CloudId>> =
             optional "next_cursor" with_if(|v| v.cursor(&Text { min: 1, max: 512, ..Text::ANY })),
+    }
+    new(items: Vec<ProviderBundleCloudRef>) into();
+    setters {
+        with_next_cursor(next_cursor: Cursor<CloudId>),
     }
 }
 
 object! {
     /// An immutable published declaration.
     pub struct ProviderBundleVersion, open {
+        /// The number of a published version, starting with 1.
+        ///
+        /// At least 1.
         pub version: VersionNumber = required "version" value,
+        /// The packages of a declaration. Sources are unique, and responses sort the packages by
+        /// source.
+        ///
+        /// From 1 to 16 items.
         pub provider_packages: ProviderPackages = required "provider_packages" value,
+        /// The API group and version of the ProviderConfig of all packages.
+        ///
+        /// From 1 to 317 characters. Matches `^[a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)+/v[0-9]+((alpha|beta)[0-9]+)?$`.
         pub provider_config_api_version: ProviderConfigApiVersion =
             required "provider_config_api_version" value,
+        /// The principal that published a version; empty for versions that are older than the
+        /// history.
+        ///
+        /// At most 1041 characters. Matches `^((user|service_identity):[A-Za-z0-9/_|=+-]{1,1024})?$`.
         pub created_by: Publisher = required "created_by" value,
+        /// A time in UTC.
+        ///
+        /// Format `date-time`.
         pub created_at: Timestamp = required "created_at" value,
     }
+    new(
+        created_at: Timestamp,
+        created_by: Publisher,
+        provider_config_api_version: ProviderConfigApiVersion,
+        provider_packages: ProviderPackages,
+        version: VersionNumber,
+    ) into();
 }
 
 object! {
     /// A page of the versions of a bundle, newest first.
     pub struct ProviderBundleVersionList, open {
+        /// At most 200 items.
         pub items: Vec<ProviderBundleVersion> = required "items" items(0, 200),
         pub next_cursor: Option<Cursor<VersionNumber>> =
             optional "next_cursor" with_if(|v| v.cursor(&Text { min: 1, max: 512, ..Text::ANY })),
+    }
+    new(items: Vec<ProviderBundleVersion>) into();
+    setters {
+        with_next_cursor(next_cursor: Cursor<VersionNumber>),
     }
 }
 
@@ -316,17 +532,56 @@ object! {
             ],
         },
     ] {
+        /// A display name without control characters.
+        ///
+        /// From 1 to 256 characters. Matches `^[^\u0000-\u001F\u007F-\u009F]+$`.
         pub display_name: DisplayName = required "display_name" value,
+        /// A unique handle that cannot be changed.
+        ///
+        /// From 1 to 63 characters. Matches `^[a-z0-9]+(-[a-z0-9]+)*$`.
         pub slug: Slug = required "slug" value,
+        /// The provider that the packages belong to.
         pub provider: CloudProvider = required "provider" value,
+        /// The id of a bundle, a version 7 UUID.
+        ///
+        /// Format `uuid`. Matches `^[0-9A-Fa-f]{8}-[0-9A-Fa-f]{4}-7[0-9A-Fa-f]{3}-[89ABab][0-9A-Fa-f]{3}-[0-9A-Fa-f]{12}$`.
         pub provider_bundle_id: Option<ProviderBundleId> = optional "provider_bundle_id" value_if,
+        /// The number of a published version, starting with 1.
+        ///
+        /// At least 1.
         pub provider_bundle_version: Option<VersionNumber> =
             optional "provider_bundle_version" value_if,
+        /// The packages of a declaration. Sources are unique, and responses sort the packages by
+        /// source.
+        ///
+        /// From 1 to 16 items.
         pub provider_packages: Option<ProviderPackages> = optional "provider_packages" value_if,
+        /// The API group and version of the ProviderConfig of all packages.
+        ///
+        /// From 1 to 317 characters. Matches `^[a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)+/v[0-9]+((alpha|beta)[0-9]+)?$`.
         pub provider_config_api_version: Option<ProviderConfigApiVersion> =
             optional "provider_config_api_version" value_if,
     }
-    new(display_name: DisplayName, provider: CloudProvider, slug: Slug);
+    new(display_name: DisplayName, provider: CloudProvider, slug: Slug) into();
+    setters {
+        /// The id of a bundle, a version 7 UUID.
+        ///
+        /// Format `uuid`. Matches `^[0-9A-Fa-f]{8}-[0-9A-Fa-f]{4}-7[0-9A-Fa-f]{3}-[89ABab][0-9A-Fa-f]{3}-[0-9A-Fa-f]{12}$`.
+        with_provider_bundle_id(provider_bundle_id: ProviderBundleId),
+        /// The number of a published version, starting with 1.
+        ///
+        /// At least 1.
+        with_provider_bundle_version(provider_bundle_version: VersionNumber),
+        /// The API group and version of the ProviderConfig of all packages.
+        ///
+        /// From 1 to 317 characters. Matches `^[a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)+/v[0-9]+((alpha|beta)[0-9]+)?$`.
+        with_provider_config_api_version(provider_config_api_version: ProviderConfigApiVersion),
+        /// The packages of a declaration. Sources are unique, and responses sort the packages by
+        /// source.
+        ///
+        /// From 1 to 16 items.
+        with_provider_packages(provider_packages: ProviderPackages),
+    }
 }
 
 object! {
@@ -348,15 +603,54 @@ object! {
             otherwise: &[],
         },
     ] {
+        /// A display name without control characters.
+        ///
+        /// From 1 to 256 characters. Matches `^[^\u0000-\u001F\u007F-\u009F]+$`.
         pub display_name: Option<DisplayName> = optional "display_name" value_if,
+        /// The id of a bundle, a version 7 UUID.
+        ///
+        /// Format `uuid`. Matches `^[0-9A-Fa-f]{8}-[0-9A-Fa-f]{4}-7[0-9A-Fa-f]{3}-[89ABab][0-9A-Fa-f]{3}-[0-9A-Fa-f]{12}$`.
         pub provider_bundle_id: Option<ProviderBundleId> = optional "provider_bundle_id" value_if,
+        /// The number of a published version, starting with 1.
+        ///
+        /// At least 1.
         pub provider_bundle_version: Option<VersionNumber> =
             optional "provider_bundle_version" value_if,
+        /// The packages of a declaration. Sources are unique, and responses sort the packages by
+        /// source.
+        ///
+        /// From 1 to 16 items.
         pub provider_packages: Option<ProviderPackages> = optional "provider_packages" value_if,
+        /// The API group and version of the ProviderConfig of all packages.
+        ///
+        /// From 1 to 317 characters. Matches `^[a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)+/v[0-9]+((alpha|beta)[0-9]+)?$`.
         pub provider_config_api_version: Option<ProviderConfigApiVersion> =
             optional "provider_config_api_version" value_if,
     }
-    new();
+    new() into();
+    setters {
+        /// A display name without control characters.
+        ///
+        /// From 1 to 256 characters. Matches `^[^\u0000-\u001F\u007F-\u009F]+$`.
+        with_display_name(display_name: DisplayName),
+        /// The id of a bundle, a version 7 UUID.
+        ///
+        /// Format `uuid`. Matches `^[0-9A-Fa-f]{8}-[0-9A-Fa-f]{4}-7[0-9A-Fa-f]{3}-[89ABab][0-9A-Fa-f]{3}-[0-9A-Fa-f]{12}$`.
+        with_provider_bundle_id(provider_bundle_id: ProviderBundleId),
+        /// The number of a published version, starting with 1.
+        ///
+        /// At least 1.
+        with_provider_bundle_version(provider_bundle_version: VersionNumber),
+        /// The API group and version of the ProviderConfig of all packages.
+        ///
+        /// From 1 to 317 characters. Matches `^[a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)+/v[0-9]+((alpha|beta)[0-9]+)?$`.
+        with_provider_config_api_version(provider_config_api_version: ProviderConfigApiVersion),
+        /// The packages of a declaration. Sources are unique, and responses sort the packages by
+        /// source.
+        ///
+        /// From 1 to 16 items.
+        with_provider_packages(provider_packages: ProviderPackages),
+    }
 }
 
 object! {
@@ -366,54 +660,139 @@ object! {
         Assertion::DependentRequired(&[("provider_bundle_id", &["provider_bundle_version"])]),
         Assertion::DependentRequired(&[("provider_bundle_version", &["provider_bundle_id"])]),
     ] {
+        /// The id of a Cloud, a version 7 UUID.
+        ///
+        /// Format `uuid`. Matches `^[0-9A-Fa-f]{8}-[0-9A-Fa-f]{4}-7[0-9A-Fa-f]{3}-[89ABab][0-9A-Fa-f]{3}-[0-9A-Fa-f]{12}$`.
         pub id: CloudId = required "id" value,
+        /// A display name without control characters.
+        ///
+        /// From 1 to 256 characters. Matches `^[^\u0000-\u001F\u007F-\u009F]+$`.
         pub display_name: DisplayName = required "display_name" value,
+        /// A unique handle that cannot be changed.
+        ///
+        /// From 1 to 63 characters. Matches `^[a-z0-9]+(-[a-z0-9]+)*$`.
         pub slug: Slug = required "slug" value,
+        /// The provider that the packages belong to.
         pub provider: CloudProvider = required "provider" value,
+        /// The id of a bundle, a version 7 UUID.
+        ///
+        /// Format `uuid`. Matches `^[0-9A-Fa-f]{8}-[0-9A-Fa-f]{4}-7[0-9A-Fa-f]{3}-[89ABab][0-9A-Fa-f]{3}-[0-9A-Fa-f]{12}$`.
         pub provider_bundle_id: Option<ProviderBundleId> = optional "provider_bundle_id" value_if,
+        /// The number of a published version, starting with 1.
+        ///
+        /// At least 1.
         pub provider_bundle_version: Option<VersionNumber> =
             optional "provider_bundle_version" value_if,
+        /// The packages of a declaration. Sources are unique, and responses sort the packages by
+        /// source.
+        ///
+        /// From 1 to 16 items.
         pub provider_packages: ProviderPackages = required "provider_packages" value,
+        /// The API group and version of the ProviderConfig of all packages.
+        ///
+        /// From 1 to 317 characters. Matches `^[a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)+/v[0-9]+((alpha|beta)[0-9]+)?$`.
         pub provider_config_api_version: ProviderConfigApiVersion =
             required "provider_config_api_version" value,
+        /// A time in UTC.
+        ///
+        /// Format `date-time`.
         pub created_at: Timestamp = required "created_at" value,
+        /// A time in UTC.
+        ///
+        /// Format `date-time`.
         pub updated_at: Timestamp = required "updated_at" value,
+    }
+    new(
+        created_at: Timestamp,
+        display_name: DisplayName,
+        id: CloudId,
+        provider: CloudProvider,
+        provider_config_api_version: ProviderConfigApiVersion,
+        provider_packages: ProviderPackages,
+        slug: Slug,
+        updated_at: Timestamp,
+    ) into CloudResponseFields;
+    setters {
+        /// The id of a bundle, a version 7 UUID.
+        ///
+        /// Format `uuid`. Matches `^[0-9A-Fa-f]{8}-[0-9A-Fa-f]{4}-7[0-9A-Fa-f]{3}-[89ABab][0-9A-Fa-f]{3}-[0-9A-Fa-f]{12}$`.
+        with_provider_bundle_id(provider_bundle_id: ProviderBundleId),
+        /// The number of a published version, starting with 1.
+        ///
+        /// At least 1.
+        with_provider_bundle_version(provider_bundle_version: VersionNumber),
     }
 }
 
 object! {
     /// A page of Clouds, sorted by slug.
     pub struct CloudList, open {
+        /// At most 200 items.
         pub items: Vec<CloudResponse> = required "items" items(0, 200),
         pub next_cursor: Option<Cursor<Slug>> =
             optional "next_cursor" with_if(|v| v.cursor(&Text { min: 1, max: 512, ..Text::ANY })),
+    }
+    new(items: Vec<CloudResponse>) into();
+    setters {
+        with_next_cursor(next_cursor: Cursor<Slug>),
     }
 }
 
 object! {
     /// A bundle was created. Its creator becomes its administrator.
     pub struct ProviderBundleCreated, open {
+        /// The id of a bundle, a version 7 UUID.
+        ///
+        /// Format `uuid`. Matches `^[0-9A-Fa-f]{8}-[0-9A-Fa-f]{4}-7[0-9A-Fa-f]{3}-[89ABab][0-9A-Fa-f]{3}-[0-9A-Fa-f]{12}$`.
         pub id: ProviderBundleId = required "id" value,
+        /// A unique handle that cannot be changed.
+        ///
+        /// From 1 to 63 characters. Matches `^[a-z0-9]+(-[a-z0-9]+)*$`.
         pub slug: Slug = required "slug" value,
+        /// The provider that the packages belong to.
         pub provider: CloudProvider = required "provider" value,
+        /// The number of a published version, starting with 1.
+        ///
+        /// At least 1.
         pub latest_version: VersionNumber = required "latest_version" value,
+        /// A principal, in the notation of the authorization backend.
+        ///
+        /// At most 1041 characters. Matches `^(user|service_identity):[A-Za-z0-9/_|=+-]{1,1024}$`.
         pub created_by: Subject = required "created_by" value,
     }
+    new(
+        created_by: Subject,
+        id: ProviderBundleId,
+        latest_version: VersionNumber,
+        provider: CloudProvider,
+        slug: Slug,
+    ) into();
 }
 
 object! {
     /// A bundle was renamed or has a new version.
     pub struct ProviderBundleUpdated, open {
+        /// The id of a bundle, a version 7 UUID.
+        ///
+        /// Format `uuid`. Matches `^[0-9A-Fa-f]{8}-[0-9A-Fa-f]{4}-7[0-9A-Fa-f]{3}-[89ABab][0-9A-Fa-f]{3}-[0-9A-Fa-f]{12}$`.
         pub id: ProviderBundleId = required "id" value,
+        /// The number of a published version, starting with 1.
+        ///
+        /// At least 1.
         pub latest_version: VersionNumber = required "latest_version" value,
     }
+    new(id: ProviderBundleId, latest_version: VersionNumber) into();
 }
 
 object! {
     /// A bundle was deleted. All permissions on it must be removed.
     pub struct ProviderBundleDeleted, open {
+        /// The id of a bundle, a version 7 UUID.
+        ///
+        /// Format `uuid`. Matches `^[0-9A-Fa-f]{8}-[0-9A-Fa-f]{4}-7[0-9A-Fa-f]{3}-[89ABab][0-9A-Fa-f]{3}-[0-9A-Fa-f]{12}$`.
         pub id: ProviderBundleId = required "id" value,
     }
+    new(id: ProviderBundleId) into();
 }
 
 object! {
@@ -422,13 +801,40 @@ object! {
         Assertion::DependentRequired(&[("provider_bundle_id", &["provider_bundle_version"])]),
         Assertion::DependentRequired(&[("provider_bundle_version", &["provider_bundle_id"])]),
     ] {
+        /// The id of a Cloud, a version 7 UUID.
+        ///
+        /// Format `uuid`. Matches `^[0-9A-Fa-f]{8}-[0-9A-Fa-f]{4}-7[0-9A-Fa-f]{3}-[89ABab][0-9A-Fa-f]{3}-[0-9A-Fa-f]{12}$`.
         pub id: CloudId = required "id" value,
+        /// A unique handle that cannot be changed.
+        ///
+        /// From 1 to 63 characters. Matches `^[a-z0-9]+(-[a-z0-9]+)*$`.
         pub slug: Slug = required "slug" value,
+        /// The provider that the packages belong to.
         pub provider: CloudProvider = required "provider" value,
+        /// The id of a bundle, a version 7 UUID.
+        ///
+        /// Format `uuid`. Matches `^[0-9A-Fa-f]{8}-[0-9A-Fa-f]{4}-7[0-9A-Fa-f]{3}-[89ABab][0-9A-Fa-f]{3}-[0-9A-Fa-f]{12}$`.
         pub provider_bundle_id: Option<ProviderBundleId> = optional "provider_bundle_id" value_if,
+        /// The number of a published version, starting with 1.
+        ///
+        /// At least 1.
         pub provider_bundle_version: Option<VersionNumber> =
             optional "provider_bundle_version" value_if,
+        /// A principal, in the notation of the authorization backend.
+        ///
+        /// At most 1041 characters. Matches `^(user|service_identity):[A-Za-z0-9/_|=+-]{1,1024}$`.
         pub created_by: Subject = required "created_by" value,
+    }
+    new(created_by: Subject, id: CloudId, provider: CloudProvider, slug: Slug) into();
+    setters {
+        /// The id of a bundle, a version 7 UUID.
+        ///
+        /// Format `uuid`. Matches `^[0-9A-Fa-f]{8}-[0-9A-Fa-f]{4}-7[0-9A-Fa-f]{3}-[89ABab][0-9A-Fa-f]{3}-[0-9A-Fa-f]{12}$`.
+        with_provider_bundle_id(provider_bundle_id: ProviderBundleId),
+        /// The number of a published version, starting with 1.
+        ///
+        /// At least 1.
+        with_provider_bundle_version(provider_bundle_version: VersionNumber),
     }
 }
 
@@ -438,22 +844,45 @@ object! {
         Assertion::DependentRequired(&[("provider_bundle_id", &["provider_bundle_version"])]),
         Assertion::DependentRequired(&[("provider_bundle_version", &["provider_bundle_id"])]),
     ] {
+        /// The id of a Cloud, a version 7 UUID.
+        ///
+        /// Format `uuid`. Matches `^[0-9A-Fa-f]{8}-[0-9A-Fa-f]{4}-7[0-9A-Fa-f]{3}-[89ABab][0-9A-Fa-f]{3}-[0-9A-Fa-f]{12}$`.
         pub id: CloudId = required "id" value,
+        /// The id of a bundle, a version 7 UUID.
+        ///
+        /// Format `uuid`. Matches `^[0-9A-Fa-f]{8}-[0-9A-Fa-f]{4}-7[0-9A-Fa-f]{3}-[89ABab][0-9A-Fa-f]{3}-[0-9A-Fa-f]{12}$`.
         pub provider_bundle_id: Option<ProviderBundleId> = optional "provider_bundle_id" value_if,
+        /// The number of a published version, starting with 1.
+        ///
+        /// At least 1.
         pub provider_bundle_version: Option<VersionNumber> =
             optional "provider_bundle_version" value_if,
+    }
+    new(id: CloudId) into();
+    setters {
+        /// The id of a bundle, a version 7 UUID.
+        ///
+        /// Format `uuid`. Matches `^[0-9A-Fa-f]{8}-[0-9A-Fa-f]{4}-7[0-9A-Fa-f]{3}-[89ABab][0-9A-Fa-f]{3}-[0-9A-Fa-f]{12}$`.
+        with_provider_bundle_id(provider_bundle_id: ProviderBundleId),
+        /// The number of a published version, starting with 1.
+        ///
+        /// At least 1.
+        with_provider_bundle_version(provider_bundle_version: VersionNumber),
     }
 }
 
 object! {
     /// A Cloud was deleted. All permissions on it must be removed.
     pub struct CloudDeleted, open {
+        /// The id of a Cloud, a version 7 UUID.
+        ///
+        /// Format `uuid`. Matches `^[0-9A-Fa-f]{8}-[0-9A-Fa-f]{4}-7[0-9A-Fa-f]{3}-[89ABab][0-9A-Fa-f]{3}-[0-9A-Fa-f]{12}$`.
         pub id: CloudId = required "id" value,
     }
+    new(id: CloudId) into();
 }
 
 string_enum! {
-    /// `items`
     #[derive(PartialOrd, Ord)]
     pub enum PatchProviderBundleAuditFieldsItem {
         /// `display_name`
@@ -466,7 +895,6 @@ string_enum! {
 }
 
 string_enum! {
-    /// `items`
     #[derive(PartialOrd, Ord)]
     pub enum PatchCloudAuditFieldsItem {
         /// `display_name`
@@ -528,6 +956,19 @@ counterpart::hash_by_json! {
     ProviderBundleUpdated,
     ProviderBundleVersion,
     ProviderBundleVersionList,
+}
+
+counterpart::string_conversions! {
+    CorrelationId,
+    CursorSchema,
+    DisplayName,
+    PackageSource,
+    PackageVersion,
+    ProviderConfigApiVersion,
+    Publisher,
+    Slug,
+    Subject,
+    Userset,
 }
 
 #[cfg(feature = "serde")]

@@ -4,54 +4,130 @@
 
 #![cfg_attr(rustfmt, rustfmt_skip)]
 
-use counterpart::client::{CallFuture, ClientOptions, Polling, Transport, WaitFuture};
+use counterpart::call;
+use counterpart::client::{IntoTransport, Polling, Wait};
 use crate::{types, version};
 use crate::operations::*;
 
-/// The control plane sends requests to the provisioner. Each concerns one application and one pair
-/// of a kind and a resource type. If the work fails, the response still has status 200, with the
-/// outcome `failed`; other statuses than 200 and 202 mean that the call itself failed. The paths
-/// are relative to the URL under which the provisioner is registered.
-#[derive(Debug, Clone)]
-pub struct Client(counterpart::client::Client);
+pub use counterpart::client::Error;
 
 impl Client {
-    /// Creates a client that sends requests over `transport`.
+    /// Creates a client. `server` is either a base URL or a transport, such as an in-process
+    /// service.
     ///
     /// `version` is the contract version that your code was written for. The current version is
     /// `version::V0_2_0`.
-    pub fn new(transport: impl Transport + 'static, version: impl version::Current) -> Self {
+    pub fn new(server: impl IntoTransport, version: impl version::Current) -> Self {
         drop(version);
-        let client = counterpart::client::Client::new(transport);
+        let client = counterpart::client::Client::for_server(server, "/", &[]);
         Self(client.named("provisioner"))
     }
 
-    /// Replaces the current options.
+    /// Returns a client whose calls all time out shortly before the deadline of a handler's `call`,
+    /// if it has one. Shorter timeouts still apply.
+    /// For a streamed response, the deadline only covers opening the stream.
     #[must_use]
-    pub fn with_options(self, options: ClientOptions) -> Self {
-        Self(self.0.with_options(options))
+    pub fn with_deadline_from(&self, call: &impl counterpart::client::IncomingCall) -> Self {
+        Self(self.0.with_deadline_from(call))
     }
 
+    /// Returns a client that sends the `Authorization` header of a handler's `call` instead of its
+    /// own. If the caller sent none, neither does the client.
+    #[must_use]
+    pub fn with_token_from(&self, call: &impl counterpart::client::IncomingCall) -> Self {
+        Self(self.0.with_token_from(call))
+    }
+}
+
+impl counterpart::client::forwarding::ForwardRequestId for Client {
+    fn with_request_id_from(&self, call: &impl counterpart::client::IncomingCall) -> Self {
+        Self(self.0.with_request_id_from(call))
+    }
+}
+
+impl Client {
     /// Plans a change set without changing anything.
     ///
     /// If the provisioner does not support the pair of kind and type, the outcome is `failed`, not
     /// status 400.
     ///
     /// `POST /plan`
+    ///
+    /// Arguments:
+    ///
+    /// - `body`: Changes to resources of one kind and type that belong to one application.
+    ///
+    /// Returns [`PlanResponse`] on success. See [`PlanError`] for the documented errors.
     #[inline]
-    pub fn plan(&self, request: &PlanRequest) -> CallFuture<'_, PlanResponse, PlanError> {
-        self.0.call(request)
+    pub fn plan(&self, body: types::ChangeSet) -> PlanCall {
+        self.call(PlanRequest { body })
     }
 
-    /// Calls `Plan`, then polls `GetOperation` until the operation finishes.
-    pub fn plan_wait(
-        &self,
-        request: &PlanRequest,
-    ) -> WaitFuture<
-        '_, PlanResponse, PlanError, GetOperationRequest, GetOperationResponse, GetOperationError,
-    > {
-        self.0.wait(
-            request,
+    /// Applies a change set. Applying it again leads to the same state.
+    ///
+    /// Changes that have already been made succeed. No change has unresolved fields.
+    ///
+    /// `POST /apply`
+    ///
+    /// Arguments:
+    ///
+    /// - `body`: Changes to resources of one kind and type that belong to one application.
+    ///
+    /// Returns [`ApplyResponse`] on success. See [`ApplyError`] for the documented errors.
+    #[inline]
+    pub fn apply(&self, body: types::ChangeSet) -> ApplyCall {
+        self.call(ApplyRequest { body })
+    }
+
+    /// Reports the present state of resources without changing anything.
+    ///
+    /// The control plane calls this before it plans. It omits settings whose recorded value is a
+    /// reference. If the state cannot be determined, it is `unknown`.
+    ///
+    /// `POST /inspect`
+    ///
+    /// Arguments:
+    ///
+    /// - `body`: The resources of one application in one environment.
+    ///
+    /// Returns [`types::InspectOutcome`] on success. See [`InspectError`] for the documented
+    /// errors.
+    #[inline]
+    pub fn inspect(&self, body: types::InspectRequest) -> InspectCall {
+        self.call(InspectRequest { body })
+    }
+
+    /// Reports the progress of accepted work.
+    ///
+    /// Every outcome except `in_progress` is final.
+    ///
+    /// `GET /operations/{operationId}`
+    ///
+    /// Arguments:
+    ///
+    /// - `operation_id`: The id from the response that accepted the work.
+    ///
+    ///   Format `uuid`. Exactly 36 characters.
+    ///
+    /// Returns [`types::OperationOutcome`] on success. See [`GetOperationError`] for the documented
+    /// errors.
+    #[inline]
+    pub fn get_operation(&self, operation_id: types::OperationId) -> GetOperationCall {
+        self.call(GetOperationRequest { operation_id })
+    }
+}
+
+call! {
+    /// A call to `Plan`. Awaiting it sends the request and returns `PlanResponse` on success.
+    pub struct PlanCall for Client:
+    PlanRequest => PlanResponse | PlanError {}
+    output PlanResponse = ::std::convert::identity;
+}
+
+impl PlanCall {
+    /// Sends the request, then polls `GetOperation` until the operation finishes.
+    pub fn wait(self) -> Wait<PlanRequest, GetOperationRequest> {
+        self.0.into_wait(
             Polling { interval_ms: 10_000, wait_ms: 1_800_000 },
             |response| match response {
                 PlanResponse::Accepted(body) => Some(GetOperationRequest {
@@ -65,26 +141,19 @@ impl Client {
             ),
         )
     }
+}
 
-    /// Applies a change set. Applying it again leads to the same state.
-    ///
-    /// Changes that have already been made succeed. No change has unresolved fields.
-    ///
-    /// `POST /apply`
-    #[inline]
-    pub fn apply(&self, request: &ApplyRequest) -> CallFuture<'_, ApplyResponse, ApplyError> {
-        self.0.call(request)
-    }
+call! {
+    /// A call to `Apply`. Awaiting it sends the request and returns `ApplyResponse` on success.
+    pub struct ApplyCall for Client:
+    ApplyRequest => ApplyResponse | ApplyError {}
+    output ApplyResponse = ::std::convert::identity;
+}
 
-    /// Calls `Apply`, then polls `GetOperation` until the operation finishes.
-    pub fn apply_wait(
-        &self,
-        request: &ApplyRequest,
-    ) -> WaitFuture<
-        '_, ApplyResponse, ApplyError, GetOperationRequest, GetOperationResponse, GetOperationError,
-    > {
-        self.0.wait(
-            request,
+impl ApplyCall {
+    /// Sends the request, then polls `GetOperation` until the operation finishes.
+    pub fn wait(self) -> Wait<ApplyRequest, GetOperationRequest> {
+        self.0.into_wait(
             Polling { interval_ms: 10_000, wait_ms: 1_800_000 },
             |response| match response {
                 ApplyResponse::Accepted(body) => Some(GetOperationRequest {
@@ -98,31 +167,28 @@ impl Client {
             ),
         )
     }
+}
 
-    /// Reports the present state of resources without changing anything.
-    ///
-    /// The control plane calls this before it plans. It omits settings whose recorded value is a
-    /// reference. If the state cannot be determined, it is `unknown`.
-    ///
-    /// `POST /inspect`
-    #[inline]
-    pub fn inspect(
-        &self,
-        request: &InspectRequest,
-    ) -> CallFuture<'_, InspectResponse, InspectError> {
-        self.0.call(request)
-    }
+call! {
+    /// A call to `Inspect`. Awaiting it sends the request and returns `types::InspectOutcome` on
+    /// success.
+    pub struct InspectCall for Client:
+    InspectRequest => InspectResponse | InspectError {}
+    output types::InspectOutcome = InspectResponse::into_inner;
+}
 
-    /// Reports the progress of accepted work.
-    ///
-    /// Every outcome except `in_progress` is final.
-    ///
-    /// `GET /operations/{operationId}`
-    #[inline]
-    pub fn get_operation(
-        &self,
-        request: &GetOperationRequest,
-    ) -> CallFuture<'_, GetOperationResponse, GetOperationError> {
-        self.0.call(request)
-    }
+call! {
+    /// A call to `GetOperation`. Awaiting it sends the request and returns
+    /// `types::OperationOutcome` on success.
+    pub struct GetOperationCall for Client:
+    GetOperationRequest => GetOperationResponse | GetOperationError {}
+    output types::OperationOutcome = GetOperationResponse::into_inner;
+}
+
+counterpart::generated_client! {
+    /// The control plane sends requests to the provisioner. Each concerns one application and one
+    /// pair of a kind and a resource type. If the work fails, the response still has status 200,
+    /// with the outcome `failed`; other statuses than 200 and 202 mean that the call itself failed.
+    /// The paths are relative to the URL under which the provisioner is registered.
+    pub struct Client;
 }

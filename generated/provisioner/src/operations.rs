@@ -9,14 +9,17 @@ use crate::types;
 
 request! {
     /// The request type for `Plan`.
+    #[derive(Clone)]
     pub struct PlanRequest: POST "/plan" {
+        /// Changes to resources of one kind and type that belong to one application.
         pub body: types::ChangeSet = json("application/json") => required value,
     }
-    new(body: types::ChangeSet);
+    new(body: types::ChangeSet) into();
 }
 
 responses! {
     /// A successful response from `Plan`.
+    #[derive(Clone, PartialEq)]
     pub enum PlanResponse {
         /// `200 OK`: The outcome, with a result for each change.
         200 Ok(types::Outcome) = json("application/json") => value,
@@ -25,28 +28,42 @@ responses! {
     }
 }
 
+/// The documented errors for `Plan`.
+#[derive(Clone, PartialEq)]
+#[allow(clippy::all, reason = "depends on the contract")]
+pub enum PlanError {
+    /// `400 Bad Request`: The request body is not a valid change set. All violations are listed.
+    BadRequest(types::MalformedChangeSet),
+    /// `500 Internal Server Error`: The provisioner failed. The state of the work is unknown.
+    InternalServerError,
+}
+
 problems! {
-    /// The documented errors for `Plan`.
-    pub enum PlanError {
-        /// `400 Bad Request`: The request body is not a valid change set. All violations are
-        /// listed.
+    impl for PlanError {
         400 BadRequest(types::MalformedChangeSet) = json("application/problem+json") => value,
-        /// `500 Internal Server Error`: The provisioner failed. The state of the work is unknown.
         500 InternalServerError,
     }
     body BadRequest(types::MalformedChangeSet);
+    status BadRequest(types::MalformedChangeSet), InternalServerError;
 }
+
+/// The return type of the `Plan` handler.
+#[cfg(feature = "server")]
+pub type PlanResult = Result<PlanResponse, counterpart::server::Failure<PlanError>>;
 
 request! {
     /// The request type for `Apply`.
+    #[derive(Clone)]
     pub struct ApplyRequest: POST "/apply" {
+        /// Changes to resources of one kind and type that belong to one application.
         pub body: types::ChangeSet = json("application/json") => required value,
     }
-    new(body: types::ChangeSet);
+    new(body: types::ChangeSet) into();
 }
 
 responses! {
     /// A successful response from `Apply`.
+    #[derive(Clone, PartialEq)]
     pub enum ApplyResponse {
         /// `200 OK`: The outcome, with a result for each change.
         200 Ok(types::Outcome) = json("application/json") => value,
@@ -55,72 +72,121 @@ responses! {
     }
 }
 
+/// The documented errors for `Apply`.
+#[derive(Clone, PartialEq)]
+#[allow(clippy::all, reason = "depends on the contract")]
+pub enum ApplyError {
+    /// `400 Bad Request`: The request body is not a valid change set. All violations are listed.
+    BadRequest(types::MalformedChangeSet),
+    /// `500 Internal Server Error`: The provisioner failed. The state of the work is unknown.
+    InternalServerError,
+}
+
 problems! {
-    /// The documented errors for `Apply`.
-    pub enum ApplyError {
-        /// `400 Bad Request`: The request body is not a valid change set. All violations are
-        /// listed.
+    impl for ApplyError {
         400 BadRequest(types::MalformedChangeSet) = json("application/problem+json") => value,
-        /// `500 Internal Server Error`: The provisioner failed. The state of the work is unknown.
         500 InternalServerError,
     }
     body BadRequest(types::MalformedChangeSet);
+    status BadRequest(types::MalformedChangeSet), InternalServerError;
 }
+
+/// The return type of the `Apply` handler.
+#[cfg(feature = "server")]
+pub type ApplyResult = Result<ApplyResponse, counterpart::server::Failure<ApplyError>>;
 
 request! {
     /// The request type for `Inspect`.
+    #[derive(Clone)]
     pub struct InspectRequest: POST "/inspect" {
+        /// The resources of one application in one environment.
         pub body: types::InspectRequest = json("application/json") => required value,
     }
-    new(body: types::InspectRequest);
+    new(body: types::InspectRequest) into();
 }
 
 responses! {
     /// A successful response from `Inspect`.
+    #[derive(Clone, PartialEq)]
     pub enum InspectResponse {
         /// `200 OK`: The state, with a result for each resource.
         200 Ok(types::InspectOutcome) = json("application/json") => value,
     }
+    inner Ok(0: types::InspectOutcome);
+}
+
+/// The documented errors for `Inspect`.
+#[derive(Clone, PartialEq)]
+#[allow(clippy::all, reason = "depends on the contract")]
+pub enum InspectError {
+    /// `400 Bad Request`: The request body is not a valid inspect request. All violations are
+    /// listed.
+    BadRequest(types::MalformedInspectRequest),
+    /// `500 Internal Server Error`: The provisioner failed. The state of the work is unknown.
+    InternalServerError,
 }
 
 problems! {
-    /// The documented errors for `Inspect`.
-    pub enum InspectError {
-        /// `400 Bad Request`: The request body is not a valid inspect request. All violations are
-        /// listed.
+    impl for InspectError {
         400 BadRequest(types::MalformedInspectRequest) = json("application/problem+json") => value,
-        /// `500 Internal Server Error`: The provisioner failed. The state of the work is unknown.
         500 InternalServerError,
     }
     body BadRequest(types::MalformedInspectRequest);
+    status BadRequest(types::MalformedInspectRequest), InternalServerError;
 }
+
+/// The return type of the `Inspect` handler.
+///
+/// Returning `Ok` sends a `200 OK` response.
+#[cfg(feature = "server")]
+pub type InspectResult = Result<types::InspectOutcome, counterpart::server::Failure<InspectError>>;
 
 request! {
     /// The request type for `GetOperation`.
+    #[derive(Clone)]
     pub struct GetOperationRequest: GET "/operations/{operationId}" {
         /// The id from the response that accepted the work.
+        ///
+        /// Format `uuid`. Exactly 36 characters.
         pub operation_id: types::OperationId = path("operationId") => required value,
     }
-    new(operation_id: types::OperationId);
+    new(operation_id: types::OperationId) into();
 }
 
 responses! {
     /// A successful response from `GetOperation`.
+    #[derive(Clone, PartialEq)]
     pub enum GetOperationResponse {
         /// `200 OK`: The present outcome.
         200 Ok(types::OperationOutcome) = json("application/json") => value,
     }
+    inner Ok(0: types::OperationOutcome);
+}
+
+/// The documented errors for `GetOperation`.
+#[derive(Clone, PartialEq)]
+#[allow(clippy::all, reason = "depends on the contract")]
+pub enum GetOperationError {
+    /// `404 Not Found`: There is no accepted work with this id.
+    NotFound,
+    /// `500 Internal Server Error`: The provisioner failed. The state of the work is unknown.
+    InternalServerError,
 }
 
 problems! {
-    /// The documented errors for `GetOperation`.
-    pub enum GetOperationError {
-        /// `404 Not Found`: There is no accepted work with this id.
+    impl for GetOperationError {
         404 NotFound,
-        /// `500 Internal Server Error`: The provisioner failed. The state of the work is unknown.
         500 InternalServerError,
     }
+    status NotFound, InternalServerError;
 }
+
+/// The return type of the `GetOperation` handler.
+///
+/// Returning `Ok` sends a `200 OK` response.
+#[cfg(feature = "server")]
+pub type GetOperationResult =
+    Result<types::OperationOutcome, counterpart::server::Failure<GetOperationError>>;
 
 counterpart::conversions! {
     group {

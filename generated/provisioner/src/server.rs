@@ -4,11 +4,15 @@
 
 #![cfg_attr(rustfmt, rustfmt_skip)]
 
-use counterpart::problem_bodies;
-use counterpart::server::{Call, Exchange, Failure, Handler, HandlerFuture, Service};
+use counterpart::{adapter, problem_bodies};
+use counterpart::server::{Call, Exchange, Handler, HandlerFuture, MappedRouter, Service};
 use crate::{types, version};
 use crate::operations::*;
 use crate::surface::SURFACE;
+
+mod problem;
+
+pub use self::problem::Problem;
 
 /// Planning, applying and inspecting resources.
 ///
@@ -25,22 +29,14 @@ pub trait Provisioner: Send + Sync + 'static {
     /// status 400.
     ///
     /// `POST /plan`
-    fn plan(
-        &self,
-        call: Call,
-        request: PlanRequest,
-    ) -> impl Future<Output = Result<PlanResponse, Failure<PlanError>>> + Send;
+    fn plan(&self, call: Call, request: PlanRequest) -> impl Future<Output = PlanResult> + Send;
 
     /// Applies a change set. Applying it again leads to the same state.
     ///
     /// Changes that have already been made succeed. No change has unresolved fields.
     ///
     /// `POST /apply`
-    fn apply(
-        &self,
-        call: Call,
-        request: ApplyRequest,
-    ) -> impl Future<Output = Result<ApplyResponse, Failure<ApplyError>>> + Send;
+    fn apply(&self, call: Call, request: ApplyRequest) -> impl Future<Output = ApplyResult> + Send;
 
     /// Reports the present state of resources without changing anything.
     ///
@@ -52,7 +48,7 @@ pub trait Provisioner: Send + Sync + 'static {
         &self,
         call: Call,
         request: InspectRequest,
-    ) -> impl Future<Output = Result<InspectResponse, Failure<InspectError>>> + Send;
+    ) -> impl Future<Output = InspectResult> + Send;
 
     /// Reports the progress of accepted work.
     ///
@@ -63,7 +59,7 @@ pub trait Provisioner: Send + Sync + 'static {
         &self,
         call: Call,
         request: GetOperationRequest,
-    ) -> impl Future<Output = Result<GetOperationResponse, Failure<GetOperationError>>> + Send;
+    ) -> impl Future<Output = GetOperationResult> + Send;
 }
 
 /// Holds your handlers. Call `into_service` to serve them.
@@ -76,18 +72,52 @@ pub struct Router<S> {
 impl<S: Provisioner> Router<S> {
     /// Converts the router into a tower service, which you can also turn into an `axum::Router`.
     pub fn into_service(self) -> Service {
-        Service::new(&SURFACE, self)
+        Service::new(&SURFACE, self).limit_decoded_size()
+    }
+
+    /// Maps errors of type `E`, which handlers propagate with `?`, to the contract's documented
+    /// errors.
+    ///
+    /// If `map` returns `None` or a problem that the operation doesn't declare, the error is
+    /// treated as an internal error. Call this once for each error type.
+    pub fn map_error<E: ::std::error::Error + 'static>(
+        self,
+        map: impl Fn(&E) -> Option<Problem> + Send + Sync + 'static,
+    ) -> MappedRouter<Problem> {
+        MappedRouter::new(self.into_service()).map_error(map)
+    }
+}
+
+impl<T> Router<T>
+where
+    T: Clone + Provisioner,
+{
+    /// Creates a router from a single value that implements all the traits.
+    ///
+    /// The value is cloned for each trait, so keep shared state in an `Arc`.
+    pub fn shared(all: T) -> Self {
+        Self { provisioner: all }
     }
 }
 
 impl<S: Provisioner> Handler for Router<S> {
     fn call<'a>(&'a self, exchange: Exchange<'a>) -> HandlerFuture<'a> {
         match exchange.operation() {
-            "Plan" => exchange.respond(|call, request| self.provisioner.plan(call, request)),
-            "Apply" => exchange.respond(|call, request| self.provisioner.apply(call, request)),
-            "Inspect" => exchange.respond(|call, request| self.provisioner.inspect(call, request)),
-            "GetOperation" => exchange.respond(
-                |call, request| self.provisioner.get_operation(call, request)
+            "Plan" => exchange.respond_by(
+                adapter!(PlanRequest, PlanResult),
+                |call, request| self.provisioner.plan(call, request),
+            ),
+            "Apply" => exchange.respond_by(
+                adapter!(ApplyRequest, ApplyResult),
+                |call, request| self.provisioner.apply(call, request),
+            ),
+            "Inspect" => exchange.respond_by(
+                adapter!(InspectRequest, InspectResult, InspectResponse::Ok),
+                |call, request| self.provisioner.inspect(call, request),
+            ),
+            "GetOperation" => exchange.respond_by(
+                adapter!(GetOperationRequest, GetOperationResult, GetOperationResponse::Ok),
+                |call, request| self.provisioner.get_operation(call, request),
             ),
             _ => exchange.unknown(),
         }

@@ -10,28 +10,39 @@ use counterpart::{
 
 newtype! {
     /// The application that the request concerns.
+    ///
+    /// Format `uuid`. Exactly 36 characters.
     #[derive(Copy, Eq, Hash, PartialOrd, Ord)]
     pub struct ApplicationId(Uuid) = with(|v| v.text(36, 36).and_then(|_| v.value()));
+    deref Uuid;
 }
 
 newtype! {
     /// The id of accepted work, chosen by the provisioner.
+    ///
+    /// Format `uuid`. Exactly 36 characters.
     #[derive(Copy, Eq, Hash, PartialOrd, Ord)]
     pub struct OperationId(Uuid) = with(|v| v.text(36, 36).and_then(|_| v.value()));
+    deref Uuid;
 }
 
 text_type! {
     /// A name that is compared byte by byte. Validate it before using it in paths or queries.
+    ///
+    /// At most 255 characters.
     pub struct Name = text(0, 255);
 }
 
 text_type! {
     /// Text for people. Programs must not parse it.
+    ///
+    /// At most 4096 characters.
     pub struct Description = text(0, 4096);
 }
 
 string_enum! {
     /// The category of a resource.
+    #[derive(PartialOrd, Ord)]
     pub enum Kind {
         /// `target`
         Target = "target",
@@ -48,6 +59,7 @@ string_enum! {
 
 string_enum! {
     /// The change to make to a resource.
+    #[derive(PartialOrd, Ord)]
     pub enum Action {
         /// `created`
         Created = "created",
@@ -60,6 +72,7 @@ string_enum! {
 
 string_enum! {
     /// The outcome of finished work.
+    #[derive(PartialOrd, Ord)]
     pub enum WorkOutcome {
         /// `succeeded`
         Succeeded = "succeeded",
@@ -70,6 +83,7 @@ string_enum! {
 
 string_enum! {
     /// The outcome of accepted work.
+    #[derive(PartialOrd, Ord)]
     pub enum OperationState {
         /// `in_progress`
         InProgress = "in_progress",
@@ -82,6 +96,7 @@ string_enum! {
 
 string_enum! {
     /// The state of a resource.
+    #[derive(PartialOrd, Ord)]
     pub enum ResourceState {
         /// `present`
         Present = "present",
@@ -95,10 +110,19 @@ string_enum! {
 object! {
     /// Changes to resources of one kind and type that belong to one application.
     pub struct ChangeSet, closed {
+        /// The application that the request concerns.
+        ///
+        /// Format `uuid`. Exactly 36 characters.
         pub application_id: ApplicationId = required "applicationId" value,
+        /// The category of a resource.
         pub kind: Kind = required "kind" value,
+        /// A name that is compared byte by byte. Validate it before using it in paths or queries.
+        ///
+        /// At most 255 characters.
         pub resource_type: Name = required "resourceType" value,
         /// Ids are unique within an environment.
+        ///
+        /// From 1 to 1000 items.
         pub changes: Vec<Change> = required "changes" with(
             |v| v.items_where(&Items {
                 min: 1,
@@ -107,7 +131,12 @@ object! {
             })
         ),
     }
-    new(application_id: ApplicationId, changes: Vec<Change>, kind: Kind, resource_type: Name);
+    new(
+        application_id: ApplicationId,
+        changes: Vec<Change>,
+        kind: Kind,
+        resource_type: Name,
+    ) into();
 }
 
 object! {
@@ -124,16 +153,27 @@ object! {
             ],
         },
     ] {
+        /// A name that is compared byte by byte. Validate it before using it in paths or queries.
+        ///
+        /// At most 255 characters.
         pub id: Name = required "id" value,
         /// The location of the resource; null for changes of tooling.
+        ///
+        /// At most 255 characters.
         pub environment: Option<String> = required "environment" text_or_null(0, 255),
+        /// The change to make to a resource.
         pub action: Action = required "action" value,
+        /// Text for people. Programs must not parse it.
+        ///
+        /// At most 4096 characters.
         pub description: Description = required "description" value,
         /// The settings, as defined by the catalog entry of the type; null if and only if the
         /// resource is removed.
         pub spec: Option<JsonObject> = required "spec" value_or_null,
         /// The settings that contain a placeholder, because their value depends on other changes
         /// that have not been applied yet.
+        ///
+        /// At most 512 items. Each item: at most 1024 characters.
         pub unresolved_fields: Vec<String> =
             required "unresolvedFields" with(|v| v.array(0, 512, |v| v.text(0, 1024))),
     }
@@ -144,43 +184,71 @@ object! {
         id: Name,
         spec: Option<JsonObject>,
         unresolved_fields: Vec<String>,
-    );
+    ) into();
 }
 
 object! {
     /// The resources of one application in one environment.
     pub struct InspectRequest, closed {
+        /// The application that the request concerns.
+        ///
+        /// Format `uuid`. Exactly 36 characters.
         pub application_id: ApplicationId = required "applicationId" value,
+        /// A name that is compared byte by byte. Validate it before using it in paths or queries.
+        ///
+        /// At most 255 characters.
         pub environment: Name = required "environment" value,
+        /// From 1 to 1000 items.
         pub resources: Vec<InspectResource> = required "resources" items(1, 1000),
     }
-    new(application_id: ApplicationId, environment: Name, resources: Vec<InspectResource>);
+    new(application_id: ApplicationId, environment: Name, resources: Vec<InspectResource>) into();
 }
 
 object! {
     /// A resource to inspect.
     pub struct InspectResource, closed {
+        /// A name that is compared byte by byte. Validate it before using it in paths or queries.
+        ///
+        /// At most 255 characters.
         pub kind: Name = required "kind" value,
+        /// A name that is compared byte by byte. Validate it before using it in paths or queries.
+        ///
+        /// At most 255 characters.
         pub resource_type: Name = required "resourceType" value,
+        /// A name that is compared byte by byte. Validate it before using it in paths or queries.
+        ///
+        /// At most 255 characters.
         pub id: Name = required "id" value,
         /// The settings that were last applied.
         pub spec: JsonObject = required "spec" value,
     }
-    new(id: Name, kind: Name, resource_type: Name, spec: JsonObject);
+    new(id: Name, kind: Name, resource_type: Name, spec: JsonObject) into InspectResourceFields;
 }
 
 object! {
     /// The outcome of a plan or an apply.
     pub struct Outcome, closed {
+        /// The outcome of finished work.
         pub outcome: WorkOutcome = required "outcome" value,
+        /// Text for people. Programs must not parse it.
+        ///
+        /// At most 4096 characters.
         pub description: Description = required "description" value,
+        /// A result for each change. A change without a result counts as failed.
+        ///
+        /// At most 1000 items.
         pub results: Results = required "results" value,
     }
+    new(description: Description, outcome: WorkOutcome, results: Results) into();
 }
 
 newtype! {
     /// A result for each change. A change without a result counts as failed.
+    ///
+    /// At most 1000 items.
+    #[derive(Eq, Hash)]
     pub struct Results(Vec<ResultSchema>) = items(0, 1000);
+    deref Vec<ResultSchema>;
 }
 
 object! {
@@ -195,23 +263,43 @@ object! {
             otherwise: &[],
         },
     ] {
+        /// A name that is compared byte by byte. Validate it before using it in paths or queries.
+        ///
+        /// At most 255 characters.
         pub id: Name = required "id" value,
         /// The environment from the change.
+        ///
+        /// At most 255 characters.
         pub environment: Option<String> = required "environment" text_or_null(0, 255),
+        /// The outcome of finished work.
         pub outcome: WorkOutcome = required "outcome" value,
+        /// Text for people. Programs must not parse it.
+        ///
+        /// At most 4096 characters.
         pub description: Description = required "description" value,
         /// The outputs of the change, as defined by the catalog entry of the type; null if it
         /// failed. A sensitive output is an https URL, without user name and password, at which the
         /// value is stored.
         pub outputs: Option<JsonObject> = required "outputs" value_or_null,
     }
+    new(
+        description: Description,
+        environment: Option<String>,
+        id: Name,
+        outcome: WorkOutcome,
+        outputs: Option<JsonObject>,
+    ) into();
 }
 
 object! {
     /// Work that continues after the response.
     pub struct Accepted, closed {
+        /// The id of accepted work, chosen by the provisioner.
+        ///
+        /// Format `uuid`. Exactly 36 characters.
         pub operation_id: OperationId = required "operationId" value,
     }
+    new(operation_id: OperationId) into();
 }
 
 object! {
@@ -226,18 +314,29 @@ object! {
             otherwise: &[],
         },
     ] {
+        /// The outcome of accepted work.
         pub outcome: OperationState = required "outcome" value,
+        /// Text for people. Programs must not parse it.
+        ///
+        /// At most 4096 characters.
         pub description: Description = required "description" value,
+        /// A result for each change. A change without a result counts as failed.
+        ///
+        /// At most 1000 items.
         pub results: Results = required "results" value,
     }
+    new(description: Description, outcome: OperationState, results: Results) into();
 }
 
 object! {
     /// The state of the resources.
     pub struct InspectOutcome, closed {
         /// A result for each resource. A resource with no result or several counts as `unknown`.
+        ///
+        /// At most 1000 items.
         pub results: Vec<InspectResult> = required "results" items(0, 1000),
     }
+    new(results: Vec<InspectResult>) into();
 }
 
 object! {
@@ -264,13 +363,20 @@ object! {
             ],
         },
     ] {
+        /// A name that is compared byte by byte. Validate it before using it in paths or queries.
+        ///
+        /// At most 255 characters.
         pub id: Name = required "id" value,
+        /// The state of a resource.
         pub state: ResourceState = required "state" value,
         /// The settings that could be read; null unless the resource is present.
         pub spec: Option<JsonObject> = required "spec" value_or_null,
         /// The reason why the state is unknown; null otherwise.
+        ///
+        /// At most 512 characters.
         pub reason: Option<String> = required "reason" text_or_null(0, 512),
     }
+    new(id: Name, reason: Option<String>, spec: Option<JsonObject>, state: ResourceState) into();
 }
 
 object! {
@@ -284,8 +390,12 @@ object! {
         pub detail: String = required "detail" string,
         /// The path of the request.
         pub instance: String = required "instance" string,
+        /// A sentence for each violation, in the order of the request body.
+        ///
+        /// At least 1 item.
         pub violations: Violations = required "violations" value,
     }
+    new(detail: String, instance: String, violations: Violations) into MalformedChangeSetFields;
 }
 
 object! {
@@ -299,13 +409,60 @@ object! {
         pub detail: String = required "detail" string,
         /// The path of the request.
         pub instance: String = required "instance" string,
+        /// A sentence for each violation, in the order of the request body.
+        ///
+        /// At least 1 item.
         pub violations: Violations = required "violations" value,
     }
+    new(
+        detail: String,
+        instance: String,
+        violations: Violations,
+    ) into MalformedInspectRequestFields;
 }
 
 newtype! {
     /// A sentence for each violation, in the order of the request body.
+    ///
+    /// At least 1 item.
+    #[derive(Eq, Hash)]
     pub struct Violations(Vec<String>) = items(1, usize::MAX);
+    deref Vec<String>;
+}
+
+counterpart::eq_by_json! {
+    Accepted,
+    Change,
+    ChangeSet,
+    InspectOutcome,
+    InspectRequest,
+    InspectResource,
+    InspectResult,
+    MalformedChangeSet,
+    MalformedInspectRequest,
+    OperationOutcome,
+    Outcome,
+    ResultSchema,
+}
+
+counterpart::hash_by_json! {
+    Accepted,
+    Change,
+    ChangeSet,
+    InspectOutcome,
+    InspectRequest,
+    InspectResource,
+    InspectResult,
+    MalformedChangeSet,
+    MalformedInspectRequest,
+    OperationOutcome,
+    Outcome,
+    ResultSchema,
+}
+
+counterpart::string_conversions! {
+    Description,
+    Name,
 }
 
 #[cfg(feature = "serde")]

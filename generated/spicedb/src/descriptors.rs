@@ -102,7 +102,7 @@ pub const FILE_DESCRIPTOR_SET: &[u8] = counterpart_grpc::descriptor_set! {
 
 /// The services' REST routes, based on their `google.api.http` options.
 pub const REST_BINDINGS: counterpart_grpc::RestBindings = counterpart_grpc::rest_bindings! {
-    FILE_DESCRIPTOR_SET;
+    FILE_DESCRIPTOR_SET, Strict;
     "POST" "/authzed.api.v1.PermissionsService/CheckBulkPermissions" => "/authzed.api.v1.PermissionsService/CheckBulkPermissions" body "*",
     "POST" "/authzed.api.v1.PermissionsService/WriteRelationships" => "/authzed.api.v1.PermissionsService/WriteRelationships" body "*",
     "POST" "/authzed.api.v1.PermissionsService/ReadRelationships" => "/authzed.api.v1.PermissionsService/ReadRelationships" body "*",
@@ -115,3 +115,7 @@ pub const SERVICE_CONSTRUCTORS: &[(&str, &str)] = &[
     ("authzed.api.v1.PermissionsService", "permissions_service::service"),
     ("authzed.api.v1.SchemaService", "schema_service::service"),
 ];
+
+#[allow(dead_code, reason = "features can disable both sides")]
+pub(super) static MESSAGE_SIZES: counterpart_grpc::standard::__private::MessageSizes =
+    counterpart_grpc::standard::__private::MessageSizes::new(FILE_DESCRIPTOR_SET);

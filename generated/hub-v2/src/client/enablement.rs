@@ -4,7 +4,8 @@
 
 #![cfg_attr(rustfmt, rustfmt_skip)]
 
-use counterpart::client::CallFuture;
+use counterpart::call;
+use crate::types;
 use crate::operations::*;
 use super::Client;
 
@@ -12,12 +13,30 @@ impl Client {
     /// Lists the providers that a workspace uses, sorted by name.
     ///
     /// `GET /api/orgs/{org}/workspaces/{ws}/providers/enabled`
+    ///
+    /// Arguments:
+    ///
+    /// - `org`: The organization.
+    ///
+    ///   From 1 to 63 characters. Matches `^[a-z0-9]([-a-z0-9]*[a-z0-9])?$`.
+    /// - `ws`: The workspace within the organization.
+    ///
+    ///   From 1 to 63 characters. Matches `^[a-z0-9]([-a-z0-9]*[a-z0-9])?$`.
+    ///
+    /// Returns [`types::EnabledProviderList`] on success. See [`ListEnabledProvidersError`] for the
+    /// documented errors.
     #[inline]
     pub fn list_enabled_providers(
         &self,
-        request: &ListEnabledProvidersRequest,
-    ) -> CallFuture<'_, ListEnabledProvidersResponse, ListEnabledProvidersError> {
-        self.0.call(request)
+        org: types::WorkspaceName,
+        ws: types::WorkspaceName,
+    ) -> ListEnabledProvidersCall {
+        self.call(ListEnabledProvidersRequest {
+            org,
+            ws,
+            x_kedge_org: None,
+            x_kedge_workspace: None,
+        })
     }
 
     /// Adds the API of a provider to a workspace.
@@ -28,12 +47,36 @@ impl Client {
     /// changed. A request without a body accepts no new claim, and keeps earlier decisions.
     ///
     /// `POST /api/orgs/{org}/workspaces/{ws}/providers/{name}/enable`
+    ///
+    /// Arguments:
+    ///
+    /// - `org`: The organization.
+    ///
+    ///   From 1 to 63 characters. Matches `^[a-z0-9]([-a-z0-9]*[a-z0-9])?$`.
+    /// - `ws`: The workspace within the organization.
+    ///
+    ///   From 1 to 63 characters. Matches `^[a-z0-9]([-a-z0-9]*[a-z0-9])?$`.
+    /// - `name`: The provider.
+    ///
+    ///   From 1 to 63 characters. Matches `^[a-z0-9]([-a-z0-9]*[a-z0-9])?$`.
+    ///
+    /// Returns [`types::EnabledProvider`] on success. See [`EnableProviderError`] for the
+    /// documented errors.
     #[inline]
     pub fn enable_provider(
         &self,
-        request: &EnableProviderRequest,
-    ) -> CallFuture<'_, EnableProviderResponse, EnableProviderError> {
-        self.0.call(request)
+        org: types::WorkspaceName,
+        ws: types::WorkspaceName,
+        name: types::ProviderName,
+    ) -> EnableProviderCall {
+        self.call(EnableProviderRequest {
+            org,
+            ws,
+            name,
+            x_kedge_org: None,
+            x_kedge_workspace: None,
+            body: None,
+        })
     }
 
     /// Removes the API of a provider from a workspace, and deletes all objects of this API there.
@@ -41,11 +84,73 @@ impl Client {
     /// Enabling the provider again does not restore the objects.
     ///
     /// `POST /api/orgs/{org}/workspaces/{ws}/providers/{name}/disable`
+    ///
+    /// Arguments:
+    ///
+    /// - `org`: The organization.
+    ///
+    ///   From 1 to 63 characters. Matches `^[a-z0-9]([-a-z0-9]*[a-z0-9])?$`.
+    /// - `ws`: The workspace within the organization.
+    ///
+    ///   From 1 to 63 characters. Matches `^[a-z0-9]([-a-z0-9]*[a-z0-9])?$`.
+    /// - `name`: The provider. Disabling one that the workspace does not use has no effect.
+    ///
+    /// Returns [`DisableProviderResponse`] on success. See [`DisableProviderError`] for the
+    /// documented errors.
     #[inline]
     pub fn disable_provider(
         &self,
-        request: &DisableProviderRequest,
-    ) -> CallFuture<'_, DisableProviderResponse, DisableProviderError> {
-        self.0.call(request)
+        org: types::WorkspaceName,
+        ws: types::WorkspaceName,
+        name: impl Into<String>,
+    ) -> DisableProviderCall {
+        self.call(DisableProviderRequest {
+            org,
+            ws,
+            name: name.into(),
+            x_kedge_org: None,
+            x_kedge_workspace: None,
+        })
     }
+}
+
+call! {
+    /// A call to `ListEnabledProviders`. Awaiting it sends the request and returns
+    /// `types::EnabledProviderList` on success.
+    pub struct ListEnabledProvidersCall for Client:
+    ListEnabledProvidersRequest => ListEnabledProvidersResponse | ListEnabledProvidersError {
+        /// The organization again. If it is sent, it must equal the name in the path.
+        x_kedge_org(x_kedge_org: String),
+        /// The workspace again. If it is sent, it must equal the name in the path.
+        x_kedge_workspace(x_kedge_workspace: String),
+    }
+    output types::EnabledProviderList = ListEnabledProvidersResponse::into_inner;
+}
+
+call! {
+    /// A call to `EnableProvider`. Awaiting it sends the request and returns
+    /// `types::EnabledProvider` on success.
+    pub struct EnableProviderCall for Client:
+    EnableProviderRequest => EnableProviderResponse | EnableProviderError {
+        /// The organization again. If it is sent, it must equal the name in the path.
+        x_kedge_org(x_kedge_org: String),
+        /// The workspace again. If it is sent, it must equal the name in the path.
+        x_kedge_workspace(x_kedge_workspace: String),
+        /// The permissions that the provider gets.
+        body(body: types::EnableRequest),
+    }
+    output types::EnabledProvider = EnableProviderResponse::into_inner;
+}
+
+call! {
+    /// A call to `DisableProvider`. Awaiting it sends the request and returns
+    /// `DisableProviderResponse` on success.
+    pub struct DisableProviderCall for Client:
+    DisableProviderRequest => DisableProviderResponse | DisableProviderError {
+        /// The organization again. If it is sent, it must equal the name in the path.
+        x_kedge_org(x_kedge_org: String),
+        /// The workspace again. If it is sent, it must equal the name in the path.
+        x_kedge_workspace(x_kedge_workspace: String),
+    }
+    output DisableProviderResponse = ::std::convert::identity;
 }

@@ -4,7 +4,8 @@
 
 #![cfg_attr(rustfmt, rustfmt_skip)]
 
-use counterpart::client::CallFuture;
+use counterpart::call;
+use crate::types;
 use crate::operations::*;
 use super::Client;
 
@@ -12,12 +13,12 @@ impl Client {
     /// Lists all providers, sorted by name.
     ///
     /// `GET /api/providers`
+    ///
+    /// Returns [`types::ProviderList`] on success. See [`ListProvidersError`] for the documented
+    /// errors.
     #[inline]
-    pub fn list_providers(
-        &self,
-        request: &ListProvidersRequest,
-    ) -> CallFuture<'_, ListProvidersResponse, ListProvidersError> {
-        self.0.call(request)
+    pub fn list_providers(&self) -> ListProvidersCall {
+        self.call(ListProvidersRequest {})
     }
 
     /// Reports that a provider is alive.
@@ -28,11 +29,38 @@ impl Client {
     /// provider is not ready either.
     ///
     /// `POST /api/providers/{name}/heartbeat`
+    ///
+    /// Arguments:
+    ///
+    /// - `name`: The provider.
+    ///
+    ///   From 1 to 63 characters. Matches `^[a-z0-9]([-a-z0-9]*[a-z0-9])?$`.
+    /// - `body`: The state of a provider.
+    ///
+    /// Returns [`types::HeartbeatReceipt`] on success. See [`HeartbeatProviderError`] for the
+    /// documented errors.
     #[inline]
     pub fn heartbeat_provider(
         &self,
-        request: &HeartbeatProviderRequest,
-    ) -> CallFuture<'_, HeartbeatProviderResponse, HeartbeatProviderError> {
-        self.0.call(request)
+        name: types::ProviderName,
+        body: types::Heartbeat,
+    ) -> HeartbeatProviderCall {
+        self.call(HeartbeatProviderRequest { name, body })
     }
+}
+
+call! {
+    /// A call to `ListProviders`. Awaiting it sends the request and returns `types::ProviderList`
+    /// on success.
+    pub struct ListProvidersCall for Client:
+    ListProvidersRequest => ListProvidersResponse | ListProvidersError {}
+    output types::ProviderList = ListProvidersResponse::into_inner;
+}
+
+call! {
+    /// A call to `HeartbeatProvider`. Awaiting it sends the request and returns
+    /// `types::HeartbeatReceipt` on success.
+    pub struct HeartbeatProviderCall for Client:
+    HeartbeatProviderRequest => HeartbeatProviderResponse | HeartbeatProviderError {}
+    output types::HeartbeatReceipt = HeartbeatProviderResponse::into_inner;
 }

@@ -4,7 +4,8 @@
 
 #![cfg_attr(rustfmt, rustfmt_skip)]
 
-use counterpart::client::CallFuture;
+use counterpart::{PassedResponse, call};
+use crate::types;
 use crate::operations::*;
 use super::Client;
 
@@ -16,12 +17,35 @@ impl Client {
     /// own token.
     ///
     /// `POST /api/orgs/{org}/workspaces/{ws}/providers/{name}/token`
+    ///
+    /// Arguments:
+    ///
+    /// - `org`: The organization.
+    ///
+    ///   From 1 to 63 characters. Matches `^[a-z0-9]([-a-z0-9]*[a-z0-9])?$`.
+    /// - `ws`: The workspace within the organization.
+    ///
+    ///   From 1 to 63 characters. Matches `^[a-z0-9]([-a-z0-9]*[a-z0-9])?$`.
+    /// - `name`: The provider.
+    ///
+    ///   From 1 to 63 characters. Matches `^[a-z0-9]([-a-z0-9]*[a-z0-9])?$`.
+    ///
+    /// Returns [`types::PageToken`] on success. See [`CreatePageTokenError`] for the documented
+    /// errors.
     #[inline]
     pub fn create_page_token(
         &self,
-        request: &CreatePageTokenRequest,
-    ) -> CallFuture<'_, CreatePageTokenResponse, CreatePageTokenError> {
-        self.0.call(request)
+        org: types::WorkspaceName,
+        ws: types::WorkspaceName,
+        name: types::ProviderName,
+    ) -> CreatePageTokenCall {
+        self.call(CreatePageTokenRequest {
+            org,
+            ws,
+            name,
+            x_kedge_org: None,
+            x_kedge_workspace: None,
+        })
     }
 
     /// Returns a file of a provider's user interface.
@@ -32,12 +56,23 @@ impl Client {
     /// `GET /ui/providers/{name}/{path}`
     ///
     /// This is a pass-through operation. `path` holds the rest of the path, exactly as sent.
+    ///
+    /// Arguments:
+    ///
+    /// - `name`: The provider.
+    ///
+    ///   From 1 to 63 characters. Matches `^[a-z0-9]([-a-z0-9]*[a-z0-9])?$`.
+    /// - `path`: The path at the provider.
+    ///
+    /// Returns [`PassedResponse`] on success. See [`ProxyProviderUiError`] for the documented
+    /// errors.
     #[inline]
     pub fn proxy_provider_ui(
         &self,
-        request: &ProxyProviderUiRequest,
-    ) -> CallFuture<'_, ProxyProviderUiResponse, ProxyProviderUiError> {
-        self.0.call(request)
+        name: types::ProviderName,
+        path: impl Into<String>,
+    ) -> ProxyProviderUiCall {
+        self.call(ProxyProviderUiRequest { name, path: path.into() })
     }
 
     /// Passes a request on to a provider's backend.
@@ -54,11 +89,51 @@ impl Client {
     ///
     /// This is a pass-through operation for all methods. `path` holds the rest of the path, exactly
     /// as sent.
+    ///
+    /// Arguments:
+    ///
+    /// - `name`: The provider.
+    ///
+    ///   From 1 to 63 characters. Matches `^[a-z0-9]([-a-z0-9]*[a-z0-9])?$`.
+    /// - `path`: The path at the provider.
+    ///
+    /// Returns [`PassedResponse`] on success. See [`ProxyProviderBackendError`] for the documented
+    /// errors.
     #[inline]
     pub fn proxy_provider_backend(
         &self,
-        request: &ProxyProviderBackendRequest,
-    ) -> CallFuture<'_, ProxyProviderBackendResponse, ProxyProviderBackendError> {
-        self.0.call(request)
+        name: types::ProviderName,
+        path: impl Into<String>,
+    ) -> ProxyProviderBackendCall {
+        self.call(ProxyProviderBackendRequest { name, path: path.into() })
     }
+}
+
+call! {
+    /// A call to `CreatePageToken`. Awaiting it sends the request and returns `types::PageToken` on
+    /// success.
+    pub struct CreatePageTokenCall for Client:
+    CreatePageTokenRequest => CreatePageTokenResponse | CreatePageTokenError {
+        /// The organization again. If it is sent, it must equal the name in the path.
+        x_kedge_org(x_kedge_org: String),
+        /// The workspace again. If it is sent, it must equal the name in the path.
+        x_kedge_workspace(x_kedge_workspace: String),
+    }
+    output types::PageToken = CreatePageTokenResponse::into_inner;
+}
+
+call! {
+    /// A call to `ProxyProviderUi`. Awaiting it sends the request and returns `PassedResponse` on
+    /// success.
+    pub struct ProxyProviderUiCall for Client:
+    ProxyProviderUiRequest => ProxyProviderUiResponse | ProxyProviderUiError {}
+    output PassedResponse = ProxyProviderUiResponse::into_inner;
+}
+
+call! {
+    /// A call to `ProxyProviderBackend`. Awaiting it sends the request and returns `PassedResponse`
+    /// on success.
+    pub struct ProxyProviderBackendCall for Client:
+    ProxyProviderBackendRequest => ProxyProviderBackendResponse | ProxyProviderBackendError {}
+    output PassedResponse = ProxyProviderBackendResponse::into_inner;
 }

@@ -4,7 +4,8 @@
 
 #![cfg_attr(rustfmt, rustfmt_skip)]
 
-use counterpart::client::CallFuture;
+use counterpart::call;
+use crate::types;
 use crate::operations::*;
 use super::Client;
 
@@ -15,33 +16,64 @@ impl Client {
     /// to the portal.
     ///
     /// `POST /api/sign-in`
+    ///
+    /// Returns [`types::SignInAttempt`] on success. See [`BeginSignInError`] for the documented
+    /// errors.
     #[inline]
-    pub fn begin_sign_in(
-        &self,
-        request: &BeginSignInRequest,
-    ) -> CallFuture<'_, BeginSignInResponse, BeginSignInError> {
-        self.0.call(request)
+    pub fn begin_sign_in(&self) -> BeginSignInCall {
+        self.call(BeginSignInRequest {})
     }
 
     /// Exchanges the code of the issuer for a token.
     ///
     /// `POST /api/sign-in/complete`
+    ///
+    /// Arguments:
+    ///
+    /// - `body`: The code of the issuer, with the values of its attempt.
+    ///
+    /// Returns [`types::Session`] on success. See [`CompleteSignInError`] for the documented
+    /// errors.
     #[inline]
-    pub fn complete_sign_in(
-        &self,
-        request: &CompleteSignInRequest,
-    ) -> CallFuture<'_, CompleteSignInResponse, CompleteSignInError> {
-        self.0.call(request)
+    pub fn complete_sign_in(&self, body: types::SignInCode) -> CompleteSignInCall {
+        self.call(CompleteSignInRequest { body })
     }
 
     /// Exchanges a refresh token for a new token.
     ///
     /// `POST /api/sign-in/renew`
+    ///
+    /// Arguments:
+    ///
+    /// - `body`: The refresh token of a session.
+    ///
+    /// Returns [`types::Session`] on success. See [`RenewSignInError`] for the documented errors.
     #[inline]
-    pub fn renew_sign_in(
-        &self,
-        request: &RenewSignInRequest,
-    ) -> CallFuture<'_, RenewSignInResponse, RenewSignInError> {
-        self.0.call(request)
+    pub fn renew_sign_in(&self, body: types::SignInRenewal) -> RenewSignInCall {
+        self.call(RenewSignInRequest { body })
     }
+}
+
+call! {
+    /// A call to `BeginSignIn`. Awaiting it sends the request and returns `types::SignInAttempt` on
+    /// success.
+    pub struct BeginSignInCall for Client:
+    BeginSignInRequest => BeginSignInResponse | BeginSignInError {}
+    output types::SignInAttempt = BeginSignInResponse::into_inner;
+}
+
+call! {
+    /// A call to `CompleteSignIn`. Awaiting it sends the request and returns `types::Session` on
+    /// success.
+    pub struct CompleteSignInCall for Client:
+    CompleteSignInRequest => CompleteSignInResponse | CompleteSignInError {}
+    output types::Session = CompleteSignInResponse::into_inner;
+}
+
+call! {
+    /// A call to `RenewSignIn`. Awaiting it sends the request and returns `types::Session` on
+    /// success.
+    pub struct RenewSignInCall for Client:
+    RenewSignInRequest => RenewSignInResponse | RenewSignInError {}
+    output types::Session = RenewSignInResponse::into_inner;
 }

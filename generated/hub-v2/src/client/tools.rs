@@ -4,7 +4,8 @@
 
 #![cfg_attr(rustfmt, rustfmt_skip)]
 
-use counterpart::client::CallFuture;
+use counterpart::{JsonObject, call};
+use crate::types;
 use crate::operations::*;
 use super::Client;
 
@@ -15,23 +16,33 @@ impl Client {
     /// workspace, named `<provider>__<tool>`. The transport is Streamable HTTP without sessions.
     ///
     /// `POST /services/mcpserver/{cluster}/apis/kedge.faros.sh/v1alpha1/mcpservers/{server}/mcp`
+    ///
+    /// Arguments:
+    ///
+    /// - `cluster`: The path of the workspace, such as `root:kedge:tenants:acme:shop`.
+    /// - `server`: The selection of tools.
+    /// - `body`: The request body.
+    ///
+    /// Returns [`CallMcpResponse`] on success. See [`CallMcpError`] for the documented errors.
     #[inline]
     pub fn call_mcp(
         &self,
-        request: &CallMcpRequest,
-    ) -> CallFuture<'_, CallMcpResponse, CallMcpError> {
-        self.0.call(request)
+        cluster: impl Into<String>,
+        server: types::McpServer,
+        body: JsonObject,
+    ) -> CallMcpCall {
+        self.call(CallMcpRequest { cluster: cluster.into(), server, body })
     }
 
     /// Tells clients where to get a token for the hub (RFC 9728).
     ///
     /// `GET /.well-known/oauth-protected-resource`
+    ///
+    /// Returns [`types::ResourceMetadata`] on success. See [`DescribeHubResourceError`] for the
+    /// documented errors.
     #[inline]
-    pub fn describe_hub_resource(
-        &self,
-        request: &DescribeHubResourceRequest,
-    ) -> CallFuture<'_, DescribeHubResourceResponse, DescribeHubResourceError> {
-        self.0.call(request)
+    pub fn describe_hub_resource(&self) -> DescribeHubResourceCall {
+        self.call(DescribeHubResourceRequest {})
     }
 
     /// Tells MCP clients where to get a token for one server (RFC 9728).
@@ -39,11 +50,43 @@ impl Client {
     /// The response is the same whether or not the workspace exists.
     ///
     /// `GET /.well-known/oauth-protected-resource/services/mcpserver/{cluster}/apis/kedge.faros.sh/v1alpha1/mcpservers/{server}/mcp`
+    ///
+    /// Arguments:
+    ///
+    /// - `cluster`: The path of the workspace, such as `root:kedge:tenants:acme:shop`.
+    /// - `server`: The selection of tools.
+    ///
+    /// Returns [`types::ResourceMetadata`] on success. See [`DescribeMcpResourceError`] for the
+    /// documented errors.
     #[inline]
     pub fn describe_mcp_resource(
         &self,
-        request: &DescribeMcpResourceRequest,
-    ) -> CallFuture<'_, DescribeMcpResourceResponse, DescribeMcpResourceError> {
-        self.0.call(request)
+        cluster: impl Into<String>,
+        server: types::McpServer,
+    ) -> DescribeMcpResourceCall {
+        self.call(DescribeMcpResourceRequest { cluster: cluster.into(), server })
     }
+}
+
+call! {
+    /// A call to `CallMcp`. Awaiting it sends the request and returns `CallMcpResponse` on success.
+    pub struct CallMcpCall for Client:
+    CallMcpRequest => CallMcpResponse | CallMcpError {}
+    output CallMcpResponse = ::std::convert::identity;
+}
+
+call! {
+    /// A call to `DescribeHubResource`. Awaiting it sends the request and returns
+    /// `types::ResourceMetadata` on success.
+    pub struct DescribeHubResourceCall for Client:
+    DescribeHubResourceRequest => DescribeHubResourceResponse | DescribeHubResourceError {}
+    output types::ResourceMetadata = DescribeHubResourceResponse::into_inner;
+}
+
+call! {
+    /// A call to `DescribeMcpResource`. Awaiting it sends the request and returns
+    /// `types::ResourceMetadata` on success.
+    pub struct DescribeMcpResourceCall for Client:
+    DescribeMcpResourceRequest => DescribeMcpResourceResponse | DescribeMcpResourceError {}
+    output types::ResourceMetadata = DescribeMcpResourceResponse::into_inner;
 }

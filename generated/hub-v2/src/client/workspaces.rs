@@ -4,7 +4,8 @@
 
 #![cfg_attr(rustfmt, rustfmt_skip)]
 
-use counterpart::client::CallFuture;
+use counterpart::call;
+use crate::types;
 use crate::operations::*;
 use super::Client;
 
@@ -12,11 +13,24 @@ impl Client {
     /// Lists the workspaces that the caller may enter, sorted by organization and name.
     ///
     /// `GET /api/workspaces`
+    ///
+    /// Returns [`types::WorkspaceList`] on success. See [`ListWorkspacesError`] for the documented
+    /// errors.
     #[inline]
-    pub fn list_workspaces(
-        &self,
-        request: &ListWorkspacesRequest,
-    ) -> CallFuture<'_, ListWorkspacesResponse, ListWorkspacesError> {
-        self.0.call(request)
+    pub fn list_workspaces(&self) -> ListWorkspacesCall {
+        self.call(ListWorkspacesRequest { organization: None })
     }
+}
+
+call! {
+    /// A call to `ListWorkspaces`. Awaiting it sends the request and returns `types::WorkspaceList`
+    /// on success.
+    pub struct ListWorkspacesCall for Client:
+    ListWorkspacesRequest => ListWorkspacesResponse | ListWorkspacesError {
+        /// Limits the list to one organization.
+        ///
+        /// From 1 to 63 characters. Matches `^[a-z0-9]([-a-z0-9]*[a-z0-9])?$`.
+        organization(organization: types::WorkspaceName),
+    }
+    output types::WorkspaceList = ListWorkspacesResponse::into_inner;
 }

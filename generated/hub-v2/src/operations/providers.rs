@@ -9,72 +9,114 @@ use crate::{problem, types};
 
 request! {
     /// The request type for `ListProviders`.
+    #[derive(Clone)]
     pub struct ListProvidersRequest: GET "/api/providers" [["bearer"]] {}
-    new();
+    new() into();
 }
 
 responses! {
     /// A successful response from `ListProviders`.
+    #[derive(Clone, PartialEq)]
     pub enum ListProvidersResponse {
         /// `200 OK`: The catalogue.
         200 Ok(types::ProviderList) = json("application/json") => value,
     }
+    inner Ok(0: types::ProviderList);
+}
+
+/// The documented errors for `ListProviders`.
+#[derive(Clone, PartialEq)]
+#[allow(clippy::all, reason = "depends on the contract")]
+pub enum ListProvidersError {
+    /// `401 unauthenticated`: The bearer token of the request is missing or invalid.
+    /// `WWW-Authenticate` is `Bearer`, for MCP with the parameters `resource_metadata` and `scope`.
+    Unauthenticated(problem::Unauthenticated),
+    /// `500 internal`: The server failed. The reason is in its log.
+    Internal(problem::Internal),
+    /// `503 control_plane_unavailable`: The control plane does not respond. The request may have
+    /// had an effect; repeat it to complete it.
+    ControlPlaneUnavailable(problem::ControlPlaneUnavailable),
 }
 
 problems! {
-    /// The documented errors for `ListProviders`.
-    pub enum ListProvidersError by "code" {
-        /// `401 unauthenticated`: The bearer token of the request is missing or invalid.
-        /// `WWW-Authenticate` is `Bearer`, for MCP with the parameters `resource_metadata` and
-        /// `scope`.
+    impl for ListProvidersError by "code" {
         401 "unauthenticated" Unauthenticated(problem::Unauthenticated),
-        /// `500 internal`: The server failed. The reason is in its log.
         500 "internal" Internal(problem::Internal),
-        /// `503 control_plane_unavailable`: The control plane does not respond. The request may
-        /// have had an effect; repeat it to complete it.
         503 "control_plane_unavailable" ControlPlaneUnavailable(problem::ControlPlaneUnavailable),
     }
 }
 
+/// The return type of the `ListProviders` handler.
+///
+/// Returning `Ok` sends a `200 OK` response.
+#[cfg(feature = "server")]
+pub type ListProvidersResult =
+    Result<types::ProviderList, counterpart::server::Failure<ListProvidersError>>;
+
 request! {
     /// The request type for `HeartbeatProvider`.
+    #[derive(Clone)]
     pub struct HeartbeatProviderRequest: POST "/api/providers/{name}/heartbeat" [["provider"]] {
         /// The provider.
+        ///
+        /// From 1 to 63 characters. Matches `^[a-z0-9]([-a-z0-9]*[a-z0-9])?$`.
         pub name: types::ProviderName = path("name") => required value,
+        /// The state of a provider.
         pub body: types::Heartbeat = json("application/json") => required value,
     }
-    new(name: types::ProviderName, body: types::Heartbeat);
+    new(name: types::ProviderName, body: types::Heartbeat) into();
 }
 
 responses! {
     /// A successful response from `HeartbeatProvider`.
+    #[derive(Clone, PartialEq)]
     pub enum HeartbeatProviderResponse {
         /// `200 OK`: The heartbeat was recorded.
         200 Ok(types::HeartbeatReceipt) = json("application/json") => value,
     }
+    inner Ok(0: types::HeartbeatReceipt);
+}
+
+/// The documented errors for `HeartbeatProvider`.
+#[derive(Clone, PartialEq)]
+#[allow(clippy::all, reason = "depends on the contract")]
+pub enum HeartbeatProviderError {
+    /// `400 invalid_body`: The request body is malformed, or a property is missing or invalid.
+    InvalidBody(problem::InvalidBody),
+    /// `401 unauthenticated`: The bearer token of the request is missing or invalid.
+    /// `WWW-Authenticate` is `Bearer`, for MCP with the parameters `resource_metadata` and `scope`.
+    Unauthenticated(problem::Unauthenticated),
+    /// `403 not_this_provider`: The token belongs to another account than that of the provider.
+    NotThisProvider(problem::NotThisProvider),
+    /// `404 provider_not_found`: The catalogue has no provider with this name.
+    ProviderNotFound(problem::ProviderNotFound),
+    /// `413 body_too_large`: The request body is too large.
+    BodyTooLarge(problem::BodyTooLarge),
+    /// `415 unsupported_media_type`: The request body is not `application/json`.
+    UnsupportedMediaType(problem::UnsupportedMediaType),
+    /// `500 internal`: The server failed. The reason is in its log.
+    Internal(problem::Internal),
+    /// `503 control_plane_unavailable`: The control plane does not respond. The request may have
+    /// had an effect; repeat it to complete it.
+    ControlPlaneUnavailable(problem::ControlPlaneUnavailable),
 }
 
 problems! {
-    /// The documented errors for `HeartbeatProvider`.
-    pub enum HeartbeatProviderError by "code" {
-        /// `400 invalid_body`: The request body is malformed, or a property is missing or invalid.
+    impl for HeartbeatProviderError by "code" {
         400 "invalid_body" InvalidBody(problem::InvalidBody),
-        /// `401 unauthenticated`: The bearer token of the request is missing or invalid.
-        /// `WWW-Authenticate` is `Bearer`, for MCP with the parameters `resource_metadata` and
-        /// `scope`.
         401 "unauthenticated" Unauthenticated(problem::Unauthenticated),
-        /// `403 not_this_provider`: The token belongs to another account than that of the provider.
         403 "not_this_provider" NotThisProvider(problem::NotThisProvider),
-        /// `404 provider_not_found`: The catalogue has no provider with this name.
         404 "provider_not_found" ProviderNotFound(problem::ProviderNotFound),
-        /// `413 body_too_large`: The request body is too large.
         413 "body_too_large" BodyTooLarge(problem::BodyTooLarge),
-        /// `415 unsupported_media_type`: The request body is not `application/json`.
         415 "unsupported_media_type" UnsupportedMediaType(problem::UnsupportedMediaType),
-        /// `500 internal`: The server failed. The reason is in its log.
         500 "internal" Internal(problem::Internal),
-        /// `503 control_plane_unavailable`: The control plane does not respond. The request may
-        /// have had an effect; repeat it to complete it.
         503 "control_plane_unavailable" ControlPlaneUnavailable(problem::ControlPlaneUnavailable),
     }
 }
+
+/// The return type of the `HeartbeatProvider` handler.
+///
+/// Returning `Ok` sends a `200 OK` response.
+#[cfg(feature = "server")]
+pub type HeartbeatProviderResult =
+    Result<types::HeartbeatReceipt, counterpart::server::Failure<HeartbeatProviderError>>;

@@ -9,63 +9,93 @@ use crate::{problem, types};
 
 request! {
     /// The request type for `CreatePageToken`.
+    #[derive(Clone)]
     pub struct CreatePageTokenRequest: POST "/api/orgs/{org}/workspaces/{ws}/providers/{name}/token" [["bearer"]] {
         /// The organization again. If it is sent, it must equal the name in the path.
         pub x_kedge_org: Option<String> = header("X-Kedge-Org") => optional string,
         /// The workspace again. If it is sent, it must equal the name in the path.
         pub x_kedge_workspace: Option<String> = header("X-Kedge-Workspace") => optional string,
         /// The organization.
+        ///
+        /// From 1 to 63 characters. Matches `^[a-z0-9]([-a-z0-9]*[a-z0-9])?$`.
         pub org: types::WorkspaceName = path("org") => required value,
         /// The workspace within the organization.
+        ///
+        /// From 1 to 63 characters. Matches `^[a-z0-9]([-a-z0-9]*[a-z0-9])?$`.
         pub ws: types::WorkspaceName = path("ws") => required value,
         /// The provider.
+        ///
+        /// From 1 to 63 characters. Matches `^[a-z0-9]([-a-z0-9]*[a-z0-9])?$`.
         pub name: types::ProviderName = path("name") => required value,
     }
-    new(org: types::WorkspaceName, ws: types::WorkspaceName, name: types::ProviderName);
+    new(org: types::WorkspaceName, ws: types::WorkspaceName, name: types::ProviderName) into();
 }
 
 responses! {
     /// A successful response from `CreatePageToken`.
+    #[derive(Clone, PartialEq)]
     pub enum CreatePageTokenResponse {
         /// `200 OK`: The token.
         200 Ok(types::PageToken) = json("application/json") => value,
     }
+    inner Ok(0: types::PageToken);
+}
+
+/// The documented errors for `CreatePageToken`.
+#[derive(Clone, PartialEq)]
+#[allow(clippy::all, reason = "depends on the contract")]
+pub enum CreatePageTokenError {
+    /// `400 tenant_mismatch`: The tenant headers name another workspace than the path.
+    TenantMismatch(problem::TenantMismatch),
+    /// `401 unauthenticated`: The bearer token of the request is missing or invalid.
+    /// `WWW-Authenticate` is `Bearer`, for MCP with the parameters `resource_metadata` and `scope`.
+    Unauthenticated(problem::Unauthenticated),
+    /// `403 not_a_member`: The workspace does not exist, or the control plane does not allow the
+    /// caller to do this in it.
+    NotAMember(problem::NotAMember),
+    /// `403 provider_not_enabled`: The provider has an API, and the request names no workspace that
+    /// has enabled it.
+    ProviderNotEnabled(problem::ProviderNotEnabled),
+    /// `404 provider_not_found`: The catalogue has no provider with this name.
+    ProviderNotFound(problem::ProviderNotFound),
+    /// `500 internal`: The server failed. The reason is in its log.
+    Internal(problem::Internal),
+    /// `503 control_plane_unavailable`: The control plane does not respond. The request may have
+    /// had an effect; repeat it to complete it.
+    ControlPlaneUnavailable(problem::ControlPlaneUnavailable),
 }
 
 problems! {
-    /// The documented errors for `CreatePageToken`.
-    pub enum CreatePageTokenError by "code" {
-        /// `400 tenant_mismatch`: The tenant headers name another workspace than the path.
+    impl for CreatePageTokenError by "code" {
         400 "tenant_mismatch" TenantMismatch(problem::TenantMismatch),
-        /// `401 unauthenticated`: The bearer token of the request is missing or invalid.
-        /// `WWW-Authenticate` is `Bearer`, for MCP with the parameters `resource_metadata` and
-        /// `scope`.
         401 "unauthenticated" Unauthenticated(problem::Unauthenticated),
-        /// `403 not_a_member`: The workspace does not exist, or the control plane does not allow
-        /// the caller to do this in it.
         403 "not_a_member" NotAMember(problem::NotAMember),
-        /// `403 provider_not_enabled`: The provider has an API, and the request names no workspace
-        /// that has enabled it.
         403 "provider_not_enabled" ProviderNotEnabled(problem::ProviderNotEnabled),
-        /// `404 provider_not_found`: The catalogue has no provider with this name.
         404 "provider_not_found" ProviderNotFound(problem::ProviderNotFound),
-        /// `500 internal`: The server failed. The reason is in its log.
         500 "internal" Internal(problem::Internal),
-        /// `503 control_plane_unavailable`: The control plane does not respond. The request may
-        /// have had an effect; repeat it to complete it.
         503 "control_plane_unavailable" ControlPlaneUnavailable(problem::ControlPlaneUnavailable),
     }
 }
 
+/// The return type of the `CreatePageToken` handler.
+///
+/// Returning `Ok` sends a `200 OK` response.
+#[cfg(feature = "server")]
+pub type CreatePageTokenResult =
+    Result<types::PageToken, counterpart::server::Failure<CreatePageTokenError>>;
+
 request! {
     /// The request type for `ProxyProviderUi`.
+    #[derive(Clone)]
     pub struct ProxyProviderUiRequest: GET "/ui/providers/{name}/{path}" [[]] {
         /// The provider.
+        ///
+        /// From 1 to 63 characters. Matches `^[a-z0-9]([-a-z0-9]*[a-z0-9])?$`.
         pub name: types::ProviderName = path("name") => required value,
         /// The path at the provider.
         pub path: String = path("path").rest() => required string,
     }
-    new(name: types::ProviderName, path: String);
+    new(name: types::ProviderName, path: impl Into<String>) into(path);
 }
 
 passed_response! {
@@ -73,45 +103,66 @@ passed_response! {
     pub enum ProxyProviderUiResponse;
 }
 
+/// The documented errors for `ProxyProviderUi`.
+#[derive(Clone, PartialEq)]
+#[allow(clippy::all, reason = "depends on the contract")]
+pub enum ProxyProviderUiError {
+    /// `404 provider_not_found`: The catalogue has no provider with this name.
+    ProviderNotFound(problem::ProviderNotFound),
+    /// `404 provider_has_no_ui`: The provider has no user interface.
+    ProviderHasNoUi(problem::ProviderHasNoUi),
+    /// `500 internal`: The server failed. The reason is in its log.
+    Internal(problem::Internal),
+    /// `502 provider_unreachable`: The connection to the provider failed, or ended before its
+    /// response.
+    ProviderUnreachable(problem::ProviderUnreachable),
+    /// `503 provider_not_ready`: The provider has an invalid address, fails its health check, or
+    /// has stopped sending heartbeats.
+    ProviderNotReady(problem::ProviderNotReady),
+    /// `503 provider_overloaded`: Too many requests are waiting for this provider. This one was not
+    /// passed on.
+    ProviderOverloaded(problem::ProviderOverloaded),
+    /// `503 control_plane_unavailable`: The control plane does not respond. The request may have
+    /// had an effect; repeat it to complete it.
+    ControlPlaneUnavailable(problem::ControlPlaneUnavailable),
+    /// `504 provider_timed_out`: The provider did not respond in time.
+    ProviderTimedOut(problem::ProviderTimedOut),
+}
+
 problems! {
-    /// The documented errors for `ProxyProviderUi`.
-    pub enum ProxyProviderUiError by "code" {
-        /// `404 provider_not_found`: The catalogue has no provider with this name.
+    impl for ProxyProviderUiError by "code" {
         404 "provider_not_found" ProviderNotFound(problem::ProviderNotFound),
-        /// `404 provider_has_no_ui`: The provider has no user interface.
         404 "provider_has_no_ui" ProviderHasNoUi(problem::ProviderHasNoUi),
-        /// `500 internal`: The server failed. The reason is in its log.
         500 "internal" Internal(problem::Internal),
-        /// `502 provider_unreachable`: The connection to the provider failed, or ended before its
-        /// response.
         502 "provider_unreachable" ProviderUnreachable(problem::ProviderUnreachable),
-        /// `503 provider_not_ready`: The provider has an invalid address, fails its health check,
-        /// or has stopped sending heartbeats.
         503 "provider_not_ready" ProviderNotReady(problem::ProviderNotReady),
-        /// `503 provider_overloaded`: Too many requests are waiting for this provider. This one was
-        /// not passed on.
         503 "provider_overloaded" ProviderOverloaded(problem::ProviderOverloaded),
-        /// `503 control_plane_unavailable`: The control plane does not respond. The request may
-        /// have had an effect; repeat it to complete it.
         503 "control_plane_unavailable" ControlPlaneUnavailable(problem::ControlPlaneUnavailable),
-        /// `504 provider_timed_out`: The provider did not respond in time.
         504 "provider_timed_out" ProviderTimedOut(problem::ProviderTimedOut),
     }
 }
 
+/// The return type of the `ProxyProviderUi` handler.
+#[cfg(feature = "server")]
+pub type ProxyProviderUiResult =
+    Result<ProxyProviderUiResponse, counterpart::server::Failure<ProxyProviderUiError>>;
+
 request! {
     /// The request type for `ProxyProviderBackend`.
+    #[derive(Clone)]
     pub struct ProxyProviderBackendRequest: GET "/services/providers/{name}/{path}" [
         ["bearer"],
         ["page"],
         [],
     ] {
         /// The provider.
+        ///
+        /// From 1 to 63 characters. Matches `^[a-z0-9]([-a-z0-9]*[a-z0-9])?$`.
         pub name: types::ProviderName = path("name") => required value,
         /// The path at the provider.
         pub path: String = path("path").rest().any_method() => required string,
     }
-    new(name: types::ProviderName, path: String);
+    new(name: types::ProviderName, path: impl Into<String>) into(path);
 }
 
 passed_response! {
@@ -119,38 +170,58 @@ passed_response! {
     pub enum ProxyProviderBackendResponse;
 }
 
+/// The documented errors for `ProxyProviderBackend`.
+#[derive(Clone, PartialEq)]
+#[allow(clippy::all, reason = "depends on the contract")]
+pub enum ProxyProviderBackendError {
+    /// `401 unauthenticated`: The bearer token of the request is missing or invalid.
+    /// `WWW-Authenticate` is `Bearer`, for MCP with the parameters `resource_metadata` and `scope`.
+    Unauthenticated(problem::Unauthenticated),
+    /// `403 not_a_member`: The workspace does not exist, or the control plane does not allow the
+    /// caller to do this in it.
+    NotAMember(problem::NotAMember),
+    /// `403 provider_not_enabled`: The provider has an API, and the request names no workspace that
+    /// has enabled it.
+    ProviderNotEnabled(problem::ProviderNotEnabled),
+    /// `404 provider_not_found`: The catalogue has no provider with this name.
+    ProviderNotFound(problem::ProviderNotFound),
+    /// `404 provider_has_no_backend`: The provider has no backend.
+    ProviderHasNoBackend(problem::ProviderHasNoBackend),
+    /// `500 internal`: The server failed. The reason is in its log.
+    Internal(problem::Internal),
+    /// `502 provider_unreachable`: The connection to the provider failed, or ended before its
+    /// response.
+    ProviderUnreachable(problem::ProviderUnreachable),
+    /// `503 provider_not_ready`: The provider has an invalid address, fails its health check, or
+    /// has stopped sending heartbeats.
+    ProviderNotReady(problem::ProviderNotReady),
+    /// `503 provider_overloaded`: Too many requests are waiting for this provider. This one was not
+    /// passed on.
+    ProviderOverloaded(problem::ProviderOverloaded),
+    /// `503 control_plane_unavailable`: The control plane does not respond. The request may have
+    /// had an effect; repeat it to complete it.
+    ControlPlaneUnavailable(problem::ControlPlaneUnavailable),
+    /// `504 provider_timed_out`: The provider did not respond in time.
+    ProviderTimedOut(problem::ProviderTimedOut),
+}
+
 problems! {
-    /// The documented errors for `ProxyProviderBackend`.
-    pub enum ProxyProviderBackendError by "code" {
-        /// `401 unauthenticated`: The bearer token of the request is missing or invalid.
-        /// `WWW-Authenticate` is `Bearer`, for MCP with the parameters `resource_metadata` and
-        /// `scope`.
+    impl for ProxyProviderBackendError by "code" {
         401 "unauthenticated" Unauthenticated(problem::Unauthenticated),
-        /// `403 not_a_member`: The workspace does not exist, or the control plane does not allow
-        /// the caller to do this in it.
         403 "not_a_member" NotAMember(problem::NotAMember),
-        /// `403 provider_not_enabled`: The provider has an API, and the request names no workspace
-        /// that has enabled it.
         403 "provider_not_enabled" ProviderNotEnabled(problem::ProviderNotEnabled),
-        /// `404 provider_not_found`: The catalogue has no provider with this name.
         404 "provider_not_found" ProviderNotFound(problem::ProviderNotFound),
-        /// `404 provider_has_no_backend`: The provider has no backend.
         404 "provider_has_no_backend" ProviderHasNoBackend(problem::ProviderHasNoBackend),
-        /// `500 internal`: The server failed. The reason is in its log.
         500 "internal" Internal(problem::Internal),
-        /// `502 provider_unreachable`: The connection to the provider failed, or ended before its
-        /// response.
         502 "provider_unreachable" ProviderUnreachable(problem::ProviderUnreachable),
-        /// `503 provider_not_ready`: The provider has an invalid address, fails its health check,
-        /// or has stopped sending heartbeats.
         503 "provider_not_ready" ProviderNotReady(problem::ProviderNotReady),
-        /// `503 provider_overloaded`: Too many requests are waiting for this provider. This one was
-        /// not passed on.
         503 "provider_overloaded" ProviderOverloaded(problem::ProviderOverloaded),
-        /// `503 control_plane_unavailable`: The control plane does not respond. The request may
-        /// have had an effect; repeat it to complete it.
         503 "control_plane_unavailable" ControlPlaneUnavailable(problem::ControlPlaneUnavailable),
-        /// `504 provider_timed_out`: The provider did not respond in time.
         504 "provider_timed_out" ProviderTimedOut(problem::ProviderTimedOut),
     }
 }
+
+/// The return type of the `ProxyProviderBackend` handler.
+#[cfg(feature = "server")]
+pub type ProxyProviderBackendResult =
+    Result<ProxyProviderBackendResponse, counterpart::server::Failure<ProxyProviderBackendError>>;

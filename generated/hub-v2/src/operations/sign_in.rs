@@ -9,103 +9,166 @@ use crate::{problem, types};
 
 request! {
     /// The request type for `BeginSignIn`.
+    #[derive(Clone)]
     pub struct BeginSignInRequest: POST "/api/sign-in" [[]] {}
-    new();
+    new() into();
 }
 
 responses! {
     /// A successful response from `BeginSignIn`.
+    #[derive(Clone, PartialEq)]
     pub enum BeginSignInResponse {
         /// `200 OK`: The address to send the user to.
         200 Ok(types::SignInAttempt) = json("application/json") => value,
     }
+    inner Ok(0: types::SignInAttempt);
+}
+
+/// The documented errors for `BeginSignIn`.
+#[derive(Clone, PartialEq)]
+#[allow(clippy::all, reason = "depends on the contract")]
+pub enum BeginSignInError {
+    /// `404 sign_in_not_configured`: The hub has no OpenID Connect issuer or client, so callers
+    /// bring their tokens from elsewhere.
+    SignInNotConfigured(problem::SignInNotConfigured),
+    /// `500 internal`: The server failed. The reason is in its log.
+    Internal(problem::Internal),
+    /// `502 issuer_unavailable`: The issuer does not respond, or its response is invalid.
+    IssuerUnavailable(problem::IssuerUnavailable),
 }
 
 problems! {
-    /// The documented errors for `BeginSignIn`.
-    pub enum BeginSignInError by "code" {
-        /// `404 sign_in_not_configured`: The hub has no OpenID Connect issuer or client, so callers
-        /// bring their tokens from elsewhere.
+    impl for BeginSignInError by "code" {
         404 "sign_in_not_configured" SignInNotConfigured(problem::SignInNotConfigured),
-        /// `500 internal`: The server failed. The reason is in its log.
         500 "internal" Internal(problem::Internal),
-        /// `502 issuer_unavailable`: The issuer does not respond, or its response is invalid.
         502 "issuer_unavailable" IssuerUnavailable(problem::IssuerUnavailable),
     }
 }
 
+/// The return type of the `BeginSignIn` handler.
+///
+/// Returning `Ok` sends a `200 OK` response.
+#[cfg(feature = "server")]
+pub type BeginSignInResult =
+    Result<types::SignInAttempt, counterpart::server::Failure<BeginSignInError>>;
+
 request! {
     /// The request type for `CompleteSignIn`.
+    #[derive(Clone)]
     pub struct CompleteSignInRequest: POST "/api/sign-in/complete" [[]] {
+        /// The code of the issuer, with the values of its attempt.
         pub body: types::SignInCode = json("application/json") => required value,
     }
-    new(body: types::SignInCode);
+    new(body: types::SignInCode) into();
 }
 
 responses! {
     /// A successful response from `CompleteSignIn`.
+    #[derive(Clone, PartialEq)]
     pub enum CompleteSignInResponse {
         /// `200 OK`: The user is signed in.
         200 Ok(types::Session) = json("application/json") => value,
     }
+    inner Ok(0: types::Session);
+}
+
+/// The documented errors for `CompleteSignIn`.
+#[derive(Clone, PartialEq)]
+#[allow(clippy::all, reason = "depends on the contract")]
+pub enum CompleteSignInError {
+    /// `400 invalid_body`: The request body is malformed, or a property is missing or invalid.
+    InvalidBody(problem::InvalidBody),
+    /// `400 sign_in_rejected`: The issuer rejects the code or the refresh token, or its token is
+    /// not valid for the hub.
+    SignInRejected(problem::SignInRejected),
+    /// `404 sign_in_not_configured`: The hub has no OpenID Connect issuer or client, so callers
+    /// bring their tokens from elsewhere.
+    SignInNotConfigured(problem::SignInNotConfigured),
+    /// `413 body_too_large`: The request body is too large.
+    BodyTooLarge(problem::BodyTooLarge),
+    /// `415 unsupported_media_type`: The request body is not `application/json`.
+    UnsupportedMediaType(problem::UnsupportedMediaType),
+    /// `500 internal`: The server failed. The reason is in its log.
+    Internal(problem::Internal),
+    /// `502 issuer_unavailable`: The issuer does not respond, or its response is invalid.
+    IssuerUnavailable(problem::IssuerUnavailable),
 }
 
 problems! {
-    /// The documented errors for `CompleteSignIn`.
-    pub enum CompleteSignInError by "code" {
-        /// `400 invalid_body`: The request body is malformed, or a property is missing or invalid.
+    impl for CompleteSignInError by "code" {
         400 "invalid_body" InvalidBody(problem::InvalidBody),
-        /// `400 sign_in_rejected`: The issuer rejects the code or the refresh token, or its token
-        /// is not valid for the hub.
         400 "sign_in_rejected" SignInRejected(problem::SignInRejected),
-        /// `404 sign_in_not_configured`: The hub has no OpenID Connect issuer or client, so callers
-        /// bring their tokens from elsewhere.
         404 "sign_in_not_configured" SignInNotConfigured(problem::SignInNotConfigured),
-        /// `413 body_too_large`: The request body is too large.
         413 "body_too_large" BodyTooLarge(problem::BodyTooLarge),
-        /// `415 unsupported_media_type`: The request body is not `application/json`.
         415 "unsupported_media_type" UnsupportedMediaType(problem::UnsupportedMediaType),
-        /// `500 internal`: The server failed. The reason is in its log.
         500 "internal" Internal(problem::Internal),
-        /// `502 issuer_unavailable`: The issuer does not respond, or its response is invalid.
         502 "issuer_unavailable" IssuerUnavailable(problem::IssuerUnavailable),
     }
 }
 
+/// The return type of the `CompleteSignIn` handler.
+///
+/// Returning `Ok` sends a `200 OK` response.
+#[cfg(feature = "server")]
+pub type CompleteSignInResult =
+    Result<types::Session, counterpart::server::Failure<CompleteSignInError>>;
+
 request! {
     /// The request type for `RenewSignIn`.
+    #[derive(Clone)]
     pub struct RenewSignInRequest: POST "/api/sign-in/renew" [[]] {
+        /// The refresh token of a session.
         pub body: types::SignInRenewal = json("application/json") => required value,
     }
-    new(body: types::SignInRenewal);
+    new(body: types::SignInRenewal) into();
 }
 
 responses! {
     /// A successful response from `RenewSignIn`.
+    #[derive(Clone, PartialEq)]
     pub enum RenewSignInResponse {
         /// `200 OK`: The user is still signed in.
         200 Ok(types::Session) = json("application/json") => value,
     }
+    inner Ok(0: types::Session);
+}
+
+/// The documented errors for `RenewSignIn`.
+#[derive(Clone, PartialEq)]
+#[allow(clippy::all, reason = "depends on the contract")]
+pub enum RenewSignInError {
+    /// `400 invalid_body`: The request body is malformed, or a property is missing or invalid.
+    InvalidBody(problem::InvalidBody),
+    /// `400 sign_in_rejected`: The issuer rejects the code or the refresh token, or its token is
+    /// not valid for the hub.
+    SignInRejected(problem::SignInRejected),
+    /// `404 sign_in_not_configured`: The hub has no OpenID Connect issuer or client, so callers
+    /// bring their tokens from elsewhere.
+    SignInNotConfigured(problem::SignInNotConfigured),
+    /// `413 body_too_large`: The request body is too large.
+    BodyTooLarge(problem::BodyTooLarge),
+    /// `415 unsupported_media_type`: The request body is not `application/json`.
+    UnsupportedMediaType(problem::UnsupportedMediaType),
+    /// `500 internal`: The server failed. The reason is in its log.
+    Internal(problem::Internal),
+    /// `502 issuer_unavailable`: The issuer does not respond, or its response is invalid.
+    IssuerUnavailable(problem::IssuerUnavailable),
 }
 
 problems! {
-    /// The documented errors for `RenewSignIn`.
-    pub enum RenewSignInError by "code" {
-        /// `400 invalid_body`: The request body is malformed, or a property is missing or invalid.
+    impl for RenewSignInError by "code" {
         400 "invalid_body" InvalidBody(problem::InvalidBody),
-        /// `400 sign_in_rejected`: The issuer rejects the code or the refresh token, or its token
-        /// is not valid for the hub.
         400 "sign_in_rejected" SignInRejected(problem::SignInRejected),
-        /// `404 sign_in_not_configured`: The hub has no OpenID Connect issuer or client, so callers
-        /// bring their tokens from elsewhere.
         404 "sign_in_not_configured" SignInNotConfigured(problem::SignInNotConfigured),
-        /// `413 body_too_large`: The request body is too large.
         413 "body_too_large" BodyTooLarge(problem::BodyTooLarge),
-        /// `415 unsupported_media_type`: The request body is not `application/json`.
         415 "unsupported_media_type" UnsupportedMediaType(problem::UnsupportedMediaType),
-        /// `500 internal`: The server failed. The reason is in its log.
         500 "internal" Internal(problem::Internal),
-        /// `502 issuer_unavailable`: The issuer does not respond, or its response is invalid.
         502 "issuer_unavailable" IssuerUnavailable(problem::IssuerUnavailable),
     }
 }
+
+/// The return type of the `RenewSignIn` handler.
+///
+/// Returning `Ok` sends a `200 OK` response.
+#[cfg(feature = "server")]
+pub type RenewSignInResult = Result<types::Session, counterpart::server::Failure<RenewSignInError>>;

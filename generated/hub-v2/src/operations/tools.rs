@@ -9,6 +9,7 @@ use crate::{problem, types};
 
 request! {
     /// The request type for `CallMcp`.
+    #[derive(Clone)]
     pub struct CallMcpRequest: POST "/services/mcpserver/{cluster}/apis/kedge.faros.sh/v1alpha1/mcpservers/{server}/mcp" [["bearer"]] {
         /// The path of the workspace, such as `root:kedge:tenants:acme:shop`.
         pub cluster: String = path("cluster") => required string,
@@ -16,7 +17,7 @@ request! {
         pub server: types::McpServer = path("server") => required value,
         pub body: JsonObject = json("application/json") => required value,
     }
-    new(cluster: String, server: types::McpServer, body: JsonObject);
+    new(cluster: impl Into<String>, server: types::McpServer, body: JsonObject) into(cluster);
 }
 
 responses! {
@@ -40,90 +41,143 @@ bodies! {
     }
 }
 
+/// The documented errors for `CallMcp`.
+#[derive(Clone, PartialEq)]
+#[allow(clippy::all, reason = "depends on the contract")]
+pub enum CallMcpError {
+    /// `400 invalid_body`: The request body is malformed, or a property is missing or invalid.
+    InvalidBody(problem::InvalidBody),
+    /// `401 unauthenticated`: The bearer token of the request is missing or invalid.
+    /// `WWW-Authenticate` is `Bearer`, for MCP with the parameters `resource_metadata` and `scope`.
+    Unauthenticated(problem::Unauthenticated),
+    /// `403 not_a_member`: The workspace does not exist, or the control plane does not allow the
+    /// caller to do this in it.
+    NotAMember(problem::NotAMember),
+    /// `403 origin_not_allowed`: The request comes from a web page of another site.
+    OriginNotAllowed(problem::OriginNotAllowed),
+    /// `404 mcp_server_not_found`: The workspace has no MCP server with this name.
+    McpServerNotFound(problem::McpServerNotFound),
+    /// `413 body_too_large`: The request body is too large.
+    BodyTooLarge(problem::BodyTooLarge),
+    /// `415 unsupported_media_type`: The request body is not `application/json`.
+    UnsupportedMediaType(problem::UnsupportedMediaType),
+    /// `500 internal`: The server failed. The reason is in its log.
+    Internal(problem::Internal),
+    /// `503 control_plane_unavailable`: The control plane does not respond. The request may have
+    /// had an effect; repeat it to complete it.
+    ControlPlaneUnavailable(problem::ControlPlaneUnavailable),
+}
+
 problems! {
-    /// The documented errors for `CallMcp`.
-    pub enum CallMcpError by "code" {
-        /// `400 invalid_body`: The request body is malformed, or a property is missing or invalid.
+    impl for CallMcpError by "code" {
         400 "invalid_body" InvalidBody(problem::InvalidBody),
-        /// `401 unauthenticated`: The bearer token of the request is missing or invalid.
-        /// `WWW-Authenticate` is `Bearer`, for MCP with the parameters `resource_metadata` and
-        /// `scope`.
         401 "unauthenticated" Unauthenticated(problem::Unauthenticated),
-        /// `403 not_a_member`: The workspace does not exist, or the control plane does not allow
-        /// the caller to do this in it.
         403 "not_a_member" NotAMember(problem::NotAMember),
-        /// `403 origin_not_allowed`: The request comes from a web page of another site.
         403 "origin_not_allowed" OriginNotAllowed(problem::OriginNotAllowed),
-        /// `404 mcp_server_not_found`: The workspace has no MCP server with this name.
         404 "mcp_server_not_found" McpServerNotFound(problem::McpServerNotFound),
-        /// `413 body_too_large`: The request body is too large.
         413 "body_too_large" BodyTooLarge(problem::BodyTooLarge),
-        /// `415 unsupported_media_type`: The request body is not `application/json`.
         415 "unsupported_media_type" UnsupportedMediaType(problem::UnsupportedMediaType),
-        /// `500 internal`: The server failed. The reason is in its log.
         500 "internal" Internal(problem::Internal),
-        /// `503 control_plane_unavailable`: The control plane does not respond. The request may
-        /// have had an effect; repeat it to complete it.
         503 "control_plane_unavailable" ControlPlaneUnavailable(problem::ControlPlaneUnavailable),
     }
 }
 
+/// The return type of the `CallMcp` handler.
+#[cfg(feature = "server")]
+pub type CallMcpResult = Result<CallMcpResponse, counterpart::server::Failure<CallMcpError>>;
+
 request! {
     /// The request type for `DescribeHubResource`.
+    #[derive(Clone)]
     pub struct DescribeHubResourceRequest: GET "/.well-known/oauth-protected-resource" [[]] {}
-    new();
+    new() into();
 }
 
 responses! {
     /// A successful response from `DescribeHubResource`.
+    #[derive(Clone, PartialEq)]
     pub enum DescribeHubResourceResponse {
         /// `200 OK`: The metadata.
         200 Ok(types::ResourceMetadata) = json("application/json") => value,
     }
+    inner Ok(0: types::ResourceMetadata);
+}
+
+/// The documented errors for `DescribeHubResource`.
+#[derive(Clone, PartialEq)]
+#[allow(clippy::all, reason = "depends on the contract")]
+pub enum DescribeHubResourceError {
+    /// `404 sign_in_not_configured`: The hub has no OpenID Connect issuer or client, so callers
+    /// bring their tokens from elsewhere.
+    SignInNotConfigured(problem::SignInNotConfigured),
+    /// `500 internal`: The server failed. The reason is in its log.
+    Internal(problem::Internal),
 }
 
 problems! {
-    /// The documented errors for `DescribeHubResource`.
-    pub enum DescribeHubResourceError by "code" {
-        /// `404 sign_in_not_configured`: The hub has no OpenID Connect issuer or client, so callers
-        /// bring their tokens from elsewhere.
+    impl for DescribeHubResourceError by "code" {
         404 "sign_in_not_configured" SignInNotConfigured(problem::SignInNotConfigured),
-        /// `500 internal`: The server failed. The reason is in its log.
         500 "internal" Internal(problem::Internal),
     }
 }
 
+/// The return type of the `DescribeHubResource` handler.
+///
+/// Returning `Ok` sends a `200 OK` response.
+#[cfg(feature = "server")]
+pub type DescribeHubResourceResult =
+    Result<types::ResourceMetadata, counterpart::server::Failure<DescribeHubResourceError>>;
+
 request! {
     /// The request type for `DescribeMcpResource`.
+    #[derive(Clone)]
     pub struct DescribeMcpResourceRequest: GET "/.well-known/oauth-protected-resource/services/mcpserver/{cluster}/apis/kedge.faros.sh/v1alpha1/mcpservers/{server}/mcp" [[]] {
         /// The path of the workspace, such as `root:kedge:tenants:acme:shop`.
         pub cluster: String = path("cluster") => required string,
         /// The selection of tools.
         pub server: types::McpServer = path("server") => required value,
     }
-    new(cluster: String, server: types::McpServer);
+    new(cluster: impl Into<String>, server: types::McpServer) into(cluster);
 }
 
 responses! {
     /// A successful response from `DescribeMcpResource`.
+    #[derive(Clone, PartialEq)]
     pub enum DescribeMcpResourceResponse {
         /// `200 OK`: The metadata.
         200 Ok(types::ResourceMetadata) = json("application/json") => value,
     }
+    inner Ok(0: types::ResourceMetadata);
+}
+
+/// The documented errors for `DescribeMcpResource`.
+#[derive(Clone, PartialEq)]
+#[allow(clippy::all, reason = "depends on the contract")]
+pub enum DescribeMcpResourceError {
+    /// `403 not_a_member`: The workspace does not exist, or the control plane does not allow the
+    /// caller to do this in it.
+    NotAMember(problem::NotAMember),
+    /// `404 sign_in_not_configured`: The hub has no OpenID Connect issuer or client, so callers
+    /// bring their tokens from elsewhere.
+    SignInNotConfigured(problem::SignInNotConfigured),
+    /// `404 mcp_server_not_found`: The workspace has no MCP server with this name.
+    McpServerNotFound(problem::McpServerNotFound),
+    /// `500 internal`: The server failed. The reason is in its log.
+    Internal(problem::Internal),
 }
 
 problems! {
-    /// The documented errors for `DescribeMcpResource`.
-    pub enum DescribeMcpResourceError by "code" {
-        /// `403 not_a_member`: The workspace does not exist, or the control plane does not allow
-        /// the caller to do this in it.
+    impl for DescribeMcpResourceError by "code" {
         403 "not_a_member" NotAMember(problem::NotAMember),
-        /// `404 sign_in_not_configured`: The hub has no OpenID Connect issuer or client, so callers
-        /// bring their tokens from elsewhere.
         404 "sign_in_not_configured" SignInNotConfigured(problem::SignInNotConfigured),
-        /// `404 mcp_server_not_found`: The workspace has no MCP server with this name.
         404 "mcp_server_not_found" McpServerNotFound(problem::McpServerNotFound),
-        /// `500 internal`: The server failed. The reason is in its log.
         500 "internal" Internal(problem::Internal),
     }
 }
+
+/// The return type of the `DescribeMcpResource` handler.
+///
+/// Returning `Ok` sends a `200 OK` response.
+#[cfg(feature = "server")]
+pub type DescribeMcpResourceResult =
+    Result<types::ResourceMetadata, counterpart::server::Failure<DescribeMcpResourceError>>;

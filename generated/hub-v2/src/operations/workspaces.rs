@@ -9,35 +9,55 @@ use crate::{problem, types};
 
 request! {
     /// The request type for `ListWorkspaces`.
+    #[derive(Clone)]
     pub struct ListWorkspacesRequest: GET "/api/workspaces" [["bearer"]] {
         /// Limits the list to one organization.
+        ///
+        /// From 1 to 63 characters. Matches `^[a-z0-9]([-a-z0-9]*[a-z0-9])?$`.
         pub organization: Option<types::WorkspaceName> = query("organization") => optional value,
     }
-    new();
+    new() into();
 }
 
 responses! {
     /// A successful response from `ListWorkspaces`.
+    #[derive(Clone, PartialEq)]
     pub enum ListWorkspacesResponse {
         /// `200 OK`: The workspaces.
         200 Ok(types::WorkspaceList) = json("application/json") => value,
     }
+    inner Ok(0: types::WorkspaceList);
+}
+
+/// The documented errors for `ListWorkspaces`.
+#[derive(Clone, PartialEq)]
+#[allow(clippy::all, reason = "depends on the contract")]
+pub enum ListWorkspacesError {
+    /// `401 unauthenticated`: The bearer token of the request is missing or invalid.
+    /// `WWW-Authenticate` is `Bearer`, for MCP with the parameters `resource_metadata` and `scope`.
+    Unauthenticated(problem::Unauthenticated),
+    /// `403 not_a_member`: The workspace does not exist, or the control plane does not allow the
+    /// caller to do this in it.
+    NotAMember(problem::NotAMember),
+    /// `500 internal`: The server failed. The reason is in its log.
+    Internal(problem::Internal),
+    /// `503 control_plane_unavailable`: The control plane does not respond. The request may have
+    /// had an effect; repeat it to complete it.
+    ControlPlaneUnavailable(problem::ControlPlaneUnavailable),
 }
 
 problems! {
-    /// The documented errors for `ListWorkspaces`.
-    pub enum ListWorkspacesError by "code" {
-        /// `401 unauthenticated`: The bearer token of the request is missing or invalid.
-        /// `WWW-Authenticate` is `Bearer`, for MCP with the parameters `resource_metadata` and
-        /// `scope`.
+    impl for ListWorkspacesError by "code" {
         401 "unauthenticated" Unauthenticated(problem::Unauthenticated),
-        /// `403 not_a_member`: The workspace does not exist, or the control plane does not allow
-        /// the caller to do this in it.
         403 "not_a_member" NotAMember(problem::NotAMember),
-        /// `500 internal`: The server failed. The reason is in its log.
         500 "internal" Internal(problem::Internal),
-        /// `503 control_plane_unavailable`: The control plane does not respond. The request may
-        /// have had an effect; repeat it to complete it.
         503 "control_plane_unavailable" ControlPlaneUnavailable(problem::ControlPlaneUnavailable),
     }
 }
+
+/// The return type of the `ListWorkspaces` handler.
+///
+/// Returning `Ok` sends a `200 OK` response.
+#[cfg(feature = "server")]
+pub type ListWorkspacesResult =
+    Result<types::WorkspaceList, counterpart::server::Failure<ListWorkspacesError>>;

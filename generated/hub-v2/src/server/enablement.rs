@@ -4,7 +4,8 @@
 
 #![cfg_attr(rustfmt, rustfmt_skip)]
 
-use counterpart::server::{Call, Exchange, Failure, HandlerFuture, Unimplemented};
+use counterpart::adapter;
+use counterpart::server::{Call, Exchange, HandlerFuture, Unimplemented};
 use crate::operations::*;
 
 /// The providers that a tenant's workspace uses.
@@ -19,9 +20,7 @@ pub trait Enablement: Send + Sync + 'static {
         &self,
         call: Call,
         request: ListEnabledProvidersRequest,
-    ) -> impl Future<
-        Output = Result<ListEnabledProvidersResponse, Failure<ListEnabledProvidersError>>
-    > + Send;
+    ) -> impl Future<Output = ListEnabledProvidersResult> + Send;
 
     /// Adds the API of a provider to a workspace.
     ///
@@ -35,7 +34,7 @@ pub trait Enablement: Send + Sync + 'static {
         &self,
         call: Call,
         request: EnableProviderRequest,
-    ) -> impl Future<Output = Result<EnableProviderResponse, Failure<EnableProviderError>>> + Send;
+    ) -> impl Future<Output = EnableProviderResult> + Send;
 
     /// Removes the API of a provider from a workspace, and deletes all objects of this API there.
     ///
@@ -46,9 +45,7 @@ pub trait Enablement: Send + Sync + 'static {
         &self,
         call: Call,
         request: DisableProviderRequest,
-    ) -> impl Future<
-        Output = Result<DisableProviderResponse, Failure<DisableProviderError>>
-    > + Send;
+    ) -> impl Future<Output = DisableProviderResult> + Send;
 }
 
 /// An implementation of [`Enablement`], or [`Unimplemented`].
@@ -61,14 +58,20 @@ pub trait EnablementHandlers: Send + Sync + 'static {
 impl<S: Enablement> EnablementHandlers for S {
     fn dispatch<'a>(&'a self, exchange: Exchange<'a>) -> HandlerFuture<'a> {
         match exchange.operation() {
-            "ListEnabledProviders" => exchange.respond(
-                |call, request| self.list_enabled_providers(call, request)
+            "ListEnabledProviders" => exchange.respond_by(
+                adapter!(
+                    ListEnabledProvidersRequest, ListEnabledProvidersResult,
+                    ListEnabledProvidersResponse::Ok,
+                ),
+                |call, request| self.list_enabled_providers(call, request),
             ),
-            "EnableProvider" => exchange.respond(
-                |call, request| self.enable_provider(call, request)
+            "EnableProvider" => exchange.respond_by(
+                adapter!(EnableProviderRequest, EnableProviderResult),
+                |call, request| self.enable_provider(call, request),
             ),
-            "DisableProvider" => exchange.respond(
-                |call, request| self.disable_provider(call, request)
+            "DisableProvider" => exchange.respond_by(
+                adapter!(DisableProviderRequest, DisableProviderResult),
+                |call, request| self.disable_provider(call, request),
             ),
             _ => exchange.unknown(),
         }

@@ -4,7 +4,8 @@
 
 #![cfg_attr(rustfmt, rustfmt_skip)]
 
-use counterpart::server::{Call, Exchange, Failure, HandlerFuture, Unimplemented};
+use counterpart::adapter;
+use counterpart::server::{Call, Exchange, HandlerFuture, Unimplemented};
 use crate::operations::*;
 
 /// The catalogue of providers.
@@ -19,7 +20,7 @@ pub trait Providers: Send + Sync + 'static {
         &self,
         call: Call,
         request: ListProvidersRequest,
-    ) -> impl Future<Output = Result<ListProvidersResponse, Failure<ListProvidersError>>> + Send;
+    ) -> impl Future<Output = ListProvidersResult> + Send;
 
     /// Reports that a provider is alive.
     ///
@@ -33,9 +34,7 @@ pub trait Providers: Send + Sync + 'static {
         &self,
         call: Call,
         request: HeartbeatProviderRequest,
-    ) -> impl Future<
-        Output = Result<HeartbeatProviderResponse, Failure<HeartbeatProviderError>>
-    > + Send;
+    ) -> impl Future<Output = HeartbeatProviderResult> + Send;
 }
 
 /// An implementation of [`Providers`], or [`Unimplemented`].
@@ -48,9 +47,16 @@ pub trait ProvidersHandlers: Send + Sync + 'static {
 impl<S: Providers> ProvidersHandlers for S {
     fn dispatch<'a>(&'a self, exchange: Exchange<'a>) -> HandlerFuture<'a> {
         match exchange.operation() {
-            "ListProviders" => exchange.respond(|call, request| self.list_providers(call, request)),
-            "HeartbeatProvider" => exchange.respond(
-                |call, request| self.heartbeat_provider(call, request)
+            "ListProviders" => exchange.respond_by(
+                adapter!(ListProvidersRequest, ListProvidersResult, ListProvidersResponse::Ok),
+                |call, request| self.list_providers(call, request),
+            ),
+            "HeartbeatProvider" => exchange.respond_by(
+                adapter!(
+                    HeartbeatProviderRequest, HeartbeatProviderResult,
+                    HeartbeatProviderResponse::Ok,
+                ),
+                |call, request| self.heartbeat_provider(call, request),
             ),
             _ => exchange.unknown(),
         }

@@ -4,7 +4,8 @@
 
 #![cfg_attr(rustfmt, rustfmt_skip)]
 
-use counterpart::server::{Call, Exchange, Failure, HandlerFuture, OriginalRequest, Unimplemented};
+use counterpart::adapter;
+use counterpart::server::{Call, Exchange, HandlerFuture, OriginalRequest, Unimplemented};
 use crate::operations::*;
 
 /// User interfaces and backends of providers.
@@ -23,9 +24,7 @@ pub trait Proxies: Send + Sync + 'static {
         &self,
         call: Call,
         request: CreatePageTokenRequest,
-    ) -> impl Future<
-        Output = Result<CreatePageTokenResponse, Failure<CreatePageTokenError>>
-    > + Send;
+    ) -> impl Future<Output = CreatePageTokenResult> + Send;
 
     /// Returns a file of a provider's user interface.
     ///
@@ -40,9 +39,7 @@ pub trait Proxies: Send + Sync + 'static {
         call: Call,
         request: ProxyProviderUiRequest,
         original: OriginalRequest,
-    ) -> impl Future<
-        Output = Result<ProxyProviderUiResponse, Failure<ProxyProviderUiError>>
-    > + Send;
+    ) -> impl Future<Output = ProxyProviderUiResult> + Send;
 
     /// Passes a request on to a provider's backend.
     ///
@@ -63,9 +60,7 @@ pub trait Proxies: Send + Sync + 'static {
         call: Call,
         request: ProxyProviderBackendRequest,
         original: OriginalRequest,
-    ) -> impl Future<
-        Output = Result<ProxyProviderBackendResponse, Failure<ProxyProviderBackendError>>
-    > + Send;
+    ) -> impl Future<Output = ProxyProviderBackendResult> + Send;
 }
 
 /// An implementation of [`Proxies`], or [`Unimplemented`].
@@ -78,8 +73,11 @@ pub trait ProxiesHandlers: Send + Sync + 'static {
 impl<S: Proxies> ProxiesHandlers for S {
     fn dispatch<'a>(&'a self, exchange: Exchange<'a>) -> HandlerFuture<'a> {
         match exchange.operation() {
-            "CreatePageToken" => exchange.respond(
-                |call, request| self.create_page_token(call, request)
+            "CreatePageToken" => exchange.respond_by(
+                adapter!(
+                    CreatePageTokenRequest, CreatePageTokenResult, CreatePageTokenResponse::Ok,
+                ),
+                |call, request| self.create_page_token(call, request),
             ),
             "ProxyProviderUi" => exchange.pass_through(
                 |call, request, original| self.proxy_provider_ui(call, request, original)

@@ -4,7 +4,8 @@
 
 #![cfg_attr(rustfmt, rustfmt_skip)]
 
-use counterpart::server::{Call, Exchange, Failure, HandlerFuture, Unimplemented};
+use counterpart::adapter;
+use counterpart::server::{Call, Exchange, HandlerFuture, Unimplemented};
 use crate::operations::*;
 
 /// Tokens of the platform's OpenID Connect issuer.
@@ -22,7 +23,7 @@ pub trait SignIn: Send + Sync + 'static {
         &self,
         call: Call,
         request: BeginSignInRequest,
-    ) -> impl Future<Output = Result<BeginSignInResponse, Failure<BeginSignInError>>> + Send;
+    ) -> impl Future<Output = BeginSignInResult> + Send;
 
     /// Exchanges the code of the issuer for a token.
     ///
@@ -31,7 +32,7 @@ pub trait SignIn: Send + Sync + 'static {
         &self,
         call: Call,
         request: CompleteSignInRequest,
-    ) -> impl Future<Output = Result<CompleteSignInResponse, Failure<CompleteSignInError>>> + Send;
+    ) -> impl Future<Output = CompleteSignInResult> + Send;
 
     /// Exchanges a refresh token for a new token.
     ///
@@ -40,7 +41,7 @@ pub trait SignIn: Send + Sync + 'static {
         &self,
         call: Call,
         request: RenewSignInRequest,
-    ) -> impl Future<Output = Result<RenewSignInResponse, Failure<RenewSignInError>>> + Send;
+    ) -> impl Future<Output = RenewSignInResult> + Send;
 }
 
 /// An implementation of [`SignIn`], or [`Unimplemented`].
@@ -53,11 +54,18 @@ pub trait SignInHandlers: Send + Sync + 'static {
 impl<S: SignIn> SignInHandlers for S {
     fn dispatch<'a>(&'a self, exchange: Exchange<'a>) -> HandlerFuture<'a> {
         match exchange.operation() {
-            "BeginSignIn" => exchange.respond(|call, request| self.begin_sign_in(call, request)),
-            "CompleteSignIn" => exchange.respond(
-                |call, request| self.complete_sign_in(call, request)
+            "BeginSignIn" => exchange.respond_by(
+                adapter!(BeginSignInRequest, BeginSignInResult, BeginSignInResponse::Ok),
+                |call, request| self.begin_sign_in(call, request),
             ),
-            "RenewSignIn" => exchange.respond(|call, request| self.renew_sign_in(call, request)),
+            "CompleteSignIn" => exchange.respond_by(
+                adapter!(CompleteSignInRequest, CompleteSignInResult, CompleteSignInResponse::Ok),
+                |call, request| self.complete_sign_in(call, request),
+            ),
+            "RenewSignIn" => exchange.respond_by(
+                adapter!(RenewSignInRequest, RenewSignInResult, RenewSignInResponse::Ok),
+                |call, request| self.renew_sign_in(call, request),
+            ),
             _ => exchange.unknown(),
         }
     }

@@ -4,7 +4,8 @@
 
 #![cfg_attr(rustfmt, rustfmt_skip)]
 
-use counterpart::server::{Call, Exchange, Failure, HandlerFuture, Unimplemented};
+use counterpart::adapter;
+use counterpart::server::{Call, Exchange, HandlerFuture, Unimplemented};
 use crate::operations::*;
 
 /// The tools of providers for AI assistants.
@@ -22,7 +23,7 @@ pub trait Tools: Send + Sync + 'static {
         &self,
         call: Call,
         request: CallMcpRequest,
-    ) -> impl Future<Output = Result<CallMcpResponse, Failure<CallMcpError>>> + Send;
+    ) -> impl Future<Output = CallMcpResult> + Send;
 
     /// Tells clients where to get a token for the hub (RFC 9728).
     ///
@@ -31,9 +32,7 @@ pub trait Tools: Send + Sync + 'static {
         &self,
         call: Call,
         request: DescribeHubResourceRequest,
-    ) -> impl Future<
-        Output = Result<DescribeHubResourceResponse, Failure<DescribeHubResourceError>>
-    > + Send;
+    ) -> impl Future<Output = DescribeHubResourceResult> + Send;
 
     /// Tells MCP clients where to get a token for one server (RFC 9728).
     ///
@@ -44,9 +43,7 @@ pub trait Tools: Send + Sync + 'static {
         &self,
         call: Call,
         request: DescribeMcpResourceRequest,
-    ) -> impl Future<
-        Output = Result<DescribeMcpResourceResponse, Failure<DescribeMcpResourceError>>
-    > + Send;
+    ) -> impl Future<Output = DescribeMcpResourceResult> + Send;
 }
 
 /// An implementation of [`Tools`], or [`Unimplemented`].
@@ -59,12 +56,23 @@ pub trait ToolsHandlers: Send + Sync + 'static {
 impl<S: Tools> ToolsHandlers for S {
     fn dispatch<'a>(&'a self, exchange: Exchange<'a>) -> HandlerFuture<'a> {
         match exchange.operation() {
-            "CallMcp" => exchange.respond(|call, request| self.call_mcp(call, request)),
-            "DescribeHubResource" => exchange.respond(
-                |call, request| self.describe_hub_resource(call, request)
+            "CallMcp" => exchange.respond_by(
+                adapter!(CallMcpRequest, CallMcpResult),
+                |call, request| self.call_mcp(call, request),
             ),
-            "DescribeMcpResource" => exchange.respond(
-                |call, request| self.describe_mcp_resource(call, request)
+            "DescribeHubResource" => exchange.respond_by(
+                adapter!(
+                    DescribeHubResourceRequest, DescribeHubResourceResult,
+                    DescribeHubResourceResponse::Ok,
+                ),
+                |call, request| self.describe_hub_resource(call, request),
+            ),
+            "DescribeMcpResource" => exchange.respond_by(
+                adapter!(
+                    DescribeMcpResourceRequest, DescribeMcpResourceResult,
+                    DescribeMcpResourceResponse::Ok,
+                ),
+                |call, request| self.describe_mcp_resource(call, request),
             ),
             _ => exchange.unknown(),
         }

@@ -4,7 +4,8 @@
 
 #![cfg_attr(rustfmt, rustfmt_skip)]
 
-use counterpart::server::{Call, Exchange, Failure, HandlerFuture, Unimplemented};
+use counterpart::adapter;
+use counterpart::server::{Call, Exchange, HandlerFuture, Unimplemented};
 use crate::operations::*;
 
 /// The workspaces of the caller.
@@ -19,7 +20,7 @@ pub trait Workspaces: Send + Sync + 'static {
         &self,
         call: Call,
         request: ListWorkspacesRequest,
-    ) -> impl Future<Output = Result<ListWorkspacesResponse, Failure<ListWorkspacesError>>> + Send;
+    ) -> impl Future<Output = ListWorkspacesResult> + Send;
 }
 
 /// An implementation of [`Workspaces`], or [`Unimplemented`].
@@ -32,8 +33,9 @@ pub trait WorkspacesHandlers: Send + Sync + 'static {
 impl<S: Workspaces> WorkspacesHandlers for S {
     fn dispatch<'a>(&'a self, exchange: Exchange<'a>) -> HandlerFuture<'a> {
         match exchange.operation() {
-            "ListWorkspaces" => exchange.respond(
-                |call, request| self.list_workspaces(call, request)
+            "ListWorkspaces" => exchange.respond_by(
+                adapter!(ListWorkspacesRequest, ListWorkspacesResult, ListWorkspacesResponse::Ok),
+                |call, request| self.list_workspaces(call, request),
             ),
             _ => exchange.unknown(),
         }

@@ -4,7 +4,8 @@
 
 #![cfg_attr(rustfmt, rustfmt_skip)]
 
-use counterpart::client::CallFuture;
+use counterpart::call;
+use crate::types;
 use crate::operations::*;
 use super::Client;
 
@@ -12,12 +13,27 @@ impl Client {
     /// Lists the providers that a workspace uses, sorted by name.
     ///
     /// `GET /api/orgs/{org}/workspaces/{ws}/providers/enabled`
+    ///
+    /// Arguments (passed in [`ListEnabledProvidersRequestFields`]):
+    ///
+    /// - `org`: The organization.
+    ///
+    ///   From 1 to 63 characters. Matches `^[a-z0-9]([-a-z0-9]*[a-z0-9])?$`.
+    /// - `ws`: The workspace within the organization.
+    ///
+    ///   From 1 to 63 characters. Matches `^[a-z0-9]([-a-z0-9]*[a-z0-9])?$`.
+    /// - `x_kedge_org`: The organization again. Browsers cannot be tricked into sending it from
+    ///   another site.
+    /// - `x_kedge_workspace`: The workspace again.
+    ///
+    /// Returns [`types::EnabledProviderList`] on success. See [`ListEnabledProvidersError`] for the
+    /// documented errors.
     #[inline]
     pub fn list_enabled_providers(
         &self,
-        request: &ListEnabledProvidersRequest,
-    ) -> CallFuture<'_, ListEnabledProvidersResponse, ListEnabledProvidersError> {
-        self.0.call(request)
+        fields: ListEnabledProvidersRequestFields,
+    ) -> ListEnabledProvidersCall {
+        self.call(ListEnabledProvidersRequest::new(fields))
     }
 
     /// Adds the API of a provider to a workspace.
@@ -28,12 +44,28 @@ impl Client {
     /// changed.
     ///
     /// `POST /api/orgs/{org}/workspaces/{ws}/providers/{name}/enable`
+    ///
+    /// Arguments (passed in [`EnableProviderRequestFields`]):
+    ///
+    /// - `org`: The organization.
+    ///
+    ///   From 1 to 63 characters. Matches `^[a-z0-9]([-a-z0-9]*[a-z0-9])?$`.
+    /// - `ws`: The workspace within the organization.
+    ///
+    ///   From 1 to 63 characters. Matches `^[a-z0-9]([-a-z0-9]*[a-z0-9])?$`.
+    /// - `name`: The provider.
+    ///
+    ///   From 1 to 63 characters. Matches `^[a-z0-9]([-a-z0-9]*[a-z0-9])?$`.
+    /// - `x_kedge_org`: The organization again. Browsers cannot be tricked into sending it from
+    ///   another site.
+    /// - `x_kedge_workspace`: The workspace again.
+    /// - `body`: The permissions that the provider gets.
+    ///
+    /// Returns [`types::EnabledProvider`] on success. See [`EnableProviderError`] for the
+    /// documented errors.
     #[inline]
-    pub fn enable_provider(
-        &self,
-        request: &EnableProviderRequest,
-    ) -> CallFuture<'_, EnableProviderResponse, EnableProviderError> {
-        self.0.call(request)
+    pub fn enable_provider(&self, fields: EnableProviderRequestFields) -> EnableProviderCall {
+        self.call(EnableProviderRequest::new(fields))
     }
 
     /// Removes the API of a provider from a workspace, and deletes all objects of this API there.
@@ -41,11 +73,48 @@ impl Client {
     /// Enabling the provider again does not restore the objects.
     ///
     /// `POST /api/orgs/{org}/workspaces/{ws}/providers/{name}/disable`
+    ///
+    /// Arguments (passed in [`DisableProviderRequestFields`]):
+    ///
+    /// - `org`: The organization.
+    ///
+    ///   From 1 to 63 characters. Matches `^[a-z0-9]([-a-z0-9]*[a-z0-9])?$`.
+    /// - `ws`: The workspace within the organization.
+    ///
+    ///   From 1 to 63 characters. Matches `^[a-z0-9]([-a-z0-9]*[a-z0-9])?$`.
+    /// - `name`: The provider. Disabling one that the workspace does not use has no effect.
+    /// - `x_kedge_org`: The organization again. Browsers cannot be tricked into sending it from
+    ///   another site.
+    /// - `x_kedge_workspace`: The workspace again.
+    ///
+    /// Returns [`DisableProviderResponse`] on success. See [`DisableProviderError`] for the
+    /// documented errors.
     #[inline]
-    pub fn disable_provider(
-        &self,
-        request: &DisableProviderRequest,
-    ) -> CallFuture<'_, DisableProviderResponse, DisableProviderError> {
-        self.0.call(request)
+    pub fn disable_provider(&self, fields: DisableProviderRequestFields) -> DisableProviderCall {
+        self.call(DisableProviderRequest::new(fields))
     }
+}
+
+call! {
+    /// A call to `ListEnabledProviders`. Awaiting it sends the request and returns
+    /// `types::EnabledProviderList` on success.
+    pub struct ListEnabledProvidersCall for Client:
+    ListEnabledProvidersRequest => ListEnabledProvidersResponse | ListEnabledProvidersError {}
+    output types::EnabledProviderList = ListEnabledProvidersResponse::into_inner;
+}
+
+call! {
+    /// A call to `EnableProvider`. Awaiting it sends the request and returns
+    /// `types::EnabledProvider` on success.
+    pub struct EnableProviderCall for Client:
+    EnableProviderRequest => EnableProviderResponse | EnableProviderError {}
+    output types::EnabledProvider = EnableProviderResponse::into_inner;
+}
+
+call! {
+    /// A call to `DisableProvider`. Awaiting it sends the request and returns
+    /// `DisableProviderResponse` on success.
+    pub struct DisableProviderCall for Client:
+    DisableProviderRequest => DisableProviderResponse | DisableProviderError {}
+    output DisableProviderResponse = ::std::convert::identity;
 }

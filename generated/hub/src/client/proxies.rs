@@ -4,7 +4,8 @@
 
 #![cfg_attr(rustfmt, rustfmt_skip)]
 
-use counterpart::client::CallFuture;
+use counterpart::call;
+use crate::types;
 use crate::operations::*;
 use super::Client;
 
@@ -16,12 +17,27 @@ impl Client {
     /// own token.
     ///
     /// `POST /api/orgs/{org}/workspaces/{ws}/providers/{name}/token`
+    ///
+    /// Arguments (passed in [`CreatePageTokenRequestFields`]):
+    ///
+    /// - `org`: The organization.
+    ///
+    ///   From 1 to 63 characters. Matches `^[a-z0-9]([-a-z0-9]*[a-z0-9])?$`.
+    /// - `ws`: The workspace within the organization.
+    ///
+    ///   From 1 to 63 characters. Matches `^[a-z0-9]([-a-z0-9]*[a-z0-9])?$`.
+    /// - `name`: The provider.
+    ///
+    ///   From 1 to 63 characters. Matches `^[a-z0-9]([-a-z0-9]*[a-z0-9])?$`.
+    /// - `x_kedge_org`: The organization again. Browsers cannot be tricked into sending it from
+    ///   another site.
+    /// - `x_kedge_workspace`: The workspace again.
+    ///
+    /// Returns [`types::PageToken`] on success. See [`CreatePageTokenError`] for the documented
+    /// errors.
     #[inline]
-    pub fn create_page_token(
-        &self,
-        request: &CreatePageTokenRequest,
-    ) -> CallFuture<'_, CreatePageTokenResponse, CreatePageTokenError> {
-        self.0.call(request)
+    pub fn create_page_token(&self, fields: CreatePageTokenRequestFields) -> CreatePageTokenCall {
+        self.call(CreatePageTokenRequest::new(fields))
     }
 
     /// Returns a file of a provider's user interface.
@@ -31,12 +47,22 @@ impl Client {
     /// own.
     ///
     /// `GET /ui/providers/{name}/{path}`
+    ///
+    /// Arguments:
+    ///
+    /// - `name`: The provider.
+    ///
+    ///   From 1 to 63 characters. Matches `^[a-z0-9]([-a-z0-9]*[a-z0-9])?$`.
+    /// - `path`: The path at the provider.
+    ///
+    /// Returns `()` on success. See [`ProxyProviderUiError`] for the documented errors.
     #[inline]
     pub fn proxy_provider_ui(
         &self,
-        request: &ProxyProviderUiRequest,
-    ) -> CallFuture<'_, ProxyProviderUiResponse, ProxyProviderUiError> {
-        self.0.call(request)
+        name: types::ProviderName,
+        path: impl Into<String>,
+    ) -> ProxyProviderUiCall {
+        self.call(ProxyProviderUiRequest { name, path: path.into() })
     }
 
     /// Passes a request on to a provider's backend.
@@ -49,11 +75,43 @@ impl Client {
     /// a minute. A request without a token is passed on without them.
     ///
     /// `GET /services/providers/{name}/{path}`
+    ///
+    /// Arguments:
+    ///
+    /// - `name`: The provider.
+    ///
+    ///   From 1 to 63 characters. Matches `^[a-z0-9]([-a-z0-9]*[a-z0-9])?$`.
+    /// - `path`: The path at the provider.
+    ///
+    /// Returns `()` on success. See [`ProxyProviderBackendError`] for the documented errors.
     #[inline]
     pub fn proxy_provider_backend(
         &self,
-        request: &ProxyProviderBackendRequest,
-    ) -> CallFuture<'_, ProxyProviderBackendResponse, ProxyProviderBackendError> {
-        self.0.call(request)
+        name: types::ProviderName,
+        path: impl Into<String>,
+    ) -> ProxyProviderBackendCall {
+        self.call(ProxyProviderBackendRequest { name, path: path.into() })
     }
+}
+
+call! {
+    /// A call to `CreatePageToken`. Awaiting it sends the request and returns `types::PageToken` on
+    /// success.
+    pub struct CreatePageTokenCall for Client:
+    CreatePageTokenRequest => CreatePageTokenResponse | CreatePageTokenError {}
+    output types::PageToken = CreatePageTokenResponse::into_inner;
+}
+
+call! {
+    /// A call to `ProxyProviderUi`. Awaiting it sends the request and returns `()` on success.
+    pub struct ProxyProviderUiCall for Client:
+    ProxyProviderUiRequest => ProxyProviderUiResponse | ProxyProviderUiError {}
+    output () = drop;
+}
+
+call! {
+    /// A call to `ProxyProviderBackend`. Awaiting it sends the request and returns `()` on success.
+    pub struct ProxyProviderBackendCall for Client:
+    ProxyProviderBackendRequest => ProxyProviderBackendResponse | ProxyProviderBackendError {}
+    output () = drop;
 }

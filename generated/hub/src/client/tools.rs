@@ -4,7 +4,8 @@
 
 #![cfg_attr(rustfmt, rustfmt_skip)]
 
-use counterpart::client::CallFuture;
+use counterpart::{JsonObject, call};
+use crate::types;
 use crate::operations::*;
 use super::Client;
 
@@ -15,11 +16,28 @@ impl Client {
     /// `<provider>__<tool>`. The transport is Streamable HTTP without sessions.
     ///
     /// `POST /services/mcpserver/{cluster}/apis/kedge.faros.sh/v1alpha1/mcpservers/{server}/mcp`
+    ///
+    /// Arguments:
+    ///
+    /// - `cluster`: The path of the workspace, such as `root:kedge:tenants:acme:shop`.
+    /// - `server`: The selection of tools.
+    /// - `body`: The request body.
+    ///
+    /// Returns [`CallMcpResponse`] on success. See [`CallMcpError`] for the documented errors.
     #[inline]
     pub fn call_mcp(
         &self,
-        request: &CallMcpRequest,
-    ) -> CallFuture<'_, CallMcpResponse, CallMcpError> {
-        self.0.call(request)
+        cluster: impl Into<String>,
+        server: types::McpServer,
+        body: JsonObject,
+    ) -> CallMcpCall {
+        self.call(CallMcpRequest { cluster: cluster.into(), server, body })
     }
+}
+
+call! {
+    /// A call to `CallMcp`. Awaiting it sends the request and returns `CallMcpResponse` on success.
+    pub struct CallMcpCall for Client:
+    CallMcpRequest => CallMcpResponse | CallMcpError {}
+    output CallMcpResponse = ::std::convert::identity;
 }

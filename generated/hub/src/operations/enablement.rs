@@ -9,14 +9,19 @@ use crate::{problem, types};
 
 request! {
     /// The request type for `ListEnabledProviders`.
+    #[derive(Clone)]
     pub struct ListEnabledProvidersRequest: GET "/api/orgs/{org}/workspaces/{ws}/providers/enabled" [["bearer"]] {
         /// The organization again. Browsers cannot be tricked into sending it from another site.
         pub x_kedge_org: String = header("X-Kedge-Org") => required string,
         /// The workspace again.
         pub x_kedge_workspace: String = header("X-Kedge-Workspace") => required string,
         /// The organization.
+        ///
+        /// From 1 to 63 characters. Matches `^[a-z0-9]([-a-z0-9]*[a-z0-9])?$`.
         pub org: types::WorkspaceName = path("org") => required value,
         /// The workspace within the organization.
+        ///
+        /// From 1 to 63 characters. Matches `^[a-z0-9]([-a-z0-9]*[a-z0-9])?$`.
         pub ws: types::WorkspaceName = path("ws") => required value,
     }
     new(
@@ -24,49 +29,77 @@ request! {
         ws: types::WorkspaceName,
         x_kedge_org: String,
         x_kedge_workspace: String,
-    );
+    ) into ListEnabledProvidersRequestFields;
 }
 
 responses! {
     /// A successful response from `ListEnabledProviders`.
+    #[derive(Clone, PartialEq)]
     pub enum ListEnabledProvidersResponse {
         /// `200 OK`: The providers with the state of each.
         200 Ok(types::EnabledProviderList) = json("application/json") => value,
     }
+    inner Ok(0: types::EnabledProviderList);
+}
+
+/// The documented errors for `ListEnabledProviders`.
+#[derive(Clone, PartialEq)]
+#[allow(clippy::all, reason = "depends on the contract")]
+pub enum ListEnabledProvidersError {
+    /// `400 tenant_header_missing`: The request lacks `X-Kedge-Org` or `X-Kedge-Workspace`.
+    TenantHeaderMissing(problem::TenantHeaderMissing),
+    /// `400 tenant_mismatch`: The tenant headers name another workspace than the path.
+    TenantMismatch(problem::TenantMismatch),
+    /// `401 unauthenticated`: The bearer token of the request is missing or invalid.
+    Unauthenticated(problem::Unauthenticated),
+    /// `403 not_a_member`: The workspace does not exist, or the caller does not administer it.
+    NotAMember(problem::NotAMember),
+    /// `500 internal`: The server failed. The reason is in its log.
+    Internal(problem::Internal),
+    /// `503 control_plane_unavailable`: The control plane does not respond. The request may have
+    /// had an effect; repeat it to complete it.
+    ControlPlaneUnavailable(problem::ControlPlaneUnavailable),
 }
 
 problems! {
-    /// The documented errors for `ListEnabledProviders`.
-    pub enum ListEnabledProvidersError by "code" {
-        /// `400 tenant_header_missing`: The request lacks `X-Kedge-Org` or `X-Kedge-Workspace`.
+    impl for ListEnabledProvidersError by "code" {
         400 "tenant_header_missing" TenantHeaderMissing(problem::TenantHeaderMissing),
-        /// `400 tenant_mismatch`: The tenant headers name another workspace than the path.
         400 "tenant_mismatch" TenantMismatch(problem::TenantMismatch),
-        /// `401 unauthenticated`: The bearer token of the request is missing or invalid.
         401 "unauthenticated" Unauthenticated(problem::Unauthenticated),
-        /// `403 not_a_member`: The workspace does not exist, or the caller does not administer it.
         403 "not_a_member" NotAMember(problem::NotAMember),
-        /// `500 internal`: The server failed. The reason is in its log.
         500 "internal" Internal(problem::Internal),
-        /// `503 control_plane_unavailable`: The control plane does not respond. The request may
-        /// have had an effect; repeat it to complete it.
         503 "control_plane_unavailable" ControlPlaneUnavailable(problem::ControlPlaneUnavailable),
     }
 }
 
+/// The return type of the `ListEnabledProviders` handler.
+///
+/// Returning `Ok` sends a `200 OK` response.
+#[cfg(feature = "server")]
+pub type ListEnabledProvidersResult =
+    Result<types::EnabledProviderList, counterpart::server::Failure<ListEnabledProvidersError>>;
+
 request! {
     /// The request type for `EnableProvider`.
+    #[derive(Clone)]
     pub struct EnableProviderRequest: POST "/api/orgs/{org}/workspaces/{ws}/providers/{name}/enable" [["bearer"]] {
         /// The organization again. Browsers cannot be tricked into sending it from another site.
         pub x_kedge_org: String = header("X-Kedge-Org") => required string,
         /// The workspace again.
         pub x_kedge_workspace: String = header("X-Kedge-Workspace") => required string,
         /// The organization.
+        ///
+        /// From 1 to 63 characters. Matches `^[a-z0-9]([-a-z0-9]*[a-z0-9])?$`.
         pub org: types::WorkspaceName = path("org") => required value,
         /// The workspace within the organization.
+        ///
+        /// From 1 to 63 characters. Matches `^[a-z0-9]([-a-z0-9]*[a-z0-9])?$`.
         pub ws: types::WorkspaceName = path("ws") => required value,
         /// The provider.
+        ///
+        /// From 1 to 63 characters. Matches `^[a-z0-9]([-a-z0-9]*[a-z0-9])?$`.
         pub name: types::ProviderName = path("name") => required value,
+        /// The permissions that the provider gets.
         pub body: types::EnableRequest = json("application/json") => required value,
     }
     new(
@@ -76,76 +109,111 @@ request! {
         x_kedge_org: String,
         x_kedge_workspace: String,
         body: types::EnableRequest,
-    );
+    ) into EnableProviderRequestFields;
 }
 
 responses! {
     /// A successful response from `EnableProvider`.
+    #[derive(Clone, PartialEq)]
     pub enum EnableProviderResponse {
         /// `200 OK`: The API can be used.
         200 Ok(types::EnabledProvider) = json("application/json") => value,
         /// `202 Accepted`: The API will be available soon. Repeat the request to wait for it.
         202 Accepted {
             /// The pause before that in seconds.
-            retry_after: u32 = header("Retry-After").whole() => required u32(1, i32::MAX as u32),
+            ///
+            /// At least 1.
+            retry_after: i32 = header("Retry-After").whole() => required i32(1, i32::MAX),
             body: types::EnabledProvider = json("application/json") => required value,
         },
     }
+    inner Ok(0: types::EnabledProvider) | Accepted(body);
+}
+
+/// The documented errors for `EnableProvider`.
+#[derive(Clone, PartialEq)]
+#[allow(clippy::all, reason = "depends on the contract")]
+pub enum EnableProviderError {
+    /// `400 tenant_header_missing`: The request lacks `X-Kedge-Org` or `X-Kedge-Workspace`.
+    TenantHeaderMissing(problem::TenantHeaderMissing),
+    /// `400 tenant_mismatch`: The tenant headers name another workspace than the path.
+    TenantMismatch(problem::TenantMismatch),
+    /// `400 invalid_body`: The request body is malformed, or a property is missing or invalid.
+    InvalidBody(problem::InvalidBody),
+    /// `400 claim_not_declared`: The request accepts a permission claim that the provider does not
+    /// declare.
+    ClaimNotDeclared(problem::ClaimNotDeclared),
+    /// `401 unauthenticated`: The bearer token of the request is missing or invalid.
+    Unauthenticated(problem::Unauthenticated),
+    /// `403 not_a_member`: The workspace does not exist, or the caller does not administer it.
+    NotAMember(problem::NotAMember),
+    /// `404 provider_not_found`: The catalogue has no provider with this name.
+    ProviderNotFound(problem::ProviderNotFound),
+    /// `409 provider_has_no_export`: The provider has no API that a workspace could use.
+    ProviderHasNoExport(problem::ProviderHasNoExport),
+    /// `409 dependencies_missing`: The provider requires others that are not enabled in the
+    /// workspace.
+    DependenciesMissing(problem::DependenciesMissing),
+    /// `409 provider_not_provisioned`: The provider has not created its API yet.
+    ProviderNotProvisioned(problem::ProviderNotProvisioned),
+    /// `409 disable_in_progress`: The provider is being disabled in the workspace. It can be
+    /// enabled again afterwards.
+    DisableInProgress(problem::DisableInProgress),
+    /// `409 binding_name_taken`: The workspace has an API binding with the provider's name that
+    /// refers to another API.
+    BindingNameTaken(problem::BindingNameTaken),
+    /// `413 body_too_large`: The request body is too large.
+    BodyTooLarge(problem::BodyTooLarge),
+    /// `415 unsupported_media_type`: The request body is not `application/json`.
+    UnsupportedMediaType(problem::UnsupportedMediaType),
+    /// `500 internal`: The server failed. The reason is in its log.
+    Internal(problem::Internal),
+    /// `503 control_plane_unavailable`: The control plane does not respond. The request may have
+    /// had an effect; repeat it to complete it.
+    ControlPlaneUnavailable(problem::ControlPlaneUnavailable),
 }
 
 problems! {
-    /// The documented errors for `EnableProvider`.
-    pub enum EnableProviderError by "code" {
-        /// `400 tenant_header_missing`: The request lacks `X-Kedge-Org` or `X-Kedge-Workspace`.
+    impl for EnableProviderError by "code" {
         400 "tenant_header_missing" TenantHeaderMissing(problem::TenantHeaderMissing),
-        /// `400 tenant_mismatch`: The tenant headers name another workspace than the path.
         400 "tenant_mismatch" TenantMismatch(problem::TenantMismatch),
-        /// `400 invalid_body`: The request body is malformed, or a property is missing or invalid.
         400 "invalid_body" InvalidBody(problem::InvalidBody),
-        /// `400 claim_not_declared`: The request accepts a permission claim that the provider does
-        /// not declare.
         400 "claim_not_declared" ClaimNotDeclared(problem::ClaimNotDeclared),
-        /// `401 unauthenticated`: The bearer token of the request is missing or invalid.
         401 "unauthenticated" Unauthenticated(problem::Unauthenticated),
-        /// `403 not_a_member`: The workspace does not exist, or the caller does not administer it.
         403 "not_a_member" NotAMember(problem::NotAMember),
-        /// `404 provider_not_found`: The catalogue has no provider with this name.
         404 "provider_not_found" ProviderNotFound(problem::ProviderNotFound),
-        /// `409 provider_has_no_export`: The provider has no API that a workspace could use.
         409 "provider_has_no_export" ProviderHasNoExport(problem::ProviderHasNoExport),
-        /// `409 dependencies_missing`: The provider requires others that are not enabled in the
-        /// workspace.
         409 "dependencies_missing" DependenciesMissing(problem::DependenciesMissing),
-        /// `409 provider_not_provisioned`: The provider has not created its API yet.
         409 "provider_not_provisioned" ProviderNotProvisioned(problem::ProviderNotProvisioned),
-        /// `409 disable_in_progress`: The provider is being disabled in the workspace. It can be
-        /// enabled again afterwards.
         409 "disable_in_progress" DisableInProgress(problem::DisableInProgress),
-        /// `409 binding_name_taken`: The workspace has an API binding with the provider's name that
-        /// refers to another API.
         409 "binding_name_taken" BindingNameTaken(problem::BindingNameTaken),
-        /// `413 body_too_large`: The request body is too large.
         413 "body_too_large" BodyTooLarge(problem::BodyTooLarge),
-        /// `415 unsupported_media_type`: The request body is not `application/json`.
         415 "unsupported_media_type" UnsupportedMediaType(problem::UnsupportedMediaType),
-        /// `500 internal`: The server failed. The reason is in its log.
         500 "internal" Internal(problem::Internal),
-        /// `503 control_plane_unavailable`: The control plane does not respond. The request may
-        /// have had an effect; repeat it to complete it.
         503 "control_plane_unavailable" ControlPlaneUnavailable(problem::ControlPlaneUnavailable),
     }
 }
 
+/// The return type of the `EnableProvider` handler.
+#[cfg(feature = "server")]
+pub type EnableProviderResult =
+    Result<EnableProviderResponse, counterpart::server::Failure<EnableProviderError>>;
+
 request! {
     /// The request type for `DisableProvider`.
+    #[derive(Clone)]
     pub struct DisableProviderRequest: POST "/api/orgs/{org}/workspaces/{ws}/providers/{name}/disable" [["bearer"]] {
         /// The organization again. Browsers cannot be tricked into sending it from another site.
         pub x_kedge_org: String = header("X-Kedge-Org") => required string,
         /// The workspace again.
         pub x_kedge_workspace: String = header("X-Kedge-Workspace") => required string,
         /// The organization.
+        ///
+        /// From 1 to 63 characters. Matches `^[a-z0-9]([-a-z0-9]*[a-z0-9])?$`.
         pub org: types::WorkspaceName = path("org") => required value,
         /// The workspace within the organization.
+        ///
+        /// From 1 to 63 characters. Matches `^[a-z0-9]([-a-z0-9]*[a-z0-9])?$`.
         pub ws: types::WorkspaceName = path("ws") => required value,
         /// The provider. Disabling one that the workspace does not use has no effect.
         pub name: String = path("name") => required string,
@@ -156,16 +224,19 @@ request! {
         name: String,
         x_kedge_org: String,
         x_kedge_workspace: String,
-    );
+    ) into DisableProviderRequestFields;
 }
 
 responses! {
     /// A successful response from `DisableProvider`.
+    #[derive(Clone, PartialEq)]
     pub enum DisableProviderResponse {
         /// `202 Accepted`: Objects are still being deleted. Repeat the request to wait for the end.
         202 Accepted {
             /// The pause before that in seconds.
-            retry_after: u32 = header("Retry-After").whole() => required u32(1, i32::MAX as u32),
+            ///
+            /// At least 1.
+            retry_after: i32 = header("Retry-After").whole() => required i32(1, i32::MAX),
             body: types::EnabledProvider = json("application/json") => required value,
         },
         /// `204 No Content`: The workspace does not use the provider.
@@ -173,26 +244,44 @@ responses! {
     }
 }
 
+/// The documented errors for `DisableProvider`.
+#[derive(Clone, PartialEq)]
+#[allow(clippy::all, reason = "depends on the contract")]
+pub enum DisableProviderError {
+    /// `400 tenant_header_missing`: The request lacks `X-Kedge-Org` or `X-Kedge-Workspace`.
+    TenantHeaderMissing(problem::TenantHeaderMissing),
+    /// `400 tenant_mismatch`: The tenant headers name another workspace than the path.
+    TenantMismatch(problem::TenantMismatch),
+    /// `401 unauthenticated`: The bearer token of the request is missing or invalid.
+    Unauthenticated(problem::Unauthenticated),
+    /// `403 not_a_member`: The workspace does not exist, or the caller does not administer it.
+    NotAMember(problem::NotAMember),
+    /// `409 required_by_others`: Other enabled providers require this one.
+    RequiredByOthers(problem::RequiredByOthers),
+    /// `409 not_a_provider_binding`: The API binding with this name does not belong to the
+    /// provider, so it is not deleted.
+    NotAProviderBinding(problem::NotAProviderBinding),
+    /// `500 internal`: The server failed. The reason is in its log.
+    Internal(problem::Internal),
+    /// `503 control_plane_unavailable`: The control plane does not respond. The request may have
+    /// had an effect; repeat it to complete it.
+    ControlPlaneUnavailable(problem::ControlPlaneUnavailable),
+}
+
 problems! {
-    /// The documented errors for `DisableProvider`.
-    pub enum DisableProviderError by "code" {
-        /// `400 tenant_header_missing`: The request lacks `X-Kedge-Org` or `X-Kedge-Workspace`.
+    impl for DisableProviderError by "code" {
         400 "tenant_header_missing" TenantHeaderMissing(problem::TenantHeaderMissing),
-        /// `400 tenant_mismatch`: The tenant headers name another workspace than the path.
         400 "tenant_mismatch" TenantMismatch(problem::TenantMismatch),
-        /// `401 unauthenticated`: The bearer token of the request is missing or invalid.
         401 "unauthenticated" Unauthenticated(problem::Unauthenticated),
-        /// `403 not_a_member`: The workspace does not exist, or the caller does not administer it.
         403 "not_a_member" NotAMember(problem::NotAMember),
-        /// `409 required_by_others`: Other enabled providers require this one.
         409 "required_by_others" RequiredByOthers(problem::RequiredByOthers),
-        /// `409 not_a_provider_binding`: The API binding with this name does not belong to the
-        /// provider, so it is not deleted.
         409 "not_a_provider_binding" NotAProviderBinding(problem::NotAProviderBinding),
-        /// `500 internal`: The server failed. The reason is in its log.
         500 "internal" Internal(problem::Internal),
-        /// `503 control_plane_unavailable`: The control plane does not respond. The request may
-        /// have had an effect; repeat it to complete it.
         503 "control_plane_unavailable" ControlPlaneUnavailable(problem::ControlPlaneUnavailable),
     }
 }
+
+/// The return type of the `DisableProvider` handler.
+#[cfg(feature = "server")]
+pub type DisableProviderResult =
+    Result<DisableProviderResponse, counterpart::server::Failure<DisableProviderError>>;

@@ -9,16 +9,23 @@ use crate::{problem, types};
 
 request! {
     /// The request type for `CreatePageToken`.
+    #[derive(Clone)]
     pub struct CreatePageTokenRequest: POST "/api/orgs/{org}/workspaces/{ws}/providers/{name}/token" [["bearer"]] {
         /// The organization again. Browsers cannot be tricked into sending it from another site.
         pub x_kedge_org: String = header("X-Kedge-Org") => required string,
         /// The workspace again.
         pub x_kedge_workspace: String = header("X-Kedge-Workspace") => required string,
         /// The organization.
+        ///
+        /// From 1 to 63 characters. Matches `^[a-z0-9]([-a-z0-9]*[a-z0-9])?$`.
         pub org: types::WorkspaceName = path("org") => required value,
         /// The workspace within the organization.
+        ///
+        /// From 1 to 63 characters. Matches `^[a-z0-9]([-a-z0-9]*[a-z0-9])?$`.
         pub ws: types::WorkspaceName = path("ws") => required value,
         /// The provider.
+        ///
+        /// From 1 to 63 characters. Matches `^[a-z0-9]([-a-z0-9]*[a-z0-9])?$`.
         pub name: types::ProviderName = path("name") => required value,
     }
     new(
@@ -27,118 +34,183 @@ request! {
         name: types::ProviderName,
         x_kedge_org: String,
         x_kedge_workspace: String,
-    );
+    ) into CreatePageTokenRequestFields;
 }
 
 responses! {
     /// A successful response from `CreatePageToken`.
+    #[derive(Clone, PartialEq)]
     pub enum CreatePageTokenResponse {
         /// `200 OK`: The token.
         200 Ok(types::PageToken) = json("application/json") => value,
     }
+    inner Ok(0: types::PageToken);
+}
+
+/// The documented errors for `CreatePageToken`.
+#[derive(Clone, PartialEq)]
+#[allow(clippy::all, reason = "depends on the contract")]
+pub enum CreatePageTokenError {
+    /// `400 tenant_header_missing`: The request lacks `X-Kedge-Org` or `X-Kedge-Workspace`.
+    TenantHeaderMissing(problem::TenantHeaderMissing),
+    /// `400 tenant_mismatch`: The tenant headers name another workspace than the path.
+    TenantMismatch(problem::TenantMismatch),
+    /// `401 unauthenticated`: The bearer token of the request is missing or invalid.
+    Unauthenticated(problem::Unauthenticated),
+    /// `403 not_a_member`: The workspace does not exist, or the caller does not administer it.
+    NotAMember(problem::NotAMember),
+    /// `404 provider_not_found`: The catalogue has no provider with this name.
+    ProviderNotFound(problem::ProviderNotFound),
+    /// `500 internal`: The server failed. The reason is in its log.
+    Internal(problem::Internal),
+    /// `503 control_plane_unavailable`: The control plane does not respond. The request may have
+    /// had an effect; repeat it to complete it.
+    ControlPlaneUnavailable(problem::ControlPlaneUnavailable),
 }
 
 problems! {
-    /// The documented errors for `CreatePageToken`.
-    pub enum CreatePageTokenError by "code" {
-        /// `400 tenant_header_missing`: The request lacks `X-Kedge-Org` or `X-Kedge-Workspace`.
+    impl for CreatePageTokenError by "code" {
         400 "tenant_header_missing" TenantHeaderMissing(problem::TenantHeaderMissing),
-        /// `400 tenant_mismatch`: The tenant headers name another workspace than the path.
         400 "tenant_mismatch" TenantMismatch(problem::TenantMismatch),
-        /// `401 unauthenticated`: The bearer token of the request is missing or invalid.
         401 "unauthenticated" Unauthenticated(problem::Unauthenticated),
-        /// `403 not_a_member`: The workspace does not exist, or the caller does not administer it.
         403 "not_a_member" NotAMember(problem::NotAMember),
-        /// `404 provider_not_found`: The catalogue has no provider with this name.
         404 "provider_not_found" ProviderNotFound(problem::ProviderNotFound),
-        /// `500 internal`: The server failed. The reason is in its log.
         500 "internal" Internal(problem::Internal),
-        /// `503 control_plane_unavailable`: The control plane does not respond. The request may
-        /// have had an effect; repeat it to complete it.
         503 "control_plane_unavailable" ControlPlaneUnavailable(problem::ControlPlaneUnavailable),
     }
 }
 
+/// The return type of the `CreatePageToken` handler.
+///
+/// Returning `Ok` sends a `200 OK` response.
+#[cfg(feature = "server")]
+pub type CreatePageTokenResult =
+    Result<types::PageToken, counterpart::server::Failure<CreatePageTokenError>>;
+
 request! {
     /// The request type for `ProxyProviderUi`.
+    #[derive(Clone)]
     pub struct ProxyProviderUiRequest: GET "/ui/providers/{name}/{path}" [[]] {
         /// The provider.
+        ///
+        /// From 1 to 63 characters. Matches `^[a-z0-9]([-a-z0-9]*[a-z0-9])?$`.
         pub name: types::ProviderName = path("name") => required value,
         /// The path at the provider.
         pub path: String = path("path") => required string,
     }
-    new(name: types::ProviderName, path: String);
+    new(name: types::ProviderName, path: impl Into<String>) into(path);
 }
 
 responses! {
     /// A successful response from `ProxyProviderUi`.
+    #[derive(Clone, PartialEq)]
     pub enum ProxyProviderUiResponse {
         /// `200 OK`: The response of the provider. Its status and header fields are passed on too.
         200 Ok,
     }
 }
 
+/// The documented errors for `ProxyProviderUi`.
+#[derive(Clone, PartialEq)]
+#[allow(clippy::all, reason = "depends on the contract")]
+pub enum ProxyProviderUiError {
+    /// `404 provider_not_found`: The catalogue has no provider with this name.
+    ProviderNotFound(problem::ProviderNotFound),
+    /// `404 provider_has_no_ui`: The provider has no user interface.
+    ProviderHasNoUi(problem::ProviderHasNoUi),
+    /// `500 internal`: The server failed. The reason is in its log.
+    Internal(problem::Internal),
+    /// `502 provider_unreachable`: The connection to the provider failed, or ended before its
+    /// response.
+    ProviderUnreachable(problem::ProviderUnreachable),
+    /// `503 provider_not_ready`: The provider has an invalid address, fails its health check, or
+    /// has stopped sending heartbeats.
+    ProviderNotReady(problem::ProviderNotReady),
+}
+
 problems! {
-    /// The documented errors for `ProxyProviderUi`.
-    pub enum ProxyProviderUiError by "code" {
-        /// `404 provider_not_found`: The catalogue has no provider with this name.
+    impl for ProxyProviderUiError by "code" {
         404 "provider_not_found" ProviderNotFound(problem::ProviderNotFound),
-        /// `404 provider_has_no_ui`: The provider has no user interface.
         404 "provider_has_no_ui" ProviderHasNoUi(problem::ProviderHasNoUi),
-        /// `500 internal`: The server failed. The reason is in its log.
         500 "internal" Internal(problem::Internal),
-        /// `502 provider_unreachable`: The connection to the provider failed, or ended before its
-        /// response.
         502 "provider_unreachable" ProviderUnreachable(problem::ProviderUnreachable),
-        /// `503 provider_not_ready`: The provider has an invalid address, fails its health check,
-        /// or has stopped sending heartbeats.
         503 "provider_not_ready" ProviderNotReady(problem::ProviderNotReady),
     }
 }
 
+/// The return type of the `ProxyProviderUi` handler.
+///
+/// Returning `Ok` sends a `200 OK` response.
+#[cfg(feature = "server")]
+pub type ProxyProviderUiResult = Result<(), counterpart::server::Failure<ProxyProviderUiError>>;
+
 request! {
     /// The request type for `ProxyProviderBackend`.
+    #[derive(Clone)]
     pub struct ProxyProviderBackendRequest: GET "/services/providers/{name}/{path}" [
         ["bearer"],
         ["page"],
         [],
     ] {
         /// The provider.
+        ///
+        /// From 1 to 63 characters. Matches `^[a-z0-9]([-a-z0-9]*[a-z0-9])?$`.
         pub name: types::ProviderName = path("name") => required value,
         /// The path at the provider.
         pub path: String = path("path") => required string,
     }
-    new(name: types::ProviderName, path: String);
+    new(name: types::ProviderName, path: impl Into<String>) into(path);
 }
 
 responses! {
     /// A successful response from `ProxyProviderBackend`.
+    #[derive(Clone, PartialEq)]
     pub enum ProxyProviderBackendResponse {
         /// `200 OK`: The response of the provider. Its status and header fields are passed on too.
         200 Ok,
     }
 }
 
+/// The documented errors for `ProxyProviderBackend`.
+#[derive(Clone, PartialEq)]
+#[allow(clippy::all, reason = "depends on the contract")]
+pub enum ProxyProviderBackendError {
+    /// `401 unauthenticated`: The bearer token of the request is missing or invalid.
+    Unauthenticated(problem::Unauthenticated),
+    /// `403 not_a_member`: The workspace does not exist, or the caller does not administer it.
+    NotAMember(problem::NotAMember),
+    /// `404 provider_not_found`: The catalogue has no provider with this name.
+    ProviderNotFound(problem::ProviderNotFound),
+    /// `404 provider_has_no_backend`: The provider has no backend.
+    ProviderHasNoBackend(problem::ProviderHasNoBackend),
+    /// `500 internal`: The server failed. The reason is in its log.
+    Internal(problem::Internal),
+    /// `502 provider_unreachable`: The connection to the provider failed, or ended before its
+    /// response.
+    ProviderUnreachable(problem::ProviderUnreachable),
+    /// `503 provider_not_ready`: The provider has an invalid address, fails its health check, or
+    /// has stopped sending heartbeats.
+    ProviderNotReady(problem::ProviderNotReady),
+    /// `504 provider_timed_out`: The provider did not respond in time.
+    ProviderTimedOut(problem::ProviderTimedOut),
+}
+
 problems! {
-    /// The documented errors for `ProxyProviderBackend`.
-    pub enum ProxyProviderBackendError by "code" {
-        /// `401 unauthenticated`: The bearer token of the request is missing or invalid.
+    impl for ProxyProviderBackendError by "code" {
         401 "unauthenticated" Unauthenticated(problem::Unauthenticated),
-        /// `403 not_a_member`: The workspace does not exist, or the caller does not administer it.
         403 "not_a_member" NotAMember(problem::NotAMember),
-        /// `404 provider_not_found`: The catalogue has no provider with this name.
         404 "provider_not_found" ProviderNotFound(problem::ProviderNotFound),
-        /// `404 provider_has_no_backend`: The provider has no backend.
         404 "provider_has_no_backend" ProviderHasNoBackend(problem::ProviderHasNoBackend),
-        /// `500 internal`: The server failed. The reason is in its log.
         500 "internal" Internal(problem::Internal),
-        /// `502 provider_unreachable`: The connection to the provider failed, or ended before its
-        /// response.
         502 "provider_unreachable" ProviderUnreachable(problem::ProviderUnreachable),
-        /// `503 provider_not_ready`: The provider has an invalid address, fails its health check,
-        /// or has stopped sending heartbeats.
         503 "provider_not_ready" ProviderNotReady(problem::ProviderNotReady),
-        /// `504 provider_timed_out`: The provider did not respond in time.
         504 "provider_timed_out" ProviderTimedOut(problem::ProviderTimedOut),
     }
 }
+
+/// The return type of the `ProxyProviderBackend` handler.
+///
+/// Returning `Ok` sends a `200 OK` response.
+#[cfg(feature = "server")]
+pub type ProxyProviderBackendResult =
+    Result<(), counterpart::server::Failure<ProxyProviderBackendError>>;

@@ -9,6 +9,7 @@ use crate::{problem, types};
 
 request! {
     /// The request type for `CallMcp`.
+    #[derive(Clone)]
     pub struct CallMcpRequest: POST "/services/mcpserver/{cluster}/apis/kedge.faros.sh/v1alpha1/mcpservers/{server}/mcp" [["bearer"]] {
         /// The path of the workspace, such as `root:kedge:tenants:acme:shop`.
         pub cluster: String = path("cluster") => required string,
@@ -16,11 +17,12 @@ request! {
         pub server: types::McpServer = path("server") => required value,
         pub body: JsonObject = json("application/json") => required value,
     }
-    new(cluster: String, server: types::McpServer, body: JsonObject);
+    new(cluster: impl Into<String>, server: types::McpServer, body: JsonObject) into(cluster);
 }
 
 responses! {
     /// A successful response from `CallMcp`.
+    #[derive(Clone, PartialEq)]
     pub enum CallMcpResponse {
         /// `200 OK`: The JSON-RPC response, with a result or an error.
         200 Ok(JsonObject) = json("application/json") => value,
@@ -29,25 +31,42 @@ responses! {
     }
 }
 
+/// The documented errors for `CallMcp`.
+#[derive(Clone, PartialEq)]
+#[allow(clippy::all, reason = "depends on the contract")]
+pub enum CallMcpError {
+    /// `400 invalid_body`: The request body is malformed, or a property is missing or invalid.
+    InvalidBody(problem::InvalidBody),
+    /// `401 unauthenticated`: The bearer token of the request is missing or invalid.
+    Unauthenticated(problem::Unauthenticated),
+    /// `403 not_a_member`: The workspace does not exist, or the caller does not administer it.
+    NotAMember(problem::NotAMember),
+    /// `404 mcp_server_not_found`: The workspace has no MCP server with this name.
+    McpServerNotFound(problem::McpServerNotFound),
+    /// `413 body_too_large`: The request body is too large.
+    BodyTooLarge(problem::BodyTooLarge),
+    /// `415 unsupported_media_type`: The request body is not `application/json`.
+    UnsupportedMediaType(problem::UnsupportedMediaType),
+    /// `500 internal`: The server failed. The reason is in its log.
+    Internal(problem::Internal),
+    /// `503 control_plane_unavailable`: The control plane does not respond. The request may have
+    /// had an effect; repeat it to complete it.
+    ControlPlaneUnavailable(problem::ControlPlaneUnavailable),
+}
+
 problems! {
-    /// The documented errors for `CallMcp`.
-    pub enum CallMcpError by "code" {
-        /// `400 invalid_body`: The request body is malformed, or a property is missing or invalid.
+    impl for CallMcpError by "code" {
         400 "invalid_body" InvalidBody(problem::InvalidBody),
-        /// `401 unauthenticated`: The bearer token of the request is missing or invalid.
         401 "unauthenticated" Unauthenticated(problem::Unauthenticated),
-        /// `403 not_a_member`: The workspace does not exist, or the caller does not administer it.
         403 "not_a_member" NotAMember(problem::NotAMember),
-        /// `404 mcp_server_not_found`: The workspace has no MCP server with this name.
         404 "mcp_server_not_found" McpServerNotFound(problem::McpServerNotFound),
-        /// `413 body_too_large`: The request body is too large.
         413 "body_too_large" BodyTooLarge(problem::BodyTooLarge),
-        /// `415 unsupported_media_type`: The request body is not `application/json`.
         415 "unsupported_media_type" UnsupportedMediaType(problem::UnsupportedMediaType),
-        /// `500 internal`: The server failed. The reason is in its log.
         500 "internal" Internal(problem::Internal),
-        /// `503 control_plane_unavailable`: The control plane does not respond. The request may
-        /// have had an effect; repeat it to complete it.
         503 "control_plane_unavailable" ControlPlaneUnavailable(problem::ControlPlaneUnavailable),
     }
 }
+
+/// The return type of the `CallMcp` handler.
+#[cfg(feature = "server")]
+pub type CallMcpResult = Result<CallMcpResponse, counterpart::server::Failure<CallMcpError>>;

@@ -4,7 +4,8 @@
 
 #![cfg_attr(rustfmt, rustfmt_skip)]
 
-use counterpart::server::{Call, Exchange, Failure, HandlerFuture, Unimplemented};
+use counterpart::adapter;
+use counterpart::server::{Call, Exchange, HandlerFuture, Unimplemented};
 use crate::operations::*;
 
 /// User interfaces and backends of providers.
@@ -23,9 +24,7 @@ pub trait Proxies: Send + Sync + 'static {
         &self,
         call: Call,
         request: CreatePageTokenRequest,
-    ) -> impl Future<
-        Output = Result<CreatePageTokenResponse, Failure<CreatePageTokenError>>
-    > + Send;
+    ) -> impl Future<Output = CreatePageTokenResult> + Send;
 
     /// Returns a file of a provider's user interface.
     ///
@@ -38,9 +37,7 @@ pub trait Proxies: Send + Sync + 'static {
         &self,
         call: Call,
         request: ProxyProviderUiRequest,
-    ) -> impl Future<
-        Output = Result<ProxyProviderUiResponse, Failure<ProxyProviderUiError>>
-    > + Send;
+    ) -> impl Future<Output = ProxyProviderUiResult> + Send;
 
     /// Passes a request on to a provider's backend.
     ///
@@ -56,9 +53,7 @@ pub trait Proxies: Send + Sync + 'static {
         &self,
         call: Call,
         request: ProxyProviderBackendRequest,
-    ) -> impl Future<
-        Output = Result<ProxyProviderBackendResponse, Failure<ProxyProviderBackendError>>
-    > + Send;
+    ) -> impl Future<Output = ProxyProviderBackendResult> + Send;
 }
 
 /// An implementation of [`Proxies`], or [`Unimplemented`].
@@ -71,14 +66,27 @@ pub trait ProxiesHandlers: Send + Sync + 'static {
 impl<S: Proxies> ProxiesHandlers for S {
     fn dispatch<'a>(&'a self, exchange: Exchange<'a>) -> HandlerFuture<'a> {
         match exchange.operation() {
-            "CreatePageToken" => exchange.respond(
-                |call, request| self.create_page_token(call, request)
+            "CreatePageToken" => exchange.respond_by(
+                adapter!(
+                    CreatePageTokenRequest, CreatePageTokenResult, CreatePageTokenResponse::Ok,
+                ),
+                |call, request| self.create_page_token(call, request),
             ),
-            "ProxyProviderUi" => exchange.respond(
-                |call, request| self.proxy_provider_ui(call, request)
+            "ProxyProviderUi" => exchange.respond_by(
+                adapter!(
+                    ProxyProviderUiRequest,
+                    ProxyProviderUiResult,
+                    |()| ProxyProviderUiResponse::Ok,
+                ),
+                |call, request| self.proxy_provider_ui(call, request),
             ),
-            "ProxyProviderBackend" => exchange.respond(
-                |call, request| self.proxy_provider_backend(call, request)
+            "ProxyProviderBackend" => exchange.respond_by(
+                adapter!(
+                    ProxyProviderBackendRequest,
+                    ProxyProviderBackendResult,
+                    |()| ProxyProviderBackendResponse::Ok,
+                ),
+                |call, request| self.proxy_provider_backend(call, request),
             ),
             _ => exchange.unknown(),
         }

@@ -4,7 +4,8 @@
 
 #![cfg_attr(rustfmt, rustfmt_skip)]
 
-use counterpart::server::{Call, Exchange, Failure, HandlerFuture, Unimplemented};
+use counterpart::adapter;
+use counterpart::server::{Call, Exchange, HandlerFuture, Unimplemented};
 use crate::operations::*;
 
 /// The tools of providers for AI assistants.
@@ -22,7 +23,7 @@ pub trait Tools: Send + Sync + 'static {
         &self,
         call: Call,
         request: CallMcpRequest,
-    ) -> impl Future<Output = Result<CallMcpResponse, Failure<CallMcpError>>> + Send;
+    ) -> impl Future<Output = CallMcpResult> + Send;
 }
 
 /// An implementation of [`Tools`], or [`Unimplemented`].
@@ -35,7 +36,10 @@ pub trait ToolsHandlers: Send + Sync + 'static {
 impl<S: Tools> ToolsHandlers for S {
     fn dispatch<'a>(&'a self, exchange: Exchange<'a>) -> HandlerFuture<'a> {
         match exchange.operation() {
-            "CallMcp" => exchange.respond(|call, request| self.call_mcp(call, request)),
+            "CallMcp" => exchange.respond_by(
+                adapter!(CallMcpRequest, CallMcpResult),
+                |call, request| self.call_mcp(call, request),
+            ),
             _ => exchange.unknown(),
         }
     }

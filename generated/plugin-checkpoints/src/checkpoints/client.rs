@@ -18,7 +18,7 @@ counterpart_grpc::standard_client! {
     ///
     /// A provider serves it next to `provider.v1.Provider`. Hosts accept `UNIMPLEMENTED` from each
     /// method, and providers accept a host that never calls it.
-    Client
+    Client, with_decoded_limit by super::super::descriptors::MESSAGE_SIZES
 }
 
 impl<T: grpc::Transport> Client<T> {
@@ -70,4 +70,49 @@ impl<T: grpc::Transport> Client<T> {
         let method = counterpart_grpc::method!("/provider.checkpoints.v1.Checkpoints/Drain");
         self.0.unary(method, grpc::IntoRequest::into_request(request)).await
     }
+}
+
+impl<T: grpc::Transport> Client<T> {
+    /// Returns a client whose calls all time out shortly before the deadline of a handler's `call`,
+    /// if it has one. Shorter timeouts still apply.
+    /// **The deadline also ends a response stream**, even after the handler has returned.
+    #[must_use]
+    pub fn with_deadline_from(&self, call: &impl grpc::upstream::IncomingCall) -> Self {
+        Self(self.0.with_deadline_from(call))
+    }
+
+    /// Returns a client that sends the `Authorization` header of a handler's `call` instead of its
+    /// own. If the caller sent none, neither does the client.
+    #[must_use]
+    pub fn with_token_from(&self, call: &impl grpc::upstream::IncomingCall) -> Self {
+        Self(self.0.with_token_from(call))
+    }
+
+    /// Returns a client that retries failed calls to idempotent methods. Its clones share one retry
+    /// budget.
+    #[must_use]
+    pub fn with_retries(&self, retries: grpc::upstream::Retries) -> Self {
+        Self(self.0.with_retries(retries))
+    }
+}
+
+impl<T: grpc::Transport> grpc::upstream::forwarding::ForwardOpeningDeadline for Client<T> {
+    fn with_opening_deadline_from(&self, call: &impl grpc::upstream::IncomingCall) -> Self {
+        Self(self.0.with_opening_deadline_from(call))
+    }
+}
+
+impl<T: grpc::Transport> grpc::upstream::forwarding::ForwardRequestId for Client<T> {
+    fn with_request_id_from(&self, call: &impl grpc::upstream::IncomingCall) -> Self {
+        Self(self.0.with_request_id_from(call))
+    }
+}
+
+impl Client {
+    /// Names `Watch` in a retry policy.
+    pub const WATCH: grpc::upstream::MethodName = grpc::upstream::MethodName("/provider.checkpoints.v1.Checkpoints/Watch");
+    /// Names `Acknowledge` in a retry policy.
+    pub const ACKNOWLEDGE: grpc::upstream::MethodName = grpc::upstream::MethodName("/provider.checkpoints.v1.Checkpoints/Acknowledge");
+    /// Names `Drain` in a retry policy.
+    pub const DRAIN: grpc::upstream::MethodName = grpc::upstream::MethodName("/provider.checkpoints.v1.Checkpoints/Drain");
 }

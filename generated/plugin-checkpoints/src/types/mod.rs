@@ -5,3 +5,25 @@
 #![cfg_attr(rustfmt, rustfmt_skip)]
 
 pub mod provider;
+
+impl ::counterpart_grpc::standard::details::Detail for provider::checkpoints::v1::WatchRequest {
+    const NAME: &'static str = "provider.checkpoints.v1.WatchRequest";
+}
+impl ::counterpart_grpc::standard::details::Detail for provider::checkpoints::v1::WatchResponse {
+    const NAME: &'static str = "provider.checkpoints.v1.WatchResponse";
+}
+impl ::counterpart_grpc::standard::details::Detail for provider::checkpoints::v1::Checkpoint {
+    const NAME: &'static str = "provider.checkpoints.v1.Checkpoint";
+}
+impl ::counterpart_grpc::standard::details::Detail for provider::checkpoints::v1::AcknowledgeRequest {
+    const NAME: &'static str = "provider.checkpoints.v1.AcknowledgeRequest";
+}
+impl ::counterpart_grpc::standard::details::Detail for provider::checkpoints::v1::AcknowledgeResponse {
+    const NAME: &'static str = "provider.checkpoints.v1.AcknowledgeResponse";
+}
+impl ::counterpart_grpc::standard::details::Detail for provider::checkpoints::v1::DrainRequest {
+    const NAME: &'static str = "provider.checkpoints.v1.DrainRequest";
+}
+impl ::counterpart_grpc::standard::details::Detail for provider::checkpoints::v1::DrainResponse {
+    const NAME: &'static str = "provider.checkpoints.v1.DrainResponse";
+}

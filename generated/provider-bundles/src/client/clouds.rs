@@ -4,7 +4,8 @@
 
 #![cfg_attr(rustfmt, rustfmt_skip)]
 
-use counterpart::client::{CallFuture, Pages};
+use counterpart::{Cursor, call};
+use counterpart::client::{ListItems, ListPages, PageInput, Paging};
 use crate::types;
 use crate::operations::*;
 use super::Client;
@@ -17,51 +18,43 @@ impl Client {
     /// Cloud pins the latest one.
     ///
     /// `POST /v1/clouds`
+    ///
+    /// Arguments:
+    ///
+    /// - `body`: A Cloud with either a bundle or a declaration of its own.
+    ///
+    /// Returns [`types::CloudResponse`] on success. See [`CreateCloudError`] for the documented
+    /// errors.
     #[inline]
-    pub fn create_cloud(
-        &self,
-        request: &CreateCloudRequest,
-    ) -> CallFuture<'_, CreateCloudResponse, CreateCloudError> {
-        self.0.call(request)
+    pub fn create_cloud(&self, body: types::CloudCreateRequest) -> CreateCloudCall {
+        self.call(CreateCloudRequest { body })
     }
 
     /// Lists the Clouds that the caller may observe, sorted by slug.
     ///
     /// `GET /v1/clouds`
+    ///
+    /// Returns [`types::CloudList`] on success. See [`ListCloudsError`] for the documented errors.
     #[inline]
-    pub fn list_clouds(
-        &self,
-        request: &ListCloudsRequest,
-    ) -> CallFuture<'_, ListCloudsResponse, ListCloudsError> {
-        self.0.call(request)
-    }
-
-    /// Streams the items from every page of `ListClouds`.
-    pub fn list_clouds_pages(
-        &self,
-        request: ListCloudsRequest,
-    ) -> Pages<
-        '_, ListCloudsRequest, ListCloudsResponse, ListCloudsError, types::CloudResponse,
-        types::Slug,
-    > {
-        self.0.pages(
-            request,
-            |request, cursor| request.cursor = Some(cursor),
-            |response| match response {
-                ListCloudsResponse::Ok(page) => Some((page.items, page.next_cursor)),
-            },
-        )
+    pub fn list_clouds(&self) -> ListCloudsCall {
+        self.call(ListCloudsRequest { limit: None, cursor: None })
     }
 
     /// Returns a Cloud with its effective declaration.
     ///
     /// `GET /v1/clouds/{id}`
+    ///
+    /// Arguments:
+    ///
+    /// - `id`: The Cloud.
+    ///
+    ///   Format `uuid`. Matches `^[0-9A-Fa-f]{8}-[0-9A-Fa-f]{4}-7[0-9A-Fa-f]{3}-[89ABab][0-9A-Fa-f]{3}-[0-9A-Fa-f]{12}$`.
+    ///
+    /// Returns [`types::CloudResponse`] on success. See [`GetCloudError`] for the documented
+    /// errors.
     #[inline]
-    pub fn get_cloud(
-        &self,
-        request: &GetCloudRequest,
-    ) -> CallFuture<'_, GetCloudResponse, GetCloudError> {
-        self.0.call(request)
+    pub fn get_cloud(&self, id: types::CloudId) -> GetCloudCall {
+        self.call(GetCloudRequest { id })
     }
 
     /// Renames a Cloud, pins another version, or replaces the source of its configuration.
@@ -71,22 +64,104 @@ impl Client {
     /// permission.
     ///
     /// `PATCH /v1/clouds/{id}`
+    ///
+    /// Arguments:
+    ///
+    /// - `id`: The Cloud.
+    ///
+    ///   Format `uuid`. Matches `^[0-9A-Fa-f]{8}-[0-9A-Fa-f]{4}-7[0-9A-Fa-f]{3}-[89ABab][0-9A-Fa-f]{3}-[0-9A-Fa-f]{12}$`.
+    /// - `body`: The changes, with at most one of a bundle and a declaration of its own.
+    ///
+    /// Returns [`types::CloudResponse`] on success. See [`PatchCloudError`] for the documented
+    /// errors.
     #[inline]
     pub fn patch_cloud(
         &self,
-        request: &PatchCloudRequest,
-    ) -> CallFuture<'_, PatchCloudResponse, PatchCloudError> {
-        self.0.call(request)
+        id: types::CloudId,
+        body: types::CloudPatchRequest,
+    ) -> PatchCloudCall {
+        self.call(PatchCloudRequest { id, body: body.into() })
     }
 
     /// Deletes a Cloud, which releases its bundle.
     ///
     /// `DELETE /v1/clouds/{id}`
+    ///
+    /// Arguments:
+    ///
+    /// - `id`: The Cloud.
+    ///
+    ///   Format `uuid`. Matches `^[0-9A-Fa-f]{8}-[0-9A-Fa-f]{4}-7[0-9A-Fa-f]{3}-[89ABab][0-9A-Fa-f]{3}-[0-9A-Fa-f]{12}$`.
+    ///
+    /// Returns `()` on success. See [`DeleteCloudError`] for the documented errors.
     #[inline]
-    pub fn delete_cloud(
-        &self,
-        request: &DeleteCloudRequest,
-    ) -> CallFuture<'_, DeleteCloudResponse, DeleteCloudError> {
-        self.0.call(request)
+    pub fn delete_cloud(&self, id: types::CloudId) -> DeleteCloudCall {
+        self.call(DeleteCloudRequest { id })
     }
+}
+
+call! {
+    /// A call to `CreateCloud`. Awaiting it sends the request and returns `types::CloudResponse` on
+    /// success.
+    pub struct CreateCloudCall for Client:
+    CreateCloudRequest => CreateCloudResponse | CreateCloudError {}
+    output types::CloudResponse = CreateCloudResponse::into_inner;
+}
+
+call! {
+    /// A call to `ListClouds`. Awaiting it sends the request and returns `types::CloudList` on
+    /// success.
+    pub struct ListCloudsCall for Client:
+    ListCloudsRequest => ListCloudsResponse | ListCloudsError {
+        /// The maximum number of rows to read for the page.
+        ///
+        /// From 1 to 200. Default: `50`.
+        limit(limit: i32),
+        /// The cursor from the previous page. Omit it for the first page.
+        cursor(cursor: Cursor<types::Slug>),
+    }
+    output types::CloudList = ListCloudsResponse::into_inner;
+}
+
+impl ListCloudsCall {
+    /// Streams the items from every page, starting at the page that this call requests.
+    #[inline]
+    pub fn items(self) -> ListItems<types::CloudResponse, ListCloudsError> {
+        let paging = Paging::cursor(PageInput::Query("cursor"), &["next_cursor"]).items(&["items"]);
+        self.0.into_items_at(
+            paging,
+            |v: counterpart::Value<'_>| v.value(),
+            |page| Some(&mut page.items),
+        )
+    }
+
+    /// Streams all pages, starting at the page that this call requests.
+    #[inline]
+    pub fn pages(self) -> ListPages<ListCloudsResponse, types::CloudResponse, ListCloudsError> {
+        let paging = Paging::cursor(PageInput::Query("cursor"), &["next_cursor"]).items(&["items"]);
+        self.0.into_pages(paging, |v: counterpart::Value<'_>| v.value())
+    }
+}
+
+call! {
+    /// A call to `GetCloud`. Awaiting it sends the request and returns `types::CloudResponse` on
+    /// success.
+    pub struct GetCloudCall for Client:
+    GetCloudRequest => GetCloudResponse | GetCloudError {}
+    output types::CloudResponse = GetCloudResponse::into_inner;
+}
+
+call! {
+    /// A call to `PatchCloud`. Awaiting it sends the request and returns `types::CloudResponse` on
+    /// success.
+    pub struct PatchCloudCall for Client:
+    PatchCloudRequest => PatchCloudResponse | PatchCloudError {}
+    output types::CloudResponse = PatchCloudResponse::into_inner;
+}
+
+call! {
+    /// A call to `DeleteCloud`. Awaiting it sends the request and returns `()` on success.
+    pub struct DeleteCloudCall for Client:
+    DeleteCloudRequest => DeleteCloudResponse | DeleteCloudError {}
+    output () = drop;
 }

@@ -4,7 +4,8 @@
 
 #![cfg_attr(rustfmt, rustfmt_skip)]
 
-use counterpart::client::{CallFuture, Pages};
+use counterpart::{Cursor, call};
+use counterpart::client::{ListItems, ListPages, PageInput, Paging};
 use crate::types;
 use crate::operations::*;
 use super::Client;
@@ -16,12 +17,19 @@ impl Client {
     /// the bundle cannot be read and is missing from lists.
     ///
     /// `POST /v1/provider-bundles`
+    ///
+    /// Arguments:
+    ///
+    /// - `body`: A complete bundle.
+    ///
+    /// Returns [`types::ProviderBundleResponse`] on success. See [`CreateProviderBundleError`] for
+    /// the documented errors.
     #[inline]
     pub fn create_provider_bundle(
         &self,
-        request: &CreateProviderBundleRequest,
-    ) -> CallFuture<'_, CreateProviderBundleResponse, CreateProviderBundleError> {
-        self.0.call(request)
+        body: types::ProviderBundleCreateRequest,
+    ) -> CreateProviderBundleCall {
+        self.call(CreateProviderBundleRequest { body })
     }
 
     /// Lists the bundles that the caller may observe, sorted by slug.
@@ -30,40 +38,29 @@ impl Client {
     /// short or empty although more pages follow.
     ///
     /// `GET /v1/provider-bundles`
+    ///
+    /// Returns [`types::ProviderBundleList`] on success. See [`ListProviderBundlesError`] for the
+    /// documented errors.
     #[inline]
-    pub fn list_provider_bundles(
-        &self,
-        request: &ListProviderBundlesRequest,
-    ) -> CallFuture<'_, ListProviderBundlesResponse, ListProviderBundlesError> {
-        self.0.call(request)
-    }
-
-    /// Streams the items from every page of `ListProviderBundles`.
-    pub fn list_provider_bundles_pages(
-        &self,
-        request: ListProviderBundlesRequest,
-    ) -> Pages<
-        '_, ListProviderBundlesRequest, ListProviderBundlesResponse, ListProviderBundlesError,
-        types::ProviderBundleResponse, types::Slug,
-    > {
-        self.0.pages(
-            request,
-            |request, cursor| request.cursor = Some(cursor),
-            |response| match response {
-                ListProviderBundlesResponse::Ok(page) => Some((page.items, page.next_cursor)),
-            },
-        )
+    pub fn list_provider_bundles(&self) -> ListProviderBundlesCall {
+        self.call(ListProviderBundlesRequest { limit: None, cursor: None })
     }
 
     /// Returns a bundle with its latest declaration.
     ///
     /// `GET /v1/provider-bundles/{id}`
+    ///
+    /// Arguments:
+    ///
+    /// - `id`: The bundle.
+    ///
+    ///   Format `uuid`. Matches `^[0-9A-Fa-f]{8}-[0-9A-Fa-f]{4}-7[0-9A-Fa-f]{3}-[89ABab][0-9A-Fa-f]{3}-[0-9A-Fa-f]{12}$`.
+    ///
+    /// Returns [`types::ProviderBundleResponse`] on success. See [`GetProviderBundleError`] for the
+    /// documented errors.
     #[inline]
-    pub fn get_provider_bundle(
-        &self,
-        request: &GetProviderBundleRequest,
-    ) -> CallFuture<'_, GetProviderBundleResponse, GetProviderBundleError> {
-        self.0.call(request)
+    pub fn get_provider_bundle(&self, id: types::ProviderBundleId) -> GetProviderBundleCall {
+        self.call(GetProviderBundleRequest { id })
     }
 
     /// Renames a bundle, publishes a new version of its declaration, or both.
@@ -72,23 +69,39 @@ impl Client {
     /// even if nothing differs. Clouds keep the version that they have pinned.
     ///
     /// `PATCH /v1/provider-bundles/{id}`
+    ///
+    /// Arguments:
+    ///
+    /// - `id`: The bundle.
+    ///
+    ///   Format `uuid`. Matches `^[0-9A-Fa-f]{8}-[0-9A-Fa-f]{4}-7[0-9A-Fa-f]{3}-[89ABab][0-9A-Fa-f]{3}-[0-9A-Fa-f]{12}$`.
+    /// - `body`: The changes. Packages replace the whole list.
+    ///
+    /// Returns [`types::ProviderBundleResponse`] on success. See [`PatchProviderBundleError`] for
+    /// the documented errors.
     #[inline]
     pub fn patch_provider_bundle(
         &self,
-        request: &PatchProviderBundleRequest,
-    ) -> CallFuture<'_, PatchProviderBundleResponse, PatchProviderBundleError> {
-        self.0.call(request)
+        id: types::ProviderBundleId,
+        body: types::ProviderBundlePatchRequest,
+    ) -> PatchProviderBundleCall {
+        self.call(PatchProviderBundleRequest { id, body: body.into() })
     }
 
     /// Deletes a bundle that no Cloud uses.
     ///
     /// `DELETE /v1/provider-bundles/{id}`
+    ///
+    /// Arguments:
+    ///
+    /// - `id`: The bundle.
+    ///
+    ///   Format `uuid`. Matches `^[0-9A-Fa-f]{8}-[0-9A-Fa-f]{4}-7[0-9A-Fa-f]{3}-[89ABab][0-9A-Fa-f]{3}-[0-9A-Fa-f]{12}$`.
+    ///
+    /// Returns `()` on success. See [`DeleteProviderBundleError`] for the documented errors.
     #[inline]
-    pub fn delete_provider_bundle(
-        &self,
-        request: &DeleteProviderBundleRequest,
-    ) -> CallFuture<'_, DeleteProviderBundleResponse, DeleteProviderBundleError> {
-        self.0.call(request)
+    pub fn delete_provider_bundle(&self, id: types::ProviderBundleId) -> DeleteProviderBundleCall {
+        self.call(DeleteProviderBundleRequest { id })
     }
 
     /// Lists the Clouds that use a bundle, sorted by Cloud id.
@@ -98,58 +111,184 @@ impl Client {
     /// the bundle. If the list is empty, the bundle can be deleted.
     ///
     /// `GET /v1/provider-bundles/{id}/clouds`
+    ///
+    /// Arguments:
+    ///
+    /// - `id`: The bundle.
+    ///
+    ///   Format `uuid`. Matches `^[0-9A-Fa-f]{8}-[0-9A-Fa-f]{4}-7[0-9A-Fa-f]{3}-[89ABab][0-9A-Fa-f]{3}-[0-9A-Fa-f]{12}$`.
+    ///
+    /// Returns [`types::ProviderBundleCloudList`] on success. See [`ListProviderBundleCloudsError`]
+    /// for the documented errors.
     #[inline]
     pub fn list_provider_bundle_clouds(
         &self,
-        request: &ListProviderBundleCloudsRequest,
-    ) -> CallFuture<'_, ListProviderBundleCloudsResponse, ListProviderBundleCloudsError> {
-        self.0.call(request)
-    }
-
-    /// Streams the items from every page of `ListProviderBundleClouds`.
-    pub fn list_provider_bundle_clouds_pages(
-        &self,
-        request: ListProviderBundleCloudsRequest,
-    ) -> Pages<
-        '_, ListProviderBundleCloudsRequest, ListProviderBundleCloudsResponse,
-        ListProviderBundleCloudsError, types::ProviderBundleCloudRef, types::CloudId,
-    > {
-        self.0.pages(
-            request,
-            |request, cursor| request.cursor = Some(cursor),
-            |response| match response {
-                ListProviderBundleCloudsResponse::Ok(page) => Some((page.items, page.next_cursor)),
-            },
-        )
+        id: types::ProviderBundleId,
+    ) -> ListProviderBundleCloudsCall {
+        self.call(ListProviderBundleCloudsRequest { id, limit: None, cursor: None })
     }
 
     /// Lists the published versions of a bundle, newest first.
     ///
     /// `GET /v1/provider-bundles/{id}/versions`
+    ///
+    /// Arguments:
+    ///
+    /// - `id`: The bundle.
+    ///
+    ///   Format `uuid`. Matches `^[0-9A-Fa-f]{8}-[0-9A-Fa-f]{4}-7[0-9A-Fa-f]{3}-[89ABab][0-9A-Fa-f]{3}-[0-9A-Fa-f]{12}$`.
+    ///
+    /// Returns [`types::ProviderBundleVersionList`] on success. See
+    /// [`ListProviderBundleVersionsError`] for the documented errors.
     #[inline]
     pub fn list_provider_bundle_versions(
         &self,
-        request: &ListProviderBundleVersionsRequest,
-    ) -> CallFuture<'_, ListProviderBundleVersionsResponse, ListProviderBundleVersionsError> {
-        self.0.call(request)
+        id: types::ProviderBundleId,
+    ) -> ListProviderBundleVersionsCall {
+        self.call(ListProviderBundleVersionsRequest { id, limit: None, cursor: None })
+    }
+}
+
+call! {
+    /// A call to `CreateProviderBundle`. Awaiting it sends the request and returns
+    /// `types::ProviderBundleResponse` on success.
+    pub struct CreateProviderBundleCall for Client:
+    CreateProviderBundleRequest => CreateProviderBundleResponse | CreateProviderBundleError {}
+    output types::ProviderBundleResponse = CreateProviderBundleResponse::into_inner;
+}
+
+call! {
+    /// A call to `ListProviderBundles`. Awaiting it sends the request and returns
+    /// `types::ProviderBundleList` on success.
+    pub struct ListProviderBundlesCall for Client:
+    ListProviderBundlesRequest => ListProviderBundlesResponse | ListProviderBundlesError {
+        /// The maximum number of rows to read for the page.
+        ///
+        /// From 1 to 200. Default: `50`.
+        limit(limit: i32),
+        /// The cursor from the previous page. Omit it for the first page.
+        cursor(cursor: Cursor<types::Slug>),
+    }
+    output types::ProviderBundleList = ListProviderBundlesResponse::into_inner;
+}
+
+impl ListProviderBundlesCall {
+    /// Streams the items from every page, starting at the page that this call requests.
+    #[inline]
+    pub fn items(self) -> ListItems<types::ProviderBundleResponse, ListProviderBundlesError> {
+        let paging = Paging::cursor(PageInput::Query("cursor"), &["next_cursor"]).items(&["items"]);
+        self.0.into_items_at(
+            paging,
+            |v: counterpart::Value<'_>| v.value(),
+            |page| Some(&mut page.items),
+        )
     }
 
-    /// Streams the items from every page of `ListProviderBundleVersions`.
-    pub fn list_provider_bundle_versions_pages(
-        &self,
-        request: ListProviderBundleVersionsRequest,
-    ) -> Pages<
-        '_, ListProviderBundleVersionsRequest, ListProviderBundleVersionsResponse,
-        ListProviderBundleVersionsError, types::ProviderBundleVersion, types::VersionNumber,
+    /// Streams all pages, starting at the page that this call requests.
+    #[inline]
+    pub fn pages(self) -> ListPages<
+        ListProviderBundlesResponse, types::ProviderBundleResponse, ListProviderBundlesError,
     > {
-        self.0.pages(
-            request,
-            |request, cursor| request.cursor = Some(cursor),
-            |response| match response {
-                ListProviderBundleVersionsResponse::Ok(page) => Some((
-                    page.items, page.next_cursor,
-                )),
-            },
+        let paging = Paging::cursor(PageInput::Query("cursor"), &["next_cursor"]).items(&["items"]);
+        self.0.into_pages(paging, |v: counterpart::Value<'_>| v.value())
+    }
+}
+
+call! {
+    /// A call to `GetProviderBundle`. Awaiting it sends the request and returns
+    /// `types::ProviderBundleResponse` on success.
+    pub struct GetProviderBundleCall for Client:
+    GetProviderBundleRequest => GetProviderBundleResponse | GetProviderBundleError {}
+    output types::ProviderBundleResponse = GetProviderBundleResponse::into_inner;
+}
+
+call! {
+    /// A call to `PatchProviderBundle`. Awaiting it sends the request and returns
+    /// `types::ProviderBundleResponse` on success.
+    pub struct PatchProviderBundleCall for Client:
+    PatchProviderBundleRequest => PatchProviderBundleResponse | PatchProviderBundleError {}
+    output types::ProviderBundleResponse = PatchProviderBundleResponse::into_inner;
+}
+
+call! {
+    /// A call to `DeleteProviderBundle`. Awaiting it sends the request and returns `()` on success.
+    pub struct DeleteProviderBundleCall for Client:
+    DeleteProviderBundleRequest => DeleteProviderBundleResponse | DeleteProviderBundleError {}
+    output () = drop;
+}
+
+call! {
+    /// A call to `ListProviderBundleClouds`. Awaiting it sends the request and returns
+    /// `types::ProviderBundleCloudList` on success.
+    pub struct ListProviderBundleCloudsCall for Client:
+    ListProviderBundleCloudsRequest => ListProviderBundleCloudsResponse | ListProviderBundleCloudsError {
+        /// The maximum number of rows to read for the page.
+        ///
+        /// From 1 to 200. Default: `50`.
+        limit(limit: i32),
+        /// The cursor from the previous page. Omit it for the first page.
+        cursor(cursor: Cursor<types::CloudId>),
+    }
+    output types::ProviderBundleCloudList = ListProviderBundleCloudsResponse::into_inner;
+}
+
+impl ListProviderBundleCloudsCall {
+    /// Streams the items from every page, starting at the page that this call requests.
+    #[inline]
+    pub fn items(self) -> ListItems<types::ProviderBundleCloudRef, ListProviderBundleCloudsError> {
+        let paging = Paging::cursor(PageInput::Query("cursor"), &["next_cursor"]).items(&["items"]);
+        self.0.into_items_at(
+            paging,
+            |v: counterpart::Value<'_>| v.value(),
+            |page| Some(&mut page.items),
         )
+    }
+
+    /// Streams all pages, starting at the page that this call requests.
+    #[inline]
+    pub fn pages(self) -> ListPages<
+        ListProviderBundleCloudsResponse, types::ProviderBundleCloudRef,
+        ListProviderBundleCloudsError,
+    > {
+        let paging = Paging::cursor(PageInput::Query("cursor"), &["next_cursor"]).items(&["items"]);
+        self.0.into_pages(paging, |v: counterpart::Value<'_>| v.value())
+    }
+}
+
+call! {
+    /// A call to `ListProviderBundleVersions`. Awaiting it sends the request and returns
+    /// `types::ProviderBundleVersionList` on success.
+    pub struct ListProviderBundleVersionsCall for Client:
+    ListProviderBundleVersionsRequest => ListProviderBundleVersionsResponse | ListProviderBundleVersionsError {
+        /// The maximum number of rows to read for the page.
+        ///
+        /// From 1 to 200. Default: `50`.
+        limit(limit: i32),
+        /// The cursor from the previous page. Omit it for the first page.
+        cursor(cursor: Cursor<types::VersionNumber>),
+    }
+    output types::ProviderBundleVersionList = ListProviderBundleVersionsResponse::into_inner;
+}
+
+impl ListProviderBundleVersionsCall {
+    /// Streams the items from every page, starting at the page that this call requests.
+    #[inline]
+    pub fn items(self) -> ListItems<types::ProviderBundleVersion, ListProviderBundleVersionsError> {
+        let paging = Paging::cursor(PageInput::Query("cursor"), &["next_cursor"]).items(&["items"]);
+        self.0.into_items_at(
+            paging,
+            |v: counterpart::Value<'_>| v.value(),
+            |page| Some(&mut page.items),
+        )
+    }
+
+    /// Streams all pages, starting at the page that this call requests.
+    #[inline]
+    pub fn pages(self) -> ListPages<
+        ListProviderBundleVersionsResponse, types::ProviderBundleVersion,
+        ListProviderBundleVersionsError,
+    > {
+        let paging = Paging::cursor(PageInput::Query("cursor"), &["next_cursor"]).items(&["items"]);
+        self.0.into_pages(paging, |v: counterpart::Value<'_>| v.value())
     }
 }

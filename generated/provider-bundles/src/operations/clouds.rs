@@ -11,9 +11,10 @@ request! {
     /// The request type for `CreateCloud`.
     #[derive(Clone)]
     pub struct CreateCloudRequest: POST "/v1/clouds" [["bearer"]] {
+        /// A Cloud with either a bundle or a declaration of its own.
         pub body: types::CloudCreateRequest = json("application/json") => required value,
     }
-    new(body: types::CloudCreateRequest);
+    new(body: types::CloudCreateRequest) into();
 }
 
 responses! {
@@ -23,6 +24,8 @@ responses! {
         /// `201 Created`: The new Cloud.
         201 Created {
             /// The path of the new Cloud.
+            ///
+            /// Format `uri-reference`.
             location: String = header("Location") => required text_where(&counterpart::Text {
                 format: Some(counterpart::Format::UriReference),
                 ..counterpart::Text::ANY
@@ -33,55 +36,82 @@ responses! {
     inner Created(body: types::CloudResponse);
 }
 
+/// The documented errors for `CreateCloud`.
+#[derive(Clone, PartialEq)]
+#[allow(clippy::all, reason = "depends on the contract")]
+pub enum CreateCloudError {
+    /// `400 invalid_body`: The request body is malformed or has the wrong structure.
+    InvalidBody(problem::InvalidBody),
+    /// `400 invalid_cloud`: A property of the Cloud is missing or invalid, or the request contains
+    /// both a bundle and a configuration.
+    InvalidCloud(problem::InvalidCloud),
+    /// `401 unauthenticated`: The credentials of the request are missing or invalid.
+    Unauthenticated(problem::Unauthenticated),
+    /// `403 permission_denied`: The caller lacks the permission that the operation requires.
+    PermissionDenied(problem::PermissionDenied),
+    /// `409 cloud_slug_conflict`: Another Cloud has this slug.
+    CloudSlugConflict(problem::CloudSlugConflict),
+    /// `409 cloud_conflict`: A value other than the slug must be unique but is not.
+    CloudConflict(problem::CloudConflict),
+    /// `409 provider_bundle_unavailable`: The bundle in the request has been deleted.
+    ProviderBundleUnavailable(problem::ProviderBundleUnavailable),
+    /// `409 provider_mismatch`: The bundle and the Cloud have different providers.
+    ProviderMismatch(problem::ProviderMismatch),
+    /// `409 provider_bundle_version_unknown`: The bundle has no version with the number in the
+    /// request.
+    ProviderBundleVersionUnknown(problem::ProviderBundleVersionUnknown),
+    /// `413 request_body_too_large`: The request body is too large.
+    RequestBodyTooLarge(problem::RequestBodyTooLarge),
+    /// `500 internal`: The server failed. The reason is in its log.
+    Internal(problem::Internal),
+    /// `501 clouds_not_provisioned`: The operations on Clouds are disabled in this installation.
+    /// The detail contains the name of the operation.
+    CloudsNotProvisioned(problem::CloudsNotProvisioned),
+    /// `503 authz_unavailable`: The authorization backend is unavailable, so permissions cannot be
+    /// checked.
+    AuthzUnavailable(problem::AuthzUnavailable),
+}
+
 problems! {
-    /// The documented errors for `CreateCloud`.
-    #[derive(Clone, PartialEq)]
-    pub enum CreateCloudError by "code" {
-        /// `400 invalid_body`: The request body is malformed or has the wrong structure.
+    impl for CreateCloudError by "code" {
         400 "invalid_body" InvalidBody(problem::InvalidBody),
-        /// `400 invalid_cloud`: A property of the Cloud is missing or invalid, or the request
-        /// contains both a bundle and a configuration.
         400 "invalid_cloud" InvalidCloud(problem::InvalidCloud),
-        /// `401 unauthenticated`: The credentials of the request are missing or invalid.
         401 "unauthenticated" Unauthenticated(problem::Unauthenticated),
-        /// `403 permission_denied`: The caller lacks the permission that the operation requires.
         403 "permission_denied" PermissionDenied(problem::PermissionDenied),
-        /// `409 cloud_slug_conflict`: Another Cloud has this slug.
         409 "cloud_slug_conflict" CloudSlugConflict(problem::CloudSlugConflict),
-        /// `409 cloud_conflict`: A value other than the slug must be unique but is not.
         409 "cloud_conflict" CloudConflict(problem::CloudConflict),
-        /// `409 provider_bundle_unavailable`: The bundle in the request has been deleted.
         409 "provider_bundle_unavailable" ProviderBundleUnavailable(problem::ProviderBundleUnavailable),
-        /// `409 provider_mismatch`: The bundle and the Cloud have different providers.
         409 "provider_mismatch" ProviderMismatch(problem::ProviderMismatch),
-        /// `409 provider_bundle_version_unknown`: The bundle has no version with the number in the
-        /// request.
         409 "provider_bundle_version_unknown" ProviderBundleVersionUnknown(problem::ProviderBundleVersionUnknown),
-        /// `413 request_body_too_large`: The request body is too large.
         413 "request_body_too_large" RequestBodyTooLarge(problem::RequestBodyTooLarge),
-        /// `500 internal`: The server failed. The reason is in its log.
         500 "internal" Internal(problem::Internal),
-        /// `501 clouds_not_provisioned`: The operations on Clouds are disabled in this
-        /// installation. The detail contains the name of the operation.
         501 "clouds_not_provisioned" CloudsNotProvisioned(problem::CloudsNotProvisioned),
-        /// `503 authz_unavailable`: The authorization backend is unavailable, so permissions cannot
-        /// be checked.
         503 "authz_unavailable" AuthzUnavailable(problem::AuthzUnavailable),
     }
 }
+
+/// The return type of the `CreateCloud` handler.
+#[cfg(feature = "server")]
+pub type CreateCloudResult = Result<
+    counterpart::server::Recorded<CreateCloudResponse>,
+    counterpart::server::Failure<CreateCloudError>,
+>;
 
 request! {
     /// The request type for `ListClouds`.
     #[derive(Clone)]
     pub struct ListCloudsRequest: GET "/v1/clouds" [["bearer"]] {
         /// The maximum number of rows to read for the page.
-        pub limit: Option<u32> = query("limit").whole() => optional u32(1, 200) default u32 = 50,
+        ///
+        /// From 1 to 200. Default: `50`.
+        pub limit: Option<i32> =
+            query("limit").whole() => optional i32(1, 200) default i32 = 50 => "`50`",
         /// The cursor from the previous page. Omit it for the first page.
         pub cursor: Option<Cursor<types::Slug>> = query("cursor") => optional cursor(
             &counterpart::Text { min: 1, max: 512, ..counterpart::Text::ANY }
         ),
     }
-    new();
+    new() into();
 }
 
 responses! {
@@ -94,26 +124,37 @@ responses! {
     inner Ok(0: types::CloudList);
 }
 
+/// The documented errors for `ListClouds`.
+#[derive(Clone, PartialEq)]
+#[allow(clippy::all, reason = "depends on the contract")]
+pub enum ListCloudsError {
+    /// `400 invalid_limit`: The limit is not an integer from 1 to 200.
+    InvalidLimit(problem::InvalidLimit),
+    /// `400 invalid_cursor`: The cursor was changed, or it was issued by a different operation or
+    /// path.
+    InvalidCursor(problem::InvalidCursor),
+    /// `401 unauthenticated`: The credentials of the request are missing or invalid.
+    Unauthenticated(problem::Unauthenticated),
+    /// `403 cursor_binding_mismatch`: The cursor was issued to another caller.
+    CursorBindingMismatch(problem::CursorBindingMismatch),
+    /// `500 internal`: The server failed. The reason is in its log.
+    Internal(problem::Internal),
+    /// `501 clouds_not_provisioned`: The operations on Clouds are disabled in this installation.
+    /// The detail contains the name of the operation.
+    CloudsNotProvisioned(problem::CloudsNotProvisioned),
+    /// `503 authz_unavailable`: The authorization backend is unavailable, so permissions cannot be
+    /// checked.
+    AuthzUnavailable(problem::AuthzUnavailable),
+}
+
 problems! {
-    /// The documented errors for `ListClouds`.
-    #[derive(Clone, PartialEq)]
-    pub enum ListCloudsError by "code" {
-        /// `400 invalid_limit`: The limit is not an integer from 1 to 200.
+    impl for ListCloudsError by "code" {
         400 "invalid_limit" InvalidLimit(problem::InvalidLimit),
-        /// `400 invalid_cursor`: The cursor was changed, or it was issued by a different operation
-        /// or path.
         400 "invalid_cursor" InvalidCursor(problem::InvalidCursor),
-        /// `401 unauthenticated`: The credentials of the request are missing or invalid.
         401 "unauthenticated" Unauthenticated(problem::Unauthenticated),
-        /// `403 cursor_binding_mismatch`: The cursor was issued to another caller.
         403 "cursor_binding_mismatch" CursorBindingMismatch(problem::CursorBindingMismatch),
-        /// `500 internal`: The server failed. The reason is in its log.
         500 "internal" Internal(problem::Internal),
-        /// `501 clouds_not_provisioned`: The operations on Clouds are disabled in this
-        /// installation. The detail contains the name of the operation.
         501 "clouds_not_provisioned" CloudsNotProvisioned(problem::CloudsNotProvisioned),
-        /// `503 authz_unavailable`: The authorization backend is unavailable, so permissions cannot
-        /// be checked.
         503 "authz_unavailable" AuthzUnavailable(problem::AuthzUnavailable),
     }
 }
@@ -121,18 +162,27 @@ problems! {
 object! {
     /// The context for `cloud.read` audit records from `ListClouds`.
     pub struct ListCloudsAudit, closed {
-        pub item_count: u32 = required "item_count" u32(0, i32::MAX as u32),
+        /// At least 0.
+        pub item_count: i32 = required "item_count" i32(0, i32::MAX),
     }
 }
+
+/// The return type of the `ListClouds` handler.
+///
+/// Returning `Ok` sends a `200 OK` response.
+#[cfg(feature = "server")]
+pub type ListCloudsResult = Result<types::CloudList, counterpart::server::Failure<ListCloudsError>>;
 
 request! {
     /// The request type for `GetCloud`.
     #[derive(Clone)]
     pub struct GetCloudRequest: GET "/v1/clouds/{id}" [["bearer"]] {
         /// The Cloud.
+        ///
+        /// Format `uuid`. Matches `^[0-9A-Fa-f]{8}-[0-9A-Fa-f]{4}-7[0-9A-Fa-f]{3}-[89ABab][0-9A-Fa-f]{3}-[0-9A-Fa-f]{12}$`.
         pub id: types::CloudId = path("id") => required value,
     }
-    new(id: types::CloudId);
+    new(id: types::CloudId) into();
 }
 
 responses! {
@@ -145,38 +195,58 @@ responses! {
     inner Ok(0: types::CloudResponse);
 }
 
+/// The documented errors for `GetCloud`.
+#[derive(Clone, PartialEq)]
+#[allow(clippy::all, reason = "depends on the contract")]
+pub enum GetCloudError {
+    /// `400 invalid_cloud_id`: The id in the path is not a version 7 UUID.
+    InvalidCloudId(problem::InvalidCloudId),
+    /// `401 unauthenticated`: The credentials of the request are missing or invalid.
+    Unauthenticated(problem::Unauthenticated),
+    /// `403 permission_denied`: The caller lacks the permission that the operation requires.
+    PermissionDenied(problem::PermissionDenied),
+    /// `404 cloud_not_found`: The Cloud has been deleted.
+    CloudNotFound(problem::CloudNotFound),
+    /// `500 internal`: The server failed. The reason is in its log.
+    Internal(problem::Internal),
+    /// `501 clouds_not_provisioned`: The operations on Clouds are disabled in this installation.
+    /// The detail contains the name of the operation.
+    CloudsNotProvisioned(problem::CloudsNotProvisioned),
+    /// `503 authz_unavailable`: The authorization backend is unavailable, so permissions cannot be
+    /// checked.
+    AuthzUnavailable(problem::AuthzUnavailable),
+}
+
 problems! {
-    /// The documented errors for `GetCloud`.
-    #[derive(Clone, PartialEq)]
-    pub enum GetCloudError by "code" {
-        /// `400 invalid_cloud_id`: The id in the path is not a version 7 UUID.
+    impl for GetCloudError by "code" {
         400 "invalid_cloud_id" InvalidCloudId(problem::InvalidCloudId),
-        /// `401 unauthenticated`: The credentials of the request are missing or invalid.
         401 "unauthenticated" Unauthenticated(problem::Unauthenticated),
-        /// `403 permission_denied`: The caller lacks the permission that the operation requires.
         403 "permission_denied" PermissionDenied(problem::PermissionDenied),
-        /// `404 cloud_not_found`: The Cloud has been deleted.
         404 "cloud_not_found" CloudNotFound(problem::CloudNotFound),
-        /// `500 internal`: The server failed. The reason is in its log.
         500 "internal" Internal(problem::Internal),
-        /// `501 clouds_not_provisioned`: The operations on Clouds are disabled in this
-        /// installation. The detail contains the name of the operation.
         501 "clouds_not_provisioned" CloudsNotProvisioned(problem::CloudsNotProvisioned),
-        /// `503 authz_unavailable`: The authorization backend is unavailable, so permissions cannot
-        /// be checked.
         503 "authz_unavailable" AuthzUnavailable(problem::AuthzUnavailable),
     }
 }
+
+/// The return type of the `GetCloud` handler.
+///
+/// Returning `Ok` sends a `200 OK` response.
+#[cfg(feature = "server")]
+pub type GetCloudResult = Result<types::CloudResponse, counterpart::server::Failure<GetCloudError>>;
 
 request! {
     /// The request type for `PatchCloud`.
     #[derive(Clone)]
     pub struct PatchCloudRequest: PATCH "/v1/clouds/{id}" [["bearer"]] {
         /// The Cloud.
+        ///
+        /// Format `uuid`. Matches `^[0-9A-Fa-f]{8}-[0-9A-Fa-f]{4}-7[0-9A-Fa-f]{3}-[89ABab][0-9A-Fa-f]{3}-[0-9A-Fa-f]{12}$`.
         pub id: types::CloudId = path("id") => required value,
+        /// The changes, with at most one of a bundle and a declaration of its own.
         pub body: Unchecked<types::CloudPatchRequest> = json("application/json") => required value,
     }
-    new(id: types::CloudId, body: Unchecked<types::CloudPatchRequest>);
+    new(id: types::CloudId, body: Unchecked<types::CloudPatchRequest>) into();
 }
 
 responses! {
@@ -189,48 +259,69 @@ responses! {
     inner Ok(0: types::CloudResponse);
 }
 
+/// The documented errors for `PatchCloud`.
+#[derive(Clone, PartialEq)]
+#[allow(clippy::all, reason = "depends on the contract")]
+pub enum PatchCloudError {
+    /// `400 invalid_cloud_id`: The id in the path is not a version 7 UUID.
+    InvalidCloudId(problem::InvalidCloudId),
+    /// `400 invalid_cloud`: A property of the Cloud is missing or invalid, or the request contains
+    /// both a bundle and a configuration.
+    InvalidCloud(problem::InvalidCloud),
+    /// `400 slug_immutable`: The patch contains the slug, which cannot be changed.
+    SlugImmutable(problem::SlugImmutable),
+    /// `400 provider_immutable`: The patch contains the provider, which cannot be changed because
+    /// all references to the bundle depend on it.
+    ProviderImmutable(problem::ProviderImmutable),
+    /// `400 empty_patch`: The patch contains no change.
+    EmptyPatch(problem::EmptyPatch),
+    /// `400 invalid_body`: The request body is malformed or has the wrong structure.
+    InvalidBody(problem::InvalidBody),
+    /// `401 unauthenticated`: The credentials of the request are missing or invalid.
+    Unauthenticated(problem::Unauthenticated),
+    /// `403 permission_denied`: The caller lacks the permission that the operation requires.
+    PermissionDenied(problem::PermissionDenied),
+    /// `404 cloud_not_found`: The Cloud has been deleted.
+    CloudNotFound(problem::CloudNotFound),
+    /// `409 cloud_stale`: The Cloud was changed by another request at the same time.
+    CloudStale(problem::CloudStale),
+    /// `409 provider_bundle_unavailable`: The bundle in the request has been deleted.
+    ProviderBundleUnavailable(problem::ProviderBundleUnavailable),
+    /// `409 provider_mismatch`: The bundle and the Cloud have different providers.
+    ProviderMismatch(problem::ProviderMismatch),
+    /// `409 provider_bundle_version_unknown`: The bundle has no version with the number in the
+    /// request.
+    ProviderBundleVersionUnknown(problem::ProviderBundleVersionUnknown),
+    /// `413 request_body_too_large`: The request body is too large.
+    RequestBodyTooLarge(problem::RequestBodyTooLarge),
+    /// `500 internal`: The server failed. The reason is in its log.
+    Internal(problem::Internal),
+    /// `501 clouds_not_provisioned`: The operations on Clouds are disabled in this installation.
+    /// The detail contains the name of the operation.
+    CloudsNotProvisioned(problem::CloudsNotProvisioned),
+    /// `503 authz_unavailable`: The authorization backend is unavailable, so permissions cannot be
+    /// checked.
+    AuthzUnavailable(problem::AuthzUnavailable),
+}
+
 problems! {
-    /// The documented errors for `PatchCloud`.
-    #[derive(Clone, PartialEq)]
-    pub enum PatchCloudError by "code" {
-        /// `400 invalid_cloud_id`: The id in the path is not a version 7 UUID.
+    impl for PatchCloudError by "code" {
         400 "invalid_cloud_id" InvalidCloudId(problem::InvalidCloudId),
-        /// `400 invalid_cloud`: A property of the Cloud is missing or invalid, or the request
-        /// contains both a bundle and a configuration.
         400 "invalid_cloud" InvalidCloud(problem::InvalidCloud),
-        /// `400 slug_immutable`: The patch contains the slug, which cannot be changed.
         400 "slug_immutable" SlugImmutable(problem::SlugImmutable),
-        /// `400 provider_immutable`: The patch contains the provider, which cannot be changed
-        /// because all references to the bundle depend on it.
         400 "provider_immutable" ProviderImmutable(problem::ProviderImmutable),
-        /// `400 empty_patch`: The patch contains no change.
         400 "empty_patch" EmptyPatch(problem::EmptyPatch),
-        /// `400 invalid_body`: The request body is malformed or has the wrong structure.
         400 "invalid_body" InvalidBody(problem::InvalidBody),
-        /// `401 unauthenticated`: The credentials of the request are missing or invalid.
         401 "unauthenticated" Unauthenticated(problem::Unauthenticated),
-        /// `403 permission_denied`: The caller lacks the permission that the operation requires.
         403 "permission_denied" PermissionDenied(problem::PermissionDenied),
-        /// `404 cloud_not_found`: The Cloud has been deleted.
         404 "cloud_not_found" CloudNotFound(problem::CloudNotFound),
-        /// `409 cloud_stale`: The Cloud was changed by another request at the same time.
         409 "cloud_stale" CloudStale(problem::CloudStale),
-        /// `409 provider_bundle_unavailable`: The bundle in the request has been deleted.
         409 "provider_bundle_unavailable" ProviderBundleUnavailable(problem::ProviderBundleUnavailable),
-        /// `409 provider_mismatch`: The bundle and the Cloud have different providers.
         409 "provider_mismatch" ProviderMismatch(problem::ProviderMismatch),
-        /// `409 provider_bundle_version_unknown`: The bundle has no version with the number in the
-        /// request.
         409 "provider_bundle_version_unknown" ProviderBundleVersionUnknown(problem::ProviderBundleVersionUnknown),
-        /// `413 request_body_too_large`: The request body is too large.
         413 "request_body_too_large" RequestBodyTooLarge(problem::RequestBodyTooLarge),
-        /// `500 internal`: The server failed. The reason is in its log.
         500 "internal" Internal(problem::Internal),
-        /// `501 clouds_not_provisioned`: The operations on Clouds are disabled in this
-        /// installation. The detail contains the name of the operation.
         501 "clouds_not_provisioned" CloudsNotProvisioned(problem::CloudsNotProvisioned),
-        /// `503 authz_unavailable`: The authorization backend is unavailable, so permissions cannot
-        /// be checked.
         503 "authz_unavailable" AuthzUnavailable(problem::AuthzUnavailable),
     }
 }
@@ -238,18 +329,28 @@ problems! {
 object! {
     /// The context for `cloud.update` audit records from `PatchCloud`.
     pub struct PatchCloudAudit, closed {
+        /// From 1 to 3 items.
         pub fields: Vec<types::PatchCloudAuditFieldsItem> = required "fields" items(1, 3),
     }
 }
+
+/// The return type of the `PatchCloud` handler.
+#[cfg(feature = "server")]
+pub type PatchCloudResult = Result<
+    counterpart::server::Recorded<PatchCloudResponse>,
+    counterpart::server::Failure<PatchCloudError>,
+>;
 
 request! {
     /// The request type for `DeleteCloud`.
     #[derive(Clone)]
     pub struct DeleteCloudRequest: DELETE "/v1/clouds/{id}" [["bearer"]] {
         /// The Cloud.
+        ///
+        /// Format `uuid`. Matches `^[0-9A-Fa-f]{8}-[0-9A-Fa-f]{4}-7[0-9A-Fa-f]{3}-[89ABab][0-9A-Fa-f]{3}-[0-9A-Fa-f]{12}$`.
         pub id: types::CloudId = path("id") => required value,
     }
-    new(id: types::CloudId);
+    new(id: types::CloudId) into();
 }
 
 responses! {
@@ -261,25 +362,43 @@ responses! {
     }
 }
 
+/// The documented errors for `DeleteCloud`.
+#[derive(Clone, PartialEq)]
+#[allow(clippy::all, reason = "depends on the contract")]
+pub enum DeleteCloudError {
+    /// `400 invalid_cloud_id`: The id in the path is not a version 7 UUID.
+    InvalidCloudId(problem::InvalidCloudId),
+    /// `401 unauthenticated`: The credentials of the request are missing or invalid.
+    Unauthenticated(problem::Unauthenticated),
+    /// `403 permission_denied`: The caller lacks the permission that the operation requires.
+    PermissionDenied(problem::PermissionDenied),
+    /// `404 cloud_not_found`: The Cloud has been deleted.
+    CloudNotFound(problem::CloudNotFound),
+    /// `500 internal`: The server failed. The reason is in its log.
+    Internal(problem::Internal),
+    /// `501 clouds_not_provisioned`: The operations on Clouds are disabled in this installation.
+    /// The detail contains the name of the operation.
+    CloudsNotProvisioned(problem::CloudsNotProvisioned),
+    /// `503 authz_unavailable`: The authorization backend is unavailable, so permissions cannot be
+    /// checked.
+    AuthzUnavailable(problem::AuthzUnavailable),
+}
+
 problems! {
-    /// The documented errors for `DeleteCloud`.
-    #[derive(Clone, PartialEq)]
-    pub enum DeleteCloudError by "code" {
-        /// `400 invalid_cloud_id`: The id in the path is not a version 7 UUID.
+    impl for DeleteCloudError by "code" {
         400 "invalid_cloud_id" InvalidCloudId(problem::InvalidCloudId),
-        /// `401 unauthenticated`: The credentials of the request are missing or invalid.
         401 "unauthenticated" Unauthenticated(problem::Unauthenticated),
-        /// `403 permission_denied`: The caller lacks the permission that the operation requires.
         403 "permission_denied" PermissionDenied(problem::PermissionDenied),
-        /// `404 cloud_not_found`: The Cloud has been deleted.
         404 "cloud_not_found" CloudNotFound(problem::CloudNotFound),
-        /// `500 internal`: The server failed. The reason is in its log.
         500 "internal" Internal(problem::Internal),
-        /// `501 clouds_not_provisioned`: The operations on Clouds are disabled in this
-        /// installation. The detail contains the name of the operation.
         501 "clouds_not_provisioned" CloudsNotProvisioned(problem::CloudsNotProvisioned),
-        /// `503 authz_unavailable`: The authorization backend is unavailable, so permissions cannot
-        /// be checked.
         503 "authz_unavailable" AuthzUnavailable(problem::AuthzUnavailable),
     }
 }
+
+/// The return type of the `DeleteCloud` handler.
+#[cfg(feature = "server")]
+pub type DeleteCloudResult = Result<
+    counterpart::server::Recorded<DeleteCloudResponse>,
+    counterpart::server::Failure<DeleteCloudError>,
+>;

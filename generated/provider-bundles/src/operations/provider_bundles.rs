@@ -11,9 +11,10 @@ request! {
     /// The request type for `CreateProviderBundle`.
     #[derive(Clone)]
     pub struct CreateProviderBundleRequest: POST "/v1/provider-bundles" [["bearer"]] {
+        /// A complete bundle.
         pub body: types::ProviderBundleCreateRequest = json("application/json") => required value,
     }
-    new(body: types::ProviderBundleCreateRequest);
+    new(body: types::ProviderBundleCreateRequest) into();
 }
 
 responses! {
@@ -23,6 +24,8 @@ responses! {
         /// `201 Created`: The new bundle.
         201 Created {
             /// The path of the new bundle.
+            ///
+            /// Format `uri-reference`.
             location: String = header("Location") => required text_where(&counterpart::Text {
                 format: Some(counterpart::Format::UriReference),
                 ..counterpart::Text::ANY
@@ -33,47 +36,71 @@ responses! {
     inner Created(body: types::ProviderBundleResponse);
 }
 
+/// The documented errors for `CreateProviderBundle`.
+#[derive(Clone, PartialEq)]
+#[allow(clippy::all, reason = "depends on the contract")]
+pub enum CreateProviderBundleError {
+    /// `400 invalid_provider_bundle`: A property of the bundle is missing or invalid.
+    InvalidProviderBundle(problem::InvalidProviderBundle),
+    /// `400 invalid_body`: The request body is malformed or has the wrong structure.
+    InvalidBody(problem::InvalidBody),
+    /// `401 unauthenticated`: The credentials of the request are missing or invalid.
+    Unauthenticated(problem::Unauthenticated),
+    /// `403 permission_denied`: The caller lacks the permission that the operation requires.
+    PermissionDenied(problem::PermissionDenied),
+    /// `409 provider_bundle_slug_conflict`: Another bundle has this slug.
+    ProviderBundleSlugConflict(problem::ProviderBundleSlugConflict),
+    /// `409 provider_bundle_conflict`: A value other than the slug must be unique but is not.
+    ProviderBundleConflict(problem::ProviderBundleConflict),
+    /// `413 request_body_too_large`: The request body is too large.
+    RequestBodyTooLarge(problem::RequestBodyTooLarge),
+    /// `500 internal`: The server failed. The reason is in its log.
+    Internal(problem::Internal),
+    /// `501 provider_bundles_not_provisioned`: The operations on bundles are disabled in this
+    /// installation. The detail contains the name of the operation.
+    ProviderBundlesNotProvisioned(problem::ProviderBundlesNotProvisioned),
+    /// `503 authz_unavailable`: The authorization backend is unavailable, so permissions cannot be
+    /// checked.
+    AuthzUnavailable(problem::AuthzUnavailable),
+}
+
 problems! {
-    /// The documented errors for `CreateProviderBundle`.
-    #[derive(Clone, PartialEq)]
-    pub enum CreateProviderBundleError by "code" {
-        /// `400 invalid_provider_bundle`: A property of the bundle is missing or invalid.
+    impl for CreateProviderBundleError by "code" {
         400 "invalid_provider_bundle" InvalidProviderBundle(problem::InvalidProviderBundle),
-        /// `400 invalid_body`: The request body is malformed or has the wrong structure.
         400 "invalid_body" InvalidBody(problem::InvalidBody),
-        /// `401 unauthenticated`: The credentials of the request are missing or invalid.
         401 "unauthenticated" Unauthenticated(problem::Unauthenticated),
-        /// `403 permission_denied`: The caller lacks the permission that the operation requires.
         403 "permission_denied" PermissionDenied(problem::PermissionDenied),
-        /// `409 provider_bundle_slug_conflict`: Another bundle has this slug.
         409 "provider_bundle_slug_conflict" ProviderBundleSlugConflict(problem::ProviderBundleSlugConflict),
-        /// `409 provider_bundle_conflict`: A value other than the slug must be unique but is not.
         409 "provider_bundle_conflict" ProviderBundleConflict(problem::ProviderBundleConflict),
-        /// `413 request_body_too_large`: The request body is too large.
         413 "request_body_too_large" RequestBodyTooLarge(problem::RequestBodyTooLarge),
-        /// `500 internal`: The server failed. The reason is in its log.
         500 "internal" Internal(problem::Internal),
-        /// `501 provider_bundles_not_provisioned`: The operations on bundles are disabled in this
-        /// installation. The detail contains the name of the operation.
         501 "provider_bundles_not_provisioned" ProviderBundlesNotProvisioned(problem::ProviderBundlesNotProvisioned),
-        /// `503 authz_unavailable`: The authorization backend is unavailable, so permissions cannot
-        /// be checked.
         503 "authz_unavailable" AuthzUnavailable(problem::AuthzUnavailable),
     }
 }
+
+/// The return type of the `CreateProviderBundle` handler.
+#[cfg(feature = "server")]
+pub type CreateProviderBundleResult = Result<
+    counterpart::server::Recorded<CreateProviderBundleResponse>,
+    counterpart::server::Failure<CreateProviderBundleError>,
+>;
 
 request! {
     /// The request type for `ListProviderBundles`.
     #[derive(Clone)]
     pub struct ListProviderBundlesRequest: GET "/v1/provider-bundles" [["bearer"]] {
         /// The maximum number of rows to read for the page.
-        pub limit: Option<u32> = query("limit").whole() => optional u32(1, 200) default u32 = 50,
+        ///
+        /// From 1 to 200. Default: `50`.
+        pub limit: Option<i32> =
+            query("limit").whole() => optional i32(1, 200) default i32 = 50 => "`50`",
         /// The cursor from the previous page. Omit it for the first page.
         pub cursor: Option<Cursor<types::Slug>> = query("cursor") => optional cursor(
             &counterpart::Text { min: 1, max: 512, ..counterpart::Text::ANY }
         ),
     }
-    new();
+    new() into();
 }
 
 responses! {
@@ -86,26 +113,37 @@ responses! {
     inner Ok(0: types::ProviderBundleList);
 }
 
+/// The documented errors for `ListProviderBundles`.
+#[derive(Clone, PartialEq)]
+#[allow(clippy::all, reason = "depends on the contract")]
+pub enum ListProviderBundlesError {
+    /// `400 invalid_limit`: The limit is not an integer from 1 to 200.
+    InvalidLimit(problem::InvalidLimit),
+    /// `400 invalid_cursor`: The cursor was changed, or it was issued by a different operation or
+    /// path.
+    InvalidCursor(problem::InvalidCursor),
+    /// `401 unauthenticated`: The credentials of the request are missing or invalid.
+    Unauthenticated(problem::Unauthenticated),
+    /// `403 cursor_binding_mismatch`: The cursor was issued to another caller.
+    CursorBindingMismatch(problem::CursorBindingMismatch),
+    /// `500 internal`: The server failed. The reason is in its log.
+    Internal(problem::Internal),
+    /// `501 provider_bundles_not_provisioned`: The operations on bundles are disabled in this
+    /// installation. The detail contains the name of the operation.
+    ProviderBundlesNotProvisioned(problem::ProviderBundlesNotProvisioned),
+    /// `503 authz_unavailable`: The authorization backend is unavailable, so permissions cannot be
+    /// checked.
+    AuthzUnavailable(problem::AuthzUnavailable),
+}
+
 problems! {
-    /// The documented errors for `ListProviderBundles`.
-    #[derive(Clone, PartialEq)]
-    pub enum ListProviderBundlesError by "code" {
-        /// `400 invalid_limit`: The limit is not an integer from 1 to 200.
+    impl for ListProviderBundlesError by "code" {
         400 "invalid_limit" InvalidLimit(problem::InvalidLimit),
-        /// `400 invalid_cursor`: The cursor was changed, or it was issued by a different operation
-        /// or path.
         400 "invalid_cursor" InvalidCursor(problem::InvalidCursor),
-        /// `401 unauthenticated`: The credentials of the request are missing or invalid.
         401 "unauthenticated" Unauthenticated(problem::Unauthenticated),
-        /// `403 cursor_binding_mismatch`: The cursor was issued to another caller.
         403 "cursor_binding_mismatch" CursorBindingMismatch(problem::CursorBindingMismatch),
-        /// `500 internal`: The server failed. The reason is in its log.
         500 "internal" Internal(problem::Internal),
-        /// `501 provider_bundles_not_provisioned`: The operations on bundles are disabled in this
-        /// installation. The detail contains the name of the operation.
         501 "provider_bundles_not_provisioned" ProviderBundlesNotProvisioned(problem::ProviderBundlesNotProvisioned),
-        /// `503 authz_unavailable`: The authorization backend is unavailable, so permissions cannot
-        /// be checked.
         503 "authz_unavailable" AuthzUnavailable(problem::AuthzUnavailable),
     }
 }
@@ -113,18 +151,28 @@ problems! {
 object! {
     /// The context for `provider_bundle.read` audit records from `ListProviderBundles`.
     pub struct ListProviderBundlesAudit, closed {
-        pub item_count: u32 = required "item_count" u32(0, i32::MAX as u32),
+        /// At least 0.
+        pub item_count: i32 = required "item_count" i32(0, i32::MAX),
     }
 }
+
+/// The return type of the `ListProviderBundles` handler.
+///
+/// Returning `Ok` sends a `200 OK` response.
+#[cfg(feature = "server")]
+pub type ListProviderBundlesResult =
+    Result<types::ProviderBundleList, counterpart::server::Failure<ListProviderBundlesError>>;
 
 request! {
     /// The request type for `GetProviderBundle`.
     #[derive(Clone)]
     pub struct GetProviderBundleRequest: GET "/v1/provider-bundles/{id}" [["bearer"]] {
         /// The bundle.
+        ///
+        /// Format `uuid`. Matches `^[0-9A-Fa-f]{8}-[0-9A-Fa-f]{4}-7[0-9A-Fa-f]{3}-[89ABab][0-9A-Fa-f]{3}-[0-9A-Fa-f]{12}$`.
         pub id: types::ProviderBundleId = path("id") => required value,
     }
-    new(id: types::ProviderBundleId);
+    new(id: types::ProviderBundleId) into();
 }
 
 responses! {
@@ -137,39 +185,60 @@ responses! {
     inner Ok(0: types::ProviderBundleResponse);
 }
 
+/// The documented errors for `GetProviderBundle`.
+#[derive(Clone, PartialEq)]
+#[allow(clippy::all, reason = "depends on the contract")]
+pub enum GetProviderBundleError {
+    /// `400 invalid_provider_bundle_id`: The id in the path is not a version 7 UUID.
+    InvalidProviderBundleId(problem::InvalidProviderBundleId),
+    /// `401 unauthenticated`: The credentials of the request are missing or invalid.
+    Unauthenticated(problem::Unauthenticated),
+    /// `403 permission_denied`: The caller lacks the permission that the operation requires.
+    PermissionDenied(problem::PermissionDenied),
+    /// `404 provider_bundle_not_found`: The bundle has been deleted.
+    ProviderBundleNotFound(problem::ProviderBundleNotFound),
+    /// `500 internal`: The server failed. The reason is in its log.
+    Internal(problem::Internal),
+    /// `501 provider_bundles_not_provisioned`: The operations on bundles are disabled in this
+    /// installation. The detail contains the name of the operation.
+    ProviderBundlesNotProvisioned(problem::ProviderBundlesNotProvisioned),
+    /// `503 authz_unavailable`: The authorization backend is unavailable, so permissions cannot be
+    /// checked.
+    AuthzUnavailable(problem::AuthzUnavailable),
+}
+
 problems! {
-    /// The documented errors for `GetProviderBundle`.
-    #[derive(Clone, PartialEq)]
-    pub enum GetProviderBundleError by "code" {
-        /// `400 invalid_provider_bundle_id`: The id in the path is not a version 7 UUID.
+    impl for GetProviderBundleError by "code" {
         400 "invalid_provider_bundle_id" InvalidProviderBundleId(problem::InvalidProviderBundleId),
-        /// `401 unauthenticated`: The credentials of the request are missing or invalid.
         401 "unauthenticated" Unauthenticated(problem::Unauthenticated),
-        /// `403 permission_denied`: The caller lacks the permission that the operation requires.
         403 "permission_denied" PermissionDenied(problem::PermissionDenied),
-        /// `404 provider_bundle_not_found`: The bundle has been deleted.
         404 "provider_bundle_not_found" ProviderBundleNotFound(problem::ProviderBundleNotFound),
-        /// `500 internal`: The server failed. The reason is in its log.
         500 "internal" Internal(problem::Internal),
-        /// `501 provider_bundles_not_provisioned`: The operations on bundles are disabled in this
-        /// installation. The detail contains the name of the operation.
         501 "provider_bundles_not_provisioned" ProviderBundlesNotProvisioned(problem::ProviderBundlesNotProvisioned),
-        /// `503 authz_unavailable`: The authorization backend is unavailable, so permissions cannot
-        /// be checked.
         503 "authz_unavailable" AuthzUnavailable(problem::AuthzUnavailable),
     }
 }
+
+/// The return type of the `GetProviderBundle` handler.
+///
+/// Returning `Ok` sends a `200 OK` response.
+#[cfg(feature = "server")]
+pub type GetProviderBundleResult =
+    Result<types::ProviderBundleResponse, counterpart::server::Failure<GetProviderBundleError>>;
 
 request! {
     /// The request type for `PatchProviderBundle`.
     #[derive(Clone)]
     pub struct PatchProviderBundleRequest: PATCH "/v1/provider-bundles/{id}" [["bearer"]] {
         /// The bundle.
+        ///
+        /// Format `uuid`. Matches `^[0-9A-Fa-f]{8}-[0-9A-Fa-f]{4}-7[0-9A-Fa-f]{3}-[89ABab][0-9A-Fa-f]{3}-[0-9A-Fa-f]{12}$`.
         pub id: types::ProviderBundleId = path("id") => required value,
+        /// The changes. Packages replace the whole list.
         pub body: Unchecked<types::ProviderBundlePatchRequest> =
             json("application/json") => required value,
     }
-    new(id: types::ProviderBundleId, body: Unchecked<types::ProviderBundlePatchRequest>);
+    new(id: types::ProviderBundleId, body: Unchecked<types::ProviderBundlePatchRequest>) into();
 }
 
 responses! {
@@ -182,42 +251,61 @@ responses! {
     inner Ok(0: types::ProviderBundleResponse);
 }
 
+/// The documented errors for `PatchProviderBundle`.
+#[derive(Clone, PartialEq)]
+#[allow(clippy::all, reason = "depends on the contract")]
+pub enum PatchProviderBundleError {
+    /// `400 invalid_provider_bundle_id`: The id in the path is not a version 7 UUID.
+    InvalidProviderBundleId(problem::InvalidProviderBundleId),
+    /// `400 invalid_provider_bundle`: A property of the bundle is missing or invalid.
+    InvalidProviderBundle(problem::InvalidProviderBundle),
+    /// `400 slug_immutable`: The patch contains the slug, which cannot be changed.
+    SlugImmutable(problem::SlugImmutable),
+    /// `400 provider_immutable`: The patch contains the provider, which cannot be changed because
+    /// all references to the bundle depend on it.
+    ProviderImmutable(problem::ProviderImmutable),
+    /// `400 empty_patch`: The patch contains no change.
+    EmptyPatch(problem::EmptyPatch),
+    /// `400 invalid_body`: The request body is malformed or has the wrong structure.
+    InvalidBody(problem::InvalidBody),
+    /// `401 unauthenticated`: The credentials of the request are missing or invalid.
+    Unauthenticated(problem::Unauthenticated),
+    /// `403 permission_denied`: The caller lacks the permission that the operation requires.
+    PermissionDenied(problem::PermissionDenied),
+    /// `404 provider_bundle_not_found`: The bundle has been deleted.
+    ProviderBundleNotFound(problem::ProviderBundleNotFound),
+    /// `409 provider_bundle_stale`: The bundle was changed by another request at the same time.
+    ProviderBundleStale(problem::ProviderBundleStale),
+    /// `409 provider_bundle_conflict`: A value other than the slug must be unique but is not.
+    ProviderBundleConflict(problem::ProviderBundleConflict),
+    /// `413 request_body_too_large`: The request body is too large.
+    RequestBodyTooLarge(problem::RequestBodyTooLarge),
+    /// `500 internal`: The server failed. The reason is in its log.
+    Internal(problem::Internal),
+    /// `501 provider_bundles_not_provisioned`: The operations on bundles are disabled in this
+    /// installation. The detail contains the name of the operation.
+    ProviderBundlesNotProvisioned(problem::ProviderBundlesNotProvisioned),
+    /// `503 authz_unavailable`: The authorization backend is unavailable, so permissions cannot be
+    /// checked.
+    AuthzUnavailable(problem::AuthzUnavailable),
+}
+
 problems! {
-    /// The documented errors for `PatchProviderBundle`.
-    #[derive(Clone, PartialEq)]
-    pub enum PatchProviderBundleError by "code" {
-        /// `400 invalid_provider_bundle_id`: The id in the path is not a version 7 UUID.
+    impl for PatchProviderBundleError by "code" {
         400 "invalid_provider_bundle_id" InvalidProviderBundleId(problem::InvalidProviderBundleId),
-        /// `400 invalid_provider_bundle`: A property of the bundle is missing or invalid.
         400 "invalid_provider_bundle" InvalidProviderBundle(problem::InvalidProviderBundle),
-        /// `400 slug_immutable`: The patch contains the slug, which cannot be changed.
         400 "slug_immutable" SlugImmutable(problem::SlugImmutable),
-        /// `400 provider_immutable`: The patch contains the provider, which cannot be changed
-        /// because all references to the bundle depend on it.
         400 "provider_immutable" ProviderImmutable(problem::ProviderImmutable),
-        /// `400 empty_patch`: The patch contains no change.
         400 "empty_patch" EmptyPatch(problem::EmptyPatch),
-        /// `400 invalid_body`: The request body is malformed or has the wrong structure.
         400 "invalid_body" InvalidBody(problem::InvalidBody),
-        /// `401 unauthenticated`: The credentials of the request are missing or invalid.
         401 "unauthenticated" Unauthenticated(problem::Unauthenticated),
-        /// `403 permission_denied`: The caller lacks the permission that the operation requires.
         403 "permission_denied" PermissionDenied(problem::PermissionDenied),
-        /// `404 provider_bundle_not_found`: The bundle has been deleted.
         404 "provider_bundle_not_found" ProviderBundleNotFound(problem::ProviderBundleNotFound),
-        /// `409 provider_bundle_stale`: The bundle was changed by another request at the same time.
         409 "provider_bundle_stale" ProviderBundleStale(problem::ProviderBundleStale),
-        /// `409 provider_bundle_conflict`: A value other than the slug must be unique but is not.
         409 "provider_bundle_conflict" ProviderBundleConflict(problem::ProviderBundleConflict),
-        /// `413 request_body_too_large`: The request body is too large.
         413 "request_body_too_large" RequestBodyTooLarge(problem::RequestBodyTooLarge),
-        /// `500 internal`: The server failed. The reason is in its log.
         500 "internal" Internal(problem::Internal),
-        /// `501 provider_bundles_not_provisioned`: The operations on bundles are disabled in this
-        /// installation. The detail contains the name of the operation.
         501 "provider_bundles_not_provisioned" ProviderBundlesNotProvisioned(problem::ProviderBundlesNotProvisioned),
-        /// `503 authz_unavailable`: The authorization backend is unavailable, so permissions cannot
-        /// be checked.
         503 "authz_unavailable" AuthzUnavailable(problem::AuthzUnavailable),
     }
 }
@@ -225,18 +313,28 @@ problems! {
 object! {
     /// The context for `provider_bundle.update` audit records from `PatchProviderBundle`.
     pub struct PatchProviderBundleAudit, closed {
+        /// From 1 to 3 items.
         pub fields: Vec<types::PatchProviderBundleAuditFieldsItem> = required "fields" items(1, 3),
     }
 }
+
+/// The return type of the `PatchProviderBundle` handler.
+#[cfg(feature = "server")]
+pub type PatchProviderBundleResult = Result<
+    counterpart::server::Recorded<PatchProviderBundleResponse>,
+    counterpart::server::Failure<PatchProviderBundleError>,
+>;
 
 request! {
     /// The request type for `DeleteProviderBundle`.
     #[derive(Clone)]
     pub struct DeleteProviderBundleRequest: DELETE "/v1/provider-bundles/{id}" [["bearer"]] {
         /// The bundle.
+        ///
+        /// Format `uuid`. Matches `^[0-9A-Fa-f]{8}-[0-9A-Fa-f]{4}-7[0-9A-Fa-f]{3}-[89ABab][0-9A-Fa-f]{3}-[0-9A-Fa-f]{12}$`.
         pub id: types::ProviderBundleId = path("id") => required value,
     }
-    new(id: types::ProviderBundleId);
+    new(id: types::ProviderBundleId) into();
 }
 
 responses! {
@@ -248,45 +346,69 @@ responses! {
     }
 }
 
+/// The documented errors for `DeleteProviderBundle`.
+#[derive(Clone, PartialEq)]
+#[allow(clippy::all, reason = "depends on the contract")]
+pub enum DeleteProviderBundleError {
+    /// `400 invalid_provider_bundle_id`: The id in the path is not a version 7 UUID.
+    InvalidProviderBundleId(problem::InvalidProviderBundleId),
+    /// `401 unauthenticated`: The credentials of the request are missing or invalid.
+    Unauthenticated(problem::Unauthenticated),
+    /// `403 permission_denied`: The caller lacks the permission that the operation requires.
+    PermissionDenied(problem::PermissionDenied),
+    /// `404 provider_bundle_not_found`: The bundle has been deleted.
+    ProviderBundleNotFound(problem::ProviderBundleNotFound),
+    /// `409 provider_bundle_referenced`: Clouds still use the bundle.
+    ProviderBundleReferenced(problem::ProviderBundleReferenced),
+    /// `500 internal`: The server failed. The reason is in its log.
+    Internal(problem::Internal),
+    /// `501 provider_bundles_not_provisioned`: The operations on bundles are disabled in this
+    /// installation. The detail contains the name of the operation.
+    ProviderBundlesNotProvisioned(problem::ProviderBundlesNotProvisioned),
+    /// `503 authz_unavailable`: The authorization backend is unavailable, so permissions cannot be
+    /// checked.
+    AuthzUnavailable(problem::AuthzUnavailable),
+}
+
 problems! {
-    /// The documented errors for `DeleteProviderBundle`.
-    #[derive(Clone, PartialEq)]
-    pub enum DeleteProviderBundleError by "code" {
-        /// `400 invalid_provider_bundle_id`: The id in the path is not a version 7 UUID.
+    impl for DeleteProviderBundleError by "code" {
         400 "invalid_provider_bundle_id" InvalidProviderBundleId(problem::InvalidProviderBundleId),
-        /// `401 unauthenticated`: The credentials of the request are missing or invalid.
         401 "unauthenticated" Unauthenticated(problem::Unauthenticated),
-        /// `403 permission_denied`: The caller lacks the permission that the operation requires.
         403 "permission_denied" PermissionDenied(problem::PermissionDenied),
-        /// `404 provider_bundle_not_found`: The bundle has been deleted.
         404 "provider_bundle_not_found" ProviderBundleNotFound(problem::ProviderBundleNotFound),
-        /// `409 provider_bundle_referenced`: Clouds still use the bundle.
         409 "provider_bundle_referenced" ProviderBundleReferenced(problem::ProviderBundleReferenced),
-        /// `500 internal`: The server failed. The reason is in its log.
         500 "internal" Internal(problem::Internal),
-        /// `501 provider_bundles_not_provisioned`: The operations on bundles are disabled in this
-        /// installation. The detail contains the name of the operation.
         501 "provider_bundles_not_provisioned" ProviderBundlesNotProvisioned(problem::ProviderBundlesNotProvisioned),
-        /// `503 authz_unavailable`: The authorization backend is unavailable, so permissions cannot
-        /// be checked.
         503 "authz_unavailable" AuthzUnavailable(problem::AuthzUnavailable),
     }
 }
+
+/// The return type of the `DeleteProviderBundle` handler.
+#[cfg(feature = "server")]
+pub type DeleteProviderBundleResult = Result<
+    counterpart::server::Recorded<DeleteProviderBundleResponse>,
+    counterpart::server::Failure<DeleteProviderBundleError>,
+>;
 
 request! {
     /// The request type for `ListProviderBundleClouds`.
     #[derive(Clone)]
     pub struct ListProviderBundleCloudsRequest: GET "/v1/provider-bundles/{id}/clouds" [["bearer"]] {
         /// The bundle.
+        ///
+        /// Format `uuid`. Matches `^[0-9A-Fa-f]{8}-[0-9A-Fa-f]{4}-7[0-9A-Fa-f]{3}-[89ABab][0-9A-Fa-f]{3}-[0-9A-Fa-f]{12}$`.
         pub id: types::ProviderBundleId = path("id") => required value,
         /// The maximum number of rows to read for the page.
-        pub limit: Option<u32> = query("limit").whole() => optional u32(1, 200) default u32 = 50,
+        ///
+        /// From 1 to 200. Default: `50`.
+        pub limit: Option<i32> =
+            query("limit").whole() => optional i32(1, 200) default i32 = 50 => "`50`",
         /// The cursor from the previous page. Omit it for the first page.
         pub cursor: Option<Cursor<types::CloudId>> = query("cursor") => optional cursor(
             &counterpart::Text { min: 1, max: 512, ..counterpart::Text::ANY }
         ),
     }
-    new(id: types::ProviderBundleId);
+    new(id: types::ProviderBundleId) into();
 }
 
 responses! {
@@ -299,32 +421,46 @@ responses! {
     inner Ok(0: types::ProviderBundleCloudList);
 }
 
+/// The documented errors for `ListProviderBundleClouds`.
+#[derive(Clone, PartialEq)]
+#[allow(clippy::all, reason = "depends on the contract")]
+pub enum ListProviderBundleCloudsError {
+    /// `400 invalid_provider_bundle_id`: The id in the path is not a version 7 UUID.
+    InvalidProviderBundleId(problem::InvalidProviderBundleId),
+    /// `400 invalid_limit`: The limit is not an integer from 1 to 200.
+    InvalidLimit(problem::InvalidLimit),
+    /// `400 invalid_cursor`: The cursor was changed, or it was issued by a different operation or
+    /// path.
+    InvalidCursor(problem::InvalidCursor),
+    /// `401 unauthenticated`: The credentials of the request are missing or invalid.
+    Unauthenticated(problem::Unauthenticated),
+    /// `403 permission_denied`: The caller lacks the permission that the operation requires.
+    PermissionDenied(problem::PermissionDenied),
+    /// `403 cursor_binding_mismatch`: The cursor was issued to another caller.
+    CursorBindingMismatch(problem::CursorBindingMismatch),
+    /// `404 provider_bundle_not_found`: The bundle has been deleted.
+    ProviderBundleNotFound(problem::ProviderBundleNotFound),
+    /// `500 internal`: The server failed. The reason is in its log.
+    Internal(problem::Internal),
+    /// `501 provider_bundles_not_provisioned`: The operations on bundles are disabled in this
+    /// installation. The detail contains the name of the operation.
+    ProviderBundlesNotProvisioned(problem::ProviderBundlesNotProvisioned),
+    /// `503 authz_unavailable`: The authorization backend is unavailable, so permissions cannot be
+    /// checked.
+    AuthzUnavailable(problem::AuthzUnavailable),
+}
+
 problems! {
-    /// The documented errors for `ListProviderBundleClouds`.
-    #[derive(Clone, PartialEq)]
-    pub enum ListProviderBundleCloudsError by "code" {
-        /// `400 invalid_provider_bundle_id`: The id in the path is not a version 7 UUID.
+    impl for ListProviderBundleCloudsError by "code" {
         400 "invalid_provider_bundle_id" InvalidProviderBundleId(problem::InvalidProviderBundleId),
-        /// `400 invalid_limit`: The limit is not an integer from 1 to 200.
         400 "invalid_limit" InvalidLimit(problem::InvalidLimit),
-        /// `400 invalid_cursor`: The cursor was changed, or it was issued by a different operation
-        /// or path.
         400 "invalid_cursor" InvalidCursor(problem::InvalidCursor),
-        /// `401 unauthenticated`: The credentials of the request are missing or invalid.
         401 "unauthenticated" Unauthenticated(problem::Unauthenticated),
-        /// `403 permission_denied`: The caller lacks the permission that the operation requires.
         403 "permission_denied" PermissionDenied(problem::PermissionDenied),
-        /// `403 cursor_binding_mismatch`: The cursor was issued to another caller.
         403 "cursor_binding_mismatch" CursorBindingMismatch(problem::CursorBindingMismatch),
-        /// `404 provider_bundle_not_found`: The bundle has been deleted.
         404 "provider_bundle_not_found" ProviderBundleNotFound(problem::ProviderBundleNotFound),
-        /// `500 internal`: The server failed. The reason is in its log.
         500 "internal" Internal(problem::Internal),
-        /// `501 provider_bundles_not_provisioned`: The operations on bundles are disabled in this
-        /// installation. The detail contains the name of the operation.
         501 "provider_bundles_not_provisioned" ProviderBundlesNotProvisioned(problem::ProviderBundlesNotProvisioned),
-        /// `503 authz_unavailable`: The authorization backend is unavailable, so permissions cannot
-        /// be checked.
         503 "authz_unavailable" AuthzUnavailable(problem::AuthzUnavailable),
     }
 }
@@ -332,24 +468,38 @@ problems! {
 object! {
     /// The context for `provider_bundle.read` audit records from `ListProviderBundleClouds`.
     pub struct ListProviderBundleCloudsAudit, closed {
-        pub item_count: u32 = required "item_count" u32(0, i32::MAX as u32),
+        /// At least 0.
+        pub item_count: i32 = required "item_count" i32(0, i32::MAX),
     }
 }
+
+/// The return type of the `ListProviderBundleClouds` handler.
+///
+/// Returning `Ok` sends a `200 OK` response.
+#[cfg(feature = "server")]
+pub type ListProviderBundleCloudsResult = Result<
+    types::ProviderBundleCloudList, counterpart::server::Failure<ListProviderBundleCloudsError>,
+>;
 
 request! {
     /// The request type for `ListProviderBundleVersions`.
     #[derive(Clone)]
     pub struct ListProviderBundleVersionsRequest: GET "/v1/provider-bundles/{id}/versions" [["bearer"]] {
         /// The bundle.
+        ///
+        /// Format `uuid`. Matches `^[0-9A-Fa-f]{8}-[0-9A-Fa-f]{4}-7[0-9A-Fa-f]{3}-[89ABab][0-9A-Fa-f]{3}-[0-9A-Fa-f]{12}$`.
         pub id: types::ProviderBundleId = path("id") => required value,
         /// The maximum number of rows to read for the page.
-        pub limit: Option<u32> = query("limit").whole() => optional u32(1, 200) default u32 = 50,
+        ///
+        /// From 1 to 200. Default: `50`.
+        pub limit: Option<i32> =
+            query("limit").whole() => optional i32(1, 200) default i32 = 50 => "`50`",
         /// The cursor from the previous page. Omit it for the first page.
         pub cursor: Option<Cursor<types::VersionNumber>> = query("cursor") => optional cursor(
             &counterpart::Text { min: 1, max: 512, ..counterpart::Text::ANY }
         ),
     }
-    new(id: types::ProviderBundleId);
+    new(id: types::ProviderBundleId) into();
 }
 
 responses! {
@@ -362,32 +512,46 @@ responses! {
     inner Ok(0: types::ProviderBundleVersionList);
 }
 
+/// The documented errors for `ListProviderBundleVersions`.
+#[derive(Clone, PartialEq)]
+#[allow(clippy::all, reason = "depends on the contract")]
+pub enum ListProviderBundleVersionsError {
+    /// `400 invalid_provider_bundle_id`: The id in the path is not a version 7 UUID.
+    InvalidProviderBundleId(problem::InvalidProviderBundleId),
+    /// `400 invalid_limit`: The limit is not an integer from 1 to 200.
+    InvalidLimit(problem::InvalidLimit),
+    /// `400 invalid_cursor`: The cursor was changed, or it was issued by a different operation or
+    /// path.
+    InvalidCursor(problem::InvalidCursor),
+    /// `401 unauthenticated`: The credentials of the request are missing or invalid.
+    Unauthenticated(problem::Unauthenticated),
+    /// `403 permission_denied`: The caller lacks the permission that the operation requires.
+    PermissionDenied(problem::PermissionDenied),
+    /// `403 cursor_binding_mismatch`: The cursor was issued to another caller.
+    CursorBindingMismatch(problem::CursorBindingMismatch),
+    /// `404 provider_bundle_not_found`: The bundle has been deleted.
+    ProviderBundleNotFound(problem::ProviderBundleNotFound),
+    /// `500 internal`: The server failed. The reason is in its log.
+    Internal(problem::Internal),
+    /// `501 provider_bundles_not_provisioned`: The operations on bundles are disabled in this
+    /// installation. The detail contains the name of the operation.
+    ProviderBundlesNotProvisioned(problem::ProviderBundlesNotProvisioned),
+    /// `503 authz_unavailable`: The authorization backend is unavailable, so permissions cannot be
+    /// checked.
+    AuthzUnavailable(problem::AuthzUnavailable),
+}
+
 problems! {
-    /// The documented errors for `ListProviderBundleVersions`.
-    #[derive(Clone, PartialEq)]
-    pub enum ListProviderBundleVersionsError by "code" {
-        /// `400 invalid_provider_bundle_id`: The id in the path is not a version 7 UUID.
+    impl for ListProviderBundleVersionsError by "code" {
         400 "invalid_provider_bundle_id" InvalidProviderBundleId(problem::InvalidProviderBundleId),
-        /// `400 invalid_limit`: The limit is not an integer from 1 to 200.
         400 "invalid_limit" InvalidLimit(problem::InvalidLimit),
-        /// `400 invalid_cursor`: The cursor was changed, or it was issued by a different operation
-        /// or path.
         400 "invalid_cursor" InvalidCursor(problem::InvalidCursor),
-        /// `401 unauthenticated`: The credentials of the request are missing or invalid.
         401 "unauthenticated" Unauthenticated(problem::Unauthenticated),
-        /// `403 permission_denied`: The caller lacks the permission that the operation requires.
         403 "permission_denied" PermissionDenied(problem::PermissionDenied),
-        /// `403 cursor_binding_mismatch`: The cursor was issued to another caller.
         403 "cursor_binding_mismatch" CursorBindingMismatch(problem::CursorBindingMismatch),
-        /// `404 provider_bundle_not_found`: The bundle has been deleted.
         404 "provider_bundle_not_found" ProviderBundleNotFound(problem::ProviderBundleNotFound),
-        /// `500 internal`: The server failed. The reason is in its log.
         500 "internal" Internal(problem::Internal),
-        /// `501 provider_bundles_not_provisioned`: The operations on bundles are disabled in this
-        /// installation. The detail contains the name of the operation.
         501 "provider_bundles_not_provisioned" ProviderBundlesNotProvisioned(problem::ProviderBundlesNotProvisioned),
-        /// `503 authz_unavailable`: The authorization backend is unavailable, so permissions cannot
-        /// be checked.
         503 "authz_unavailable" AuthzUnavailable(problem::AuthzUnavailable),
     }
 }
@@ -395,6 +559,15 @@ problems! {
 object! {
     /// The context for `provider_bundle.read` audit records from `ListProviderBundleVersions`.
     pub struct ListProviderBundleVersionsAudit, closed {
-        pub item_count: u32 = required "item_count" u32(0, i32::MAX as u32),
+        /// At least 0.
+        pub item_count: i32 = required "item_count" i32(0, i32::MAX),
     }
 }
+
+/// The return type of the `ListProviderBundleVersions` handler.
+///
+/// Returning `Ok` sends a `200 OK` response.
+#[cfg(feature = "server")]
+pub type ListProviderBundleVersionsResult = Result<
+    types::ProviderBundleVersionList, counterpart::server::Failure<ListProviderBundleVersionsError>,
+>;

@@ -5,9 +5,8 @@
 
 #![cfg_attr(rustfmt, rustfmt_skip)]
 
-use counterpart::server::{
-    Call, Exchange, Failure, Granted, HandlerFuture, Nothing, Record, Recorded, Unimplemented,
-};
+use counterpart::adapter;
+use counterpart::server::{Call, Exchange, Granted, HandlerFuture, Nothing, Record, Unimplemented};
 use crate::{gate, types, version};
 use crate::operations::*;
 use super::Audit;
@@ -32,9 +31,7 @@ pub trait Clouds: Send + Sync + 'static {
         &self,
         call: Call<Granted<gate::platform::Manage>>,
         request: CreateCloudRequest,
-    ) -> impl Future<
-        Output = Result<Recorded<CreateCloudResponse>, Failure<CreateCloudError>>
-    > + Send;
+    ) -> impl Future<Output = CreateCloudResult> + Send;
 
     /// Lists the Clouds that the caller may observe, sorted by slug.
     ///
@@ -43,7 +40,7 @@ pub trait Clouds: Send + Sync + 'static {
         &self,
         call: Call,
         request: ListCloudsRequest,
-    ) -> impl Future<Output = Result<ListCloudsResponse, Failure<ListCloudsError>>> + Send;
+    ) -> impl Future<Output = ListCloudsResult> + Send;
 
     /// Returns a Cloud with its effective declaration.
     ///
@@ -52,7 +49,7 @@ pub trait Clouds: Send + Sync + 'static {
         &self,
         call: Call<Granted<gate::cloud::Observe>>,
         request: GetCloudRequest,
-    ) -> impl Future<Output = Result<GetCloudResponse, Failure<GetCloudError>>> + Send;
+    ) -> impl Future<Output = GetCloudResult> + Send;
 
     /// Renames a Cloud, pins another version, or replaces the source of its configuration.
     ///
@@ -65,9 +62,7 @@ pub trait Clouds: Send + Sync + 'static {
         &self,
         call: Call<Granted<gate::cloud::Manage>>,
         request: PatchCloudRequest,
-    ) -> impl Future<
-        Output = Result<Recorded<PatchCloudResponse>, Failure<PatchCloudError>>
-    > + Send;
+    ) -> impl Future<Output = PatchCloudResult> + Send;
 
     /// Deletes a Cloud, which releases its bundle.
     ///
@@ -76,9 +71,7 @@ pub trait Clouds: Send + Sync + 'static {
         &self,
         call: Call<Granted<gate::cloud::Manage>>,
         request: DeleteCloudRequest,
-    ) -> impl Future<
-        Output = Result<Recorded<DeleteCloudResponse>, Failure<DeleteCloudError>>
-    > + Send;
+    ) -> impl Future<Output = DeleteCloudResult> + Send;
 }
 
 impl Record for CreateCloudResponse {
@@ -106,10 +99,14 @@ pub trait CloudsHandlers: Send + Sync + 'static {
 impl<S: Clouds> CloudsHandlers for S {
     fn dispatch<'a, A: Audit>(&'a self, audit: &'a A, exchange: Exchange<'a>) -> HandlerFuture<'a> {
         match exchange.operation() {
-            "CreateCloud" => exchange.respond(|call, request| self.create_cloud(call, request)),
+            "CreateCloud" => exchange.respond_by(
+                adapter!(CreateCloudRequest, CreateCloudResult),
+                |call, request| self.create_cloud(call, request),
+            ),
             "ListClouds" => exchange.respond_then(
                 |call, request| self.list_clouds(call, request),
-                move |mut response, completion| async move {
+                move |body, completion| async move {
+                    let mut response = ListCloudsResponse::Ok(body);
                     let ListCloudsResponse::Ok(page) = &mut response;
                     completion.rows(&mut page.items, |row| row.id.get().to_string()).await?;
                     completion.seal(&mut page.next_cursor)?;
@@ -119,13 +116,20 @@ impl<S: Clouds> CloudsHandlers for S {
             ),
             "GetCloud" => exchange.respond_then(
                 |call, request| self.get_cloud(call, request),
-                move |response, completion| async move {
+                move |body, completion| async move {
+                    let response = GetCloudResponse::Ok(body);
                     completion.audit(Nothing).await?;
                     Ok(response)
                 },
             ),
-            "PatchCloud" => exchange.respond(|call, request| self.patch_cloud(call, request)),
-            "DeleteCloud" => exchange.respond(|call, request| self.delete_cloud(call, request)),
+            "PatchCloud" => exchange.respond_by(
+                adapter!(PatchCloudRequest, PatchCloudResult),
+                |call, request| self.patch_cloud(call, request),
+            ),
+            "DeleteCloud" => exchange.respond_by(
+                adapter!(DeleteCloudRequest, DeleteCloudResult),
+                |call, request| self.delete_cloud(call, request),
+            ),
             _ => exchange.unknown(),
         }
     }

@@ -5,9 +5,8 @@
 
 #![cfg_attr(rustfmt, rustfmt_skip)]
 
-use counterpart::server::{
-    Call, Exchange, Failure, Granted, HandlerFuture, Nothing, Record, Recorded, Unimplemented,
-};
+use counterpart::adapter;
+use counterpart::server::{Call, Exchange, Granted, HandlerFuture, Nothing, Record, Unimplemented};
 use crate::{gate, types, version};
 use crate::operations::*;
 use super::Audit;
@@ -31,9 +30,7 @@ pub trait ProviderBundles: Send + Sync + 'static {
         &self,
         call: Call<Granted<gate::platform::Manage>>,
         request: CreateProviderBundleRequest,
-    ) -> impl Future<
-        Output = Result<Recorded<CreateProviderBundleResponse>, Failure<CreateProviderBundleError>>
-    > + Send;
+    ) -> impl Future<Output = CreateProviderBundleResult> + Send;
 
     /// Lists the bundles that the caller may observe, sorted by slug.
     ///
@@ -45,9 +42,7 @@ pub trait ProviderBundles: Send + Sync + 'static {
         &self,
         call: Call,
         request: ListProviderBundlesRequest,
-    ) -> impl Future<
-        Output = Result<ListProviderBundlesResponse, Failure<ListProviderBundlesError>>
-    > + Send;
+    ) -> impl Future<Output = ListProviderBundlesResult> + Send;
 
     /// Returns a bundle with its latest declaration.
     ///
@@ -56,9 +51,7 @@ pub trait ProviderBundles: Send + Sync + 'static {
         &self,
         call: Call<Granted<gate::provider_bundle::Observe>>,
         request: GetProviderBundleRequest,
-    ) -> impl Future<
-        Output = Result<GetProviderBundleResponse, Failure<GetProviderBundleError>>
-    > + Send;
+    ) -> impl Future<Output = GetProviderBundleResult> + Send;
 
     /// Renames a bundle, publishes a new version of its declaration, or both.
     ///
@@ -70,9 +63,7 @@ pub trait ProviderBundles: Send + Sync + 'static {
         &self,
         call: Call<Granted<gate::provider_bundle::Manage>>,
         request: PatchProviderBundleRequest,
-    ) -> impl Future<
-        Output = Result<Recorded<PatchProviderBundleResponse>, Failure<PatchProviderBundleError>>
-    > + Send;
+    ) -> impl Future<Output = PatchProviderBundleResult> + Send;
 
     /// Deletes a bundle that no Cloud uses.
     ///
@@ -81,9 +72,7 @@ pub trait ProviderBundles: Send + Sync + 'static {
         &self,
         call: Call<Granted<gate::provider_bundle::Manage>>,
         request: DeleteProviderBundleRequest,
-    ) -> impl Future<
-        Output = Result<Recorded<DeleteProviderBundleResponse>, Failure<DeleteProviderBundleError>>
-    > + Send;
+    ) -> impl Future<Output = DeleteProviderBundleResult> + Send;
 
     /// Lists the Clouds that use a bundle, sorted by Cloud id.
     ///
@@ -96,9 +85,7 @@ pub trait ProviderBundles: Send + Sync + 'static {
         &self,
         call: Call<Granted<gate::provider_bundle::Manage>>,
         request: ListProviderBundleCloudsRequest,
-    ) -> impl Future<
-        Output = Result<ListProviderBundleCloudsResponse, Failure<ListProviderBundleCloudsError>>
-    > + Send;
+    ) -> impl Future<Output = ListProviderBundleCloudsResult> + Send;
 
     /// Lists the published versions of a bundle, newest first.
     ///
@@ -107,10 +94,7 @@ pub trait ProviderBundles: Send + Sync + 'static {
         &self,
         call: Call<Granted<gate::provider_bundle::Observe>>,
         request: ListProviderBundleVersionsRequest,
-    ) -> impl Future<
-        Output =
-            Result<ListProviderBundleVersionsResponse, Failure<ListProviderBundleVersionsError>>
-    > + Send;
+    ) -> impl Future<Output = ListProviderBundleVersionsResult> + Send;
 }
 
 impl Record for CreateProviderBundleResponse {
@@ -142,12 +126,14 @@ pub trait ProviderBundlesHandlers: Send + Sync + 'static {
 impl<S: ProviderBundles> ProviderBundlesHandlers for S {
     fn dispatch<'a, A: Audit>(&'a self, audit: &'a A, exchange: Exchange<'a>) -> HandlerFuture<'a> {
         match exchange.operation() {
-            "CreateProviderBundle" => exchange.respond(
-                |call, request| self.create_provider_bundle(call, request)
+            "CreateProviderBundle" => exchange.respond_by(
+                adapter!(CreateProviderBundleRequest, CreateProviderBundleResult),
+                |call, request| self.create_provider_bundle(call, request),
             ),
             "ListProviderBundles" => exchange.respond_then(
                 |call, request| self.list_provider_bundles(call, request),
-                move |mut response, completion| async move {
+                move |body, completion| async move {
+                    let mut response = ListProviderBundlesResponse::Ok(body);
                     let ListProviderBundlesResponse::Ok(page) = &mut response;
                     completion.rows(&mut page.items, |row| row.id.get().to_string()).await?;
                     completion.seal(&mut page.next_cursor)?;
@@ -157,20 +143,24 @@ impl<S: ProviderBundles> ProviderBundlesHandlers for S {
             ),
             "GetProviderBundle" => exchange.respond_then(
                 |call, request| self.get_provider_bundle(call, request),
-                move |response, completion| async move {
+                move |body, completion| async move {
+                    let response = GetProviderBundleResponse::Ok(body);
                     completion.audit(Nothing).await?;
                     Ok(response)
                 },
             ),
-            "PatchProviderBundle" => exchange.respond(
-                |call, request| self.patch_provider_bundle(call, request)
+            "PatchProviderBundle" => exchange.respond_by(
+                adapter!(PatchProviderBundleRequest, PatchProviderBundleResult),
+                |call, request| self.patch_provider_bundle(call, request),
             ),
-            "DeleteProviderBundle" => exchange.respond(
-                |call, request| self.delete_provider_bundle(call, request)
+            "DeleteProviderBundle" => exchange.respond_by(
+                adapter!(DeleteProviderBundleRequest, DeleteProviderBundleResult),
+                |call, request| self.delete_provider_bundle(call, request),
             ),
             "ListProviderBundleClouds" => exchange.respond_then(
                 |call, request| self.list_provider_bundle_clouds(call, request),
-                move |mut response, completion| async move {
+                move |body, completion| async move {
+                    let mut response = ListProviderBundleCloudsResponse::Ok(body);
                     let ListProviderBundleCloudsResponse::Ok(page) = &mut response;
                     completion.seal(&mut page.next_cursor)?;
                     completion.audit(audit.list_provider_bundle_clouds(&response)).await?;
@@ -179,7 +169,8 @@ impl<S: ProviderBundles> ProviderBundlesHandlers for S {
             ),
             "ListProviderBundleVersions" => exchange.respond_then(
                 |call, request| self.list_provider_bundle_versions(call, request),
-                move |mut response, completion| async move {
+                move |body, completion| async move {
+                    let mut response = ListProviderBundleVersionsResponse::Ok(body);
                     let ListProviderBundleVersionsResponse::Ok(page) = &mut response;
                     completion.seal(&mut page.next_cursor)?;
                     completion.audit(audit.list_provider_bundle_versions(&response)).await?;

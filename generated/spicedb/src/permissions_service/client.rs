@@ -15,7 +15,7 @@ counterpart_grpc::standard_client! {
     /// A client for the `authzed.api.v1.PermissionsService` service.
     ///
     /// Stores relationships, and decides checks.
-    Client
+    Client, with_decoded_limit by super::super::descriptors::MESSAGE_SIZES
 }
 
 impl<T: grpc::Transport> Client<T> {
@@ -62,4 +62,49 @@ impl<T: grpc::Transport> Client<T> {
         let method = counterpart_grpc::method!("/authzed.api.v1.PermissionsService/ReadRelationships");
         self.0.server_stream(method, grpc::IntoRequest::into_request(request)).await
     }
+}
+
+impl<T: grpc::Transport> Client<T> {
+    /// Returns a client whose calls all time out shortly before the deadline of a handler's `call`,
+    /// if it has one. Shorter timeouts still apply.
+    /// **The deadline also ends a response stream**, even after the handler has returned.
+    #[must_use]
+    pub fn with_deadline_from(&self, call: &impl grpc::upstream::IncomingCall) -> Self {
+        Self(self.0.with_deadline_from(call))
+    }
+
+    /// Returns a client that sends the `Authorization` header of a handler's `call` instead of its
+    /// own. If the caller sent none, neither does the client.
+    #[must_use]
+    pub fn with_token_from(&self, call: &impl grpc::upstream::IncomingCall) -> Self {
+        Self(self.0.with_token_from(call))
+    }
+
+    /// Returns a client that retries failed calls to idempotent methods. Its clones share one retry
+    /// budget.
+    #[must_use]
+    pub fn with_retries(&self, retries: grpc::upstream::Retries) -> Self {
+        Self(self.0.with_retries(retries))
+    }
+}
+
+impl<T: grpc::Transport> grpc::upstream::forwarding::ForwardOpeningDeadline for Client<T> {
+    fn with_opening_deadline_from(&self, call: &impl grpc::upstream::IncomingCall) -> Self {
+        Self(self.0.with_opening_deadline_from(call))
+    }
+}
+
+impl<T: grpc::Transport> grpc::upstream::forwarding::ForwardRequestId for Client<T> {
+    fn with_request_id_from(&self, call: &impl grpc::upstream::IncomingCall) -> Self {
+        Self(self.0.with_request_id_from(call))
+    }
+}
+
+impl Client {
+    /// Names `CheckBulkPermissions` in a retry policy.
+    pub const CHECK_BULK_PERMISSIONS: grpc::upstream::MethodName = grpc::upstream::MethodName("/authzed.api.v1.PermissionsService/CheckBulkPermissions");
+    /// Names `WriteRelationships` in a retry policy.
+    pub const WRITE_RELATIONSHIPS: grpc::upstream::MethodName = grpc::upstream::MethodName("/authzed.api.v1.PermissionsService/WriteRelationships");
+    /// Names `ReadRelationships` in a retry policy.
+    pub const READ_RELATIONSHIPS: grpc::upstream::MethodName = grpc::upstream::MethodName("/authzed.api.v1.PermissionsService/ReadRelationships");
 }

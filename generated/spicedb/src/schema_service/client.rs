@@ -14,7 +14,7 @@ counterpart_grpc::standard_client! {
     /// A client for the `authzed.api.v1.SchemaService` service.
     ///
     /// Stores the one schema that all applications of a SpiceDB share.
-    Client
+    Client, with_decoded_limit by super::super::descriptors::MESSAGE_SIZES
 }
 
 impl<T: grpc::Transport> Client<T> {
@@ -45,4 +45,40 @@ impl<T: grpc::Transport> Client<T> {
         let method = counterpart_grpc::method!("/authzed.api.v1.SchemaService/WriteSchema");
         self.0.unary(method, grpc::IntoRequest::into_request(request)).await
     }
+}
+
+impl<T: grpc::Transport> Client<T> {
+    /// Returns a client whose calls all time out shortly before the deadline of a handler's `call`,
+    /// if it has one. Shorter timeouts still apply.
+    #[must_use]
+    pub fn with_deadline_from(&self, call: &impl grpc::upstream::IncomingCall) -> Self {
+        Self(self.0.with_deadline_from(call))
+    }
+
+    /// Returns a client that sends the `Authorization` header of a handler's `call` instead of its
+    /// own. If the caller sent none, neither does the client.
+    #[must_use]
+    pub fn with_token_from(&self, call: &impl grpc::upstream::IncomingCall) -> Self {
+        Self(self.0.with_token_from(call))
+    }
+
+    /// Returns a client that retries failed calls to idempotent methods. Its clones share one retry
+    /// budget.
+    #[must_use]
+    pub fn with_retries(&self, retries: grpc::upstream::Retries) -> Self {
+        Self(self.0.with_retries(retries))
+    }
+}
+
+impl<T: grpc::Transport> grpc::upstream::forwarding::ForwardRequestId for Client<T> {
+    fn with_request_id_from(&self, call: &impl grpc::upstream::IncomingCall) -> Self {
+        Self(self.0.with_request_id_from(call))
+    }
+}
+
+impl Client {
+    /// Names `ReadSchema` in a retry policy.
+    pub const READ_SCHEMA: grpc::upstream::MethodName = grpc::upstream::MethodName("/authzed.api.v1.SchemaService/ReadSchema");
+    /// Names `WriteSchema` in a retry policy.
+    pub const WRITE_SCHEMA: grpc::upstream::MethodName = grpc::upstream::MethodName("/authzed.api.v1.SchemaService/WriteSchema");
 }

@@ -5,3 +5,73 @@
 #![cfg_attr(rustfmt, rustfmt_skip)]
 
 pub mod authzed;
+
+impl ::counterpart_grpc::standard::details::Detail for authzed::api::v1::Object {
+    const NAME: &'static str = "authzed.api.v1.Object";
+}
+impl ::counterpart_grpc::standard::details::Detail for authzed::api::v1::Subject {
+    const NAME: &'static str = "authzed.api.v1.Subject";
+}
+impl ::counterpart_grpc::standard::details::Detail for authzed::api::v1::Relationship {
+    const NAME: &'static str = "authzed.api.v1.Relationship";
+}
+impl ::counterpart_grpc::standard::details::Detail for authzed::api::v1::Revision {
+    const NAME: &'static str = "authzed.api.v1.Revision";
+}
+impl ::counterpart_grpc::standard::details::Detail for authzed::api::v1::Freshness {
+    const NAME: &'static str = "authzed.api.v1.Freshness";
+}
+impl ::counterpart_grpc::standard::details::Detail for authzed::api::v1::Filter {
+    const NAME: &'static str = "authzed.api.v1.Filter";
+}
+impl ::counterpart_grpc::standard::details::Detail for authzed::api::v1::SubjectFilter {
+    const NAME: &'static str = "authzed.api.v1.SubjectFilter";
+}
+impl ::counterpart_grpc::standard::details::Detail for authzed::api::v1::CheckRequest {
+    const NAME: &'static str = "authzed.api.v1.CheckRequest";
+}
+impl ::counterpart_grpc::standard::details::Detail for authzed::api::v1::Check {
+    const NAME: &'static str = "authzed.api.v1.Check";
+}
+impl ::counterpart_grpc::standard::details::Detail for authzed::api::v1::CheckResponse {
+    const NAME: &'static str = "authzed.api.v1.CheckResponse";
+}
+impl ::counterpart_grpc::standard::details::Detail for authzed::api::v1::CheckResult {
+    const NAME: &'static str = "authzed.api.v1.CheckResult";
+}
+impl ::counterpart_grpc::standard::details::Detail for authzed::api::v1::Decision {
+    const NAME: &'static str = "authzed.api.v1.Decision";
+}
+impl ::counterpart_grpc::standard::details::Detail for authzed::api::v1::CheckFailure {
+    const NAME: &'static str = "authzed.api.v1.CheckFailure";
+}
+impl ::counterpart_grpc::standard::details::Detail for authzed::api::v1::WriteRequest {
+    const NAME: &'static str = "authzed.api.v1.WriteRequest";
+}
+impl ::counterpart_grpc::standard::details::Detail for authzed::api::v1::Update {
+    const NAME: &'static str = "authzed.api.v1.Update";
+}
+impl ::counterpart_grpc::standard::details::Detail for authzed::api::v1::Condition {
+    const NAME: &'static str = "authzed.api.v1.Condition";
+}
+impl ::counterpart_grpc::standard::details::Detail for authzed::api::v1::WriteResponse {
+    const NAME: &'static str = "authzed.api.v1.WriteResponse";
+}
+impl ::counterpart_grpc::standard::details::Detail for authzed::api::v1::ReadRequest {
+    const NAME: &'static str = "authzed.api.v1.ReadRequest";
+}
+impl ::counterpart_grpc::standard::details::Detail for authzed::api::v1::ReadResponse {
+    const NAME: &'static str = "authzed.api.v1.ReadResponse";
+}
+impl ::counterpart_grpc::standard::details::Detail for authzed::api::v1::ReadSchemaRequest {
+    const NAME: &'static str = "authzed.api.v1.ReadSchemaRequest";
+}
+impl ::counterpart_grpc::standard::details::Detail for authzed::api::v1::ReadSchemaResponse {
+    const NAME: &'static str = "authzed.api.v1.ReadSchemaResponse";
+}
+impl ::counterpart_grpc::standard::details::Detail for authzed::api::v1::WriteSchemaRequest {
+    const NAME: &'static str = "authzed.api.v1.WriteSchemaRequest";
+}
+impl ::counterpart_grpc::standard::details::Detail for authzed::api::v1::WriteSchemaResponse {
+    const NAME: &'static str = "authzed.api.v1.WriteSchemaResponse";
+}

@@ -4,16 +4,12 @@
 
 #![cfg_attr(rustfmt, rustfmt_skip)]
 
-pub mod greeting;
+pub mod quickstart_providers_kedge_faros_sh;
+pub use self::quickstart_providers_kedge_faros_sh::v1alpha1::{Greeting, greeting};
 
-pub use counterpart;
 pub use counterpart_kube;
 
-counterpart_kube::custom_resource! {
-    /// A request for a greeting.
-    pub struct Greeting: "quickstart.providers.kedge.faros.sh" "v1alpha1" "greetings" ClusterResourceScope {
-        spec: greeting::GreetingSpec,
-        status: greeting::GreetingStatus,
-        definition: include_str!("../definitions/greetings.yaml"),
-    }
-}
+/// All CustomResourceDefinitions, as YAML.
+pub const DEFINITIONS: &[&str] = &[
+    include_str!("../definitions/greetings.yaml"),
+];

@@ -14,6 +14,9 @@ use crate::workspace::{Outcome, root};
 
 const COMMAND: &str = "cargo xtask regenerate";
 
+/// One of the files that contracts share through a symbolic link.
+const LINK: &str = "contracts/plugin-deploy/provider/v1/common.proto";
+
 #[derive(Debug, clap::Args)]
 pub(crate) struct Arguments {
     /// Only reports files that are stale, missing or unexpected, and fails if there are any.
@@ -133,8 +136,7 @@ fn with_slashes(path: &Path, separator: char) -> String {
 
 /// Fails if git checked out symbolic links as text files, as it does by default on Windows.
 fn require_symbolic_links(root: &Path) -> Outcome {
-    const LINK_TO_DIRECTORY: &str = "clients/portal";
-    if root.join(LINK_TO_DIRECTORY).is_file() {
+    if root.join(LINK).symlink_metadata().is_ok_and(|file| !file.is_symlink()) {
         return Err(
             "some contracts share files through symbolic links, but this clone has none\n  \
                     help: enable Developer Mode on Windows, and clone again with \
@@ -240,8 +242,8 @@ mod tests {
     #[test]
     fn a_clone_without_symbolic_links_is_rejected() {
         let clone = std::env::temp_dir().join(format!("xtask-links-{}", std::process::id()));
-        let target = root().join("clients/portal").read_link().unwrap();
-        write::replace(&clone.join("clients/portal"), &target.to_string_lossy()).unwrap();
+        let target = root().join(LINK).read_link().unwrap();
+        write::replace(&clone.join(LINK), &target.to_string_lossy()).unwrap();
 
         assert!(require_symbolic_links(&clone).unwrap_err().contains("core.symlinks=true"));
         assert_eq!(require_symbolic_links(&root()), Ok(()));

@@ -57,11 +57,6 @@ pub fn with_suffix(path: &Path, suffix: &str) -> PathBuf {
     name.into()
 }
 
-/// The directory of a file; `.` for a bare name.
-pub fn directory(path: &Path) -> &Path {
-    path.parent().filter(|parent| !parent.as_os_str().is_empty()).unwrap_or(Path::new("."))
-}
-
 /// Creates the database file if it is missing. SQLite gives its `-wal` and `-shm` files the same
 /// permissions.
 pub(crate) fn create(database: &Path) -> Result<(), OpenError> {

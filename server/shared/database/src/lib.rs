@@ -30,7 +30,9 @@ pub mod postgres;
 pub mod result_code;
 mod schema;
 
-pub use self::files::{FileLock, directory, private_file, with_suffix};
+pub use counterpart_files::directory;
+
+pub use self::files::{FileLock, private_file, with_suffix};
 pub use self::lock_error::LockError;
 pub use self::open_error::OpenError;
 pub use self::schema::{Schema, connect_options};

@@ -2,9 +2,9 @@
 
 use crate::failure::Failure;
 use counterpart::server::CursorKeys;
-use std::fs::{File, OpenOptions};
-use std::io::{ErrorKind, Write};
-use std::os::unix::fs::{MetadataExt, OpenOptionsExt};
+use counterpart_files::write_durably;
+use std::io::Write;
+use std::os::unix::fs::MetadataExt;
 use std::path::{Path, PathBuf};
 
 /// Loads the configured file. Without one, loads the file next to the database, such as
@@ -30,20 +30,9 @@ fn with_suffix(path: &Path, suffix: &str) -> PathBuf {
     PathBuf::from(name)
 }
 
-/// Writes to a temporary name and renames, so that a crash cannot leave half a file.
 fn create(path: &Path) -> Result<(), Box<dyn std::error::Error>> {
-    let partial = with_suffix(path, ".partial");
-    let line = format!("{}\n", CursorKeys::generate("1")?);
-    match std::fs::remove_file(&partial) {
-        Err(error) if error.kind() != ErrorKind::NotFound => return Err(error.into()),
-        _ => {}
-    }
-    let mut file = OpenOptions::new().write(true).create_new(true).mode(0o600).open(&partial)?;
-    file.write_all(line.as_bytes())?;
-    file.sync_all()?;
-    std::fs::rename(&partial, path)?;
-    let folder = path.parent().filter(|folder| !folder.as_os_str().is_empty());
-    Ok(File::open(folder.unwrap_or(Path::new(".")))?.sync_all()?)
+    let key = CursorKeys::generate("1")?;
+    Ok(write_durably(path, 0o600, |file| writeln!(file, "{key}"))?)
 }
 
 #[cfg(test)]

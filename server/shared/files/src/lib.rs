@@ -1,0 +1,155 @@
+//! Replaces files atomically and durably.
+//!
+//! ```
+//! use std::io::Write;
+//!
+//! # let directory = tempfile::tempdir()?;
+//! let path = directory.path().join("record.json");
+//! counterpart_files::write_durably(&path, 0o600, |file| file.write_all(b"{}"))?;
+//! assert_eq!(std::fs::read(&path)?, b"{}");
+//! # Ok::<(), std::io::Error>(())
+//! ```
+
+#![warn(missing_docs)]
+
+use std::ffi::OsString;
+use std::fs::{self, File};
+use std::io::{self, ErrorKind};
+use std::path::Path;
+
+/// A temporary file is named `.NAME.XXXXXX.partial`, so that concurrent writers don't share one.
+const RANDOM_LENGTH: usize = 6;
+const SUFFIX: &str = ".partial";
+
+/// Creates or replaces a file with whatever `write` writes.
+///
+/// Readers see either the old or the new contents, even after a crash. Once this returns `Ok`, the
+/// new contents also survive a power loss. If `write` fails, the old file is left unchanged.
+///
+/// On Unix, the file's permissions are `mode` minus the umask, such as `0o600` for a secret.
+pub fn write_durably(
+    path: &Path,
+    #[cfg_attr(not(unix), expect(unused_variables))] mode: u32,
+    write: impl FnOnce(&mut File) -> io::Result<()>,
+) -> io::Result<()> {
+    let prefix = temporary_prefix(path);
+    let mut builder = tempfile::Builder::new();
+    builder.prefix(&prefix).rand_bytes(RANDOM_LENGTH).suffix(SUFFIX);
+    #[cfg(unix)]
+    builder.permissions(std::os::unix::fs::PermissionsExt::from_mode(mode));
+
+    let mut file = builder.tempfile_in(directory(path))?;
+    write(file.as_file_mut())?;
+    file.as_file().sync_all()?;
+    file.persist(path)?;
+    sync_directory(path)
+}
+
+/// Syncs the directory that contains `path`, so that creating, renaming or removing `path` survives
+/// a power loss. It does nothing on Windows, where the standard library can't open a directory.
+pub fn sync_directory(path: &Path) -> io::Result<()> {
+    if cfg!(unix) { File::open(directory(path))?.sync_all() } else { Ok(()) }
+}
+
+/// Removes the temporary files that [`write_durably`] left next to `path` if its process was
+/// killed. Use it for files that are large or secret.
+///
+/// A write to `path` that is still running fails as a result, so don't call this concurrently.
+pub fn remove_partial_files(path: &Path) -> io::Result<()> {
+    let entries = match fs::read_dir(directory(path)) {
+        Err(error) if error.kind() == ErrorKind::NotFound => return Ok(()),
+        entries => entries?,
+    };
+
+    let prefix = temporary_prefix(path);
+    for entry in entries {
+        let entry = entry?;
+        let name = entry.file_name();
+        let rest = name.as_encoded_bytes().strip_prefix(prefix.as_encoded_bytes());
+        if rest.and_then(|rest| rest.get(RANDOM_LENGTH..)) == Some(SUFFIX.as_bytes()) {
+            fs::remove_file(entry.path())?;
+        }
+    }
+    Ok(())
+}
+
+/// Returns the directory that contains a file, or `.` for a bare name.
+pub fn directory(path: &Path) -> &Path {
+    path.parent().filter(|parent| !parent.as_os_str().is_empty()).unwrap_or(Path::new("."))
+}
+
+fn temporary_prefix(path: &Path) -> OsString {
+    let mut prefix = OsString::from(".");
+    prefix.push(path.file_name().unwrap_or_default());
+    prefix.push(".");
+    prefix
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use std::io::Write;
+
+    fn names(directory: &Path) -> Vec<OsString> {
+        let entries = fs::read_dir(directory).unwrap();
+        let mut names: Vec<_> = entries.map(|entry| entry.unwrap().file_name()).collect();
+        names.sort();
+        names
+    }
+
+    #[test]
+    fn readers_see_the_old_contents_until_the_write_is_complete() {
+        let directory = tempfile::tempdir().unwrap();
+        let path = directory.path().join("record");
+        fs::write(&path, "old").unwrap();
+
+        let written = write_durably(&path, 0o600, |file| {
+            file.write_all(b"new")?;
+            assert_eq!(fs::read(&path)?, b"old");
+            Ok(())
+        });
+
+        written.unwrap();
+        assert_eq!(fs::read(&path).unwrap(), b"new");
+        assert_eq!(names(directory.path()), ["record"]);
+        #[cfg(unix)]
+        assert_eq!(std::os::unix::fs::MetadataExt::mode(&path.metadata().unwrap()) & 0o777, 0o600);
+    }
+
+    #[test]
+    fn a_failed_write_changes_nothing() {
+        let directory = tempfile::tempdir().unwrap();
+        let path = directory.path().join("record");
+        fs::write(&path, "old").unwrap();
+
+        let written = write_durably(&path, 0o600, |file| {
+            file.write_all(b"ne")?;
+            Err(ErrorKind::StorageFull.into())
+        });
+
+        assert_eq!(written.unwrap_err().kind(), ErrorKind::StorageFull);
+        assert_eq!(fs::read(&path).unwrap(), b"old");
+        assert_eq!(names(directory.path()), ["record"]);
+    }
+
+    #[test]
+    fn only_the_partial_files_of_one_path_are_removed() {
+        let directory = tempfile::tempdir().unwrap();
+        let path = directory.path().join("key");
+        let mut partial = Vec::new();
+        let written = write_durably(&path, 0o600, |_| {
+            partial = names(directory.path());
+            Ok(())
+        });
+        written.unwrap();
+        let others = [".key.backup", ".key.old.abcdef.partial", "key"];
+        for name in others.map(OsString::from).iter().chain(&partial) {
+            fs::write(directory.path().join(name), "").unwrap();
+        }
+        assert_eq!(names(directory.path()).len(), 4);
+
+        remove_partial_files(&path).unwrap();
+        assert_eq!(names(directory.path()), others);
+        remove_partial_files(&directory.path().join("missing/key")).unwrap();
+    }
+}

@@ -23,8 +23,8 @@ pub struct Limits {
     pub header_bytes: usize,
     /// Maximum number of header fields.
     pub header_fields: usize,
-    /// Maximum time until the header section has arrived. It also ends idle connections, unless the
-    /// server has an [`idle_timeout`](crate::HttpServerBuilder::idle_timeout).
+    /// Maximum time until the header section has arrived. Between requests, the
+    /// [`idle_timeout`](crate::HttpServerBuilder::idle_timeout) applies instead.
     pub header_timeout: Duration,
     /// Maximum time for a request. Two seconds later, it is cancelled with 503.
     pub request_timeout: Duration,
@@ -56,7 +56,6 @@ impl Limits {
         // problem.
         limits.header_fields = limits.header_fields.max(self.header_fields.saturating_add(100));
         limits.header_timeout = self.header_timeout;
-        limits.idle_timeout = self.header_timeout;
         limits.shutdown_timeout = self.drain_timeout;
         limits
     }

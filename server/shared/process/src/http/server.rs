@@ -7,11 +7,15 @@ use super::pages::Probe;
 use super::routes::Routes;
 use crate::metrics::Metrics;
 use axum::Router;
-use counterpart::server::serve_connections;
+use counterpart::server::{ConnectionLimits, serve_connections};
 use std::time::Duration;
 use tokio::net::TcpListener;
 use tokio::sync::oneshot;
 use tokio::task::JoinHandle;
+
+/// Outlasts the 90 seconds for which Traefik and generated clients reuse a connection. It's no
+/// longer than that needs, since idle connections count toward [`Limits::connections`].
+const IDLE_TIMEOUT: Duration = Duration::from_mins(2);
 
 /// Serves an [`Application`] or a [`Router`] over HTTP/1.1 and HTTP/2. If it is dropped, it drains
 /// in the background.
@@ -73,7 +77,7 @@ pub struct HttpServerBuilder {
 
 impl HttpServerBuilder {
     /// The time after which a connection without a request is closed. With `None`, the default, it
-    /// is [`Limits::header_timeout`].
+    /// is 120 seconds.
     pub fn idle_timeout(mut self, timeout: impl Into<Option<Duration>>) -> Self {
         self.idle_timeout = timeout.into();
         self
@@ -95,12 +99,15 @@ impl HttpServerBuilder {
         self.start_site(listener, application)
     }
 
-    fn start_site(self, listener: TcpListener, site: impl Site) -> HttpServer {
-        let mut limits = site.limits().of_connections();
+    fn connection_limits(&self, limits: &Limits) -> ConnectionLimits {
+        let mut limits = limits.of_connections();
+        limits.idle_timeout = self.idle_timeout.unwrap_or(IDLE_TIMEOUT);
         limits.shutdown_delay = self.shutdown_delay;
-        if let Some(timeout) = self.idle_timeout {
-            limits.idle_timeout = timeout;
-        }
+        limits
+    }
+
+    fn start_site(self, listener: TcpListener, site: impl Site) -> HttpServer {
+        let limits = self.connection_limits(site.limits());
 
         let (drain, drained) = oneshot::channel();
         let dispatcher = Dispatcher::new(site);
@@ -113,5 +120,21 @@ impl HttpServerBuilder {
         let respond = move |request| dispatcher.clone().handle(request);
         let acceptor = tokio::spawn(serve_connections(listener, limits, respond, shutdown));
         HttpServer { drain, acceptor }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn idle_connections_outlast_those_of_load_balancers() {
+        let seconds = |timeout: Option<Duration>| {
+            let builder = HttpServer::builder().idle_timeout(timeout);
+            let limits = builder.connection_limits(&Limits::default());
+            (limits.idle_timeout.as_secs(), limits.header_timeout.as_secs())
+        };
+        assert_eq!(seconds(None), (120, 10));
+        assert_eq!(seconds(Some(Duration::from_secs(5))), (5, 10));
     }
 }

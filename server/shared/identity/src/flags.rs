@@ -15,6 +15,16 @@ use std::marker::PhantomData;
 use std::path::PathBuf;
 use std::time::{Duration, SystemTime};
 
+/// The variables of these flags that restrict which tokens are accepted, for
+/// [`check_variables`](counterpart_process::settings::check_variables).
+pub const ACCESS_VARIABLES: &[&str] = &[
+    "COUNTERPART_JWT_AUDIENCE",
+    "COUNTERPART_JWT_ISSUER",
+    "COUNTERPART_JWT_TYPE",
+    "COUNTERPART_PRINCIPAL_TYPE_CLAIM",
+    "COUNTERPART_REQUIRED_CLAIM",
+];
+
 /// The system that tokens are for.
 pub trait Audience {
     /// The default of `--jwt-audience`.

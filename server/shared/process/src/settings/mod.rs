@@ -20,13 +20,14 @@ mod command_line;
 mod connection_flags;
 mod file;
 mod shutdown_flag;
+mod variables;
 
 pub use self::command_line::{parse, parse_from};
-pub use self::connection_flags::ConnectionFlags;
+pub use self::connection_flags::{ConnectionFlags, IdleTimeoutFlag};
 pub use self::file::ConfigFlag;
 pub use self::shutdown_flag::ShutdownFlag;
+pub use self::variables::check_variables;
 
-use std::ffi::OsString;
 use std::fmt;
 use std::net::{SocketAddr, ToSocketAddrs};
 use std::path::PathBuf;
@@ -82,37 +83,10 @@ pub fn parse_path(variable: &str, value: Option<String>) -> Result<Option<PathBu
     }
 }
 
-/// Logs a warning for each variable that begins with `COUNTERPART_` and belongs to none of the
-/// flags, since its name is probably misspelt.
-pub fn warn_about_unknown_variables<Flags: clap::Args>() {
-    for name in unknown_variables::<Flags>(std::env::vars_os().map(|(name, _)| name)) {
-        tracing::warn!(variable = %name.to_string_lossy().escape_debug(), "unknown setting");
-    }
-}
-
-fn unknown_variables<Flags: clap::Args>(names: impl Iterator<Item = OsString>) -> Vec<OsString> {
-    let command = Flags::augment_args(clap::Command::new("flags"));
-    let known: Vec<_> = command.get_arguments().filter_map(clap::Arg::get_env).collect();
-    let is_setting = |name: &OsString| name.to_string_lossy().starts_with("COUNTERPART_");
-    names.filter(|name| is_setting(name) && !known.contains(&&**name)).collect()
-}
-
 #[cfg(test)]
 mod tests {
     use super::*;
     use std::collections::BTreeMap;
-
-    #[derive(Debug, clap::Args)]
-    struct Flags {
-        #[arg(long, env = "COUNTERPART_LISTEN")]
-        _listen: Option<String>,
-    }
-
-    #[test]
-    fn misspelt_variables_are_found() {
-        let names = ["COUNTERPART_LISTEN", "COUNTERPART_LISTN", "HOME"].map(OsString::from);
-        assert_eq!(unknown_variables::<Flags>(names.into_iter()), ["COUNTERPART_LISTN"]);
-    }
 
     #[test]
     fn errors_contain_the_path_of_the_settings_file() {

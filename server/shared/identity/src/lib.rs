@@ -32,7 +32,6 @@ mod claims;
 #[cfg(feature = "flags")]
 pub mod flags;
 mod key_source;
-mod legacy;
 mod mint;
 mod rules;
 mod subject;

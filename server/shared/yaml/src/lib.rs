@@ -20,7 +20,6 @@
 
 mod aliases;
 mod external;
-mod legacy;
 mod node;
 mod problem;
 mod reader;
@@ -29,6 +28,3 @@ pub use self::external::{External, looks_like_reference};
 pub use self::node::{Entry, Node, Tagged, Value};
 pub use self::problem::{Position, Problem, Severity};
 pub use self::reader::{ReadOptions, read_top_level};
-
-#[doc(hidden)]
-pub use self::legacy::{read, read_with_aliases, read_with_aliases_and_tags, read_with_tags};

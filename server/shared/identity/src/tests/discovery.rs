@@ -26,7 +26,7 @@ fn serve(responses: impl FnOnce(&str) -> Vec<String>) -> String {
 }
 
 fn open(issuer: &str) -> Result<TokenVerifier, InvalidKeys> {
-    TokenVerifier::open(KeySource::Issuer(issuer.to_owned()), expected())
+    open_verifier(KeySource::Issuer(issuer.to_owned()))
 }
 
 #[tokio::test]

@@ -50,14 +50,18 @@ impl Drop for TestFile {
     }
 }
 
+fn open_verifier(source: KeySource) -> Result<TokenVerifier, InvalidKeys> {
+    TokenVerifier::open_with(source, expected(), TokenRules::default())
+}
+
 fn verifier_with_secret() -> TokenVerifier {
     let file = TestFile::new(SECRET);
-    TokenVerifier::open(KeySource::Secret(file.0.clone()), expected()).unwrap()
+    open_verifier(KeySource::Secret(file.0.clone())).unwrap()
 }
 
 fn verifier_with_key_set(set: &Value) -> Result<TokenVerifier, InvalidKeys> {
     let file = TestFile::new(set.to_string().as_bytes());
-    TokenVerifier::open(KeySource::Jwks(file.0.clone()), expected())
+    open_verifier(KeySource::Jwks(file.0.clone()))
 }
 
 #[test]
@@ -108,9 +112,10 @@ fn another_audience_replaces_the_expected_one() {
 #[test]
 fn the_principal_type_can_be_in_another_claim_or_missing() {
     let file = TestFile::new(SECRET);
-    let claim = PrincipalTypeClaim::Optional("kind".to_owned());
+    let principal_type = PrincipalTypeClaim::Optional("kind".to_owned());
+    let rules = TokenRules { principal_type, ..TokenRules::default() };
     let verifier =
-        TokenVerifier::open_for(KeySource::Secret(file.0.clone()), expected(), claim).unwrap();
+        TokenVerifier::open_with(KeySource::Secret(file.0.clone()), expected(), rules).unwrap();
     let verify = |kind: Value| {
         let mut claims = claims_with("principal_type", Value::Null);
         claims
@@ -129,9 +134,10 @@ fn the_principal_type_can_be_in_another_claim_or_missing() {
 #[test]
 fn subjects_of_common_issuers_are_accepted() {
     let file = TestFile::new(SECRET);
-    let claim = PrincipalTypeClaim::Optional("kind".to_owned());
+    let principal_type = PrincipalTypeClaim::Optional("kind".to_owned());
+    let rules = TokenRules { principal_type, ..TokenRules::default() };
     let verifier =
-        TokenVerifier::open_for(KeySource::Secret(file.0.clone()), expected(), claim).unwrap();
+        TokenVerifier::open_with(KeySource::Secret(file.0.clone()), expected(), rules).unwrap();
     for (subject, is_valid) in
         [("ada@example.com", true), ("repo:acme/shop", true), ("", false), ("a\nb", false)]
     {

@@ -6,7 +6,7 @@ use super::*;
 #[test]
 fn an_unusable_file_keeps_the_previous_keys() {
     let file = TestFile::new(SECRET);
-    let verifier = TokenVerifier::open(KeySource::Secret(file.0.clone()), expected()).unwrap();
+    let verifier = open_verifier(KeySource::Secret(file.0.clone())).unwrap();
     let old = sign_text(r#"{"alg":"HS256"}"#, &claims().to_string());
     assert_eq!(verifier.reload(), Reload::Unchanged);
     for broken in [&b""[..], b"short"] {
@@ -29,7 +29,7 @@ fn an_unusable_file_keeps_the_previous_keys() {
 fn errors_contain_the_path() {
     let file = TestFile::new(b"short");
     let name = file.0.display().to_string();
-    let opened = |source| TokenVerifier::open(source, expected()).unwrap_err().to_string();
+    let opened = |source| open_verifier(source).unwrap_err().to_string();
     let invalid = opened(KeySource::Secret(file.0.clone()));
     assert_eq!(invalid, format!("{name}: the secret has 5 bytes; at least 32 are required"));
     assert!(opened(KeySource::Jwks(file.0.clone())).starts_with(&name));
@@ -39,7 +39,7 @@ fn errors_contain_the_path() {
 #[tokio::test(start_paused = true)]
 async fn new_keys_are_in_force_within_ten_seconds() {
     let file = TestFile::new(SECRET);
-    let verifier = TokenVerifier::open(KeySource::Secret(file.0.clone()), expected()).unwrap();
+    let verifier = open_verifier(KeySource::Secret(file.0.clone())).unwrap();
     let old = sign_text(r#"{"alg":"HS256"}"#, &claims().to_string());
     let watching = tokio::spawn(verifier.clone().watch());
     file.write(b"another secret of thirty-two bytes or more");
@@ -51,7 +51,7 @@ async fn new_keys_are_in_force_within_ten_seconds() {
 #[tokio::test(start_paused = true)]
 async fn a_token_that_names_a_new_key_loads_it_at_most_once_in_five_seconds() {
     let file = TestFile::new(json!({"keys": [p256_jwk(&p256())]}).to_string().as_bytes());
-    let verifier = TokenVerifier::open(KeySource::Jwks(file.0.clone()), expected()).unwrap();
+    let verifier = open_verifier(KeySource::Jwks(file.0.clone())).unwrap();
     let rotate_and_verify = async |id: &str| {
         let mut key = rsa_jwk(&rsa());
         key["kid"] = json!(id);

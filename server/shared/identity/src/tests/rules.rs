@@ -40,7 +40,7 @@ fn access_tokens_can_be_required() {
 fn a_secret_that_was_saved_on_windows_verifies_with_and_without_its_marks() {
     let line = "\u{feff}a secret of more than thirty-two bytes\r";
     let file = TestFile::new(format!("{line}\n").as_bytes());
-    let verifier = TokenVerifier::open(KeySource::Secret(file.0.clone()), expected()).unwrap();
+    let verifier = open_verifier(KeySource::Secret(file.0.clone())).unwrap();
     let token = sign_text(r#"{"alg":"HS256"}"#, &claims().to_string());
     assert!(verifier.verify(&token, now()).is_ok());
 

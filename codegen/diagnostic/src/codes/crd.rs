@@ -27,21 +27,11 @@ crate::code::codes! {
     /// ```
     ///
     /// CEL rules are left to the API server unless you enable the `cel` feature on the generated
-    /// crate or on `counterpart-kube`. The feature has no effect with the `v1` interface. A few
-    /// formats are always left to the API server, and unknown keywords and invalid patterns are
-    /// ignored. Each cause is only reported at its first occurrence.
+    /// crate or on `counterpart-kube`. A few formats are always left to the API server, and unknown
+    /// keywords and invalid patterns are ignored. Each cause is only reported at its first
+    /// occurrence.
     UNSUPPORTED = "CP6002" "unsupported part of a CustomResourceDefinition";
-    /// The `v1` interface's types can't represent everything that this CustomResourceDefinition
-    /// allows.
-    ///
-    /// ```yaml
-    /// type: object
-    /// properties: { name: { type: string } }
-    /// x-kubernetes-preserve-unknown-fields: true
-    /// ```
-    ///
-    /// The struct only has a `name` field, so reading an object and then replacing it deletes all
-    /// its other properties. Set `interface = "v4"` in `counterpart.toml`. The new types preserve
-    /// everything, but have different names.
-    INTERFACE_LOSES = "CP6003" "interface cannot represent all objects of a kind";
+    /// This code is retired, because generated types preserve everything that a
+    /// CustomResourceDefinition allows. You can remove it from `accept`.
+    INTERFACE_LOSES = "CP6003" "types cannot represent all objects of a kind";
 }

@@ -17,75 +17,20 @@ crate::code::codes! {
     /// schema: { type: object, required: [code], properties: { code: { enum: [STALE, CONFLICT] } } }
     /// ```
     OPEN_ERROR = "CP2901" "error response without codes";
-    /// A value can match several schemas in this `anyOf`, and no single schema declares all its
-    /// properties. The `v1` and `legacy` interfaces decode it as one variant, and drop the other
-    /// variants' properties.
-    ///
-    /// ```yaml
-    /// anyOf:
-    ///   - { type: object, required: [mail], properties: { mail: { type: string } } }
-    ///   - { type: object, required: [phone], properties: { phone: { type: string } } }
-    /// ```
-    ///
-    /// Set `interface = "v4"` in `counterpart.toml`, or call `interface(Interface::V4)` in a build
-    /// script. This adds a `Several` variant for such values. Alternatively, declare all the
-    /// properties in one object:
-    ///
-    /// ```yaml
-    /// type: object
-    /// properties: { mail: { type: string }, phone: { type: string } }
-    /// anyOf: [{ required: [mail] }, { required: [phone] }]
-    /// ```
+    /// This code is retired, because the enum for an `anyOf` keeps the properties of all matching
+    /// schemas. You can remove it from `accept`.
     LOSSY_UNION = "CP2902" "`anyOf` drops properties";
-    /// An operation requires scopes, but the `v1` and `legacy` interfaces only check them if the
-    /// authenticator reports the caller's scopes with `Caller::with_scopes`. Otherwise, any
-    /// authenticated caller is allowed in.
-    ///
-    /// ```yaml
-    /// security: [{ oauth: [staff] }]
-    /// ```
-    ///
-    /// Set `interface = "v4"` in `counterpart.toml`, or call `interface(Interface::V4)` in a build
-    /// script. Callers with no reported scopes then get a 403. To stay on your current interface,
-    /// call `require_scopes()` on the service, or check `SecurityRequirement::scopes` in the
-    /// authenticator. The generator can't detect either fix, so the warning remains.
+    /// This code is retired, because a server responds with 403 if an operation requires scopes and
+    /// the authenticator reports none. You can remove it from `accept`.
     UNCHECKED_SCOPES = "CP2903" "callers with unreported scopes aren't checked";
-    /// A schema with `writeOnly` or required `readOnly` properties gets separate request and
-    /// response types if it's used in both. With interfaces before `v3`, a request-only schema that
-    /// refers to it incorrectly uses the response type. Requests then drop the `writeOnly`
-    /// properties and require the `readOnly` properties.
-    ///
-    /// ```yaml
-    /// Signup: { properties: { user: { $ref: '#/components/schemas/User' } } }
-    /// User: { properties: { password: { type: string, writeOnly: true } } }
-    /// ```
-    ///
-    /// Set `interface = "v4"` in `counterpart.toml`, or call `interface(Interface::V4)` in a build
-    /// script. `Signup` then contains `UserRequest`. To stay on your current interface, use a
-    /// separate schema for requests.
+    /// This code is retired, because requests use a schema's request type at every level. You can
+    /// remove it from `accept`.
     RESPONSE_TYPE_IN_REQUEST = "CP2904" "request contains a response type";
-    /// The `v3` interface uses a single `Option` for an optional, nullable property that only
-    /// appears in responses. `None` omits the property, so the server has no way to send `null`.
-    ///
-    /// ```yaml
-    /// properties: { assignee: { type: [string, 'null'] } }
-    /// ```
-    ///
-    /// Set `interface = "v4"` in `counterpart.toml`, or call `interface(Interface::V4)` in a build
-    /// script. If the property is always sent, you can also list it in `required`.
+    /// This code is retired, because a server can send `null` for any nullable property. You can
+    /// remove it from `accept`.
     NULL_NOT_SENT = "CP2905" "a server cannot send `null`";
-    /// Tools that generate Swagger 2.0 use `type: object` to mean any value. With interfaces before
-    /// `v4`, even a tolerant client rejects a response if that value isn't an object. In any
-    /// OpenAPI version, the client also gets no field for a property that has conflicting schemas
-    /// in an `allOf`.
-    ///
-    /// ```yaml
-    /// allOf:
-    ///   - properties: { data: { type: object } }
-    ///   - properties: { data: { type: array } }
-    /// ```
-    ///
-    /// Set `interface = "v4"` in `counterpart.toml`, or remove `type: object` with an overlay.
+    /// This code is retired, because a tolerant client accepts any value for `type: object`, and
+    /// keeps a property whose schemas conflict. You can remove it from `accept`.
     TOLERANCE_LIMIT = "CP2906" "a tolerant client loses a value";
     /// A schema that is or contains a secret is mapped to a custom type. Generated structs and
     /// enums redact the value in their `Debug` output. However, the schema itself becomes a type
@@ -155,7 +100,7 @@ crate::code::codes! {
     /// ```
     ///
     /// The document is valid, so `check` doesn't report this. `init` and `generate` report it for a
-    /// tolerant `v4` client. If the responses really are empty, add this code to `accept` in
+    /// tolerant client. If the responses really are empty, add this code to `accept` in
     /// `counterpart.toml`.
     UNDESCRIBED_BODY = "CP2930" "`GET` response without content";
     /// An `operationId` consists of 32 or more hexadecimal digits, which makes an unreadable method

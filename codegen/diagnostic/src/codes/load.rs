@@ -353,7 +353,7 @@ crate::code::codes! {
     /// - `in: body` and `in: formData` parameters, if the operation already has an `in: body`
     ///   parameter
     /// - an operation's `schemes`, since a client has a single base URL
-    /// - operations under `x-ms-paths`, with interfaces before `v4`
+    /// - operations under `x-ms-paths`, for progenitor-style clients
     /// - invalid values for properties that don't exist in OpenAPI 3.0, such as `host: 5`
     ///
     /// ```yaml

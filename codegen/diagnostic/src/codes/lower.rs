@@ -211,8 +211,8 @@ crate::code::codes! {
     /// maxLength: 100000
     /// ```
     ///
-    /// A character class such as `\p{L}` can be repeated about 200 times, or about 1,000 times with
-    /// the `v3` interface and later.
+    /// A character class such as `\p{L}` can be repeated about 1,000 times, or about 200 times in a
+    /// progenitor-style client.
     PATTERN_TOO_LARGE = "CP1112" "regular expression is too large";
     /// `properties` can't be a reference. Strictly speaking, this declares a property named `$ref`.
     /// Since some tools accept it, Counterpart uses the referenced properties anyway.
@@ -231,8 +231,8 @@ crate::code::codes! {
     PROPERTIES = "CP1113" "reference in place of `properties`";
     /// Individual schemas can be references, but `components.schemas` itself can't, so the
     /// reference is ignored, unless `paths` is a reference too. Types are still generated for
-    /// schemas that operations reference by file. Interfaces before `v3` also generate a useless
-    /// `Ref` type.
+    /// schemas that operations reference by file. progenitor-style clients also get a useless `Ref`
+    /// type.
     ///
     /// ```yaml
     /// components:
@@ -248,8 +248,8 @@ crate::code::codes! {
     /// ```
     SCHEMAS_REFERENCE = "CP1114" "`components.schemas` is a reference";
     /// A schema was expected, but the `$ref` points to a response, request body, parameter or
-    /// header. The `v4` interface uses that component's schema. Earlier interfaces accept any JSON
-    /// value.
+    /// header. Counterpart uses that component's schema, but progenitor-style clients accept any
+    /// JSON value.
     ///
     /// ```yaml
     /// schema: { $ref: '#/components/responses/Started' }
@@ -316,19 +316,13 @@ crate::code::codes! {
     /// multipleOf: 1e30
     /// ```
     MULTIPLE = "CP1122" "`multipleOf` is too large";
-    /// Interfaces before `v4` represent decimals as `f64`, which only keeps about 15 digits.
+    /// progenitor-style clients represent decimals as `f64`, which only keeps about 15 digits.
     ///
     /// ```yaml
     /// price: { type: number, format: decimal }
     /// ```
     ///
-    /// Set `interface = "v4"` in `counterpart.toml` to get the exact `Decimal` type, or configure a
-    /// custom type:
-    ///
-    /// ```toml
-    /// [formats]
-    /// decimal = "rust_decimal::Decimal"
-    /// ```
+    /// To get the exact `Decimal` type, generate Counterpart's native client.
     ROUNDED_DECIMAL = "CP1123" "decimal is rounded";
     /// A value must match every schema in an `allOf`, or both a `$ref` and the keywords next to it.
     /// Nothing can match both of these schemas, so any request or response that includes the value
@@ -569,14 +563,14 @@ crate::code::codes! {
     /// several schemas, use `anyOf`.
     OVERLAP = "CP1164" "`oneOf` schemas accept the same values";
     /// The schema allows a value that its Rust type can't represent, so generated code rejects the
-    /// value. Interfaces before `v3` keep this type, because fixing it would break existing code.
+    /// value. This only affects progenitor-style clients.
     ///
     /// ```yaml
     /// type: [string, 'null']
     /// anyOf: [{ minLength: 3 }, { maxLength: 0 }]
     /// ```
     ///
-    /// Set `interface = "v4"` in `counterpart.toml`, or give the value its own schema:
+    /// Give the value its own schema:
     ///
     /// ```yaml
     /// anyOf: [{ type: string, minLength: 3 }, { type: string, maxLength: 0 }, { type: 'null' }]

@@ -38,6 +38,16 @@ pub const STAGES: &[Stage] = &[
     Stage { numbers: 6000..=6999, codes: crd::ALL },
 ];
 
+/// Codes that are never reported, but remain valid in `accept` and `counterpart explain`.
+pub const RETIRED: &[&Code] = &[
+    lint::LOSSY_UNION,
+    lint::UNCHECKED_SCOPES,
+    lint::RESPONSE_TYPE_IN_REQUEST,
+    lint::NULL_NOT_SENT,
+    lint::TOLERANCE_LIMIT,
+    crd::INTERFACE_LOSES,
+];
+
 /// All codes, by number.
 pub fn all() -> impl Iterator<Item = &'static Code> {
     STAGES.iter().flat_map(|stage| stage.codes).copied()

@@ -106,8 +106,8 @@ crate::code::codes! {
     ///   /bundles/{id}: { get: … }
     /// ```
     ///
-    /// Parameters with a pattern, as in `/v1/{parent=projects/*}/notes`, require the `v4`
-    /// interface.
+    /// progenitor-style clients don't support parameters with a pattern, as in
+    /// `/v1/{parent=projects/*}/notes`.
     PATH_TEMPLATE = "CP1510" "invalid path";
     /// Two path parameters are adjacent, so there's no way to tell where the first value ends. All
     /// operations on this path are skipped.
@@ -187,16 +187,16 @@ crate::code::codes! {
     /// Some documents use fragments to define several operations for one path: see CP1514.
     PATH_FRAGMENT = "CP1515" "path contains a fragment";
     /// `x-ms-skip-url-encoding` tells clients to send a parameter's value verbatim, including
-    /// slashes and escapes. Counterpart only honors it for path parameters with the `v4` interface.
+    /// slashes and escapes. Counterpart only honors it for path parameters.
     ///
     /// ```yaml
-    /// { name: scope, in: path, required: true, type: string, x-ms-skip-url-encoding: true }
+    /// { name: next, in: query, type: string, x-ms-skip-url-encoding: true }
     /// ```
     ///
-    /// Earlier interfaces send `subscriptions/7` as `subscriptions%2F7`, which most servers won't
-    /// recognize. Set `interface = "v4"` in `counterpart.toml`.
-    ///
     /// A query parameter is always encoded, so pass its value without percent-encoding.
+    ///
+    /// progenitor-style clients also encode path parameters. They send `subscriptions/7` as
+    /// `subscriptions%2F7`, which most servers won't recognize.
     PATH_SEGMENTS = "CP1516" "parameter is percent-encoded but should not be";
     /// Express, NestJS and Postman mark a path parameter with a colon, but OpenAPI requires braces.
     /// The segment is treated as literal text: clients send `/users/:id`, and servers answer
@@ -256,27 +256,24 @@ crate::code::codes! {
     ///   '404': { description: Not found. }
     /// ```
     NO_SUCCESS = "CP1521" "no successful response";
-    /// Callbacks are requests from the server to its clients. The `v2` and later interfaces
-    /// generate a sender and a receiver for callbacks on operations under `paths`. progenitor
-    /// clients don't support them.
+    /// Callbacks are requests from the server to its clients. Counterpart generates a sender and a
+    /// receiver for callbacks on operations under `paths`, but not for callbacks on a webhook or
+    /// another callback. Describe such a request under `webhooks`.
     ///
-    /// Set `interface = "v4"` in `counterpart.toml`. This may also change the names and shapes of
-    /// other types.
+    /// progenitor-style clients don't support callbacks.
     CALLBACKS = "CP1522" "callbacks are not generated";
-    /// Webhooks are requests from the server to its clients. The `v2` and later interfaces generate
-    /// a sender and a receiver for them. progenitor clients don't support them.
+    /// Webhooks are requests from the server to its clients. progenitor-style clients don't support
+    /// them.
     ///
-    /// Set `interface = "v4"` in `counterpart.toml`. This may also change the names and shapes of
-    /// other types.
+    /// To get a sender and a receiver, generate Counterpart's native client or server.
     WEBHOOKS = "CP1523" "webhooks are not generated";
     /// Counterpart does not generate code for `links` between responses and operations. They are
     /// ignored.
     LINKS = "CP1524" "links are not supported";
-    /// Only the top-level `servers` list is used. Overrides on a path or operation are ignored, so
-    /// the client sends every request to its base URL.
+    /// A webhook's `servers` are ignored, because the subscriber chooses the URL.
     ///
-    /// Set `interface = "v4"` in `counterpart.toml` to let clients use the overrides. A webhook's
-    /// servers are always ignored.
+    /// progenitor-style clients also ignore `servers` on a path or operation, and send every
+    /// request to their base URL. Create one client for each URL.
     OWN_SERVERS = "CP1525" "path-level and operation-level `servers` are ignored";
 
     /// An operation declares two parameters with the same name and location. The second one is
@@ -326,7 +323,7 @@ crate::code::codes! {
     ///   other
     /// - nested lists or objects, except with `deepObject`, which allows up to 16 levels
     ///
-    /// OpenAPI 3.2's `style: cookie` requires the `v3` interface or later.
+    /// progenitor-style clients don't support OpenAPI 3.2's `style: cookie`.
     ///
     /// To nest an object inside an object or array, use `style: deepObject` or `content`, depending
     /// on what the server expects.
@@ -471,7 +468,7 @@ crate::code::codes! {
     /// Each part of a multipart body is validated separately. Keywords that apply to the whole
     /// body, such as `minProperties` and `oneOf`, or to a list of parts, such as `maxItems`, aren't
     /// enforced. Parts that aren't listed in `properties` are dropped. The server only rejects them
-    /// if you use `additionalProperties: false` and the `v4` interface.
+    /// if you use `additionalProperties: false`.
     ///
     /// Check these constraints in the handler, and declare every part that it needs.
     BODY_ASSERTIONS = "CP1546" "keyword is not enforced for multipart bodies";
@@ -485,19 +482,17 @@ crate::code::codes! {
     ///
     /// Use `POST`, or OpenAPI 3.1, which allows the body.
     BODY_IGNORED = "CP1547" "request body is ignored";
-    /// Interfaces before `v4` generate the wrong type for two kinds of streams. An event's `data`
-    /// is a `String` if its schema is a union, number or boolean. A grpc-gateway stream, whose
-    /// schema is titled `Stream result of …`, is read as a single value.
+    /// progenitor-style clients don't support streams. A grpc-gateway stream, whose schema is
+    /// titled `Stream result of …`, is read as a single value, so decoding fails on the second
+    /// message. An event's `data` gets no type if its schema is a union, number or boolean.
     ///
     /// ```yaml
-    /// itemSchema:
-    ///   properties:
-    ///     data: { oneOf: [{ $ref: '#/components/schemas/Circle' }, { $ref: '#/components/schemas/Square' }] }
+    /// schema:
+    ///   title: Stream result of Note
+    ///   properties: { result: { $ref: '#/components/schemas/Note' } }
     /// ```
     ///
-    /// Set `interface = "v4"` in `counterpart.toml`. To stay on your current interface, move the
-    /// `data` schema into `contentSchema`, or use the `application/jsonl` media type for the
-    /// grpc-gateway stream.
+    /// To read the stream, generate Counterpart's native client.
     STREAM_TYPE = "CP1548" "stream has the wrong type";
     /// A part or body is only read as bytes if its schema describes a file and nothing else. If the
     /// file is one of several alternatives, it's read as a string, and rejected unless it's valid
@@ -647,8 +642,7 @@ crate::code::codes! {
     /// first = 1
     /// ```
     ///
-    /// Without it, generation fails with the `v4` interface. Earlier interfaces guess, and print a
-    /// warning.
+    /// Without it, generation fails.
     ///
     /// A document can specify the starting number with a `default` of 0 or 1, or with `minimum: 1`
     /// for page numbers. You also get a warning if the rule's `first` contradicts this or is below

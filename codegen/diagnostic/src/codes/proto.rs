@@ -366,15 +366,15 @@ crate::code::codes! {
     /// of its rules are enforced. Validation also doesn't descend from such a message into messages
     /// from non-extern packages. Check these conditions in the handler.
     ///
-    /// Interfaces before `v4` don't enforce CEL rules or predefined rules:
+    /// CEL rules and predefined rules are enforced too:
     ///
     /// ```proto
     /// int32 size = 1 [(buf.validate.field).cel_expression = "this % 2 == 0"];
     /// ```
     ///
-    /// To use these rules with `v4` and a build script, enable the `cel` feature on both
-    /// `counterpart-build` and `counterpart-grpc`. If it's missing from `counterpart-build`, this
-    /// diagnostic is an error.
+    /// To use these rules in a build script, enable the `cel` feature on both `counterpart-build`
+    /// and `counterpart-grpc`. If it's missing from `counterpart-build`, this diagnostic is an
+    /// error.
     RULE_NOT_ENFORCED = "CP5063" "rule is not enforced";
     /// `google.api.field_behavior = REQUIRED` isn't enforced where it could reject a legitimate
     /// request. This applies to numbers, booleans and enums for which zero is meaningful, to a

@@ -58,8 +58,7 @@ pub struct RequestMetrics {
 impl RequestMetrics {
     /// Also serves `GET /metrics`, without authentication. Scrapers need `accept_http1(true)`.
     ///
-    /// A REST route in the contract that matches `/metrics` takes precedence. With an interface
-    /// before `v4`, a REST server only serves the contract's routes, so use [`Self::render`].
+    /// A REST route in the contract that matches `/metrics` takes precedence.
     #[must_use]
     pub fn with_endpoint(self) -> Self {
         Self { has_endpoint: true, ..self }

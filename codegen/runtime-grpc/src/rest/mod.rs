@@ -27,8 +27,6 @@
 //! Without `accept_connect`, Connect clients still receive errors in Connect's format, and can make
 //! unary JSON calls to methods without a custom route, though `Connect-Timeout-Ms` is ignored.
 //! Their other calls are rejected with an error that points to gRPC-Web.
-//!
-//! Crates generated with an interface before `v4` use grpc-gateway's defaults instead.
 
 // A request finds its method in `routes`, or else goes to `own_routes`. `request` and `message`
 // build the call from the body and the `parameters`, with `losses` for a strict server, `masks`
@@ -165,8 +163,8 @@ impl RestLayer {
     /// Responds with 400 if any part of a request wouldn't reach the handler, such as a misspelled
     /// field, or if a `PATCH` has no fields to update.
     ///
-    /// This is the default, except in crates generated with an interface before `v4`. Field names
-    /// that the message reserves are skipped, since older callers still send retired fields.
+    /// This is the default. Field names that the message reserves are skipped, since older callers
+    /// still send retired fields.
     ///
     /// | Request | Error message |
     /// |---|---|

@@ -33,10 +33,10 @@ enum Kind {
 
 /// A credential for a security scheme. It's redacted in `Debug` output.
 ///
-/// With the `v4` interface, a call sends every configured credential that appears in any of the
-/// operation's `security` alternatives. Some documents rely on this: Gitea, for example, lists
-/// `Sudo` as an alternative, although that scheme only works together with a token. If an operation
-/// has no `security`, all credentials are sent.
+/// A call sends every configured credential that appears in any of the operation's `security`
+/// alternatives. Some documents rely on this: Gitea, for example, lists `Sudo` as an alternative,
+/// although that scheme only works together with a token. If an operation has no `security`, all
+/// credentials are sent.
 ///
 /// Two credentials may need the same header, such as `Authorization`. The client then prefers the
 /// first alternative whose credentials are all configured, followed by the others in `security`

@@ -14,8 +14,8 @@ use http::header::HOST;
 use std::borrow::Cow;
 use std::pin::Pin;
 
-/// Sends requests that the contract omits or describes incorrectly. Implemented by every client
-/// generated with the `v4` interface.
+/// Sends requests that the contract omits or describes incorrectly. Implemented by every generated
+/// client.
 ///
 /// ```
 /// use counterpart::client::{Error, SendRaw};

@@ -13,9 +13,9 @@
 //! # Hidden is not unstable
 //!
 //! Users commit generated crates, and update the runtime without generating again. So whatever a
-//! release has generated must compile with every later version of 0.1: each form of a macro and
-//! each hidden item that it names stays. `tests/compatibility` compiles such crates. What only the
-//! expansion of a macro names may change with that macro.
+//! 0.2 release has generated must compile with every later version of 0.2: each form of a macro and
+//! each hidden item that it names stays. What only the expansion of a macro names may change with
+//! that macro.
 
 mod functions;
 #[cfg(any(feature = "client", feature = "server"))]

@@ -34,7 +34,7 @@ pub struct Options {
     /// that states the limit. With `maxItems: 100`, it's rejected with 400 before any item is
     /// decoded.
     ///
-    /// `None` means 128 MiB, or no limit for code generated with an interface before `v4`.
+    /// `None` means 128 MiB.
     pub decoded_limit: Option<usize>,
     /// The timeout for receiving a request body. For streaming and multipart bodies, it's the
     /// maximum gap between chunks.

@@ -246,15 +246,14 @@ impl<'a> Pipeline<'a> {
         }
     }
 
-    /// An authenticator that checks scopes itself compiles with every interface, and nothing else
-    /// tells its author why all callers are refused.
+    /// Logs once why callers are refused. An authenticator that checks scopes itself compiles, and
+    /// nothing else tells its author.
     fn explain_missing_scopes(&self) {
         if !self.inner.has_explained_scopes.swap(true, Ordering::Relaxed) {
             tracing::warn!(
                 operation = self.context.operation().id,
                 "a caller gets 403 because the authenticator reported no scopes: return the \
-                 granted ones with `Caller::with_scopes`, or generate with the interface `v1` if \
-                 the authenticator checks them itself"
+                 granted ones with `Caller::with_scopes`"
             );
         }
     }

@@ -118,8 +118,8 @@ impl Service {
     /// [`Caller::with_scopes`](super::Caller::with_scopes) as having none. Without this, the
     /// authenticator is trusted to have checked their scopes.
     ///
-    /// Routers generated with the `v2` interface call this automatically. The first time such a
-    /// caller gets a 403, the server logs an explanation.
+    /// Generated routers call this automatically. The first time such a caller gets a 403, the
+    /// server logs an explanation.
     #[must_use]
     pub fn require_scopes(self) -> Self {
         self.change(|inner| inner.requires_scopes = true)

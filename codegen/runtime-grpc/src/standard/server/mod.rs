@@ -123,8 +123,7 @@ impl<R: Routes> Server<R> {
     }
 
     /// Treats a `tonic::Status` from an upstream call as an internal error: it's logged, and the
-    /// caller receives `INTERNAL`. This is the default, except in crates generated with an
-    /// interface before `v4`.
+    /// caller receives `INTERNAL`. This is the default.
     ///
     /// Without masking, `?` forwards the backend's code and message, even though a backend's
     /// `UNAUTHENTICATED` has nothing to do with your caller. tonic doesn't mark received statuses,
@@ -174,8 +173,6 @@ impl<R: Routes> Server<R> {
     /// Limits how many bytes an incoming message may allocate for lists, maps and boxes. Messages
     /// over the limit are rejected with `OUT_OF_RANGE` before they're decoded. The default is 128
     /// MiB.
-    ///
-    /// The limit doesn't apply to code generated with an interface before `v4`.
     ///
     /// The contents of string and bytes fields aren't counted. Because a list doubles its capacity
     /// as it grows, an accepted message can allocate twice the limit. The same goes for a client's

@@ -17,19 +17,7 @@ use std::task::{Context, Poll, ready};
 use std::time::Duration;
 
 /// The future of a call. The request is sent when it is first polled; until then, its settings can
-/// be changed:
-///
-/// ```
-/// # use std::time::Duration;
-/// use provisioner::client::Client;
-/// use provisioner::operations::GetOperationRequest;
-///
-/// async fn poll(client: &Client, request: GetOperationRequest) {
-///     let call = client.get_operation(&request).with_timeout(Duration::from_secs(2)).with_header("x-tenant", "acme");
-///     let outcome = call.await;
-/// #   drop(outcome);
-/// }
-/// ```
+/// be changed.
 #[doc(hidden)]
 #[must_use = "a call is sent when it is awaited"]
 pub struct CallFuture<'c, R, E> {
@@ -92,20 +80,6 @@ impl<'c, R, E> CallFuture<'c, R, E> {
     /// Makes the call return the status, header fields and body next to the decoded response, and
     /// errors with a [`Verdict`](crate::client::Verdict) and the message of the server. Call it
     /// after the methods that change settings.
-    ///
-    /// ```
-    /// use counterpart::client::Verdict;
-    /// use provisioner::client::Client;
-    /// use provisioner::operations::GetOperationRequest;
-    ///
-    /// async fn poll(client: &Client, request: GetOperationRequest) {
-    ///     match client.get_operation(&request).detailed().await {
-    ///         Ok(reply) => println!("{:?} at {:?}", reply.value(), reply.headers().get("date")),
-    ///         Err(error) if error.verdict() == Verdict::Repeat => println!("try again later"),
-    ///         Err(error) => println!("{error}"),
-    ///     }
-    /// }
-    /// ```
     pub fn detailed(self) -> DetailedFuture<'c, R, E> {
         let idempotence = match &self.call.state {
             State::Unsent(Some(call)) => {

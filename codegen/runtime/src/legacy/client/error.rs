@@ -10,18 +10,6 @@ use std::error::Error;
 use std::fmt;
 
 /// The reason why a call did not succeed. `E` is the error enum of the operation.
-///
-/// ```
-/// # use counterpart::client::CallError;
-/// # use provisioner::operations::{GetOperationError, GetOperationRequest};
-/// # async fn example(client: provisioner::client::Client, request: GetOperationRequest) {
-/// match client.get_operation(&request).await {
-///     Ok(response) => println!("{response:?}"),
-///     Err(CallError::Problem(GetOperationError::NotFound)) => println!("there is no such work"),
-///     Err(other) => eprintln!("{other}"),
-/// }
-/// # }
-/// ```
 #[doc(hidden)]
 #[derive(Debug)]
 pub enum CallError<E> {

@@ -22,21 +22,7 @@ enum State<'c, R, E, S, P> {
 /// The future of long-running work.
 ///
 /// After a failed progress request or a timeout, the work may go on. Await a reference to the
-/// future in order to keep track of it:
-///
-/// ```
-/// use provisioner::client::Client;
-/// use provisioner::operations::ApplyRequest;
-///
-/// async fn apply(client: &Client, request: ApplyRequest) {
-///     let mut waiting = client.apply_wait(&request);
-///     if let Err(error) = (&mut waiting).await
-///         && let Some(poll) = waiting.poll_request()
-///     {
-///         println!("the operation {:?} may still be running: {error}", poll.operation_id);
-///     }
-/// }
-/// ```
+/// future in order to keep track of it.
 #[doc(hidden)]
 #[must_use = "a call is sent when it is awaited"]
 pub struct WaitFuture<'c, R, E, Q, S, P> {

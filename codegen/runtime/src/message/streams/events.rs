@@ -136,7 +136,7 @@ impl<T> Events<T> {
     /// Sends `[DONE]` after the last event, as OpenAI-compatible servers do. It isn't sent if the
     /// stream fails.
     ///
-    /// With the `v3` interface, this happens automatically if the stream's schema lists `[DONE]`.
+    /// This happens automatically if the stream's schema lists `[DONE]`.
     ///
     /// If your handler forwards a stream from an OpenAI-compatible server, that stream may be cut
     /// off before `[DONE]`. If you return its `Events`, your server then omits `[DONE]` too, so the

@@ -63,8 +63,8 @@ impl Caller {
     /// assert!(caller.has_scope("orders.read") && !caller.has_scope("orders"));
     /// ```
     ///
-    /// With the `v2` interface or later, a caller has no scopes unless you call `with_scopes`. The
-    /// first time this causes a 403, the server logs an explanation.
+    /// A caller has no scopes unless you call `with_scopes`. The first time this causes a 403, the
+    /// server logs an explanation.
     #[must_use]
     pub fn with_scopes(self, scopes: impl IntoIterator<Item = impl AsRef<str>>) -> Self {
         let mut inner = self.0.map(Arc::unwrap_or_clone).unwrap_or_default();

@@ -19,7 +19,7 @@ use self::older_runtime::OlderRuntime;
 pub(crate) use self::older_runtime::is_held_back;
 pub use self::source::{RuntimeSource, git_repository, is_runtime};
 pub use self::version_warnings::{
-    check_runtime, is_source_of_generator, names_version, runtime_warning,
+    check_runtime, check_runtime_source, is_source_of_generator, names_version, runtime_warning,
 };
 pub(crate) use self::version_warnings::{check_runtime_with_caps, source_of_this_library};
 pub(crate) use self::workspace_pins::VersionCaps;

@@ -67,7 +67,16 @@ impl OlderRuntime {
             }
         };
 
-        let packages = runtime_packages(build.language().ok()?);
+        Self::in_source(source, build.language().ok()?, folder, caps)
+    }
+
+    pub(super) fn in_source(
+        source: RuntimeSource,
+        language: Language,
+        folder: &Path,
+        caps: &VersionCaps,
+    ) -> Option<Self> {
+        let packages = runtime_packages(language);
         let (version, first_step) = resolved_version(&source, folder, packages, caps)?;
         is_older(&version).then_some(Self { version, source, first_step })
     }

@@ -7,12 +7,13 @@ use semver::{Version, VersionReq};
 use serde::{Deserialize, Serialize};
 
 use super::credentials::split_credentials;
+use super::version_warnings::OWN_VERSION;
 use crate::config::{relative, shell_word};
 use crate::{Language, Runtime};
 
 /// Source of the dependency `counterpart` in a generated crate: the value of `--runtime`.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
-#[serde(try_from = "String", into = "String")]
+#[serde(from = "String", into = "String")]
 pub enum RuntimeSource {
     /// A version requirement for the registry.
     Version(VersionReq),
@@ -28,20 +29,28 @@ impl FromStr for RuntimeSource {
     type Err = String;
 
     fn from_str(text: &str) -> Result<Self, String> {
-        if let Some((url, revision)) = git_repository(text) {
-            return Ok(Self::Git { url: url.to_owned(), revision: revision.map(str::to_owned) });
-        }
-        let Ok(requirement) = VersionReq::parse(text) else { return Ok(Self::Folder(text.into())) };
-        let own = Version::parse(env!("CARGO_PKG_VERSION")).map_err(|error| error.to_string())?;
-        if requirement.matches(&own) {
-            Ok(Self::Version(requirement))
-        } else {
-            Err(format!(
-                "generated code requires runtime {own} to match this CLI, but `{text}` doesn't \
-                 allow that version"
-            ))
+        match Self::from(text.to_owned()) {
+            Self::Version(requirement) if !allows_own_version(&requirement) => Err(format!(
+                "generated code requires runtime {OWN_VERSION} to match this CLI, but `{text}` \
+                 doesn't allow that version"
+            )),
+            source => Ok(source),
         }
     }
+}
+
+/// Accepts any version requirement, since `diff` reads `counterpart.toml` at old revisions.
+impl From<String> for RuntimeSource {
+    fn from(text: String) -> Self {
+        if let Some((url, revision)) = git_repository(&text) {
+            return Self::Git { url: url.to_owned(), revision: revision.map(str::to_owned) };
+        }
+        VersionReq::parse(&text).map_or_else(|_| Self::Folder(text.into()), Self::Version)
+    }
+}
+
+pub(super) fn allows_own_version(requirement: &VersionReq) -> bool {
+    Version::parse(OWN_VERSION).is_ok_and(|own| requirement.matches(&own))
 }
 
 /// The URL and the revision of `https://…` or `https://…#REVISION`.
@@ -64,14 +73,6 @@ pub(super) fn cargo_source(source: &RuntimeSource) -> (&str, Option<&str>) {
 
 pub(super) fn canonical_url(url: &str) -> &str {
     url.trim_end_matches('/').trim_end_matches(".git")
-}
-
-impl TryFrom<String> for RuntimeSource {
-    type Error = String;
-
-    fn try_from(text: String) -> Result<Self, String> {
-        text.parse()
-    }
 }
 
 impl From<RuntimeSource> for String {

@@ -5,10 +5,10 @@ use std::path::Path;
 use semver::Version;
 
 use super::lock_file::{Locked, locked_packages};
-use super::source::named_release;
+use super::source::{allows_own_version, named_release};
 use super::{OlderRuntime, RUNTIMES, RuntimeSource, VersionCaps};
 use crate::config::{Config, FILE, is_same_file, shell_word};
-use crate::{Build, Layout, Runtime};
+use crate::{Build, Language, Layout, Runtime};
 
 pub(super) const OWN_VERSION: &str = env!("CARGO_PKG_VERSION");
 
@@ -69,17 +69,52 @@ pub(crate) fn check_runtime_with_caps(
     caps: &VersionCaps,
     generator: &RuntimeSource,
 ) -> Result<(), String> {
-    let Some(older) = OlderRuntime::find(build, folder, caps) else { return Ok(()) };
-    Err(format!(
-        "the code for `{}` needs runtime {OWN_VERSION}, but the crate uses {}; nothing was \
-         written\n  help: {}",
-        folder.display(),
-        older.description(),
-        older.remedies(folder, generator)
-    ))
+    check_requirement(build, folder)?;
+    let older = OlderRuntime::find(build, folder, caps);
+    older.map_or(Ok(()), |older| Err(older.refusal(folder, generator)))
+}
+
+/// Like [`check_runtime`], for a new project in `folder` that takes its crates from `source`.
+pub fn check_runtime_source(
+    source: &RuntimeSource,
+    folder: &Path,
+    generator: &RuntimeSource,
+) -> Result<(), String> {
+    let caps = VersionCaps::default();
+    let older = OlderRuntime::in_source(source.clone(), Language::OpenApi, folder, &caps);
+    older.map_or(Ok(()), |older| Err(older.refusal(folder, generator)))
+}
+
+/// Fails if the `runtime` key selects a version requirement that excludes the generator's runtime.
+fn check_requirement(build: &Build, folder: &Path) -> Result<(), String> {
+    let saved = Config::read(folder).ok().flatten().and_then(|saved| saved.runtime);
+    match saved {
+        Some(RuntimeSource::Version(requirement))
+            if names_version(build) && !allows_own_version(&requirement) =>
+        {
+            Err(format!(
+                "the code for `{}` needs runtime {OWN_VERSION}, but the crate requires \
+                 `{requirement}`; nothing was written\n  \
+                 help: set `runtime = \"{OWN_VERSION}\"` in `{}`",
+                folder.display(),
+                folder.join(FILE).display()
+            ))
+        }
+        _ => Ok(()),
+    }
 }
 
 impl OlderRuntime {
+    fn refusal(&self, folder: &Path, generator: &RuntimeSource) -> String {
+        format!(
+            "the code for `{}` needs runtime {OWN_VERSION}, but the crate uses {}; nothing was \
+             written\n  help: {}",
+            folder.display(),
+            self.description(),
+            self.remedies(folder, generator)
+        )
+    }
+
     fn description(&self) -> String {
         if self.first_step.is_some() || matches!(self.source, RuntimeSource::Version(_)) {
             return format!("version {}", self.version);
@@ -133,7 +168,11 @@ pub(super) fn regeneration_step(folder: &Path, source: &RuntimeSource) -> String
     match Config::read(folder).ok().flatten().and_then(|saved| saved.runtime) {
         None => {
             let argument = shell_word(&String::from(relative_to(Path::new("."))));
-            format!("run `{command} --runtime {argument}`")
+            if folder.join(FILE).exists() {
+                format!("run `{command} --runtime {argument}`")
+            } else {
+                format!("pass `--runtime {argument}`")
+            }
         }
         Some(saved) if saved == wanted => format!("run `{command}`"),
         // The next run would undo the flag.

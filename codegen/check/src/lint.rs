@@ -4,8 +4,8 @@ use std::collections::BTreeMap;
 
 use counterpart_diagnostic::{Code, Diagnostic, Diagnostics, Span, codes};
 use counterpart_model::{
-    Contract, ErrorKind, Fault, Method, Operation, Parameter, Place, Presence, Raised, Shape,
-    Status, Type, raised,
+    Contract, ErrorKind, Fault, Method, Operation, Parameter, Place, Presence, Raised, Status,
+    Type, raised,
 };
 
 /// The warnings about a contract for which a client and a server are generated.
@@ -40,53 +40,6 @@ pub fn errors_without_codes(contract: &Contract) -> Diagnostics {
             );
         diagnostics.push(also(diagnostic, others));
     }
-    diagnostics
-}
-
-/// Reports unions that drop declared properties unless they have a variant for several schemas.
-#[must_use]
-pub fn lossy_unions(contract: &Contract) -> Diagnostics {
-    let mut diagnostics = Diagnostics::default();
-    let mut lossy = contract.types.iter().map(|(_, definition)| definition).filter(|definition| {
-        matches!(&definition.shape, Shape::Untagged(union) if contract.types.has_overlapping_variants(union))
-    });
-    let Some(first) = lossy.next() else { return diagnostics };
-    let message = format!(
-        "`{}` drops properties from values that match multiple `anyOf` schemas",
-        first.name.rust
-    );
-    let diagnostic = Diagnostic::warning(codes::lint::LOSSY_UNION, message)
-        .at(first.origin.span, "only one schema's properties are kept")
-        .help(
-            "use the `v4` interface, whose enum keeps them all, or use `oneOf` if only one schema \
-             may match",
-        );
-    diagnostics.push(also(
-        diagnostic,
-        &lossy.map(|definition| definition.name.rust.as_str()).collect::<Vec<_>>(),
-    ));
-    diagnostics
-}
-
-/// Reports required scopes, for a server that trusts callers whose scopes the authenticator does
-/// not report.
-#[must_use]
-pub fn unchecked_scopes(contract: &Contract) -> Diagnostics {
-    let mut diagnostics = Diagnostics::default();
-    let mut scoped = contract.operations.iter().filter(|operation| operation.security.has_scopes());
-    let Some(first) = scoped.next() else { return diagnostics };
-    let message = format!(
-        "`{}` requires scopes, but callers are let through if the authenticator doesn't report any",
-        first.names.wire
-    );
-    let diagnostic = Diagnostic::warning(codes::lint::UNCHECKED_SCOPES, message)
-        .at(
-            first.origin.span,
-            "scopes are only checked for callers created with `Caller::with_scopes`",
-        )
-        .help("use the `v4` interface, or call `require_scopes()` on the service");
-    diagnostics
-        .push(also(diagnostic, &scoped.map(|other| other.names.wire.as_str()).collect::<Vec<_>>()));
     diagnostics
 }
 

@@ -122,7 +122,7 @@ pub struct Change {
     #[doc(hidden)]
     pub context: Context,
     former_rules: &'static [&'static Rule],
-    former_ids: Vec<String>,
+    pub(crate) former_ids: Vec<String>,
     /// A key for each edit that this change reports: the steps from an operation or a component to
     /// the edit.
     pub(crate) trails: Vec<Vec<Waypoint>>,

@@ -110,6 +110,8 @@ struct Finding {
     /// The routes of the operations, unless the place is a component.
     routes: Vec<String>,
     listed: Option<ListedChange>,
+    /// The rule and the values of the change's ID in 0.1, if that was another.
+    former: Option<(&'static Rule, String)>,
 }
 
 impl Findings {
@@ -139,7 +141,8 @@ impl Findings {
         change.position = subject.origin.map(|span| Position { side, span });
         change.values = Some(values);
         change.scopes.push(subject.scope.clone());
-        self.all.push(Finding { change, routes: vec![subject.route.clone()], listed: None });
+        let routes = vec![subject.route.clone()];
+        self.all.push(Finding { change, routes, listed: None, former: None });
     }
 
     pub(super) fn add_note(
@@ -216,8 +219,12 @@ impl Findings {
             change.rust_name = name.map(|name| name.texts().concat());
         }
         change.context = context(graph, note);
+        let mut former = id::with_unsigned_integers(graph, note, rule, message.way);
         if is_of_webhook {
-            change.values = Some(format!("webhook\0{}", change.values.unwrap_or_default()));
+            let former_values = former.as_mut().map(|(_, values)| values);
+            for values in former_values.into_iter().chain([change.values.get_or_insert_default()]) {
+                values.insert_str(0, "webhook\0");
+            }
         }
         let listed = note.location.listed_place.as_ref().zip(note.listed_sentence.as_ref());
         let listed = listed.map(|(place, sentence)| ListedChange {
@@ -225,13 +232,14 @@ impl Findings {
             key: subject_of(sentence) + &sentence.key,
             sentence: subject_of(sentence) + &sentence.text,
             position: position(note, note.location.listed_origins).or(change.position),
+            former_rule: former.as_ref().map(|(rule, _)| *rule),
         });
 
         let position =
             change.position.map(|position| position.span).filter(|_| !has_common_cause(note, rule));
         let key = Key { rule: rule.id, place, values: change.values.clone(), position };
         let at = *self.by_key.entry(key).or_insert_with(|| {
-            self.all.push(Finding { change, routes: Vec::new(), listed });
+            self.all.push(Finding { change, routes: Vec::new(), listed, former });
             self.all.len() - 1
         });
         if let Some(finding) = self.all.get_mut(at) {
@@ -243,20 +251,16 @@ impl Findings {
     pub(super) fn into_report(self) -> Report {
         let mut report = Report::default();
         let mut ids = HashSet::new();
+        let mut former_ids = HashSet::new();
         let mut changes = Vec::new();
-        for mut finding in self.all {
-            let listed = finding.listed.take();
-            let mut change = finding.finish();
-            // Operations can share a route, and schemas of different files a name.
-            let values = change.values.clone().unwrap_or_default();
-            let mut count = ids.len();
-            if ids.contains(&change.id()) {
-                change.values = Some(format!("{values}\0{}", change.operations.join("\0")));
-            }
-            while !ids.insert(change.id()) {
-                count += 1;
-                change.values = Some(format!("{values}\0{count}"));
-            }
+        for Finding { change, routes, listed, former } in self.all {
+            let former = former.map(|(rule, values)| {
+                let mut former = change.clone();
+                (former.rule, former.values) = (rule, Some(values));
+                made_unique(with_routes(former, routes.clone()), &mut former_ids).id()
+            });
+            let mut change = made_unique(with_routes(change, routes), &mut ids);
+            change.former_ids.extend(former);
             if change.rule.id == rules::NOT_JUDGED.id {
                 let sentence = format!("{}: changed in a way that can't be analyzed", change.place);
                 report.not_compared.push(NotCompared { sentence, position: change.position });
@@ -268,27 +272,40 @@ impl Findings {
     }
 }
 
-impl Finding {
-    fn finish(self) -> Change {
-        let Self { mut change, mut routes, .. } = self;
-        routes.sort();
-        match routes.as_slice() {
-            [] if change.place.is_empty() => "document".clone_into(&mut change.place),
-            [] => {}
-            [route] if change.place.is_empty() => change.place.clone_from(route),
-            [route] => change.place = format!("{route}, {}", change.place),
-            // An accepted change must not cover the same edit of another operation.
-            _ => {
-                change.values =
-                    Some(format!("{}\0{}", change.values.unwrap_or_default(), routes.join("\0")));
-                if change.place.is_empty() {
-                    "several operations".clone_into(&mut change.place);
-                }
+/// Completes a change's place and values with the routes of its operations.
+fn with_routes(mut change: Change, mut routes: Vec<String>) -> Change {
+    routes.sort();
+    match routes.as_slice() {
+        [] if change.place.is_empty() => "document".clone_into(&mut change.place),
+        [] => {}
+        [route] if change.place.is_empty() => change.place.clone_from(route),
+        [route] => change.place = format!("{route}, {}", change.place),
+        // An accepted change must not cover the same edit of another operation.
+        _ => {
+            change.values =
+                Some(format!("{}\0{}", change.values.unwrap_or_default(), routes.join("\0")));
+            if change.place.is_empty() {
+                "several operations".clone_into(&mut change.place);
             }
         }
-        let breaks = change.breaks;
-        if breaks == change.rule.breaks { change } else { change.breaking(breaks) }
     }
+    let breaks = change.breaks;
+    if breaks == change.rule.breaks { change } else { change.breaking(breaks) }
+}
+
+/// Gives a change an ID that isn't among `ids`, and adds it there. Operations can share a route,
+/// and schemas of different files a name.
+fn made_unique(mut change: Change, ids: &mut HashSet<String>) -> Change {
+    let values = change.values.clone().unwrap_or_default();
+    let mut count = ids.len();
+    if ids.contains(&change.id()) {
+        change.values = Some(format!("{values}\0{}", change.operations.join("\0")));
+    }
+    while !ids.insert(change.id()) {
+        count += 1;
+        change.values = Some(format!("{values}\0{count}"));
+    }
+    change
 }
 
 /// Returns true for differences that the document usually specifies once for many operations.

@@ -4,18 +4,19 @@
 //! judgement to the control plane, a response that the client rejects is corrected and decoded
 //! again: texts for people may be too long, and an operation in progress has no results.
 
-use std::fmt::Display;
+use std::error::Error as _;
+use std::iter::successors;
 use std::time::Duration;
 
 use counterpart::Json;
-use counterpart::client::CallError;
+use counterpart::client::ErrorKind;
 use counterpart_clients::console::printable;
 use counterpart_provisioner_protocol::fingerprint;
 use counterpart_provisioner_protocol::types::Preference;
-use provisioner::client::Client;
+use http::StatusCode;
+use provisioner::client::{Client, Error};
 use provisioner::operations::{
-    ApplyError, ApplyRequest, ApplyResponse, GetOperationError, GetOperationRequest,
-    GetOperationResponse, PlanError, PlanRequest, PlanResponse,
+    ApplyError, ApplyResponse, GetOperationError, PlanError, PlanResponse,
 };
 use provisioner::types::{
     ChangeSet, OperationId, OperationOutcome, OperationState, ResultSchema, WorkOutcome,
@@ -106,37 +107,41 @@ impl Outcome {
 
 /// Sends a change set to `plan`.
 pub(crate) async fn plan(client: &Client, body: ChangeSet) -> Result<Response, PlanFailure> {
-    match client
-        .plan(&PlanRequest { body })
-        .with_header("prefer", Preference::XEffect.as_str())
-        .with_timeout(RESPONSE_TIMEOUT)
-        .await
-    {
+    let call = client.plan(body).with_header("prefer", Preference::XEffect.as_str());
+    match call.with_timeout(RESPONSE_TIMEOUT).await {
         Ok(PlanResponse::Accepted(accepted)) => Ok(Response::Accepted(accepted.operation_id)),
         Ok(PlanResponse::Ok(outcome)) => Ok(Response::Finished(outcome.into())),
-        Err(CallError::Problem(PlanError::BadRequest(problem))) => {
-            Err(PlanFailure::Refused(refused(&problem.detail)))
-        }
-        Err(error) => corrected(&error).map_err(PlanFailure::Other),
+        Err(error) => match error.problem() {
+            Some(PlanError::BadRequest(problem)) => {
+                Err(PlanFailure::Refused(refused(&problem.detail)))
+            }
+            Some(PlanError::InternalServerError) | None => {
+                corrected(&error).map_err(PlanFailure::Other)
+            }
+        },
     }
 }
 
 /// Sends a change set to `apply`.
+///
+/// The client only retries this call if the attempt certainly had no effect. Don't declare it
+/// idempotent: after a timeout, the retry would run alongside the first attempt.
 pub(crate) async fn apply(
     client: &Client,
     body: ChangeSet,
     fingerprints: &[Option<&str>],
 ) -> Result<Response, String> {
-    let request = ApplyRequest { body };
-    let mut call = client.apply(&request).with_timeout(RESPONSE_TIMEOUT);
+    let mut call = client.apply(body).with_timeout(RESPONSE_TIMEOUT);
     if let Some(header) = fingerprint::to_header(fingerprints) {
         call = call.with_header(fingerprint::HEADER, header.as_str());
     }
     match call.await {
         Ok(ApplyResponse::Accepted(accepted)) => Ok(Response::Accepted(accepted.operation_id)),
         Ok(ApplyResponse::Ok(outcome)) => Ok(Response::Finished(outcome.into())),
-        Err(CallError::Problem(ApplyError::BadRequest(problem))) => Err(refused(&problem.detail)),
-        Err(error) => corrected(&error),
+        Err(error) => match error.problem() {
+            Some(ApplyError::BadRequest(problem)) => Err(refused(&problem.detail)),
+            Some(ApplyError::InternalServerError) | None => corrected(&error),
+        },
     }
 }
 
@@ -145,7 +150,7 @@ fn refused(detail: &str) -> String {
 }
 
 /// The response that the client has rejected, if only its texts are wrong.
-fn corrected<E: Display>(error: &CallError<E>) -> Result<Response, String> {
+fn corrected<E>(error: &Error<E>) -> Result<Response, String> {
     match correct(error)? {
         Progress::Finished(outcome) => Ok(Response::Finished(outcome)),
         Progress::Running(_) => {
@@ -168,9 +173,9 @@ pub(crate) async fn wait(
     let started = Instant::now();
     loop {
         sleep(polling.interval).await;
-        let progress = match client.get_operation(&GetOperationRequest { operation_id }).await {
-            Ok(GetOperationResponse::Ok(outcome)) => Ok(outcome.into()),
-            Err(CallError::Problem(GetOperationError::NotFound)) => {
+        let progress = match client.get_operation(operation_id).await {
+            Ok(outcome) => Ok(outcome.into()),
+            Err(error) if error.problem() == Some(&GetOperationError::NotFound) => {
                 return Err(
                     "the provisioner accepted the operation, but no longer has any record of it"
                         .to_owned(),
@@ -201,14 +206,17 @@ enum Progress {
     Finished(Outcome),
 }
 
-fn correct<E: Display>(error: &CallError<E>) -> Result<Progress, String> {
-    let CallError::Decode(failure) = error else { return Err(explain(error)) };
-    if failure.status != http::StatusCode::OK {
-        return Err(explain(error));
-    }
+/// Returns the body of a 200 response that the client rejected for violating the contract.
+pub(super) fn rejected_body<E>(error: &Error<E>) -> Option<&[u8]> {
+    let is_rejected =
+        error.kind() == ErrorKind::InvalidResponse && error.status() == Some(StatusCode::OK);
+    error.body().filter(|_| is_rejected).map(|body| &body[..])
+}
+
+fn correct<E>(error: &Error<E>) -> Result<Progress, String> {
     // Only `Json` rejects duplicate properties.
-    let body = counterpart::decode::<Json>(&failure.body)
-        .ok()
+    let body = rejected_body(error)
+        .and_then(|body| counterpart::decode::<Json>(body).ok())
         .and_then(|json| serde_json::from_str(json.as_raw()).ok());
     let Some(mut body): Option<Value> = body else { return Err(explain(error)) };
     shorten_description(&mut body);
@@ -237,19 +245,16 @@ fn shorten_description(object: &mut Value) {
 }
 
 /// A sentence about a failed call with its cause.
-pub(crate) fn explain<E: Display>(error: &CallError<E>) -> String {
-    let cause = match error {
-        CallError::Transport(error) => {
-            std::error::Error::source(error).map(|cause| format!(": {cause}"))
-        }
-        CallError::Undocumented(response) if response.status == http::StatusCode::UNAUTHORIZED => {
-            return "the provisioner needs a valid token (401); check this type's `token` in the \
-                    catalog"
-                .to_owned();
-        }
-        _ => None,
-    };
-    format!("the call failed: {}", printable(&format!("{error}{}", cause.unwrap_or_default()), 500))
+pub(crate) fn explain<E>(error: &Error<E>) -> String {
+    if error.status() == Some(StatusCode::UNAUTHORIZED) {
+        return "the provisioner needs a valid token (401); check this type's `token` in the catalog"
+            .to_owned();
+    }
+
+    // The innermost cause is the informative one, such as "connection refused".
+    let cause = successors(error.source(), |&cause| cause.source()).last();
+    let cause = cause.map(|cause| format!(": {cause}")).unwrap_or_default();
+    printable(&format!("{error}{cause}"), 500)
 }
 
 impl From<provisioner::types::Outcome> for Outcome {

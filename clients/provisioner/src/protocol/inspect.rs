@@ -3,20 +3,20 @@
 use std::collections::BTreeSet;
 use std::time::Duration;
 
-use counterpart::client::CallError;
 use counterpart::{Json, JsonObject};
 use counterpart_clients::console::printable;
 use counterpart_provisioner_protocol::inspection_limit;
 use counterpart_provisioner_protocol::types::Preference;
 use http::StatusCode;
-use provisioner::operations::{InspectRequest, InspectResponse};
+use provisioner::client::Error;
+use provisioner::operations::InspectError;
 use provisioner::types::{
     self, ApplicationId, InspectResource, InspectResult, Name, ResourceState,
 };
 use serde::Serialize;
 use serde_json::Value;
 
-use super::call::explain;
+use super::call::{explain, rejected_body};
 use super::extension::take_damage;
 use super::remote::Provisioner;
 use crate::batch::{batches, json_bytes};
@@ -119,17 +119,17 @@ impl Provisioner {
         subjects: &[Subject],
         body: types::InspectRequest,
     ) -> Vec<Inspection> {
-        let request = InspectRequest { body };
         let preference = Preference::XInspectionLimit.as_str();
-        let mut response = self.client.inspect(&request).with_header("prefer", preference).await;
-        if let Ok(InspectResponse::Ok(outcome)) = &response
+        let mut response =
+            self.client.inspect(body.clone()).with_header("prefer", preference).await;
+        if let Ok(outcome) = &response
             && let Some(limit) = outcome.results.first().and_then(announced_limit)
         {
-            response = self.client.inspect(&request).with_timeout(limit + TIME_MARGIN).await;
+            response = self.client.inspect(body).with_timeout(limit + TIME_MARGIN).await;
         }
 
         match response {
-            Ok(InspectResponse::Ok(outcome)) => assign(subjects, &outcome.results),
+            Ok(outcome) => assign(subjects, &outcome.results),
             Err(error) => judge_error(subjects, &error),
         }
     }
@@ -245,21 +245,15 @@ fn judge_result(result: &InspectResult) -> Inspection {
     }
 }
 
-fn judge_error<E: std::fmt::Display>(
-    subjects: &[Subject],
-    error: &CallError<E>,
-) -> Vec<Inspection> {
-    let reason = match error {
-        CallError::Decode(failure) if failure.status == StatusCode::OK => {
-            match valid_results(&failure.body) {
-                Some(results) => return assign(subjects, &results),
-                None => explain(error),
-            }
-        }
-        CallError::Undocumented(response) if is_not_implemented(response.status) => {
-            NOT_IMPLEMENTED.to_owned()
-        }
-        error => explain(error),
+fn judge_error(subjects: &[Subject], error: &Error<InspectError>) -> Vec<Inspection> {
+    if let Some(results) = rejected_body(error).and_then(valid_results) {
+        return assign(subjects, &results);
+    }
+
+    let reason = if error.status().is_some_and(is_not_implemented) {
+        NOT_IMPLEMENTED.to_owned()
+    } else {
+        explain(error)
     };
     vec![Inspection::Unknown(reason); subjects.len()]
 }

@@ -3,7 +3,7 @@
 use std::fmt;
 use std::sync::{Arc, OnceLock};
 
-use counterpart::client::{ClientOptions, ReqwestTransport};
+use counterpart::client::ReqwestTransport;
 use counterpart_clients::console::{Line, Progress, printable};
 use http::header::AUTHORIZATION;
 use provisioner::client::Client;
@@ -67,9 +67,9 @@ impl Provisioner {
             // The client follows no redirects, so no other server gets the token. This one could
             // repeat it in a text.
             secrets.seal_value(&token.reveal().into());
-            let mut settings = ClientOptions::default();
-            settings.headers.extend(token.header().map(|value| (AUTHORIZATION, value)));
-            client = client.with_options(settings);
+            if let Some(header) = token.header() {
+                client = client.with_header(AUTHORIZATION, header);
+            }
         }
         Self { application, pair, client, known, secrets, polling, progress, line: OnceLock::new() }
     }

@@ -27,7 +27,7 @@ async fn c_10_any_other_status_fails_the_call() {
             reply(status, &outcome("succeeded", &results(request)))
         }));
         let reason = scene.failure().await;
-        assert!(reason.starts_with("the call failed: "), "{status}: {reason}");
+        assert!(reason.contains("(POST /apply) failed"), "{status}: {reason}");
         assert_eq!(scene.requests_to("/apply").len(), 1, "{status}: the request was repeated");
     }
 }
@@ -48,7 +48,7 @@ async fn c_11_a_malformed_response_fails_the_call() {
         scene.respond(on_apply(move |request| Some((200, malform(good(request)).into_bytes()))));
         let reason = scene.failure().await;
         assert!(
-            reason.starts_with("the call failed") || reason.contains("instead of an outcome"),
+            reason.contains("(POST /apply) failed") || reason.contains("instead of an outcome"),
             "{index}: {reason}"
         );
     }

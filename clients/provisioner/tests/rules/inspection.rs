@@ -37,7 +37,7 @@ async fn c_40_any_other_status_is_a_failed_inspection() {
         assert_eq!(plan.changes, []);
         let [note] = plan.notes.as_slice() else { panic!("{:?}", plan.notes) };
         let expected = "managed-resource/postgres: couldn't inspect 2 resource(s), so the plan \
-                        uses their recorded state: the call failed";
+                        uses their recorded state: provisioner: Inspect (POST /inspect) failed";
         assert!(note.starts_with(expected), "{note}");
     }
 }

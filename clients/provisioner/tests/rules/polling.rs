@@ -25,7 +25,7 @@ async fn c_20_an_accepted_operation_has_an_id_and_nothing_else() {
         let scene = Scene::new(DATABASE);
         scene.respond(on_apply(move |_| reply(202, &body)));
         let reason = scene.failure().await;
-        assert!(reason.starts_with("the call failed: "), "{reason}");
+        assert!(reason.starts_with("provisioner: Apply (POST /apply) failed"), "{reason}");
         assert_eq!(scene.requests_to("/operations/").len(), 0);
     }
 }
@@ -96,7 +96,7 @@ async fn c_26_any_other_response_to_a_poll_fails_the_operation() {
         let scene = Scene::new(DATABASE);
         scene.respond(on_poll(move |_| reply(status, &finished())));
         let reason = scene.failure().await;
-        assert!(reason.starts_with("the call failed: "), "{reason}");
+        assert!(reason.starts_with("provisioner: GetOperation "), "{reason}");
         assert!(reason.contains("had already accepted the operation"), "{reason}");
         assert_eq!(polls(&scene), [10]);
     }

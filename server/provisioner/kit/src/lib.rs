@@ -1,21 +1,20 @@
 //! Checks whether a provisioner keeps to the provisioner API 0.2.0. It can be written in any
 //! language.
 //!
-//! `counterpart-provisioner check URL` calls [`check_rules`], and so can a test. [`RULES`] lists
-//! what is checked, and a fixture describes the resource type that the checks work with.
+//! [`check`] runs the same checks from a test as `counterpart-provisioner check URL`. [`RULES`]
+//! lists what is checked, and a fixture describes the resource type that the checks work with.
 //!
 //! ```no_run
-//! use counterpart_provisioner_kit::{Run, check_rules};
+//! use counterpart_provisioner_kit::{Run, check};
 //!
 //! let run = Run { fixture: Some("conformance.yaml".into()), ..Run::new("http://localhost:8080") };
-//! assert_eq!(check_rules(&run, &[]), Ok(0));
+//! assert_eq!(check(&run), Ok(0));
 //! ```
 
 #![warn(missing_docs)]
 
 mod change;
 mod fixture;
-mod legacy;
 mod response_rules;
 mod rules;
 mod scenarios;
@@ -32,8 +31,6 @@ use counterpart_conform::http::{Check, Client, Document, Outcome, Report, Reques
 
 pub use counterpart_conform::http::{Format, Level};
 use fixture::Fixture;
-#[doc(hidden)]
-pub use legacy::check;
 pub use rules::{RULES, Rule};
 use scenarios::{SCENARIOS, Scenario};
 use session::{Blocked, Inputs, Session};
@@ -81,9 +78,14 @@ impl Run {
 ///
 /// The error is a sentence about invalid arguments, a missing connection, or an interruption. The
 /// function blocks, so do not call it from asynchronous code.
+pub fn check(run: &Run) -> Result<u8, String> {
+    check_rules(run, &[])
+}
+
+/// Like [`check`], but only sends the requests that these rules need. An empty list selects all
+/// rules.
 ///
-/// It only sends the requests that these rules need; with no rules, all. Other rules are still
-/// reported if these requests break them.
+/// Other rules are still reported if these requests break them.
 pub fn check_rules(run: &Run, rules: &[&Rule]) -> Result<u8, String> {
     let fixture = run.fixture.as_deref().map_or_else(Fixture::directory, Fixture::read)?;
     let mut client = Client::new(&run.url, run.headers.clone(), run.timeout)?;

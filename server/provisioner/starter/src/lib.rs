@@ -58,7 +58,6 @@ mod dynamic;
 mod effect;
 mod engine;
 mod fingerprint;
-mod legacy;
 mod operations;
 mod outcome;
 mod program;

@@ -4,12 +4,11 @@ use std::fmt;
 use std::sync::Arc;
 use std::time::Duration;
 
-use counterpart::server::{Call, Failure, Internal, Options, Service};
+use counterpart::server::{Call, Internal, Options, Service};
 use counterpart_provisioner_protocol::types::Preference;
 use provisioner::operations::{
-    ApplyError, ApplyRequest, ApplyResponse, GetOperationError, GetOperationRequest,
-    GetOperationResponse, InspectError, InspectRequest, InspectResponse, PlanError, PlanRequest,
-    PlanResponse,
+    ApplyRequest, ApplyResponse, ApplyResult, GetOperationError, GetOperationRequest,
+    GetOperationResult, InspectRequest, InspectResult, PlanRequest, PlanResponse, PlanResult,
 };
 use provisioner::server::Router;
 use provisioner::types::{Accepted, OperationId};
@@ -113,11 +112,7 @@ fn accepted(id: counterpart::Uuid) -> Result<Accepted, Internal> {
 impl provisioner::server::Provisioner for Handlers {
     type Implements = version::V0_2_0;
 
-    async fn plan(
-        &self,
-        call: Call,
-        request: PlanRequest,
-    ) -> Result<PlanResponse, Failure<PlanError>> {
+    async fn plan(&self, call: Call, request: PlanRequest) -> PlanResult {
         let PlanRequest { body } = request;
         let mut job = Job::new(Step::Plan, body);
         job.states_effects = effect::prefers(&call, Preference::XEffect);
@@ -127,11 +122,7 @@ impl provisioner::server::Provisioner for Handlers {
         })
     }
 
-    async fn apply(
-        &self,
-        call: Call,
-        request: ApplyRequest,
-    ) -> Result<ApplyResponse, Failure<ApplyError>> {
+    async fn apply(&self, call: Call, request: ApplyRequest) -> ApplyResult {
         let ApplyRequest { body } = request;
         let mut job = Job::new(Step::Apply, body);
         job.fingerprints = SavedFingerprints::from_call(&call);
@@ -141,31 +132,20 @@ impl provisioner::server::Provisioner for Handlers {
         })
     }
 
-    async fn inspect(
-        &self,
-        call: Call,
-        request: InspectRequest,
-    ) -> Result<InspectResponse, Failure<InspectError>> {
+    async fn inspect(&self, call: Call, request: InspectRequest) -> InspectResult {
         let InspectRequest { body } = request;
         if effect::prefers(&call, Preference::XInspectionLimit)
             && let Some(outcome) = self.0.announce_limit(&body.resources)
         {
-            return Ok(InspectResponse::Ok(outcome));
+            return Ok(outcome);
         }
-        Ok(InspectResponse::Ok(self.0.inspect(body).await))
+        Ok(self.0.inspect(body).await)
     }
 
-    async fn get_operation(
-        &self,
-        _call: Call,
-        request: GetOperationRequest,
-    ) -> Result<GetOperationResponse, Failure<GetOperationError>> {
+    async fn get_operation(&self, _: Call, request: GetOperationRequest) -> GetOperationResult {
         let GetOperationRequest { operation_id } = request;
-        let outcome = self
-            .0
-            .operation(operation_id.into_inner())
-            .await
-            .map_err(|failure| failure.to_string())?;
-        Ok(GetOperationResponse::Ok(outcome.ok_or(GetOperationError::NotFound)?))
+        let found = self.0.operation(operation_id.into_inner()).await;
+        let outcome = found.map_err(|failure| failure.to_string())?;
+        Ok(outcome.ok_or(GetOperationError::NotFound)?)
     }
 }

@@ -58,7 +58,7 @@ fn exit_codes_tell_wrong_files_from_failed_work() {
     for command in ["plan", "apply"] {
         let (code, output, errors) = world.run(&[command]);
         assert_eq!(code, 1, "{output}{errors}");
-        assert!(output.contains("the call failed: the server cannot be reached"), "{output}");
+        assert!(output.contains("Connection refused"), "{output}");
         assert!(errors.contains("1 of 1 changes"), "{errors}");
     }
     assert_eq!(world.json(&["status"]), serde_json::json!([]));

@@ -1,29 +1,28 @@
 //! The typed client rejects requests and responses that the contract does not allow.
 
-use counterpart::client::CallError;
+use counterpart::client::ErrorKind;
 use counterpart_test_http::{HttpMessage, Origin, example_response};
-use provisioner::client::Client;
-use provisioner::operations::{
-    GetOperationError, GetOperationRequest, InspectError, InspectRequest, InspectResponse,
-};
-use provisioner::types::OperationId;
+use provisioner::client::{Client, Error};
+use provisioner::operations::{GetOperationError, InspectError};
+use provisioner::types::{InspectRequest, OperationId};
 use provisioner::version::V0_2_0;
 use serde_json::{Value, json};
 
 use crate::scene::{EXAMPLES, Scene, good};
 
 fn inspect() -> InspectRequest {
-    InspectRequest { body: counterpart::decode(&good("Inspect").body).expect("an inspect request") }
+    counterpart::decode(&good("Inspect").body).expect("an inspect request")
 }
 
-fn operation() -> GetOperationRequest {
+fn operation() -> OperationId {
     let id = "d41f7c06-52b9-4e8a-a6d3-0c97e15b8f24".parse::<counterpart::Uuid>().expect("a UUID");
-    GetOperationRequest { operation_id: OperationId::new(id).expect("an id") }
+    OperationId::new(id).expect("an id")
 }
 
-/// The result of the client for a response.
-async fn told(answer: HttpMessage) -> Result<InspectResponse, CallError<InspectError>> {
-    Client::new(Origin::always(answer).transport(), V0_2_0).inspect(&inspect()).await
+/// Returns the client's error for a response.
+async fn error_for(response: HttpMessage) -> Error<InspectError> {
+    let client = Client::new(Origin::always(response).transport(), V0_2_0);
+    client.inspect(inspect()).await.expect_err("the call fails")
 }
 
 fn changed(case: &str, change: impl Fn(&mut Value)) -> HttpMessage {
@@ -50,32 +49,26 @@ async fn the_client_rejects_undocumented_responses() {
         ),
         (changed("absent", |body| body["results"] = json!({})), "/results"),
     ] {
-        let outcome = told(answer).await;
-        let Err(CallError::Decode(failure)) = outcome else { panic!("{pointer}: {outcome:?}") };
-        assert!(
-            failure.sentences.iter().any(|sentence| sentence.starts_with(pointer)),
-            "{:?}",
-            failure.sentences
-        );
+        let error = error_for(answer).await;
+        assert_eq!(error.kind(), ErrorKind::InvalidResponse, "{pointer}: {error}");
+        let violations = error.violations();
+        assert!(violations.iter().any(|text| text.starts_with(pointer)), "{violations:?}");
     }
 }
 
 #[tokio::test]
 async fn errors_without_code() {
-    let outcome = told(example_response(EXAMPLES.get("Inspect", "no_resources"))).await;
-    let Err(CallError::Problem(InspectError::BadRequest(problem))) = outcome else {
-        panic!("{outcome:?}")
-    };
-    assert_eq!((problem.violations.get().len(), &*problem.instance), (1, "/inspect"));
-    let outcome = told(example_response(EXAMPLES.get("Inspect", "broken"))).await;
-    assert!(
-        matches!(outcome, Err(CallError::Problem(InspectError::InternalServerError))),
-        "{outcome:?}"
-    );
+    let error = error_for(example_response(EXAMPLES.get("Inspect", "no_resources"))).await;
+    let Some(InspectError::BadRequest(problem)) = error.problem() else { panic!("{error:?}") };
+    assert_eq!((problem.violations.len(), &*problem.instance), (1, "/inspect"));
+
+    let error = error_for(example_response(EXAMPLES.get("Inspect", "broken"))).await;
+    assert_eq!(error.problem(), Some(&InspectError::InternalServerError), "{error}");
+
     let scene =
         Scene::new(Origin::always(example_response(EXAMPLES.get("GetOperation", "unknown"))));
-    let outcome = scene.client().get_operation(&operation()).await;
-    assert!(matches!(outcome, Err(CallError::Problem(GetOperationError::NotFound))), "{outcome:?}");
+    let error = scene.client().get_operation(operation()).await.expect_err("the ID is unknown");
+    assert_eq!(error.problem(), Some(&GetOperationError::NotFound), "{error}");
 }
 
 #[tokio::test]
@@ -85,8 +78,9 @@ async fn a_problem_of_another_type_is_none_of_the_contract() {
         HttpMessage::response(404).with("Content-Type", "text/plain").with_body("no such page"),
         HttpMessage::response(503),
     ] {
-        let outcome = told(answer.clone()).await;
-        let known = matches!(outcome, Err(CallError::Undocumented(_) | CallError::Decode(_)));
-        assert!(known, "{answer:?}: {outcome:?}");
+        let error = error_for(answer.clone()).await;
+        let is_unexpected =
+            matches!(error.kind(), ErrorKind::Undocumented | ErrorKind::InvalidResponse);
+        assert!(is_unexpected, "{answer:?}: {error:?}");
     }
 }

@@ -2,16 +2,8 @@
 
 use std::time::Duration;
 
-use counterpart::server::{Call, Failure};
 use counterpart_test_http::forward;
-use provisioner::client::Client;
-use provisioner::operations::{
-    ApplyError, ApplyRequest, ApplyResponse, GetOperationError, GetOperationRequest,
-    GetOperationResponse, InspectError, InspectRequest, InspectResponse, PlanError, PlanRequest,
-    PlanResponse,
-};
-use provisioner::server::Provisioner;
-use provisioner::version::V0_2_0;
+use provisioner::prelude::*;
 
 /// How the handlers behave.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -42,37 +34,21 @@ impl Proxy {
 }
 
 impl Provisioner for Proxy {
-    type Implements = V0_2_0;
+    type Implements = version::V0_2_0;
 
-    async fn plan(
-        &self,
-        call: Call,
-        request: PlanRequest,
-    ) -> Result<PlanResponse, Failure<PlanError>> {
-        forward(self.client(&call).await.plan(&request).await)
+    async fn plan(&self, call: Call, request: PlanRequest) -> PlanResult {
+        forward(self.client(&call).await.call(request).await)
     }
 
-    async fn apply(
-        &self,
-        call: Call,
-        request: ApplyRequest,
-    ) -> Result<ApplyResponse, Failure<ApplyError>> {
-        forward(self.client(&call).await.apply(&request).await)
+    async fn apply(&self, call: Call, request: ApplyRequest) -> ApplyResult {
+        forward(self.client(&call).await.call(request).await)
     }
 
-    async fn inspect(
-        &self,
-        call: Call,
-        request: InspectRequest,
-    ) -> Result<InspectResponse, Failure<InspectError>> {
-        forward(self.client(&call).await.inspect(&request).await)
+    async fn inspect(&self, call: Call, request: InspectRequest) -> InspectResult {
+        forward(self.client(&call).await.call(request).await)
     }
 
-    async fn get_operation(
-        &self,
-        call: Call,
-        request: GetOperationRequest,
-    ) -> Result<GetOperationResponse, Failure<GetOperationError>> {
-        forward(self.client(&call).await.get_operation(&request).await)
+    async fn get_operation(&self, call: Call, request: GetOperationRequest) -> GetOperationResult {
+        forward(self.client(&call).await.call(request).await)
     }
 }

@@ -3,7 +3,7 @@
 use std::net::SocketAddr;
 use std::sync::LazyLock;
 
-use counterpart::client::{ClientOptions, Transport};
+use counterpart::client::Transport;
 use counterpart::server::{Options, Service};
 use counterpart_test_http::{
     Examples, HttpMessage, Origin, example_request, example_response, exchange, serve, transport,
@@ -58,9 +58,7 @@ impl Scene {
 /// A client without a timeout, which would end every call at once while a test has paused the
 /// clock.
 pub(crate) fn patient(transport: impl Transport + 'static) -> Client {
-    let mut options = ClientOptions::default();
-    options.timeout = None;
-    Client::new(transport, V0_2_0).with_options(options)
+    Client::new(transport, V0_2_0).with_timeout(None)
 }
 
 fn success(operation: &str) -> &'static str {

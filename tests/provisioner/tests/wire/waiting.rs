@@ -3,12 +3,9 @@
 use std::sync::atomic::{AtomicUsize, Ordering};
 use std::time::Duration;
 
-use counterpart::client::{CallError, WaitError, WaitOutcome};
+use counterpart::client::{ErrorKind, WaitOutcome};
 use counterpart_test_http::{HttpMessage, Origin, example_response};
-use provisioner::operations::{
-    ApplyRequest, ApplyResponse, GetOperationError, GetOperationResponse, PlanError, PlanRequest,
-    PlanResponse,
-};
+use provisioner::operations::{ApplyResponse, GetOperationError, PlanError, PlanResponse};
 use provisioner::types::{ChangeSet, OperationState};
 use serde_json::json;
 use tokio::time::Instant;
@@ -36,10 +33,6 @@ fn changes(operation: &str) -> ChangeSet {
     counterpart::decode(&good(operation).body).expect("a change set")
 }
 
-fn apply() -> ApplyRequest {
-    ApplyRequest { body: changes("Apply") }
-}
-
 #[tokio::test(start_paused = true)]
 async fn polling_ends_with_the_work() {
     for (case, state) in
@@ -47,11 +40,9 @@ async fn polling_ends_with_the_work() {
     {
         let scene = accepting(2, case);
         let start = Instant::now();
-        let waited = scene.client().apply_wait(&apply()).await.expect("the work ends");
-        let WaitOutcome::Finished(GetOperationResponse::Ok(outcome)) = waited else {
-            panic!("{waited:?}")
-        };
-        assert_eq!((outcome.outcome, outcome.results.get().len()), (state, 1));
+        let waited = scene.client().apply(changes("Apply")).wait().await.expect("the work ends");
+        let WaitOutcome::Finished(outcome) = waited else { panic!("{waited:?}") };
+        assert_eq!((outcome.outcome, outcome.results.len()), (state, 1));
         assert_eq!(
             (scene.origin.requests().len(), start.elapsed().as_secs()),
             (1 + 3, 30),
@@ -64,8 +55,8 @@ async fn polling_ends_with_the_work() {
 async fn polling_ends_after_the_documented_time() {
     let scene = accepting(usize::MAX, "succeeded");
     let start = Instant::now();
-    let waited = scene.client().apply_wait(&apply()).await;
-    assert!(matches!(waited, Err(WaitError::TimedOut)), "{waited:?}");
+    let waited = scene.client().apply(changes("Apply")).wait().await;
+    assert_eq!(waited.expect_err("the work never ends").kind(), ErrorKind::TimedOut);
     assert_eq!(
         (scene.origin.requests().len(), start.elapsed()),
         (1 + 180, Duration::from_mins(30))
@@ -76,8 +67,7 @@ async fn polling_ends_after_the_documented_time() {
 async fn finished_work_is_not_polled() {
     let scene = Scene::success("Plan");
     let start = Instant::now();
-    let waited =
-        scene.client().plan_wait(&PlanRequest { body: changes("Plan") }).await.expect("an outcome");
+    let waited = scene.client().plan(changes("Plan")).wait().await.expect("an outcome");
     assert!(matches!(waited, WaitOutcome::Immediate(PlanResponse::Ok(_))), "{waited:?}");
     assert_eq!((scene.origin.requests().len(), start.elapsed()), (1, Duration::ZERO));
 }
@@ -85,7 +75,7 @@ async fn finished_work_is_not_polled() {
 #[tokio::test(start_paused = true)]
 async fn without_waiting_the_promise_is_the_answer() {
     let scene = accepting(0, "succeeded");
-    let outcome = scene.client().apply(&apply()).await.expect("a promise");
+    let outcome = scene.client().apply(changes("Apply")).await.expect("a promise");
     let ApplyResponse::Accepted(accepted) = outcome else { panic!("{outcome:?}") };
     assert_eq!(accepted.operation_id.get().to_string(), "d41f7c06-52b9-4e8a-a6d3-0c97e15b8f24");
 }
@@ -93,14 +83,14 @@ async fn without_waiting_the_promise_is_the_answer() {
 #[tokio::test(start_paused = true)]
 async fn a_failure_ends_polling() {
     let scene = Scene::new(Origin::always(example_response(EXAMPLES.get("Plan", "broken"))));
-    let waited = scene.client().plan_wait(&PlanRequest { body: changes("Plan") }).await;
-    let broken =
-        matches!(waited, Err(WaitError::Call(CallError::Problem(PlanError::InternalServerError))));
-    assert!(broken, "{waited:?}");
-    let waited = accepting(1, "unknown").client().apply_wait(&apply()).await;
-    let lost =
-        matches!(waited, Err(WaitError::Poll(CallError::Problem(GetOperationError::NotFound))));
-    assert!(lost, "{waited:?}");
+    let waited = scene.client().plan(changes("Plan")).wait().await;
+    let error = waited.expect_err("the call fails");
+    assert_eq!(error.problem(), Some(&PlanError::InternalServerError), "{error}");
+
+    let waited = accepting(1, "unknown").client().apply(changes("Apply")).wait().await;
+    let error = waited.expect_err("the poll fails").erase();
+    assert_eq!(error.problem(), Some(&GetOperationError::NotFound), "{error}");
+
     // `in_progress` with results is a response that the contract does not allow.
     let mut hasty = example_response(EXAMPLES.get("GetOperation", "succeeded")).json();
     hasty["outcome"] = json!("in_progress");
@@ -109,6 +99,6 @@ async fn a_failure_ends_polling() {
         "POST" => accepted.clone(),
         _ => HttpMessage::response(200).with_json("application/json", &hasty),
     }));
-    let waited = patient(scene.origin.transport()).apply_wait(&apply()).await;
-    assert!(matches!(waited, Err(WaitError::Poll(CallError::Decode(_)))), "{waited:?}");
+    let waited = patient(scene.origin.transport()).apply(changes("Apply")).wait().await;
+    assert_eq!(waited.expect_err("the poll is invalid").kind(), ErrorKind::InvalidResponse);
 }

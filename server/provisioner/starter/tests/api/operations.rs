@@ -5,10 +5,7 @@ use std::time::Duration;
 
 use counterpart_provisioner_starter::api::client::Client;
 use counterpart_provisioner_starter::api::counterpart::Uuid;
-use counterpart_provisioner_starter::api::counterpart::client::CallError;
-use counterpart_provisioner_starter::api::operations::{
-    ApplyRequest, ApplyResponse, GetOperationError, GetOperationRequest,
-};
+use counterpart_provisioner_starter::api::operations::{ApplyResponse, GetOperationError};
 use counterpart_provisioner_starter::api::types::OperationId;
 use counterpart_provisioner_starter::api::version::V0_2_0;
 use counterpart_provisioner_starter::{Operations, Provisioner};
@@ -100,8 +97,8 @@ async fn unknown_operations_are_not_found() {
     let folder = tempfile::tempdir().unwrap();
     let client = client(&Memory::default(), &folder.path().join("a.db"), 0).await;
     let operation_id = OperationId::new(Uuid::nil()).unwrap();
-    let error = client.get_operation(&GetOperationRequest { operation_id }).await.unwrap_err();
-    assert!(matches!(error, CallError::Problem(GetOperationError::NotFound)), "{error}");
+    let error = client.get_operation(operation_id).await.unwrap_err();
+    assert_eq!(error.problem(), Some(&GetOperationError::NotFound), "{error}");
 }
 
 #[test]
@@ -137,9 +134,9 @@ fn the_fingerprints_of_a_saved_plan_outlast_a_restart() {
     let folder = tempfile::tempdir().unwrap();
     let memory = Memory::default();
     let database = folder.path().join("a.db");
-    let request = ApplyRequest { body: decode(&change_set(&[quick("a"), slow("b"), quick("c")])) };
+    let changes = change_set(&[quick("a"), slow("b"), quick("c")]);
     let apply_saved = async |client: &Client, header: &str| match client
-        .apply(&request)
+        .apply(decode(&changes))
         .with_header("x-fingerprint", header)
         .await
         .unwrap()

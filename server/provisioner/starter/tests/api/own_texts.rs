@@ -3,7 +3,7 @@
 use std::collections::BTreeSet;
 
 use counterpart_provisioner_starter::api::client::Client;
-use counterpart_provisioner_starter::api::operations::{PlanRequest, PlanResponse};
+use counterpart_provisioner_starter::api::operations::PlanResponse;
 use counterpart_provisioner_starter::api::version::V0_2_0;
 use counterpart_provisioner_starter::{
     DAMAGE, Effect, Failure, Kind, Operations, Provisioner, Resource, Target,
@@ -117,8 +117,8 @@ async fn plans_state_their_effect_only_on_request() {
     ] {
         let mut change = change("old", json!({ "size": size }));
         change["unresolvedFields"] = unresolved;
-        let request = PlanRequest { body: decode(&change_set(&[change])) };
-        let response = client.plan(&request).with_header("prefer", prefer).await.unwrap();
+        let changes = decode(&change_set(&[change]));
+        let response = client.plan(changes).with_header("prefer", prefer).await.unwrap();
         let PlanResponse::Ok(outcome) = response else { panic!("{response:?}") };
         assert_eq!(to_value(&outcome)["results"][0]["outputs"], expected, "{size} {prefer}");
     }

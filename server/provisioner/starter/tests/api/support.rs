@@ -6,10 +6,7 @@ use std::time::Duration;
 
 use counterpart_provisioner_starter::api::client::Client;
 use counterpart_provisioner_starter::api::counterpart::{self, Encode, encode_to_string};
-use counterpart_provisioner_starter::api::operations::{
-    ApplyRequest, ApplyResponse, GetOperationRequest, GetOperationResponse, InspectRequest,
-    InspectResponse, PlanRequest, PlanResponse,
-};
+use counterpart_provisioner_starter::api::operations::{ApplyResponse, PlanResponse};
 use counterpart_provisioner_starter::api::version::V0_2_0;
 use counterpart_provisioner_starter::{
     Failure, Kind, Operations, Provisioner, Resource, SecretUrl, Target,
@@ -124,14 +121,14 @@ pub(crate) fn to_value(response: &impl Encode) -> Value {
 
 /// The body of the response, with status 200 or 202.
 pub(crate) async fn apply(client: &Client, set: &Value) -> Value {
-    match client.apply(&ApplyRequest { body: decode(set) }).await.unwrap() {
+    match client.apply(decode(set)).await.unwrap() {
         ApplyResponse::Ok(outcome) => to_value(&outcome),
         ApplyResponse::Accepted(accepted) => to_value(&accepted),
     }
 }
 
 pub(crate) async fn plan(client: &Client, set: &Value) -> Value {
-    match client.plan(&PlanRequest { body: decode(set) }).await.unwrap() {
+    match client.plan(decode(set)).await.unwrap() {
         PlanResponse::Ok(outcome) => to_value(&outcome),
         PlanResponse::Accepted(accepted) => to_value(&accepted),
     }
@@ -148,16 +145,12 @@ pub(crate) async fn inspect_all(client: &Client, resources: &[Value]) -> Value {
     let application = "3fa85f64-5717-4562-b3fc-2c963f66afa6";
     let body =
         json!({ "applicationId": application, "environment": "test", "resources": resources });
-    let InspectResponse::Ok(outcome) =
-        client.inspect(&InspectRequest { body: decode(&body) }).await.unwrap();
-    to_value(&outcome)
+    to_value(&client.inspect(decode(&body)).await.unwrap())
 }
 
 /// The present response for an accepted change set.
 pub(crate) async fn operation(client: &Client, accepted: &Value) -> Value {
-    let request = GetOperationRequest { operation_id: decode(&accepted["operationId"]) };
-    let GetOperationResponse::Ok(outcome) = client.get_operation(&request).await.unwrap();
-    to_value(&outcome)
+    to_value(&client.get_operation(decode(&accepted["operationId"])).await.unwrap())
 }
 
 /// Polls until an accepted change set has ended.

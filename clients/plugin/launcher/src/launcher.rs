@@ -10,13 +10,12 @@ use plugin::counterpart_grpc::Method;
 use crate::connection::Connection;
 use crate::error::{ProviderError, Reason};
 use crate::files::folder_of;
-use crate::install::{InstallError, InstallRequest, signed};
+use crate::install::signed;
 use crate::lock::{Entry, Lock};
-use crate::lock_file::{Digest, LockFile, LockedProvider, ProviderId, Signer};
+use crate::lock_file::{Digest, LockFile, ProviderId, Signer};
 use crate::negotiation::{check_operations, check_release};
 use crate::platform::platform;
 use crate::program::{Place, Program};
-use crate::publisher::Publisher;
 use crate::release::{
     DownloadLimits, DownloadProgress, Fetcher, Format, Location, ReleaseTokens, Trust, Wanted,
 };
@@ -118,27 +117,6 @@ impl Launcher {
             signer.map_err(|problem| file.signature.location.problem(problem))
         });
         signer.await.map_err(failed)
-    }
-
-    /// Verifies an executable, starts it to learn its ID and version, stores it, and adds it to the
-    /// lock file.
-    ///
-    /// The bundle of `provider` is `provider.sigstore.json`. Another release of the same provider
-    /// is replaced. [`Self::install_release`] keeps to the lock file instead, and records where the
-    /// release is from.
-    pub async fn install(
-        &self,
-        path: &Path,
-        signer: Signer,
-    ) -> Result<(ProviderId, LockedProvider), ProviderError> {
-        let request = InstallRequest::new(path).with_publisher(Publisher::Identity(signer));
-        match self.install_release(request.with_update().without_origin(), |_| false).await {
-            Ok(installation) => Ok((installation.id, installation.provider)),
-            Err(InstallError::Provider(error)) => {
-                Err(ProviderError { provider: Some(path.display().to_string()), ..error })
-            }
-            Err(error) => Err(Reason::file(path, error).about(path.display())),
-        }
     }
 
     /// Verifies the installed executables of all providers in the lock file.

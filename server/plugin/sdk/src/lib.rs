@@ -74,7 +74,6 @@ mod connection;
 pub mod deploy;
 pub mod event;
 pub mod extensions;
-mod legacy;
 mod listener;
 mod log;
 pub mod output;
@@ -94,8 +93,6 @@ pub mod testing;
 pub use checkpoint::{Checkpoint, checkpoint};
 pub use counterpart_grpc::{Call, CallError, Interrupted, MAX_MESSAGE_SIZE, Outcome, Receiver};
 pub use counterpart_plugin_protocol::TEARDOWN_NEEDS_DESTROY;
-#[doc(hidden)]
-pub use legacy::serve_with_deploy;
 pub use plugin::server::Provider;
 pub use plugin::{events, method, operations, problem, types, version};
 pub use profile::Profile;

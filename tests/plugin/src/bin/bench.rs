@@ -8,7 +8,9 @@ use std::fs;
 use std::path::Path;
 use std::time::Instant;
 
-use counterpart_plugin_launcher::{Connection, Launcher, Signer, TrustRoot};
+use counterpart_plugin_launcher::{
+    Connection, InstallRequest, Launcher, Publisher, Signer, TrustRoot,
+};
 use counterpart_test_signing::Authority;
 use plugin::types::{Envelope, LogsRequest, PlanRequest, StatusRequest};
 
@@ -63,8 +65,8 @@ async fn install_and_start(program: &[u8], folder: &Path) -> Result<Connection> 
     fs::write(path.with_extension("sigstore.json"), bundle)?;
     fs::write(&trust_root, authority.trust_root())?;
     let launcher = Launcher::new(folder.join("lock.json"), TrustRoot::read(&trust_root)?);
-    let (id, _) = launcher
-        .install(&path, Signer { identity: identity.into(), issuer: issuer.into() })
-        .await?;
-    Ok(launcher.start(id.as_str(), &[]).await?)
+    let signer = Signer { identity: identity.into(), issuer: issuer.into() };
+    let request = InstallRequest::new(path).with_publisher(Publisher::Identity(signer));
+    let installation = launcher.install_release(request, |_| false).await?;
+    Ok(launcher.start(installation.id.as_str(), &[]).await?)
 }

@@ -5,13 +5,17 @@ mod forms;
 mod private;
 
 use std::fs;
-use std::path::PathBuf;
+use std::path::{Path, PathBuf};
 
-use counterpart_plugin_launcher::{InstallError, InstallRequest, Publisher};
+use counterpart_plugin_launcher::{
+    InstallError, InstallRequest, Installation, Launcher, Publisher,
+};
 use counterpart_test_signing::Signer;
 use serde_json::{Value, json};
 
-use crate::support::{AUTHORITY, Folder, IDENTITY, SIGNER, entry, provider, sha256, signer};
+use crate::support::{
+    AUTHORITY, Folder, IDENTITY, SIGNER, entry, platform, provider, sha256, signer,
+};
 use crate::trust::witness;
 
 /// Writes a signed program outside of the folder for installed ones.
@@ -22,17 +26,27 @@ fn download(folder: &Folder, program: &[u8], signer: Signer<'_>) -> PathBuf {
     path
 }
 
+/// Installs a file that the usual signer must have signed, replacing any other release.
+async fn install_file(launcher: &Launcher, path: &Path) -> Result<Installation, InstallError> {
+    let request = InstallRequest::new(path).with_publisher(Publisher::Identity(signer()));
+    launcher.install_release(request.with_update(), |_| false).await
+}
+
 #[tokio::test]
 async fn an_installed_provider_starts() {
     let folder = Folder::new();
     let program = provider("");
     let path = download(&folder, &program, SIGNER);
     assert_eq!(folder.launcher.signer(&path).await.unwrap(), signer());
-    let (id, provider) = folder.launcher.install(&path, signer()).await.unwrap();
+    let Installation { id, provider, .. } = install_file(&folder.launcher, &path).await.unwrap();
     assert_eq!((id.as_str(), provider.version.as_str()), ("faulty", "1.0.0"));
     let locked: Value =
         serde_json::from_str(&fs::read_to_string(folder.lock_file()).unwrap()).unwrap();
-    assert_eq!(locked, json!({ "providers": { "faulty": entry(&sha256(&program)) } }));
+    let mut expected = entry(&sha256(&program));
+    let source = json!({ "file": "downloaded", "signature": "downloaded.sigstore.json" });
+    expected["sources"] = json!({ platform(): source });
+    expected["trust_root"] = json!("trust-root.json");
+    assert_eq!(locked, json!({ "providers": { "faulty": expected } }));
     fs::remove_file(path).unwrap();
     let connection = folder.launcher.start("faulty", &[&plugin::method::APPLY]).await.unwrap();
     assert_eq!(connection.description().provider_version, "1.0.0");
@@ -44,7 +58,7 @@ async fn only_verified_programs_are_started_and_installed() {
     let folder = Folder::new();
     let path =
         download(&folder, &provider(""), Signer { identity: "mallory@example.com", ..SIGNER });
-    let error = folder.launcher.install(&path, signer()).await.unwrap_err();
+    let error = install_file(&folder.launcher, &path).await.unwrap_err();
     let expected = format!("identity mismatch: expected {IDENTITY}, got mallory@example.com");
     assert!(error.to_string().contains(&expected), "{error}");
     assert!(!folder.lock_file().exists());
@@ -60,7 +74,7 @@ async fn installations_at_the_same_time_keep_all_entries() {
         fs::write(&path, &program).unwrap();
         fs::write(path.with_extension("sigstore.json"), AUTHORITY.sign(&program, SIGNER)).unwrap();
         let launcher = folder.launcher.clone();
-        tokio::spawn(async move { launcher.install(&path, signer()).await })
+        tokio::spawn(async move { install_file(&launcher, &path).await })
     });
     for installation in installations {
         installation.await.unwrap().unwrap();
@@ -83,7 +97,7 @@ async fn a_new_version_must_be_semantic() {
     let folder = Folder::new();
     let program = provider("version dev build");
     let path = download(&folder, &program, SIGNER);
-    let error = folder.launcher.install(&path, signer()).await.unwrap_err().to_string();
+    let error = install_file(&folder.launcher, &path).await.unwrap_err().to_string();
     assert!(error.contains("its version `dev build` is not a semantic version"), "{error}");
     assert!(!folder.lock_file().exists());
 
@@ -91,7 +105,7 @@ async fn a_new_version_must_be_semantic() {
     let mut locked = entry(&sha256(&program));
     locked["version"] = json!("dev build");
     folder.lock(&locked);
-    assert_eq!(folder.launcher.install(&path, signer()).await.unwrap().1.version, "dev build");
+    assert_eq!(install_file(&folder.launcher, &path).await.unwrap().provider.version, "dev build");
 }
 
 #[tokio::test]

@@ -103,7 +103,7 @@ impl Installer<'_> {
             version,
             protocol: PROTOCOL_VERSION,
             signer: self.voucher.trust.publisher.clone(),
-            trust_root: self.voucher.root_name.clone().filter(|_| self.request.records_origin),
+            trust_root: self.voucher.root_name.clone(),
             sha256: BTreeMap::new(),
             sources: BTreeMap::new(),
         };
@@ -247,9 +247,7 @@ impl Installer<'_> {
     }
 
     fn record(&self, entry: &mut Entry, platform: String, Opened { release, program }: &Opened) {
-        if let Some(source) =
-            source_of(release, self.launcher.folder()).filter(|_| self.request.records_origin)
-        {
+        if let Some(source) = source_of(release, self.launcher.folder()) {
             entry.sources.insert(platform.clone(), source);
         }
         entry.sha256.insert(platform, program.digest.into());

@@ -17,8 +17,6 @@ pub struct InstallRequest {
     pub(super) executable: Option<String>,
     pub(super) platforms: Vec<String>,
     pub(super) may_update: bool,
-    /// Controls whether the lock file records the source and the trust root.
-    pub(super) records_origin: bool,
 }
 
 impl InstallRequest {
@@ -33,7 +31,6 @@ impl InstallRequest {
             executable: None,
             platforms: Vec::new(),
             may_update: false,
-            records_origin: true,
         }
     }
 
@@ -82,10 +79,5 @@ impl InstallRequest {
         texts.any(|text| {
             Location::parse(text, Path::new("")).is_ok_and(|location| location.has_credentials())
         })
-    }
-
-    /// Keeps the lock file in the form that earlier hosts read.
-    pub(crate) fn without_origin(self) -> Self {
-        Self { records_origin: false, ..self }
     }
 }

@@ -12,9 +12,8 @@ use counterpart_diagnostic::render::{self, Style};
 use counterpart_diagnostic::{Diagnostics, Severity, Sources};
 use counterpart_document::load::{Files, Version, Workspace};
 use counterpart_document::resolve::Resolver;
-use counterpart_emit::{Interface, Sides};
+use counterpart_emit::Sides;
 use counterpart_model::Contract;
-use counterpart_model::interface::Difference;
 use counterpart_openapi::{Lowered, Options, QueryMethod, Settings};
 use counterpart_proto::openapi::{Forms, MARKER};
 
@@ -239,9 +238,8 @@ pub(crate) fn lowering_options(build: &Build) -> Options {
     options.has_no_client = build.sides == Sides::Server;
     options.is_tolerant_client = build.is_tolerant && build.sides == Sides::Client;
     options.reconciles_properties = build.reconciles_properties;
-    // The clients of progenitor have its shapes and names.
-    let interface = if build.is_for_progenitor() { Interface::V1 } else { Interface::V4 };
-    options.differences = interface.differences().collect();
+    options.is_for_progenitor = build.is_for_progenitor();
+    options.omits_webhooks = build.is_for_progenitor();
     options
 }
 
@@ -283,9 +281,9 @@ fn lower_for_tools<'w>(
 ) -> (Option<Lowered<'w>>, Diagnostics) {
     options.has_no_server = true;
     options.has_no_client = true;
+    options.is_for_progenitor = false;
     // Webhooks are neither served nor called, so their faults must not be reported.
-    options.differences.remove(&Difference::Webhooks);
-    options.differences.extend(Options::WITHOUT_CODE);
+    options.omits_webhooks = true;
     counterpart_openapi::lower_with_options(
         resolver,
         &Settings { name: build_for_tools().contract_name(), version: None },

@@ -1,6 +1,6 @@
 //! Decides whether a crate can keep the unrolled form of a self-refining schema (CP1152).
 //!
-//! A `v4` client requires its requests and errors to be `Send`, and rustc can't prove that for a
+//! A client requires its requests and errors to be `Send`, and rustc can't prove that for a
 //! hundred nested types within its default limit. A crate that can't be built without that client
 //! gets finite types. Programs may depend on the unrolled types of any other crate, so it keeps
 //! them and gets a higher limit. `recursive-types` overrides either default, and `init` enables it
@@ -10,7 +10,6 @@ use std::collections::HashSet;
 
 use counterpart_diagnostic::{Diagnostics, LossKind, Span};
 use counterpart_emit::{Layout, Sides};
-use counterpart_model::interface::Difference;
 use counterpart_model::references::{in_error, in_media, in_problem, in_shape, in_type};
 use counterpart_model::{Contract, ErrorKind, OneWay, Shape, TypeId};
 use counterpart_openapi::Options;
@@ -19,7 +18,7 @@ use crate::build::Build;
 
 impl Build {
     /// Generates a recursive type instead of 100 nested ones for a schema that refines a reference
-    /// to itself (CP1152), if a `v4` client uses it in a request or an error.
+    /// to itself (CP1152), if a client uses it in a request or an error.
     #[must_use]
     pub fn recursive_types(mut self) -> Self {
         self.recursive_types = Some(true);
@@ -56,7 +55,7 @@ pub(super) fn breaks_client(
         // Types from another crate have to match that crate.
         .filter(|span| !options.schema_files.contains(&span.source))
         .collect();
-    if unrolled.is_empty() || !options.differences.contains(&Difference::OwnedCalls) {
+    if unrolled.is_empty() || options.is_for_progenitor {
         return false;
     }
 

@@ -99,7 +99,7 @@ pub(super) fn root(lowering: &mut Lowering<'_>) {
     }
 }
 
-/// Reports webhooks, for the interfaces that have none.
+/// Reports each webhook as omitted.
 pub(super) fn webhooks(lowering: &mut Lowering<'_>) {
     let root = lowering.root;
     for (name, webhook) in lowering.map(root, "webhooks") {

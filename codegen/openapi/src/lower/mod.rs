@@ -126,8 +126,8 @@ pub struct Settings {
 pub struct Options {
     /// The operations to lower. Unless it is empty, the contract only has the types that they use.
     pub selection: Selection,
-    /// The differences of the interface that the model is for.
-    pub differences: std::collections::BTreeSet<Difference>,
+    /// The rules that apply.
+    pub differences: Differences,
     /// The Rust types of strings and numbers, by their `format`.
     pub format_types: std::collections::BTreeMap<String, counterpart_model::OwnType>,
     /// The choices about names in Rust.
@@ -160,24 +160,35 @@ pub struct Options {
     pub is_tolerant_client: bool,
     /// True if a property whose schemas contradict each other is kept, as for a tolerant client.
     pub reconciles_properties: bool,
-    // `legacy.rs` translates these flags into differences.
-    #[doc(hidden)]
-    pub has_webhooks: bool,
-    #[doc(hidden)]
-    pub knows_frameworks: bool,
-    #[doc(hidden)]
-    pub is_v3: bool,
-    #[doc(hidden)]
-    pub holds_all_values: bool,
+    /// True if webhooks and callbacks are reported instead of lowered.
+    pub omits_webhooks: bool,
+    /// True if the model is for a progenitor-style client, which reads a document literally, as
+    /// progenitor does.
+    ///
+    /// Nonnegative integers are unsigned, and decimals are `f64`. Conventions aren't interpreted,
+    /// such as those of FastAPI, ASP.NET, `AutoRest` and grpc-gateway, and likely mistakes aren't
+    /// corrected. Types aren't simplified, and a few can't represent every valid value.
+    pub is_for_progenitor: bool,
 }
 
-impl Options {
-    /// Earlier interfaces omit some valid values and operations, so that their code stays the same.
-    /// Tools that generate no code need all of them, and add these differences.
-    pub const WITHOUT_CODE: [Difference; 2] = [Difference::AllValidValues, Difference::CookieStyle];
+/// The rules of lowering that a caller can turn off. All of them apply by default.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct Differences(Vec<Difference>);
+
+impl Default for Differences {
+    fn default() -> Self {
+        Self(vec![Difference::RequiredFirstPage])
+    }
+}
+
+impl Differences {
+    /// Turns a rule off.
+    pub fn remove(&mut self, difference: &Difference) {
+        self.0.retain(|own| own != difference);
+    }
 
     fn has(&self, difference: Difference) -> bool {
-        self.differences.contains(&difference)
+        self.0.contains(&difference)
     }
 }
 
@@ -216,9 +227,8 @@ pub fn lower_with_options<'w>(
     settings: &Settings,
     options: &Options,
 ) -> (Option<Lowered<'w>>, Diagnostics) {
-    let options = crate::legacy::with_differences(options);
     let _whole_words = names::WholeWords::keep(&options.naming.words);
-    lower_document(Lowering::new(resolver, Patterns::new(&options), options), settings)
+    lower_document(Lowering::new(resolver, Patterns::new(options), options.clone()), settings)
 }
 
 /// Lowers the schemas of CRDs for the interface `v1`, whose patterns have the syntax of Go.
@@ -284,7 +294,7 @@ fn lower_document<'w>(
 /// `x-counterpart`, the security schemes and the error codes.
 fn read_root(lowering: &mut Lowering<'_>) {
     document::root(lowering);
-    if lowering.options.selection.is_empty() && !lowering.options.has(Difference::Webhooks) {
+    if lowering.options.selection.is_empty() && lowering.options.omits_webhooks {
         document::webhooks(lowering);
     }
     lowering.notation = x_counterpart::read(lowering);
@@ -300,10 +310,10 @@ struct Sites<'a> {
 /// Finds and names all operations. Their names do not depend on the selection.
 fn sites<'a>(lowering: &mut Lowering<'a>) -> Sites<'a> {
     let sites = operation::sites(lowering);
-    let webhooks = if lowering.options.has(Difference::Webhooks) {
-        operation::webhooks(lowering, &sites)
-    } else {
+    let webhooks = if lowering.options.omits_webhooks {
         Vec::new()
+    } else {
+        operation::webhooks(lowering, &sites)
     };
     if sites.is_empty() && webhooks.is_empty() {
         let root = lowering.root;

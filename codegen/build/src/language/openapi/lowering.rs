@@ -7,7 +7,6 @@ use counterpart_diagnostic::Diagnostics;
 use counterpart_document::load::{Disk, Files as _, MAX_BYTES, Node, Version, Workspace};
 use counterpart_document::resolve::{Position, Resolver};
 use counterpart_emit::{Layout, Sides, skipped_operations_change_types};
-use counterpart_model::interface::Difference;
 use counterpart_model::{Contract, Method, Operation};
 use counterpart_openapi::{
     Constants, Lowered, QueryMethod, ServerGaps, declared_operations, expand,
@@ -222,8 +221,8 @@ fn lower_as_configured(
     };
     product.diagnostics.extend(diagnostics);
     product.declared = declared(resolver, "paths", options.query_method);
-    // An interface that lacks these operations cannot tell which of them are selected.
-    if build.selection.is_empty() || options.differences.contains(&Difference::OverloadedPaths) {
+    // A progenitor-style client omits these operations, so it can't tell which are selected.
+    if build.selection.is_empty() || !options.is_for_progenitor {
         product.declared += declared(resolver, "x-ms-paths", options.query_method);
     }
     let mut lowered = lowered?;
@@ -288,9 +287,9 @@ fn options_for(
     options.only_schemas = build.only_types;
     options.schema_files = extern_schemas::schema_files(build, workspace);
     if subject == Subject::Compared {
-        // Webhooks matter to callers even if the interface has no code for them.
-        options.differences.insert(Difference::Webhooks);
-        options.differences.extend(counterpart_openapi::Options::WITHOUT_CODE);
+        // Every value and webhook matters to callers, even if the crate has no code for it.
+        options.is_for_progenitor = false;
+        options.omits_webhooks = false;
         options.finite_cycles = true;
         options.has_no_server = true;
         options.has_no_client = true;

@@ -7,7 +7,7 @@
 //!   data: { type: string, contentMediaType: application/json, contentSchema: { $ref: '#/components/schemas/Tick' } }
 //! ```
 //!
-//! With the interface `v3`, a union of events with different names becomes an enum, and `[DONE]` is
+//! Except for progenitor, a union of events with different names becomes an enum, and `[DONE]` is
 //! no value but the end of the stream.
 
 use super::super::context::Lowering;
@@ -19,7 +19,6 @@ use super::media::Medium;
 use counterpart_diagnostic::{Diagnostic, Diagnostics, codes};
 use counterpart_document::load::Node;
 use counterpart_document::resolve::{Position, Resolver};
-use counterpart_model::interface::Difference;
 use counterpart_model::{Direction, Text, Type, UnionVariant};
 use std::collections::HashSet;
 
@@ -40,7 +39,7 @@ pub(super) fn data<'a>(
     if describes_data(lowering, &kinds, event) {
         return described_data(lowering, medium, event);
     }
-    if lowering.options.has(Difference::NamedEvents) {
+    if !lowering.options.is_for_progenitor {
         if let Some(named) = named_kinds(lowering, event) {
             return union_by_name(lowering, medium, &named, event);
         }
@@ -59,10 +58,10 @@ pub(super) fn data<'a>(
         return if kinds.iter().all(is_json) { Type::Json } else { Type::Text(Text::default()) };
     };
     if schemas.iter().all(|schema| schema.is_some_and(|schema| literal(schema) == literal(first))) {
-        return if lowering.options.has(Difference::TypedEventData) {
-            described_data(lowering, medium, first)
-        } else {
+        return if lowering.options.is_for_progenitor {
             lowering.schemas.lower(first, medium.hint, medium.direction)
+        } else {
+            described_data(lowering, medium, first)
         };
     }
     let is_json = schemas.iter().all(Option::is_some);
@@ -103,7 +102,7 @@ pub(super) fn described_data<'a>(
 pub(super) fn ends_with_done<'a>(lowering: &mut Lowering<'a>, media: Node<'a>) -> bool {
     let event = media.get("itemSchema");
     let Some(schema) = event.or_else(|| media.get("schema")) else { return false };
-    if lowering.options.has(Difference::TypedEventData)
+    if !lowering.options.is_for_progenitor
         && let Some(data) = event.and_then(|event| field(lowering, "data", event, event))
         && let Some(data) = schema_of(lowering, data)
         && candidates_for_done(lowering, data).into_iter().any(|one| is_done(lowering, one))
@@ -152,11 +151,10 @@ pub(super) fn has_quoted_strings<'a>(
     true
 }
 
-/// The variants among which `[DONE]` is looked for. With earlier interfaces, it is a value like any
+/// The variants among which `[DONE]` is looked for. For progenitor, it is a value like any
 /// other.
 fn candidates_for_done<'a>(lowering: &mut Lowering<'a>, schema: Node<'a>) -> Vec<Node<'a>> {
-    let union =
-        if lowering.options.has(Difference::NamedEvents) { union(lowering, schema) } else { None };
+    let union = if lowering.options.is_for_progenitor { None } else { union(lowering, schema) };
     union.into_iter().flat_map(Node::items).collect()
 }
 
@@ -303,7 +301,7 @@ fn schema_of<'a>(lowering: &mut Lowering<'a>, data: Node<'a>) -> Option<Node<'a>
     if schema.is_some() || !is_never_text(lowering, data) {
         return schema;
     }
-    if lowering.options.has(Difference::TypedEventData) {
+    if !lowering.options.is_for_progenitor {
         return Some(data);
     }
 
@@ -311,14 +309,14 @@ fn schema_of<'a>(lowering: &mut Lowering<'a>, data: Node<'a>) -> Option<Node<'a>
     lowering.diagnostics.push(
         Diagnostic::warning(codes::operation::STREAM_TYPE, message)
             .at(data.place(), "this schema is not enforced")
-            .help("use the `v4` interface, or move the schema into `contentSchema`"),
+            .help("move the schema into `contentSchema`"),
     );
     None
 }
 
 /// Returns true if a schema describes values, and none of them is a string other than `[DONE]`.
 fn is_never_text<'a>(lowering: &Lowering<'a>, schema: Node<'a>) -> bool {
-    // Earlier interfaces do not lower this schema, so its broken references must stay unreported.
+    // This schema isn't lowered for progenitor, so its broken references must stay unreported.
     let resolver = Resolver::new(lowering.resolver.workspace(), lowering.resolver.version());
     let mut waiting = vec![schema];
     let mut seen = HashSet::new();

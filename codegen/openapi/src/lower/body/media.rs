@@ -10,7 +10,6 @@ use super::super::skipped::Repair;
 use super::{events, files, form, multipart, synonyms, xml};
 use counterpart_diagnostic::{Diagnostic, LossKind, codes};
 use counterpart_document::load::{Member, Node};
-use counterpart_model::interface::Difference;
 use counterpart_model::{Content, Direction, Media, Text, Type};
 
 const MEDIA: &[&str] = &["schema", "example", "examples", "encoding", "description"];
@@ -32,7 +31,7 @@ pub(in super::super) fn lower<'a>(
     direction: Direction,
 ) -> Result<Vec<Media>, Reported> {
     let mut members = listed(lowering, content, direction);
-    if lowering.options.has(Difference::PreferredJson) {
+    if !lowering.options.is_for_progenitor {
         synonyms::remove_other_notations(lowering, &mut members);
     }
     lower_each(lowering, &members, hint, direction)
@@ -57,7 +56,7 @@ fn listed<'a>(
 ) -> Vec<Member<'a>> {
     let mut members: Vec<_> =
         lowering.object(content).into_iter().flat_map(Node::members).collect();
-    if lowering.options.has(Difference::FrameworkConventions) {
+    if !lowering.options.is_for_progenitor {
         synonyms::remove_those_of_asp_net(lowering, &mut members, direction);
     }
     members
@@ -155,9 +154,7 @@ fn content_of<'a>(
             .at(medium.node.place(), "skipped"),
         ));
     };
-    let family = if lowering.options.has(Difference::UnofficialJsonLines)
-        && essence == "application/x-jsonl"
-    {
+    let family = if !lowering.options.is_for_progenitor && essence == "application/x-jsonl" {
         Family::JsonLines
     } else {
         family(essence)
@@ -243,7 +240,7 @@ fn is_gateway_stream<'a>(lowering: &mut Lowering<'a>, medium: &Medium<'_, 'a>) -
     else {
         return false;
     };
-    if lowering.options.has(Difference::GatewayStreams) {
+    if !lowering.options.is_for_progenitor {
         return true;
     }
 
@@ -253,7 +250,7 @@ fn is_gateway_stream<'a>(lowering: &mut Lowering<'a>, medium: &Medium<'_, 'a>) -
     lowering.diagnostics.push(
         Diagnostic::warning(codes::operation::STREAM_TYPE, message)
             .at(title.place(), "grpc-gateway sends one of these objects per line")
-            .help("use the `v4` interface, which streams them as `Lines`"),
+            .help("generate Counterpart's native client, which streams them as `Lines`"),
     );
     false
 }

@@ -10,7 +10,6 @@ use super::media::Medium;
 use super::{files, header, parts};
 use counterpart_diagnostic::{Diagnostic, LossKind, codes};
 use counterpart_document::load::Node;
-use counterpart_model::interface::Difference;
 use counterpart_model::{Content, Name, Part, Presence, Text, Type};
 
 pub(super) fn content<'a>(
@@ -55,8 +54,8 @@ pub(super) fn refuses_other_parts<'a>(
     lowering: &mut Lowering<'a>,
     medium: &Medium<'_, 'a>,
 ) -> bool {
-    let applies = medium.direction.request && lowering.options.has(Difference::ClosedParts);
-    let Some(schema) = medium.node.get("schema").filter(|_| applies) else { return false };
+    let schema = medium.node.get("schema").filter(|_| medium.direction.request);
+    let Some(schema) = schema else { return false };
     let conjuncts = lowering.conjuncts(schema);
     let any = |keywords: &[&str], holds: fn(Node<'a>) -> bool| {
         let values =
@@ -213,8 +212,7 @@ fn is_for_other_direction<'a>(
     property: &Property<'a>,
 ) -> bool {
     let keyword = if medium.direction.request { "readOnly" } else { "writeOnly" };
-    lowering.options.has(Difference::OneWayParts)
-        && lowering.keyword(property.schema, keyword).and_then(Node::as_bool) == Some(true)
+    lowering.keyword(property.schema, keyword).and_then(Node::as_bool) == Some(true)
 }
 
 /// The `items` of a list, which may be `null`. A union of a file and a list of files is such a

@@ -35,7 +35,6 @@ use super::x_counterpart::{self, OperationNotation};
 use super::{body, parameter, security};
 use counterpart_diagnostic::{Diagnostic, LossKind, codes};
 use counterpart_document::load::Node;
-use counterpart_model::interface::Difference;
 use counterpart_model::{Operation, Policy, Served, ServiceId};
 
 const OPERATION: &[&str] = &[
@@ -54,7 +53,7 @@ const OPERATION: &[&str] = &[
 ];
 
 pub(super) const WEBHOOKS_HELP: &str =
-    "to generate a sender and a receiver, set `interface = \"v4\"` in `counterpart.toml`";
+    "to get a sender and a receiver, generate Counterpart's native client or server";
 
 /// An operation whose error responses are not complete yet.
 #[derive(Debug)]
@@ -160,7 +159,7 @@ fn notation<'a>(lowering: &mut Lowering<'a>, site: &Site<'a>) -> Option<Operatio
 fn callbacks<'a>(lowering: &mut Lowering<'a>, site: &Site<'a>) {
     let help = match site.webhook {
         Some(_) => "only operations under `paths` can have callbacks; describe it under `webhooks`",
-        None if lowering.options.has(Difference::Webhooks) => return,
+        None if !lowering.options.omits_webhooks => return,
         None => WEBHOOKS_HELP,
     };
     for (name, callback) in lowering.map(site.operation, "callbacks") {

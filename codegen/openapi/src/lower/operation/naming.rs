@@ -6,7 +6,6 @@ use super::super::names::{Claim, METHODS, Scope, pascal};
 use super::site::{Found, Site};
 use counterpart_diagnostic::{Diagnostic, codes};
 use counterpart_document::load::Node;
-use counterpart_model::interface::Difference;
 use counterpart_model::{Method, OperationNames};
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -29,11 +28,8 @@ pub(super) fn identifiers(
     mut stems: Scope,
 ) -> Vec<OperationNames> {
     let options = &lowering.options;
-    let words = if options.has(Difference::FrameworkConventions) {
-        shortened(wires, operations, options)
-    } else {
-        wires.to_vec()
-    };
+    let words =
+        if options.is_for_progenitor { wires.to_vec() } else { shortened(wires, operations) };
     // Both identifiers of an operation come from the same claim, so that `GetPet2Request` belongs
     // to `get_pet_2`.
     let is_exact = |wire: &String| Claim::field(wire).is_exact() || Claim::variant(wire).is_exact();
@@ -43,7 +39,7 @@ pub(super) fn identifiers(
     };
     let mut stems = stems.assign_preferred(claims(Claim::variant));
     let mut methods = Scope::new();
-    if options.has(Difference::ReservedMethods) {
+    if !options.is_for_progenitor {
         methods = Scope::avoiding(&METHODS);
         // A stem always has a suffix, so it is no keyword, and rustc warns of `Self_Request`.
         for stem in stems.iter_mut().filter(|stem| *stem == "Self_") {
@@ -66,14 +62,11 @@ pub(super) fn identifiers(
 
 /// FastAPI appends path and method to the name of a function: `read_item_items__item_id__get`. This
 /// returns `read_item` unless another operation would have that name too.
-fn shortened(wires: &[String], operations: &[&Found<'_>], options: &Options) -> Vec<String> {
+fn shortened(wires: &[String], operations: &[&Found<'_>]) -> Vec<String> {
     let short = |(wire, found): (&String, &&Found<'_>)| {
         let written = found.path.key().unwrap_or_default();
         // A query such as `?beta=true` is added to the document later, and is not in the name.
-        let without_query = written
-            .split_once(['?', '#'])
-            .filter(|_| options.has(Difference::NamesWithoutQuery))
-            .map(|(path, _)| path);
+        let without_query = written.split_once(['?', '#']).map(|(path, _)| path);
         let method = found.method.as_str().to_ascii_lowercase();
         let suffix =
             |path: &str| format!("{}_{method}", path.replace(|c: char| !c.is_alphanumeric(), "_"));

@@ -6,7 +6,6 @@ use super::site::Found;
 use counterpart_diagnostic::{Diagnostic, Diagnostics, codes};
 use counterpart_document::load::Node;
 use counterpart_document::resolve::{Position, Resolver};
-use counterpart_model::interface::Difference;
 
 pub(super) const SECTION: &str = "x-ms-paths";
 
@@ -15,7 +14,7 @@ pub(super) fn are_generated(lowering: &mut Lowering<'_>) -> bool {
     let Some(paths) = lowering.root.get(SECTION).filter(|paths| !paths.is_empty()) else {
         return false;
     };
-    if lowering.options.has(Difference::OverloadedPaths) {
+    if !lowering.options.is_for_progenitor {
         return true;
     }
 
@@ -23,7 +22,7 @@ pub(super) fn are_generated(lowering: &mut Lowering<'_>) -> bool {
     lowering.diagnostics.push(
         Diagnostic::unsupported(codes::load::NOT_CONVERTED, message)
             .at(paths.place(), "ignored")
-            .help("use the `v4` interface, or copy them to `paths` with an overlay"),
+            .help("copy them to `paths` with an overlay"),
     );
     false
 }

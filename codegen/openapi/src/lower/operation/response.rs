@@ -9,7 +9,6 @@ use super::super::status;
 use super::site::Site;
 use counterpart_diagnostic::{Diagnostic, codes};
 use counterpart_document::load::Node;
-use counterpart_model::interface::Difference;
 use counterpart_model::{
     Direction, Docs, ErrorCase, ErrorKind, HeaderField, Media, Method, Origin, Presence, Response,
     Status,
@@ -111,11 +110,7 @@ fn read<'a>(
     let hint = component.unwrap_or_else(|| site.hint().then(&status::variant(status)));
     let mut headers = header::lower(lowering, node, &hint.then("Header"), DIRECTION)?;
     // Proxies and browsers remove header fields. The responses to a webhook are sent, not received.
-    let options = &lowering.options;
-    if options.is_tolerant_client
-        && options.has(Difference::OptionalHeaders)
-        && site.webhook.is_none()
-    {
+    if lowering.options.is_tolerant_client && site.webhook.is_none() {
         for header in headers.iter_mut().filter(|header| header.presence == Presence::Required) {
             header.presence = Presence::Optional;
         }

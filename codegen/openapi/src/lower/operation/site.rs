@@ -12,7 +12,6 @@ use counterpart_diagnostic::{Diagnostic, Span, codes};
 use counterpart_document::load::Node;
 use counterpart_document::load::place::ADDITIONAL_OPERATIONS;
 use counterpart_document::resolve::Position;
-use counterpart_model::interface::Difference;
 use counterpart_model::{Method, OperationNames, Origin, PathTemplate, Served, Server};
 
 /// An operation of the document, with its names.
@@ -171,10 +170,10 @@ pub(super) fn named<'a>(one: &Found<'a>, names: OperationNames) -> Site<'a> {
 }
 
 fn template<'a>(lowering: &mut Lowering<'a>, text: &str, node: Node<'a>) -> Option<Parsed> {
-    let parsed = if lowering.options.has(Difference::SpanningParameters) {
-        path::parse_with_patterns(text)
-    } else {
+    let parsed = if lowering.options.is_for_progenitor {
         path::parse(text)
+    } else {
+        path::parse_with_patterns(text)
     };
     let (code, message) = match parsed {
         Ok(parsed) => {
@@ -203,7 +202,8 @@ fn template<'a>(lowering: &mut Lowering<'a>, text: &str, node: Node<'a>) -> Opti
     let mut diagnostic =
         Diagnostic::skipped(code, message).at(node.place(), "this path's operations are skipped");
     if path::parse_with_patterns(text).is_ok() {
-        diagnostic = diagnostic.help("use the `v4` interface, which supports these patterns");
+        diagnostic =
+            diagnostic.help("generate Counterpart's native client, which supports these patterns");
     } else if path::without_query_template(text).is_some() {
         diagnostic = diagnostic.help(path::QUERY_TEMPLATE_HELP);
     }
@@ -221,7 +221,7 @@ pub(super) fn path_item<'a>(
     for item in items {
         report_other_methods(lowering, *item);
         lowering.known(*item, "a path item", PATH_ITEM);
-        if !lowering.options.has(Difference::OperationServers) {
+        if lowering.options.is_for_progenitor {
             report_servers(lowering, *item);
         }
     }
@@ -281,7 +281,7 @@ fn report_query(lowering: &mut Lowering<'_>, operation: Node<'_>) {
 
 /// The `servers` of an operation, or else of its path.
 pub(super) fn servers<'a>(lowering: &mut Lowering<'a>, site: &Site<'a>) -> Vec<Server> {
-    if !lowering.options.has(Difference::OperationServers) {
+    if lowering.options.is_for_progenitor {
         report_servers(lowering, site.operation);
         return Vec::new();
     }

@@ -90,7 +90,7 @@ pub(super) fn apply(
     contract: &mut Contract,
     diagnostics: &mut Diagnostics,
 ) -> PageReport {
-    let requires_first = options.has(Difference::RequiredFirstPage);
+    let requires_first = options.differences.has(Difference::RequiredFirstPage);
     let options = &options.pages;
     let sites = Sites {
         all: sites,

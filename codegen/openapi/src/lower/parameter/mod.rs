@@ -33,7 +33,6 @@ use super::path;
 use super::schema::Hint;
 use counterpart_diagnostic::{Diagnostic, codes};
 use counterpart_document::load::Node;
-use counterpart_model::interface::Difference;
 use counterpart_model::{
     Content, Direction, Docs, Kind, Name, Origin, Parameter, ParameterStyle, Place, Presence, Text,
     Type,
@@ -311,18 +310,14 @@ fn schema_form<'a>(
     if let Some(objection) = style::objection(&style, &kind, written.name) {
         return Err(styleless(lowering, written, objection));
     }
-    // An operation that appears would break the handlers that were written for an earlier
-    // interface.
-    if matches!(style, ParameterStyle::Cookie { .. })
-        && !lowering.options.has(Difference::CookieStyle)
-    {
+    if matches!(style, ParameterStyle::Cookie { .. }) && lowering.options.is_for_progenitor {
         return Err(lowering.report(
             Diagnostic::skipped(
                 codes::operation::PARAMETER_STYLE,
-                "`style: cookie` requires interface `v3` or later",
+                "progenitor-style clients don't support `style: cookie`",
             )
             .at(written.origin.span, "the operation is skipped")
-            .help("use the `v4` interface, or remove `style` if the value may be percent-encoded"),
+            .help("generate Counterpart's native client"),
         ));
     }
     Ok((style, kind, ty, schema))
@@ -448,8 +443,7 @@ fn undeclared<'a>(lowering: &mut Lowering<'a>, site: &Site<'a>, parameters: &mut
 fn report_undeclared(lowering: &mut Lowering<'_>, site: &Site<'_>, name: &str) {
     let string = if lowering.is_swagger() { "type: string" } else { "schema: { type: string }" };
     let help = if segments::is_unread_pattern(lowering, name) {
-        "if this is a pattern, use the `v4` interface (the default for `counterpart init`)"
-            .to_owned()
+        "if this is a pattern, generate Counterpart's native client".to_owned()
     } else {
         let name = overlay::yaml_string(name);
         format!("add `{{ name: {name}, in: path, required: true, {string} }}`")

@@ -8,7 +8,6 @@ use super::super::context::Lowering;
 use super::super::operation::Site;
 use counterpart_diagnostic::{Diagnostic, codes};
 use counterpart_document::load::Node;
-use counterpart_model::interface::Difference;
 use counterpart_model::{Kind, Parameter, ParameterStyle, Place};
 
 const SKIP_ENCODING: &str = "x-ms-skip-url-encoding";
@@ -22,11 +21,11 @@ pub(super) fn apply_patterns(site: &Site<'_>, parameters: &mut [Parameter]) {
     }
 }
 
-/// Returns true if the name contains a pattern that this interface does not recognize.
+/// Returns true if the name contains a pattern that isn't recognized as one.
 ///
-/// Before `v4`, `{parent=projects/*}` is a parameter with the name `parent=projects/*`.
+/// For a progenitor-style client, `{parent=projects/*}` is a parameter with the name `parent=projects/*`.
 pub(super) fn is_unread_pattern(lowering: &Lowering<'_>, name: &str) -> bool {
-    name.contains('=') && !lowering.options.has(Difference::SpanningParameters)
+    name.contains('=') && lowering.options.is_for_progenitor
 }
 
 /// Lets a value keep its slashes and its escapes, if the parameter `node` asks for that.
@@ -42,12 +41,12 @@ pub(super) fn apply_extension<'a>(
         "pass the value without percent-encoding"
     } else if !is_text_in_path(parameter) {
         return;
-    } else if lowering.options.has(Difference::SpanningParameters) {
+    } else if lowering.options.is_for_progenitor {
+        "generate Counterpart's native client, which preserves slashes and escapes"
+    } else {
         parameter.segments = Some("**".to_owned());
         parameter.allow_reserved = true;
         return;
-    } else {
-        "use the `v4` interface, which preserves slashes and escapes"
     };
 
     let message = format!("`{}` is percent-encoded despite `{SKIP_ENCODING}`", parameter.name.wire);

@@ -18,8 +18,8 @@ pub(in crate::lower) enum Failure {
         what: &'static str,
     },
     TooLarge,
-    /// It is too large for the interfaces before `v3`.
-    NeedsV3,
+    /// It is only too large for a progenitor-style client.
+    TooLargeForProgenitor,
 }
 
 impl Failure {
@@ -34,7 +34,7 @@ impl Failure {
             Self::NotLinear { at, what } => {
                 Self::NotLinear { at: at.saturating_add_signed(shift), what }
             }
-            Self::TooLarge | Self::NeedsV3 => self,
+            Self::TooLarge | Self::TooLargeForProgenitor => self,
         }
     }
 
@@ -57,16 +57,11 @@ impl Failure {
             )
             .note(format!("at character {}", at + 1))
             .help("use several patterns in `allOf`, or exclude values with `not`"),
-            Self::NeedsV3 => Diagnostic::unsupported(
+            Self::TooLargeForProgenitor => Diagnostic::unsupported(
                 codes::PATTERN_TOO_LARGE,
-                format!(
-                    "pattern `{shown}` is not enforced because it is too large for this interface"
-                ),
+                format!("pattern `{shown}` is not enforced because it is too large for progenitor"),
             )
-            .help(
-                "use the `v4` interface, or use fewer repetitions and limit the length with \
-                 `maxLength`",
-            ),
+            .help("use fewer repetitions, and limit the length with `maxLength`"),
             Self::TooLarge => Diagnostic::unsupported(
                 codes::PATTERN_TOO_LARGE,
                 format!("pattern `{shown}` is not enforced because it is too large when compiled"),

@@ -29,7 +29,6 @@ pub(super) use failure::Failure;
 
 use super::Options;
 use counterpart_formats::MAX_PATTERN_BYTES;
-use counterpart_model::interface::Difference;
 use counterpart_model::{Assertion, Pattern};
 use guards::{Guard, Piece, Split};
 use regex::{Regex, RegexBuilder};
@@ -71,8 +70,7 @@ pub(crate) struct Patterns {
 /// limit of `regex`.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq)]
 enum LargePatterns {
-    /// The interfaces before `v3` report them. To enforce one could turn an alias into a newtype,
-    /// and make generated code need the feature `pattern`.
+    /// For progenitor-style clients, where enforcing one would turn an alias into a newtype.
     #[default]
     Reported,
     Enforced,
@@ -84,10 +82,10 @@ pub type Dialect = fn(&str) -> Result<String, String>;
 
 impl Patterns {
     pub(super) fn new(options: &Options) -> Self {
-        let large = if options.has(Difference::LargePatterns) {
-            LargePatterns::Enforced
-        } else {
+        let large = if options.is_for_progenitor {
             LargePatterns::Reported
+        } else {
+            LargePatterns::Enforced
         };
         Self { large, ..Self::default() }
     }
@@ -166,7 +164,7 @@ fn compile_one(ecma: &str, large: LargePatterns) -> Result<(Pattern, Regex), Fai
                 .map_err(|_| Failure::TooLarge)?;
             match large {
                 LargePatterns::Enforced => Ok((Pattern { ecma: ecma.to_owned(), rust }, regex)),
-                LargePatterns::Reported => Err(Failure::NeedsV3),
+                LargePatterns::Reported => Err(Failure::TooLargeForProgenitor),
             }
         }
         built => built,

@@ -361,7 +361,7 @@ impl<'a> SchemaReader<'a> {
         );
     }
 
-    /// Reports a valid value for which the type of a released interface has no room.
+    /// Reports a valid value that the type in a progenitor-style client can't represent.
     pub(super) fn report_lost_value(&mut self, place: Node<'a>, value: &Literal) {
         let value = quoted(value);
         self.report.push_grouped(place, &value, codes::LOST_VALUE, || {
@@ -369,8 +369,7 @@ impl<'a> SchemaReader<'a> {
                 "{value} is valid, but generated code rejects it because the Rust type cannot \
                  represent it"
             );
-            let help =
-                "use the `v4` interface, or list the value in exactly one of the union's schemas";
+            let help = "list the value in exactly one of the union's schemas";
             (Diagnostic::warning(codes::LOST_VALUE, message).help(help), "allows this value")
         });
     }

@@ -85,7 +85,6 @@ use checks::assert::Inlining;
 use counterpart_diagnostic::Diagnostics;
 use counterpart_document::load::{Identity, Node, Version};
 use counterpart_document::resolve::Resolver;
-use counterpart_model::interface::Difference;
 use counterpart_model::{
     Assertion, Definition, Direction, Docs, Literal, Object, Origin, Presence, Shape, Type, TypeId,
     Types,
@@ -181,9 +180,9 @@ impl<'a> Schemas<'a> {
         };
         if let Some(reference) = schemas.reader.schemas_reference() {
             schemas.reader.report_schemas_reference(reference);
-            // Earlier interfaces keep the type `Ref`. Without it, a type `Ref2` would change its
-            // name.
-            if schemas.reader.has(Difference::IgnoredSchemasReference) {
+            // A progenitor-style client keeps the type `Ref`. Without it, a type `Ref2` would
+            // change its name.
+            if !schemas.reader.is_for_progenitor {
                 components.retain(|(name, _)| *name != "$ref");
             }
         }

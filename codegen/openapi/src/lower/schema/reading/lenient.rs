@@ -7,7 +7,6 @@ use crate::lower::schema::shapes::members::FoundProperty;
 use counterpart_diagnostic::{Diagnostic, Diagnostics, codes};
 use counterpart_document::load::Node;
 use counterpart_document::resolve::{Position, Resolver};
-use counterpart_model::interface::Difference;
 
 /// The lists in `components` whose entries contain a schema.
 const HOLDERS: [&str; 4] = ["responses", "requestBodies", "parameters", "headers"];
@@ -23,7 +22,7 @@ impl<'a> SchemaReader<'a> {
             return target;
         };
 
-        let is_followed = self.has(Difference::SchemasOfComponents);
+        let is_followed = !self.is_for_progenitor;
         let name = target.key().unwrap_or_default();
         let is_swagger = self.resolver.workspace().is_converted();
         let code = codes::lower::SCHEMA_HOLDER;
@@ -34,16 +33,12 @@ impl<'a> SchemaReader<'a> {
                 || "inline the parameter's type".to_owned(),
                 |right| format!("refer to `{right}`"),
             );
-            let (other_fix, label) = if is_followed {
-                ("", "the target's schema is used instead")
+            let label = if is_followed {
+                "the target's schema is used instead"
             } else {
-                (
-                    ", or switch to the `v4` interface, which uses that schema",
-                    "any value is accepted",
-                )
+                "any value is accepted"
             };
-            let help = format!("{fix}{other_fix}");
-            (Diagnostic::warning(code, message).help(help), label)
+            (Diagnostic::warning(code, message).help(fix), label)
         });
         if is_followed { inner } else { target }
     }
@@ -74,10 +69,6 @@ impl<'a> SchemaReader<'a> {
             // The document forbids the property on purpose.
             return None;
         }
-        if !self.has(Difference::LooseObjects) {
-            self.report_dropped_property(found);
-            return None;
-        }
 
         if !self.have_common_type(&kept) {
             kept.retain(|node| !is_bare_object(&self.facts(*node)));
@@ -90,33 +81,13 @@ impl<'a> SchemaReader<'a> {
         !types.fold(TypeSet::ALL, TypeSet::both).is_empty()
     }
 
-    fn report_dropped_property(&mut self, found: &FoundProperty<'a>) {
-        let code = codes::lint::TOLERANCE_LIMIT;
-        self.report.push_grouped(found.node, found.name, code, || {
-            let message = format!(
-                "the client drops `{}` because its schemas contradict each other",
-                found.name
-            );
-            let help = "use the `v4` interface, which keeps the property, or fix its schemas with \
-                        an overlay";
-            (
-                Diagnostic::warning(code, message).help(help),
-                "no field is generated for this property",
-            )
-        });
-    }
-
-    /// Reports a decimal for which an earlier interface has `f64`.
+    /// Reports a decimal for which a progenitor-style client has `f64`.
     pub(crate) fn report_rounded_decimal(&mut self, node: Node<'a>, format: &str) {
         let code = codes::lower::ROUNDED_DECIMAL;
         self.report.push_grouped(node, format, code, || {
             let name = owner_name(node).map_or("a number".to_owned(), |name| format!("`{name}`"));
             let message = format!("{name} has `format: {format}`, but is rounded to `f64`");
-            let help = format!(
-                "to keep all digits, use the `v4` interface, or map `{format}` to a type such as \
-                 `rust_decimal::Decimal` with `[formats]` in `counterpart.toml` or \
-                 `Build::format_type`"
-            );
+            let help = "to keep all digits, generate Counterpart's native client";
             (
                 Diagnostic::unsupported(code, message).help(help),
                 "only 15 digits of precision are guaranteed",

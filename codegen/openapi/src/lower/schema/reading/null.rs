@@ -3,7 +3,6 @@
 use super::facts::{Facts, Union};
 use super::type_set::TypeSet;
 use crate::lower::schema::SchemaReader;
-use counterpart_model::interface::Difference;
 use counterpart_model::{Literal, UnionRule};
 
 impl<'a> SchemaReader<'a> {
@@ -46,7 +45,7 @@ impl<'a> SchemaReader<'a> {
         if !needs_option || is_variant || !silent.iter().all(|union| self.lets_null_pass(union)) {
             return false;
         }
-        let holds_null = self.has(Difference::AllValidValues);
+        let holds_null = !self.is_for_progenitor;
         if !holds_null {
             self.report_lost_value(first.variants, &Literal::Null);
         }

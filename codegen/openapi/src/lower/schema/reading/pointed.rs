@@ -8,7 +8,6 @@ use super::type_set::TypeSet;
 use crate::lower::schema::SchemaReader;
 use counterpart_document::load::{Kind, Node, Version};
 use counterpart_model::Literal;
-use counterpart_model::interface::Difference;
 use std::collections::HashSet;
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -63,7 +62,7 @@ impl<'a> SchemaReader<'a> {
             match Keyword::named(member.name) {
                 Some(Keyword::Nullable) => nullable = member.value.as_bool().unwrap_or_default(),
                 Some(Keyword::Type) => types = Some(member.value),
-                Some(Keyword::Enum) if self.has(Difference::EnumNextToReference) => {
+                Some(Keyword::Enum) if !self.is_for_progenitor => {
                     values = Some(member.value);
                 }
                 Some(

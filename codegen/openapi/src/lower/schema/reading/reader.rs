@@ -12,8 +12,7 @@ use counterpart_diagnostic::Code;
 use counterpart_document::load::{Identity, Node, Version};
 use counterpart_document::resolve::Resolver;
 use counterpart_model::OwnType;
-use counterpart_model::interface::Difference;
-use std::collections::{BTreeMap, BTreeSet, HashMap, HashSet};
+use std::collections::{BTreeMap, HashMap, HashSet};
 use std::rc::Rc;
 
 /// Reads schemas and combines them with `$ref` and `allOf`. Does not know which types are
@@ -42,7 +41,8 @@ pub(crate) struct SchemaReader<'a> {
     pub(crate) has_client: bool,
     /// See [`Options::advice`](crate::Options::advice).
     pub(crate) advice: Vec<&'static Code>,
-    pub(crate) differences: BTreeSet<Difference>,
+    /// See [`Options::is_for_progenitor`](crate::Options::is_for_progenitor).
+    pub(crate) is_for_progenitor: bool,
     /// See [`Options::format_types`](crate::Options::format_types).
     pub(crate) format_types: BTreeMap<String, OwnType>,
     /// See [`Options::is_tolerant_client`](crate::Options::is_tolerant_client).
@@ -107,7 +107,7 @@ impl<'a> SchemaReader<'a> {
             unmapped: Vec::new(),
             has_client: !options.has_no_client,
             advice: options.advice.clone(),
-            differences: options.differences.clone(),
+            is_for_progenitor: options.is_for_progenitor,
             format_types: options.format_types.clone(),
             is_tolerant_client: options.is_tolerant_client,
             reconciles_properties: options.reconciles_properties || options.is_tolerant_client,
@@ -123,10 +123,6 @@ impl<'a> SchemaReader<'a> {
             listed: HashMap::new(),
             checks_left: MOST_CHECKED,
         }
-    }
-
-    pub(crate) fn has(&self, difference: Difference) -> bool {
-        self.differences.contains(&difference)
     }
 
     /// Returns the schema that an entry stands for. Any other schema stands for itself.

@@ -8,7 +8,6 @@ use crate::lower::schema::SchemaReader;
 use counterpart_diagnostic::{Diagnostic, codes::lower as codes};
 use counterpart_document::load::{Kind, Node};
 use counterpart_model::Literal;
-use counterpart_model::interface::Difference;
 use std::collections::HashMap;
 
 impl<'a> SchemaReader<'a> {
@@ -39,7 +38,7 @@ impl<'a> SchemaReader<'a> {
     /// Some generators repeat the `enum` of the items next to `type: array`, where no array would
     /// satisfy it.
     pub(crate) fn ignore_values_of_items(&mut self, node: Node<'a>, facts: &mut Facts<'a>) {
-        if !self.has(Difference::EnumNextToArray)
+        if self.is_for_progenitor
             || facts.types.without(TypeSet::NULL) != TypeSet::ARRAY
             || node.get("const").is_some()
         {

@@ -6,7 +6,6 @@ use crate::lower::schema::reading::lenient::holder_of;
 use crate::lower::schema::{Hint, Schemas, docs, origin};
 use counterpart_document::load::Node;
 use counterpart_formats::json_pointer;
-use counterpart_model::interface::Difference;
 use counterpart_model::{
     Assertion, Choices, Definition, Direction, Docs, Name, Shape, Type, TypeId,
 };
@@ -182,7 +181,7 @@ impl<'a> Schemas<'a> {
     /// file. If another schema has that name, the file or its folder is put in front.
     fn name_of(&self, target: Node<'a>) -> (String, Hint) {
         if let Some(name) = holder_of(target).and_then(Node::key)
-            && self.reader.has(Difference::SchemasOfComponents)
+            && !self.reader.is_for_progenitor
         {
             return (name.to_owned(), Hint::schema(name, &format!("{name} content")));
         }

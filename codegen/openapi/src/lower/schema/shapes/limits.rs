@@ -6,7 +6,6 @@ use crate::lower::schema::reading::facts::{End, Facts};
 use counterpart_diagnostic::{Diagnostic, LossKind, codes::lower as codes};
 use counterpart_document::load::Node;
 use counterpart_formats::decimal::Decimal;
-use counterpart_model::interface::Difference;
 use counterpart_model::{Assertion, Bound, Integer, IntegerRepr, Number, OwnType, Type};
 use std::cmp::Ordering;
 
@@ -49,7 +48,7 @@ impl<'a> SchemaReader<'a> {
     /// is used.
     pub(crate) fn representation(&self, facts: &Facts<'_>) -> (IntegerRepr, i128, i128) {
         let is_natural = facts.number.minimum.is_some_and(|end| least(end) >= 0);
-        let unsigned = is_natural && !self.has(Difference::SignedIntegers);
+        let unsigned = is_natural && self.is_for_progenitor;
         let known = facts.formats.iter().filter_map(|node| by_format(node.as_str()?, unsigned));
         if let Some(narrowest) = known.min_by_key(|(_, least, greatest)| greatest - least) {
             return narrowest;
@@ -89,7 +88,7 @@ impl<'a> SchemaReader<'a> {
                 "float" => single = true,
                 "double" => {}
                 other if self.format_types.contains_key(other) => {}
-                other if is_decimal(other) && self.has(Difference::ExactDecimals) => {
+                other if is_decimal(other) && !self.is_for_progenitor => {
                     own.get_or_insert_with(|| Box::new(OwnType::decimal()));
                 }
                 other if is_decimal(other) => self.report_rounded_decimal(*format, other),

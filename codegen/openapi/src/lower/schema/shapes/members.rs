@@ -8,7 +8,6 @@ use crate::lower::schema::reading::values::{quoted, quoting_advice};
 use crate::lower::schema::{Hint, SchemaReader, Schemas, docs, origin};
 use counterpart_diagnostic::{Diagnostic, codes::lower as codes};
 use counterpart_document::load::Node;
-use counterpart_model::interface::Difference;
 use counterpart_model::{
     Additional, Docs, Literal, Member, Name, Object, OneWay, Pin, Presence, Type,
 };
@@ -135,7 +134,7 @@ impl<'a> SchemaReader<'a> {
             |part: &ObjectPart<'a>| part.covers.iter().any(|cover| cover.get(name).is_some());
         // NSwag closes a base class and the classes that extend it, and means that they are closed
         // together.
-        let is_inherited = self.has(Difference::FrameworkConventions)
+        let is_inherited = !self.is_for_progenitor
             && facts.object.parts.iter().any(|part| is_closed(part) && declares(part));
         for part in &facts.object.parts {
             let (own, covered) = self.of_part(part, name);

@@ -7,7 +7,6 @@ use crate::lower::schema::reading::type_set::TypeSet;
 use crate::lower::schema::{Hint, SchemaReader, Schemas};
 use counterpart_diagnostic::{Diagnostic, codes::lower as codes};
 use counterpart_document::load::Node;
-use counterpart_model::interface::Difference;
 use counterpart_model::{
     Assertion, Docs, Integer, Number, Shape, Type, UnionRule, UnionVariant, UntaggedUnion,
 };
@@ -203,10 +202,7 @@ impl<'a> Schemas<'a> {
             ["$", r"(?:\.\d+)?$", r"(?:\.\d+)?(?:[eE][+-]?\d+)?$"].contains(&after_digits);
         let kind = types.without(TypeSet::STRING);
         let mut lowered = match kind {
-            _ if !self.reader.has(Difference::FrameworkConventions)
-                || !is_number
-                || kind == types =>
-            {
+            _ if self.reader.is_for_progenitor || !is_number || kind == types => {
                 return None;
             }
             TypeSet::INTEGER => self.reader.integer(&facts.of_kind(kind)),

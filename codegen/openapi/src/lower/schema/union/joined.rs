@@ -9,7 +9,6 @@ use super::super::shapes::shape::{Form, LoweredSchema};
 use super::super::{SchemaReader, Schemas};
 use super::variants::VariantFacts;
 use counterpart_document::load::Node;
-use counterpart_model::interface::Difference;
 use counterpart_model::{
     Assertion, Format, Integer, IntegerRepr, Literal, Number, Shape, Text, Type, UnionRule,
 };
@@ -135,16 +134,15 @@ impl<'a> SchemaReader<'a> {
             }
         }
         let valid = matching(union.rule, fitting);
-        if self.has(Difference::AllValidValues) {
+        if !self.is_for_progenitor {
             return Some(enum_or_never(&valid));
         }
-        Some(self.released_enum(&matching(union.rule, lists.concat()), &valid))
+        Some(self.listed_enum(&matching(union.rule, lists.concat()), &valid))
     }
 
-    /// The enums of released interfaces have the listed values, whether or not other keywords
-    /// exclude them. Programs can name and match all of these variants, so none is removed or
-    /// added.
-    fn released_enum(&mut self, listed: &[Value<'a>], valid: &[Value<'a>]) -> LoweredSchema {
+    /// Returns the enum for a progenitor-style client, which has the listed values, whether or not
+    /// other keywords exclude them.
+    fn listed_enum(&mut self, listed: &[Value<'a>], valid: &[Value<'a>]) -> LoweredSchema {
         for lost in missing_from(listed, valid) {
             self.report_lost_value(lost.node, &lost.literal);
         }

@@ -29,11 +29,17 @@ pub(crate) struct Resource<'m> {
 /// All generated files, sorted by path. Of the options, only `layout`, `command` and `source` have
 /// an effect. `kubernetes` affects only the manifest.
 ///
-/// Before [`Interface::V2`], a kind has the earlier shapes if they can express it, and
-/// `diagnostics` gets a warning for what they lose. [`Layout::Modules`] never had these shapes, so
-/// **build scripts get those of `V2` with every interface**. The crate that includes the modules
-/// has to depend on `counterpart-kube`.
+/// With [`Layout::Modules`], the crate that includes the modules has to depend on
+/// `counterpart-kube`.
 pub fn emit_for_version(
+    model: &Model,
+    options: &Options,
+    kubernetes: KubernetesVersion,
+) -> Vec<File> {
+    emit_with_interface(model, options, Interface::V4, kubernetes, &mut Diagnostics::default())
+}
+
+pub(crate) fn emit_with_interface(
     model: &Model,
     options: &Options,
     interface: Interface,

@@ -5,7 +5,8 @@ use std::path::PathBuf;
 use counterpart_diagnostic::{Diagnostics, Sources};
 use counterpart_emit::{Enums, File, Interface, Layout, Options, Package, Sides};
 
-use crate::{KubernetesVersion, Model, Settings, emit_for_version, load};
+use crate::layout::emit_with_interface;
+use crate::{KubernetesVersion, Model, Settings, load};
 
 /// The definitions of a crate, and its surroundings.
 #[derive(Debug, Clone)]
@@ -41,12 +42,12 @@ pub fn generate(
     model.map(|model| emit(&model, &options, Interface::V1, diagnostics)).unwrap_or_default()
 }
 
-/// Like [`emit_for_version`], for the default version of Kubernetes.
+/// Like [`emit_for_version`](crate::emit_for_version), for the default version of Kubernetes.
 pub fn emit(
     model: &Model,
     options: &Options,
     interface: Interface,
     diagnostics: &mut Diagnostics,
 ) -> Vec<File> {
-    emit_for_version(model, options, interface, KubernetesVersion::default(), diagnostics)
+    emit_with_interface(model, options, interface, KubernetesVersion::default(), diagnostics)
 }

@@ -8,7 +8,7 @@
 //! ```
 //! use counterpart_crd::{Settings, definitions_at, emit_for_version, load};
 //! use counterpart_diagnostic::{Diagnostics, Sources};
-//! use counterpart_emit::{Enums, Interface, Layout, Options, Sides};
+//! use counterpart_emit::{Enums, Layout, Options, Sides};
 //!
 //! let (mut sources, mut diagnostics) = (Sources::default(), Diagnostics::default());
 //! let files = definitions_at("tests/fixtures/greetings.yaml".as_ref())?;
@@ -23,7 +23,7 @@
 //!     evolution: None,
 //! };
 //! let kubernetes = counterpart_crd::KubernetesVersion::default();
-//! let files = emit_for_version(&model, &options, Interface::V2, kubernetes, &mut diagnostics);
+//! let files = emit_for_version(&model, &options, kubernetes);
 //! assert!(files.iter().any(|file| file.text.contains("pub struct Greeting")));
 //! # Ok::<(), std::io::Error>(())
 //! ```

@@ -48,9 +48,9 @@ pub struct VendorDirectory {
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 #[non_exhaustive]
 pub enum CelRules {
-    /// They are reported as not enforced. This is the default.
+    /// They are reported as not enforced.
     Reported,
-    /// They are compiled, and are in the model. That needs the feature `cel`.
+    /// They are compiled, and are in the model. This default needs the `cel` feature.
     Enforced,
     /// They are in the model without being compiled, for a contract that yields no code.
     Uncompiled,
@@ -164,7 +164,7 @@ impl Documents {
             declarations: Vec::new(),
             extern_packages: Vec::new(),
             prost: ProstSettings::default(),
-            cel: CelRules::Reported,
+            cel: CelRules::Enforced,
         }
     }
 

@@ -92,19 +92,13 @@ impl Stages for Definitions {
     }
 
     fn emit(&mut self, build: &Build, options: &Options, product: &mut Product) -> Outline {
-        // The emitter only reports on the `v1` types, which only crates have.
+        // The emitter reports nothing, so it only runs for its files.
         if build.omits_code && options.layout == Layout::Modules {
             return Outline::default();
         }
 
         let version = build.kubernetes_version.unwrap_or_default();
-        product.files = counterpart_crd::emit_for_version(
-            &self.0,
-            options,
-            counterpart_emit::Interface::V4,
-            version,
-            &mut product.diagnostics,
-        );
+        product.files = counterpart_crd::emit_for_version(&self.0, options, version);
         Outline::default()
     }
 }

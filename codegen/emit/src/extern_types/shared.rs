@@ -131,7 +131,7 @@ pub(crate) fn print_import(
     };
     let message = format!(
         "`{name}` is different in `{module}`; generate both from the same schemas, with the same \
-         {key}`interface`, `enums` and `formats`"
+         {key}`enums` and `formats`"
     );
     sheet.blank();
     sheet.line("#[allow(unused_imports, reason = \"some types may be unused\")]");

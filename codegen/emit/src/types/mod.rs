@@ -55,9 +55,10 @@ pub(crate) use traits::always_has_serde;
 const MOST_ENTRIES: usize = 1_000;
 
 /// When generated types have the traits of serde.
-#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Default)]
 pub(crate) enum Serde {
     /// Only those types that ask for them, since modules have no features of their own.
+    #[default]
     Never,
     /// With the feature `serde` of the crate.
     Feature,
@@ -65,7 +66,7 @@ pub(crate) enum Serde {
 }
 
 /// Properties of type files that are the same for all of them.
-#[derive(Debug, Clone, Copy)]
+#[derive(Debug, Clone, Copy, Default)]
 pub(crate) struct Around<'a> {
     /// The sentence about the origin of the file.
     pub header: &'a str,

@@ -125,16 +125,8 @@ impl Gap {
             )
         };
         let in_handler = "check the condition in the handler";
-        // `check` also reports this for a proto that has no crate yet.
-        let before_present = |what: &str| {
-            let message = format!("{what} are not enforced by interfaces earlier than `v4`");
-            Diagnostic::unsupported(codes::proto::RULE_NOT_ENFORCED, message).help(
-                "use `counterpart init` to create a `v4` crate, which enforces them, or check the \
-                 condition in the handler",
-            )
-        };
         match self {
-            Self::Cel => before_present("CEL rules"),
+            Self::Cel => rule("CEL rules are").help(in_handler),
             Self::CelWith(what) => Diagnostic::unsupported(
                 codes::proto::RULE_EXPRESSION,
                 format!("CEL rules with {what} are not enforced"),
@@ -145,7 +137,9 @@ impl Gap {
                 "CEL rules require the `cel` feature of `counterpart-build`",
             )
             .help("in `Cargo.toml`, enable `cel` for `counterpart-build` and `counterpart-grpc`"),
-            Self::Predefined => before_present("predefined rules").note("they are written in CEL"),
+            Self::Predefined => {
+                rule("predefined rules are").note("they are written in CEL").help(in_handler)
+            }
             Self::Legacy => rule("protoc-gen-validate rules are")
                 .note("`buf.validate` rules on the same fields are enforced")
                 .help("convert them to protovalidate: https://protovalidate.com/migration-guides/"),

@@ -3,9 +3,6 @@
 //! By itself, cargo-semver-checks would build the dependencies of each crate separately. Here
 //! rustdoc describes all crates of a revision in one run, and the tool only compares the
 //! descriptions.
-//!
-//! An item that has a successor stays, but is hidden, and the tool does not take hidden items for
-//! API. So hiding one is no failure here; `tests/compatibility` uses each of them.
 
 use std::path::{Path, PathBuf};
 use std::process::{Command, Stdio};
@@ -43,8 +40,8 @@ pub(super) fn compare_with_release() -> Outcome {
         println!("{library}");
         let file = format!("{library}.json");
         let mut compare = cargo();
-        // Only additions are allowed, whatever the version numbers are.
-        compare.args(["semver-checks", "--release-type", "minor"]);
+        // The tool reads the versions, so it only allows removals in a release such as 0.2.0.
+        compare.arg("semver-checks");
         compare
             .arg("--baseline-rustdoc")
             .arg(released.join(&file))
@@ -71,9 +68,7 @@ fn is_compatible(library: &str, compare: &mut Command) -> Outcome<bool> {
         .lines()
         .filter_map(|line| line.strip_prefix("--- failure ")?.split(':').next())
         .collect();
-    let is_allowed = |lint: &&str| {
-        lint.ends_with("_now_doc_hidden") || library == MODEL && GROWTH.contains(lint)
-    };
+    let is_allowed = |lint: &&str| library == MODEL && GROWTH.contains(lint);
     Ok(output.status.success() || !lints.is_empty() && lints.iter().all(is_allowed))
 }
 

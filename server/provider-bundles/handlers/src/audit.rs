@@ -2,12 +2,7 @@
 
 use counterpart::server::{AuditEntry, EventEntry, Transaction, Unavailable};
 use counterpart_store::{AuditLog, StoreError};
-use provider_bundles::operations::{
-    ListCloudsAudit, ListCloudsResponse, ListProviderBundleCloudsAudit,
-    ListProviderBundleCloudsResponse, ListProviderBundleVersionsAudit,
-    ListProviderBundleVersionsResponse, ListProviderBundlesAudit, ListProviderBundlesResponse,
-};
-use provider_bundles::server::Audit;
+use provider_bundles::prelude::*;
 
 /// The contract's [`Audit`], backed by the stored log.
 #[derive(Debug, Clone)]
@@ -90,6 +85,6 @@ impl<T: Transaction> Transaction for Creation<'_, T> {
 }
 
 /// A page has at most 200 items.
-fn count<T>(items: &[T]) -> u32 {
-    u32::try_from(items.len()).unwrap_or(u32::MAX)
+fn count<T>(items: &[T]) -> i32 {
+    i32::try_from(items.len()).unwrap_or(i32::MAX)
 }

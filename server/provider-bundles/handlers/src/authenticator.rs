@@ -1,8 +1,7 @@
 //! Authenticates callers of the provider-bundle contract by bearer token.
 
-use counterpart::server::{Caller, Failure, SecurityRequirement, Unauthenticated};
 use counterpart_identity::TokenVerifier;
-use provider_bundles::server::{Authenticator, Credentials};
+use provider_bundles::prelude::*;
 
 /// The contract's [`Authenticator`], backed by the token verifier that all systems share.
 #[derive(Debug, Clone)]

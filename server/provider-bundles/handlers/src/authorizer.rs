@@ -184,5 +184,5 @@ fn denial(
 
 fn unavailable(reason: &dyn std::fmt::Display) -> Refusal {
     tracing::error!(%reason, "an authorization check failed");
-    AuthzUnavailable::new("the authorization service is unavailable; try again later").into()
+    AuthzUnavailable::because("the authorization service is unavailable; try again later").into()
 }

@@ -1,30 +1,18 @@
 //! Handlers for the operations on bundles.
 
 use counterpart::Cursor;
-use counterpart::server::{Call, Caller, Failure, Granted, Internal, Nothing, Recorded};
+use counterpart::server::{Internal, Nothing};
 use counterpart_store::{
     Bundle, BundlePatch, Change, Content, Declaration, DeleteOutcome, InsertOutcome, NewBundle,
     Store, StoreError, UpdateOutcome,
 };
-use provider_bundles::operations::{
-    CreateProviderBundleError, CreateProviderBundleRequest, CreateProviderBundleResponse,
-    DeleteProviderBundleError, DeleteProviderBundleRequest, DeleteProviderBundleResponse,
-    GetProviderBundleError, GetProviderBundleRequest, GetProviderBundleResponse,
-    ListProviderBundleCloudsError, ListProviderBundleCloudsRequest,
-    ListProviderBundleCloudsResponse, ListProviderBundleVersionsError,
-    ListProviderBundleVersionsRequest, ListProviderBundleVersionsResponse,
-    ListProviderBundlesError, ListProviderBundlesRequest, ListProviderBundlesResponse,
-    PatchProviderBundleAudit, PatchProviderBundleError, PatchProviderBundleRequest,
-    PatchProviderBundleResponse,
-};
-use provider_bundles::server::ProviderBundles;
+use provider_bundles::prelude::*;
 use provider_bundles::types::{
     PatchProviderBundleAuditFieldsItem as Field, ProviderBundleCloudList,
     ProviderBundleCreateRequest, ProviderBundleCreated, ProviderBundleDeleted, ProviderBundleId,
     ProviderBundleList, ProviderBundlePatchRequest, ProviderBundleUpdated,
     ProviderBundleVersionList, Publisher, Subject,
 };
-use provider_bundles::{gate, problem, version};
 
 use crate::audit::Creation;
 use crate::names::BUNDLE;
@@ -47,7 +35,7 @@ impl<S: Store> BundleHandlers<S> {
 }
 
 fn missing(id: ProviderBundleId) -> problem::ProviderBundleNotFound {
-    problem::ProviderBundleNotFound::new(format!("bundle {} does not exist", id.get()))
+    problem::ProviderBundleNotFound::because(format!("bundle {} does not exist", id.get()))
 }
 
 impl<S: Store> ProviderBundles for BundleHandlers<S> {
@@ -57,17 +45,17 @@ impl<S: Store> ProviderBundles for BundleHandlers<S> {
         &self,
         call: Call<Granted<gate::platform::Manage>>,
         request: CreateProviderBundleRequest,
-    ) -> Result<Recorded<CreateProviderBundleResponse>, Failure<CreateProviderBundleError>> {
+    ) -> CreateProviderBundleResult {
         let bundle = new_bundle(call.caller(), request)?;
         let slug_taken = format!("another bundle has the slug `{}`", bundle.slug);
         let mut change = self.store.begin().await?;
         let bundle = match change.insert_bundle(bundle).await? {
             InsertOutcome::Done(bundle) => responses::bundle(bundle),
             InsertOutcome::SlugTaken => {
-                return Err(problem::ProviderBundleSlugConflict::new(slug_taken).into());
+                return Err(problem::ProviderBundleSlugConflict::because(slug_taken).into());
             }
             InsertOutcome::Conflict => {
-                return Err(problem::ProviderBundleConflict::new(
+                return Err(problem::ProviderBundleConflict::because(
                     "another bundle has the same id; send the request again",
                 )
                 .into());
@@ -94,33 +82,33 @@ impl<S: Store> ProviderBundles for BundleHandlers<S> {
 
     async fn list_provider_bundles(
         &self,
-        _call: Call,
+        _: Call,
         request: ListProviderBundlesRequest,
-    ) -> Result<ListProviderBundlesResponse, Failure<ListProviderBundlesError>> {
-        let limit = request.limit();
+    ) -> ListProviderBundlesResult {
+        let limit = u32::try_from(request.limit())?;
         let ListProviderBundlesRequest { limit: _, cursor } = request;
         let after = cursor.and_then(Cursor::into_position);
         let window = self.store.bundles(after, limit).await?;
         let (items, next_cursor) =
             responses::page(window, |bundle| bundle.slug.clone(), responses::bundle);
-        Ok(ListProviderBundlesResponse::Ok(ProviderBundleList { items, next_cursor }))
+        Ok(ProviderBundleList { items, next_cursor })
     }
 
     async fn get_provider_bundle(
         &self,
-        _call: Call<Granted<gate::provider_bundle::Observe>>,
+        _: Call<Granted<gate::provider_bundle::Observe>>,
         request: GetProviderBundleRequest,
-    ) -> Result<GetProviderBundleResponse, Failure<GetProviderBundleError>> {
+    ) -> GetProviderBundleResult {
         let GetProviderBundleRequest { id } = request;
         let bundle = self.load(id).await?.ok_or_else(|| missing(id))?;
-        Ok(GetProviderBundleResponse::Ok(responses::bundle(bundle)))
+        Ok(responses::bundle(bundle))
     }
 
     async fn patch_provider_bundle(
         &self,
         call: Call<Granted<gate::provider_bundle::Manage>>,
         request: PatchProviderBundleRequest,
-    ) -> Result<Recorded<PatchProviderBundleResponse>, Failure<PatchProviderBundleError>> {
+    ) -> PatchProviderBundleResult {
         let PatchProviderBundleRequest { id, body } = request;
         // Reads outside of the transaction, which should be short. If the bundle changes in
         // between, the update is stale.
@@ -132,7 +120,7 @@ impl<S: Store> ProviderBundles for BundleHandlers<S> {
             UpdateOutcome::Done(bundle) => responses::bundle(bundle),
             UpdateOutcome::Stale => return Err(stale().into()),
             UpdateOutcome::Conflict => {
-                return Err(problem::ProviderBundleConflict::new(
+                return Err(problem::ProviderBundleConflict::because(
                     "another request published the same version; send the patch again",
                 )
                 .into());
@@ -153,7 +141,7 @@ impl<S: Store> ProviderBundles for BundleHandlers<S> {
         &self,
         call: Call<Granted<gate::provider_bundle::Manage>>,
         request: DeleteProviderBundleRequest,
-    ) -> Result<Recorded<DeleteProviderBundleResponse>, Failure<DeleteProviderBundleError>> {
+    ) -> DeleteProviderBundleResult {
         let DeleteProviderBundleRequest { id } = request;
         let mut change = self.store.begin().await?;
         match change.delete_bundle(id).await? {
@@ -170,25 +158,25 @@ impl<S: Store> ProviderBundles for BundleHandlers<S> {
 
     async fn list_provider_bundle_clouds(
         &self,
-        _call: Call<Granted<gate::provider_bundle::Manage>>,
+        _: Call<Granted<gate::provider_bundle::Manage>>,
         request: ListProviderBundleCloudsRequest,
-    ) -> Result<ListProviderBundleCloudsResponse, Failure<ListProviderBundleCloudsError>> {
-        let limit = request.limit();
+    ) -> ListProviderBundleCloudsResult {
+        let limit = u32::try_from(request.limit())?;
         let ListProviderBundleCloudsRequest { id, limit: _, cursor } = request;
         let after = cursor.and_then(Cursor::into_position);
         let window = self.store.bundle_clouds(id, after, limit).await?;
         // Afterwards, since the page of a bundle that is deleted in between is empty.
         self.load(id).await?.ok_or_else(|| missing(id))?;
         let (items, next_cursor) = responses::page(window, |row| row.id, responses::bundle_cloud);
-        Ok(ListProviderBundleCloudsResponse::Ok(ProviderBundleCloudList { items, next_cursor }))
+        Ok(ProviderBundleCloudList { items, next_cursor })
     }
 
     async fn list_provider_bundle_versions(
         &self,
-        _call: Call<Granted<gate::provider_bundle::Observe>>,
+        _: Call<Granted<gate::provider_bundle::Observe>>,
         request: ListProviderBundleVersionsRequest,
-    ) -> Result<ListProviderBundleVersionsResponse, Failure<ListProviderBundleVersionsError>> {
-        let limit = request.limit();
+    ) -> ListProviderBundleVersionsResult {
+        let limit = u32::try_from(request.limit())?;
         let ListProviderBundleVersionsRequest { id, limit: _, cursor } = request;
         let before = cursor.and_then(Cursor::into_position);
         let window = self.store.versions(id, before, limit).await?;
@@ -196,7 +184,7 @@ impl<S: Store> ProviderBundles for BundleHandlers<S> {
         self.load(id).await?.ok_or_else(|| missing(id))?;
         let (items, next_cursor) =
             responses::page(window, |version| version.version, responses::version);
-        Ok(ListProviderBundleVersionsResponse::Ok(ProviderBundleVersionList { items, next_cursor }))
+        Ok(ProviderBundleVersionList { items, next_cursor })
     }
 }
 
@@ -250,7 +238,7 @@ fn build_patch(
 }
 
 fn stale() -> problem::ProviderBundleStale {
-    problem::ProviderBundleStale::new(
+    problem::ProviderBundleStale::because(
         "the bundle was changed by another request at the same time; send the patch again",
     )
 }
@@ -261,7 +249,8 @@ fn referenced(clouds: Option<u64>) -> problem::ProviderBundleReferenced {
         Some(clouds) => format!("{clouds} Clouds use the bundle"),
         None => "a Cloud started to use the bundle".to_owned(),
     };
-    problem::ProviderBundleReferenced { detail, referencing_clouds: clouds }
+    let referencing_clouds = clouds.and_then(|clouds| i64::try_from(clouds).ok());
+    problem::ProviderBundleReferenced { detail, referencing_clouds }
 }
 
 /// Reports an outcome that the store does not return for this call.

@@ -1,24 +1,17 @@
 //! Handlers for the operations on Clouds.
 
 use counterpart::Cursor;
-use counterpart::server::{Call, Failure, Granted, Nothing, Permission, Recorded};
+use counterpart::server::{Nothing, Permission};
 use counterpart_store::{
     AuditLog, Change, Cloud, CloudPatch, DeleteOutcome, InsertOutcome, NewCloud, Source, Store,
     UpdateOutcome,
 };
-use provider_bundles::gate::{self, Refusal};
-use provider_bundles::operations::{
-    CreateCloudError, CreateCloudRequest, CreateCloudResponse, DeleteCloudError,
-    DeleteCloudRequest, DeleteCloudResponse, GetCloudError, GetCloudRequest, GetCloudResponse,
-    ListCloudsError, ListCloudsRequest, ListCloudsResponse, PatchCloudAudit, PatchCloudError,
-    PatchCloudRequest, PatchCloudResponse,
-};
-use provider_bundles::server::Clouds;
+use provider_bundles::gate::Refusal;
+use provider_bundles::prelude::*;
 use provider_bundles::types::{
     CloudCreated, CloudDeleted, CloudId, CloudList, CloudUpdated, ProviderBundleId, Subject,
     VersionNumber,
 };
-use provider_bundles::{problem, version};
 
 use crate::audit::{AuditRecorder, Creation};
 use crate::authorizer::{Authorizer, Explainer};
@@ -64,19 +57,19 @@ impl<S: Store, C: Explainer, L: AuditLog> CloudHandlers<S, C, L> {
 }
 
 fn deleted_bundle() -> problem::ProviderBundleUnavailable {
-    problem::ProviderBundleUnavailable::new("the bundle does not exist any more")
+    problem::ProviderBundleUnavailable::because("the bundle does not exist any more")
 }
 
 fn other_provider() -> problem::ProviderMismatch {
-    problem::ProviderMismatch::new("the bundle and the Cloud have different providers")
+    problem::ProviderMismatch::because("the bundle and the Cloud have different providers")
 }
 
 fn unknown_version() -> problem::ProviderBundleVersionUnknown {
-    problem::ProviderBundleVersionUnknown::new("the bundle has no version with this number")
+    problem::ProviderBundleVersionUnknown::because("the bundle has no version with this number")
 }
 
 fn missing(id: CloudId) -> problem::CloudNotFound {
-    problem::CloudNotFound::new(format!("Cloud {} does not exist", id.get()))
+    problem::CloudNotFound::because(format!("Cloud {} does not exist", id.get()))
 }
 
 /// The bundle and version of a Cloud for its events. Both are present, or neither.
@@ -91,7 +84,7 @@ impl<S: Store, C: Explainer, L: AuditLog> Clouds for CloudHandlers<S, C, L> {
         &self,
         call: Call<Granted<gate::platform::Manage>>,
         request: CreateCloudRequest,
-    ) -> Result<Recorded<CreateCloudResponse>, Failure<CreateCloudError>> {
+    ) -> CreateCloudResult {
         let CreateCloudRequest { body } = request;
         let (names, source) = declaration_source::split_create_request(body)?;
         self.check_bundle_access(&call, Some(&source)).await?;
@@ -102,10 +95,10 @@ impl<S: Store, C: Explainer, L: AuditLog> Clouds for CloudHandlers<S, C, L> {
         let cloud = match change.insert_cloud(cloud).await? {
             InsertOutcome::Done(cloud) => cloud,
             InsertOutcome::SlugTaken => {
-                return Err(problem::CloudSlugConflict::new(slug_taken).into());
+                return Err(problem::CloudSlugConflict::because(slug_taken).into());
             }
             InsertOutcome::Conflict => {
-                return Err(problem::CloudConflict::new(
+                return Err(problem::CloudConflict::because(
                     "another Cloud has the same id; send the request again",
                 )
                 .into());
@@ -136,34 +129,30 @@ impl<S: Store, C: Explainer, L: AuditLog> Clouds for CloudHandlers<S, C, L> {
         Ok(recorded)
     }
 
-    async fn list_clouds(
-        &self,
-        _call: Call,
-        request: ListCloudsRequest,
-    ) -> Result<ListCloudsResponse, Failure<ListCloudsError>> {
-        let limit = request.limit();
+    async fn list_clouds(&self, _: Call, request: ListCloudsRequest) -> ListCloudsResult {
+        let limit = u32::try_from(request.limit())?;
         let ListCloudsRequest { limit: _, cursor } = request;
         let window = self.store.clouds(cursor.and_then(Cursor::into_position), limit).await?;
         let (items, next_cursor) =
             responses::page(window, |cloud| cloud.slug.clone(), responses::cloud);
-        Ok(ListCloudsResponse::Ok(CloudList { items, next_cursor }))
+        Ok(CloudList { items, next_cursor })
     }
 
     async fn get_cloud(
         &self,
-        _call: Call<Granted<gate::cloud::Observe>>,
+        _: Call<Granted<gate::cloud::Observe>>,
         request: GetCloudRequest,
-    ) -> Result<GetCloudResponse, Failure<GetCloudError>> {
+    ) -> GetCloudResult {
         let GetCloudRequest { id } = request;
         let cloud = self.store.cloud(id).await?.ok_or_else(|| missing(id))?;
-        Ok(GetCloudResponse::Ok(responses::cloud(cloud)))
+        Ok(responses::cloud(cloud))
     }
 
     async fn patch_cloud(
         &self,
         call: Call<Granted<gate::cloud::Manage>>,
         request: PatchCloudRequest,
-    ) -> Result<Recorded<PatchCloudResponse>, Failure<PatchCloudError>> {
+    ) -> PatchCloudResult {
         let PatchCloudRequest { id, body } = request;
         // Reads outside of the transaction, which should be short. If the Cloud changes in between,
         // the update is stale.
@@ -195,7 +184,7 @@ impl<S: Store, C: Explainer, L: AuditLog> Clouds for CloudHandlers<S, C, L> {
         &self,
         call: Call<Granted<gate::cloud::Manage>>,
         request: DeleteCloudRequest,
-    ) -> Result<Recorded<DeleteCloudResponse>, Failure<DeleteCloudError>> {
+    ) -> DeleteCloudResult {
         let DeleteCloudRequest { id } = request;
         let mut change = self.store.begin().await?;
         match change.delete_cloud(id).await? {
@@ -212,7 +201,7 @@ impl<S: Store, C: Explainer, L: AuditLog> Clouds for CloudHandlers<S, C, L> {
 }
 
 fn stale() -> problem::CloudStale {
-    problem::CloudStale::new(
+    problem::CloudStale::because(
         "the Cloud was changed by another request at the same time; send the patch again",
     )
 }

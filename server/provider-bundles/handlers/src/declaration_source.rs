@@ -132,17 +132,17 @@ fn own_source(packages: ProviderPackages, config_api_version: ProviderConfigApiV
 }
 
 fn incomplete_declaration() -> InvalidCloud {
-    InvalidCloud::new(
+    InvalidCloud::because(
         "a Cloud without a bundle needs both `provider_packages` and `provider_config_api_version`",
     )
 }
 
 fn version_without_bundle() -> InvalidCloud {
-    InvalidCloud::new("`provider_bundle_version` has no effect on a Cloud without a bundle")
+    InvalidCloud::because("`provider_bundle_version` has no effect on a Cloud without a bundle")
 }
 
 fn bundle_and_declaration() -> InvalidCloud {
-    InvalidCloud::new(
+    InvalidCloud::because(
         "a Cloud either uses a bundle or has its own `provider_packages` and \
          `provider_config_api_version`, not both",
     )

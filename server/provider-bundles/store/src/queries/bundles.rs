@@ -1,7 +1,7 @@
 //! Statements for bundles and their versions.
 
 use super::columns::{
-    declaration, packages, page, parse_text, provider, timestamp, version_column, version_number,
+    declaration, packages, page, parse_text, provider, timestamp, version_number,
 };
 use super::{Arg, Columns, Session, StatementError, deletions};
 use crate::error::StoreError;
@@ -80,7 +80,7 @@ pub(crate) async fn versions(
     const SQL: &str = "SELECT version, packages, config_api_version, created_by, created_at FROM \
                        versions WHERE bundle_id = $1 AND version < $2 ORDER BY version DESC LIMIT \
                        $3 + 0";
-    let before = before.map_or(i64::MAX, version_column);
+    let before = before.map_or(i64::MAX, VersionNumber::into_inner);
     let args = [bundle.into_inner().into(), before.into(), one_more(limit)];
     page(session.rows(SQL, &args).await?, limit, version)
 }

@@ -3,14 +3,15 @@
 
 use super::bundles::{id as bundle_id, one_more};
 use super::columns::{
-    corrupt, declaration, packages, page, parse_text, provider, timestamp, version_column,
-    version_number,
+    corrupt, declaration, packages, page, parse_text, provider, timestamp, version_number,
 };
 use super::{Columns, Dialects, Session, deletions};
 use crate::error::StoreError;
 use crate::records::{BundleCloud, Cloud, CloudPatch, Declaration, NewCloud, Page, Pin, Source};
 use crate::store::{DeleteOutcome, InsertOutcome, UpdateOutcome};
-use provider_bundles::types::{CloudId, CloudProvider, DisplayName, ProviderBundleId, Slug};
+use provider_bundles::types::{
+    CloudId, CloudProvider, DisplayName, ProviderBundleId, Slug, VersionNumber,
+};
 use uuid::Uuid;
 
 macro_rules! columns {
@@ -120,7 +121,7 @@ async fn resolve<S: Session>(
         Source::Own(declaration) => return Ok(Resolved::To(None, declaration)),
         Source::Bundle(bundle, version) => (bundle, version),
     };
-    let args = [bundle.into_inner().into(), version.map(version_column).into()];
+    let args = [bundle.into_inner().into(), version.map(VersionNumber::into_inner).into()];
     let Some(row) = session.row(S::dialect(&SQL), &args).await? else {
         return Ok(Resolved::NoBundle);
     };
@@ -155,7 +156,7 @@ pub(crate) async fn insert(
         new.slug.as_str().into(),
         new.provider.as_str().into(),
         pin.map(|pin| pin.bundle.into_inner()).into(),
-        pin.map(|pin| version_column(pin.version)).into(),
+        pin.map(|pin| pin.version.into_inner()).into(),
         (&packages).into(),
         declaration.config_api_version.as_str().into(),
         now.into(),
@@ -201,7 +202,7 @@ pub(crate) async fn update(
         patch.display_name.as_ref().map(DisplayName::as_str).into(),
         i64::into(moved),
         pin.map(|pin| pin.bundle.into_inner()).into(),
-        pin.map(|pin| version_column(pin.version)).into(),
+        pin.map(|pin| pin.version.into_inner()).into(),
         packages.as_deref().into(),
         declaration.as_ref().map(|declaration| declaration.config_api_version.as_str()).into(),
         now.into(),

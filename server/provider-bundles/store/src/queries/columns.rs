@@ -25,12 +25,7 @@ pub(crate) fn provider(row: &impl Columns, column: usize) -> Result<CloudProvide
 }
 
 pub(crate) fn version_number(number: i64) -> Result<VersionNumber, StoreError> {
-    let number = u64::try_from(number).map_err(|_| corrupt("version"))?;
     VersionNumber::new(number).map_err(|_| corrupt("version"))
-}
-
-pub(crate) fn version_column(version: VersionNumber) -> i64 {
-    i64::try_from(version.into_inner()).unwrap_or(i64::MAX)
 }
 
 pub(crate) fn timestamp(row: &impl Columns, column: usize) -> Result<DateTime, StoreError> {

@@ -56,7 +56,7 @@ pub(crate) async fn concurrent_updates_lose_no_version<S: Everything>(store: S, 
     // There is exactly one version for each accepted update.
     assert_eq!(published, (2..=u64::try_from(accepted).expect("few") + 1).collect());
     let bundle = store.bundle(bundle.id).await.expect("read").expect("there");
-    assert_eq!(bundle.latest_version, version(u64::try_from(accepted).expect("few") + 1));
+    assert_eq!(bundle.latest_version, version(i64::try_from(accepted).expect("few") + 1));
     let versions = store.versions(bundle.id, None, 1000).await.expect("versions").rows;
     assert_eq!((versions.len(), &versions[0].declaration), (accepted + 1, &bundle.declaration));
     assert_eq!(store.events(None, 1000).await.expect("events").len(), accepted);

@@ -57,7 +57,7 @@ pub(crate) fn name(text: &str) -> DisplayName {
     text.parse().expect("a name")
 }
 
-pub(crate) fn version(number: u64) -> VersionNumber {
+pub(crate) fn version(number: i64) -> VersionNumber {
     VersionNumber::new(number).expect("a version")
 }
 

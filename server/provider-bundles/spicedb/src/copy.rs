@@ -38,9 +38,6 @@ use crate::{SpiceDb, messages};
 pub(crate) const BATCH: u32 = 998;
 /// Time between comparisons of the markers.
 const INTERVAL: Duration = Duration::from_secs(1);
-/// Time for a replica of an earlier release to record its write. It announces none, and runs during
-/// a rolling update.
-const GRACE: Duration = Duration::from_millis(250);
 /// A long copy is logged each time it has passed this many changes.
 const REPORT_EVERY: i64 = 50_000;
 
@@ -112,7 +109,7 @@ impl<R: RelationshipLog> SpiceDb<R> {
         };
         let expected = Marker(recorded.marker.clone());
         if found != expected && !self.is_own(&found).await? {
-            return self.confirm_behind(&found, &expected).await.map(|()| false);
+            return self.confirm_behind(&expected).await.map(|()| false);
         }
         if found.follows(&expected) {
             // Its writer may have died before it recorded the position. Copying its batch again
@@ -144,10 +141,7 @@ impl<R: RelationshipLog> SpiceDb<R> {
     }
 
     /// Fails, unless the record has changed since it was read.
-    async fn confirm_behind(&self, found: &Marker, expected: &Marker) -> Result<(), Error> {
-        if found.follows(expected) && !self.is_behind.load(Ordering::Relaxed) {
-            tokio::time::sleep(GRACE).await;
-        }
+    async fn confirm_behind(&self, expected: &Marker) -> Result<(), Error> {
         if self.log.log_state().await?.copy.marker != expected.0 {
             return Ok(());
         }

@@ -7,10 +7,8 @@
 //! TOKEN=… cargo run -p portal --example promote
 //! ```
 
-use counterpart::client::ReqwestTransport;
 use indicatif::{ProgressBar, ProgressStyle};
 use portal::{Portal, TargetVersion};
-use provider_bundles::operations::PatchProviderBundleRequest;
 use provider_bundles::types::{
     CloudCreateRequest, CloudProvider, CloudProviderPackage, DisplayName, PackageSource,
     PackageVersion, ProviderBundleCreateRequest, ProviderBundlePatchRequest,
@@ -25,7 +23,7 @@ async fn main() -> Result<(), Box<dyn Error>> {
     let token = std::env::var("TOKEN").map_err(
         |_| "TOKEN has to hold a token, such as `cargo xtask up provider-bundles` prints",
     )?;
-    let portal = Portal::connect(ReqwestTransport::new(address), token);
+    let portal = Portal::connect(address, token);
 
     // A bundle defines which packages are installed. `create_bundle` waits until it can be read.
     let stamp = SystemTime::now().duration_since(UNIX_EPOCH)?.as_millis();
@@ -42,17 +40,10 @@ async fn main() -> Result<(), Box<dyn Error>> {
 
     // These Clouds use the bundle, and stay at its version 1.
     for region in ["eu-central-1", "eu-west-1", "eu-north-1"] {
-        let cloud = portal
-            .create_cloud(CloudCreateRequest {
-                display_name: DisplayName::new(region)?,
-                slug: Slug::new(format!("{region}-{stamp}"))?,
-                provider: CloudProvider::Aws,
-                provider_bundle_id: Some(bundle.id),
-                provider_bundle_version: None,
-                provider_packages: None,
-                provider_config_api_version: None,
-            })
-            .await?;
+        let name = DisplayName::new(region)?;
+        let slug = Slug::new(format!("{region}-{stamp}"))?;
+        let body = CloudCreateRequest::new(name, CloudProvider::Aws, slug);
+        let cloud = portal.create_cloud(body.with_provider_bundle_id(bundle.id)).await?;
         println!(
             "Cloud {} pins version {:?}",
             cloud.slug.as_str(),
@@ -61,15 +52,8 @@ async fn main() -> Result<(), Box<dyn Error>> {
     }
 
     // Publishing a new version does not affect existing Clouds.
-    let body = ProviderBundlePatchRequest {
-        display_name: None,
-        provider_packages: Some(packages("v1.21.0")?),
-        provider_config_api_version: None,
-    };
-    portal
-        .client()
-        .patch_provider_bundle(&PatchProviderBundleRequest { id: bundle.id, body: body.into() })
-        .await?;
+    let patch = ProviderBundlePatchRequest::new().with_provider_packages(packages("v1.21.0")?);
+    portal.client().patch_provider_bundle(bundle.id, patch).await?;
 
     // Promotion moves the Clouds to the new version, and reports the result for each.
     let bar = ProgressBar::new(0)

@@ -3,9 +3,7 @@
 //! `cargo xtask up provider-bundles` runs this on a new database. It prints the relationships that
 //! give `linus` access to some of the data, in the format of the relationships file.
 
-use counterpart::client::ReqwestTransport;
 use portal::Portal;
-use provider_bundles::operations::{PatchProviderBundleRequest, PatchProviderBundleResponse};
 use provider_bundles::types::{
     CloudCreateRequest, CloudProvider, CloudProviderPackage, CloudResponse, DisplayName,
     PackageSource, PackageVersion, ProviderBundleCreateRequest, ProviderBundlePatchRequest,
@@ -20,7 +18,7 @@ async fn main() -> Outcome<()> {
     let address = std::env::var("ADDRESS").unwrap_or_else(|_| "http://127.0.0.1:8080".to_owned());
     let token = std::env::var("TOKEN")
         .map_err(|_| "TOKEN has to hold a token of a platform administrator")?;
-    let portal = Portal::connect(ReqwestTransport::new(address), token);
+    let portal = Portal::connect(address, token);
 
     let aws = bundle(
         &portal,
@@ -84,15 +82,8 @@ async fn publish(
     names: &[&str],
     version: &str,
 ) -> Outcome<ProviderBundleResponse> {
-    let body = ProviderBundlePatchRequest {
-        display_name: None,
-        provider_packages: Some(packages(names, version)?),
-        provider_config_api_version: None,
-    };
-    let request = PatchProviderBundleRequest { id: bundle.id, body: body.into() };
-    let PatchProviderBundleResponse::Ok(bundle) =
-        portal.client().patch_provider_bundle(&request).await?;
-    Ok(bundle)
+    let patch = ProviderBundlePatchRequest::new().with_provider_packages(packages(names, version)?);
+    Ok(portal.client().patch_provider_bundle(bundle.id, patch).await?)
 }
 
 /// Creates a Cloud that uses a bundle.
@@ -101,7 +92,7 @@ async fn cloud(
     slug: &str,
     name: &str,
     bundle: &ProviderBundleResponse,
-    version: Option<u64>,
+    version: Option<i64>,
 ) -> Outcome<CloudResponse> {
     let body = CloudCreateRequest {
         display_name: DisplayName::new(name)?,
@@ -117,17 +108,11 @@ async fn cloud(
 
 /// Creates a Cloud with a declaration of its own.
 async fn cloud_without_bundle(portal: &Portal, slug: &str, name: &str) -> Outcome<CloudResponse> {
-    let body = CloudCreateRequest {
-        display_name: DisplayName::new(name)?,
-        slug: Slug::new(slug)?,
-        provider: CloudProvider::Openstack,
-        provider_bundle_id: None,
-        provider_bundle_version: None,
-        provider_packages: Some(packages(&["provider-openstack"], "v0.6.1")?),
-        provider_config_api_version: Some(ProviderConfigApiVersion::new(
-            "openstack.crossplane.io/v1alpha1",
-        )?),
-    };
+    let name = DisplayName::new(name)?;
+    let api = ProviderConfigApiVersion::new("openstack.crossplane.io/v1alpha1")?;
+    let body = CloudCreateRequest::new(name, CloudProvider::Openstack, Slug::new(slug)?)
+        .with_provider_packages(packages(&["provider-openstack"], "v0.6.1")?)
+        .with_provider_config_api_version(api);
     Ok(portal.create_cloud(body).await?)
 }
 

@@ -1,22 +1,18 @@
 //! The errors of a portal.
 
-use counterpart::client::CallError;
-use provider_bundles::operations::{
-    GetCloudError, GetProviderBundleError, ListCloudsError, ListProviderBundleCloudsError,
-    ListProviderBundleVersionsError, ListProviderBundlesError, PatchCloudError,
-};
+use provider_bundles::prelude::*;
 use std::fmt;
 
 /// The error of the call that failed. It contains all details of the generated error.
 #[derive(Debug)]
 pub enum PortalError {
-    GetBundle(CallError<GetProviderBundleError>),
-    GetCloud(CallError<GetCloudError>),
-    ListBundles(CallError<ListProviderBundlesError>),
-    ListClouds(CallError<ListCloudsError>),
-    ListBundleClouds(CallError<ListProviderBundleCloudsError>),
-    ListBundleVersions(CallError<ListProviderBundleVersionsError>),
-    PatchCloud(CallError<PatchCloudError>),
+    GetBundle(client::Error<GetProviderBundleError>),
+    GetCloud(client::Error<GetCloudError>),
+    ListBundles(client::Error<ListProviderBundlesError>),
+    ListClouds(client::Error<ListCloudsError>),
+    ListBundleClouds(client::Error<ListProviderBundleCloudsError>),
+    ListBundleVersions(client::Error<ListProviderBundleVersionsError>),
+    PatchCloud(client::Error<PatchCloudError>),
     /// The Cloud no longer uses the bundle.
     BundleChanged,
     /// The task that promoted the Cloud panicked. Whether the Cloud was changed is unknown.
@@ -50,8 +46,8 @@ impl std::error::Error for PortalError {}
 /// Lets `?` convert the errors of the generated client.
 macro_rules! from_call {
     ($($error:ident => $variant:ident),+ $(,)?) => {$(
-        impl From<CallError<$error>> for PortalError {
-            fn from(error: CallError<$error>) -> Self {
+        impl From<client::Error<$error>> for PortalError {
+            fn from(error: client::Error<$error>) -> Self {
                 Self::$variant(error)
             }
         }

@@ -9,10 +9,10 @@
 //!   result for each.
 //!
 //! ```no_run
-//! # async fn example(transport: impl counterpart::client::Transport + 'static) -> Result<(), Box<dyn std::error::Error>> {
+//! # async fn example(server: impl counterpart::client::IntoTransport) -> Result<(), Box<dyn std::error::Error>> {
 //! use portal::{Portal, TargetVersion};
 //!
-//! let portal = Portal::connect(transport, "the token");
+//! let portal = Portal::connect(server, "the token");
 //! let bundles = portal.bundles().await?;
 //! let report = portal.promote_all(bundles[0].id, TargetVersion::Latest, |_| ()).await?;
 //! println!("{report}");
@@ -21,7 +21,6 @@
 
 mod create;
 mod error;
-mod legacy;
 mod listing;
 mod promote;
 mod report;
@@ -33,10 +32,7 @@ pub use self::promote::TargetVersion;
 pub use self::report::{CloudResult, Progress, Promotion, Report};
 pub use self::retry::RetryPolicy;
 
-#[doc(hidden)]
-pub use self::legacy::*;
-
-use counterpart::client::Transport;
+use counterpart::client::IntoTransport;
 use provider_bundles::client::Client;
 use provider_bundles::version;
 
@@ -56,9 +52,9 @@ pub struct Portal {
 }
 
 impl Portal {
-    /// Creates a portal that sends this bearer token.
-    pub fn connect(transport: impl Transport + 'static, token: impl Into<String>) -> Self {
-        Self::with_client(Client::new(transport, version::V1_0_0).with_bearer(token))
+    /// Creates a portal that sends this bearer token. `server` is a base URL or a transport.
+    pub fn connect(server: impl IntoTransport, token: impl Into<String>) -> Self {
+        Self::with_client(Client::new(server, version::V1_0_0).with_bearer(token.into()))
     }
 
     /// Creates a portal with an existing client, for example one with other options.

@@ -1,42 +1,29 @@
 //! Complete lists.
 
 use crate::{Portal, PortalError};
-use provider_bundles::operations::{
-    ListCloudsRequest, ListProviderBundleCloudsRequest, ListProviderBundleVersionsRequest,
-    ListProviderBundlesRequest,
-};
 use provider_bundles::types::{
     CloudResponse, ProviderBundleCloudRef, ProviderBundleId, ProviderBundleResponse,
     ProviderBundleVersion,
 };
 
 /// The maximum page size of the contract.
-const PAGE: u32 = 200;
+const PAGE: i32 = 200;
 
-/// Collects all pages. If one fails, the result is an error, since an incomplete list looks like a
-/// complete one.
-macro_rules! gather {
-    ($pages:expr) => {{
-        let mut pages = $pages;
-        let mut all = Vec::new();
-        while let Some(item) = pages.next().await {
-            all.push(item?);
-        }
-        Ok(all)
-    }};
-}
+/// The service removes rows from a page if the caller may not see them, so any number of pages in a
+/// row can be empty.
+const EMPTY_PAGES: u32 = u32::MAX;
 
 impl Portal {
     /// All bundles that the caller may observe, by slug.
     pub async fn bundles(&self) -> Result<Vec<ProviderBundleResponse>, PortalError> {
-        let request = ListProviderBundlesRequest { limit: Some(PAGE), cursor: None };
-        gather!(self.client.list_provider_bundles_pages(request))
+        let items = self.client.list_provider_bundles().limit(PAGE).items();
+        Ok(items.with_empty_page_limit(EMPTY_PAGES).collect_all().await?)
     }
 
     /// All Clouds that the caller may observe, by slug.
     pub async fn clouds(&self) -> Result<Vec<CloudResponse>, PortalError> {
-        let request = ListCloudsRequest { limit: Some(PAGE), cursor: None };
-        gather!(self.client.list_clouds_pages(request))
+        let items = self.client.list_clouds().limit(PAGE).items();
+        Ok(items.with_empty_page_limit(EMPTY_PAGES).collect_all().await?)
     }
 
     /// All versions of a bundle, newest first.
@@ -44,8 +31,8 @@ impl Portal {
         &self,
         id: ProviderBundleId,
     ) -> Result<Vec<ProviderBundleVersion>, PortalError> {
-        let request = ListProviderBundleVersionsRequest { id, limit: Some(PAGE), cursor: None };
-        gather!(self.client.list_provider_bundle_versions_pages(request))
+        let items = self.client.list_provider_bundle_versions(id).limit(PAGE).items();
+        Ok(items.collect_all().await?)
     }
 
     /// All Clouds that use a bundle, by id.
@@ -53,7 +40,7 @@ impl Portal {
         &self,
         id: ProviderBundleId,
     ) -> Result<Vec<ProviderBundleCloudRef>, PortalError> {
-        let request = ListProviderBundleCloudsRequest { id, limit: Some(PAGE), cursor: None };
-        gather!(self.client.list_provider_bundle_clouds_pages(request))
+        let items = self.client.list_provider_bundle_clouds(id).limit(PAGE).items();
+        Ok(items.collect_all().await?)
     }
 }

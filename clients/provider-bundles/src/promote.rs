@@ -2,14 +2,9 @@
 
 use crate::report::{CloudResult, Progress, Promotion, Report};
 use crate::{Portal, PortalError};
-use counterpart::client::CallError;
-use provider_bundles::operations::{
-    GetCloudRequest, GetCloudResponse, GetProviderBundleRequest, GetProviderBundleResponse,
-    PatchCloudError, PatchCloudRequest, PatchCloudResponse,
-};
+use provider_bundles::prelude::*;
 use provider_bundles::types::{
-    CloudId, CloudPatchRequest, CloudResponse, ProviderBundleCloudRef, ProviderBundleId,
-    VersionNumber,
+    CloudId, CloudPatchRequest, ProviderBundleCloudRef, ProviderBundleId, VersionNumber,
 };
 use std::collections::HashMap;
 use tokio::task::JoinSet;
@@ -115,19 +110,17 @@ impl Portal {
                 return Ok(Promotion::Unchanged(to));
             }
             // Naming the bundle makes the request fail if the Cloud has moved to another one.
-            let body = CloudPatchRequest {
-                display_name: None,
-                provider_bundle_id: Some(pinned.bundle),
-                provider_bundle_version: Some(to),
-                provider_packages: None,
-                provider_config_api_version: None,
+            let patch = CloudPatchRequest::new()
+                .with_provider_bundle_id(pinned.bundle)
+                .with_provider_bundle_version(to);
+            let Err(error) = self.client.patch_cloud(pinned.cloud, patch).await else {
+                return Ok(Promotion::Moved { from, to });
             };
-            let request = PatchCloudRequest { id: pinned.cloud, body: body.into() };
-            match self.client.patch_cloud(&request).await {
-                Ok(PatchCloudResponse::Ok(_)) => return Ok(Promotion::Moved { from, to }),
-                Err(CallError::Problem(PatchCloudError::CloudStale(_))) if wait.pause().await => {}
-                Err(error) => return Err(error.into()),
+            let is_stale = matches!(error.problem(), Some(PatchCloudError::CloudStale(_)));
+            if !is_stale || !wait.pause().await {
+                return Err(error.into());
             }
+
             match self.pinned_version(pinned.cloud).await? {
                 Some(now) if now.bundle == pinned.bundle => pinned = now,
                 _ => return Err(PortalError::BundleChanged),
@@ -137,14 +130,9 @@ impl Portal {
 
     /// The current version of a Cloud, or `None` if it has its own declaration.
     async fn pinned_version(&self, cloud: CloudId) -> Result<Option<PinnedVersion>, PortalError> {
-        let GetCloudResponse::Ok(CloudResponse {
-            id,
-            provider_bundle_id,
-            provider_bundle_version,
-            ..
-        }) = self.client.get_cloud(&GetCloudRequest { id: cloud }).await?;
-        let pin = provider_bundle_id.zip(provider_bundle_version);
-        Ok(pin.map(|(bundle, version)| PinnedVersion { cloud: id, bundle, version }))
+        let current = self.client.get_cloud(cloud).await?;
+        let pin = current.provider_bundle_id.zip(current.provider_bundle_version);
+        Ok(pin.map(|(bundle, version)| PinnedVersion { cloud, bundle, version }))
     }
 
     async fn resolve(
@@ -155,11 +143,7 @@ impl Portal {
         match to {
             TargetVersion::Version(version) => Ok(version),
             TargetVersion::Latest => {
-                let GetProviderBundleResponse::Ok(bundle) = self
-                    .client
-                    .get_provider_bundle(&GetProviderBundleRequest { id: bundle })
-                    .await?;
-                Ok(bundle.latest_version)
+                Ok(self.client.get_provider_bundle(bundle).await?.latest_version)
             }
         }
     }

@@ -2,9 +2,11 @@
 
 #![expect(clippy::unwrap_used, reason = "a test fails by a panic")]
 
-use counterpart::Uuid;
+use counterpart::client::TestDouble;
+use counterpart::{Json, Uuid};
 use counterpart_provider_bundles_tests::service::{Fault, World, attached, bundle, own};
 use portal::{CreateError, Portal, PortalError, Promotion, RetryPolicy, TargetVersion};
+use provider_bundles::operations::{ListCloudsRequest, ListProviderBundlesRequest};
 use provider_bundles::types::{
     CloudId, CloudProvider, CloudProviderPackage, DisplayName, PackageSource, PackageVersion,
     ProviderBundleCreateRequest, ProviderBundleId, ProviderConfigApiVersion, ProviderPackages,
@@ -73,7 +75,7 @@ async fn with_clouds(world: &World, clouds: &[&str]) -> (ProviderBundleId, Vec<C
     (ProviderBundleId::new(uuid(&id)).unwrap(), ids)
 }
 
-fn version(number: u64) -> VersionNumber {
+fn version(number: i64) -> VersionNumber {
     VersionNumber::new(number).unwrap()
 }
 
@@ -137,6 +139,22 @@ async fn lists_contain_all_pages() {
     assert_eq!(portal.clouds().await.unwrap().len(), 2);
     world.store.set(Some(Fault::Read));
     assert!(matches!(portal.bundles().await, Err(PortalError::ListBundles(_))));
+}
+
+#[tokio::test]
+async fn lists_continue_past_many_pages_of_hidden_rows() {
+    let server = TestDouble::default();
+    let empty = (0..1001).map(|page| json!({ "items": [], "next_cursor": page.to_string() }));
+    for page in empty.chain([json!({ "items": [] })]) {
+        let page: Json = page.to_string().parse().unwrap();
+        server.respond::<ListProviderBundlesRequest>(200, &page);
+        server.respond::<ListCloudsRequest>(200, &page);
+    }
+
+    let portal = Portal::connect(server.clone(), "eve");
+    assert_eq!(portal.bundles().await.unwrap(), []);
+    assert_eq!(portal.clouds().await.unwrap(), []);
+    assert_eq!(server.requests::<ListCloudsRequest>().len(), 1002);
 }
 
 #[tokio::test]

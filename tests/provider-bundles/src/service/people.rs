@@ -4,7 +4,7 @@ use std::path::Path;
 use std::time::{Duration, SystemTime};
 
 use counterpart_identity::{
-    ExpectedClaims, Grant, KeySource, PrincipalType, Secret, TokenVerifier, mint,
+    ExpectedClaims, Grant, KeySource, PrincipalType, Secret, TokenRules, TokenVerifier, mint,
 };
 use counterpart_provider_bundles::BearerAuthenticator;
 
@@ -37,8 +37,12 @@ impl People {
             issuer: EXPECTED_ISSUER.to_owned(),
             audience: EXPECTED_AUDIENCE.to_owned(),
         };
-        let verifier =
-            TokenVerifier::open(KeySource::Secret(file), expected.clone()).expect("a secret");
+        let verifier = TokenVerifier::open_with(
+            KeySource::Secret(file),
+            expected.clone(),
+            TokenRules::default(),
+        )
+        .expect("a secret");
         Self { authenticator: BearerAuthenticator(verifier), expected }
     }
 

@@ -1,11 +1,10 @@
 //! The handlers of `ProviderBundles`.
 
 use counterpart::Cursor;
-use counterpart::server::{Call, Failure, Granted, Nothing, Recorded};
+use counterpart::server::Nothing;
 use counterpart_test_http::forward;
 use provider_bundles::gate::{platform, provider_bundle};
-use provider_bundles::operations::*;
-use provider_bundles::server::ProviderBundles;
+use provider_bundles::prelude::*;
 use provider_bundles::types::{
     PatchProviderBundleAuditFieldsItem as Field, ProviderBundleCreated, ProviderBundleDeleted,
     ProviderBundlePatchRequest, ProviderBundleUpdated,
@@ -14,10 +13,6 @@ use provider_bundles::version::V1_0_0;
 
 use crate::proxy::{Proxy, subject};
 
-type Create = Result<Recorded<CreateProviderBundleResponse>, Failure<CreateProviderBundleError>>;
-type Patch = Result<Recorded<PatchProviderBundleResponse>, Failure<PatchProviderBundleError>>;
-type Delete = Result<Recorded<DeleteProviderBundleResponse>, Failure<DeleteProviderBundleError>>;
-
 impl ProviderBundles for Proxy {
     type Implements = V1_0_0;
 
@@ -25,9 +20,10 @@ impl ProviderBundles for Proxy {
         &self,
         call: Call<Granted<platform::Manage>>,
         request: CreateProviderBundleRequest,
-    ) -> Create {
-        let outcome = self.client(&call).await.create_provider_bundle(&request).await;
-        let CreateProviderBundleResponse::Created { location, body } = forward(outcome)?;
+    ) -> CreateProviderBundleResult {
+        let outcome = self.client(&call).await.call(request).reply().await;
+        let CreateProviderBundleResponse::Created { location, body } =
+            forward(outcome)?.into_value();
         let event = ProviderBundleCreated {
             id: body.id,
             slug: body.slug.clone(),
@@ -44,42 +40,42 @@ impl ProviderBundles for Proxy {
         &self,
         call: Call,
         request: ListProviderBundlesRequest,
-    ) -> Result<ListProviderBundlesResponse, Failure<ListProviderBundlesError>> {
+    ) -> ListProviderBundlesResult {
         let cursor = request
             .cursor
             .and_then(Cursor::into_position)
             .map(|slug| Cursor::from_text(slug.as_str()));
         let request = ListProviderBundlesRequest { cursor, ..request };
-        let outcome = self.client(&call).await.list_provider_bundles(&request).await;
-        let ListProviderBundlesResponse::Ok(mut page) = forward(outcome)?;
+        let outcome = self.client(&call).await.call(request).await;
+        let mut page = forward(outcome)?;
         page.next_cursor =
             page.next_cursor.and(page.items.last()).map(|row| Cursor::at(row.slug.clone()));
-        Ok(ListProviderBundlesResponse::Ok(page))
+        Ok(page)
     }
 
     async fn get_provider_bundle(
         &self,
         call: Call<Granted<provider_bundle::Observe>>,
         request: GetProviderBundleRequest,
-    ) -> Result<GetProviderBundleResponse, Failure<GetProviderBundleError>> {
+    ) -> GetProviderBundleResult {
         assert_eq!(
             call.witness().id(),
             request.id.get().to_string(),
             "the gate was asked about another bundle"
         );
-        forward(self.client(&call).await.get_provider_bundle(&request).await)
+        forward(self.client(&call).await.call(request).await)
     }
 
     async fn patch_provider_bundle(
         &self,
         call: Call<Granted<provider_bundle::Manage>>,
         request: PatchProviderBundleRequest,
-    ) -> Patch {
+    ) -> PatchProviderBundleResult {
         let body = request.body.check()?;
         let audit = PatchProviderBundleAudit { fields: fields(&body) };
         let request = PatchProviderBundleRequest { id: request.id, body: body.into() };
-        let outcome = self.client(&call).await.patch_provider_bundle(&request).await;
-        let PatchProviderBundleResponse::Ok(body) = forward(outcome)?;
+        let outcome = self.client(&call).await.call(request).await;
+        let body = forward(outcome)?;
         let event = ProviderBundleUpdated { id: body.id, latest_version: body.latest_version };
         let response = PatchProviderBundleResponse::Ok(body);
         Ok(call.record(&mut self.journal.clone(), response, audit, event).await?)
@@ -89,9 +85,11 @@ impl ProviderBundles for Proxy {
         &self,
         call: Call<Granted<provider_bundle::Manage>>,
         request: DeleteProviderBundleRequest,
-    ) -> Delete {
-        let response = forward(self.client(&call).await.delete_provider_bundle(&request).await)?;
-        let event = ProviderBundleDeleted { id: request.id };
+    ) -> DeleteProviderBundleResult {
+        let id = request.id;
+        forward(self.client(&call).await.call(request).await)?;
+        let response = DeleteProviderBundleResponse::NoContent;
+        let event = ProviderBundleDeleted { id };
         Ok(call.record(&mut self.journal.clone(), response, Nothing, event).await?)
     }
 
@@ -99,30 +97,30 @@ impl ProviderBundles for Proxy {
         &self,
         call: Call<Granted<provider_bundle::Manage>>,
         request: ListProviderBundleCloudsRequest,
-    ) -> Result<ListProviderBundleCloudsResponse, Failure<ListProviderBundleCloudsError>> {
+    ) -> ListProviderBundleCloudsResult {
         let cursor = request.cursor.and_then(Cursor::into_position);
         let cursor = cursor.map(|id| Cursor::from_text(id.get().to_string()));
         let request = ListProviderBundleCloudsRequest { cursor, ..request };
-        let outcome = self.client(&call).await.list_provider_bundle_clouds(&request).await;
-        let ListProviderBundleCloudsResponse::Ok(mut page) = forward(outcome)?;
+        let outcome = self.client(&call).await.call(request).await;
+        let mut page = forward(outcome)?;
         page.next_cursor =
             page.next_cursor.and(page.items.last()).map(|row| Cursor::at(row.cloud_id));
-        Ok(ListProviderBundleCloudsResponse::Ok(page))
+        Ok(page)
     }
 
     async fn list_provider_bundle_versions(
         &self,
         call: Call<Granted<provider_bundle::Observe>>,
         request: ListProviderBundleVersionsRequest,
-    ) -> Result<ListProviderBundleVersionsResponse, Failure<ListProviderBundleVersionsError>> {
+    ) -> ListProviderBundleVersionsResult {
         let cursor = request.cursor.and_then(Cursor::into_position);
         let cursor = cursor.map(|version| Cursor::from_text(version.get().to_string()));
         let request = ListProviderBundleVersionsRequest { cursor, ..request };
-        let outcome = self.client(&call).await.list_provider_bundle_versions(&request).await;
-        let ListProviderBundleVersionsResponse::Ok(mut page) = forward(outcome)?;
+        let outcome = self.client(&call).await.call(request).await;
+        let mut page = forward(outcome)?;
         page.next_cursor =
             page.next_cursor.and(page.items.last()).map(|row| Cursor::at(row.version));
-        Ok(ListProviderBundleVersionsResponse::Ok(page))
+        Ok(page)
     }
 }
 

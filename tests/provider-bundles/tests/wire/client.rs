@@ -2,27 +2,15 @@
 
 use std::time::Duration;
 
-use counterpart::client::{CallError, ClientOptions, ReqwestTransport, TransportError};
+use counterpart::client::ErrorKind;
 use counterpart_test_http::{HttpMessage, Origin, example_response};
-use provider_bundles::client::Client;
-use provider_bundles::operations::{
-    CreateProviderBundleRequest, CreateProviderBundleResponse, DeleteProviderBundleError,
-    DeleteProviderBundleRequest, DeleteProviderBundleResponse, GetCloudError, GetCloudRequest,
-};
+use provider_bundles::prelude::*;
 use provider_bundles::problem::ProviderBundleReferenced;
 use provider_bundles::version::V1_0_0;
 use serde_json::json;
 
 use crate::proxy::Behavior;
 use crate::stub_server::{BUNDLE, CLOUD, EXAMPLES, StubServer, id};
-
-fn cloud() -> GetCloudRequest {
-    GetCloudRequest { id: id(CLOUD) }
-}
-
-fn bundle() -> DeleteProviderBundleRequest {
-    DeleteProviderBundleRequest { id: id(BUNDLE) }
-}
 
 fn found() -> HttpMessage {
     example_response(EXAMPLES.get("GetCloud", "found"))
@@ -33,15 +21,16 @@ async fn responses_have_typed_header_fields() {
     let example = EXAMPLES.success("CreateProviderBundle");
     let stub = StubServer::success("CreateProviderBundle");
     let body = counterpart::decode(&example.request.body).expect("the example's request");
-    let outcome =
-        stub.client_of("ada").create_provider_bundle(&CreateProviderBundleRequest { body }).await;
-    let CreateProviderBundleResponse::Created { location, body } = outcome.expect("a bundle");
+    let outcome = stub.client_of("ada").create_provider_bundle(body).reply().await;
+    let CreateProviderBundleResponse::Created { location, body } =
+        outcome.expect("a bundle").into_value();
     assert_eq!(location, format!("/v1/provider-bundles/{}", body.id.get()));
     let outcome = StubServer::success("DeleteProviderBundle")
         .client_of("ada")
-        .delete_provider_bundle(&bundle())
+        .delete_provider_bundle(id(BUNDLE))
+        .reply()
         .await;
-    assert!(matches!(outcome, Ok(DeleteProviderBundleResponse::NoContent)), "{outcome:?}");
+    assert_eq!(outcome.expect("a deletion").into_value(), DeleteProviderBundleResponse::NoContent);
 }
 
 #[tokio::test]
@@ -52,11 +41,11 @@ async fn problems_are_variants_with_properties() {
         let stub = StubServer::new(Origin::always(example_response(
             EXAMPLES.get("DeleteProviderBundle", case),
         )));
-        let outcome = stub.client_of("ada").delete_provider_bundle(&bundle()).await;
-        let Err(CallError::Problem(DeleteProviderBundleError::ProviderBundleReferenced(problem))) =
-            outcome
+        let outcome = stub.client_of("ada").delete_provider_bundle(id(BUNDLE)).await;
+        let error = outcome.expect_err("a problem");
+        let Some(DeleteProviderBundleError::ProviderBundleReferenced(problem)) = error.problem()
         else {
-            panic!("{outcome:?}");
+            panic!("{error:?}");
         };
         assert_eq!(problem.referencing_clouds, clouds, "{case}");
         assert_eq!(
@@ -64,24 +53,21 @@ async fn problems_are_variants_with_properties() {
             (409, "provider_bundle_referenced")
         );
     }
-    let outcome = StubServer::success("GetCloud").client_of("mallory").get_cloud(&cloud()).await;
-    assert!(
-        matches!(outcome, Err(CallError::Problem(GetCloudError::Unauthenticated(_)))),
-        "{outcome:?}"
-    );
+    let outcome = StubServer::success("GetCloud").client_of("mallory").get_cloud(id(CLOUD)).await;
+    let error = outcome.expect_err("a problem");
+    assert!(matches!(error.problem(), Some(GetCloudError::Unauthenticated(_))), "{error:?}");
     let mut stub = StubServer::success("GetCloud");
     stub.behavior = Behavior::Panics;
-    let outcome = stub.client_of("ada").get_cloud(&cloud()).await;
-    let Err(CallError::Problem(GetCloudError::Internal(problem))) = outcome else {
-        panic!("{outcome:?}")
-    };
+    let outcome = stub.client_of("ada").get_cloud(id(CLOUD)).await;
+    let error = outcome.expect_err("a problem");
+    let Some(GetCloudError::Internal(problem)) = error.problem() else { panic!("{error:?}") };
     assert!(!problem.detail.contains("panic"), "what happened inside is nobody's business");
 }
 
 /// The client's error for a response that no generated server would send.
-async fn told(answer: HttpMessage) -> CallError<GetCloudError> {
+async fn told(answer: HttpMessage) -> client::Error<GetCloudError> {
     let client = Client::new(Origin::always(answer).transport(), V1_0_0).with_bearer("ada");
-    client.get_cloud(&cloud()).await.expect_err("no answer of the contract")
+    client.without_repetition().get_cloud(id(CLOUD)).await.expect_err("no answer of the contract")
 }
 
 #[tokio::test]
@@ -100,11 +86,9 @@ async fn undocumented_responses() {
         HttpMessage::response(502),
     ] {
         let error = told(undocumented.clone()).await;
-        let CallError::Undocumented(unknown) = error else { panic!("{undocumented:?}: {error:?}") };
-        assert_eq!(
-            (unknown.status.as_u16(), &*unknown.body),
-            (undocumented.status(), &*undocumented.body)
-        );
+        assert_eq!(error.kind(), ErrorKind::Undocumented, "{undocumented:?}: {error:?}");
+        assert_eq!(error.status().expect("a status"), undocumented.status());
+        assert_eq!(**error.body().expect("a body"), *undocumented.body);
     }
 }
 
@@ -121,16 +105,16 @@ async fn responses_that_violate_the_contract() {
         Origin::always(found().with_json("application/json", &unknown)).transport(),
         V1_0_0,
     );
-    client.get_cloud(&cloud()).await.expect("a Cloud, whatever its colour");
+    client.get_cloud(id(CLOUD)).await.expect("a Cloud, whatever its colour");
     for (answer, pointer) in [
         (found().with_json("application/json", &wrong), "/slug"),
         (found().with_json("application/json", &pair), "provider_bundle_version"),
         (found().with_body("{"), "JSON"),
     ] {
         let error = told(answer).await;
-        let CallError::Decode(failure) = error else { panic!("{error:?}") };
-        assert_eq!(failure.status.as_u16(), 200);
-        assert!(failure.sentences.join("; ").contains(pointer), "{:?}", failure.sentences);
+        assert_eq!(error.kind(), ErrorKind::InvalidResponse, "{error:?}");
+        assert_eq!(error.status().expect("a status"), 200);
+        assert!(error.violations().join("; ").contains(pointer), "{:?}", error.violations());
     }
 }
 
@@ -138,16 +122,14 @@ async fn responses_that_violate_the_contract() {
 async fn timeouts_and_missing_servers() {
     let mut stub = StubServer::success("GetCloud");
     stub.behavior = Behavior::Sleeps;
-    let mut options = ClientOptions::default();
-    options.timeout = Some(Duration::from_millis(50));
-    let outcome = stub.client_of("ada").with_options(options).get_cloud(&cloud()).await;
-    assert!(matches!(outcome, Err(CallError::Transport(TransportError::TimedOut))), "{outcome:?}");
+    let client = stub.client_of("ada").with_timeout(Duration::from_millis(50));
+    let error = client.get_cloud(id(CLOUD)).await.expect_err("no response");
+    assert_eq!(error.kind(), ErrorKind::TimedOut, "{error:?}");
     // The listener is closed at the end of this statement, so no server listens on its port.
     let port = std::net::TcpListener::bind("127.0.0.1:0")
         .and_then(|socket| socket.local_addr())
         .expect("a port");
-    let outcome = Client::new(ReqwestTransport::new(format!("http://{port}")), V1_0_0)
-        .get_cloud(&cloud())
-        .await;
-    assert!(matches!(outcome, Err(CallError::Transport(TransportError::Failed(_)))), "{outcome:?}");
+    let client = Client::new(format!("http://{port}"), V1_0_0).without_repetition();
+    let error = client.get_cloud(id(CLOUD)).await.expect_err("no server");
+    assert_eq!(error.kind(), ErrorKind::Transport, "{error:?}");
 }

@@ -1,11 +1,10 @@
 //! The handlers of `Clouds`.
 
 use counterpart::Cursor;
-use counterpart::server::{Call, Failure, Granted, Nothing, Recorded};
+use counterpart::server::Nothing;
 use counterpart_test_http::forward;
 use provider_bundles::gate::{cloud, platform};
-use provider_bundles::operations::*;
-use provider_bundles::server::Clouds;
+use provider_bundles::prelude::*;
 use provider_bundles::types::{
     CloudCreated, CloudDeleted, CloudPatchRequest, CloudUpdated, PatchCloudAuditFieldsItem as Field,
 };
@@ -20,9 +19,9 @@ impl Clouds for Proxy {
         &self,
         call: Call<Granted<platform::Manage>>,
         request: CreateCloudRequest,
-    ) -> Result<Recorded<CreateCloudResponse>, Failure<CreateCloudError>> {
-        let outcome = self.client(&call).await.create_cloud(&request).await;
-        let CreateCloudResponse::Created { location, body } = forward(outcome)?;
+    ) -> CreateCloudResult {
+        let outcome = self.client(&call).await.call(request).reply().await;
+        let CreateCloudResponse::Created { location, body } = forward(outcome)?.into_value();
         let event = CloudCreated {
             id: body.id,
             slug: body.slug.clone(),
@@ -35,46 +34,40 @@ impl Clouds for Proxy {
         Ok(call.record(&mut self.journal.clone(), response, Nothing, event).await?)
     }
 
-    async fn list_clouds(
-        &self,
-        call: Call,
-        request: ListCloudsRequest,
-    ) -> Result<ListCloudsResponse, Failure<ListCloudsError>> {
+    async fn list_clouds(&self, call: Call, request: ListCloudsRequest) -> ListCloudsResult {
         let cursor = request
             .cursor
             .and_then(Cursor::into_position)
             .map(|slug| Cursor::from_text(slug.as_str()));
         let request = ListCloudsRequest { cursor, ..request };
-        let ListCloudsResponse::Ok(mut page) =
-            forward(self.client(&call).await.list_clouds(&request).await)?;
+        let mut page = forward(self.client(&call).await.call(request).await)?;
         page.next_cursor =
             page.next_cursor.and(page.items.last()).map(|row| Cursor::at(row.slug.clone()));
-        Ok(ListCloudsResponse::Ok(page))
+        Ok(page)
     }
 
     async fn get_cloud(
         &self,
         call: Call<Granted<cloud::Observe>>,
         request: GetCloudRequest,
-    ) -> Result<GetCloudResponse, Failure<GetCloudError>> {
+    ) -> GetCloudResult {
         assert_eq!(
             call.witness().id(),
             request.id.get().to_string(),
             "the gate was asked about another Cloud"
         );
-        forward(self.client(&call).await.get_cloud(&request).await)
+        forward(self.client(&call).await.call(request).await)
     }
 
     async fn patch_cloud(
         &self,
         call: Call<Granted<cloud::Manage>>,
         request: PatchCloudRequest,
-    ) -> Result<Recorded<PatchCloudResponse>, Failure<PatchCloudError>> {
+    ) -> PatchCloudResult {
         let body = request.body.check()?;
         let audit = PatchCloudAudit { fields: fields(&body) };
         let request = PatchCloudRequest { id: request.id, body: body.into() };
-        let PatchCloudResponse::Ok(body) =
-            forward(self.client(&call).await.patch_cloud(&request).await)?;
+        let body = forward(self.client(&call).await.call(request).await)?;
         let event = CloudUpdated {
             id: body.id,
             provider_bundle_id: body.provider_bundle_id,
@@ -88,9 +81,11 @@ impl Clouds for Proxy {
         &self,
         call: Call<Granted<cloud::Manage>>,
         request: DeleteCloudRequest,
-    ) -> Result<Recorded<DeleteCloudResponse>, Failure<DeleteCloudError>> {
-        let response = forward(self.client(&call).await.delete_cloud(&request).await)?;
-        let event = CloudDeleted { id: request.id };
+    ) -> DeleteCloudResult {
+        let id = request.id;
+        forward(self.client(&call).await.call(request).await)?;
+        let response = DeleteCloudResponse::NoContent;
+        let event = CloudDeleted { id };
         Ok(call.record(&mut self.journal.clone(), response, Nothing, event).await?)
     }
 }

@@ -46,8 +46,8 @@ impl Transaction for Journal {
     }
 }
 
-fn count<T>(items: &[T]) -> u32 {
-    u32::try_from(items.len()).expect("a page is short")
+fn count<T>(items: &[T]) -> i32 {
+    i32::try_from(items.len()).expect("a page is short")
 }
 
 impl Audit for Journal {

@@ -2,10 +2,7 @@
 //! removes.
 
 use counterpart_test_http::{HttpMessage, Origin};
-use provider_bundles::operations::{
-    ListCloudsRequest, ListProviderBundleCloudsRequest, ListProviderBundleVersionsRequest,
-    ListProviderBundlesRequest,
-};
+use provider_bundles::operations::ListProviderBundleVersionsError;
 use serde_json::{Value, json};
 
 use crate::people::HETZNER;
@@ -55,13 +52,10 @@ fn bundles() -> Vec<Value> {
 }
 
 /// The slugs that a user sees, and the number of requested pages.
-async fn seen_by(name: &str, limit: u32) -> (Vec<String>, usize) {
+async fn seen_by(name: &str, limit: i32) -> (Vec<String>, usize) {
     let stub = StubServer::new(catalogue(bundles(), "slug"));
     let client = stub.client_of(name);
-    let mut pages = client.list_provider_bundles_pages(ListProviderBundlesRequest {
-        limit: Some(limit),
-        cursor: None,
-    });
+    let mut pages = client.list_provider_bundles().limit(limit).items();
     let mut slugs = Vec::new();
     while let Some(item) = pages.next().await {
         slugs.push(item.expect("a bundle").slug.as_str().to_owned());
@@ -94,7 +88,7 @@ async fn the_other_pages() {
         item["id"] = nth(index);
     });
     let client = StubServer::new(catalogue(clouds, "slug")).client_of("ada");
-    let mut pages = client.list_clouds_pages(ListCloudsRequest { limit: Some(2), cursor: None });
+    let mut pages = client.list_clouds().limit(2).items();
     for index in 0..5 {
         let cloud = pages.next().await.expect("another one").expect("a Cloud");
         assert_eq!(cloud.slug.as_str(), format!("cloud-{index}"));
@@ -103,8 +97,7 @@ async fn the_other_pages() {
 
     let roster = items("ListProviderBundleClouds", 3, |item, index| item["cloud_id"] = nth(index));
     let client = StubServer::new(catalogue(roster, "cloud_id")).client_of("ada");
-    let request = ListProviderBundleCloudsRequest { id: id(BUNDLE), limit: Some(1), cursor: None };
-    let mut pages = client.list_provider_bundle_clouds_pages(request);
+    let mut pages = client.list_provider_bundle_clouds(id(BUNDLE)).limit(1).items();
     for index in 0..3 {
         let row = pages.next().await.expect("another one").expect("a row");
         assert_eq!(json!(row.cloud_id.get().to_string()), nth(index));
@@ -114,9 +107,7 @@ async fn the_other_pages() {
     let history =
         items("ListProviderBundleVersions", 3, |item, index| item["version"] = json!(3 - index));
     let client = StubServer::new(catalogue(history, "version")).client_of("ada");
-    let request =
-        ListProviderBundleVersionsRequest { id: id(BUNDLE), limit: Some(2), cursor: None };
-    let mut pages = client.list_provider_bundle_versions_pages(request);
+    let mut pages = client.list_provider_bundle_versions(id(BUNDLE)).limit(2).items();
     for version in [3, 2, 1] {
         assert_eq!(
             *pages.next().await.expect("another one").expect("a version").version.get(),
@@ -129,13 +120,11 @@ async fn the_other_pages() {
 #[tokio::test]
 async fn the_stream_of_pages_ends_with_the_first_problem() {
     let client = StubServer::new(catalogue(bundles(), "slug")).client_of("eve");
-    let request =
-        ListProviderBundleVersionsRequest { id: id(BUNDLE), limit: Some(2), cursor: None };
-    let mut pages = client.list_provider_bundle_versions_pages(request);
-    let problem = pages.next().await.expect("an outcome").expect_err("eve sees nothing");
-    assert_eq!(
-        problem.to_string(),
-        "permission_denied (403): the caller does not hold observe on this provider_bundle"
-    );
+    let mut pages = client.list_provider_bundle_versions(id(BUNDLE)).limit(2).items();
+    let error = pages.next().await.expect("an outcome").expect_err("eve sees nothing");
+    let Some(ListProviderBundleVersionsError::PermissionDenied(problem)) = error.problem() else {
+        panic!("{error:?}");
+    };
+    assert_eq!(problem.detail, "the caller does not hold observe on this provider_bundle");
     assert!(pages.next().await.is_none());
 }

@@ -2,30 +2,20 @@
 //! constraints before sending.
 
 use counterpart_test_http::{Origin, Tolerance, check_response, example_request, example_response};
-use provider_bundles::operations::{
-    PatchProviderBundleError, PatchProviderBundleRequest, PatchProviderBundleResponse,
-};
+use provider_bundles::operations::PatchProviderBundleError;
 use provider_bundles::types::{DisplayName, ProviderBundlePatchRequest};
 use serde_json::json;
 
 use crate::stub_server::{BUNDLE, EXAMPLES, StubServer, good, id};
-
-fn patch(body: ProviderBundlePatchRequest) -> PatchProviderBundleRequest {
-    PatchProviderBundleRequest { id: id(BUNDLE), body: body.into() }
-}
 
 #[tokio::test]
 async fn absent_properties_are_not_sent() {
     let example = EXAMPLES.get("PatchProviderBundle", "renamed");
     let stub = StubServer::new(Origin::always(example_response(example)));
     let name = DisplayName::new("  AWS Europe, all regions ").expect("a name");
-    let body = ProviderBundlePatchRequest {
-        display_name: Some(name),
-        provider_packages: None,
-        provider_config_api_version: None,
-    };
-    let outcome = stub.client_of("ada").patch_provider_bundle(&patch(body)).await;
-    let PatchProviderBundleResponse::Ok(bundle) = outcome.expect("the bundle");
+    let body = ProviderBundlePatchRequest::new().with_display_name(name);
+    let outcome = stub.client_of("ada").patch_provider_bundle(id(BUNDLE), body).await;
+    let bundle = outcome.expect("the bundle");
     assert_eq!(bundle.display_name.as_str(), "AWS Europe, all regions");
     assert_eq!(
         stub.origin.requests()[0].json(),
@@ -36,16 +26,11 @@ async fn absent_properties_are_not_sent() {
 #[tokio::test]
 async fn empty_patches_are_rejected() {
     let stub = StubServer::success("PatchProviderBundle");
-    let body = ProviderBundlePatchRequest {
-        display_name: None,
-        provider_packages: None,
-        provider_config_api_version: None,
-    };
-    let outcome = stub.client_of("ada").patch_provider_bundle(&patch(body)).await;
-    let Err(counterpart::client::CallError::Problem(PatchProviderBundleError::EmptyPatch(problem))) =
-        outcome
-    else {
-        panic!("{outcome:?}");
+    let body = ProviderBundlePatchRequest::new();
+    let outcome = stub.client_of("ada").patch_provider_bundle(id(BUNDLE), body).await;
+    let error = outcome.expect_err("a rejection");
+    let Some(PatchProviderBundleError::EmptyPatch(problem)) = error.problem() else {
+        panic!("{error:?}");
     };
     assert!(!problem.detail.is_empty());
     assert!(stub.origin.requests().is_empty());

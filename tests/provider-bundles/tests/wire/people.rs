@@ -57,7 +57,9 @@ fn may(caller: &Caller, permission: &str, id: &str) -> bool {
 impl gate::Gate for Relations {
     async fn check(&self, caller: &Caller, check: Check<'_>) -> Result<(), Refusal> {
         if self.0 == Backend::Down {
-            return Err(AuthzUnavailable::new("the authorization backend cannot be reached").into());
+            return Err(
+                AuthzUnavailable::because("the authorization backend cannot be reached").into()
+            );
         }
         if may(caller, check.permission, check.id) {
             return Ok(());

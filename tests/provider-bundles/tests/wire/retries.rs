@@ -2,12 +2,15 @@
 //! delays.
 
 use std::collections::BTreeSet;
+use std::sync::atomic::{AtomicBool, AtomicUsize, Ordering};
 use std::time::Duration;
 
+use counterpart::client::Verdict;
 use counterpart_test_http::{HttpMessage, Origin, example_response};
+use provider_bundles::prelude::*;
 use tokio::time::Instant;
 
-use crate::stub_server::{EXAMPLES, StubServer, good};
+use crate::stub_server::{BUNDLE, EXAMPLES, StubServer, good, id};
 
 /// Calls the service without a network, so that the test can pause the clock.
 async fn ask(stub: &StubServer, request: &HttpMessage) -> u16 {
@@ -22,9 +25,8 @@ async fn ask(stub: &StubServer, request: &HttpMessage) -> u16 {
 
 fn stub(origin: Origin) -> StubServer {
     let mut stub = StubServer::new(origin);
-    stub.client.retries = true;
     // With a paused clock, a timeout would end every network request at once.
-    stub.client.timeout = None;
+    stub.configure_client = |client| client.with_timeout(None);
     stub
 }
 
@@ -65,24 +67,45 @@ async fn only_retryable_problems_are_retried() {
 
 #[tokio::test(start_paused = true)]
 async fn retries_stop_at_the_first_other_response() {
-    let count = std::sync::atomic::AtomicUsize::new(0);
+    let count = AtomicUsize::new(0);
     let unavailable = example_response(EXAMPLES.get("GetCloud", "authz_unavailable"));
     let found = example_response(EXAMPLES.get("GetCloud", "found"));
-    let stub = stub(Origin::new(move |_| {
-        match count.fetch_add(1, std::sync::atomic::Ordering::Relaxed) {
-            0 | 1 => unavailable.clone(),
-            _ => found.clone(),
-        }
+    let stub = stub(Origin::new(move |_| match count.fetch_add(1, Ordering::Relaxed) {
+        0 | 1 => unavailable.clone(),
+        _ => found.clone(),
     }));
     assert_eq!(ask(&stub, &good("GetCloud")).await, 200);
     assert_eq!(stub.origin.requests().len(), 3);
 }
 
 #[tokio::test(start_paused = true)]
-async fn no_retry_if_the_server_asks_for_a_longer_delay_than_the_timeout() {
+async fn no_retry_if_the_server_asks_for_a_long_delay() {
     let answer =
         example_response(EXAMPLES.get("GetCloud", "authz_unavailable")).with("Retry-After", "3600");
     let stub = stub(Origin::always(answer));
     assert_eq!(ask(&stub, &good("GetCloud")).await, 503);
     assert_eq!(stub.origin.requests().len(), 1);
+}
+
+#[tokio::test(start_paused = true)]
+async fn a_retried_delete_that_is_rejected_has_an_unknown_outcome() {
+    for case in ["provider_bundle_not_found", "permission_denied"] {
+        let is_first = AtomicBool::new(true);
+        let rejection = EXAMPLES.get("DeleteProviderBundle", case);
+        let origin = Origin::new(move |_| {
+            if is_first.swap(false, Ordering::Relaxed) {
+                HttpMessage::response(504)
+            } else {
+                example_response(rejection)
+            }
+        });
+        let client = Client::new(origin.transport(), version::V1_0_0).with_timeout(None);
+
+        for verdict in [Verdict::OutcomeUnknown, Verdict::Final] {
+            let error = client.delete_provider_bundle(id(BUNDLE)).await.expect_err("a rejection");
+            assert!(error.problem().is_some(), "{error}");
+            assert_eq!(error.verdict(), verdict, "{case}");
+        }
+        assert_eq!(origin.requests().len(), 3);
+    }
 }

@@ -3,7 +3,6 @@
 use std::net::SocketAddr;
 use std::sync::LazyLock;
 
-use counterpart::client::ClientOptions;
 use counterpart::server::{CursorKeys, Options, Service};
 use counterpart::{Invalid, Uuid};
 use counterpart_test_http::{
@@ -38,15 +37,13 @@ pub(crate) struct StubServer {
     pub(crate) disabled: Option<&'static str>,
     pub(crate) journal: Journal,
     pub(crate) options: Options,
-    /// Options of the client that the handlers use.
-    pub(crate) client: ClientOptions,
+    /// Configures the client that the handlers use.
+    pub(crate) configure_client: fn(Client) -> Client,
 }
 
 impl StubServer {
     /// A setup without failures.
     pub(crate) fn new(origin: Origin) -> Self {
-        let mut client = ClientOptions::default();
-        client.retries = false;
         let journal = Journal::default();
         let options = Options::default();
         Self {
@@ -56,7 +53,7 @@ impl StubServer {
             disabled: None,
             journal,
             options,
-            client,
+            configure_client: Client::without_repetition,
         }
     }
 
@@ -66,7 +63,7 @@ impl StubServer {
     }
 
     pub(crate) fn service(&self) -> Service {
-        let client = Client::new(self.origin.transport(), V1_0_0).with_options(self.client.clone());
+        let client = (self.configure_client)(Client::new(self.origin.transport(), V1_0_0));
         let proxy = Proxy { client, behavior: self.behavior, journal: self.journal.clone() };
         let router = Router {
             provider_bundles: proxy.clone(),

@@ -1,10 +1,7 @@
 //! `--problem-type-base`
 
-use counterpart::client::{CallError, ReqwestTransport};
 use counterpart_provider_bundles_tests::process::{World, bundle};
-use provider_bundles::client::Client;
-use provider_bundles::operations::{ListCloudsError, ListCloudsRequest};
-use provider_bundles::version::V1_0_0;
+use provider_bundles::prelude::*;
 use serde_json::Value;
 
 const BASE: &str = "https://docs.example.org/bundles/problems#";
@@ -29,12 +26,8 @@ async fn problems_and_documents_have_the_base_of_the_operator() {
         documents.iter().all(|document| document.contains(&format!("{BASE}permission-denied")))
     );
 
-    let transport = ReqwestTransport::new(format!("http://{}", server.address()));
-    let client = Client::new(transport, V1_0_0).with_bearer("not-a-token");
-    let outcome = client.list_clouds(&ListCloudsRequest { limit: None, cursor: None }).await;
-    assert!(
-        matches!(outcome, Err(CallError::Problem(ListCloudsError::Unauthenticated(_)))),
-        "{outcome:?}"
-    );
+    let client = Client::new(format!("http://{}", server.address()), version::V1_0_0);
+    let error = client.with_bearer("not-a-token").list_clouds().await.unwrap_err();
+    assert!(matches!(error.problem(), Some(ListCloudsError::Unauthenticated(_))), "{error:?}");
     server.stop().await;
 }

@@ -59,7 +59,7 @@ impl Voice for Plain {
             .map(|json| read_cloud(&json))
     }
 
-    async fn pin(&self, id: &str, bundle: &str, version: u64) -> Answered<Cloud> {
+    async fn pin(&self, id: &str, bundle: &str, version: i64) -> Answered<Cloud> {
         let body = json!({ "provider_bundle_id": bundle, "provider_bundle_version": version });
         self.ask("PATCH", &format!("/v1/clouds/{id}"), body, 200)
             .await
@@ -70,7 +70,7 @@ impl Voice for Plain {
         self.ask("DELETE", &format!("/v1/clouds/{id}"), Value::Null, 204).await.map(|_| ())
     }
 
-    async fn page(&self, listing: Listing<'_>, limit: u32, cursor: Option<&str>) -> Answered<Page> {
+    async fn page(&self, listing: Listing<'_>, limit: i32, cursor: Option<&str>) -> Answered<Page> {
         let (path, name) = match listing {
             Listing::Bundles => ("/v1/provider-bundles".to_owned(), "slug"),
             Listing::Clouds => ("/v1/clouds".to_owned(), "slug"),
@@ -96,7 +96,7 @@ fn read_bundle(json: &Value) -> Bundle {
     Bundle {
         id: text(&json["id"]),
         display_name: text(&json["display_name"]),
-        latest_version: json["latest_version"].as_u64().unwrap(),
+        latest_version: json["latest_version"].as_i64().unwrap(),
         package: text(&json["provider_packages"][0]["version"]),
     }
 }
@@ -105,7 +105,7 @@ fn read_cloud(json: &Value) -> Cloud {
     let pin = json["provider_bundle_id"]
         .as_str()
         .map(str::to_owned)
-        .zip(json["provider_bundle_version"].as_u64());
+        .zip(json["provider_bundle_version"].as_i64());
     Cloud { id: text(&json["id"]), pin, package: text(&json["provider_packages"][0]["version"]) }
 }
 
@@ -119,7 +119,7 @@ fn refusal(answer: &Answer) -> Refusal {
         (404, "provider_bundle_not_found" | "cloud_not_found") => Refusal::Missing,
         (409, "provider_bundle_slug_conflict" | "cloud_slug_conflict") => Refusal::SlugTaken,
         (409, "provider_bundle_referenced") => {
-            Refusal::Referenced(json["referencing_clouds"].as_u64())
+            Refusal::Referenced(json["referencing_clouds"].as_i64())
         }
         (409, "provider_bundle_version_unknown") => Refusal::NoSuchVersion,
         (409, "provider_bundle_unavailable") => Refusal::BundleUnavailable,

@@ -70,7 +70,7 @@ impl<V: Voice> Tale<V> {
             let published = self.zoe.publish(amber, number).await.unwrap();
             assert_eq!(
                 (published.latest_version, published.package),
-                (number as u64, package(number))
+                (i64::try_from(number).unwrap(), package(number))
             );
         }
         assert_eq!(self.oscar.publish(amber, 9).await, Err(Refusal::Denied));

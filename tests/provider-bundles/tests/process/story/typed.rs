@@ -1,11 +1,10 @@
 //! The scenario's typed client, with the helpers of the crate `portal`.
 
-use counterpart::Decode;
-use counterpart::client::{CallError, ReqwestTransport};
+use counterpart::{Cursor, Decode};
 use counterpart_provider_bundles_tests::process::{Known, Server, attached, bundle, content, own};
 use portal::Portal;
-use provider_bundles::client::Client;
-use provider_bundles::operations::*;
+use provider_bundles::DocumentedError;
+use provider_bundles::prelude::*;
 use provider_bundles::types::{
     CloudResponse, DisplayName, ProviderBundlePatchRequest, ProviderBundleResponse, VersionNumber,
 };
@@ -21,13 +20,7 @@ pub(crate) struct Typed {
 impl Typed {
     pub(crate) fn new(server: &Server, known: Known, token: &str) -> Self {
         known.token(token);
-        Self {
-            portal: Portal::connect(
-                ReqwestTransport::new(format!("http://{}", server.address())),
-                token,
-            ),
-            known,
-        }
+        Self { portal: Portal::connect(format!("http://{}", server.address()), token), known }
     }
 
     fn client(&self) -> &Client {
@@ -40,118 +33,77 @@ fn typed<T: Decode>(json: &Value) -> T {
     counterpart::decode(json.to_string().as_bytes()).unwrap()
 }
 
+fn typed_id<T: Decode>(id: &str) -> T {
+    typed(&json!(id))
+}
+
 impl Voice for Typed {
     async fn create_bundle(&self, slug: &str, content: usize) -> Answered<Bundle> {
-        let request = CreateProviderBundleRequest { body: typed(&bundle(slug, content)) };
+        let call = self.client().create_provider_bundle(typed(&bundle(slug, content)));
         let CreateProviderBundleResponse::Created { location, body } =
-            self.client().create_provider_bundle(&request).await?;
-        assert!(location.as_str().ends_with(&body.id.get().to_string()));
+            call.reply().await?.into_value();
+        assert!(location.ends_with(&body.id.get().to_string()));
         Ok(body.into())
     }
 
     async fn bundle(&self, id: &str) -> Answered<Bundle> {
-        let request = GetProviderBundleRequest { id: typed(&json!(id)) };
-        let GetProviderBundleResponse::Ok(bundle) =
-            self.client().get_provider_bundle(&request).await?;
-        Ok(bundle.into())
+        Ok(self.client().get_provider_bundle(typed_id(id)).await?.into())
     }
 
     async fn rename(&self, id: &str, display_name: &str) -> Answered<Bundle> {
-        let body = ProviderBundlePatchRequest {
-            display_name: Some(DisplayName::new(display_name).unwrap()),
-            provider_packages: None,
-            provider_config_api_version: None,
-        };
-        let request = PatchProviderBundleRequest { id: typed(&json!(id)), body: body.into() };
-        let PatchProviderBundleResponse::Ok(bundle) =
-            self.client().patch_provider_bundle(&request).await?;
-        Ok(bundle.into())
+        let name = DisplayName::new(display_name).unwrap();
+        let patch = ProviderBundlePatchRequest::new().with_display_name(name);
+        Ok(self.client().patch_provider_bundle(typed_id(id), patch).await?.into())
     }
 
     async fn publish(&self, id: &str, number: usize) -> Answered<Bundle> {
-        let body: ProviderBundlePatchRequest = typed(&content(number));
-        let request = PatchProviderBundleRequest { id: typed(&json!(id)), body: body.into() };
-        let PatchProviderBundleResponse::Ok(bundle) =
-            self.client().patch_provider_bundle(&request).await?;
-        Ok(bundle.into())
+        Ok(self.client().patch_provider_bundle(typed_id(id), typed(&content(number))).await?.into())
     }
 
     async fn delete_bundle(&self, id: &str) -> Answered<()> {
-        let request = DeleteProviderBundleRequest { id: typed(&json!(id)) };
-        let DeleteProviderBundleResponse::NoContent =
-            self.client().delete_provider_bundle(&request).await?;
-        Ok(())
+        Ok(self.client().delete_provider_bundle(typed_id(id)).await?)
     }
 
     async fn create_cloud(&self, slug: &str, bundle: Option<&str>) -> Answered<Cloud> {
         let body = bundle.map_or_else(|| own(slug), |bundle| attached(slug, bundle));
-        let request = CreateCloudRequest { body: typed(&body) };
-        let CreateCloudResponse::Created { location: _, body } =
-            self.client().create_cloud(&request).await?;
-        Ok(body.into())
+        Ok(self.client().create_cloud(typed(&body)).await?.into())
     }
 
     async fn cloud(&self, id: &str) -> Answered<Cloud> {
-        let GetCloudResponse::Ok(cloud) =
-            self.client().get_cloud(&GetCloudRequest { id: typed(&json!(id)) }).await?;
-        Ok(cloud.into())
+        Ok(self.client().get_cloud(typed_id(id)).await?.into())
     }
 
-    async fn pin(&self, id: &str, bundle: &str, version: u64) -> Answered<Cloud> {
-        let body = json!({ "provider_bundle_id": bundle, "provider_bundle_version": version });
-        let body: provider_bundles::types::CloudPatchRequest = typed(&body);
-        let request = PatchCloudRequest { id: typed(&json!(id)), body: body.into() };
-        let PatchCloudResponse::Ok(cloud) = self.client().patch_cloud(&request).await?;
-        Ok(cloud.into())
+    async fn pin(&self, id: &str, bundle: &str, version: i64) -> Answered<Cloud> {
+        let patch = json!({ "provider_bundle_id": bundle, "provider_bundle_version": version });
+        Ok(self.client().patch_cloud(typed_id(id), typed(&patch)).await?.into())
     }
 
     async fn delete_cloud(&self, id: &str) -> Answered<()> {
-        let request = DeleteCloudRequest { id: typed(&json!(id)) };
-        let DeleteCloudResponse::NoContent = self.client().delete_cloud(&request).await?;
-        Ok(())
+        Ok(self.client().delete_cloud(typed_id(id)).await?)
     }
 
-    async fn page(&self, listing: Listing<'_>, limit: u32, cursor: Option<&str>) -> Answered<Page> {
+    async fn page(&self, listing: Listing<'_>, limit: i32, cursor: Option<&str>) -> Answered<Page> {
         cursor.into_iter().for_each(|cursor| self.known.secret(cursor));
-        let limit = Some(limit);
-        /// Requests a page. A macro, because each listing has its own types for requests and
-        /// cursors.
+        /// Requests a page. A macro, because each listing has its own types for calls and cursors.
         macro_rules! page {
-            ($request:ident $({ $id:ident })?, $call:ident, $response:ident, $row:expr) => {{
-                let cursor = cursor.map(counterpart::Cursor::from_text);
-                let request = $request { $($id: typed(&json!($id)),)? limit, cursor };
-                let $response::Ok(page) = self.client().$call(&request).await?;
+            ($call:expr, $row:expr) => {{
+                let page = $call.limit(limit).cursor(cursor.map(Cursor::from_text)).await?;
                 let next = page.next_cursor.map(|cursor| cursor.as_str().unwrap().to_owned());
                 Ok(Page { rows: page.items.iter().map($row).collect(), next })
             }};
         }
+        let client = self.client();
         match listing {
-            Listing::Bundles => {
-                page!(
-                    ListProviderBundlesRequest,
-                    list_provider_bundles,
-                    ListProviderBundlesResponse,
-                    |row| row.slug.as_str().to_owned()
-                )
+            Listing::Bundles => page!(client.list_provider_bundles(), |row| row.slug.to_string()),
+            Listing::Clouds => page!(client.list_clouds(), |row| row.slug.to_string()),
+            Listing::Versions(id) => {
+                let call = client.list_provider_bundle_versions(typed_id(id));
+                page!(call, |row| row.version.get().to_string())
             }
-            Listing::Clouds => {
-                page!(ListCloudsRequest, list_clouds, ListCloudsResponse, |row| row
-                    .slug
-                    .as_str()
-                    .to_owned())
+            Listing::Roster(id) => {
+                let call = client.list_provider_bundle_clouds(typed_id(id));
+                page!(call, |row| row.cloud_id.get().to_string())
             }
-            Listing::Versions(id) => page!(
-                ListProviderBundleVersionsRequest { id },
-                list_provider_bundle_versions,
-                ListProviderBundleVersionsResponse,
-                |row| row.version.get().to_string()
-            ),
-            Listing::Roster(id) => page!(
-                ListProviderBundleCloudsRequest { id },
-                list_provider_bundle_clouds,
-                ListProviderBundleCloudsResponse,
-                |row| row.cloud_id.get().to_string()
-            ),
         }
     }
 }
@@ -179,50 +131,26 @@ impl From<CloudResponse> for Cloud {
     }
 }
 
-/// Converts the problems of an operation to those of the scenario.
-macro_rules! refusals {
-    ($($error:ident: $($variant:ident => $refusal:ident),*;)*) => {$(
-        impl From<CallError<$error>> for Refusal {
-            fn from(error: CallError<$error>) -> Self {
-                match error {
-                    CallError::Problem($error::Unauthenticated(_)) => Self::Unauthenticated,
-                    $(CallError::Problem($error::$variant(_)) => Self::$refusal,)*
-                    other => Self::Other(format!("{other:?}")),
-                }
-            }
-        }
-    )*};
-}
-
-refusals! {
-    CreateProviderBundleError: PermissionDenied => Denied, ProviderBundleSlugConflict => SlugTaken;
-    GetProviderBundleError: PermissionDenied => Denied, ProviderBundleNotFound => Missing;
-    PatchProviderBundleError: PermissionDenied => Denied, ProviderBundleNotFound => Missing;
-    ListProviderBundlesError: InvalidCursor => InvalidCursor, CursorBindingMismatch => ForeignCursor;
-    ListProviderBundleVersionsError: PermissionDenied => Denied, ProviderBundleNotFound => Missing,
-        InvalidCursor => InvalidCursor, CursorBindingMismatch => ForeignCursor;
-    ListProviderBundleCloudsError: PermissionDenied => Denied, ProviderBundleNotFound => Missing,
-        InvalidCursor => InvalidCursor, CursorBindingMismatch => ForeignCursor;
-    CreateCloudError: PermissionDenied => Denied, CloudSlugConflict => SlugTaken,
-        ProviderBundleUnavailable => BundleUnavailable, ProviderBundleVersionUnknown => NoSuchVersion;
-    GetCloudError: PermissionDenied => Denied, CloudNotFound => Missing;
-    PatchCloudError: PermissionDenied => Denied, CloudNotFound => Missing,
-        ProviderBundleUnavailable => BundleUnavailable, ProviderBundleVersionUnknown => NoSuchVersion;
-    DeleteCloudError: PermissionDenied => Denied, CloudNotFound => Missing;
-    ListCloudsError: InvalidCursor => InvalidCursor, CursorBindingMismatch => ForeignCursor;
-}
-
-impl From<CallError<DeleteProviderBundleError>> for Refusal {
-    fn from(error: CallError<DeleteProviderBundleError>) -> Self {
-        match error {
-            CallError::Problem(DeleteProviderBundleError::PermissionDenied(_)) => Self::Denied,
-            CallError::Problem(DeleteProviderBundleError::ProviderBundleNotFound(_)) => {
-                Self::Missing
-            }
-            CallError::Problem(DeleteProviderBundleError::ProviderBundleReferenced(problem)) => {
+impl<E> From<client::Error<E>> for Refusal {
+    fn from(error: client::Error<E>) -> Self {
+        match DocumentedError::from_error(&error) {
+            Some(DocumentedError::Unauthenticated(_)) => Self::Unauthenticated,
+            Some(DocumentedError::PermissionDenied(_)) => Self::Denied,
+            Some(
+                DocumentedError::ProviderBundleNotFound(_) | DocumentedError::CloudNotFound(_),
+            ) => Self::Missing,
+            Some(
+                DocumentedError::ProviderBundleSlugConflict(_)
+                | DocumentedError::CloudSlugConflict(_),
+            ) => Self::SlugTaken,
+            Some(DocumentedError::ProviderBundleReferenced(problem)) => {
                 Self::Referenced(problem.referencing_clouds)
             }
-            other => Self::Other(format!("{other:?}")),
+            Some(DocumentedError::ProviderBundleVersionUnknown(_)) => Self::NoSuchVersion,
+            Some(DocumentedError::ProviderBundleUnavailable(_)) => Self::BundleUnavailable,
+            Some(DocumentedError::InvalidCursor(_)) => Self::InvalidCursor,
+            Some(DocumentedError::CursorBindingMismatch(_)) => Self::ForeignCursor,
+            _ => Self::Other(format!("{error:?}")),
         }
     }
 }

@@ -7,7 +7,7 @@ use std::fmt::Debug;
 pub(crate) struct Bundle {
     pub(crate) id: String,
     pub(crate) display_name: String,
-    pub(crate) latest_version: u64,
+    pub(crate) latest_version: i64,
     /// The version of its first package.
     pub(crate) package: String,
 }
@@ -16,7 +16,7 @@ pub(crate) struct Bundle {
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub(crate) struct Cloud {
     pub(crate) id: String,
-    pub(crate) pin: Option<(String, u64)>,
+    pub(crate) pin: Option<(String, i64)>,
     /// The version of its first package.
     pub(crate) package: String,
 }
@@ -35,7 +35,7 @@ pub(crate) enum Refusal {
     Denied,
     Missing,
     SlugTaken,
-    Referenced(Option<u64>),
+    Referenced(Option<i64>),
     NoSuchVersion,
     BundleUnavailable,
     InvalidCursor,
@@ -74,9 +74,9 @@ pub(crate) trait Voice {
 
     async fn cloud(&self, id: &str) -> Answered<Cloud>;
 
-    async fn pin(&self, id: &str, bundle: &str, version: u64) -> Answered<Cloud>;
+    async fn pin(&self, id: &str, bundle: &str, version: i64) -> Answered<Cloud>;
 
     async fn delete_cloud(&self, id: &str) -> Answered<()>;
 
-    async fn page(&self, listing: Listing<'_>, limit: u32, cursor: Option<&str>) -> Answered<Page>;
+    async fn page(&self, listing: Listing<'_>, limit: i32, cursor: Option<&str>) -> Answered<Page>;
 }

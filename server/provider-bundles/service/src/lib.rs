@@ -1,14 +1,13 @@
 //! The provider-bundle service as a process.
 //!
-//! [`start_with_options`] composes the service: database, relationships and keys from [`Settings`]
-//! and [`Options`], the handlers of the contract, and the HTTP server that all systems share
-//! (`counterpart-process`). The command `counterpart-server serve` calls it, and tests call it to
-//! run a server within their own process. Nothing here depends on individual operations.
+//! [`start`] composes the service: database, relationships and keys from [`Settings`], the handlers
+//! of the contract, and the HTTP server that all systems share (`counterpart-process`). The command
+//! `counterpart-server serve` calls it, and tests call it to run a server within their own process.
+//! Nothing here depends on individual operations.
 //!
 //! ```no_run
 //! # async fn example(settings: counterpart_server::Settings) -> Result<(), counterpart_process::Failure> {
-//! let options = counterpart_server::Options::default();
-//! let server = counterpart_server::start_with_options(settings, options).await?;
+//! let server = counterpart_server::start(settings).await?;
 //! println!("listening on http://{}", server.address());
 //! server.stop().await;
 //! # Ok(())
@@ -17,7 +16,6 @@
 
 mod checker;
 pub mod command;
-mod legacy;
 mod metrics;
 mod probe;
 mod relationships_text;
@@ -25,7 +23,5 @@ mod serve;
 mod server_lock;
 pub mod settings;
 
-#[doc(hidden)]
-pub use self::legacy::start;
-pub use self::serve::{RunningServer, start_with_options};
-pub use self::settings::{Options, Settings};
+pub use self::serve::{RunningServer, start};
+pub use self::settings::Settings;

@@ -10,18 +10,24 @@ use std::path::{Path, PathBuf};
 /// Loads the configured file. Without one, loads the file next to the database, such as
 /// `bundles.db.cursor-keys` for `bundles.db`, and creates it with a new key if it is missing.
 pub fn load(configured: Option<&Path>, database: &Path) -> Result<CursorKeys, Failure> {
-    let path = configured.map_or_else(|| with_suffix(database, ".cursor-keys"), Path::to_owned);
-    if configured.is_none()
-        && !path.try_exists().map_err(|error| Failure::in_file(&path, &error))?
-    {
+    if let Some(path) = configured {
+        return read(path);
+    }
+    let path = with_suffix(database, ".cursor-keys");
+    if !path.try_exists().map_err(|error| Failure::in_file(&path, &error))? {
         create(&path).map_err(|error| Failure::in_file(&path, &*error))?;
         tracing::info!(file = %path.display(), "cursor keys created");
     }
-    let text = std::fs::read_to_string(&path).map_err(|error| Failure::in_file(&path, &error))?;
-    if std::fs::metadata(&path).is_ok_and(|metadata| metadata.mode() & 0o077 != 0) {
+    read(&path)
+}
+
+/// Reads an existing key file, and logs a warning if other users can access it.
+pub fn read(path: &Path) -> Result<CursorKeys, Failure> {
+    let text = std::fs::read_to_string(path).map_err(|error| Failure::in_file(path, &error))?;
+    if std::fs::metadata(path).is_ok_and(|metadata| metadata.mode() & 0o077 != 0) {
         tracing::warn!(file = %path.display(), "other users have access to the cursor keys");
     }
-    CursorKeys::parse(&text).map_err(|error| Failure::in_file(&path, &error))
+    CursorKeys::parse(&text).map_err(|error| Failure::in_file(path, &error))
 }
 
 fn with_suffix(path: &Path, suffix: &str) -> PathBuf {

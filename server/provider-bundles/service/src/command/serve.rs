@@ -1,28 +1,30 @@
 //! `counterpart-server serve`
 
-use crate::settings::{Options, ServeFlags, Settings};
-use crate::start_with_options;
+use crate::settings::{ServeFlags, Settings};
+use crate::start;
+use counterpart_identity::flags::ACCESS_VARIABLES;
 use counterpart_process::command::{CommandError, CommandResult, print};
-use counterpart_process::settings::warn_about_unknown_variables;
+use counterpart_process::settings::check_variables;
 use counterpart_process::{Signal, Signals, log};
 use std::process::ExitCode;
 
+/// Without these, the server trusts all of the issuer's keys, and serves its API.
+const OWN_ACCESS_VARIABLES: &[&str] = &["COUNTERPART_JWKS_FILE", "COUNTERPART_PROVIDER_BUNDLES"];
+
 pub(super) fn run(flags: ServeFlags) -> CommandResult {
-    let (settings, options) = flags.into_settings()?;
+    let settings = flags.into_settings()?;
     log::start(settings.log);
-    warn_about_unknown_variables::<ServeFlags>();
-    if options.postgres.is_none()
-        && let Some(warning) = super::moved::warning(&settings.database)
-    {
+    check_variables::<ServeFlags>(&[ACCESS_VARIABLES, OWN_ACCESS_VARIABLES].concat())?;
+    if let Some(warning) = super::moved::warning(&settings.database) {
         tracing::warn!("{warning}");
     }
-    tokio::runtime::Runtime::new()?.block_on(serve(settings, options))?;
+    tokio::runtime::Runtime::new()?.block_on(serve(settings))?;
     Ok(ExitCode::SUCCESS)
 }
 
-async fn serve(settings: Settings, options: Options) -> Result<(), CommandError> {
+async fn serve(settings: Settings) -> Result<(), CommandError> {
     let mut signals = Signals::listen()?;
-    let Some(started) = signals.unless_stopped(start_with_options(settings, options)).await else {
+    let Some(started) = signals.unless_stopped(start(settings)).await else {
         return Ok(());
     };
     let server = started?;

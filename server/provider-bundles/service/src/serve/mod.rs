@@ -12,7 +12,7 @@ use crate::checker::{AnyChecker, MeasuredChecker};
 use crate::metrics::ServiceMetrics;
 use crate::probe::EngineProbe;
 use crate::server_lock::KeptLock;
-use crate::settings::{ApiSwitch, Options, Settings};
+use crate::settings::{ApiSwitch, Settings};
 use counterpart::server::{CursorKeys, Service};
 use counterpart_identity::TokenVerifier;
 use counterpart_process::{ApiDocument, Application, Failure, HttpServer, Metrics, cursor_keys};
@@ -34,17 +34,14 @@ pub(crate) fn schema() -> Result<Arc<Schema>, Failure> {
 }
 
 /// Starts a server. It accepts requests when this returns.
-pub async fn start_with_options(
-    settings: Settings,
-    options: Options,
-) -> Result<RunningServer, Failure> {
+pub async fn start(settings: Settings) -> Result<RunningServer, Failure> {
     let verifier = TokenVerifier::open_with(
         settings.keys.clone(),
         settings.expected.clone(),
-        options.token_rules.clone().for_header_bytes(settings.limits.header_bytes),
+        settings.token_rules.clone().for_header_bytes(settings.limits.header_bytes),
     )?;
-    let store = open_database(&settings, &options).await?;
-    let started = Box::pin(start_on(store.clone(), &settings, &options, verifier)).await;
+    let store = open_database(&settings).await?;
+    let started = Box::pin(start_on(store.clone(), &settings, verifier)).await;
     if started.is_err() {
         store.close().await;
     }
@@ -54,13 +51,12 @@ pub async fn start_with_options(
 async fn start_on(
     store: Database,
     settings: &Settings,
-    options: &Options,
     verifier: TokenVerifier,
 ) -> Result<RunningServer, Failure> {
-    let role = if options.spicedb.is_some() { ServerRole::Replica } else { ServerRole::Only };
+    let role = if settings.spicedb.is_some() { ServerRole::Replica } else { ServerRole::Only };
     let lock = KeptLock::take(store.clone(), role).await?;
     let cursors = load_cursor_keys(&store, settings).await?;
-    let checker = match &options.spicedb {
+    let checker = match &settings.spicedb {
         Some(spicedb) => {
             let spicedb = spicedb.clone().installation(&store.installation().await?);
             AnyChecker::SpiceDb(SpiceDb::connect(&spicedb, store.clone(), schema()?).await?)
@@ -90,7 +86,10 @@ async fn start_on(
     };
     let application = Application {
         service: with_switch(service.into_service(), settings.api),
-        document: ApiDocument::with_problem_type_base(DOCUMENT, options.problem_type_base.clone())?,
+        document: ApiDocument::with_problem_type_base(
+            DOCUMENT,
+            settings.problem_type_base.clone(),
+        )?,
         metrics: Metrics::new(|registry| {
             own.register(registry);
             checker.register_metrics(registry);
@@ -106,34 +105,31 @@ async fn start_on(
     let outbox = SyncOptions { interval: settings.outbox_interval, ..SyncOptions::default() };
     let background = Background::start(store.clone(), checker, verifier, outbox);
     let http = HttpServer::builder()
-        .idle_timeout(options.idle_timeout)
-        .shutdown_delay(options.shutdown_delay)
+        .idle_timeout(settings.idle_timeout)
+        .shutdown_delay(settings.shutdown_delay)
         .start(listener, application);
-    tracing::info!(%address, database = %location(settings, options), "listening");
+    tracing::info!(%address, database = %settings.database, "listening");
     Ok(RunningServer { address, http, background, relationships, store, lock })
 }
 
-fn location(settings: &Settings, options: &Options) -> Location {
-    match &options.postgres {
-        Some(address) => Location::Server(address.clone().for_writing()),
-        None => Location::File(settings.database.clone()),
+async fn open_database(settings: &Settings) -> Result<Database, Failure> {
+    let Location::Server(address) = &settings.database else {
+        return Ok(Database::open(&settings.database).await?);
+    };
+    let mut options = PostgresOptions::new(address.clone().for_writing());
+    if let Some(connections) = settings.postgres_connections {
+        options = options.max_connections(connections);
     }
-}
-
-async fn open_database(settings: &Settings, options: &Options) -> Result<Database, Failure> {
-    Ok(match (location(settings, options), options.postgres_connections) {
-        (Location::Server(address), Some(connections)) => {
-            Postgres::open(PostgresOptions::new(address).max_connections(connections)).await?.into()
-        }
-        (location, _) => Database::open(&location).await?,
-    })
+    Ok(Postgres::open(options).await?.into())
 }
 
 /// Replicas have no folder in common, so without a configured file they keep their keys in
 /// PostgreSQL.
 async fn load_cursor_keys(store: &Database, settings: &Settings) -> Result<CursorKeys, Failure> {
-    let (Database::Postgres(postgres), None) = (store, &settings.cursor_keys) else {
-        return cursor_keys::load(settings.cursor_keys.as_deref(), &settings.database);
+    let postgres = match (store, &settings.cursor_keys) {
+        (_, Some(file)) => return cursor_keys::read(file),
+        (Database::Sqlite(sqlite), None) => return cursor_keys::load(None, sqlite.path()),
+        (Database::Postgres(postgres), None) => postgres,
     };
     let text = postgres.cursor_keys(&CursorKeys::generate("1")?).await?;
     CursorKeys::parse(&text)

@@ -1,7 +1,6 @@
 //! Settings of the provider-bundle service.
 //!
-//! `flags` declares flags and variables, and `parse` turns their text into [`Settings`] and
-//! [`Options`].
+//! `flags` declares flags and variables, and `parse` turns their text into [`Settings`].
 
 mod flags;
 mod parse;
@@ -11,7 +10,7 @@ pub(crate) use self::parse::parse_database_url;
 
 use counterpart_identity::{ExpectedClaims, KeySource, TokenRules};
 use counterpart_process::{Limits, LogFormat, ProblemTypeBase};
-use counterpart_store::Address;
+use counterpart_store::Location;
 use std::net::SocketAddr;
 use std::path::PathBuf;
 use std::time::Duration;
@@ -21,11 +20,15 @@ use std::time::Duration;
 pub struct Settings {
     /// The server listens on the first of these addresses that can be bound.
     pub listen: Vec<SocketAddr>,
-    /// The database file. It is not used if [`Options::postgres`] is set.
-    pub database: PathBuf,
+    pub database: Location,
+    /// Maximum number of connections to PostgreSQL.
+    pub postgres_connections: Option<u32>,
+    /// The SpiceDB that takes the place of the embedded checker.
+    pub spicedb: Option<counterpart_spicedb::Options>,
     /// The keys that verify tokens.
     pub keys: KeySource,
     pub expected: ExpectedClaims,
+    pub token_rules: TokenRules,
     /// The file with the keys of pagination cursors. `None` selects the file next to the database.
     pub cursor_keys: Option<PathBuf>,
     /// The relationships file, which is loaded at startup and on SIGHUP.
@@ -35,40 +38,12 @@ pub struct Settings {
     pub api: ApiSwitch,
     pub log: LogFormat,
     pub limits: Limits,
-}
-
-/// Further settings, for [`start_with_options`](crate::start_with_options).
-#[derive(Debug, Clone)]
-#[non_exhaustive]
-pub struct Options {
-    /// The PostgreSQL database that takes the place of the file.
-    pub postgres: Option<Address>,
-    /// Maximum number of connections to it.
-    pub postgres_connections: Option<u32>,
-    /// The SpiceDB that takes the place of the embedded checker.
-    pub spicedb: Option<counterpart_spicedb::Options>,
-    pub token_rules: TokenRules,
     /// The beginning of the `type` of problems. `None` keeps that of the contract.
     pub problem_type_base: Option<ProblemTypeBase>,
-    /// The time after which a connection without a request is closed. `None` selects the time for a
-    /// header section.
+    /// The time after which a connection without a request is closed. `None` selects the default.
     pub idle_timeout: Option<Duration>,
     /// How long a stopping server keeps accepting requests while `/readyz` fails.
     pub shutdown_delay: Duration,
-}
-
-impl Default for Options {
-    fn default() -> Self {
-        Self {
-            postgres: None,
-            postgres_connections: None,
-            spicedb: None,
-            token_rules: TokenRules::for_relationships(),
-            problem_type_base: None,
-            idle_timeout: None,
-            shutdown_delay: Duration::ZERO,
-        }
-    }
 }
 
 /// Whether the operations of the API are available.

@@ -1,6 +1,6 @@
 //! Parses the text of settings, with defaults for what is not set.
 
-use super::{ApiSwitch, DatabaseFlag, Options, ServeFlags, Settings, SpiceDbFlags};
+use super::{ApiSwitch, DatabaseFlag, ServeFlags, Settings, SpiceDbFlags};
 use counterpart_identity::TokenRules;
 use counterpart_process::settings::{InvalidSettings, SettingsCheck, parse_listen, parse_path};
 use counterpart_process::{Limits, LogFormat, ProblemTypeBase};
@@ -11,7 +11,7 @@ use std::time::Duration;
 const DATABASE_URL: &str = "COUNTERPART_DATABASE_URL (--database-url)";
 
 impl ServeFlags {
-    pub(crate) fn into_settings(self) -> Result<(Settings, Options), InvalidSettings> {
+    pub(crate) fn into_settings(self) -> Result<Settings, InvalidSettings> {
         let mut check = SettingsCheck::default();
         let listen = check.take(parse_listen(self.listen.as_deref().unwrap_or("127.0.0.1:8080")));
         let idle_timeout = check.take(self.connection.idle_timeout());
@@ -40,32 +40,24 @@ impl ServeFlags {
             check.take(self.problem_type_base.as_deref().map(ProblemTypeBase::parse).transpose());
         let log = check.take(LogFormat::parse(self.log.as_deref()));
         let settings = || {
-            let (database, postgres) = match database? {
-                Location::File(path) => (path, None),
-                Location::Server(address) => (PathBuf::new(), Some(address)),
-            };
-            let options = Options {
-                postgres,
+            Some(Settings {
+                listen: listen?,
+                database: database?,
                 postgres_connections: connections?,
                 spicedb: spicedb?,
-                token_rules: token_rules?,
-                problem_type_base: problem_type_base?,
-                idle_timeout: idle_timeout?,
-                shutdown_delay: shutdown_delay?,
-            };
-            let settings = Settings {
-                listen: listen?,
-                database,
                 keys: keys?,
                 expected: expected?,
+                token_rules: token_rules?,
                 cursor_keys: cursor_keys?,
                 relationships: relationships?,
                 outbox_interval: outbox_interval?,
                 api: api?,
                 log: log?,
                 limits: Limits { header_bytes: header_bytes?, ..Limits::default() },
-            };
-            Some((settings, options))
+                problem_type_base: problem_type_base?,
+                idle_timeout: idle_timeout?,
+                shutdown_delay: shutdown_delay?,
+            })
         };
         let settings = settings();
         check.finish(settings)

@@ -12,10 +12,6 @@ struct CommandLine {
 }
 
 fn settings(text: &str) -> Result<Settings, String> {
-    parse(text).map(|(settings, _)| settings)
-}
-
-fn parse(text: &str) -> Result<(Settings, Options), String> {
     let file = tempfile::NamedTempFile::new().unwrap();
     std::fs::write(&file, text).unwrap();
     let line = parse_from::<CommandLine>(["serve", "--config", file.path().to_str().unwrap()]);
@@ -27,7 +23,7 @@ fn database_and_secret_are_enough() {
     let settings =
         settings("database_url = 'sqlite://data/bundles.db'\njwt_secret_file = 'secret'").unwrap();
     assert_eq!(settings.listen, ["127.0.0.1:8080".parse::<SocketAddr>().unwrap()]);
-    assert_eq!(settings.database, PathBuf::from("data/bundles.db"));
+    assert_eq!(settings.database.to_string(), "data/bundles.db");
     assert_eq!(settings.keys, KeySource::Secret("secret".into()));
     assert_eq!(settings.expected.issuer, "counterpart");
     assert_eq!(settings.expected.audience, "provider-bundles");
@@ -50,7 +46,7 @@ fn every_setting_can_be_in_the_file() {
         log = 'json'
     ";
     let settings = settings(text).unwrap();
-    assert_eq!(settings.database, PathBuf::from("/var/lib/counterpart/bundles.db"));
+    assert_eq!(settings.database.to_string(), "/var/lib/counterpart/bundles.db");
     assert_eq!(settings.keys, KeySource::Jwks("keys.json".into()));
     assert_eq!(settings.outbox_interval, Duration::from_millis(1500));
     assert_eq!((settings.api, settings.log), (ApiSwitch::Off, LogFormat::Json));
@@ -118,7 +114,7 @@ fn unknown_keys_and_bare_ports_are_rejected() {
 }
 
 #[test]
-fn postgres_and_spicedb_are_options() {
+fn postgres_and_spicedb_can_be_selected() {
     let text = "
         database_url = 'postgres://bundles:hunter22@db.example.com/bundles'
         database_connections = 4
@@ -128,16 +124,16 @@ fn postgres_and_spicedb_are_options() {
         spicedb_timeout = '2s'
         jwt_issuer = 'https://id.example.com'
     ";
-    let (settings, options) = parse(text).unwrap();
+    let settings = settings(text).unwrap();
     let spicedb =
         counterpart_spicedb::Options::new("https://spicedb.example.com:50051", "token").unwrap();
     assert_eq!(
-        options.spicedb,
+        settings.spicedb,
         Some(spicedb.authority_file("authority.pem").unwrap().timeout(Duration::from_secs(2)))
     );
-    assert_eq!(options.postgres_connections, Some(4));
+    assert_eq!(settings.postgres_connections, Some(4));
     assert_eq!(settings.keys, KeySource::Issuer("https://id.example.com".into()));
-    let printed = format!("{settings:?} {options:?}");
+    let printed = format!("{settings:?}");
     assert!(printed.contains("db.example.com") && !printed.contains("hunter22"), "{printed}");
 }
 

@@ -3,6 +3,7 @@
 use crate::support::{ServerFiles, bundle, check, connect, get, request, rest, send, some};
 use counterpart_server::settings::ApiSwitch;
 use counterpart_server::start;
+use counterpart_store::Location;
 use counterpart_test_support::wait::eventually;
 use std::time::Duration;
 use tokio::io::AsyncWriteExt;
@@ -122,7 +123,7 @@ async fn a_failed_start_reports_the_reason_and_releases_the_database() {
     let running = start(settings.clone()).await.unwrap();
     let mut other = settings.clone();
     assert!(failure(settings).await.contains("in use by another process"));
-    other.database = files.file("other.db");
+    other.database = Location::File(files.file("other.db"));
     other.listen = vec![running.address()];
     assert!(failure(other.clone()).await.contains("failed to listen on 127.0.0.1:"));
     running.stop().await;

@@ -1,9 +1,12 @@
 //! A server with temporary files, and raw HTTP requests.
 
-use counterpart_identity::{ExpectedClaims, Grant, KeySource, PrincipalType, Secret, mint};
+use counterpart_identity::{
+    ExpectedClaims, Grant, KeySource, PrincipalType, Secret, TokenRules, mint,
+};
 use counterpart_process::{Limits, LogFormat};
 use counterpart_server::settings::{ApiSwitch, Settings};
 use counterpart_server::{RunningServer, start};
+use counterpart_store::Location;
 use std::net::SocketAddr;
 use std::path::{Path, PathBuf};
 use std::time::{Duration, SystemTime};
@@ -38,15 +41,21 @@ impl ServerFiles {
     pub(crate) fn settings(&self) -> Settings {
         Settings {
             listen: vec![SocketAddr::from(([127, 0, 0, 1], 0))],
-            database: self.file("bundles.db"),
+            database: Location::File(self.file("bundles.db")),
+            postgres_connections: None,
+            spicedb: None,
             keys: KeySource::Secret(self.file("secret")),
             expected: expected(),
+            token_rules: TokenRules::for_relationships(),
             cursor_keys: None,
             relationships: Some(self.file("relationships.yaml")),
             outbox_interval: Duration::from_millis(20),
             api: ApiSwitch::On,
             log: LogFormat::Text,
             limits: Limits::default(),
+            problem_type_base: None,
+            idle_timeout: None,
+            shutdown_delay: Duration::ZERO,
         }
     }
 

@@ -26,6 +26,12 @@ pub trait Operations: Send + Sync + 'static {
     fn has_own_limits(&self, request: &Request<Body>) -> bool {
         self.service().is_pass_through(request.method(), request.uri())
     }
+
+    /// Whether a request for `/metrics` is served, as it is by default. Otherwise it's passed to
+    /// [`handle`](Self::handle) like any unknown path.
+    fn may_read_metrics(&self, _: &Request<Body>) -> bool {
+        true
+    }
 }
 
 impl Operations for Service {
@@ -61,8 +67,9 @@ impl<P: Probe, S: Operations> Site for Application<P, S> {
         &self.metrics
     }
 
-    fn find_page(path: &str) -> Option<Page> {
-        Page::find(path)
+    fn find_page(&self, request: &Request<Body>) -> Option<Page> {
+        let page = Page::find(request.uri().path())?;
+        (page != Page::Metrics || self.service.may_read_metrics(request)).then_some(page)
     }
 
     async fn page(&self, page: Page, is_draining: bool) -> Response<Body> {

@@ -30,7 +30,7 @@ pub(super) trait Site: Send + Sync + 'static {
 
     fn metrics(&self) -> &Metrics;
 
-    fn find_page(path: &str) -> Option<Self::Page>;
+    fn find_page(&self, request: &Request<Body>) -> Option<Self::Page>;
 
     fn page(
         &self,
@@ -107,7 +107,7 @@ impl<S: Site> Dispatcher<S> {
                 "the header section is too large",
             );
         }
-        if let Some(page) = S::find_page(request.uri().path()) {
+        if let Some(page) = self.0.site.find_page(&request) {
             return self.page(request, page).await;
         }
         // On a connection beyond the limit, only the operator pages work.

@@ -30,8 +30,8 @@ impl Site for Routes {
         &self.metrics
     }
 
-    fn find_page(path: &str) -> Option<Health> {
-        (path == "/healthz").then_some(Health)
+    fn find_page(&self, request: &Request<Body>) -> Option<Health> {
+        (request.uri().path() == "/healthz").then_some(Health)
     }
 
     async fn page(&self, _: Health, _: bool) -> Response<Body> {

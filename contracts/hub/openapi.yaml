@@ -1,20 +1,23 @@
 openapi: 3.1.0
 info:
   title: Hub
-  version: 0.1.0
+  version: 2.1.0
   summary: Lists the providers of a platform, enables them for tenants, and passes requests on to them.
   description: >-
     A provider adds an API to the platform. Its administrator creates a `Provider` object with the Kubernetes API, and the
-    provider itself creates a `CatalogEntry`. Both are described by the CustomResourceDefinitions next to this document.
+    provider itself creates a `CatalogEntry`. Both are described by the CustomResourceDefinitions in `crds`.
     Tenants use the operations below.
   license: { name: MIT OR Apache-2.0, identifier: MIT OR Apache-2.0 }
 servers: [{ url: / }]
 security: [{ bearer: [] }]
 tags:
+  - { name: signIn, description: Tokens of the platform's OpenID Connect issuer. }
+  - { name: workspaces, description: The workspaces of the caller. }
   - { name: providers, description: The catalogue of providers. }
   - { name: enablement, description: The providers that a tenant's workspace uses. }
   - { name: proxies, description: User interfaces and backends of providers. }
   - { name: tools, description: The tools of providers for AI assistants. }
+  - { name: portal, description: 'Details about users, kinds, objects and clusters that the portal shows.' }
 
 x-counterpart:
   notation: 1
@@ -29,9 +32,10 @@ x-counterpart:
       unauthenticated:
         status: 401
         title: Not authenticated
-        means: The bearer token of the request is missing or invalid.
+        means: >-
+          The bearer token of the request is missing or invalid. `WWW-Authenticate` is `Bearer`, for MCP with the
+          parameters `resource_metadata` and `scope`.
         effect: none
-        headers: { WWW-Authenticate: { required: true, schema: { const: Bearer } } }
       internal:
         status: 500
         title: Internal error
@@ -62,12 +66,24 @@ x-counterpart:
         means: The request body is not `application/json`.
         effect: none
 
-      # Tenants.
-      tenant_header_missing:
-        status: 400
-        title: Tenant header missing
-        means: The request lacks `X-Kedge-Org` or `X-Kedge-Workspace`.
+      # Signing in.
+      sign_in_not_configured:
+        status: 404
+        title: No sign-in
+        means: The hub has no OpenID Connect issuer or client, so callers bring their tokens from elsewhere.
         effect: none
+      sign_in_rejected:
+        status: 400
+        title: Sign-in rejected
+        means: The issuer rejects the code or the refresh token, or its token is not valid for the hub.
+        effect: none
+      issuer_unavailable:
+        status: 502
+        title: Issuer unavailable
+        means: The issuer does not respond, or its response is invalid.
+        effect: unknown
+
+      # Tenants.
       tenant_mismatch:
         status: 400
         title: Tenant mismatch
@@ -76,7 +92,7 @@ x-counterpart:
       not_a_member:
         status: 403
         title: Not a member
-        means: The workspace does not exist, or the caller does not administer it.
+        means: The workspace does not exist, or the control plane does not allow the caller to do this in it.
         effect: none
 
       # Providers.
@@ -131,6 +147,16 @@ x-counterpart:
         title: Binding name taken
         means: The workspace has an API binding with the provider's name that refers to another API.
         effect: none
+      naming_conflict:
+        status: 409
+        title: Naming conflict
+        means: The workspace already has a kind with a name that the provider's API uses.
+        effect: none
+      provider_being_deleted:
+        status: 409
+        title: Provider being deleted
+        means: The administrator has deleted the provider, so no further workspace can enable it.
+        effect: none
       required_by_others:
         status: 409
         title: Required by others
@@ -158,6 +184,18 @@ x-counterpart:
         title: No backend
         means: The provider has no backend.
         effect: none
+      provider_not_enabled:
+        status: 403
+        title: Provider not enabled
+        means: The provider has an API, and the request names no workspace that has enabled it.
+        effect: none
+      provider_overloaded:
+        status: 503
+        title: Provider overloaded
+        means: Too many requests are waiting for this provider. This one was not passed on.
+        effect: none
+        retry: { when: same-request, after: PT1S, at-most: 3 }
+        headers: { Retry-After: { required: true, schema: { const: '1' } } }
       provider_not_ready:
         status: 503
         title: Provider not ready
@@ -181,6 +219,11 @@ x-counterpart:
         status: 404
         title: No such MCP server
         means: The workspace has no MCP server with this name.
+        effect: none
+      origin_not_allowed:
+        status: 403
+        title: Origin not allowed
+        means: The request comes from a web page of another site.
         effect: none
 
       # Outside any operation.
@@ -233,8 +276,9 @@ x-counterpart:
       ws: not_a_member
       cluster: not_a_member
       server: mcp_server_not_found
-      X-Kedge-Org: tenant_header_missing
-      X-Kedge-Workspace: tenant_header_missing
+      organization: not_a_member
+      X-Kedge-Org: tenant_mismatch
+      X-Kedge-Workspace: tenant_mismatch
     media-type: unsupported_media_type
     too-large: body_too_large
     unreadable: invalid_body
@@ -246,6 +290,67 @@ x-counterpart:
   violations: { into: detail, form: sentences }
 
 paths:
+  /api/sign-in:
+    post:
+      operationId: BeginSignIn
+      tags: [signIn]
+      summary: Begins the authorization code flow with PKCE.
+      description: The hub stores nothing. The caller keeps the response until the issuer sends the user back to the portal.
+      security: []
+      responses:
+        '200':
+          description: The address to send the user to.
+          content: { application/json: { schema: { $ref: '#/components/schemas/SignInAttempt' } } }
+      x-counterpart: { problems: [sign_in_not_configured, issuer_unavailable] }
+  /api/sign-in/complete:
+    post:
+      operationId: CompleteSignIn
+      tags: [signIn]
+      summary: Exchanges the code of the issuer for a token.
+      security: []
+      requestBody:
+        required: true
+        content: { application/json: { schema: { $ref: '#/components/schemas/SignInCode' } } }
+      responses:
+        '200':
+          description: The user is signed in.
+          content: { application/json: { schema: { $ref: '#/components/schemas/Session' } } }
+      x-counterpart:
+        problems: [invalid_body, sign_in_rejected, sign_in_not_configured, body_too_large, unsupported_media_type, issuer_unavailable]
+        body-limit: 16384
+  /api/sign-in/renew:
+    post:
+      operationId: RenewSignIn
+      tags: [signIn]
+      summary: Exchanges a refresh token for a new token.
+      security: []
+      requestBody:
+        required: true
+        content: { application/json: { schema: { $ref: '#/components/schemas/SignInRenewal' } } }
+      responses:
+        '200':
+          description: The user is still signed in.
+          content: { application/json: { schema: { $ref: '#/components/schemas/Session' } } }
+      x-counterpart:
+        problems: [invalid_body, sign_in_rejected, sign_in_not_configured, body_too_large, unsupported_media_type, issuer_unavailable]
+        body-limit: 16384
+
+  /api/workspaces:
+    get:
+      operationId: ListWorkspaces
+      tags: [workspaces]
+      summary: Lists the workspaces that the caller may enter, sorted by organization and name.
+      parameters:
+        - name: organization
+          in: query
+          description: Limits the list to one organization.
+          schema: { $ref: '#/components/schemas/WorkspaceName' }
+      responses:
+        '200':
+          description: The workspaces.
+          content: { application/json: { schema: { $ref: '#/components/schemas/WorkspaceList' } } }
+      x-counterpart: { problems: [unauthenticated, not_a_member, control_plane_unavailable] }
+
   /api/providers:
     get:
       operationId: ListProviders
@@ -255,7 +360,7 @@ paths:
         '200':
           description: The catalogue.
           content: { application/json: { schema: { $ref: '#/components/schemas/ProviderList' } } }
-      x-counterpart: { problems: [unauthenticated] }
+      x-counterpart: { problems: [unauthenticated, control_plane_unavailable] }
   /api/providers/{name}/heartbeat:
     post:
       operationId: HeartbeatProvider
@@ -282,6 +387,7 @@ paths:
           - provider_not_found
           - body_too_large
           - unsupported_media_type
+          - control_plane_unavailable
         body-limit: 4096
 
   /api/orgs/{org}/workspaces/{ws}/providers/enabled:
@@ -299,7 +405,7 @@ paths:
           description: The providers with the state of each.
           content: { application/json: { schema: { $ref: '#/components/schemas/EnabledProviderList' } } }
       x-counterpart:
-        problems: [tenant_header_missing, tenant_mismatch, unauthenticated, not_a_member, control_plane_unavailable]
+        problems: [tenant_mismatch, unauthenticated, not_a_member, control_plane_unavailable]
   /api/orgs/{org}/workspaces/{ws}/providers/{name}/enable:
     parameters:
       - { $ref: '#/components/parameters/OrgHeader' }
@@ -315,8 +421,8 @@ paths:
         The provider gets the permissions that the request accepts, with the verbs that the provider declares.
         Claims that are not accepted are rejected; the API is added nevertheless, but the provider may not work completely.
         If the provider is enabled already, its permissions are changed.
+        A request without a body accepts no new claim, and keeps earlier decisions.
       requestBody:
-        required: true
         content: { application/json: { schema: { $ref: '#/components/schemas/EnableRequest' } } }
       responses:
         '200':
@@ -329,7 +435,6 @@ paths:
           content: { application/json: { schema: { $ref: '#/components/schemas/EnabledProvider' } } }
       x-counterpart:
         problems:
-          - tenant_header_missing
           - tenant_mismatch
           - invalid_body
           - claim_not_declared
@@ -341,6 +446,8 @@ paths:
           - provider_not_provisioned
           - disable_in_progress
           - binding_name_taken
+          - naming_conflict
+          - provider_being_deleted
           - body_too_large
           - unsupported_media_type
           - control_plane_unavailable
@@ -370,7 +477,6 @@ paths:
         '204': { description: The workspace does not use the provider. }
       x-counterpart:
         problems:
-          - tenant_header_missing
           - tenant_mismatch
           - unauthenticated
           - not_a_member
@@ -399,10 +505,10 @@ paths:
           content: { application/json: { schema: { $ref: '#/components/schemas/PageToken' } } }
       x-counterpart:
         problems:
-          - tenant_header_missing
           - tenant_mismatch
           - unauthenticated
           - not_a_member
+          - provider_not_enabled
           - provider_not_found
           - control_plane_unavailable
   /ui/providers/{name}/{path}:
@@ -411,27 +517,39 @@ paths:
       tags: [proxies]
       summary: Returns a file of a provider's user interface.
       description: >-
-        `path` has any number of segments, which OpenAPI cannot express.
-        If its last segment has no extension, the provider's index page is returned, so that the page can have addresses of its own.
+        If the last segment of `path` has no extension, or `path` is the route of a child page, the provider's index page is
+        returned, so that the page can have addresses of its own.
+        If the file's URL is under the backend's, it must be a public path, or HTML, a script, a source map, WebAssembly, a
+        style sheet, an image or a font.
       security: []
       parameters:
         - { $ref: '#/components/parameters/ProviderName' }
         - { $ref: '#/components/parameters/Rest' }
       responses:
         '200': { description: The response of the provider. Its status and header fields are passed on too. }
-      x-counterpart: { problems: [provider_not_found, provider_has_no_ui, provider_unreachable, provider_not_ready] }
+      x-counterpart:
+        pass-through: { rest: path }
+        problems:
+          - unauthenticated
+          - provider_not_found
+          - provider_has_no_ui
+          - provider_unreachable
+          - provider_not_ready
+          - provider_overloaded
+          - control_plane_unavailable
+          - provider_timed_out
   /services/providers/{name}/{path}:
     get:
       operationId: ProxyProviderBackend
       tags: [proxies]
       summary: Passes a request on to a provider's backend.
       description: >-
-        This works with every method, with bodies of any size and with upgrades such as WebSocket. `path` has any number of
-        segments, which OpenAPI cannot express.
+        This works with every method, with bodies of any size and with upgrades such as WebSocket.
         The backend receives `X-Kedge-User` with the caller, and `X-Kedge-Org`, `X-Kedge-Workspace`, `X-Kedge-Tenant` and
         `X-Kedge-Cluster` with the workspace, if the request names one. These values are verified.
         `Authorization` is replaced with a token that proves them to this provider, and is valid for a minute.
-        A request without a token is passed on without them.
+        If the provider has an API, the workspace must have enabled it.
+        A request without a token is only passed on if the provider declares its path as public, and has none of these headers.
       security: [{ bearer: [] }, { page: [] }, {}]
       parameters:
         - { $ref: '#/components/parameters/ProviderName' }
@@ -439,13 +557,17 @@ paths:
       responses:
         '200': { description: The response of the provider. Its status and header fields are passed on too. }
       x-counterpart:
+        pass-through: { rest: path, methods: any }
         problems:
           - unauthenticated
           - not_a_member
+          - provider_not_enabled
           - provider_not_found
           - provider_has_no_backend
           - provider_unreachable
           - provider_not_ready
+          - provider_overloaded
+          - control_plane_unavailable
           - provider_timed_out
 
   /services/mcpserver/{cluster}/apis/kedge.faros.sh/v1alpha1/mcpservers/{server}/mcp:
@@ -454,37 +576,121 @@ paths:
       tags: [tools]
       summary: Handles a message of the Model Context Protocol.
       description: >-
-        The server has the tools of all providers that are enabled in the workspace and ready, named `<provider>__<tool>`.
+        The server has the tools of the providers that are ready and that the caller may use in the workspace, named
+        `<provider>__<tool>`.
         The transport is Streamable HTTP without sessions.
       parameters:
-        - name: cluster
-          in: path
-          required: true
-          description: The path of the workspace, such as `root:kedge:tenants:acme:shop`.
-          schema: { type: string }
-        - name: server
-          in: path
-          required: true
-          description: The selection of tools.
-          schema: { $ref: '#/components/schemas/McpServer' }
+        - { $ref: '#/components/parameters/WorkspacePath' }
+        - { $ref: '#/components/parameters/McpServer' }
       requestBody:
         required: true
         content: { application/json: { schema: { description: A JSON-RPC 2.0 request or notification., type: object } } }
       responses:
         '200':
-          description: The JSON-RPC response, with a result or an error.
-          content: { application/json: { schema: { type: object } } }
+          description: >-
+            The JSON-RPC response, with a result or an error.
+            A call of a tool can be an event stream instead, in which notifications of progress come first.
+          content:
+            application/json: { schema: { type: object } }
+            text/event-stream: { schema: { type: object } }
         '202': { description: The message was a notification. }
+        '400':
+          description: >-
+            The JSON-RPC error for an unsupported protocol version, a missing client capability, a malformed `_meta`, or an
+            `Mcp-*` header that doesn't match the body. Revisions before 2026-07-28 receive it with status 200.
+          content: { application/json: { schema: { type: object } } }
+        '404':
+          description: The JSON-RPC error for an unknown method. Revisions before 2026-07-28 receive it with status 200.
+          content: { application/json: { schema: { type: object } } }
       x-counterpart:
         problems:
           - invalid_body
           - unauthenticated
           - not_a_member
+          - origin_not_allowed
           - mcp_server_not_found
           - body_too_large
           - unsupported_media_type
           - control_plane_unavailable
         body-limit: 1048576
+  /.well-known/oauth-protected-resource:
+    get:
+      operationId: DescribeHubResource
+      tags: [tools]
+      summary: Tells clients where to get a token for the hub (RFC 9728).
+      security: []
+      responses:
+        '200':
+          description: The metadata.
+          content: { application/json: { schema: { $ref: '#/components/schemas/ResourceMetadata' } } }
+      x-counterpart: { problems: [sign_in_not_configured] }
+  /.well-known/oauth-protected-resource/services/mcpserver/{cluster}/apis/kedge.faros.sh/v1alpha1/mcpservers/{server}/mcp:
+    get:
+      operationId: DescribeMcpResource
+      tags: [tools]
+      summary: Tells MCP clients where to get a token for one server (RFC 9728).
+      description: The response is the same whether or not the workspace exists.
+      security: []
+      parameters:
+        - { $ref: '#/components/parameters/WorkspacePath' }
+        - { $ref: '#/components/parameters/McpServer' }
+      responses:
+        '200':
+          description: The metadata.
+          content: { application/json: { schema: { $ref: '#/components/schemas/ResourceMetadata' } } }
+      x-counterpart: { problems: [not_a_member, sign_in_not_configured, mcp_server_not_found] }
+
+  /api/portal/user:
+    get:
+      operationId: DescribeUser
+      tags: [portal]
+      summary: Returns the names by which role bindings refer to the caller.
+      responses:
+        '200':
+          description: The caller.
+          content: { application/json: { schema: { $ref: '#/components/schemas/User' } } }
+      x-counterpart: { problems: [unauthenticated] }
+  /api/portal/providers/{name}/kinds:
+    get:
+      operationId: ListKinds
+      tags: [portal]
+      summary: Lists the kinds that a provider adds to a workspace.
+      parameters: [{ $ref: '#/components/parameters/ProviderName' }]
+      responses:
+        '200':
+          description: The kinds. There are none before the provider has created its API.
+          content: { application/json: { schema: { $ref: '#/components/schemas/KindList' } } }
+      x-counterpart: { problems: [unauthenticated, provider_not_found, control_plane_unavailable] }
+  /api/portal/orgs/{org}/workspaces/{ws}/cluster:
+    get:
+      operationId: DescribeCluster
+      tags: [portal]
+      summary: Returns the content of a kubeconfig for a workspace, without any secret.
+      parameters:
+        - { $ref: '#/components/parameters/Org' }
+        - { $ref: '#/components/parameters/Workspace' }
+      responses:
+        '200':
+          description: The logical cluster of the workspace.
+          content: { application/json: { schema: { $ref: '#/components/schemas/Cluster' } } }
+      x-counterpart: { problems: [unauthenticated, not_a_member, control_plane_unavailable] }
+  /api/inventory/orgs/{org}/workspaces/{ws}/providers/{name}:
+    get:
+      operationId: CountObjects
+      tags: [portal]
+      summary: Counts the objects that disabling a provider would delete.
+      description: The caller needs the right to disable the provider, and none on its kinds.
+      parameters:
+        - { $ref: '#/components/parameters/Org' }
+        - { $ref: '#/components/parameters/Workspace' }
+        - { name: name, in: path, required: true, description: The provider., schema: { type: string } }
+      responses:
+        '200':
+          description: The numbers of objects. A provider that is not enabled has no kinds.
+          content: { application/json: { schema: { $ref: '#/components/schemas/ObjectCounts' } } }
+      x-counterpart:
+        problems: [unauthenticated, not_a_member, control_plane_unavailable]
+        faults: { parameter: { name: not_a_member } }
 
 components:
   securitySchemes:
@@ -528,17 +734,27 @@ components:
       required: true
       description: The workspace within the organization.
       schema: { $ref: '#/components/schemas/WorkspaceName' }
+    WorkspacePath:
+      name: cluster
+      in: path
+      required: true
+      description: The path of the workspace, such as `root:kedge:tenants:acme:shop`.
+      schema: { type: string }
+    McpServer:
+      name: server
+      in: path
+      required: true
+      description: The selection of tools.
+      schema: { $ref: '#/components/schemas/McpServer' }
     OrgHeader:
       name: X-Kedge-Org
       in: header
-      required: true
-      description: The organization again. Browsers cannot be tricked into sending it from another site.
+      description: The organization again. If it is sent, it must equal the name in the path.
       schema: { type: string }
     WorkspaceHeader:
       name: X-Kedge-Workspace
       in: header
-      required: true
-      description: The workspace again.
+      description: The workspace again. If it is sent, it must equal the name in the path.
       schema: { type: string }
 
   schemas:
@@ -570,6 +786,58 @@ components:
         detail: { description: 'An explanation of this occurrence.', type: string }
         instance: { description: 'The path of the request.', type: string, format: uri-reference }
         code: { description: 'The code of the problem.', type: string }
+
+    # Signing in.
+    SignInAttempt:
+      description: The beginning of a sign-in.
+      type: object
+      required: [authorizationURL, state, verifier, nonce]
+      properties:
+        authorizationURL: { description: 'The page of the issuer.', type: string }
+        state: { description: 'The issuer sends it back. With another value, the caller must ignore the code.', type: string }
+        verifier: { description: 'The PKCE verifier, for `CompleteSignIn`.', type: string }
+        nonce: { description: 'Ties the token to this attempt, for `CompleteSignIn`.', type: string }
+    SignInCode:
+      description: The code of the issuer, with the values of its attempt.
+      type: object
+      additionalProperties: false
+      required: [code, verifier, nonce]
+      properties:
+        code: { type: string, minLength: 1, maxLength: 4096 }
+        verifier: { type: string, minLength: 43, maxLength: 128 }
+        nonce: { type: string, minLength: 1, maxLength: 128 }
+    SignInRenewal:
+      description: The refresh token of a session.
+      type: object
+      additionalProperties: false
+      required: [refreshToken]
+      properties:
+        refreshToken: { type: string, minLength: 1, maxLength: 8192 }
+    Session:
+      description: The tokens of a user.
+      type: object
+      required: [token, expiresIn, user]
+      properties:
+        token: { description: 'The bearer token for the other operations.', type: string }
+        expiresIn: { description: 'Seconds until it expires.', type: integer, format: int64, minimum: 0 }
+        refreshToken: { description: 'For `RenewSignIn`, if the issuer has sent one.', type: string }
+        user: { description: 'A name to show to the user.', type: string }
+
+    # Workspaces.
+    WorkspaceList:
+      description: The workspaces of the caller.
+      type: object
+      required: [items, complete]
+      properties:
+        items: { type: array, items: { $ref: '#/components/schemas/Workspace' } }
+        complete: { description: 'False if some workspaces are unavailable, or if there are too many to ask about all; name an organization then.', type: boolean }
+    Workspace:
+      description: A workspace that the caller may enter.
+      type: object
+      required: [org, name]
+      properties:
+        org: { $ref: '#/components/schemas/WorkspaceName' }
+        name: { $ref: '#/components/schemas/WorkspaceName' }
 
     # The catalogue.
     ProviderList:
@@ -660,26 +928,40 @@ components:
     EnabledProviderList:
       description: The providers that a workspace uses, sorted by name.
       type: object
-      required: [items]
+      required: [items, mayEnable, mayDisable, usable]
       properties:
         items: { type: array, items: { $ref: '#/components/schemas/EnabledProvider' } }
+        mayEnable: { description: 'Whether the caller may enable providers in this workspace.', type: boolean }
+        mayDisable: { description: 'Whether the caller may disable all providers in this workspace.', type: boolean }
+        usable:
+          description: The providers whose pages, backends and tools the caller may use here. One with an API must be enabled.
+          type: array
+          items: { $ref: '#/components/schemas/ProviderName' }
     EnabledProvider:
       description: A provider in a workspace.
       type: object
-      required: [provider, bindingName, state, rejectedClaims]
+      required: [provider, bindingName, state, acceptedClaims, rejectedClaims, undecidedClaims]
       properties:
         provider: { $ref: '#/components/schemas/ProviderName' }
         bindingName: { description: 'The name of the APIBinding.', type: string }
         state: { $ref: '#/components/schemas/EnablementState' }
         message: { description: 'What is being waited for, or what is wrong.', type: string }
+        acceptedClaims:
+          description: Permissions that the provider has, with the verbs that were accepted.
+          type: array
+          items: { $ref: '#/components/schemas/PermissionClaim' }
         rejectedClaims:
-          description: Permissions that the provider asks for and does not have.
+          description: Permissions that the provider asks for and does not have, including the undecided ones.
+          type: array
+          items: { $ref: '#/components/schemas/PermissionClaim' }
+        undecidedClaims:
+          description: Permissions without a decision, such as those that the provider has added or widened since.
           type: array
           items: { $ref: '#/components/schemas/PermissionClaim' }
     EnablementState:
       description: >-
         `enabled`: the API can be used. `enabling`: it soon can. `disabling`: its objects are being deleted.
-        `broken`: the provider has removed the API.
+        `broken`: the provider has removed the API, or the workspace has other kinds with its names.
       type: string
       enum: [enabled, enabling, disabling, broken]
 
@@ -695,3 +977,72 @@ components:
       description: '`default` has all tools. `read-only` has those that their providers mark with `readOnlyHint`.'
       type: string
       enum: [default, read-only]
+    ResourceMetadata:
+      description: The metadata of a protected resource.
+      type: object
+      required: [resource, authorization_servers, bearer_methods_supported]
+      properties:
+        resource: { description: 'The address of the resource.', type: string }
+        authorization_servers: { description: 'The issuer.', type: array, items: { type: string } }
+        bearer_methods_supported: { type: array, items: { type: string } }
+        scopes_supported: { type: array, items: { type: string } }
+
+    # The portal.
+    User:
+      description: A user, as the control plane knows it.
+      type: object
+      required: [name, groups]
+      properties:
+        name: { description: 'With the prefix, if there is one.', type: string }
+        groups: { description: 'With their prefix.', type: array, items: { type: string } }
+    KindList:
+      description: The kinds of a provider.
+      type: object
+      required: [items]
+      properties:
+        items:
+          description: Sorted plural names with their groups, as `kubectl` takes them.
+          type: array
+          items: { type: string }
+          examples: [[greetings.example.com]]
+    Cluster:
+      description: How `kubectl` reaches a workspace.
+      type: object
+      required: [id]
+      properties:
+        id: { description: 'The server is `/clusters/<id>` at the hub.', type: string }
+        authority:
+          description: The `certificate-authority-data` of the hub's public address, if it has a private authority.
+          type: string
+        login: { $ref: '#/components/schemas/Login' }
+    Login:
+      description: A public OpenID Connect client, with which a credential plugin gets tokens.
+      type: object
+      required: [issuer, client, scopes]
+      properties:
+        issuer: { type: string }
+        client: { type: string }
+        scopes: { type: array, items: { type: string } }
+    ObjectCounts:
+      description: The objects of a provider in a workspace.
+      type: object
+      required: [items]
+      properties:
+        items:
+          description: One item for each kind that the workspace has from the provider, sorted by name.
+          type: array
+          items: { $ref: '#/components/schemas/KindCount' }
+    KindCount:
+      description: The objects of one kind, in all namespaces.
+      type: object
+      required: [kind]
+      properties:
+        kind:
+          description: The plural name with its group, as `kubectl` takes it.
+          type: string
+          examples: [greetings.example.com]
+        count:
+          description: It is absent if the kind cannot be listed, and so may have any number of objects.
+          type: integer
+          format: int64
+          minimum: 0

@@ -206,6 +206,8 @@ fn build(project: &Project) -> Outcome<Build> {
         return Ok(build.shown(shown(&project.folder)));
     }
     let build = if schema_file(project).is_some() { build.only_types() } else { build };
+    // MCP prescribes the bodies of its errors, and they have no problem code.
+    let build = if project.name == "hub" { build.accept("CP2901") } else { build };
     let document = build.inputs().remove(0);
     Ok(build.shown(shown(&document)))
 }

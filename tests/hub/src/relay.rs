@@ -175,7 +175,7 @@ async fn pass_on(State(shared): State<Arc<Shared>>, request: Request) -> Respons
         Trouble::Outage | Trouble::Starting => return lost(),
         Trouble::LostRequest(own) if own == number => return lost(),
         Trouble::NewRequestsLost if is_new => return lost(),
-        Trouble::Garbage => return "{}".into_response(),
+        Trouble::Garbage => return r#"{"kind":"Garbage"}"#.into_response(),
         _ => {}
     }
     let workspace =

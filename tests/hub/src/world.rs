@@ -3,11 +3,8 @@
 use crate::control_plane::{Account, Scope};
 use crate::host::{Host, Start, external_kubeconfig};
 use crate::{Program, Relay, eventually};
-use counterpart_hub::{AddressPolicy, Options, RunningServer, Settings, start_with};
-use counterpart_identity::{
-    ExpectedClaims, Grant, KeySource, PrincipalType, PrincipalTypeClaim, Secret, mint,
-};
-use counterpart_process::{Limits, LogFormat};
+use counterpart_hub::{AddressPolicy, RunningServer, Settings};
+use counterpart_identity::{ExpectedClaims, Grant, KeySource, PrincipalType, Secret, mint};
 use counterpart_test_support::components::skip;
 use http::{HeaderMap, Method, Request};
 use http_body_util::BodyExt;
@@ -54,7 +51,7 @@ pub struct World {
     /// For the next [`restart`](Self::restart) or [`spawn_hub`](Self::spawn_hub).
     pub request_timeout: Duration,
     /// For the next [`restart`](Self::restart).
-    pub options: Options,
+    pub settings: Settings,
     /// The hub knows no certificate authority to put into the kubeconfigs of providers, so they
     /// need a relay too.
     provider_relay: Relay,
@@ -103,6 +100,15 @@ impl World {
         let kubeconfig = folder.path().join("kubeconfig");
         std::fs::write(&kubeconfig, relay.kubeconfig("")).unwrap();
         std::fs::write(folder.path().join("secret"), SECRET).unwrap();
+        let provider_relay = Relay::start(text).await;
+        let keys = KeySource::Secret(folder.path().join("secret"));
+        let mut settings = Settings {
+            listen: vec!["127.0.0.1:0".parse().unwrap()],
+            provider_server_url: Some(provider_relay.url().to_owned()),
+            provider_hosts: AddressPolicy::new(["127.0.0.1".to_owned()]),
+            ..Settings::new(&kubeconfig, keys, expected())
+        };
+        settings.limits.drain_timeout = Duration::from_millis(100);
         Self {
             admin: Account::open(text, Scope::ControlPlane).await,
             relay,
@@ -110,8 +116,8 @@ impl World {
             kubeconfig,
             folder,
             request_timeout: Duration::from_mins(1),
-            options: Options::default(),
-            provider_relay: Relay::start(text).await,
+            settings,
+            provider_relay,
             // The hub closes a connection whose request it has not read completely, so none is used
             // twice.
             client: Client::builder(TokioExecutor::new()).pool_max_idle_per_host(0).build_http(),
@@ -209,23 +215,9 @@ impl World {
     /// Ends the hub, and starts another one.
     pub async fn restart(&mut self) {
         self.end().await;
-        let limits = Limits {
-            request_timeout: self.request_timeout,
-            drain_timeout: Duration::from_millis(100),
-            ..Limits::default()
-        };
-        let settings = Settings {
-            listen: vec!["127.0.0.1:0".parse().unwrap()],
-            kubeconfig: self.kubeconfig.clone(),
-            keys: KeySource::Secret(self.folder.path().join("secret")),
-            expected: expected(),
-            principal_type: PrincipalTypeClaim::Optional("principal_type".to_owned()),
-            provider_server_url: Some(self.provider_relay.url().to_owned()),
-            provider_hosts: AddressPolicy::new(["127.0.0.1".to_owned()]),
-            log: LogFormat::Text,
-            limits,
-        };
-        let server = start_with(settings, self.options.clone()).await.unwrap();
+        self.settings.kubeconfig.clone_from(&self.kubeconfig);
+        self.settings.limits.request_timeout = self.request_timeout;
+        let server = counterpart_hub::start(self.settings.clone()).await.unwrap();
         self.url = format!("http://{}", server.address());
         self.server = Some(server);
     }

@@ -1,15 +1,78 @@
 //! The kinds of kcp, as far as the hub and providers use them.
 
-use counterpart_kube::custom_resource;
-use serde::{Deserialize, Serialize};
+use k8s_openapi::{ClusterResourceScope, Metadata, Resource};
+use kube::core::ObjectMeta;
+use serde::ser::SerializeMap;
+use serde::{Deserialize, Serialize, Serializer};
 use serde_json::{Value, json};
 
 /// The annotation without which a kind cannot be in a group of the Kubernetes project.
 const API_APPROVAL: &str = "api-approved.kubernetes.io";
 
-custom_resource! {
+/// Declares a cluster-scoped kind. kcp's definitions aren't among our contracts, so these types are
+/// written by hand, with only the fields that we use.
+macro_rules! kind {
+    ($(#[$meta:meta])* pub struct $kind:ident: $group:literal $version:literal $plural:literal {
+        spec: $spec:ty,
+        status: $status:ty,
+    }) => {
+        $(#[$meta])*
+        #[derive(Debug, Clone, PartialEq, Deserialize)]
+        pub struct $kind {
+            #[serde(default)]
+            pub metadata: ObjectMeta,
+            pub spec: $spec,
+            pub status: Option<$status>,
+        }
+
+        impl $kind {
+            /// Creates an object without a status.
+            pub fn new(name: impl Into<String>, spec: $spec) -> Self {
+                let metadata = ObjectMeta { name: Some(name.into()), ..ObjectMeta::default() };
+                Self { metadata, spec, status: None }
+            }
+        }
+
+        impl Resource for $kind {
+            const API_VERSION: &'static str = concat!($group, "/", $version);
+            const GROUP: &'static str = $group;
+            const KIND: &'static str = stringify!($kind);
+            const VERSION: &'static str = $version;
+            const URL_PATH_SEGMENT: &'static str = $plural;
+            type Scope = ClusterResourceScope;
+        }
+
+        impl Metadata for $kind {
+            type Ty = ObjectMeta;
+
+            fn metadata(&self) -> &ObjectMeta {
+                &self.metadata
+            }
+
+            fn metadata_mut(&mut self) -> &mut ObjectMeta {
+                &mut self.metadata
+            }
+        }
+
+        impl Serialize for $kind {
+            fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
+                let mut object = serializer.serialize_map(None)?;
+                object.serialize_entry("apiVersion", Self::API_VERSION)?;
+                object.serialize_entry("kind", Self::KIND)?;
+                object.serialize_entry("metadata", &self.metadata)?;
+                object.serialize_entry("spec", &self.spec)?;
+                if let Some(status) = &self.status {
+                    object.serialize_entry("status", status)?;
+                }
+                object.end()
+            }
+        }
+    };
+}
+
+kind! {
     /// A part of the control plane with its own objects and permissions.
-    pub struct Workspace: "tenancy.kcp.io" "v1alpha1" "workspaces" ClusterResourceScope {
+    pub struct Workspace: "tenancy.kcp.io" "v1alpha1" "workspaces" {
         spec: WorkspaceSpec,
         status: WorkspaceStatus,
     }
@@ -45,17 +108,17 @@ impl Workspace {
     }
 }
 
-custom_resource! {
+kind! {
     /// The properties that workspaces of a type have in common.
-    pub struct WorkspaceType: "tenancy.kcp.io" "v1alpha1" "workspacetypes" ClusterResourceScope {
+    pub struct WorkspaceType: "tenancy.kcp.io" "v1alpha1" "workspacetypes" {
         spec: Value,
         status: Value,
     }
 }
 
-custom_resource! {
+kind! {
     /// A kind that can be exported.
-    pub struct APIResourceSchema: "apis.kcp.io" "v1alpha1" "apiresourceschemas" ClusterResourceScope {
+    pub struct APIResourceSchema: "apis.kcp.io" "v1alpha1" "apiresourceschemas" {
         spec: Value,
         status: Value,
     }
@@ -124,9 +187,9 @@ impl APIResourceSchema {
     }
 }
 
-custom_resource! {
+kind! {
     /// An API that other workspaces can bind.
-    pub struct APIExport: "apis.kcp.io" "v1alpha2" "apiexports" ClusterResourceScope {
+    pub struct APIExport: "apis.kcp.io" "v1alpha2" "apiexports" {
         spec: APIExportSpec,
         status: Value,
     }
@@ -228,9 +291,9 @@ pub fn qualified_name(group: &str, resource: &str) -> String {
     if group.is_empty() { resource.to_owned() } else { format!("{resource}.{group}") }
 }
 
-custom_resource! {
+kind! {
     /// The addresses at which an exporter finds the objects of all bindings.
-    pub struct APIExportEndpointSlice: "apis.kcp.io" "v1alpha1" "apiexportendpointslices" ClusterResourceScope {
+    pub struct APIExportEndpointSlice: "apis.kcp.io" "v1alpha1" "apiexportendpointslices" {
         spec: EndpointSliceSpec,
         status: EndpointSliceStatus,
     }
@@ -268,9 +331,9 @@ pub struct ExportReference {
     pub name: String,
 }
 
-custom_resource! {
+kind! {
     /// Makes an export available in a workspace.
-    pub struct APIBinding: "apis.kcp.io" "v1alpha2" "apibindings" ClusterResourceScope {
+    pub struct APIBinding: "apis.kcp.io" "v1alpha2" "apibindings" {
         spec: APIBindingSpec,
         status: APIBindingStatus,
     }

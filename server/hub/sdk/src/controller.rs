@@ -35,8 +35,11 @@ impl Provider {
     /// provider, whenever the object changes. Runs until the future is dropped.
     ///
     /// `reconcile` receives a client for the workspace of the object. After an error it is called
-    /// again in five seconds. Objects that do not fit the type are logged and skipped. After an
-    /// interruption, all objects are reconciled again.
+    /// again in five seconds. After an interruption, all objects are reconciled again.
+    ///
+    /// A generated type reads any object, even one that was stored under another definition: a
+    /// missing required field is empty, so call `validate` if that matters. Objects that another
+    /// type can't read are logged and skipped.
     ///
     /// The client can access your kinds, and those of the claims that the tenant has accepted.
     /// Expect 403 for a claim that is rejected or undecided. A panic counts as an error.

@@ -3,8 +3,10 @@
 use crate::manifest::read_objects;
 use counterpart_hub_protocol::PUBLIC_PATHS;
 use hub_crds::CatalogEntry;
-use hub_crds::catalog_entry::CatalogEntrySpec;
-use serde_json::{Value, json};
+use hub_crds::counterpart_kube::Unrecognized;
+use kube::core::ObjectMeta;
+use serde::Deserialize;
+use serde_json::Value;
 
 const ANNOTATION_PREFIX: &str = "providers.kedge.faros.sh/";
 /// The verbs of requests, and those that Kubernetes and kcp check in addition.
@@ -32,18 +34,16 @@ impl Entry {
             }
         })?;
         check_annotations(&mut written)?;
-        let mut object: CatalogEntry =
-            serde_json::from_value(written.clone()).map_err(|error| locate(&error, &written))?;
-        if object.metadata.name.is_none() {
-            return Err("`metadata.name` must be set to the provider's name".to_owned());
-        }
+        // The status in a file from `kubectl get` is the hub's to write.
+        written["status"] = Value::Null;
+        let mut object = read_entry(&written)?;
 
         let mut ignored: Vec<_> = others
             .iter()
             .map(|other| format!("the object of the kind {}", other["kind"]))
             .collect();
         ignored.extend(
-            dropped_fields(&written, &json!(object), "")
+            dropped_fields(&written, &object.to_json(), "")
                 .iter()
                 .map(|path| format!("the field `{path}`")),
         );
@@ -61,17 +61,43 @@ impl Entry {
         object.metadata.resource_version = None;
         object.metadata.uid = None;
         object.metadata.managed_fields = None;
-        object.status = None;
         Ok(Self { object, warnings: warnings.collect() })
     }
 }
 
-/// The paths in the errors of `spec` begin below it.
-fn locate(error: &serde_json::Error, entry: &Value) -> String {
-    let text = error.to_string();
-    let is_in_spec = text.starts_with('/')
-        && serde_json::from_value::<CatalogEntrySpec>(entry["spec"].clone()).is_err();
-    if is_in_spec { format!("/spec{text}") } else { text }
+/// Validates the entry, and leaves out the fields that its definition doesn't have.
+fn read_entry(written: &Value) -> Result<CatalogEntry, String> {
+    let mut entry = CatalogEntry::deserialize(written).map_err(|error| error.to_string())?;
+    // `validate` leaves the metadata to the API server, which would never see the unreadable parts.
+    Option::<ObjectMeta>::deserialize(&written["metadata"])
+        .map_err(|error| format!("`metadata`: {error}"))?;
+    entry.validate().map_err(|violations| violations.to_string())?;
+    if entry.metadata.name.is_none() {
+        return Err("`metadata.name` must be set to the provider's name".to_owned());
+    }
+
+    for fields in unrecognized_fields(&mut entry) {
+        *fields = Unrecognized::default();
+    }
+    Ok(entry)
+}
+
+/// Returns the `unrecognized` field of every struct in the entry, except for the status.
+fn unrecognized_fields(entry: &mut CatalogEntry) -> Vec<&mut Unrecognized> {
+    let spec = &mut entry.spec;
+    let mut all = vec![&mut entry.unrecognized, &mut spec.unrecognized];
+    all.extend(spec.dependencies.iter_mut().flatten().map(|other| &mut other.unrecognized));
+    all.extend(spec.backend.as_mut().map(|backend| &mut backend.unrecognized));
+    if let Some(ui) = &mut spec.ui {
+        all.push(&mut ui.unrecognized);
+        all.extend(ui.children.iter_mut().flatten().map(|child| &mut child.unrecognized));
+    }
+    if let Some(export) = &mut spec.api_export {
+        all.push(&mut export.unrecognized);
+        let claims = export.permission_claims.iter_mut().flatten();
+        all.extend(claims.map(|claim| &mut claim.unrecognized));
+    }
+    all
 }
 
 fn unknown_verbs(entry: &CatalogEntry) -> Vec<String> {

@@ -3,18 +3,22 @@
 use axum::http::StatusCode;
 use axum::response::{IntoResponse, Response};
 use counterpart_hub_protocol::error_text;
+use hub_crds::counterpart_kube::Violations;
 use std::fmt;
 
 /// The reason why a provider cannot start, or cannot reach the objects of a tenant.
 ///
-/// Handlers of a backend can return it. The user learns why the control plane rejected a request;
-/// other causes are only logged.
+/// Handlers of a backend can return it. The user learns why an object is invalid, or why the control
+/// plane rejected a request; other causes are only logged.
 #[derive(Debug)]
 pub enum Error {
     /// A file or a setting is missing or invalid. The text names it.
     Configuration(String),
     /// No workspace has enabled the provider.
     NotEnabled,
+    /// An object doesn't match its schema. `?` converts the error of a generated kind's `validate`
+    /// to this variant, and the caller receives 422.
+    Invalid(Violations),
     /// A request to the control plane failed.
     ControlPlane(Box<kube::Error>),
 }
@@ -30,6 +34,7 @@ impl fmt::Display for Error {
         match self {
             Self::Configuration(text) => f.write_str(text),
             Self::NotEnabled => f.write_str("the provider is not enabled in this workspace"),
+            Self::Invalid(violations) => violations.fmt(f),
             Self::ControlPlane(error) => match &**error {
                 kube::Error::Api(status) => f.write_str(&status.message),
                 other => write!(f, "a request to the control plane failed: {}", error_text(other)),
@@ -46,10 +51,17 @@ impl From<kube::Error> for Error {
     }
 }
 
+impl From<Violations> for Error {
+    fn from(violations: Violations) -> Self {
+        Self::Invalid(violations)
+    }
+}
+
 impl IntoResponse for Error {
     fn into_response(self) -> Response {
         let status = match &self {
             Self::NotEnabled => Some(StatusCode::FORBIDDEN),
+            Self::Invalid(_) => Some(StatusCode::UNPROCESSABLE_ENTITY),
             Self::Configuration(_) => None,
             Self::ControlPlane(error) => match &**error {
                 kube::Error::Api(status) if matches!(status.code, 403 | 404 | 409 | 422) => {

@@ -2,10 +2,9 @@
 
 use crate::{Error, Provider};
 use counterpart_hub_protocol::error_text;
-use hub_v2::client::Client;
-use hub_v2::counterpart::client::ReqwestTransport;
-use hub_v2::operations::HeartbeatProviderRequest;
-use hub_v2::types::{Heartbeat, ProviderName};
+use hub::client::Client;
+use hub::counterpart::client::ReqwestTransport;
+use hub::types::{Heartbeat, ProviderName};
 use reqwest::{Certificate, Url};
 use secrecy::{ExposeSecret, SecretString};
 use std::fmt;
@@ -108,11 +107,8 @@ impl Provider {
         let name = name.map_err(|error| {
             Error::invalid(format_args!("invalid provider name `{}`", self.name()), error)
         })?;
-        let body = Heartbeat {
-            version: self.0.entry.spec.version.clone(),
-            status: Some("serving".to_owned()),
-        };
-        let request = HeartbeatProviderRequest { name, body };
+        let version = self.0.entry.spec.version.clone();
+        let heartbeat = Heartbeat { version, status: Some("serving".to_owned()) };
         let mut authority = self.authority_for(&hub).unwrap_or_default();
         let mut transport = hub.transport(&authority)?;
         let mut retry = FIRST_RETRY;
@@ -124,7 +120,7 @@ impl Provider {
                 authority = present;
             }
             let tokens: Vec<_> = hub.token.iter().cloned().chain(self.token()).collect();
-            let pause = match send(&transport, &request, &tokens).await {
+            let pause = match send(&transport, &name, &heartbeat, &tokens).await {
                 Ok(()) => {
                     retry = FIRST_RETRY;
                     INTERVAL
@@ -155,14 +151,15 @@ impl Provider {
 /// Tries one token after the other, while the hub rejects them.
 async fn send(
     transport: &ReqwestTransport,
-    request: &HeartbeatProviderRequest,
+    name: &ProviderName,
+    heartbeat: &Heartbeat,
     tokens: &[SecretString],
 ) -> Result<(), String> {
     let mut failure = "there is no token; mount the kubeconfig, or set KEDGE_HUB_TOKEN".to_owned();
     for token in tokens {
         let client = Client::new(transport.clone()).with_provider(token.expose_secret());
-        let outcome = timeout(TIMEOUT, client.heartbeat_provider(request)).await;
-        let Err(error) = outcome.map_err(|_| "the hub does not respond")? else { return Ok(()) };
+        let call = client.heartbeat_provider(name.clone(), heartbeat.clone());
+        let Err(error) = call.with_deadline(TIMEOUT).await else { return Ok(()) };
         failure = error_text(&error);
         if failure.contains("invalid peer certificate") {
             failure.push_str(

@@ -42,7 +42,6 @@ mod error;
 mod files;
 mod heartbeat;
 mod keys;
-mod legacy;
 mod manifest;
 mod provider;
 mod readiness;

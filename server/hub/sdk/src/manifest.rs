@@ -84,6 +84,7 @@ impl Manifest {
         if let Some(url) = &self.url {
             spec.ui.iter_mut().for_each(|ui| ui.url.clone_from(url));
             spec.backend.iter_mut().for_each(|backend| backend.url.clone_from(url));
+            entry.object.validate().map_err(|violations| Error::invalid(ENTRY, violations))?;
         }
         Ok(entry)
     }

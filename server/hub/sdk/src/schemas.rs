@@ -2,6 +2,7 @@
 
 use crate::manifest::read_objects;
 use counterpart_hub_protocol::kinds::{APIResourceSchema, qualified_name};
+use kube::Resource;
 use serde_json::Value;
 
 /// Adds the kinds of a YAML text to those of earlier texts.
@@ -62,6 +63,10 @@ fn convert(object: Value) -> Result<APIResourceSchema, String> {
             })
         }
         Some("APIResourceSchema") | None => {
+            let expected = APIResourceSchema::api_version(&());
+            if let Some(found) = object["apiVersion"].as_str().filter(|found| *found != expected) {
+                return Err(format!("expected the `apiVersion` `{expected}`, found `{found}`"));
+            }
             let schema: APIResourceSchema =
                 serde_json::from_value(object).map_err(|error| error.to_string())?;
             let complete = schema.with_defaults().filter(|schema| schema.metadata.name.is_some());

@@ -9,7 +9,7 @@ use counterpart_hub_protocol::{ControlPlane, error_text, if_found};
 use futures::future::join_all;
 use http::Uri;
 use hub_crds::CatalogEntry;
-use hub_crds::catalog_entry::CatalogEntryStatusConditionReason as Reason;
+use hub_crds::catalog_entry::Reason;
 use kube::api::{Patch, PatchParams};
 use serde_json::json;
 use std::time::Duration;
@@ -76,6 +76,7 @@ impl HealthChecker {
     }
 
     fn health_url(&self, provider: &Listing) -> Option<Uri> {
-        self.catalogue.backend_url(provider, provider.entry.spec.backend.as_ref()?.health_path())
+        let backend = provider.entry.spec.backend.as_ref()?;
+        self.catalogue.backend_url(provider, &backend.health_path_or_default())
     }
 }

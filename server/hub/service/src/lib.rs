@@ -23,8 +23,7 @@
 //!
 //! ```no_run
 //! # async fn example(settings: counterpart_hub::Settings) -> Result<(), counterpart_process::Failure> {
-//! let options = counterpart_hub::Options::default();
-//! let server = counterpart_hub::start_with(settings, options).await?;
+//! let server = counterpart_hub::start(settings).await?;
 //! println!("listening on http://{}", server.address());
 //! server.stop().await;
 //! # Ok(())
@@ -38,7 +37,6 @@ mod enablement;
 mod handlers;
 mod health;
 mod leader;
-mod legacy;
 mod mcp;
 mod monitor;
 mod platform;
@@ -55,9 +53,7 @@ mod signing_keys;
 mod tenants;
 
 pub use self::catalogue::AddressPolicy;
-#[doc(hidden)]
-pub use self::legacy::start;
 pub use self::platform::connect;
 pub use self::provision::{Provisioner, provider_kubeconfig};
-pub use self::serve::{RunningServer, start_with};
-pub use self::settings::{Options, Settings};
+pub use self::serve::{RunningServer, start};
+pub use self::settings::Settings;

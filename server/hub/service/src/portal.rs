@@ -3,7 +3,7 @@
 //! The files are in the folder `portal` of this crate. They need no build step, and only use the
 //! public operations.
 
-use crate::settings::Options;
+use crate::settings::Settings;
 use axum::body::Body;
 use axum::response::IntoResponse;
 use http::header::{
@@ -22,8 +22,8 @@ pub(crate) struct PortalFiles {
 }
 
 impl PortalFiles {
-    pub(crate) fn new(options: &Options) -> Self {
-        let settings = if options.pass_through {
+    pub(crate) fn new(settings: &Settings) -> Self {
+        let settings = if settings.pass_through {
             "export const hasPassThrough = true;\n"
         } else {
             "export const hasPassThrough = false;\n"

@@ -9,7 +9,7 @@ use crate::monitor::{Monitor, Watches};
 use crate::platform::{connect, install};
 use crate::provision::Provisioner;
 use crate::proxy::{Front, PassThrough, Permit};
-use crate::settings::{Options, Settings};
+use crate::settings::Settings;
 use crate::tenants::{UserNameRule, allows_reserved_names};
 use counterpart_hub_protocol::{ControlPlane, error_text};
 use counterpart_identity::TokenVerifier;
@@ -22,7 +22,7 @@ use tokio::sync::watch;
 use tokio::task::JoinSet;
 
 /// The document that clients are written against: the contract with all shorthands expanded.
-const DOCUMENT: &str = include_str!("../../../../generated/hub-v2/openapi.json");
+const DOCUMENT: &str = include_str!("../../../../generated/hub/openapi.json");
 const RETRY_INTERVAL: Duration = Duration::from_secs(1);
 /// kcp refuses requests to a new workspace for a moment, so only an installation that takes longer
 /// deserves a warning.
@@ -64,10 +64,9 @@ impl RunningServer {
 
 /// Starts a hub. It accepts requests when this returns, even if the control plane does not respond
 /// yet. `/readyz` tells when the catalogue is complete.
-pub async fn start_with(settings: Settings, options: Options) -> Result<RunningServer, Failure> {
+pub async fn start(settings: Settings) -> Result<RunningServer, Failure> {
     let plane = connect(&settings.kubeconfig).await?;
-    let mut rules = options.token_rules.clone().for_header_bytes(settings.limits.header_bytes);
-    rules.principal_type = settings.principal_type.clone();
+    let rules = settings.token_rules.clone().for_header_bytes(settings.limits.header_bytes);
     let verifier =
         TokenVerifier::open_with(settings.keys.clone(), settings.expected.clone(), rules)?;
     let listener = TcpListener::bind(&*settings.listen).await;
@@ -75,24 +74,25 @@ pub async fn start_with(settings: Settings, options: Options) -> Result<RunningS
         Failure::new(format!("cannot listen on {:?}: {error}", settings.listen))
     })?;
     let address = listener.local_addr()?;
-    let catalogue = Catalogue::new(settings.provider_hosts.clone(), &options);
-    let handlers =
-        Handlers::new(plane.clone(), catalogue.clone(), verifier.clone(), &settings, &options)?;
+    let catalogue = Catalogue::new(&settings);
+    let handlers = Handlers::new(plane.clone(), catalogue.clone(), verifier.clone(), &settings)?;
     let health = handlers.health.clone();
-    let service = handlers.into_service(verifier.clone(), &settings, &options);
+    let service = handlers.into_service(&settings);
     let passed_watches = watch::Sender::new(());
-    let pass_through =
-        PassThrough::new(plane.clone(), Permit::held_by(&passed_watches), &settings, &options);
-    let front = Front::new(service, pass_through, &settings, &options);
-    warn_of_unsafe_settings(&settings, &options);
-    let provisioner = Provisioner::new(plane.clone(), settings.provider_server_url)
-        .with_options(&options)
+    let pass_through = PassThrough::new(plane.clone(), Permit::held_by(&passed_watches), &settings);
+    let front = Front::new(service, pass_through, &settings);
+    warn_of_unsafe_settings(&settings);
+    let provisioner = Provisioner::new(plane.clone(), settings.provider_server_url.clone())
+        .with_settings(&settings)
         .await?;
     let candidate = Candidate::new(&plane);
     let monitor = Monitor::new(catalogue.clone(), candidate.clone());
     let application = Application {
         service: front,
-        document: ApiDocument::with_problem_type_base(DOCUMENT, options.problem_type_base.clone())?,
+        document: ApiDocument::with_problem_type_base(
+            DOCUMENT,
+            settings.problem_type_base.clone(),
+        )?,
         probe: monitor.clone(),
         metrics: monitor.metrics(),
         limits: settings.limits,
@@ -109,8 +109,8 @@ pub async fn start_with(settings: Settings, options: Options) -> Result<RunningS
     ));
     background.spawn(monitor.check_control_plane());
     tracing::info!(%address, "listening");
-    let shutdown_delay = options.shutdown_delay;
-    let http = HttpServer::builder().idle_timeout(options.idle_timeout);
+    let shutdown_delay = settings.shutdown_delay;
+    let http = HttpServer::builder().idle_timeout(settings.idle_timeout);
     Ok(RunningServer {
         address,
         http: http.shutdown_delay(shutdown_delay).start(listener, application),
@@ -121,8 +121,8 @@ pub async fn start_with(settings: Settings, options: Options) -> Result<RunningS
     })
 }
 
-fn warn_of_unsafe_settings(settings: &Settings, options: &Options) {
-    let mut urls = [&options.public_url, &settings.provider_server_url].into_iter().flatten();
+fn warn_of_unsafe_settings(settings: &Settings) {
+    let mut urls = [&settings.public_url, &settings.provider_server_url].into_iter().flatten();
     if urls.any(|url| url.starts_with("http://")) {
         tracing::warn!(
             "kubeconfigs for an `http://` address have the token in their server URL, since \
@@ -131,14 +131,14 @@ fn warn_of_unsafe_settings(settings: &Settings, options: &Options) {
         );
     }
 
-    if !options.closed_backends {
+    if !settings.closed_backends {
         tracing::warn!(
             "backends that list no public paths can be called without a token; --closed-backends \
              closes them"
         );
     }
 
-    if allows_reserved_names(UserNameRule::new(&settings.expected.issuer, options).prefix()) {
+    if allows_reserved_names(UserNameRule::new(settings).prefix()) {
         tracing::warn!(
             "the issuer can name a user `kcp-admin`, or like the account of the hub; the hub \
              refuses such a token, but at kcp's own address it administers the workspaces of that \
@@ -147,7 +147,7 @@ fn warn_of_unsafe_settings(settings: &Settings, options: &Options) {
         );
     }
 
-    if allows_reserved_names(&options.groups_prefix) {
+    if allows_reserved_names(&settings.groups_prefix) {
         tracing::warn!(
             "the issuer can name a group `system:kcp:admin` or `system:masters`; the hub refuses \
              such a token, but at kcp's own address it administers every workspace; set \

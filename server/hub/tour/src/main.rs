@@ -12,12 +12,10 @@ use self::actor::Actor;
 use self::control_plane::ControlPlane;
 use self::steps::Tour;
 use clap::Parser;
-use counterpart_hub::{AddressPolicy, Options, RunningServer, Settings};
-use counterpart_identity::{
-    ExpectedClaims, Grant, KeySource, PrincipalType, PrincipalTypeClaim, Secret, mint,
-};
+use counterpart_hub::{AddressPolicy, RunningServer, Settings};
+use counterpart_identity::{ExpectedClaims, Grant, KeySource, PrincipalType, Secret, mint};
 use counterpart_process::command::{CommandResult, exit_code};
-use counterpart_process::{Failure, Limits, LogFormat, Signal, Signals};
+use counterpart_process::{Failure, Signal, Signals};
 use std::io::Write;
 use std::net::SocketAddr;
 use std::os::unix::fs::OpenOptionsExt;
@@ -63,24 +61,20 @@ async fn show(flags: &Flags) -> Result<(RunningServer, ControlPlane), Failure> {
     let plane = ControlPlane::start().await?;
     println!("control plane: {plane}");
     let secret = uuid::Uuid::new_v4().to_string();
+    let kubeconfig = write_private(&flags.data, "admin.kubeconfig", &plane.kubeconfig())?;
+    let keys = KeySource::Secret(write_private(&flags.data, "jwt.secret", &secret)?);
+    let expected = ExpectedClaims { issuer: "counterpart".to_owned(), audience: "hub".to_owned() };
     let settings = Settings {
         listen: vec![flags.listen],
-        kubeconfig: write_private(&flags.data, "admin.kubeconfig", &plane.kubeconfig())?,
-        keys: KeySource::Secret(write_private(&flags.data, "jwt.secret", &secret)?),
-        expected: ExpectedClaims { issuer: "counterpart".to_owned(), audience: "hub".to_owned() },
-        principal_type: PrincipalTypeClaim::Required,
-        provider_server_url: None,
         provider_hosts: AddressPolicy::new(["localhost", "127.0.0.1"].map(str::to_owned)),
-        log: LogFormat::Text,
-        limits: Limits::default(),
+        closed_backends: true,
+        ..Settings::new(kubeconfig, keys, expected)
     };
     let from = SystemTime::now();
     let ttl = Duration::from_hours(12);
     let grant = Grant { subject: "ada", principal_type: PrincipalType::User, from, ttl };
     let token = mint(&Secret::parse(secret.as_bytes())?, &settings.expected, &grant);
-    let mut options = Options::default();
-    options.closed_backends = true;
-    let hub = counterpart_hub::start_with(settings, options).await?;
+    let hub = counterpart_hub::start(settings).await?;
     let url = format!("http://{}", hub.address());
     println!("hub:           {url}");
 

@@ -166,15 +166,15 @@ async fn roles_of_the_workspace_decide() {
     enabling_is_split_into_rights(&world).await;
     strangers_learn_nothing(&world).await;
 
-    "teams".clone_into(&mut world.options.groups_claim);
-    "oidc:".clone_into(&mut world.options.groups_prefix);
+    "teams".clone_into(&mut world.settings.groups_claim);
+    "oidc:".clone_into(&mut world.settings.groups_prefix);
     world.restart().await;
     world.wait_until_ready().await;
     groups_use_providers(&world).await;
     page_tokens_carry_groups(&world, &cluster).await;
     workspaces_are_listed(&world).await;
 
-    world.options.username_claim = Some("email".to_owned());
+    world.settings.username_claim = Some("email".to_owned());
     world.restart().await;
     world.wait_until_ready().await;
     another_claim_names_users(&world, &cluster).await;

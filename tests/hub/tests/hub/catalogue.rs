@@ -73,7 +73,7 @@ async fn the_status_warns_while_a_whole_backend_is_public() {
         provider.account.patch(&format!("{ENTRIES}/open"), &changes).await;
         wait_for_warning(&provider, paths.is_none()).await;
     }
-    world.options.closed_backends = true;
+    world.settings.closed_backends = true;
     world.restart().await;
     wait_for_warning(&provider, false).await;
 }

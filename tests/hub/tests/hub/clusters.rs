@@ -191,7 +191,7 @@ async fn only_the_api_of_kubernetes_is_passed_on() {
 #[tokio::test(flavor = "multi_thread")]
 async fn the_watches_of_one_caller_leave_room_for_others() {
     let mut world = World::without_hub().await;
-    world.options.provider_requests = 1;
+    world.settings.provider_requests = 1;
     let endless = || {
         std::future::ready(Body::from_stream(futures::stream::pending::<std::io::Result<Bytes>>()))
     };
@@ -224,8 +224,8 @@ async fn the_watches_of_one_caller_leave_room_for_others() {
 async fn a_watch_is_cut_when_the_control_plane_refuses_its_repetition() {
     const STATUSES: [u16; 5] = [200, 503, 410, 200, 403];
     let mut world = World::without_hub().await;
-    world.options.access_check_interval = Duration::from_millis(10);
-    world.options.access_lifetime = Duration::from_hours(1);
+    world.settings.access_check_interval = Duration::from_millis(10);
+    world.settings.access_lifetime = Duration::from_hours(1);
     let requests = Arc::new(AtomicUsize::new(0));
     let counter = requests.clone();
     let respond = move |headers: HeaderMap| {
@@ -250,8 +250,8 @@ async fn a_watch_is_cut_when_the_control_plane_refuses_its_repetition() {
 #[tokio::test(flavor = "multi_thread")]
 async fn a_watch_lasts_until_its_role_binding_is_deleted() {
     let mut world = World::without_hub().await;
-    world.options.access_check_interval = Duration::from_millis(50);
-    world.options.access_lifetime = Duration::from_hours(1);
+    world.settings.access_check_interval = Duration::from_millis(50);
+    world.settings.access_lifetime = Duration::from_hours(1);
     world.restart().await;
     world.wait_until_ready().await;
     let ProviderAccess { cluster, token, .. } = world.provision("one").await;
@@ -267,7 +267,7 @@ async fn a_watch_lasts_until_its_role_binding_is_deleted() {
     assert!(read_until(&mut watch, "\r\n\r\n").await.starts_with("HTTP/1.1 200"));
 
     // The hub repeats the request several times meanwhile.
-    tokio::time::sleep(10 * world.options.access_check_interval).await;
+    tokio::time::sleep(10 * world.settings.access_check_interval).await;
     world
         .admin
         .create(

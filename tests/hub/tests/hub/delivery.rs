@@ -96,8 +96,8 @@ async fn stage() -> (World, PodCluster, Relay) {
     let cluster = PodCluster::create(&world, &["kedge"]).await;
     let (relay, file) = world.other_relay().await;
     std::fs::write(&file, relay.kubeconfig(&format!("/clusters/{}", cluster.id))).unwrap();
-    world.options.pod_namespace = Some("kedge".to_owned());
-    world.options.pod_kubeconfig = Some(file);
+    world.settings.pod_namespace = Some("kedge".to_owned());
+    world.settings.pod_kubeconfig = Some(file);
     world.restart().await;
     (world, cluster, relay)
 }

@@ -4,12 +4,9 @@ use counterpart_hub_tests::{
     Backend, ENTRIES, ProviderAccess, Reply, World, catalogue_entry, eventually, token,
 };
 use http::Request;
-use hub::counterpart::client::ReqwestTransport;
-use hub::operations::{
-    DisableProviderRequest, DisableProviderResponse, EnableProviderRequest, EnableProviderResponse,
-    ListEnabledProvidersRequest, ListEnabledProvidersResponse,
-};
-use hub::types::{EnableRequest, EnablementState, ProviderName, WorkspaceName};
+use hub::client::Client;
+use hub::operations::DisableProviderResponse;
+use hub::types::{EnablementState, ProviderName, WorkspaceName};
 use serde_json::{Value, json};
 
 const TENANT: (&str, &str) = ("acme", "shop");
@@ -175,7 +172,7 @@ async fn a_tenant_creates_objects_until_the_provider_is_disabled() {
     assert_eq!(shop.item("quickstart").await, Value::Null);
 
     only_bindings_of_providers_are_deleted(&shop).await;
-    the_released_client_works(world).await;
+    the_generated_client_works(world).await;
 }
 
 async fn only_bindings_of_providers_are_deleted(shop: &Shop) {
@@ -190,38 +187,24 @@ async fn only_bindings_of_providers_are_deleted(shop: &Shop) {
     );
 }
 
-/// The crate `hub` is the client of the first version of the contract.
-async fn the_released_client_works(world: &World) {
-    let client =
-        hub::client::Client::new(ReqwestTransport::new(&world.url)).with_bearer(token("ada"));
+async fn the_generated_client_works(world: &World) {
+    let client = Client::new(world.url.as_str()).with_bearer(token("ada"));
     let org = || WorkspaceName::new(TENANT.0).unwrap();
     let ws = || WorkspaceName::new(TENANT.1).unwrap();
-    let name = ProviderName::new("quickstart").unwrap();
-    let body = EnableRequest { accepted_claims: None };
-    let enable =
-        EnableProviderRequest::new(org(), ws(), name, TENANT.0.into(), TENANT.1.into(), body);
     eventually("it is enabled", async || {
-        matches!(client.enable_provider(&enable).await.unwrap(), EnableProviderResponse::Ok(_))
+        let name = ProviderName::new("quickstart").unwrap();
+        client.enable_provider(org(), ws(), name).await.unwrap().state == EnablementState::Enabled
     })
     .await;
-    let list = ListEnabledProvidersRequest::new(org(), ws(), TENANT.0.into(), TENANT.1.into());
-    let ListEnabledProvidersResponse::Ok(enabled) =
-        client.list_enabled_providers(&list).await.unwrap();
+
+    let enabled = client.list_enabled_providers(org(), ws()).await.unwrap();
     let item = &enabled.items[0];
     assert_eq!((item.provider.as_str(), &item.state), ("quickstart", &EnablementState::Enabled));
     assert_eq!(item.rejected_claims[0].resource, "configmaps");
-    let disable = DisableProviderRequest::new(
-        org(),
-        ws(),
-        "quickstart".into(),
-        TENANT.0.into(),
-        TENANT.1.into(),
-    );
+
     eventually("it is disabled", async || {
-        matches!(
-            client.disable_provider(&disable).await.unwrap(),
-            DisableProviderResponse::NoContent
-        )
+        let response = client.disable_provider(org(), ws(), "quickstart").await.unwrap();
+        response == DisableProviderResponse::NoContent
     })
     .await;
 }

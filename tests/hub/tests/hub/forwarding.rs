@@ -135,7 +135,7 @@ async fn a_provider_behind_tls_needs_a_known_authority() {
     let file = world.folder.path().join("authority.pem");
     // As an editor of Windows saves it.
     std::fs::write(&file, format!("\u{feff}{}", secure.authority.replace('\n', "\r\n"))).unwrap();
-    world.options.provider_ca_file = Some(file);
+    world.settings.provider_ca_file = Some(file);
     world.restart().await;
     world.wait_until_ready().await;
     for path in ["/services/providers/secure/x", "/ui/providers/secure/"] {

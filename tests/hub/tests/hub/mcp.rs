@@ -42,7 +42,7 @@ impl Assistant {
         eventually(name, async || self.tools().await == [name]).await;
     }
 
-    async fn tools(&self) -> Vec<String> {
+    pub(crate) async fn tools(&self) -> Vec<String> {
         self.0
             .list_all_tools()
             .await
@@ -227,7 +227,7 @@ async fn respond_slowly(body: String) -> Response {
     ([("content-type", "text/event-stream")], Body::from_stream(events)).into_response()
 }
 
-fn call_request(params: &Value) -> Request<String> {
+pub(crate) fn call_request(params: &Value) -> Request<String> {
     let message = json!({ "jsonrpc": "2.0", "id": 7, "method": "tools/call", "params": params });
     let request = Request::post(path("default"))
         .header("authorization", format!("Bearer {}", token("ada")))

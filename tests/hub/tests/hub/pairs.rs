@@ -11,10 +11,10 @@ use counterpart_hub_tests::{
 use counterpart_test_support::records::Records;
 use counterpart_test_support::root;
 use http::{Method, Request};
-use hub_v2::counterpart::server::{
+use hub::counterpart::server::{
     Caller, Exchange, Failure, HandlerFuture, SecurityRequirement, Unauthenticated, Unimplemented,
 };
-use hub_v2::server::{
+use hub::server::{
     Authenticator, Credentials, ProvidersHandlers, ProxiesHandlers, Router, ToolsHandlers,
 };
 use serde_json::{Value, json};
@@ -144,15 +144,10 @@ async fn every_problem_of_every_operation() {
     else {
         return;
     };
-    let contract =
-        |name: &str| Build::new(root().join(format!("contracts/{name}/openapi.yaml"))).name(name);
-    let coverage = Coverage::default().contract(&contract("hub-v2")).unwrap();
-    let coverage = coverage.contract(&contract("hub-inventory")).unwrap();
+    let contract = Build::new(root().join("contracts/hub/openapi.yaml")).name("hub");
     // This operation only repeats the token.
-    let coverage = coverage
-        .contract(&contract("hub-portal"))
-        .unwrap()
-        .exempt("hub-portal DescribeUser 500 internal");
+    let coverage =
+        Coverage::default().contract(&contract).unwrap().exempt("hub DescribeUser 500 internal");
     let report = coverage
         .handlers("counterpart_hub")
         .handlers("hub::pairs::Defect")
@@ -261,6 +256,7 @@ async fn defects(world: &mut World) {
         providers: Defect,
         proxies: Defect,
         tools: Defect,
+        portal: Unimplemented,
         authenticator: Defect,
     };
     world.url =
@@ -340,6 +336,19 @@ async fn tools(world: &World) {
     for operation in ["CallMcp", "DescribeMcpResource"] {
         draft(operation).at("/default/", "/deleted/").fails("mcp_server_not_found", world).await;
         draft(operation).at(":tenants:", ":providers:").fails("not_a_member", world).await;
+    }
+    for (header, status) in [("tools/list", 400), ("tools/juggle", 404)] {
+        let meta = json!({
+            "io.modelcontextprotocol/protocolVersion": "2026-07-28",
+            "io.modelcontextprotocol/clientInfo": { "name": "test", "version": "1" },
+            "io.modelcontextprotocol/clientCapabilities": {},
+        });
+        let params = json!({ "_meta": meta });
+        let message =
+            json!({ "jsonrpc": "2.0", "id": 1, "method": "tools/juggle", "params": params });
+        let request = draft("CallMcp").with("mcp-protocol-version", "2026-07-28");
+        let reply = request.with("mcp-method", header).body(message.to_string()).send(world).await;
+        assert!(reply.status == status && reply.json()["error"].is_object(), "{reply:?}");
     }
     for operation in METADATA {
         draft(operation).fails("sign_in_not_configured", world).await;
@@ -502,7 +511,7 @@ async fn get_twice_at_once(world: &World, path: &str) -> [Reply; 2] {
 /// Each provider has room for one request. Of two, one waits in vain and the other is refused.
 async fn slow_providers(world: &mut World) {
     world.request_timeout = std::time::Duration::from_secs(10);
-    world.options.provider_requests = 1;
+    world.settings.provider_requests = 1;
     world.restart().await;
     world.wait_until_ready().await;
     // These providers have sent no heartbeat that could expire. Without a caller to look up in the

@@ -75,7 +75,7 @@ async fn callers_without_a_token_pass_without_an_identity() {
 #[tokio::test(flavor = "multi_thread")]
 async fn with_closed_backends_no_path_is_public_until_it_is_listed() {
     let mut world = World::without_hub().await;
-    world.options.closed_backends = true;
+    world.settings.closed_backends = true;
     world.restart().await;
     world.wait_until_ready().await;
     let entry = json!({ "displayName": "Store", "backend": { "url": Backend::start().await.url } });

@@ -209,7 +209,7 @@ async fn a_shutdown_ends_watches_and_waits_for_other_responses() {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn the_problems_of_both_contracts_have_the_base_of_the_operator() {
+async fn problems_have_the_base_of_the_operator() {
     let mut world = World::without_hub().await;
     let (_hub, _) = serve(&mut world, &["--problem-type-base", "urn:shop:"]);
     for path in ["/api/providers", "/api/portal/user"] {

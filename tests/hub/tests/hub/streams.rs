@@ -22,8 +22,8 @@ const LAST_CHUNK: &[u8] = b"0\r\n\r\n";
 /// workspace too.
 async fn world() -> (World, String) {
     let mut world = World::without_hub().await;
-    world.options.access_check_interval = Duration::from_millis(200);
-    world.options.access_lifetime = Duration::from_hours(1);
+    world.settings.access_check_interval = Duration::from_millis(200);
+    world.settings.access_lifetime = Duration::from_hours(1);
     world.request_timeout = Duration::from_hours(1);
     world.restart().await;
     world.wait_until_ready().await;

@@ -28,12 +28,15 @@ pub(crate) async fn list_messages(caller: &Caller) -> Result<Vec<String>, Error>
     Ok(greetings.into_iter().filter_map(|greeting| greeting.status?.message).collect())
 }
 
+/// Creates a greeting in the caller's workspace.
 pub(crate) async fn create_greeting(
     caller: &Caller,
     spec: GreetingSpec,
 ) -> Result<Greeting, Error> {
     let metadata =
         ObjectMeta { generate_name: Some("greeting-".to_owned()), ..ObjectMeta::default() };
-    let greeting = Greeting { metadata, spec, status: None };
+    let greeting = Greeting { metadata, spec, ..Greeting::default() };
+    // Generated types deserialize from any JSON object, so validate whatever a caller sends.
+    greeting.validate()?;
     Ok(Api::all(caller.workspace().await?).create(&PostParams::default(), &greeting).await?)
 }

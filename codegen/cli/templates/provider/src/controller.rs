@@ -1,21 +1,24 @@
 //! A controller that keeps each greeting's `status.message` up to date.
 
 use api::Greeting;
-use api::greeting::{GreetingSpec, GreetingSpecTone as Tone, GreetingStatus};
+use api::counterpart_kube::merge_patch;
+use api::greeting::{GreetingSpec, Tone};
 use counterpart_provider::Error;
 use counterpart_provider::k8s_openapi::api::core::v1::ConfigMap;
 use counterpart_provider::kube::api::{Patch, PatchParams};
 use counterpart_provider::kube::runtime::controller::Action;
 use counterpart_provider::kube::{self, Api, Client, ResourceExt};
-use serde_json::json;
 use std::time::Duration;
 
 /// Reconciles one greeting. The `workspace` client is scoped to the tenant that created it.
 pub(crate) async fn reconcile(greeting: Greeting, workspace: Client) -> Result<Action, Error> {
     let signature = read_signature(workspace.clone()).await?;
-    let status = GreetingStatus { message: Some(compose(&greeting.spec, signature.as_deref())) };
-    if greeting.status.as_ref() != Some(&status) {
-        let patch = Patch::Merge(json!({ "status": status }));
+    let message = compose(&greeting.spec, signature.as_deref());
+
+    let mut updated = greeting.clone();
+    updated.status.get_or_insert_default().message = Some(message);
+    if updated != greeting {
+        let patch = Patch::Merge(merge_patch(&greeting, &updated));
         Api::<Greeting>::all(workspace)
             .patch_status(&greeting.name_any(), &PatchParams::default(), &patch)
             .await?;
@@ -36,8 +39,9 @@ async fn read_signature(workspace: Client) -> Result<Option<String>, Error> {
 }
 
 fn compose(spec: &GreetingSpec, signature: Option<&str>) -> String {
-    let message = match spec.tone() {
-        Tone::Friendly => format!("Hello, {}!", spec.recipient),
+    let message = match spec.tone_or_default() {
+        // A newer release of this provider may have added a tone.
+        Tone::Friendly | Tone::Unrecognized(_) => format!("Hello, {}!", spec.recipient),
         Tone::Formal => format!("Good day, {}.", spec.recipient),
     };
     match signature {
@@ -52,9 +56,7 @@ mod tests {
 
     #[test]
     fn greetings_are_friendly_by_default() {
-        assert_eq!(
-            compose(&GreetingSpec::new("Grace".to_owned()), Some("Ada")),
-            "Hello, Grace! Yours, Ada"
-        );
+        let spec = GreetingSpec { recipient: "Grace".to_owned(), ..GreetingSpec::default() };
+        assert_eq!(compose(&spec, Some("Ada")), "Hello, Grace! Yours, Ada");
     }
 }

@@ -1,7 +1,6 @@
 //! MCP tools for AI assistants. The hub exposes them in every workspace that enables this provider.
 
 use crate::backend::{create_greeting, list_messages};
-use counterpart_provider::Caller;
 use counterpart_provider::kube::ResourceExt;
 use counterpart_provider::rmcp::model::{
     CallToolRequestParams, CallToolResponse, CallToolResult, ContentBlock, ListToolsResult,
@@ -9,6 +8,7 @@ use counterpart_provider::rmcp::model::{
 };
 use counterpart_provider::rmcp::service::RequestContext;
 use counterpart_provider::rmcp::{ErrorData, RoleServer, ServerHandler};
+use counterpart_provider::{Caller, Error};
 use serde_json::json;
 
 pub(crate) struct Tools(pub(crate) Caller);
@@ -59,9 +59,13 @@ impl ServerHandler for Tools {
                 return Err(ErrorData::invalid_params(format!("there is no tool `{other}`"), None));
             }
         };
-        Ok(match outcome {
-            Ok(text) => CallToolResult::success(vec![ContentBlock::text(text)]).into(),
-            Err(error) => CallToolResult::error(vec![ContentBlock::text(error.to_string())]).into(),
-        })
+        let result = match outcome {
+            Ok(text) => CallToolResult::success(vec![ContentBlock::text(text)]),
+            Err(Error::Invalid(violations)) => {
+                return Err(ErrorData::invalid_params(violations.to_string(), None));
+            }
+            Err(error) => CallToolResult::error(vec![ContentBlock::text(error.to_string())]),
+        };
+        Ok(result.into())
     }
 }

@@ -8,9 +8,7 @@ use crate::{Error, Provider};
 use counterpart_hub_protocol::kinds::{
     APIExport, APIResourceSchema, ClaimOrigin, ExportedResource, qualified_name,
 };
-use hub_crds::catalog_entry::{
-    CatalogEntrySpecApiExport as Declared, CatalogEntrySpecApiExportPermissionClaim as Claim,
-};
+use hub_crds::catalog_entry::{ApiExport as Declared, PermissionClaim as Claim};
 use serde_json::json;
 
 impl Provider {
@@ -31,7 +29,7 @@ impl Provider {
                 .flatten()
                 .filter(|claim| origins.contains(&origin(claim)));
             let claims: Vec<_> = claims
-                .map(|claim| json!({ "group": claim.group(), "resource": claim.resource, "verbs": claim.verbs }))
+                .map(|claim| json!({ "group": claim.group_or_default(), "resource": claim.resource, "verbs": claim.verbs }))
                 .collect();
             json!({ "spec": { "resources": resources, "permissionClaims": claims } })
         };
@@ -55,7 +53,7 @@ pub(super) fn settle_claims(declared: &mut Declared, export: &APIExport) -> Vec<
     let mut warnings = Vec::new();
     let Some(claims) = &mut declared.permission_claims else { return warnings };
     claims.retain(|claim| {
-        let group = claim.group();
+        let group = &*claim.group_or_default();
         let resource = claim.resource.as_str();
         if export
             .spec
@@ -90,5 +88,5 @@ pub(super) fn settle_claims(declared: &mut Declared, export: &APIExport) -> Vec<
 }
 
 fn origin(claim: &Claim) -> ClaimOrigin {
-    ClaimOrigin::of(claim.group(), &claim.resource)
+    ClaimOrigin::of(&claim.group_or_default(), &claim.resource)
 }

@@ -180,7 +180,7 @@ impl Provider {
             self.apply_bind_grant(&grant, &declared.name).await?;
             progress.done("ClusterRoleBinding", &grant);
         }
-        self.apply::<CatalogEntry>(self.name(), json!(entry)).await?;
+        self.apply::<CatalogEntry>(self.name(), entry.to_json()).await?;
         progress.done("CatalogEntry", self.name());
         Ok(())
     }

@@ -22,7 +22,7 @@ pub(crate) use self::watch::{watch_entries, watch_providers};
 
 use self::entries::Entries;
 use self::mirror::{Key, Mirror, WatchState};
-use crate::Options;
+use crate::Settings;
 use hub_crds::{CatalogEntry, Provider};
 use kube::ResourceExt;
 use std::collections::BTreeSet;
@@ -38,7 +38,7 @@ struct Shared {
     content: RwLock<Content>,
     changed: tokio::sync::watch::Sender<()>,
     policy: AddressPolicy,
-    /// See [`Options::closed_backends`].
+    /// See [`Settings::closed_backends`].
     closed_backends: bool,
 }
 
@@ -110,9 +110,10 @@ impl Changes {
 }
 
 impl Catalogue {
-    pub(crate) fn new(policy: AddressPolicy, options: &Options) -> Self {
+    pub(crate) fn new(settings: &Settings) -> Self {
+        let policy = settings.provider_hosts.clone();
         let changed = tokio::sync::watch::Sender::new(());
-        let closed_backends = options.closed_backends;
+        let closed_backends = settings.closed_backends;
         Self(Arc::new(Shared { content: RwLock::default(), changed, policy, closed_backends }))
     }
 

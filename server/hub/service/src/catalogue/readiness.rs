@@ -3,7 +3,7 @@
 
 use super::address::AddressPolicy;
 use hub_crds::CatalogEntry;
-use hub_crds::catalog_entry::CatalogEntryStatusConditionReason as Reason;
+use hub_crds::catalog_entry::Reason;
 use std::time::{Duration, SystemTime, UNIX_EPOCH};
 
 /// Time after which a provider needs another heartbeat. Providers send one every 30 seconds.
@@ -48,7 +48,7 @@ pub(super) fn readiness(
         );
     }
     let last = entry.status.as_ref().and_then(|status| status.last_heartbeat.as_ref());
-    let seconds = last.and_then(|last| u64::try_from(last.unix_seconds()).ok());
+    let seconds = last.and_then(|last| u64::try_from(last.0.as_second()).ok());
     // A heartbeat far in the future was recorded with a wrong clock, so its age is unknown.
     let now = now.duration_since(UNIX_EPOCH).unwrap_or_default();
     if seconds.is_some_and(|last| now.abs_diff(Duration::from_secs(last)) >= HEARTBEAT_LIFETIME) {

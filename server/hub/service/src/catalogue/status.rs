@@ -3,13 +3,11 @@
 
 use super::mirror::Key;
 use super::{Catalogue, Readiness};
-use counterpart::DateTime;
 use counterpart_hub_protocol::{ControlPlane, error_text, if_found, open_backend_warning};
 use hub_crds::CatalogEntry;
-use hub_crds::catalog_entry::{
-    CatalogEntryStatusCondition as Condition, CatalogEntryStatusConditionReason as Reason,
-    CatalogEntryStatusConditionStatus as ConditionStatus, CatalogEntryStatusEndpoints,
-};
+use hub_crds::catalog_entry::{Condition, ConditionStatus, ConditionType, Reason};
+use k8s_openapi::apimachinery::pkg::apis::meta::v1::Time;
+use k8s_openapi::jiff::Timestamp;
 use kube::ResourceExt;
 use kube::api::{Patch, PatchParams};
 use serde::Serialize;
@@ -121,9 +119,7 @@ fn present_status(entry: &CatalogEntry) -> OwnStatus {
     let Some(status) = entry.status.clone() else {
         return OwnStatus { workspace: None, endpoints: Endpoints::default(), conditions: None };
     };
-    let endpoints = status
-        .endpoints
-        .map(|CatalogEntryStatusEndpoints { ui, backend }| Endpoints { ui, backend });
+    let endpoints = status.endpoints.map(|own| Endpoints { ui: own.ui, backend: own.backend });
     OwnStatus {
         workspace: status.workspace,
         endpoints: endpoints.unwrap_or_default(),
@@ -135,15 +131,15 @@ fn condition(entry: &CatalogEntry, readiness: Readiness) -> Condition {
     let status = if readiness.is_ready { ConditionStatus::True } else { ConditionStatus::False };
     let conditions = entry.status.as_ref().and_then(|status| status.conditions.as_deref());
     let old = conditions.and_then(<[Condition]>::first).filter(|old| old.status == status);
+    let fresh = || Condition { last_transition_time: Time(Timestamp::now()), ..Default::default() };
+    // The old condition remembers how its time was spelled, so an unchanged one compares equal.
+    let base = old.map_or_else(fresh, Clone::clone);
     Condition {
+        r#type: ConditionType::Ready,
         status,
         reason: readiness.reason,
         message: readiness.message,
-        last_transition_time: old
-            .map_or_else(DateTime::now, |old| old.last_transition_time.clone()),
-        observed_generation: entry
-            .metadata
-            .generation
-            .and_then(|generation| generation.try_into().ok()),
+        observed_generation: entry.metadata.generation,
+        ..base
     }
 }

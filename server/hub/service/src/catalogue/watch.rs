@@ -7,8 +7,8 @@ use crate::platform::{CATALOGUE_EXPORT, CONTROLLERS, PROVIDER_OBJECTS};
 use counterpart_hub_protocol::{ControlPlane, VirtualWorkspace, watch_config, watch_objects};
 use futures::StreamExt;
 use hub_crds::CatalogEntry;
+use hub_crds::counterpart_kube::Violation;
 use kube::Api;
-use kube::core::DeserializeGuard;
 use kube::runtime::watcher::{self, Event};
 
 /// Follows the Provider objects. Runs until the future is dropped.
@@ -46,8 +46,7 @@ pub(crate) async fn watch_entries(plane: ControlPlane, catalogue: Catalogue, wat
 
 async fn watch_shard(shard: VirtualWorkspace, catalogue: Catalogue, watches: Watches) {
     let mut report = watches.report("entries").at(shard.url());
-    // An invalid entry must not hide those of other providers.
-    let entries = Api::<DeserializeGuard<CatalogEntry>>::all(shard.client("*"));
+    let entries = Api::<CatalogEntry>::all(shard.client("*"));
     let mut events = watch_objects(entries, watch_config()).boxed();
     while let Some(item) = events.next().await {
         let event = report.observe(item);
@@ -65,7 +64,7 @@ fn state_after_failure(report: &WatchReport) -> WatchState {
 
 /// An entry that has become invalid leaves the catalogue, rather than staying there with its former
 /// content.
-fn apply(entries: &mut Mirror<CatalogEntry>, event: Event<DeserializeGuard<CatalogEntry>>) {
+fn apply(entries: &mut Mirror<CatalogEntry>, event: Event<CatalogEntry>) {
     let (entry, event): (_, fn(_) -> _) = match event {
         Event::Apply(entry) => (entry, Event::Apply),
         Event::Delete(entry) => (entry, Event::Delete),
@@ -73,12 +72,47 @@ fn apply(entries: &mut Mirror<CatalogEntry>, event: Event<DeserializeGuard<Catal
         Event::Init => return entries.apply(Event::Init),
         Event::InitDone => return entries.apply(Event::InitDone),
     };
-    let key = Key::of(&entry);
-    match entry.0 {
-        Ok(entry) => entries.apply(event(entry)),
-        Err(error) => {
+    match spec_violation(&entry) {
+        None => entries.apply(event(entry)),
+        Some(error) => {
+            let key = Key::of(&entry);
             tracing::warn!(name = key.name, %error, "a catalogue entry is invalid and ignored");
             entries.remove(&key);
+        }
+    }
+}
+
+/// The status doesn't count: another release may have written it, and this hub replaces it.
+fn spec_violation(entry: &CatalogEntry) -> Option<Violation> {
+    let violations = entry.validate().err()?;
+    violations.iter().find(|violation| !violation.path().starts_with("status")).cloned()
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use serde_json::{Value, json};
+
+    fn entry(spec: &Value, status: &Value) -> CatalogEntry {
+        let entry = json!({ "metadata": { "name": "shop" }, "spec": spec, "status": status });
+        serde_json::from_value(entry).unwrap()
+    }
+
+    #[test]
+    fn an_entry_with_an_invalid_spec_leaves_the_catalogue() {
+        let valid = json!({ "displayName": "Shop", "addedLater": true });
+        let newer_status = json!({ "conditions": [{ "type": "Ready", "reason": "AddedLater" }] });
+        for invalid in [json!({}), json!({ "displayName": "Shop", "backend": { "url": 7 } })] {
+            let mut entries = Mirror::default();
+            apply(&mut entries, Event::Apply(entry(&valid, &newer_status)));
+            assert_eq!(entries.values().count(), 1);
+
+            apply(&mut entries, Event::Apply(entry(&invalid, &Value::Null)));
+            assert_eq!(entries.values().count(), 0, "{invalid}");
+
+            apply(&mut entries, Event::InitApply(entry(&invalid, &Value::Null)));
+            apply(&mut entries, Event::InitDone);
+            assert_eq!(entries.values().count(), 0, "{invalid}");
         }
     }
 }

@@ -10,7 +10,7 @@ use self::exports::Exports;
 use crate::catalogue::{Catalogue, Listing, Survey};
 use counterpart_hub_protocol::kinds::{APIExport, ClaimOrigin, ExportedClaim, qualified_name};
 use counterpart_hub_protocol::{ControlPlane, error_text};
-use hub_crds::catalog_entry::CatalogEntrySpecApiExportPermissionClaim as DeclaredClaim;
+use hub_crds::catalog_entry::PermissionClaim as DeclaredClaim;
 use kube::ResourceExt;
 use kube::api::{Patch, PatchParams};
 use serde_json::json;
@@ -65,17 +65,17 @@ async fn complete(
     let Some(export) = exports.of(&provider.name) else { return Ok(()) };
     let mut claims = Vec::new();
     for declared in foreign_claims(provider)
-        .filter(|claim| !export.has_resource(claim.group(), &claim.resource))
+        .filter(|claim| !export.has_resource(&claim.group_or_default(), &claim.resource))
     {
         match resolve(declared, provider, export, exports) {
             Ok(hash) => claims.push(ExportedClaim {
-                group: declared.group().to_owned(),
+                group: declared.group_or_default(),
                 resource: declared.resource.clone(),
                 verbs: declared.verbs.clone(),
                 identity_hash: hash.to_owned(),
             }),
             Err(reason) => {
-                let kind = qualified_name(declared.group(), &declared.resource);
+                let kind = qualified_name(&declared.group_or_default(), &declared.resource);
                 problems.insert(format!(
                     "the claim of `{}` on `{kind}` is not completed: {reason}",
                     provider.name
@@ -118,10 +118,11 @@ fn resolve<'e>(
     export: &'e APIExport,
     exports: &'e Exports,
 ) -> Result<&'e str, String> {
+    let group = claim.group_or_default();
     let mut present = export.spec.permission_claims.iter();
-    let present = present.find(|own| own.group == claim.group() && own.resource == claim.resource);
+    let present = present.find(|own| own.group == group && own.resource == claim.resource);
     let present = present.map(|own| own.identity_hash.as_str()).filter(|hash| !hash.is_empty());
-    let mut sources = exports.sources(claim.group(), &claim.resource);
+    let mut sources = exports.sources(&group, &claim.resource);
     let dependencies = provider.entry.spec.dependencies.as_deref().unwrap_or_default();
     let is_dependency =
         |owner: &str| dependencies.iter().any(|dependency| dependency.name == owner);
@@ -161,7 +162,9 @@ fn foreign_claims(provider: &Listing) -> impl Iterator<Item = &DeclaredClaim> {
         .api_export
         .iter()
         .flat_map(|export| export.permission_claims.iter().flatten());
-    claims.filter(|claim| ClaimOrigin::of(claim.group(), &claim.resource) == ClaimOrigin::Export)
+    claims.filter(|claim| {
+        ClaimOrigin::of(&claim.group_or_default(), &claim.resource) == ClaimOrigin::Export
+    })
 }
 
 /// The names of the kinds whose claims a hub has added.

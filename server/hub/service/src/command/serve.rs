@@ -1,9 +1,9 @@
 //! `counterpart-hub serve`
 
-use crate::settings::{Options, ServeFlags, Settings};
-use crate::start_with;
+use crate::settings::{ServeFlags, Settings};
+use crate::start;
 use counterpart_process::command::{CommandError, CommandResult, print};
-use counterpart_process::settings::warn_about_unknown_variables;
+use counterpart_process::settings::check_variables;
 use counterpart_process::{Signal, Signals, allow_open_files, log};
 use std::process::ExitCode;
 
@@ -13,16 +13,16 @@ const CONNECTIONS: usize = 10_000;
 const OTHER_FILES: usize = 512;
 
 pub(super) fn run(flags: ServeFlags) -> CommandResult {
-    let (mut settings, options) = flags.into_settings()?;
+    let mut settings = flags.into_settings()?;
     settings.limits.connections = settings.limits.connections.max(affordable_connections());
     log::start(settings.log);
-    warn_about_unknown_variables::<ServeFlags>();
+    check_variables::<ServeFlags>(&[])?;
     if settings.provider_hosts.has_useless_pattern() {
         tracing::warn!(
             "an item of --provider-hosts has a scheme, a port or a path, and matches no host"
         );
     }
-    tokio::runtime::Runtime::new()?.block_on(serve(settings, options))?;
+    tokio::runtime::Runtime::new()?.block_on(serve(settings))?;
     Ok(ExitCode::SUCCESS)
 }
 
@@ -32,9 +32,9 @@ fn affordable_connections() -> usize {
     CONNECTIONS.min(files.saturating_sub(OTHER_FILES) / 2)
 }
 
-async fn serve(settings: Settings, options: Options) -> Result<(), CommandError> {
+async fn serve(settings: Settings) -> Result<(), CommandError> {
     let mut signals = Signals::listen()?;
-    let Some(started) = signals.unless_stopped(start_with(settings, options)).await else {
+    let Some(started) = signals.unless_stopped(start(settings)).await else {
         return Ok(());
     };
     let server = started?;

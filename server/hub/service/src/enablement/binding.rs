@@ -2,7 +2,7 @@
 
 use counterpart_hub_protocol::kinds::{APIBinding, APIBindingSpec, ExportedClaim, qualified_name};
 use counterpart_hub_protocol::{ControlPlane, if_found};
-use hub_v2::types::EnablementState as State;
+use hub::types::EnablementState as State;
 use kube::Api;
 use kube::api::{ApiResource, DynamicObject, GroupVersionKind, ListParams, Object};
 use serde::{Deserialize, Serialize};

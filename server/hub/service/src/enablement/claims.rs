@@ -5,8 +5,8 @@
 
 use crate::catalogue::Listing;
 use counterpart_hub_protocol::kinds::{BindingClaim, ClaimState, ExportedClaim, qualified_name};
-use hub_crds::catalog_entry::CatalogEntrySpecApiExportPermissionClaim as DeclaredClaim;
-use hub_v2::types::{AcceptedClaim, PermissionClaim};
+use hub::types::{AcceptedClaim, PermissionClaim};
+use hub_crds::catalog_entry::PermissionClaim as DeclaredClaim;
 use serde_json::json;
 
 /// The permission claims that a provider declares in the catalogue.
@@ -53,7 +53,7 @@ impl<'a> Claims<'a> {
             let covers =
                 |own: &&BindingClaim| self.applies(own) && includes(&own.verbs, &claim.verbs);
             let decision = self.decisions(claim).find(covers).map(|own| own.state);
-            let claim = shown(claim.group(), &claim.resource, &claim.verbs);
+            let claim = shown(&claim.group_or_default(), &claim.resource, &claim.verbs);
             if decision.is_none() {
                 report.undecided.push(claim.clone());
             }
@@ -71,7 +71,7 @@ impl<'a> Claims<'a> {
         accepted: &[AcceptedClaim],
     ) -> Result<Vec<BindingClaim>, Unacceptable> {
         let is_same = |own: &AcceptedClaim, claim: &DeclaredClaim| {
-            own.group() == claim.group() && own.resource == claim.resource
+            own.group() == claim.group_or_default() && own.resource == claim.resource
         };
         if let Some(other) =
             accepted.iter().find(|own| !self.declared.iter().any(|claim| is_same(own, claim)))
@@ -80,18 +80,16 @@ impl<'a> Claims<'a> {
         }
         let decide = |claim: &DeclaredClaim| {
             let is_accepted = accepted.iter().any(|own| is_same(own, claim));
-            let identity = self.identity(claim.group(), &claim.resource);
+            let group = claim.group_or_default();
+            let identity = self.identity(&group, &claim.resource);
             if is_accepted && identity.is_none() {
-                return Err(Unacceptable::NotExported(qualified_name(
-                    claim.group(),
-                    &claim.resource,
-                )));
+                return Err(Unacceptable::NotExported(qualified_name(&group, &claim.resource)));
             }
             // A tenant may have narrowed the claim to some objects, and kcp does not allow a
             // selector to change.
             let selector = self.decisions(claim).next().map(|own| own.selector.clone());
             Ok(BindingClaim {
-                group: claim.group().to_owned(),
+                group,
                 resource: claim.resource.clone(),
                 identity_hash: identity.unwrap_or_default().to_owned(),
                 verbs: claim.verbs.clone(),
@@ -109,9 +107,9 @@ impl<'a> Claims<'a> {
     }
 
     fn decisions(self, claim: &DeclaredClaim) -> impl Iterator<Item = &'a BindingClaim> {
-        self.decided
-            .iter()
-            .filter(move |own| own.group == claim.group() && own.resource == claim.resource)
+        self.decided.iter().filter(move |own| {
+            own.group == claim.group_or_default() && own.resource == claim.resource
+        })
     }
 
     /// Whether a decision is about the kind that the export claims now.

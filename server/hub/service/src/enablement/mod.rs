@@ -15,7 +15,7 @@ use crate::tenants::MEMORY;
 use counterpart_hub_protocol::ControlPlane;
 use counterpart_hub_protocol::kinds::{ExportReference, ExportedClaim, qualified_name};
 use counterpart_hub_protocol::token::Tenant;
-use hub_v2::types::{EnabledProvider, EnablementState as State, PermissionClaim, ProviderName};
+use hub::types::{EnabledProvider, EnablementState as State, PermissionClaim, ProviderName};
 use kube::ResourceExt;
 use kube::api::ListParams;
 use std::sync::Arc;

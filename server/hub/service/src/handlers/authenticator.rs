@@ -1,29 +1,11 @@
 //! Authenticates callers.
 
+use super::Handlers;
 use super::access::page_token;
-use crate::settings::{Options, Settings};
-use crate::signing_keys::SigningKeys;
-use crate::tenants::{Groups, UserNameRule};
-use counterpart::server::{Caller, Failure, SecurityRequirement, Token, Unauthenticated};
+use crate::tenants::Groups;
+use counterpart::server::Token;
 use counterpart_hub_protocol::{error_text, is_unavailable};
-use counterpart_identity::TokenVerifier;
-use hub_v2::server::{Authenticator, Credentials};
-
-/// Verifies the tokens of users and pages. Those of providers are verified together with their
-/// access.
-pub(super) struct HubAuthenticator {
-    pub(super) users: UserTokens,
-    pub(super) keys: SigningKeys,
-}
-
-/// Verifies the tokens of users. The subject of the caller is the name that the control plane has
-/// for the user.
-#[derive(Clone)]
-pub(super) struct UserTokens {
-    verifier: TokenVerifier,
-    names: UserNameRule,
-    groups_claim: String,
-}
+use hub::prelude::*;
 
 /// The token of a provider's account, which only the control plane can verify.
 #[derive(Debug, Clone)]
@@ -34,7 +16,9 @@ pub(super) struct ProviderToken(pub(super) Token);
 #[derive(Debug, Clone)]
 pub(super) struct KeyUnavailable(pub(super) String);
 
-impl Authenticator for HubAuthenticator {
+/// Verifies the tokens of users and pages. Those of providers are verified together with their
+/// access.
+impl Authenticator for Handlers {
     async fn authenticate(
         &self,
         Credentials { bearer, provider, page }: Credentials,
@@ -56,39 +40,18 @@ impl Authenticator for HubAuthenticator {
                 Unauthenticated::new("the page token is invalid or has expired")
             })?);
         }
-        self.users.caller(bearer).await
+        self.authenticate_user(bearer).await
     }
 }
 
-impl hub_portal::server::Authenticator for UserTokens {
-    async fn authenticate(
+impl Handlers {
+    /// The subject of the caller is the name that the control plane has for the user.
+    async fn authenticate_user(
         &self,
-        credentials: hub_portal::server::Credentials,
-        _: SecurityRequirement,
+        bearer: Option<Token>,
     ) -> Result<Caller, Failure<Unauthenticated>> {
-        self.caller(credentials.bearer).await
-    }
-}
-
-impl hub_inventory::server::Authenticator for UserTokens {
-    async fn authenticate(
-        &self,
-        credentials: hub_inventory::server::Credentials,
-        _: SecurityRequirement,
-    ) -> Result<Caller, Failure<Unauthenticated>> {
-        self.caller(credentials.bearer).await
-    }
-}
-
-impl UserTokens {
-    pub(super) fn new(verifier: TokenVerifier, settings: &Settings, options: &Options) -> Self {
-        let names = UserNameRule::new(&settings.expected.issuer, options);
-        Self { verifier, names, groups_claim: options.groups_claim.clone() }
-    }
-
-    async fn caller(&self, bearer: Option<Token>) -> Result<Caller, Failure<Unauthenticated>> {
         let mut user = self.verifier.verify_request(bearer.as_ref()).await?;
-        let name = self.names.name(&user.claims).map_err(Unauthenticated::new)?;
+        let name = self.user_names.name(&user.claims).map_err(Unauthenticated::new)?;
         user.caller = Caller::new(user.caller.kind(), name);
         let groups =
             user.claims.get(&self.groups_claim).map(Groups::from_claim).unwrap_or_default();

@@ -3,7 +3,6 @@
 mod access;
 mod authenticator;
 mod enablement;
-mod inventory;
 mod portal;
 mod providers;
 mod proxies;
@@ -19,25 +18,18 @@ use crate::provider_tokens::ProviderTokens;
 use crate::provision::{authority_data, public_authority};
 use crate::proxy::{ACCESS_ENDED, Forwarder, Renewal};
 use crate::public_address::PublicAddress;
-use crate::settings::{Options, Settings};
+use crate::settings::Settings;
 use crate::sign_in::SignInFlow;
 use crate::signing_keys::SigningKeys;
-use crate::tenants::{Directory, Right, TenantName, Tenants, TokenGate, Verdict};
-use counterpart::server::{Call, Failure, Service};
+use crate::tenants::{Directory, Right, TenantName, Tenants, TokenGate, UserNameRule, Verdict};
+use counterpart::server::{Call, Failure, Options, Service};
 use counterpart_hub_protocol::token::Tenant;
 use counterpart_hub_protocol::{ControlPlane, error_text, is_unavailable};
 use counterpart_identity::TokenVerifier;
-use hub_v2::problem::{ControlPlaneUnavailable, NotAMember, ProviderNotFound, TenantMismatch};
-use hub_v2::server::Router;
-use hub_v2::types::WorkspaceName;
+use hub::problem::{ControlPlaneUnavailable, NotAMember, ProviderNotFound, TenantMismatch};
+use hub::server::Router;
+use hub::types::WorkspaceName;
 use kube::api::ListParams;
-
-/// One service for each contract.
-pub(crate) struct Services {
-    pub(crate) hub: Service,
-    pub(crate) portal: Service,
-    pub(crate) inventory: Service,
-}
 
 #[derive(Clone)]
 pub(crate) struct Handlers {
@@ -56,6 +48,8 @@ pub(crate) struct Handlers {
     /// For the kubeconfigs of users.
     authority_data: Option<String>,
     verifier: TokenVerifier,
+    user_names: UserNameRule,
+    groups_claim: String,
     renewal: Renewal,
     closed_backends: bool,
 }
@@ -66,12 +60,11 @@ impl Handlers {
         catalogue: Catalogue,
         verifier: TokenVerifier,
         settings: &Settings,
-        options: &Options,
     ) -> Result<Self, counterpart_process::Failure> {
         let keys = SigningKeys::new(plane.clone());
-        let forwarder = Forwarder::new(settings, options)?;
-        let gate = TokenGate::new(plane.clone(), settings, options);
-        let tenants = Tenants::new(plane.clone(), &options.groups_prefix);
+        let forwarder = Forwarder::new(settings)?;
+        let gate = TokenGate::new(plane.clone(), settings);
+        let tenants = Tenants::new(plane.clone(), &settings.groups_prefix);
         Ok(Self {
             directory: Directory::new(tenants.clone()),
             recent_bindings: RecentBindings::new(plane.clone()),
@@ -81,16 +74,18 @@ impl Handlers {
                 catalogue: catalogue.clone(),
                 forwarder: forwarder.clone(),
             },
-            mcp: Gateway::new(catalogue.clone(), keys.clone(), &forwarder, settings, options)?,
-            sign_in: SignInFlow::new(settings, options, verifier.clone())?,
-            public_address: PublicAddress::new(options.public_url.clone()),
-            authority_data: public_authority(options)?.as_deref().map(authority_data),
+            mcp: Gateway::new(catalogue.clone(), keys.clone(), &forwarder, settings)?,
+            sign_in: SignInFlow::new(settings, verifier.clone())?,
+            public_address: PublicAddress::new(settings.public_url.clone()),
+            authority_data: public_authority(settings)?.as_deref().map(authority_data),
             renewal: Renewal {
-                interval: options.access_check_interval,
-                retry: options.access_check_interval,
-                lifetime: options.access_lifetime,
+                interval: settings.access_check_interval,
+                retry: settings.access_check_interval,
+                lifetime: settings.access_lifetime,
             },
-            closed_backends: options.closed_backends,
+            closed_backends: settings.closed_backends,
+            user_names: UserNameRule::new(settings),
+            groups_claim: settings.groups_claim.clone(),
             verifier,
             tenants,
             forwarder,
@@ -100,31 +95,10 @@ impl Handlers {
         })
     }
 
-    pub(crate) fn into_service(
-        self,
-        verifier: TokenVerifier,
-        settings: &Settings,
-        options: &Options,
-    ) -> Services {
-        let users = authenticator::UserTokens::new(verifier, settings, options);
-        let portal = self.portal_service(users.clone());
-        let inventory = self.inventory_service(users.clone());
-        let mut options = counterpart::server::Options::default();
+    pub(crate) fn into_service(self, settings: &Settings) -> Service {
+        let mut options = Options::default();
         options.deadline = Some(settings.limits.request_timeout);
-        let router = Router {
-            authenticator: authenticator::HubAuthenticator { users, keys: self.keys.clone() },
-            sign_in: self.clone(),
-            workspaces: self.clone(),
-            providers: self.clone(),
-            enablement: self.clone(),
-            proxies: self.clone(),
-            tools: self,
-        };
-        Services {
-            hub: router.into_service().with_options(options.clone()),
-            portal: portal.with_options(options.clone()),
-            inventory: inventory.with_options(options),
-        }
+        Router::shared(self).into_service().with_options(options)
     }
 
     /// Returns the workspace in the path, if the headers agree with it and the caller has the right
@@ -140,11 +114,19 @@ impl Handlers {
             || headers.1.is_some_and(|own| own != workspace.as_str())
         {
             let detail = "`X-Kedge-Org` and `X-Kedge-Workspace` must equal the names in the path";
-            return Err(Failure::Problem(TenantMismatch::new(detail).into()));
+            return Err(Failure::Problem(TenantMismatch::because(detail).into()));
         }
-        let name =
-            TenantName { org: org.as_str().to_owned(), workspace: workspace.as_str().to_owned() };
-        admit(self.tenants.authorize(call.caller(), &name, right).await.map_err(failure)?, right)
+        self.authorize(call, &TenantName::new(org, workspace), right).await
+    }
+
+    /// Returns the workspace, if the caller has the right there.
+    async fn authorize<E: From<NotAMember> + From<ControlPlaneUnavailable>>(
+        &self,
+        call: &Call,
+        name: &TenantName,
+        right: Right<'_>,
+    ) -> Result<Tenant, Failure<E>> {
+        admit(self.tenants.authorize(call.caller(), name, right).await.map_err(failure)?, right)
     }
 
     /// Checks a further right of a caller who may enter the workspace.
@@ -180,38 +162,31 @@ fn admit<E: From<NotAMember>>(verdict: Verdict, right: Right<'_>) -> Result<Tena
 }
 
 fn not_a_member() -> NotAMember {
-    NotAMember::new("you have no access to this workspace, or it does not exist")
+    NotAMember::because("you have no access to this workspace, or it does not exist")
 }
 
 fn access_ended() -> NotAMember {
-    NotAMember::new(ACCESS_ENDED)
+    NotAMember::because(ACCESS_ENDED)
 }
 
 fn lacks(right: Right<'_>) -> NotAMember {
-    NotAMember::new(format!("you need {right} in this workspace"))
+    NotAMember::because(format!("you need {right} in this workspace"))
 }
 
 fn provider_not_found() -> ProviderNotFound {
-    ProviderNotFound::new("the catalogue has no provider with this name")
+    ProviderNotFound::because("the catalogue has no provider with this name")
 }
 
 fn loading<E: From<ControlPlaneUnavailable>>(loading: Loading) -> Failure<E> {
-    Failure::Problem(ControlPlaneUnavailable::new(loading.to_string()).into())
+    Failure::Problem(ControlPlaneUnavailable::because(loading.to_string()).into())
 }
 
 /// The failure of a request to the control plane.
 fn failure<E: From<ControlPlaneUnavailable>>(error: kube::Error) -> Failure<E> {
-    match unavailable(&error) {
-        Some(detail) => Failure::Problem(ControlPlaneUnavailable::new(detail).into()),
-        None => error.into(),
+    if !is_unavailable(&error) {
+        return error.into();
     }
-}
-
-/// If the control plane is to blame for an error, logs it and returns the detail for the caller.
-fn unavailable(error: &kube::Error) -> Option<&'static str> {
-    if !is_unavailable(error) {
-        return None;
-    }
-    tracing::warn!(error = error_text(error), "the control plane is unavailable");
-    Some("the control plane does not respond; repeat the request")
+    tracing::warn!(error = error_text(&error), "the control plane is unavailable");
+    let detail = "the control plane does not respond; repeat the request";
+    Failure::Problem(ControlPlaneUnavailable::because(detail).into())
 }

@@ -1,83 +1,65 @@
-//! The operations of the contract `hub-portal`. In `hub-v2`, they would break the programs that
-//! implement its traits.
+//! Details about users, kinds, objects and clusters that the portal shows.
 
-use super::authenticator::UserTokens;
-use super::{Handlers, not_a_member, provider_not_found, unavailable};
-use crate::tenants::{Right, TenantName, Verdict};
-use counterpart::server::{Call, Failure, Service};
+use super::{Handlers, failure, loading, provider_not_found};
+use crate::enablement::count_objects;
+use crate::tenants::{Right, TenantName};
 use counterpart_hub_protocol::if_found;
 use counterpart_hub_protocol::kinds::{APIExport, qualified_name};
-use hub_portal::operations::{
-    DescribeClusterError, DescribeClusterRequest, DescribeClusterResponse, DescribeUserError,
-    DescribeUserRequest, DescribeUserResponse, ListKindsError, ListKindsRequest, ListKindsResponse,
-};
-use hub_portal::problem::{ControlPlaneUnavailable, NotAMember, ProviderNotFound};
-use hub_portal::server::{Portal, Router};
-use hub_portal::types::{Cluster, KindList, User};
+use hub::prelude::*;
+use hub::types::{Cluster, KindCount, KindList, ObjectCounts, User};
+use kube::ResourceExt;
 
 impl Portal for Handlers {
-    async fn describe_user(
-        &self,
-        call: Call,
-        _: DescribeUserRequest,
-    ) -> Result<DescribeUserResponse, Failure<DescribeUserError>> {
+    async fn describe_user(&self, call: Call, _: DescribeUserRequest) -> DescribeUserResult {
         let caller = call.caller();
-        Ok(DescribeUserResponse::Ok(User {
-            name: caller.subject().to_owned(),
-            groups: self.tenants.groups(caller),
-        }))
+        Ok(User { name: caller.subject().to_owned(), groups: self.tenants.groups(caller) })
     }
 
-    async fn list_kinds(
-        &self,
-        _: Call,
-        request: ListKindsRequest,
-    ) -> Result<ListKindsResponse, Failure<ListKindsError>> {
-        let found = self.catalogue.find(&request.name);
-        let found = found.map_err(|loading| ControlPlaneUnavailable::new(loading.to_string()))?;
-        let provider = found.ok_or_else(|| ProviderNotFound::new(provider_not_found().detail))?;
+    async fn list_kinds(&self, _: Call, request: ListKindsRequest) -> ListKindsResult {
+        let ListKindsRequest { name } = request;
+        let provider = self.catalogue.find(name.as_str()).map_err(loading)?;
+        let provider = provider.ok_or_else(provider_not_found)?;
+
         let mut items = Vec::new();
         if let Some(declared) = &provider.entry.spec.api_export {
             let export =
                 self.plane.objects::<APIExport>(&provider.cluster).get(&declared.name).await;
-            let export = if_found(export).map_err(failure::<ListKindsError>)?;
+            let export = if_found(export).map_err(failure)?;
             let resources = export.iter().flat_map(|export| &export.spec.resources);
             items.extend(resources.map(|resource| qualified_name(&resource.group, &resource.name)));
         }
         items.sort();
-        Ok(ListKindsResponse::Ok(KindList { items }))
+        Ok(KindList { items })
     }
 
     async fn describe_cluster(
         &self,
         call: Call,
         request: DescribeClusterRequest,
-    ) -> Result<DescribeClusterResponse, Failure<DescribeClusterError>> {
-        let stranger = || NotAMember::new(not_a_member().detail);
-        let name = TenantName::parse(&request.org, &request.ws).ok_or_else(stranger)?;
-        let verdict = self.tenants.authorize(call.caller(), &name, Right::Enter).await;
-        let Verdict::Allowed(tenant) = verdict.map_err(failure::<DescribeClusterError>)? else {
-            return Err(stranger().into());
-        };
+    ) -> DescribeClusterResult {
+        let DescribeClusterRequest { org, ws } = request;
+        let tenant = self.authorize(&call, &TenantName::new(&org, &ws), Right::Enter).await?;
         let login = self.sign_in.kubectl_login().await;
-        Ok(DescribeClusterResponse::Ok(Cluster {
-            id: tenant.cluster,
-            authority: self.authority_data.clone(),
-            login,
-        }))
+        Ok(Cluster { id: tenant.cluster, authority: self.authority_data.clone(), login })
     }
-}
 
-impl Handlers {
-    pub(super) fn portal_service(&self, authenticator: UserTokens) -> Service {
-        Router { portal: self.clone(), authenticator }.into_service()
-    }
-}
+    async fn count_objects(&self, call: Call, request: CountObjectsRequest) -> CountObjectsResult {
+        let CountObjectsRequest { org, ws, name } = request;
+        let tenant = self.authorize(&call, &TenantName::new(&org, &ws), Right::Enter).await?;
+        let bindings = self.bindings(&tenant).await?;
+        let binding = bindings.of_provider(&name).map(|own| &own.binding);
 
-/// Like [`super::failure`], with the problem of this contract.
-fn failure<E: From<ControlPlaneUnavailable>>(error: kube::Error) -> Failure<E> {
-    match unavailable(&error) {
-        Some(detail) => Failure::Problem(ControlPlaneUnavailable::new(detail).into()),
-        None => error.into(),
+        // The hub counts with its own account, so only a user who may delete the objects gets this.
+        let binding_name = binding.map_or(name, ResourceExt::name_any);
+        self.require(&call, &tenant, Right::Disable { binding: &binding_name }).await?;
+
+        let mut items = Vec::new();
+        if let Some(binding) = binding {
+            let counts = count_objects(&self.plane, &tenant.cluster, binding).await;
+            for (kind, count) in counts.map_err(failure)? {
+                items.push(KindCount { kind, count: count.map(i64::try_from).transpose()? });
+            }
+        }
+        Ok(ObjectCounts { items })
     }
 }

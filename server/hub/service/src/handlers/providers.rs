@@ -5,20 +5,15 @@ use super::{Handlers, failure, loading, provider_not_found};
 use crate::catalogue::Listing;
 use crate::enablement::declared_claims;
 use crate::provider_tokens::Access;
-use counterpart::DateTime;
-use counterpart::server::{Call, Failure};
 use counterpart_hub_protocol::error_text;
-use hub_crds::CatalogEntry;
-use hub_v2::operations::{
-    HeartbeatProviderError, HeartbeatProviderRequest, HeartbeatProviderResponse,
-    ListProvidersError, ListProvidersRequest, ListProvidersResponse,
-};
-use hub_v2::problem::{ControlPlaneUnavailable, NotThisProvider, Unauthenticated};
-use hub_v2::server::Providers;
-use hub_v2::types::{
+use hub::prelude::*;
+use hub::problem::{ControlPlaneUnavailable, NotThisProvider, Unauthenticated};
+use hub::types::{
     Heartbeat, HeartbeatReceipt, PermissionClaim, Provider, ProviderList, ProviderName,
     ProviderPage,
 };
+use hub_crds::CatalogEntry;
+use k8s_openapi::jiff::Timestamp;
 use kube::api::{Patch, PatchParams};
 use serde_json::json;
 
@@ -27,25 +22,21 @@ use serde_json::json;
 const WRITE_INTERVAL: u64 = 20;
 
 impl Providers for Handlers {
-    async fn list_providers(
-        &self,
-        _: Call,
-        _: ListProvidersRequest,
-    ) -> Result<ListProvidersResponse, Failure<ListProvidersError>> {
+    async fn list_providers(&self, _: Call, _: ListProvidersRequest) -> ListProvidersResult {
         let listings = self.catalogue.list().map_err(loading)?;
         let items = listings.iter().filter_map(|listing| self.provider(listing)).collect();
-        Ok(ListProvidersResponse::Ok(ProviderList { items }))
+        Ok(ProviderList { items })
     }
 
     async fn heartbeat_provider(
         &self,
         call: Call,
         request: HeartbeatProviderRequest,
-    ) -> Result<HeartbeatProviderResponse, Failure<HeartbeatProviderError>> {
+    ) -> HeartbeatProviderResult {
         let listing = self.catalogue.find(request.name.as_str()).map_err(loading)?;
         let listing = listing.ok_or_else(provider_not_found)?;
         let ProviderToken(token) =
-            call.caller().get().ok_or_else(|| Unauthenticated::new("the token is missing"))?;
+            call.caller().get().ok_or_else(|| Unauthenticated::because("the token is missing"))?;
         let access = self
             .provider_tokens
             .access(token.reveal(), &listing.cluster, &listing.name, call.request_id())
@@ -53,14 +44,14 @@ impl Providers for Handlers {
         match access.map_err(heartbeat_failure)? {
             Access::Granted => {}
             Access::Denied => {
-                return Err(NotThisProvider::new("the token belongs to another account").into());
+                return Err(NotThisProvider::because("the token belongs to another account").into());
             }
             Access::Invalid => {
-                return Err(Unauthenticated::new("the control plane rejects the token").into());
+                return Err(Unauthenticated::because("the control plane rejects the token").into());
             }
         }
         self.record_heartbeat(&listing, &request.body).await.map_err(heartbeat_failure)?;
-        Ok(HeartbeatProviderResponse::Ok(HeartbeatReceipt {}))
+        Ok(HeartbeatReceipt::new())
     }
 }
 
@@ -72,21 +63,21 @@ impl Handlers {
         heartbeat: &Heartbeat,
     ) -> Result<(), kube::Error> {
         let healthy = self.health.check(listing).await;
-        let now = DateTime::now();
+        let now = Timestamp::now();
         if let Some(status) = &listing.entry.status {
-            let last = status.last_heartbeat.as_ref().map_or(i64::MIN, DateTime::unix_seconds);
+            let last = status.last_heartbeat.as_ref().map_or(i64::MIN, |time| time.0.as_second());
             let is_same = (&status.reported_version, &status.reported_status)
                 == (&heartbeat.version, &heartbeat.status);
             // After a clock correction, the stored heartbeat can be in the future.
             if is_same
                 && status.backend_healthy == healthy
-                && now.unix_seconds().abs_diff(last) < WRITE_INTERVAL
+                && now.as_second().abs_diff(last) < WRITE_INTERVAL
             {
                 return Ok(());
             }
         }
         let status = json!({
-            "lastHeartbeat": now,
+            "lastHeartbeat": now.to_string(),
             "backendHealthy": healthy,
             "reportedVersion": heartbeat.version,
             "reportedStatus": heartbeat.status,
@@ -111,7 +102,7 @@ impl Handlers {
         });
         let dependencies = spec.dependencies.iter().flatten();
         let claims = declared_claims(listing).iter().map(|claim| PermissionClaim {
-            group: claim.group().to_owned(),
+            group: claim.group_or_default(),
             resource: claim.resource.clone(),
             verbs: claim.verbs.clone(),
         });
@@ -145,7 +136,7 @@ impl Handlers {
 fn heartbeat_failure(error: kube::Error) -> Failure<HeartbeatProviderError> {
     if matches!(&error, kube::Error::Api(status) if matches!(status.code, 403 | 404)) {
         tracing::warn!(error = error_text(&error), "a catalogue entry cannot be reached");
-        return ControlPlaneUnavailable::new(
+        return ControlPlaneUnavailable::because(
             "the control plane does not serve the entry; repeat the request",
         )
         .into();

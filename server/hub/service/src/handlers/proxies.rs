@@ -5,20 +5,15 @@ use super::{Handlers, access_ended, failure, loading, provider_not_found};
 use crate::catalogue::Listing;
 use crate::proxy::{Destination, ForwardError, Mount, Permit};
 use crate::signing_keys::is_token_missing;
-use counterpart::server::{Call, Failure, Internal, OriginalRequest};
+use counterpart::server::{Internal, OriginalRequest};
 use counterpart_hub_protocol::error_text;
 use http::HeaderMap;
-use hub_crds::catalog_entry::CatalogEntrySpecUi;
-use hub_v2::operations::{
-    CreatePageTokenError, CreatePageTokenRequest, CreatePageTokenResponse,
-    ProxyProviderBackendError, ProxyProviderBackendRequest, ProxyProviderBackendResponse,
-    ProxyProviderUiError, ProxyProviderUiRequest, ProxyProviderUiResponse,
-};
-use hub_v2::problem::{
+use hub::prelude::*;
+use hub::problem::{
     ProviderHasNoBackend, ProviderHasNoUi, ProviderNotReady, ProviderOverloaded, ProviderTimedOut,
     ProviderUnreachable,
 };
-use hub_v2::server::Proxies;
+use hub_crds::catalog_entry::Ui;
 use percent_encoding::percent_decode_str;
 
 impl Proxies for Handlers {
@@ -26,8 +21,8 @@ impl Proxies for Handlers {
         &self,
         call: Call,
         request: CreatePageTokenRequest,
-    ) -> Result<CreatePageTokenResponse, Failure<CreatePageTokenError>> {
-        self.page_token(&call, &request).await.map(CreatePageTokenResponse::Ok)
+    ) -> CreatePageTokenResult {
+        self.page_token(&call, &request).await
     }
 
     async fn proxy_provider_ui(
@@ -35,17 +30,19 @@ impl Proxies for Handlers {
         _: Call,
         request: ProxyProviderUiRequest,
         original: OriginalRequest,
-    ) -> Result<ProxyProviderUiResponse, Failure<ProxyProviderUiError>> {
+    ) -> ProxyProviderUiResult {
         let listing = self
             .catalogue
             .find(request.name.as_str())
             .map_err(loading)?
             .ok_or_else(provider_not_found)?;
         let ui = listing.entry.spec.ui.as_ref();
-        let ui = ui.ok_or_else(|| ProviderHasNoUi::new("the provider has no user interface"))?;
+        let ui =
+            ui.ok_or_else(|| ProviderHasNoUi::because("the provider has no user interface"))?;
         self.require_ready(&listing)?;
-        let path = if is_file(ui, &request.path) { request.path.as_str() } else { ui.index_path() };
-        let destination = self.destination(&listing, Mount::Ui, path, original.uri().query())?;
+        let path =
+            if is_file(ui, &request.path) { request.path } else { ui.index_path_or_default() };
+        let destination = self.destination(&listing, Mount::Ui, &path, original.uri().query())?;
         let response = self
             .forwarder
             .forward(original, destination, HeaderMap::new(), Permit::UNLIMITED)
@@ -58,14 +55,14 @@ impl Proxies for Handlers {
         call: Call,
         request: ProxyProviderBackendRequest,
         original: OriginalRequest,
-    ) -> Result<ProxyProviderBackendResponse, Failure<ProxyProviderBackendError>> {
+    ) -> ProxyProviderBackendResult {
         let listing = self
             .catalogue
             .find(request.name.as_str())
             .map_err(loading)?
             .ok_or_else(provider_not_found)?;
         if listing.entry.spec.backend.is_none() {
-            return Err(ProviderHasNoBackend::new("the provider has no backend").into());
+            return Err(ProviderHasNoBackend::because("the provider has no backend").into());
         }
         self.require_ready(&listing)?;
         self.require_public_or_token(&call, &listing, &request.path)?;
@@ -93,7 +90,7 @@ impl Proxies for Handlers {
 impl Handlers {
     fn require_ready(&self, listing: &Listing) -> Result<(), ProviderNotReady> {
         let readiness = self.catalogue.readiness(&listing.entry);
-        if readiness.is_ready { Ok(()) } else { Err(ProviderNotReady::new(readiness.message)) }
+        if readiness.is_ready { Ok(()) } else { Err(ProviderNotReady::because(readiness.message)) }
     }
 
     fn destination<'a>(
@@ -119,7 +116,7 @@ impl Handlers {
 }
 
 /// Whether a path names a file, rather than an address that the index page handles.
-fn is_file(ui: &CatalogEntrySpecUi, path: &str) -> bool {
+fn is_file(ui: &Ui, path: &str) -> bool {
     let path = percent_decode_str(path.trim_start_matches('/')).decode_utf8_lossy();
     let Some((_, extension)) = path.rsplit('/').next().and_then(|name| name.rsplit_once('.'))
     else {
@@ -137,7 +134,7 @@ fn is_file(ui: &CatalogEntrySpecUi, path: &str) -> bool {
 /// While the token of a provider is being replaced, there is no key to sign an identity with.
 fn key_failure(error: kube::Error) -> Failure<ProxyProviderBackendError> {
     if is_token_missing(&error) {
-        ProviderNotReady::new(error_text(&error)).into()
+        ProviderNotReady::because(error_text(&error)).into()
     } else {
         failure(error)
     }
@@ -149,13 +146,13 @@ where
 {
     Failure::Problem(match error {
         ForwardError::Unreachable => {
-            ProviderUnreachable::new("the connection to the provider failed").into()
+            ProviderUnreachable::because("the connection to the provider failed").into()
         }
         ForwardError::TimedOut => {
-            ProviderTimedOut::new("the provider did not respond in time").into()
+            ProviderTimedOut::because("the provider did not respond in time").into()
         }
         ForwardError::Overloaded => {
-            ProviderOverloaded::new("too many requests are waiting for the provider").into()
+            ProviderOverloaded::because("too many requests are waiting for the provider").into()
         }
     })
 }

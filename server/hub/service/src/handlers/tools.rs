@@ -3,26 +3,17 @@
 
 use super::access::{OpenRequest, UsableProviders};
 use super::{Handlers, access_ended, not_a_member};
-use crate::mcp::{McpReply, StatusOverride, provider_of_call};
+use crate::mcp::{McpReply, provider_of_call};
 use crate::platform::TENANTS;
 use crate::proxy::{Identity, Permit};
 use crate::tenants::TenantName;
-use counterpart::server::{Call, Failure};
+use http::StatusCode;
 use http::header::ORIGIN;
-use hub_v2::operations::{
-    CallMcpError, CallMcpOkBody, CallMcpRequest, CallMcpResponse, DescribeHubResourceError,
-    DescribeHubResourceRequest, DescribeHubResourceResponse, DescribeMcpResourceError,
-    DescribeMcpResourceRequest, DescribeMcpResourceResponse,
-};
-use hub_v2::problem::{InvalidBody, OriginNotAllowed, SignInNotConfigured};
-use hub_v2::server::Tools;
+use hub::prelude::*;
+use hub::problem::{InvalidBody, OriginNotAllowed, SignInNotConfigured};
 
 impl Tools for Handlers {
-    async fn call_mcp(
-        &self,
-        call: Call,
-        request: CallMcpRequest,
-    ) -> Result<CallMcpResponse, Failure<CallMcpError>> {
+    async fn call_mcp(&self, call: Call, request: CallMcpRequest) -> CallMcpResult {
         // Only browsers send this field. The transport requires that pages of other sites are
         // refused.
         if call
@@ -30,7 +21,9 @@ impl Tools for Handlers {
             .get(ORIGIN)
             .is_some_and(|origin| *origin != *self.public_address.origin(call.headers()))
         {
-            return Err(OriginNotAllowed::new("pages of other sites cannot use this server").into());
+            return Err(
+                OriginNotAllowed::because("pages of other sites cannot use this server").into()
+            );
         }
         let name = TenantName::from_path(&request.cluster).ok_or_else(not_a_member)?;
         let UsableProviders { tenant, mut providers } = self.usable_providers(&call, &name).await?;
@@ -40,8 +33,6 @@ impl Tools for Handlers {
         let identity =
             Identity { user: call.caller().subject().to_owned(), tenant: Some(tenant.clone()) };
         let headers = call.headers().clone();
-        let status_override =
-            call.extensions().get::<StatusOverride>().cloned().unwrap_or_default();
         let permit = match provider_of_call(&request.body, &providers).cloned() {
             Some(provider) => self.permit(OpenRequest {
                 call,
@@ -56,8 +47,13 @@ impl Tools for Handlers {
             .limit(Box::pin(federation.handle(&headers, &request.body, permit.clone())))
             .await;
         match reply.ok_or_else(access_ended)?? {
-            McpReply::Response(status, response) => {
-                status_override.set(status);
+            McpReply::Response(StatusCode::BAD_REQUEST, error) => {
+                Err(CallMcpError::BadRequest(error).into())
+            }
+            McpReply::Response(StatusCode::NOT_FOUND, error) => {
+                Err(CallMcpError::NotFound(error).into())
+            }
+            McpReply::Response(_, response) => {
                 Ok(CallMcpResponse::Ok(CallMcpOkBody::Json(response)))
             }
             McpReply::Stream(messages) => {
@@ -65,7 +61,7 @@ impl Tools for Handlers {
             }
             McpReply::Accepted => Ok(CallMcpResponse::Accepted),
             McpReply::Invalid => {
-                Err(InvalidBody::new("the body is not a valid message of MCP").into())
+                Err(InvalidBody::because("the body is not a valid message of MCP").into())
             }
         }
     }
@@ -74,29 +70,25 @@ impl Tools for Handlers {
         &self,
         call: Call,
         _: DescribeHubResourceRequest,
-    ) -> Result<DescribeHubResourceResponse, Failure<DescribeHubResourceError>> {
-        Ok(DescribeHubResourceResponse::Ok(
-            self.mcp.resource.metadata(call.headers(), "").ok_or_else(no_issuer)?,
-        ))
+    ) -> DescribeHubResourceResult {
+        Ok(self.mcp.resource.metadata(call.headers(), "").ok_or_else(no_issuer)?)
     }
 
     async fn describe_mcp_resource(
         &self,
         call: Call,
         request: DescribeMcpResourceRequest,
-    ) -> Result<DescribeMcpResourceResponse, Failure<DescribeMcpResourceError>> {
+    ) -> DescribeMcpResourceResult {
         let TenantName { org, workspace } =
             TenantName::from_path(&request.cluster).ok_or_else(not_a_member)?;
         let path = format!(
             "/services/mcpserver/{TENANTS}:{org}:{workspace}/apis/kedge.faros.sh/v1alpha1/mcpservers/{}/mcp",
             request.server
         );
-        Ok(DescribeMcpResourceResponse::Ok(
-            self.mcp.resource.metadata(call.headers(), &path).ok_or_else(no_issuer)?,
-        ))
+        Ok(self.mcp.resource.metadata(call.headers(), &path).ok_or_else(no_issuer)?)
     }
 }
 
 fn no_issuer() -> SignInNotConfigured {
-    SignInNotConfigured::new("the issuer of the hub's tokens is not a URL")
+    SignInNotConfigured::because("the issuer of the hub's tokens is not a URL")
 }

@@ -1,22 +1,20 @@
 //! The workspaces of a caller.
 
 use super::{Handlers, failure};
-use counterpart::server::{Call, Failure};
 use counterpart_hub_protocol::token::Tenant;
-use hub_v2::operations::{ListWorkspacesError, ListWorkspacesRequest, ListWorkspacesResponse};
-use hub_v2::server::Workspaces;
-use hub_v2::types::{Workspace, WorkspaceList, WorkspaceName};
+use hub::prelude::*;
+use hub::types::{Workspace, WorkspaceList, WorkspaceName};
 
 impl Workspaces for Handlers {
     async fn list_workspaces(
         &self,
         call: Call,
         request: ListWorkspacesRequest,
-    ) -> Result<ListWorkspacesResponse, Failure<ListWorkspacesError>> {
+    ) -> ListWorkspacesResult {
         let org = request.organization.as_ref().map(WorkspaceName::as_str);
         let found = self.directory.accessible(call.caller(), org).await.map_err(failure)?;
         let items = found.tenants.iter().filter_map(workspace).collect();
-        Ok(ListWorkspacesResponse::Ok(WorkspaceList { items, complete: !found.is_partial }))
+        Ok(WorkspaceList { items, complete: !found.is_partial })
     }
 }
 

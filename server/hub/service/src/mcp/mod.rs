@@ -10,18 +10,16 @@
 
 mod elicitation;
 mod resource;
-mod status;
 mod streaming;
 mod upstream;
 
 pub(crate) use self::resource::ProtectedResource;
-pub(crate) use self::status::StatusOverride;
 
 use self::streaming::RunningCall;
 use self::upstream::{Offer, ToolCall, Upstreams};
 use crate::catalogue::{Catalogue, Listing};
 use crate::proxy::{Forwarder, Identity, Permit};
-use crate::settings::{Options, Settings};
+use crate::settings::Settings;
 use crate::signing_keys::SigningKeys;
 use axum::body::Body;
 use counterpart::server::Internal;
@@ -29,10 +27,11 @@ use counterpart::{Events, JsonObject};
 use counterpart_process::Failure;
 use http::header::ACCEPT;
 use http::{HeaderMap, Request, StatusCode};
-use hub_v2::types::McpServer;
+use hub::types::McpServer;
 use rmcp::model::{
     CallToolRequestParams, CallToolResponse, Implementation, ListToolsResult,
-    PaginatedRequestParams, ProgressNotificationParam, ServerCapabilities, ServerConfig, Tool,
+    PaginatedRequestParams, ProgressNotificationParam, ProtocolVersion, ServerCapabilities,
+    ServerConfig, Tool,
 };
 use rmcp::service::RequestContext;
 use rmcp::transport::streamable_http_server::session::never::NeverSessionManager;
@@ -60,10 +59,9 @@ impl Gateway {
         keys: SigningKeys,
         forwarder: &Forwarder,
         settings: &Settings,
-        options: &Options,
     ) -> Result<Self, Failure> {
-        let upstreams = Upstreams::new(catalogue, keys, forwarder, options.tool_timeout)?;
-        Ok(Self { upstreams, resource: ProtectedResource::new(settings, options) })
+        let upstreams = Upstreams::new(catalogue, keys, forwarder, settings.tool_timeout)?;
+        Ok(Self { upstreams, resource: ProtectedResource::new(settings) })
     }
 
     pub(crate) fn federation(
@@ -130,8 +128,7 @@ impl Federation {
         }
 
         let request = transport_request(headers, &message)?;
-        let fixed_status =
-            (!status::expects_error_status(headers, &message)).then_some(StatusCode::OK);
+        let fixed_status = (!expects_error_status(headers, &message)).then_some(StatusCode::OK);
         if message["method"] != "tools/call" || !accepts_stream(headers) {
             return self.respond(request, fixed_status).await;
         }
@@ -290,6 +287,14 @@ pub(crate) fn provider_of_call<'a>(
     let message: Value = serde_json::from_str(message.as_json().as_raw()).ok()?;
     let (name, _) = message["params"]["name"].as_str()?.split_once(SEPARATOR)?;
     providers.iter().find(|provider| provider.name == name)
+}
+
+/// Returns true for requests in the style of 2026-07-28, even if their version is unsupported.
+/// Older clients treat an error status as a transport failure, and never read the JSON-RPC error.
+fn expects_error_status(headers: &HeaderMap, message: &Value) -> bool {
+    let version = headers.get("mcp-protocol-version").and_then(|value| value.to_str().ok());
+    version.is_some_and(|version| version >= ProtocolVersion::V_2026_07_28.as_str())
+        || !message["params"]["_meta"]["io.modelcontextprotocol/protocolVersion"].is_null()
 }
 
 /// `*/*` does not count, so that scripts with curl get JSON.

@@ -1,10 +1,10 @@
 //! Tells MCP clients where to sign in: the metadata of a protected resource (RFC 9728).
 
 use crate::public_address::PublicAddress;
-use crate::settings::{Options, Settings};
+use crate::settings::Settings;
 use crate::sign_in;
 use http::{HeaderMap, HeaderValue};
-use hub_v2::types::ResourceMetadata;
+use hub::types::ResourceMetadata;
 
 /// The metadata of a resource is at this path, followed by that of the resource.
 const WELL_KNOWN: &str = "/.well-known/oauth-protected-resource";
@@ -18,12 +18,12 @@ pub(crate) struct ProtectedResource {
 }
 
 impl ProtectedResource {
-    pub(crate) fn new(settings: &Settings, options: &Options) -> Self {
+    pub(crate) fn new(settings: &Settings) -> Self {
         let issuer = &settings.expected.issuer;
         Self {
             issuer: sign_in::is_issuer_url(issuer).then(|| issuer.clone()),
-            scopes: sign_in::scopes(options),
-            public_address: PublicAddress::new(options.public_url.clone()),
+            scopes: sign_in::scopes(settings),
+            public_address: PublicAddress::new(settings.public_url.clone()),
         }
     }
 

@@ -2,11 +2,11 @@
 
 use super::status::Obstacle;
 use crate::platform::{default_namespace, named};
-use counterpart::DateTime;
 use counterpart_hub_protocol::{ControlPlane, create_if_missing, if_found};
-use hub_crds::provider::ProviderStatusConditionReason as Reason;
+use hub_crds::provider::Reason;
 use k8s_openapi::api::core::v1::{Secret, ServiceAccount};
 use k8s_openapi::api::rbac::v1::{ClusterRoleBinding, RoleRef, Subject};
+use k8s_openapi::jiff::Timestamp;
 use kube::ResourceExt;
 use kube::api::{DeleteParams, Patch, PatchParams, PostParams};
 use serde_json::json;
@@ -76,7 +76,7 @@ impl Account<'_> {
                 result => return result.map(drop).map_err(failed),
             }
         }
-        if DateTime::now().unix_seconds() - token.created > SECONDS_UNTIL_ACCEPTED {
+        if Timestamp::now().as_second() - token.created > SECONDS_UNTIL_ACCEPTED {
             self.delete_secret().await.map_err(failed)?;
         }
         Err(Obstacle::waiting("the control plane does not accept the new token yet"))

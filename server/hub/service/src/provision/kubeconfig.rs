@@ -1,6 +1,6 @@
 //! The kubeconfig of a provider.
 
-use crate::Options;
+use crate::Settings;
 use crate::proxy::read_authorities;
 use base64::Engine;
 use base64::engine::general_purpose::STANDARD;
@@ -16,18 +16,18 @@ pub(super) struct HubAddress {
 }
 
 impl HubAddress {
-    pub(super) fn new(options: &Options) -> Result<Self, Failure> {
-        let url = options
+    pub(super) fn new(settings: &Settings) -> Result<Self, Failure> {
+        let url = settings
             .public_url
             .clone()
             .ok_or_else(|| Failure::new("`kubeconfigs_through_hub` needs `public_url`"))?;
-        Ok(Self { url, authority: public_authority(options)? })
+        Ok(Self { url, authority: public_authority(settings)? })
     }
 }
 
 /// The certificates that verify the public URL, in DER.
-pub(crate) fn public_authority(options: &Options) -> Result<Option<Vec<Vec<u8>>>, Failure> {
-    let certificates = options.public_ca_file.as_deref().map(read_authorities).transpose()?;
+pub(crate) fn public_authority(settings: &Settings) -> Result<Option<Vec<Vec<u8>>>, Failure> {
+    let certificates = settings.public_ca_file.as_deref().map(read_authorities).transpose()?;
     Ok(certificates.map(|all| all.iter().map(|one| one.as_ref().to_vec()).collect()))
 }
 

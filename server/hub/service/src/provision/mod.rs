@@ -21,17 +21,15 @@ use self::controller::WatchedTokens;
 use self::kubeconfig::HubAddress;
 use self::secret::Namespace;
 use self::status::{Obstacle, Provisioned};
-use crate::Options;
+use crate::Settings;
 use crate::monitor::Watches;
 use crate::platform::{PROVIDER_OBJECTS, PROVIDER_TYPE, PROVIDERS, ROOT, connect};
 use counterpart_hub_protocol::kinds::{Workspace, WorkspaceSpec, WorkspaceTypeReference};
 use counterpart_hub_protocol::{ControlPlane, create_if_missing, if_found};
 use counterpart_process::Failure;
+use hub::types::ProviderName;
 use hub_crds::Provider;
-use hub_crds::provider::{
-    ProviderStatusConditionReason as Reason, ProviderStatusConditionStatus as ConditionStatus,
-};
-use hub_v2::types::ProviderName;
+use hub_crds::provider::{ConditionStatus, Reason};
 use k8s_openapi::api::core::v1::Secret;
 use kube::api::{Patch, PatchParams};
 use kube::runtime::controller::Action;
@@ -104,12 +102,13 @@ impl Provisioner {
         Self { watches, ..self }
     }
 
-    /// Applies [`Options::kubeconfigs_through_hub`] and [`Options::pod_namespace`]. This makes no
+    /// Applies [`Settings::kubeconfigs_through_hub`] and [`Settings::pod_namespace`]. This makes no
     /// request.
-    pub async fn with_options(mut self, options: &Options) -> Result<Self, Failure> {
-        self.hub = options.kubeconfigs_through_hub.then(|| HubAddress::new(options)).transpose()?;
-        let Some(namespace) = &options.pod_namespace else { return Ok(self) };
-        let cluster = match &options.pod_kubeconfig {
+    pub async fn with_settings(mut self, settings: &Settings) -> Result<Self, Failure> {
+        self.hub =
+            settings.kubeconfigs_through_hub.then(|| HubAddress::new(settings)).transpose()?;
+        let Some(namespace) = &settings.pod_namespace else { return Ok(self) };
+        let cluster = match &settings.pod_kubeconfig {
             Some(file) => connect(file).await?,
             None => ControlPlane::new(kube::Config::incluster().map_err(|error| {
                 Failure::new(format!(
@@ -207,7 +206,7 @@ impl Provisioner {
             None if outcome.as_ref().is_ok_and(is_watched) => REPAIR,
             // kcp takes a moment to show a new token to the watch. If it never does, these pauses
             // double.
-            None => status::time_with(provider, ConditionStatus::True).clamp(RETRY, REPAIR),
+            None => status::time_with(provider, &ConditionStatus::True).clamp(RETRY, REPAIR),
         }
     }
 
@@ -250,5 +249,5 @@ impl Provisioner {
 
 /// Grows with the duration of a failure, since it may concern all providers at once.
 fn pause_after_failure(provider: &Provider) -> Duration {
-    (status::time_with(provider, ConditionStatus::False) / 10).clamp(RETRY, LONGEST_RETRY)
+    (status::time_with(provider, &ConditionStatus::False) / 10).clamp(RETRY, LONGEST_RETRY)
 }

@@ -4,7 +4,7 @@
 use super::status::Obstacle;
 use counterpart_hub_protocol::{error_text, if_found};
 use hub_crds::Provider;
-use hub_crds::provider::ProviderStatusConditionReason as Reason;
+use hub_crds::provider::Reason;
 use k8s_openapi::ByteString;
 use k8s_openapi::api::core::v1::Secret;
 use kube::api::{DeleteParams, ListParams, Patch, PatchParams, PostParams};

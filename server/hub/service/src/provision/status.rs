@@ -2,13 +2,11 @@
 
 use super::{Provisioner, secret};
 use crate::platform::PROVIDERS;
-use counterpart::DateTime;
 use counterpart_hub_protocol::error_text;
 use hub_crds::Provider;
-use hub_crds::provider::{
-    ProviderStatus, ProviderStatusCondition as Condition, ProviderStatusConditionReason as Reason,
-    ProviderStatusConditionStatus as ConditionStatus, ProviderStatusSecretRef,
-};
+use hub_crds::provider::{Condition, ConditionStatus, ConditionType, ProviderStatus, Reason};
+use k8s_openapi::apimachinery::pkg::apis::meta::v1::Time;
+use k8s_openapi::jiff::Timestamp;
 use kube::ResourceExt;
 use kube::api::{Patch, PatchParams};
 use serde_json::json;
@@ -44,7 +42,7 @@ impl Obstacle {
 
     /// A step has failed.
     pub(super) fn at(reason: Reason) -> impl Fn(kube::Error) -> Self {
-        move |error| Self::new(reason, error_text(&error))
+        move |error| Self::new(reason.clone(), error_text(&error))
     }
 
     pub(super) fn with_advice(self, advice: &str) -> Self {
@@ -59,7 +57,7 @@ impl Provisioner {
         provider: &Provider,
         outcome: Result<Provisioned, Obstacle>,
     ) -> Result<(), kube::Error> {
-        let status = status(provider, outcome, DateTime::now());
+        let status = status(provider, outcome, Time(Timestamp::now()));
         if provider.status.as_ref() == Some(&status) {
             return Ok(());
         }
@@ -81,10 +79,10 @@ pub(super) fn is_ready(provider: &Provider) -> bool {
 }
 
 /// For how long the condition has had this status; zero if it has another one.
-pub(super) fn time_with(provider: &Provider, status: ConditionStatus) -> Duration {
-    let condition = present_condition(provider).filter(|condition| condition.status == status);
+pub(super) fn time_with(provider: &Provider, status: &ConditionStatus) -> Duration {
+    let condition = present_condition(provider).filter(|condition| condition.status == *status);
     let seconds = condition
-        .map_or(0, |it| DateTime::now().unix_seconds() - it.last_transition_time.unix_seconds());
+        .map_or(0, |it| Timestamp::now().as_second() - it.last_transition_time.0.as_second());
     Duration::from_secs(seconds.try_into().unwrap_or_default())
 }
 
@@ -93,57 +91,74 @@ fn present_condition(provider: &Provider) -> Option<&Condition> {
 }
 
 /// The new status. Times only change together with something else.
+///
+/// It's an edited copy of the old one. Otherwise, a field that this release doesn't know would look
+/// like a change, and be followed by another write forever.
 fn status(
     provider: &Provider,
     outcome: Result<Provisioned, Obstacle>,
-    now: DateTime,
+    now: Time,
 ) -> ProviderStatus {
-    let old = provider.status.clone();
-    let condition = condition(provider, obstacle(&outcome), now.clone());
-    let (cluster, secret_ref) = match outcome {
-        Ok(Provisioned { cluster, secret, .. }) => {
-            let namespace = Some("default".to_owned());
-            let key = Some(secret::KEY.to_owned());
-            (Some(cluster), Some(ProviderStatusSecretRef { namespace, name: secret, key }))
-        }
-        Err(_) => old.clone().map_or((None, None), |old| (old.workspace_cluster, old.secret_ref)),
-    };
-    let status = ProviderStatus {
-        workspace_path: Some(format!("{PROVIDERS}:{}", provider.name_any())),
-        workspace_cluster: cluster,
-        secret_ref,
-        last_provisioned: old.as_ref().and_then(|old| old.last_provisioned.clone()),
-        conditions: Some(vec![condition]),
-    };
-    let is_ready = status
-        .conditions
-        .iter()
-        .flatten()
-        .all(|condition| condition.status == ConditionStatus::True);
-    if is_ready && old.as_ref() != Some(&status) {
-        return ProviderStatus { last_provisioned: Some(now), ..status };
+    let is_ready = obstacle(&outcome).is_none();
+    let mut status = provider.status.clone().unwrap_or_default();
+    status.workspace_path = Some(format!("{PROVIDERS}:{}", provider.name_any()));
+    status.conditions = Some(vec![condition(provider, obstacle(&outcome), now.clone())]);
+    if let Ok(Provisioned { cluster, secret, .. }) = outcome {
+        status.workspace_cluster = Some(cluster);
+        let reference = status.secret_ref.get_or_insert_default();
+        reference.namespace = Some("default".to_owned());
+        reference.name = secret;
+        reference.key = Some(secret::KEY.to_owned());
+    }
+
+    if is_ready && provider.status.as_ref() != Some(&status) {
+        status.last_provisioned = Some(now);
     }
     status
 }
 
-fn condition(provider: &Provider, obstacle: Option<&Obstacle>, now: DateTime) -> Condition {
+fn condition(provider: &Provider, obstacle: Option<&Obstacle>, now: Time) -> Condition {
     let (status, reason, message) = match obstacle {
-        None => (
-            ConditionStatus::True,
-            Reason::Provisioned,
-            "workspace and kubeconfig exist".to_owned(),
-        ),
-        Some(Obstacle { reason, message }) => (ConditionStatus::False, *reason, message.clone()),
+        None => (ConditionStatus::True, Reason::Provisioned, "workspace and kubeconfig exist"),
+        Some(Obstacle { reason, message }) => (ConditionStatus::False, reason.clone(), &**message),
     };
     let old = present_condition(provider).filter(|old| old.status == status);
+    let fresh = || Condition { last_transition_time: now, ..Condition::default() };
+    let base = old.map_or_else(fresh, Clone::clone);
     Condition {
+        r#type: ConditionType::Ready,
         status,
         reason,
-        message,
-        last_transition_time: old.map_or(now, |old| old.last_transition_time.clone()),
-        observed_generation: provider
-            .metadata
-            .generation
-            .and_then(|generation| generation.try_into().ok()),
+        message: message.to_owned(),
+        observed_generation: provider.metadata.generation,
+        ..base
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_status_from_another_release_is_not_rewritten() {
+        let time = "2027-01-05T08:00:00.123456789Z";
+        let provider = json!({
+            "metadata": { "name": "shop" },
+            "spec": {},
+            "status": {
+                "workspacePath": "root:kedge:providers:shop",
+                "workspaceCluster": "1",
+                "secretRef": { "namespace": "default", "name": "a", "key": "kubeconfig", "uid": "" },
+                "lastProvisioned": time,
+                "conditions": [{
+                    "type": "Ready", "status": "True", "reason": "Provisioned",
+                    "message": "workspace and kubeconfig exist", "lastTransitionTime": time,
+                }],
+                "shard": "root",
+            },
+        });
+        let provider: Provider = serde_json::from_value(provider).unwrap();
+        let outcome = Provisioned { cluster: "1".into(), secret: "a".into(), undelivered: None };
+        assert_eq!(Some(status(&provider, Ok(outcome), Time(Timestamp::now()))), provider.status);
     }
 }

@@ -6,7 +6,7 @@ use super::{FINALIZER, PROGRESS, Provisioner, RETRY, pause_after_failure};
 use counterpart_hub_protocol::kinds::Workspace;
 use counterpart_hub_protocol::{error_text, if_found};
 use hub_crds::Provider;
-use hub_crds::provider::ProviderStatusConditionReason as Reason;
+use hub_crds::provider::Reason;
 use kube::ResourceExt;
 use kube::api::{DeleteParams, ListParams, Patch, PatchParams, Preconditions};
 use kube::runtime::controller::Action;

@@ -7,7 +7,7 @@ use super::transport::{ForwardError, Passage, Transport, tcp_connector};
 use super::{Mount, open_places, silence_timeout, tls};
 use crate::catalogue::Address;
 use crate::public_address::PublicAddress;
-use crate::settings::{Options, Settings};
+use crate::settings::Settings;
 use axum::body::Body;
 use axum::extract::ConnectInfo;
 use counterpart_process::Failure;
@@ -46,8 +46,8 @@ pub(crate) struct Forwarder {
 }
 
 impl Forwarder {
-    pub(crate) fn new(settings: &Settings, options: &Options) -> Result<Self, Failure> {
-        let tls = tls::client_config(options.provider_ca_file.as_deref())?;
+    pub(crate) fn new(settings: &Settings) -> Result<Self, Failure> {
+        let tls = tls::client_config(settings.provider_ca_file.as_deref())?;
         let secure = HttpsConnectorBuilder::new()
             .with_tls_config(tls.clone())
             .https_or_http()
@@ -58,9 +58,9 @@ impl Forwarder {
                 silence_timeout(settings),
             ),
             tls: Arc::new(tls),
-            waiting: Shares::new(options.provider_requests),
-            open: Shares::new(open_places(settings, options)),
-            public_address: PublicAddress::new(options.public_url.clone()),
+            waiting: Shares::new(settings.provider_requests),
+            open: Shares::new(open_places(settings)),
+            public_address: PublicAddress::new(settings.public_url.clone()),
         })
     }
 

@@ -2,10 +2,9 @@
 //! browsers and MCP clients need.
 
 use super::clusters::{PassThrough, is_for_control_plane};
-use crate::handlers::Services;
-use crate::mcp::{ProtectedResource, StatusOverride};
+use crate::mcp::ProtectedResource;
 use crate::portal::PortalFiles;
-use crate::settings::{Options, Settings};
+use crate::settings::Settings;
 use axum::body::Body;
 use axum::response::IntoResponse;
 use counterpart::server::Service;
@@ -18,8 +17,6 @@ use http::{HeaderValue, Method, Request, Response, StatusCode};
 
 const ANY: HeaderValue = HeaderValue::from_static("*");
 const MCP_SERVERS: &str = "/services/mcpserver/";
-const PORTAL_API: &str = "/api/portal/";
-const INVENTORY_API: &str = "/api/inventory/";
 
 /// A part of providers that the hub serves below its own address.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -50,8 +47,6 @@ impl Mount {
 #[derive(Debug)]
 pub(crate) struct Front {
     service: Service,
-    portal: Service,
-    inventory: Service,
     files: PortalFiles,
     pass_through: PassThrough,
     resource: ProtectedResource,
@@ -72,10 +67,6 @@ impl Operations for Front {
             path if is_for_control_plane(path) => self.pass_through.handle(request).await,
             path if Mount::containing(path).is_some() => self.for_any_origin(request).await,
             path if path.starts_with(MCP_SERVERS) => self.for_mcp_client(request).await,
-            path if path.starts_with(PORTAL_API) => Operations::handle(&self.portal, request).await,
-            path if path.starts_with(INVENTORY_API) => {
-                Operations::handle(&self.inventory, request).await
-            }
             _ => self.operation(request).await,
         }
     }
@@ -94,20 +85,12 @@ impl Operations for Front {
 }
 
 impl Front {
-    pub(crate) fn new(
-        services: Services,
-        pass_through: PassThrough,
-        settings: &Settings,
-        options: &Options,
-    ) -> Self {
-        let Services { hub: service, portal, inventory } = services;
+    pub(crate) fn new(service: Service, pass_through: PassThrough, settings: &Settings) -> Self {
         Self {
             service,
-            portal,
-            inventory,
-            files: PortalFiles::new(options),
+            files: PortalFiles::new(settings),
             pass_through,
-            resource: ProtectedResource::new(settings, options),
+            resource: ProtectedResource::new(settings),
         }
     }
 
@@ -121,15 +104,10 @@ impl Front {
         response
     }
 
-    /// Adds what the generated service can't: a protocol error's status, and a challenge that
-    /// depends on the request's URL.
-    async fn for_mcp_client(&self, mut request: Request<Body>) -> Response<Body> {
+    /// Adds a challenge that depends on the request's URL, which the generated service can't do.
+    async fn for_mcp_client(&self, request: Request<Body>) -> Response<Body> {
         let challenge = self.resource.challenge(request.headers(), request.uri().path());
-        let status_override = StatusOverride::default();
-        request.extensions_mut().insert(status_override.clone());
-
         let mut response = self.operation(request).await;
-        status_override.apply_to(response.status_mut());
         if let Some(challenge) = challenge.filter(|_| response.status() == StatusCode::UNAUTHORIZED)
         {
             response.headers_mut().insert(WWW_AUTHENTICATE, challenge);

@@ -26,7 +26,7 @@ pub(crate) use self::shares::Shares;
 pub(crate) use self::tls::read_authorities;
 pub(crate) use self::transport::ForwardError;
 
-use crate::settings::{Options, Settings};
+use crate::settings::Settings;
 use std::time::Duration;
 
 /// The rest of the time of a request is left for reporting that its receiver has timed out.
@@ -35,6 +35,6 @@ fn silence_timeout(settings: &Settings) -> Duration {
 }
 
 /// The responses that one provider, or the control plane, may have open.
-fn open_places(settings: &Settings, options: &Options) -> usize {
-    options.provider_requests.max(settings.limits.connections / 2)
+fn open_places(settings: &Settings) -> usize {
+    settings.provider_requests.max(settings.limits.connections / 2)
 }

@@ -63,13 +63,6 @@ pub(crate) struct ServeFlags {
     /// Log format on stderr: `text` or `json` [default: text]
     #[arg(long, env = "COUNTERPART_LOG", value_name = "FORMAT")]
     pub(super) log: Option<String>,
-    #[command(flatten)]
-    pub(super) options: OptionFlags,
-}
-
-/// The settings of [`Options`](super::Options).
-#[derive(Debug, Clone, clap::Args)]
-pub(crate) struct OptionFlags {
     /// Public URL of the hub, such as `https://hub.example.com` [default: taken from each request]
     ///
     /// This is the base of the sign-in redirect URL. By default, it's derived from the `Host` and

@@ -1,7 +1,6 @@
 //! Parses the text of settings, with defaults for what is not set.
 
-use super::flags::OptionFlags;
-use super::{ControlPlaneFlag, Options, ServeFlags, Settings};
+use super::{ControlPlaneFlag, ServeFlags, Settings};
 use crate::catalogue::AddressPolicy;
 use counterpart_identity::TokenRules;
 use counterpart_process::settings::{InvalidSettings, SettingsCheck, parse_listen, parse_path};
@@ -9,59 +8,96 @@ use counterpart_process::{Limits, LogFormat, ProblemTypeBase};
 use std::path::PathBuf;
 use std::time::Duration;
 
-const PROVIDER_HOSTS: &str = "*.svc,*.svc.cluster.local,localhost,127.0.0.1,::1";
-
 impl ServeFlags {
-    pub(crate) fn into_settings(self) -> Result<(Settings, Options), InvalidSettings> {
+    pub(crate) fn into_settings(self) -> Result<Settings, InvalidSettings> {
         let mut check = SettingsCheck::default();
         check.take(self.check_server_of_providers());
-        let listen = check.take(parse_listen(self.listen.as_deref().unwrap_or("127.0.0.1:8080")));
+        check.take(self.check_cluster_of_pods());
+        let settings = self.parse(&mut check);
+        check.finish(settings)
+    }
+
+    /// Parses every value before it gives up, so that `check` collects all mistakes.
+    fn parse(self, check: &mut SettingsCheck) -> Option<Settings> {
+        let listen = check.take(self.listen.as_deref().map(parse_listen).transpose());
         let idle_timeout = check.take(self.connection.idle_timeout());
         let shutdown_delay = check.take(self.shutdown.shutdown_delay());
         let header_bytes = check.take(self.connection.header_bytes());
         let kubeconfig = check.take(parse_kubeconfig(self.control_plane.kubeconfig));
         let expected = check.take(self.token.expected_claims());
         let keys = check.take(self.token.key_source(self.jwks_file));
-        let rules = check.take(self.rules.apply(TokenRules::default())).unwrap_or_default();
+        let token_rules = check.take(self.rules.apply(TokenRules::default()));
         let provider_server_url =
             check.take(parse_url("COUNTERPART_PROVIDER_SERVER_URL", self.provider_server_url));
-        let hosts = split_list(self.provider_hosts.as_deref().unwrap_or(PROVIDER_HOSTS));
-        let request_timeout = self.request_timeout.as_deref().unwrap_or("30s");
         let request_timeout =
-            check.take(parse_timeout("COUNTERPART_REQUEST_TIMEOUT", request_timeout));
-        let options = self.options.into_options(&mut check, rules.clone());
-        let options = options.and_then(|options| {
-            Some(Options {
-                idle_timeout: idle_timeout?,
-                shutdown_delay: shutdown_delay?,
-                ..options
-            })
-        });
+            check.take(parse_timeout("COUNTERPART_REQUEST_TIMEOUT", self.request_timeout));
+        let tool_timeout = check.take(parse_timeout("COUNTERPART_TOOL_TIMEOUT", self.tool_timeout));
+        let public_url = check.take(self.public_url.as_deref().map(parse_public_url).transpose());
+        let problem_type_base =
+            check.take(self.problem_type_base.as_deref().map(ProblemTypeBase::parse).transpose());
+        let secret_file = check
+            .take(parse_path("COUNTERPART_OIDC_CLIENT_SECRET_FILE", self.oidc_client_secret_file));
+        let provider_ca_file =
+            check.take(parse_path("COUNTERPART_PROVIDER_CA_FILE", self.provider_ca_file));
+        let public_ca_file =
+            check.take(parse_path("COUNTERPART_PUBLIC_CA_FILE", self.public_ca_file));
+        let pod_kubeconfig =
+            check.take(parse_path("COUNTERPART_POD_KUBECONFIG", self.pod_kubeconfig));
+        let provider_requests =
+            check.take(self.provider_requests.as_deref().map(parse_requests).transpose());
         let log = check.take(LogFormat::parse(self.log.as_deref()));
-        let settings = || {
-            Some(Settings {
-                listen: listen?,
-                kubeconfig: kubeconfig?,
-                keys: keys?,
-                expected: expected?,
-                principal_type: rules.principal_type,
-                provider_server_url: provider_server_url?,
-                provider_hosts: AddressPolicy::new(hosts),
-                log: log?,
-                limits: Limits {
-                    request_timeout: request_timeout?,
-                    header_bytes: header_bytes?,
-                    ..Limits::default()
-                },
-            })
-        };
-        check.finish(settings().zip(options))
+
+        let default = Settings::new(kubeconfig?, keys?, expected?);
+        let provider_hosts = self.provider_hosts.as_deref().map(split_list);
+        Some(Settings {
+            listen: listen?.unwrap_or(default.listen),
+            provider_server_url: provider_server_url?,
+            provider_hosts: provider_hosts.map_or(default.provider_hosts, AddressPolicy::new),
+            log: log?,
+            limits: Limits {
+                request_timeout: request_timeout?.unwrap_or(default.limits.request_timeout),
+                header_bytes: header_bytes?,
+                ..default.limits
+            },
+            public_url: public_url?,
+            problem_type_base: problem_type_base?,
+            oidc_client_id: self.oidc_client_id.filter(|id| !id.is_empty()),
+            oidc_client_secret_file: secret_file?,
+            oidc_scopes: self.oidc_scopes.as_deref().map_or(default.oidc_scopes, split_list),
+            token_rules: token_rules?,
+            kubectl_client_id: self.kubectl_client_id.filter(|id| !id.is_empty()),
+            username_claim: self.username_claim.filter(|claim| !claim.is_empty()),
+            username_prefix: self.username_prefix.filter(|prefix| !prefix.is_empty()),
+            groups_claim: self.groups_claim.unwrap_or(default.groups_claim),
+            groups_prefix: self.groups_prefix.unwrap_or(default.groups_prefix),
+            provider_ca_file: provider_ca_file?,
+            provider_requests: provider_requests?.unwrap_or(default.provider_requests),
+            tool_timeout: tool_timeout?.unwrap_or(default.tool_timeout),
+            pod_namespace: self.pod_namespace.filter(|name| !name.is_empty()),
+            pod_kubeconfig: pod_kubeconfig?,
+            closed_backends: self.closed_backends,
+            pass_through: !self.no_pass_through,
+            kubeconfigs_through_hub: self.kubeconfigs_through_hub,
+            public_ca_file: public_ca_file?,
+            idle_timeout: idle_timeout?,
+            shutdown_delay: shutdown_delay?,
+            ..default
+        })
+    }
+
+    fn check_cluster_of_pods(&self) -> Result<(), String> {
+        if self.pod_kubeconfig.is_some() && self.pod_namespace.as_deref().is_none_or(str::is_empty)
+        {
+            let message =
+                "COUNTERPART_POD_KUBECONFIG needs COUNTERPART_POD_NAMESPACE (--pod-namespace)";
+            return Err(message.to_owned());
+        }
+        Ok(())
     }
 
     fn check_server_of_providers(&self) -> Result<(), String> {
         const THROUGH_HUB: &str = "COUNTERPART_KUBECONFIGS_THROUGH_HUB (--kubeconfigs-through-hub)";
-        let OptionFlags { kubeconfigs_through_hub, no_pass_through, public_url, .. } =
-            &self.options;
+        let Self { kubeconfigs_through_hub, no_pass_through, public_url, .. } = self;
         if *kubeconfigs_through_hub && public_url.is_none() {
             Err(format!("{THROUGH_HUB} needs COUNTERPART_PUBLIC_URL (--public-url)"))
         } else if *kubeconfigs_through_hub && self.provider_server_url.is_some() {
@@ -77,63 +113,6 @@ impl ServeFlags {
         } else {
             Ok(())
         }
-    }
-}
-
-impl OptionFlags {
-    fn into_options(self, check: &mut SettingsCheck, token_rules: TokenRules) -> Option<Options> {
-        let default = Options::default();
-        let public_url = check.take(self.public_url.as_deref().map(parse_public_url).transpose());
-        let problem_type_base =
-            check.take(self.problem_type_base.as_deref().map(ProblemTypeBase::parse).transpose());
-        let secret_file = check
-            .take(parse_path("COUNTERPART_OIDC_CLIENT_SECRET_FILE", self.oidc_client_secret_file));
-        let provider_ca_file =
-            check.take(parse_path("COUNTERPART_PROVIDER_CA_FILE", self.provider_ca_file));
-        let public_ca_file =
-            check.take(parse_path("COUNTERPART_PUBLIC_CA_FILE", self.public_ca_file));
-        let provider_requests =
-            check.take(self.provider_requests.as_deref().map(parse_requests).transpose());
-        let tool_timeout =
-            self.tool_timeout.map(|text| parse_timeout("COUNTERPART_TOOL_TIMEOUT", &text));
-        let tool_timeout = check.take(tool_timeout.transpose());
-        let pod_namespace = self.pod_namespace.filter(|name| !name.is_empty());
-        let pod_kubeconfig = parse_path("COUNTERPART_POD_KUBECONFIG", self.pod_kubeconfig);
-        let pod_kubeconfig = check.take(pod_kubeconfig.and_then(|file| {
-            match (&file, &pod_namespace) {
-                (Some(_), None) => Err(
-                    "COUNTERPART_POD_KUBECONFIG needs COUNTERPART_POD_NAMESPACE (--pod-namespace)"
-                        .to_owned(),
-                ),
-                _ => Ok(file),
-            }
-        }));
-        Some(Options {
-            public_url: public_url?,
-            problem_type_base: problem_type_base?,
-            oidc_client_id: self.oidc_client_id.filter(|id| !id.is_empty()),
-            oidc_client_secret_file: secret_file?,
-            oidc_scopes: self.oidc_scopes.as_deref().map_or(default.oidc_scopes, split_list),
-            token_rules,
-            kubectl_client_id: self.kubectl_client_id.filter(|id| !id.is_empty()),
-            username_claim: self.username_claim.filter(|claim| !claim.is_empty()),
-            username_prefix: self.username_prefix.filter(|prefix| !prefix.is_empty()),
-            groups_claim: self.groups_claim.unwrap_or(default.groups_claim),
-            groups_prefix: self.groups_prefix.unwrap_or(default.groups_prefix),
-            provider_ca_file: provider_ca_file?,
-            provider_requests: provider_requests?.unwrap_or(default.provider_requests),
-            tool_timeout: tool_timeout?.unwrap_or(default.tool_timeout),
-            pod_namespace,
-            pod_kubeconfig: pod_kubeconfig?,
-            closed_backends: self.closed_backends,
-            pass_through: !self.no_pass_through,
-            kubeconfigs_through_hub: self.kubeconfigs_through_hub,
-            public_ca_file: public_ca_file?,
-            access_check_interval: default.access_check_interval,
-            access_lifetime: default.access_lifetime,
-            idle_timeout: default.idle_timeout,
-            shutdown_delay: default.shutdown_delay,
-        })
     }
 }
 
@@ -181,11 +160,12 @@ fn parse_public_url(text: &str) -> Result<String, String> {
     })
 }
 
-fn parse_timeout(variable: &str, text: &str) -> Result<Duration, String> {
-    let timeout = humantime::parse_duration(text)
-        .ok()
-        .filter(|timeout| (5..=3600).contains(&timeout.as_secs()));
-    timeout.ok_or_else(|| format!("{variable}: `{text}` is not a duration from `5s` to `1h`"))
+fn parse_timeout(variable: &str, value: Option<String>) -> Result<Option<Duration>, String> {
+    let Some(text) = value else { return Ok(None) };
+    match humantime::parse_duration(&text) {
+        Ok(timeout) if (5..=3600).contains(&timeout.as_secs()) => Ok(Some(timeout)),
+        _ => Err(format!("{variable}: `{text}` is not a duration from `5s` to `1h`")),
+    }
 }
 
 fn parse_url(variable: &str, value: Option<String>) -> Result<Option<String>, String> {
@@ -220,7 +200,7 @@ mod tests {
         std::fs::write(&file, text).unwrap();
         let line = parse_from::<CommandLine>(["serve", "--config", file.path().to_str().unwrap()]);
         let parsed = line.and_then(|line| line.flags.into_settings());
-        parsed.map(|(settings, _)| settings).map_err(|invalid| invalid.to_string())
+        parsed.map_err(|invalid| invalid.to_string())
     }
 
     #[test]
@@ -228,7 +208,7 @@ mod tests {
         let settings = settings("kubeconfig = 'admin'\njwt_issuer = 'https://id.example'").unwrap();
         assert_eq!(settings.keys, KeySource::Issuer("https://id.example".to_owned()));
         assert_eq!(
-            settings.principal_type,
+            settings.token_rules.principal_type,
             PrincipalTypeClaim::Optional("principal_type".to_owned())
         );
         assert_eq!(settings.expected.audience, "hub");

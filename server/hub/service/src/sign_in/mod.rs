@@ -14,12 +14,11 @@ pub(crate) use self::issuer::is_issuer_url;
 use self::issuer::Issuer;
 use self::session::{SessionCheck, Tokens};
 use self::transport::TransportError;
-use crate::settings::{Options, Settings};
+use crate::settings::Settings;
 use crate::tenants::UserNameRule;
 use counterpart_identity::TokenVerifier;
 use counterpart_process::Failure;
-use hub_portal::types::Login;
-use hub_v2::types::{Session, SignInAttempt, SignInCode};
+use hub::types::{Login, Session, SignInAttempt, SignInCode};
 use oauth2::basic::{
     BasicErrorResponse, BasicRevocationErrorResponse, BasicTokenIntrospectionResponse,
 };
@@ -74,37 +73,33 @@ struct Registration {
 }
 
 impl SignInFlow {
-    pub(crate) fn new(
-        settings: &Settings,
-        options: &Options,
-        verifier: TokenVerifier,
-    ) -> Result<Self, Failure> {
+    pub(crate) fn new(settings: &Settings, verifier: TokenVerifier) -> Result<Self, Failure> {
         if !is_issuer_url(&settings.expected.issuer) {
             let has_client =
-                options.oidc_client_id.is_some() || options.kubectl_client_id.is_some();
-            if has_client || options.oidc_client_secret_file.is_some() {
+                settings.oidc_client_id.is_some() || settings.kubectl_client_id.is_some();
+            if has_client || settings.oidc_client_secret_file.is_some() {
                 let message = "an OpenID Connect client needs an `https://` URL as \
                                COUNTERPART_JWT_ISSUER (--jwt-issuer)";
                 return Err(Failure::new(message));
             }
             return Ok(Self(None));
         }
-        if let Some(file) = &options.oidc_client_secret_file {
+        if let Some(file) = &settings.oidc_client_secret_file {
             parse_secret(file, std::fs::read_to_string(file))?;
         }
-        let client_id = options.oidc_client_id.as_ref().unwrap_or(&settings.expected.audience);
+        let client_id = settings.oidc_client_id.as_ref().unwrap_or(&settings.expected.audience);
         // A credential plugin sends the ID token, whose audience is its client, and users must not
         // get the secret.
         let suits_kubectl =
-            *client_id == settings.expected.audience && options.oidc_client_secret_file.is_none();
-        let names = UserNameRule::new(&settings.expected.issuer, options);
+            *client_id == settings.expected.audience && settings.oidc_client_secret_file.is_none();
+        let names = UserNameRule::new(settings);
         Ok(Self(Some(Arc::new(Registration {
             issuer: Issuer::new(&settings.expected.issuer, settings.limits.request_timeout)?,
             client_id: client_id.clone(),
-            secret_file: options.oidc_client_secret_file.clone(),
-            scopes: scopes(options),
+            secret_file: settings.oidc_client_secret_file.clone(),
+            scopes: scopes(settings),
             check: SessionCheck::new(verifier, client_id.clone(), names),
-            kubectl_client_id: options
+            kubectl_client_id: settings
                 .kubectl_client_id
                 .clone()
                 .or_else(|| suits_kubectl.then(|| client_id.clone())),
@@ -200,8 +195,8 @@ impl Registration {
 }
 
 /// The scopes of the settings, always with `openid`.
-pub(crate) fn scopes(options: &Options) -> Vec<String> {
-    let others = options.oidc_scopes.iter().map(String::as_str).filter(|scope| *scope != "openid");
+pub(crate) fn scopes(settings: &Settings) -> Vec<String> {
+    let others = settings.oidc_scopes.iter().map(String::as_str).filter(|scope| *scope != "openid");
     std::iter::once("openid").chain(others).map(str::to_owned).collect()
 }
 

@@ -3,7 +3,7 @@
 use super::Rejection;
 use crate::tenants::UserNameRule;
 use counterpart_identity::{TokenError, TokenVerifier, VerifiedToken};
-use hub_v2::types::Session;
+use hub::types::Session;
 use oauth2::basic::BasicTokenType;
 use oauth2::{AccessToken, RefreshToken, Scope, TokenResponse};
 use serde::{Deserialize, Serialize};
@@ -141,7 +141,7 @@ impl SessionCheck {
             .unwrap_or(named.caller.subject());
         Ok(Session {
             token,
-            expires_in: remaining(&verified, now).as_secs(),
+            expires_in: remaining(&verified, now).as_secs().try_into().unwrap_or(i64::MAX),
             refresh_token: tokens.refresh.map(RefreshToken::into_secret),
             user: user.to_owned(),
         })

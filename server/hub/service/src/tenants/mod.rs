@@ -26,7 +26,7 @@ use counterpart_hub_protocol::kinds::Workspace;
 use counterpart_hub_protocol::token::Tenant;
 use counterpart_hub_protocol::{ControlPlane, is_unavailable};
 use futures::{StreamExt, TryStreamExt, stream};
-use hub_v2::types::WorkspaceName;
+use hub::types::WorkspaceName;
 use k8s_openapi::api::authorization::v1::{SubjectAccessReview, SubjectAccessReviewSpec};
 use kube::api::PostParams;
 use std::sync::Arc;
@@ -46,6 +46,10 @@ pub(crate) struct TenantName {
 }
 
 impl TenantName {
+    pub(crate) fn new(org: &WorkspaceName, workspace: &WorkspaceName) -> Self {
+        Self { org: org.as_str().to_owned(), workspace: workspace.as_str().to_owned() }
+    }
+
     /// Returns `None` for names that no workspace can have.
     pub(crate) fn parse(org: &str, workspace: &str) -> Option<Self> {
         let name = |text: &str| WorkspaceName::new(text).ok().map(WorkspaceName::into_inner);

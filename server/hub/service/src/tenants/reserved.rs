@@ -29,7 +29,7 @@
 use super::UserNameRule;
 use super::accounts::Accounts;
 use super::user::AUTHENTICATED;
-use crate::settings::{Options, Settings};
+use crate::settings::Settings;
 use counterpart_hub_protocol::ControlPlane;
 use counterpart_identity::{RequiredClaim, unverified_claims};
 use serde_json::{Map, Value};
@@ -80,21 +80,21 @@ struct NameSource {
 }
 
 impl TokenGate {
-    pub(crate) fn new(plane: ControlPlane, settings: &Settings, options: &Options) -> Self {
+    pub(crate) fn new(plane: ControlPlane, settings: &Settings) -> Self {
         let issuer = &settings.expected.issuer;
-        let mut issuers = options.token_rules.issuer_aliases.clone();
+        let mut issuers = settings.token_rules.issuer_aliases.clone();
         issuers.push(issuer.clone());
 
-        let UserNameRule { claim, prefix } = UserNameRule::new(issuer, options);
+        let UserNameRule { claim, prefix } = UserNameRule::new(settings);
         let groups = NameSource {
-            claim: options.groups_claim.clone(),
-            prefix: options.groups_prefix.clone(),
+            claim: settings.groups_claim.clone(),
+            prefix: settings.groups_prefix.clone(),
         };
         Self {
             issuers,
             user: NameSource { claim, prefix },
             groups,
-            required_claims: options.token_rules.required_claims.clone(),
+            required_claims: settings.token_rules.required_claims.clone(),
             accounts: Accounts::new(plane),
         }
     }

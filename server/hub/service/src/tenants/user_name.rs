@@ -1,7 +1,7 @@
 //! Reads the name of a user from a token, by the rules of Kubernetes' `--oidc-username-claim` and
 //! `--oidc-username-prefix`.
 
-use crate::settings::Options;
+use crate::settings::Settings;
 use serde_json::{Map, Value};
 
 /// Maximum length of the claim, in bytes. It is the same as for `sub`.
@@ -14,14 +14,14 @@ pub(crate) struct UserNameRule {
 }
 
 impl UserNameRule {
-    pub(crate) fn new(issuer: &str, options: &Options) -> Self {
-        let claim = options.username_claim.as_deref();
-        let prefix = match (claim, options.username_prefix.as_deref()) {
+    pub(crate) fn new(settings: &Settings) -> Self {
+        let claim = settings.username_claim.as_deref();
+        let prefix = match (claim, settings.username_prefix.as_deref()) {
             // Without any setting, Kubernetes has a prefix too. The hub's default is the plain
             // subject.
             (_, Some("-")) | (None | Some("email"), None) => String::new(),
             (_, Some(prefix)) => prefix.to_owned(),
-            (Some(_), None) => format!("{issuer}#"),
+            (Some(_), None) => format!("{}#", settings.expected.issuer),
         };
         Self { claim: claim.unwrap_or("sub").to_owned(), prefix }
     }
@@ -56,13 +56,16 @@ fn is_usable(name: &str) -> bool {
 #[cfg(test)]
 mod tests {
     use super::*;
+    use counterpart_identity::{ExpectedClaims, KeySource};
     use serde_json::json;
 
     fn name(claim: Option<&str>, prefix: Option<&str>, claims: &Value) -> Option<String> {
         let username_claim = claim.map(str::to_owned);
         let username_prefix = prefix.map(str::to_owned);
-        let options = Options { username_claim, username_prefix, ..Options::default() };
-        UserNameRule::new("https://id", &options).name(claims.as_object().unwrap()).ok()
+        let expected = ExpectedClaims { issuer: "https://id".into(), audience: "hub".into() };
+        let defaults = Settings::new("admin", KeySource::Jwks("keys".into()), expected);
+        let settings = Settings { username_claim, username_prefix, ..defaults };
+        UserNameRule::new(&settings).name(claims.as_object().unwrap()).ok()
     }
 
     #[test]

@@ -141,10 +141,10 @@ async fn only_service_accounts_have_reserved_names() {
 #[tokio::test(flavor = "multi_thread")]
 async fn names_are_read_with_the_claims_and_prefixes_of_the_settings() {
     let mut world = World::without_hub().await;
-    world.options.username_claim = Some("login".to_owned());
-    world.options.groups_claim = "teams".to_owned();
-    world.options.groups_prefix = "oidc:".to_owned();
-    world.options.token_rules.issuer_aliases = vec!["alias".to_owned()];
+    world.settings.username_claim = Some("login".to_owned());
+    world.settings.groups_claim = "teams".to_owned();
+    world.settings.groups_prefix = "oidc:".to_owned();
+    world.settings.token_rules.issuer_aliases = vec!["alias".to_owned()];
     let _plane = accept_all(&mut world).await;
 
     let prefixed = [
@@ -163,8 +163,8 @@ async fn names_are_read_with_the_claims_and_prefixes_of_the_settings() {
     ];
     check(&world, false, &of_other_issuers).await;
 
-    world.options.username_prefix = Some("-".to_owned());
-    world.options.groups_prefix = "system".to_owned();
+    world.settings.username_prefix = Some("-".to_owned());
+    world.settings.groups_prefix = "system".to_owned();
     world.restart().await;
     let completed = [
         json!({ "iss": OWN, "login": "system:a" }),
@@ -177,8 +177,8 @@ async fn names_are_read_with_the_claims_and_prefixes_of_the_settings() {
 #[tokio::test(flavor = "multi_thread")]
 async fn a_prefix_only_counts_if_the_control_plane_has_it() {
     let mut world = World::without_hub().await;
-    world.options.username_prefix = Some("oidc:".to_owned());
-    world.options.groups_prefix = "oidc:".to_owned();
+    world.settings.username_prefix = Some("oidc:".to_owned());
+    world.settings.groups_prefix = "oidc:".to_owned();
     let ordinary = [json!({ "iss": OWN, "sub": "ada", "groups": ["staff"] })];
     let groups = [ADMIN, "system:masters"]
         .map(|group| json!({ "iss": OWN, "sub": "eve", "groups": ["staff", group] }));
@@ -286,8 +286,8 @@ async fn a_heartbeat_does_not_take_a_reserved_name_to_the_control_plane() {
 #[tokio::test(flavor = "multi_thread")]
 async fn a_required_claim_counts_even_if_the_control_plane_does_not_ask_for_it() {
     let mut world = World::without_hub().await;
-    world.options.token_rules.required_claims = vec![RequiredClaim::new("hd", "example.com")];
-    world.options.token_rules.issuer_aliases = vec!["https://accounts.google.com".to_owned()];
+    world.settings.token_rules.required_claims = vec![RequiredClaim::new("hd", "example.com")];
+    world.settings.token_rules.issuer_aliases = vec!["https://accounts.google.com".to_owned()];
     let _plane = accept_all(&mut world).await;
 
     for (claims, expected) in [

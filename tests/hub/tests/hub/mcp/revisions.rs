@@ -148,6 +148,14 @@ async fn protocol_errors_only_have_a_status_in_the_current_revision() {
         let reply = world.send(request).await;
         assert_eq!((reply.status, &reply.json()["error"]["code"]), (status, &json!(-32601)));
     }
+
+    let metrics = world.get("/metrics", None).await.text;
+    for status in [400, 404] {
+        assert!(
+            metrics.contains(&format!(r#"operation="CallMcp",status="{status}""#)),
+            "{metrics}"
+        );
+    }
 }
 
 #[tokio::test(flavor = "multi_thread")]

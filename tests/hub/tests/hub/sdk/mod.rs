@@ -1,11 +1,13 @@
 //! The provider SDK, with the quickstart provider.
 
+mod entry;
 mod program;
 mod recovery;
 mod rollback;
 
+use crate::mcp::{Assistant, call_request};
 use counterpart_hub_tests::{ENTRIES, ProviderAccess, Relay, Trouble, World, eventually, token};
-use counterpart_provider::{BootstrapOptions, Manifest, Provider};
+use counterpart_provider::{BootstrapOptions, Hub, Manifest, Provider};
 use counterpart_test_support::wait::PATIENCE;
 use http::{Method, Request};
 use serde_json::{Value, json};
@@ -23,10 +25,10 @@ pub(crate) async fn start_quickstart(world: &World) -> String {
     let provider =
         init(&access, Manifest { url: Some(url.clone()), ..quickstart::manifest() }).await.unwrap();
     world.listed("quickstart").await;
-    let hub = world.url.clone();
+    let hub = Hub::new(&world.url);
     tokio::spawn(async move {
         provider
-            .serve(listener, quickstart::start(&provider), Some(&hub), std::future::pending())
+            .serve_with(listener, quickstart::start(&provider), Some(hub), std::future::pending())
             .await
     });
     eventually("the first heartbeat has arrived", async || {
@@ -130,6 +132,34 @@ async fn a_backend_only_believes_tokens_that_the_hub_made_for_it() {
 }
 
 #[tokio::test(flavor = "multi_thread")]
+async fn the_quickstart_rejects_invalid_input_without_asking_the_control_plane() {
+    let world = World::start().await;
+    start_quickstart(&world).await;
+    world.add_tenant(SHOP, "ada").await;
+    world.enable(SHOP, "quickstart").await;
+    let assistant = Assistant::connect(&world, "default").await;
+    eventually("the provider has tools", async || !assistant.tools().await.is_empty()).await;
+
+    for (spec, expected) in [
+        (json!({}), "`spec.recipient` is required"),
+        (json!({ "recipient": 7 }), "`spec.recipient` must be a string"),
+        (json!({ "recipient": "Ada", "tone": "curt" }), "`spec.tone` must be one of"),
+    ] {
+        let request = Request::post("/services/providers/quickstart/greetings")
+            .header("authorization", format!("Bearer {}", token("ada")))
+            .header("content-type", "application/json")
+            .header("x-kedge-org", "acme")
+            .header("x-kedge-workspace", "shop");
+        let reply = world.send(request.body(spec.to_string()).unwrap()).await;
+        assert!(reply.status == 422 && reply.text.starts_with(expected), "{reply:?}");
+
+        let params = json!({ "name": "quickstart__greet", "arguments": spec });
+        let reply = world.send(call_request(&params)).await;
+        assert!(reply.text.contains(expected) && reply.text.contains("-32602"), "{reply:?}");
+    }
+}
+
+#[tokio::test(flavor = "multi_thread")]
 async fn init_replaces_a_slice_without_a_path() {
     let world = World::start().await;
     let access = world.provision("quickstart").await;
@@ -198,13 +228,16 @@ async fn init_survives_a_fault_at_every_request_and_then_changes_nothing() {
             manifest.catalog_entry.replacen("name: quickstart\n", &format!("name: p{number}\n"), 1);
         let provider = Provider::open(manifest, &access.kubeconfig).await.unwrap();
         // Without a pause between the attempts, of which each gets one request further.
-        assert!(provider.bootstrap(|_, _| ()).await.is_err());
-        eventually("init succeeds", async || provider.bootstrap(|_, _| ()).await.is_ok()).await;
+        assert!(provider.bootstrap_with(&BootstrapOptions::default(), |_, _| ()).await.is_err());
+        eventually("init succeeds", async || {
+            provider.bootstrap_with(&BootstrapOptions::default(), |_, _| ()).await.is_ok()
+        })
+        .await;
         relay.cause(Trouble::None);
         // Controllers may still be writing a status.
         eventually("another run changes nothing", async || {
             let before = created(&access).await;
-            provider.bootstrap(|_, _| ()).await.unwrap();
+            provider.bootstrap_with(&BootstrapOptions::default(), |_, _| ()).await.unwrap();
             (created(&access).await == before).then_some(())
         })
         .await;
@@ -279,7 +312,11 @@ async fn init_explains_a_bad_schema_and_a_wrong_kubeconfig() {
     let text = std::fs::read_to_string(&access.kubeconfig).unwrap();
     std::fs::write(&access.kubeconfig, text.replace(&access.token, "revoked")).unwrap();
     let provider = Provider::open(quickstart::manifest(), &access.kubeconfig).await.unwrap();
-    let error = provider.bootstrap(|_, _| ()).await.unwrap_err().to_string();
+    let error = provider
+        .bootstrap_with(&BootstrapOptions::default(), |_, _| ())
+        .await
+        .unwrap_err()
+        .to_string();
     assert!(error.contains("if the token has been replaced, fetch"), "{error}");
 }
 

@@ -155,7 +155,7 @@ async fn a_mistake_in_a_file_is_reported_with_its_name() {
             "init --catalog-entry b",
             "b",
             b"{ metadata: { name: a }, spec: {} }",
-            "b: /spec/displayName is required",
+            "b: `spec.displayName` is required",
         ),
         ("serve --kubeconfig missing", "b", b"", "missing"),
     ];

@@ -4,10 +4,10 @@ pub(crate) mod issuer;
 
 use self::issuer::{Fault, Issuer, parse_query};
 use base64::prelude::{BASE64_URL_SAFE_NO_PAD, Engine};
-use counterpart_hub::{AddressPolicy, Options, RunningServer, Settings, start_with};
+use counterpart_hub::{AddressPolicy, RunningServer, Settings};
 use counterpart_hub_tests::{Program, Reply};
-use counterpart_identity::{ExpectedClaims, KeySource, PrincipalTypeClaim, RequiredClaim};
-use counterpart_process::{Failure, Limits, LogFormat};
+use counterpart_identity::{ExpectedClaims, KeySource, RequiredClaim};
+use counterpart_process::Failure;
 use counterpart_test_support::programs::program;
 use http::Request;
 use http_body_util::BodyExt;
@@ -28,7 +28,7 @@ const OPERATIONS: [(&str, &str); 3] =
 #[tokio::test(flavor = "multi_thread")]
 async fn a_replica_loads_the_key_that_a_token_names() {
     let setup = Setup::new().await;
-    let hub = setup.hub(&Options::default()).await;
+    let hub = start(&setup.settings()).await.unwrap();
     let status = async |token: &str| {
         let request =
             Request::get("/api/providers").header("authorization", format!("Bearer {token}"));
@@ -43,10 +43,10 @@ async fn a_replica_loads_the_key_that_a_token_names() {
 #[tokio::test(flavor = "multi_thread")]
 async fn any_replica_serves_any_step() {
     let setup = Setup::new().await;
-    let mut options = Options::default();
-    options.public_url = Some("https://hub.example.com".to_owned());
-    let first = setup.hub(&options).await;
-    let second = setup.hub(&options).await;
+    let mut settings = setup.settings();
+    settings.public_url = Some("https://hub.example.com".to_owned());
+    let first = start(&settings).await.unwrap();
+    let second = start(&settings).await.unwrap();
     let attempt = Attempt::begin(&setup, &first).await;
     assert_eq!(attempt.order["redirect"], "https://hub.example.com/");
     assert_eq!(attempt.scope, "openid email", "only scopes that the issuer lists");
@@ -75,7 +75,7 @@ async fn any_replica_serves_any_step() {
 #[tokio::test(flavor = "multi_thread")]
 async fn only_the_tokens_of_the_attempt_begin_a_session() {
     let setup = Setup::new().await;
-    let hub = setup.hub(&Options::default()).await;
+    let hub = start(&setup.settings()).await.unwrap();
     let attempt = Attempt::begin(&setup, &hub).await;
     let mut stolen = attempt.clone();
     stolen.body["verifier"] = json!("v".repeat(43));
@@ -105,9 +105,9 @@ async fn only_the_tokens_of_the_attempt_begin_a_session() {
 #[tokio::test(flavor = "multi_thread")]
 async fn a_user_without_a_required_claim_gets_no_session() {
     let setup = Setup::new().await;
-    let mut options = Options::default();
-    options.token_rules.required_claims = vec![RequiredClaim::new("email", "ada@example.com")];
-    let hub = setup.hub(&options).await;
+    let mut settings = setup.settings();
+    settings.token_rules.required_claims = vec![RequiredClaim::new("email", "ada@example.com")];
+    let hub = start(&settings).await.unwrap();
     let attempt = Attempt::begin(&setup, &hub).await;
 
     let reply = attempt.with("/id/email", json!("eve@example.com")).complete(&hub).await;
@@ -118,22 +118,21 @@ async fn a_user_without_a_required_claim_gets_no_session() {
 #[tokio::test(flavor = "multi_thread")]
 async fn a_confidential_client_of_another_name_uses_the_access_token() {
     let setup = Setup::new().await;
-    let mut options = Options::default();
-    options.oidc_client_id = Some("portal".to_owned());
-    options.oidc_client_secret_file = Some(setup.write("secret", " \n"));
+    let mut settings = setup.settings();
+    settings.oidc_client_id = Some("portal".to_owned());
+    settings.oidc_client_secret_file = Some(setup.write("secret", " \n"));
+    assert!(start(&settings).await.unwrap_err().to_string().contains("is empty"));
+    setup.write("secret", "old\n");
     assert!(
-        setup
-            .start(&setup.issuer.url, &options)
+        start(&with_issuer_name(settings.clone()))
             .await
             .unwrap_err()
             .to_string()
-            .contains("is empty")
+            .contains("--jwt-issuer")
     );
-    setup.write("secret", "old\n");
-    assert!(setup.start("tests", &options).await.unwrap_err().to_string().contains("--jwt-issuer"));
 
     setup.issuer.state().client = "portal:new";
-    let hub = setup.hub(&options).await;
+    let hub = start(&settings).await.unwrap();
     let attempt = Attempt::begin(&setup, &hub).await;
     assert!(attempt.complete(&hub).await.text.contains("`invalid_client`"));
     setup.write("secret", "new\n");
@@ -149,7 +148,7 @@ async fn a_confidential_client_of_another_name_uses_the_access_token() {
 #[tokio::test(flavor = "multi_thread")]
 async fn an_issuer_that_has_failed_is_asked_again() {
     let setup = Setup::new().await;
-    let hub = setup.hub(&Options::default()).await;
+    let hub = start(&setup.settings()).await.unwrap();
     setup.issuer.state().fault = Fault::Down;
     assert_eq!(post(&hub, BEGIN, &Value::Null).await.code(), "issuer_unavailable");
     setup.issuer.state().fault = Fault::None;
@@ -165,9 +164,9 @@ async fn an_issuer_that_has_failed_is_asked_again() {
 #[tokio::test(flavor = "multi_thread")]
 async fn a_session_needs_a_user_name() {
     let setup = Setup::new().await;
-    let mut options = Options::default();
-    options.username_claim = Some("email".to_owned());
-    let hub = setup.hub(&options).await;
+    let mut settings = setup.settings();
+    settings.username_claim = Some("email".to_owned());
+    let hub = start(&settings).await.unwrap();
     let mut attempt = Attempt::begin(&setup, &hub).await;
     assert_eq!(attempt.complete(&hub).await.status, 200);
     assert!(
@@ -212,10 +211,10 @@ async fn an_issuer_on_loopback_needs_no_key_file() {
 /// A response for each problem of the three operations, with the id of its operation.
 pub(crate) async fn problems() -> Vec<(&'static str, Reply)> {
     let setup = Setup::new().await;
-    let mut options = Options::default();
-    options.oidc_client_secret_file = Some(setup.write("secret", "secret"));
-    let hub = setup.hub(&options).await;
-    let without_issuer = setup.start("tests", &Options::default()).await.unwrap();
+    let mut settings = setup.settings();
+    settings.oidc_client_secret_file = Some(setup.write("secret", "secret"));
+    let hub = start(&settings).await.unwrap();
+    let without_issuer = start(&with_issuer_name(setup.settings())).await.unwrap();
     let mut replies = Vec::new();
     let mut note = |operation, code: &str, reply: Reply| {
         assert_eq!(reply.code(), code, "{operation}: {reply:?}");
@@ -283,23 +282,15 @@ impl Setup {
         path
     }
 
-    async fn hub(&self, options: &Options) -> RunningServer {
-        self.start(&self.issuer.url, options).await.unwrap()
-    }
-
-    async fn start(&self, issuer: &str, options: &Options) -> Result<RunningServer, Failure> {
-        let settings = Settings {
+    /// The settings of a hub that trusts this issuer.
+    fn settings(&self) -> Settings {
+        let keys = KeySource::Jwks(self.folder.path().join("keys"));
+        let expected = ExpectedClaims { issuer: self.issuer.url.clone(), audience: "hub".into() };
+        Settings {
             listen: vec!["127.0.0.1:0".parse().unwrap()],
-            kubeconfig: self.kubeconfig(),
-            keys: KeySource::Jwks(self.folder.path().join("keys")),
-            expected: ExpectedClaims { issuer: issuer.to_owned(), audience: "hub".to_owned() },
-            principal_type: PrincipalTypeClaim::Optional("principal_type".to_owned()),
-            provider_server_url: None,
             provider_hosts: AddressPolicy::new(["127.0.0.1".to_owned()]),
-            log: LogFormat::Text,
-            limits: Limits::default(),
-        };
-        Box::pin(start_with(settings, options.clone())).await
+            ..Settings::new(self.kubeconfig(), keys, expected)
+        }
     }
 
     fn kubeconfig(&self) -> PathBuf {
@@ -381,4 +372,14 @@ async fn send(hub: &RunningServer, request: http::request::Builder, body: String
     let (parts, body) = client.request(request).await.unwrap().into_parts();
     let text = String::from_utf8(body.collect().await.unwrap().to_bytes().into()).unwrap();
     Reply { status: parts.status.as_u16(), headers: parts.headers, text }
+}
+
+async fn start(settings: &Settings) -> Result<RunningServer, Failure> {
+    Box::pin(counterpart_hub::start(settings.clone())).await
+}
+
+/// Replaces the issuer's URL with a plain name, so that nobody can sign in.
+fn with_issuer_name(mut settings: Settings) -> Settings {
+    "tests".clone_into(&mut settings.expected.issuer);
+    settings
 }

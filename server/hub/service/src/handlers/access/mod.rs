@@ -18,9 +18,9 @@ use crate::tenants::{Right, TenantName, keep_allowed};
 use counterpart::server::{Call, Failure};
 use counterpart_hub_protocol::PUBLIC_PATHS;
 use counterpart_hub_protocol::token::{Claims, Tenant};
-use hub_v2::operations::{CreatePageTokenError, CreatePageTokenRequest, ProxyProviderBackendError};
-use hub_v2::problem::{ControlPlaneUnavailable, NotAMember, ProviderNotEnabled, Unauthenticated};
-use hub_v2::types::PageToken;
+use hub::operations::{CreatePageTokenError, CreatePageTokenRequest, ProxyProviderBackendError};
+use hub::problem::{ControlPlaneUnavailable, NotAMember, ProviderNotEnabled, Unauthenticated};
+use hub::types::PageToken;
 use kube::ResourceExt;
 use std::time::Duration;
 
@@ -39,9 +39,7 @@ impl Handlers {
         call: &Call,
         name: &TenantName,
     ) -> Result<UsableProviders, Failure<E>> {
-        let verdict =
-            self.tenants.authorize(call.caller(), name, Right::Enter).await.map_err(failure)?;
-        let tenant = admit(verdict, Right::Enter)?;
+        let tenant = self.authorize(call, name, Right::Enter).await?;
         let bindings = self.bindings(&tenant).await?;
         let providers = self.usable_with(call, &tenant, &bindings).await?;
         Ok(UsableProviders { tenant, providers })
@@ -86,7 +84,7 @@ impl Handlers {
         let key = self.keys.for_pages().await.map_err(failure)?;
         let token = page_token::issue(&key, &claims, call.caller())
             .ok_or("the system has no random numbers")?;
-        Ok(PageToken { token, expires_in: PAGE_TOKEN_LIFETIME.as_secs() })
+        Ok(PageToken { token, expires_in: PAGE_TOKEN_LIFETIME.as_secs().try_into()? })
     }
 
     /// The caller with the workspace that the request or its page token names; `None` for a request
@@ -103,7 +101,9 @@ impl Handlers {
             |name: &str| call.headers().get(name).map(|value| value.to_str().unwrap_or_default());
         let names = match call.caller().get::<Claims>() {
             Some(page) if page.provider != provider.name => {
-                return Err(Unauthenticated::new("the page token is for another provider").into());
+                return Err(
+                    Unauthenticated::because("the page token is for another provider").into()
+                );
             }
             Some(page) => {
                 page.tenant.as_ref().map(|tenant| (&*tenant.org, &*tenant.workspace)).unzip()
@@ -115,7 +115,7 @@ impl Handlers {
             (None, None) if provider.entry.spec.api_export.is_some() => {
                 let detail = "name a workspace that has enabled the provider, in `X-Kedge-Org` \
                               and `X-Kedge-Workspace`";
-                return Err(ProviderNotEnabled::new(detail).into());
+                return Err(ProviderNotEnabled::because(detail).into());
             }
             (None, None) => None,
             (Some(org), Some(workspace)) => {
@@ -140,7 +140,7 @@ impl Handlers {
             None => !self.closed_backends,
         };
         if call.caller().is_anonymous() && !is_public {
-            return Err(Unauthenticated::new("this path of the provider needs a token"));
+            return Err(Unauthenticated::because("this path of the provider needs a token"));
         }
         Ok(())
     }
@@ -171,7 +171,7 @@ impl Handlers {
             return Ok(());
         }
         Err(Failure::Problem(
-            ProviderNotEnabled::new("the workspace has not enabled this provider").into(),
+            ProviderNotEnabled::because("the workspace has not enabled this provider").into(),
         ))
     }
 }

@@ -7,8 +7,8 @@ use crate::proxy::{Access, Lapse, Permit};
 use crate::tenants::TenantName;
 use counterpart::server::{Call, Failure};
 use counterpart_hub_protocol::token::{Claims, Tenant};
-use hub_v2::operations::ProxyProviderBackendError as Problem;
-use hub_v2::problem::Unauthenticated;
+use hub::operations::ProxyProviderBackendError as Problem;
+use hub::problem::Unauthenticated;
 use std::sync::Arc;
 use std::time::SystemTime;
 
@@ -65,7 +65,7 @@ impl Handlers {
     async fn confirm(&self, request: &OpenRequest) -> Result<(), Failure<Problem>> {
         let OpenRequest { call, provider, tenant, path } = request;
         if !call.caller().is_anonymous() && !self.has_valid_token(call).await.map_err(failure)? {
-            return Err(Unauthenticated::new("the token is no longer valid").into());
+            return Err(Unauthenticated::because("the token is no longer valid").into());
         }
         let present = self.catalogue.find(&provider.name).map_err(loading)?;
         let present = present

@@ -15,12 +15,12 @@ use counterpart_hub_protocol::kinds::{
 };
 use counterpart_hub_protocol::token::Tenant;
 use counterpart_hub_protocol::{if_found, is_unavailable};
-use hub_v2::operations::EnableProviderError;
-use hub_v2::problem::{
+use hub::operations::EnableProviderError;
+use hub::problem::{
     BindingNameTaken, ClaimNotDeclared, DependenciesMissing, DisableInProgress, Internal,
     NamingConflict, ProviderBeingDeleted, ProviderHasNoExport, ProviderNotProvisioned,
 };
-use hub_v2::types::{AcceptedClaim, EnabledProvider};
+use hub::types::{AcceptedClaim, EnabledProvider};
 use kube::ResourceExt;
 use kube::api::{Patch, PatchParams, PostParams, Preconditions};
 use serde_json::json;
@@ -59,7 +59,7 @@ impl Enabling<'_> {
         if present.is_none() {
             self.hub.require(self.call, &self.tenant, Right::Enable).await?;
             if self.provider.is_being_deleted() {
-                return Err(ProviderBeingDeleted::new(
+                return Err(ProviderBeingDeleted::because(
                     "the administrator is removing the provider",
                 )
                 .into());
@@ -81,13 +81,13 @@ impl Enabling<'_> {
             binding,
         };
         let body = enabled.to_response_for(Some(&export.spec.permission_claims));
-        Ok(Some(body.ok_or_else(|| Internal::new("the provider has an invalid name"))?))
+        Ok(Some(body.ok_or_else(|| Internal::because("the provider has an invalid name"))?))
     }
 
     async fn read_export(&self) -> Result<APIExport, EnableFailure> {
         let export = self.provider.entry.spec.api_export.as_ref();
-        let export =
-            export.ok_or_else(|| ProviderHasNoExport::new("the provider has no API to enable"))?;
+        let export = export
+            .ok_or_else(|| ProviderHasNoExport::because("the provider has no API to enable"))?;
         let found =
             self.hub.plane.objects::<APIExport>(&self.provider.cluster).get(&export.name).await;
         Ok(if_found(found).map_err(failure::<EnableProviderError>)?.ok_or_else(not_provisioned)?)
@@ -107,7 +107,7 @@ impl Enabling<'_> {
             .decide(accepted)
         {
             Ok(claims) => Ok(claims),
-            Err(Unacceptable::NotDeclared(kind)) => Err(ClaimNotDeclared::new(format!(
+            Err(Unacceptable::NotDeclared(kind)) => Err(ClaimNotDeclared::because(format!(
                 "the provider does not ask for access to `{kind}`"
             ))
             .into()),
@@ -116,7 +116,7 @@ impl Enabling<'_> {
                     "the API of the provider has no claim on `{kind}` yet; wait, or do not accept \
                      it"
                 );
-                Err(ProviderNotProvisioned::new(detail).into())
+                Err(ProviderNotProvisioned::because(detail).into())
             }
         }
     }
@@ -133,7 +133,7 @@ impl Enabling<'_> {
             return Err(DependenciesMissing { detail, missing }.into());
         }
         if present.is_none() && bindings.has_name(&self.provider.name) {
-            return Err(BindingNameTaken::new(
+            return Err(BindingNameTaken::because(
                 "an API binding with the provider's name refers to another API",
             )
             .into());
@@ -222,18 +222,18 @@ impl Enabling<'_> {
             let is_late = Instant::now() >= self.end;
             if let Some(message) = binding.naming_conflict() {
                 match self.withdraw(&binding).await.map_err(failure)? {
-                    Withdrawal::Done => return Err(NamingConflict::new(message).into()),
+                    Withdrawal::Done => return Err(NamingConflict::because(message).into()),
                     Withdrawal::NotYet if !is_late => {}
                     Withdrawal::NotYet | Withdrawal::Refused => {
                         let detail = format!(
                             "{message}; the API binding may have objects, so it remains until \
                              Disable"
                         );
-                        return Err(NamingConflict::new(detail).into());
+                        return Err(NamingConflict::because(detail).into());
                     }
                 }
             } else if binding.metadata.deletion_timestamp.is_some() {
-                return Err(DisableInProgress::new(
+                return Err(DisableInProgress::because(
                     "objects of the provider are still being deleted",
                 )
                 .into());
@@ -280,5 +280,5 @@ enum Withdrawal {
 }
 
 fn not_provisioned() -> ProviderNotProvisioned {
-    ProviderNotProvisioned::new("the provider has not created its API yet")
+    ProviderNotProvisioned::because("the provider has not created its API yet")
 }

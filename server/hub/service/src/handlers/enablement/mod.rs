@@ -8,16 +8,10 @@ use self::enable::Enabling;
 use super::{Handlers, failure, loading, provider_not_found};
 use crate::enablement::{Binding, Enabled, bindings_of};
 use crate::tenants::Right;
-use counterpart::server::{Call, Failure};
 use counterpart_hub_protocol::token::Tenant;
-use hub_v2::operations::{
-    DisableProviderError, DisableProviderRequest, DisableProviderResponse, EnableProviderError,
-    EnableProviderRequest, EnableProviderResponse, ListEnabledProvidersError,
-    ListEnabledProvidersRequest, ListEnabledProvidersResponse,
-};
-use hub_v2::problem::{Internal, NotAProviderBinding, RequiredByOthers};
-use hub_v2::server::Enablement;
-use hub_v2::types::{EnabledProviderList, EnablementState as State, ProviderName};
+use hub::prelude::*;
+use hub::problem::{Internal, NotAProviderBinding, RequiredByOthers};
+use hub::types::{EnabledProviderList, EnablementState as State, ProviderName};
 use kube::ResourceExt;
 use kube::api::{DeleteParams, Preconditions};
 use std::time::Duration;
@@ -27,19 +21,19 @@ use tokio::time::{Instant, sleep};
 const PATIENCE: Duration = Duration::from_secs(3);
 const POLL_INTERVAL: Duration = Duration::from_millis(150);
 /// Seconds after which the caller should repeat the request.
-const RETRY_AFTER: u32 = 2;
+const RETRY_AFTER: i32 = 2;
 
 impl Enablement for Handlers {
     async fn list_enabled_providers(
         &self,
         call: Call,
         request: ListEnabledProvidersRequest,
-    ) -> Result<ListEnabledProvidersResponse, Failure<ListEnabledProvidersError>> {
+    ) -> ListEnabledProvidersResult {
         let headers = (request.x_kedge_org.as_deref(), request.x_kedge_workspace.as_deref());
         let tenant = self.tenant(&call, headers, (&request.org, &request.ws), Right::Enter).await?;
         let bindings = self.bindings(&tenant).await?;
         let usable = self.usable_with(&call, &tenant, &bindings).await?;
-        Ok(ListEnabledProvidersResponse::Ok(EnabledProviderList {
+        Ok(EnabledProviderList {
             items: bindings.enabled.iter().filter_map(Enabled::to_response).collect(),
             may_enable: self
                 .tenants
@@ -55,14 +49,14 @@ impl Enablement for Handlers {
                 .into_iter()
                 .filter_map(|provider| ProviderName::new(provider.name).ok())
                 .collect(),
-        }))
+        })
     }
 
     async fn enable_provider(
         &self,
         call: Call,
         request: EnableProviderRequest,
-    ) -> Result<EnableProviderResponse, Failure<EnableProviderError>> {
+    ) -> EnableProviderResult {
         let headers = (request.x_kedge_org.as_deref(), request.x_kedge_workspace.as_deref());
         let tenant = self.tenant(&call, headers, (&request.org, &request.ws), Right::Enter).await?;
         let provider = self
@@ -90,7 +84,7 @@ impl Enablement for Handlers {
         &self,
         call: Call,
         request: DisableProviderRequest,
-    ) -> Result<DisableProviderResponse, Failure<DisableProviderError>> {
+    ) -> DisableProviderResult {
         let headers = (request.x_kedge_org.as_deref(), request.x_kedge_workspace.as_deref());
         let tenant = self.tenant(&call, headers, (&request.org, &request.ws), Right::Enter).await?;
         let bindings = self.bindings(&tenant).await?;
@@ -103,7 +97,7 @@ impl Enablement for Handlers {
             let detail = "the API binding with this name does not belong to a provider, so it was \
                           not deleted";
             return if bindings.has_name(&request.name) {
-                Err(NotAProviderBinding::new(detail).into())
+                Err(NotAProviderBinding::because(detail).into())
             } else {
                 Ok(DisableProviderResponse::NoContent)
             };
@@ -132,7 +126,7 @@ impl Enablement for Handlers {
         let remaining = Enabled { binding, ..own.clone() };
         let body = remaining
             .to_response()
-            .ok_or_else(|| Internal::new("the provider has an invalid name"))?;
+            .ok_or_else(|| Internal::because("the provider has an invalid name"))?;
         Ok(DisableProviderResponse::Accepted { retry_after: RETRY_AFTER, body })
     }
 }

@@ -19,7 +19,7 @@ use super::shares::Shares;
 use super::transport::{ForwardError, Passage, Transport, tcp_connector};
 use super::{open_places, silence_timeout};
 use crate::recent::Recent;
-use crate::settings::{Options, Settings};
+use crate::settings::Settings;
 use crate::tenants::{Objection, TokenGate};
 use axum::body::Body;
 use axum::response::IntoResponse;
@@ -76,28 +76,23 @@ struct Refusal {
 }
 
 impl PassThrough {
-    pub(crate) fn new(
-        plane: ControlPlane,
-        watch_permit: Permit,
-        settings: &Settings,
-        options: &Options,
-    ) -> Self {
+    pub(crate) fn new(plane: ControlPlane, watch_permit: Permit, settings: &Settings) -> Self {
         Self {
-            is_on: options.pass_through,
+            is_on: settings.pass_through,
             shards: ShardList::new(plane.clone()),
-            gate: TokenGate::new(plane.clone(), settings, options),
+            gate: TokenGate::new(plane.clone(), settings),
             plane,
             transports: Recent::new(Duration::from_hours(1), 8),
             timeout: silence_timeout(settings),
-            open: Shares::new(open_places(settings, options)),
-            open_by_token: Shares::new(options.provider_requests),
+            open: Shares::new(open_places(settings)),
+            open_by_token: Shares::new(settings.provider_requests),
             hasher: RandomState::new(),
             watch_permit,
             // A check costs a connection. The watches of the SDK last 20 seconds, and so need none.
             renewal: Renewal {
-                interval: 3 * options.access_check_interval,
-                retry: options.access_check_interval / 2,
-                lifetime: options.access_lifetime,
+                interval: 3 * settings.access_check_interval,
+                retry: settings.access_check_interval / 2,
+                lifetime: settings.access_lifetime,
             },
         }
     }

@@ -62,7 +62,7 @@ cursorKeys:
 # An OpenTelemetry collector, such as http://collector:4318.
 tracesUrl: ""
 outboxInterval: ""
-# How long a connection without a request stays open. Choose more than the idle time of your balancer, such as 75s.
+# How long an idle connection stays open. The default of 120s outlasts most load balancers.
 idleTimeout: ""
 # The size of a request's header section, up to 65536. Raise it if tokens with many groups get status 431.
 headerBytes: null

@@ -1,6 +1,7 @@
 //! New files that appear completely or not at all.
 
-use counterpart_database::{directory, private_file, with_suffix};
+use counterpart_database::{private_file, with_suffix};
+use counterpart_files::sync_directory;
 use std::fs::{File, remove_file, rename};
 use std::io;
 use std::path::{Path, PathBuf};
@@ -45,7 +46,7 @@ impl PartialFile {
         File::open(&self.path)?.sync_all()?;
         rename(&self.path, &self.target)?;
         self.is_published = true;
-        File::open(directory(&self.target))?.sync_all()
+        sync_directory(&self.target)
     }
 }
 

@@ -72,8 +72,6 @@ impl Caller {
         let http = reqwest::Client::builder()
             .tls_certs_only([])
             .timeout(Duration::from_mins(1))
-            // The service closes an idle connection after 10 seconds, which a request could meet.
-            .pool_idle_timeout(Duration::from_secs(5))
             .no_proxy()
             .build();
         Self {

@@ -90,7 +90,8 @@ enum Command {
     /// chain are verified before committing.
     ///
     /// This leaves a `.moved` file next to the SQLite file. Until you delete that marker, commands
-    /// that still use the SQLite file print a warning.
+    /// refuse to change the file unless a server has it open. `serve` and commands that only read
+    /// print a warning.
     ///
     /// The copy fails if a server has already used the PostgreSQL database. In that case, recreate
     /// the database and copy the data before starting a server.
@@ -144,7 +145,7 @@ fn print_subject_id(subject: &str) -> CommandResult {
 
 fn migrate(flag: DatabaseFlag) -> CommandResult {
     let location = flag.into_database()?;
-    moved::warn_if_moved(&location);
+    moved::refuse_if_moved(&location)?;
     runtime()?.block_on(async {
         Database::open(&location).await?.close().await;
         print(&format!("the schema of `{location}` is up to date\n"))
@@ -177,7 +178,7 @@ fn change_database(
     location: &Location,
     command: impl AsyncFnOnce(&Database) -> CommandResult,
 ) -> CommandResult {
-    moved::warn_if_moved(location);
+    moved::refuse_if_moved(location)?;
     runtime()?.block_on(async {
         let store = Database::open_shared(location).await?;
         let result = command(&store).await;

@@ -11,9 +11,11 @@ use crate::serve::schema;
 use crate::settings::DatabaseFlag;
 use counterpart_process::Failure;
 use counterpart_process::command::{CommandResult, print};
-use counterpart_provider_bundles::pending_grants;
-use counterpart_relationships::{Subject, SyntaxError};
-use counterpart_store::{AccessChange, Actor, Database, Location, RelationshipLog, Relationships};
+use counterpart_provider_bundles::{pending_grants, with_canonical_id};
+use counterpart_relationships::{Relationship, Subject, SyntaxError};
+use counterpart_store::{
+    AccessChange, Actor, Database, Location, RelationshipLog, Relationships, StoreError,
+};
 use std::collections::{BTreeSet, HashSet};
 use std::io::Read;
 use std::path::{Path, PathBuf};
@@ -29,12 +31,23 @@ pub(super) enum Command {
     ///
     /// A revocation also overrides a pending grant to the creator of a new bundle or Cloud.
     ///
+    /// Every line is recorded as revoked. If one wasn't granted, it may be a typo, so the command
+    /// then exits with 1.
+    ///
     /// Prints a warning if the platform or any Cloud loses its last administrator. An empty group
     /// doesn't count as an administrator, so you also get the warning when a group's last member
     /// leaves.
-    Delete(FileFlags),
+    Delete {
+        #[command(flatten)]
+        flags: FileFlags,
+        /// Exit with 0 even if a relationship wasn't granted, or was already revoked
+        #[arg(long)]
+        allow_absent: bool,
+    },
     /// Revoke and print all of a subject's relationships, including pending grants for objects it
     /// created
+    ///
+    /// Exits with 1 if the subject has neither grants nor revocations.
     RemoveSubject {
         #[command(flatten)]
         database: DatabaseFlag,
@@ -80,13 +93,22 @@ pub(super) struct FileFlags {
     file: PathBuf,
 }
 
+/// How `delete` treats relationships that weren't granted.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+enum Absent {
+    Allow,
+    Fail,
+}
+
 pub(super) fn run(command: Command) -> CommandResult {
     match command {
         Command::Touch(FileFlags { database, author, file }) => {
             grant(&database.into_database()?, &file, &author.into_actor("TouchRelationships"))
         }
-        Command::Delete(FileFlags { database, author, file }) => {
-            revoke(&database.into_database()?, &file, &author.into_actor("DeleteRelationships"))
+        Command::Delete { flags: FileFlags { database, author, file }, allow_absent } => {
+            let actor = author.into_actor("DeleteRelationships");
+            let if_absent = if allow_absent { Absent::Allow } else { Absent::Fail };
+            revoke(&database.into_database()?, &file, &actor, if_absent)
         }
         Command::RemoveSubject { database, author, subject } => remove_subject(
             &database.into_database()?,
@@ -121,7 +143,7 @@ fn grant(location: &Location, file: &Path, actor: &Actor) -> CommandResult {
     })
 }
 
-fn revoke(location: &Location, file: &Path, actor: &Actor) -> CommandResult {
+fn revoke(location: &Location, file: &Path, actor: &Actor, if_absent: Absent) -> CommandResult {
     let RelationshipsText { effective, respelled, ineffective } = read_relationships(file)?;
     require_database(location)?;
     change_database(location, async |store| {
@@ -140,19 +162,59 @@ fn revoke(location: &Location, file: &Path, actor: &Actor) -> CommandResult {
                 .extend(as_written.map(ToString::to_string).filter(|text| stored.contains(text)));
         }
         let relationships = Vec::from_iter(relationships);
-        let absent = store.absent(&relationships).await?;
+        let granted = granted_or_pending(store, &relationships).await?;
         store.change_access(AccessChange::Revoke(&relationships), actor).await?;
-        warn_of_absent(location, &absent);
 
-        let absent: HashSet<_> = absent.into_iter().collect();
-        let revoked: Vec<_> =
-            relationships.into_iter().filter(|text| !absent.contains(text)).collect();
-        warn_of_orphans(store, &revoked).await;
-        print(&format!(
-            "relationships deleted or already absent: {}\n",
-            effective.len() + ineffective.len()
+        let absent = unmatched(&relationships, &granted, &respelled);
+        for relationship in &absent {
+            warn(&format!("`{relationship}` was not granted in `{location}`"));
+        }
+        warn_of_orphans(store, &granted).await;
+        let count = effective.len() + ineffective.len();
+        let status = print(&format!("relationships deleted or already absent: {count}\n"))?;
+
+        if absent.is_empty() || if_absent == Absent::Allow {
+            return Ok(status);
+        }
+        Err(Failure::new(format!(
+            "every line is recorded as revoked, but {} of them matched no grant; {SPELLING_HELP}, \
+             or pass `--allow-absent`",
+            absent.len()
         ))
+        .into())
     })
+}
+
+/// Those of the relationships that are stored, or that an undelivered event is going to add.
+async fn granted_or_pending(
+    store: &Database,
+    relationships: &[String],
+) -> Result<Vec<String>, StoreError> {
+    // An event leaves the outbox only after its relationships are stored, so this order misses
+    // none.
+    let pending = pending_grants(store).await?;
+    let mut absent: HashSet<_> = store.absent(relationships).await?.into_iter().collect();
+    for relationship in pending {
+        absent.remove(&relationship.to_string());
+    }
+    Ok(relationships.iter().filter(|text| !absent.contains(*text)).cloned().collect())
+}
+
+/// Those of the relationships that weren't granted in any spelling that the file gave them.
+fn unmatched<'r>(
+    relationships: &'r [String],
+    granted: &[String],
+    respelled: &[Relationship],
+) -> Vec<&'r String> {
+    let mut matched: HashSet<String> = granted.iter().cloned().collect();
+    for written in respelled {
+        let Ok(canonical) = with_canonical_id(written) else { continue };
+        let spellings = [written.to_string(), canonical.to_string()];
+        if spellings.iter().any(|text| matched.contains(text)) {
+            matched.extend(spellings);
+        }
+    }
+    relationships.iter().filter(|text| !matched.contains(*text)).collect()
 }
 
 fn remove_subject(location: &Location, subject: &Subject, actor: &Actor) -> CommandResult {
@@ -164,8 +226,9 @@ fn remove_subject(location: &Location, subject: &Subject, actor: &Actor) -> Comm
         loop {
             // An event leaves the outbox only after its relationships are stored, so this order
             // misses none.
-            let pending: Vec<_> =
-                pending_grants(store, subject).await?.iter().map(ToString::to_string).collect();
+            let mut pending = pending_grants(store).await?;
+            pending.retain(|relationship| relationship.subject() == subject);
+            let pending: Vec<_> = pending.iter().map(ToString::to_string).collect();
             let removal = AccessChange::RemoveSubject { subject: &text, pending: &pending };
             let revoked = store.change_access(removal, actor).await?.changed;
             if revoked.is_empty() {
@@ -180,10 +243,21 @@ fn remove_subject(location: &Location, subject: &Subject, actor: &Actor) -> Comm
         warn_of_orphans(store, &all_revoked).await;
         let count = all_revoked.len();
         if count == 0 {
-            warn(&format!("`{subject}` has no relationships in `{location}`; {SPELLING_HELP}"));
+            let message =
+                format!("`{subject}` has no relationships in `{location}`; {SPELLING_HELP}");
+            if !store.revoked().await?.iter().any(|revoked| has_subject(revoked, &text)) {
+                return Err(Failure::new(message).into());
+            }
+            warn(&message);
         }
         print(&format!("relationships revoked: {count}\n"))
     })
+}
+
+/// The subject `group:board` includes `group:board#member`.
+fn has_subject(relationship: &str, subject: &str) -> bool {
+    let rest = relationship.split_once('@').and_then(|(_, own)| own.strip_prefix(subject));
+    rest.is_some_and(|rest| rest.is_empty() || rest.starts_with('#'))
 }
 
 fn parse_subject(text: &str) -> Result<Subject, String> {
@@ -205,14 +279,6 @@ fn parse_subject(text: &str) -> Result<Subject, String> {
         return Err(format!("`{object_type}` has no relation `{relation}`"));
     }
     Ok(subject)
-}
-
-/// This is no error, since a revocation can be repeated, or precede the event that would grant the
-/// relationship.
-fn warn_of_absent(location: &Location, absent: &[String]) {
-    for relationship in absent {
-        warn(&format!("`{relationship}` was not granted in `{location}`; {SPELLING_HELP}"));
-    }
 }
 
 /// The revocation is in force by now, so a failure here must not make the command fail.

@@ -30,10 +30,16 @@ pub(super) struct TakeOverFlags {
     engines: Flags,
     #[command(flatten)]
     author: AuthorFlag,
-    /// Revoke relationships that were copied to SpiceDB but are now missing from it. Recommended,
-    /// because otherwise access revoked since the backup is restored
+    /// Revoke relationships that were copied to SpiceDB but are now missing from it. Use this after
+    /// restoring the database, so that access revoked since the backup stays revoked
+    ///
+    /// If there are any such relationships, you must pass either this flag or `--undo-revocations`,
+    /// even with `--yes`.
     #[arg(long)]
     keep_revocations: bool,
+    /// Grant those relationships again. Use this after restoring only SpiceDB
+    #[arg(long, conflicts_with = "keep_revocations")]
+    undo_revocations: bool,
     /// Do not ask for confirmation
     #[arg(long, short = 'y')]
     yes: bool,
@@ -44,20 +50,27 @@ pub(super) struct TakeOverFlags {
 enum Revocations {
     Keep,
     Undo,
+    /// The operator hasn't chosen, so a take-over fails if there are any.
+    Undecided,
 }
 
 pub(super) fn compare(Flags { database, spicedb }: Flags) -> CommandResult {
     let options = required_options(spicedb)?;
     read_database(database, async |store| {
         let comparison = client(&options, &store).await?.compare().await?;
-        print(&describe(&comparison, Revocations::Undo))?;
+        print(&describe(&comparison, Revocations::Undecided))?;
         Ok(if comparison.has_differences() { ExitCode::from(DIFFERENT) } else { ExitCode::SUCCESS })
     })
 }
 
 pub(super) fn take_over(flags: TakeOverFlags) -> CommandResult {
-    let TakeOverFlags { engines, author, keep_revocations, yes } = flags;
-    let revocations = if keep_revocations { Revocations::Keep } else { Revocations::Undo };
+    let TakeOverFlags { engines, author, keep_revocations, undo_revocations, yes } = flags;
+    // A settings file can set both.
+    let revocations = match (keep_revocations, undo_revocations) {
+        (true, false) => Revocations::Keep,
+        (false, true) => Revocations::Undo,
+        _ => Revocations::Undecided,
+    };
     let options = required_options(engines.spicedb)?;
     let location = engines.database.into_database()?;
     let actor = author.into_actor("TakeOverSpiceDb");
@@ -70,6 +83,13 @@ pub(super) fn take_over(flags: TakeOverFlags) -> CommandResult {
         print(&describe(&comparison, revocations))?;
         if !comparison.has_differences() {
             return Ok(ExitCode::SUCCESS);
+        }
+        if revocations == Revocations::Undecided && !comparison.probably_revoked.is_empty() {
+            return Err(Failure::new(
+                "nothing was changed, because some relationships look revoked; pass either \
+                 `--keep-revocations` or `--undo-revocations`",
+            )
+            .into());
         }
         if !yes {
             let question = question(&comparison, revocations);
@@ -139,8 +159,10 @@ fn effects_on_rights(comparison: &Comparison, revocations: Revocations) -> Vec<S
     if revoked > 0 {
         let effect = match revocations {
             Revocations::Keep => "will stay revoked",
-            Revocations::Undo => {
-                "will be granted again, unless you pass `--keep-revocations` to `take-over`"
+            Revocations::Undo => "will be granted again",
+            Revocations::Undecided => {
+                "will stay revoked with `--keep-revocations`, or be granted again with \
+                 `--undo-revocations`"
             }
         };
         effects.push(format!("the relationships that were probably revoked ({revoked}) {effect}"));

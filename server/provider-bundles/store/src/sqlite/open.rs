@@ -50,6 +50,11 @@ impl Sqlite {
         }
     }
 
+    /// Whether another process, such as a server, has the file open for writing.
+    pub fn is_in_use(path: &Path) -> bool {
+        matches!(FileLock::take(path, ".lock"), Err(OpenError::InUse(_)))
+    }
+
     pub(crate) async fn check_schema(&self) -> Result<(), OpenError> {
         SCHEMA.check(&to_read(&Options::from(self.0.path.as_path()))).await
     }

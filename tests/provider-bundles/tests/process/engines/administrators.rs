@@ -64,5 +64,6 @@ fn a_deletion_names_the_cloud_once() {
     let line = format!("{CLOUD}#cloud_admin@user:ada");
     change(&world, "touch", &line);
     assert_eq!(orphans(&change(&world, "delete", &line)), [CLOUD]);
-    assert_eq!(orphans(&change(&world, "delete", &line)), [""; 0]);
+    let repeated = world.done(&["relationships", "delete", "--allow-absent", "change.txt"]);
+    assert_eq!(orphans(&repeated), [""; 0]);
 }

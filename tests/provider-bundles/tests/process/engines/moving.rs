@@ -72,7 +72,7 @@ async fn databases_of_the_releases_move_with_identical_responses() {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn the_old_file_warns_until_the_operator_returns_to_it() {
+async fn the_old_file_refuses_changes_until_the_operator_returns_to_it() {
     const FILE: &str = "sqlite://bundles.db";
     const WARNING: &str = "`bundles.db` was copied to `postgres://";
     let Some(world) = World::on(Engines::POSTGRES) else { return };
@@ -84,9 +84,21 @@ async fn the_old_file_warns_until_the_operator_returns_to_it() {
     world.done(&["migrate-data", "--from", FILE, "--to", world.database_url()]);
     assert_eq!(world.done(&["audit", "verify", "first.jsonl"]), verdict);
 
-    let output = touch();
-    assert!(output.contains(WARNING) && !output.contains("the-password"), "{output}");
+    for change in [
+        &["relationships", "delete", "relationships.yaml"][..],
+        &["relationships", "remove-subject", "user:ada"],
+        &["relationships", "touch", "relationships.yaml"],
+        &["audit", "archive", "--through", "3", "second.jsonl"],
+        &["migrate"],
+    ] {
+        let (code, text) = world.run(&[change, &["--database-url", FILE]].concat());
+        assert!(code == Some(1) && text.contains(WARNING), "{change:?}: {text}");
+        assert!(!text.contains("the-password"), "{text}");
+    }
+    assert!(on_file(&["relationships", "revoked"]).starts_with("relationships: |-\nwarning: "));
+
     let server = world.serve_with(&[("DATABASE_URL", FILE)]);
+    assert!(touch().contains(WARNING));
     world.caller(&server, "ada").create(BUNDLES, bundle("amber", 0)).await;
     assert!(server.stop().await.contains(WARNING));
     fs::remove_file(world.file("bundles.db.moved")).unwrap();

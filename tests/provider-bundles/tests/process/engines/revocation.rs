@@ -141,11 +141,6 @@ fn a_mistake_does_not_look_like_a_revocation() {
         let (code, text) = world.run(&["relationships", "remove-subject", subject]);
         assert!(code == Some(2) && text.contains(message), "{text}");
     }
-    assert!(
-        world
-            .done(&["relationships", "remove-subject", "user:Zoe"])
-            .contains("warning: `user:Zoe` has no")
-    );
     world.write("slug.txt", format!("{ZOE}\nprovider_bundle:aws-core#viewer@user:eve"));
     let (code, text) = world.run(&["relationships", "delete", "slug.txt"]);
     assert!(code == Some(1) && text.contains("line 2: `aws-core` is not the id"), "{text}");
@@ -160,16 +155,42 @@ fn a_revocation_in_a_postgres_database_without_the_tables_fails() {
 }
 
 #[test]
-fn a_misspelled_subject_is_reported() {
+fn a_line_that_matches_no_grant_is_recorded_and_fails() {
     const TYPO: &str = "platform:plexsphere#admin@user:Zoe";
     for engines in [Engines::EMBEDDED, Engines::POSTGRES] {
         let Some(world) = World::on(engines) else { return };
         change(&world, "touch", ZOE);
-        let output = change(&world, "delete", &format!("{TYPO}\n{ZOE}"));
+        world.write("both.txt", format!("{TYPO}\n{ZOE}"));
+        let (code, text) = world.run(&["relationships", "delete", "both.txt"]);
+        assert!(code == Some(1) && text.contains("1 of them matched no grant"), "{text}");
         assert!(
-            output.contains(&format!("warning: `{TYPO}` was not granted")) && !output.contains(ZOE),
-            "{output}"
+            text.contains(&format!("`{TYPO}` was not granted")) && !text.contains(ZOE),
+            "{text}"
         );
+        let revoked = world.done(&["relationships", "revoked"]);
+        assert_eq!(revoked, format!("relationships: |-\n  {TYPO}\n  {ZOE}\n"));
+
+        // The first run has recorded the typo too, so an earlier revocation proves nothing.
+        let (code, text) = world.run(&["relationships", "delete", "both.txt"]);
+        assert!(code == Some(1) && text.contains("2 of them matched no grant"), "{text}");
+        let output = world.done(&["relationships", "delete", "--allow-absent", "both.txt"]);
+        assert_eq!(output.matches("was not granted").count(), 2, "{output}");
+    }
+}
+
+#[test]
+fn removing_an_unknown_subject_fails_but_repeating_a_removal_does_not() {
+    let world = World::new();
+    change(&world, "touch", &format!("{ZOE}\nplatform:plexsphere#auditor@group:ops#member"));
+    for (subject, revoked) in [("user:zoe", 1), ("user:zoe", 0), ("group:ops", 1), ("group:ops", 0)]
+    {
+        let output = world.done(&["relationships", "remove-subject", subject]);
+        assert!(output.contains(&format!("relationships revoked: {revoked}")), "{output}");
+    }
+    for subject in ["user:Zoe", "user:zo", "group:op"] {
+        let (code, text) = world.run(&["relationships", "remove-subject", subject]);
+        let message = format!("error: `{subject}` has no relationships");
+        assert!(code == Some(1) && text.contains(&message), "{text}");
     }
 }
 

@@ -96,9 +96,9 @@ async fn a_restored_database_serves_again_after_a_take_over() {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn a_take_over_names_the_rights_that_it_gives_back() {
-    const WARNING: &str = "the relationships that were probably revoked (1) will be granted again, \
-                           unless you pass `--keep-revocations` to `take-over`\n";
+async fn a_take_over_only_gives_rights_back_on_request() {
+    const WARNING: &str = "the relationships that were probably revoked (1) will stay revoked with \
+                           `--keep-revocations`, or be granted again with `--undo-revocations`\n";
     let Some(world) = World::on(Engines::SPICEDB) else { return };
     let id = revoke_after_backup(&world).await;
     let differences = format!(
@@ -107,10 +107,16 @@ async fn a_take_over_names_the_rights_that_it_gives_back() {
          a take-over will delete 0 and add 1 relationship(s) in SpiceDB\n{WARNING}"
     );
 
-    let (code, text) = answer(&world, &[], "n");
-    let question = format!("- {WARNING}Take over SpiceDB? [y/N] ");
+    let (code, text) = relationships(&world, RESTORED, &["take-over", "--yes"]);
     assert!(
-        code == Some(1) && text.starts_with(&differences) && text.contains(&question),
+        code == Some(1) && text.starts_with(&differences) && text.contains("pass either"),
+        "{text}"
+    );
+    let both = ["take-over", "--yes", "--keep-revocations", "--undo-revocations"];
+    assert_eq!(relationships(&world, RESTORED, &both).0, Some(2));
+    let (code, text) = answer(&world, &["--undo-revocations"], "n");
+    assert!(
+        code == Some(1) && text.contains("(1) will be granted again\nTake over SpiceDB?"),
         "{text}"
     );
     let (code, text) = answer(&world, &["--keep-revocations"], "n");
@@ -118,10 +124,11 @@ async fn a_take_over_names_the_rights_that_it_gives_back() {
         code == Some(1) && text.contains("(1) will stay revoked\nTake over SpiceDB?"),
         "{text}"
     );
-    assert_eq!(relationships(&world, RESTORED, &["compare"]), (Some(3), differences.clone()));
+    assert_eq!(relationships(&world, RESTORED, &["compare"]), (Some(3), differences));
 
-    let (code, text) = relationships(&world, RESTORED, &["take-over", "--yes"]);
-    assert!(code == Some(0) && text.starts_with(&differences), "{text}");
+    let (code, text) =
+        relationships(&world, RESTORED, &["take-over", "--yes", "--undo-revocations"]);
+    assert!(code == Some(0) && text.contains(&format!("probably revoked: {TRUDY}")), "{text}");
     let server = world.serve_with(&[("DATABASE_URL", RESTORED)]);
     recovers_to(&world.caller(&server, "trudy"), &id, 200).await;
     server.stop().await;

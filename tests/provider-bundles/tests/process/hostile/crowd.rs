@@ -15,8 +15,8 @@ use super::raw::{check, connect, creation, head, send, some};
 const CONNECTIONS: usize = 800;
 const REQUESTS: usize = 256;
 const MORE: usize = 32;
-/// Fits into the listen queue of 128. Each overflow would cost a second, and idle connections are
-/// closed after ten.
+/// Fits into the listen queue of 128. Each overflow would cost a second, and connections that send
+/// nothing are closed after ten.
 const BATCH: usize = 100;
 
 /// Raises the limit of open files to the highest value that the system allows.

@@ -25,9 +25,9 @@ async fn slow_heads_and_bodies_time_out() {
 
 /// The end of the slow connection shows that the time for a head has passed.
 #[tokio::test(flavor = "multi_thread")]
-async fn an_idle_connection_can_outlast_the_time_for_a_head() {
+async fn an_idle_connection_outlasts_the_time_for_a_head() {
     let world = World::new();
-    let server = world.serve_with(&[("IDLE_TIMEOUT", "1h")]);
+    let server = world.serve();
     let request = head(&world, "GET /healthz", "");
     let mut idle = connect(&server).await;
     idle.write_all(request.as_bytes()).await.unwrap();

@@ -52,6 +52,23 @@ fn a_mistake_does_not_turn_the_check_off() {
     }
 }
 
+#[tokio::test(flavor = "multi_thread")]
+async fn a_misspelled_variable_does_not_leave_the_server_open() {
+    let world = World::new();
+    for (typo, intended) in [
+        ("COUNTERPART_REQUIRED_CLAIMS", "COUNTERPART_REQUIRED_CLAIM"),
+        ("COUNTERPART_JWT_TYP", "COUNTERPART_JWT_TYPE"),
+        ("COUNTERPART_PROVIDER_BUNDLE", "COUNTERPART_PROVIDER_BUNDLES"),
+    ] {
+        let (code, text) = run(world.serving().env(typo, "value"));
+        let message = format!("`{typo}` looks like `{intended}`");
+        assert!(code == Some(2) && text.contains(&message), "{text}");
+    }
+
+    let log = world.serve_with(&[("OUTBOX_INTERVALL", "1s")]).stop().await;
+    assert!(log.contains("unknown setting") && log.contains("OUTBOX_INTERVALL"), "{log}");
+}
+
 #[tokio::test]
 async fn client_id_replaces_a_missing_audience_only_with_its_flag() {
     let world = World::new();

@@ -261,7 +261,7 @@ fn restore(world: &World) {
 /// Runs the command with the settings of the servers, and returns its output.
 fn take_over(world: &World) -> String {
     let serving = world.serving();
-    let mut command = world.bare(&["relationships", "take-over", "--yes"]);
+    let mut command = world.bare(&["relationships", "take-over", "--yes", "--undo-revocations"]);
     let (code, text) =
         run(command.envs(serving.get_envs().filter_map(|(name, value)| Some((name, value?)))));
     assert_eq!(code, Some(0), "{text}");

@@ -85,7 +85,10 @@ pub(super) fn alternate(
 fn set(world: &World, grant: Grant, command: &str) {
     let file = format!("{}.txt", grant.subject);
     world.write(&file, grant.relationship);
-    eventually_blocking("the command succeeds", || {
-        world.run(&["relationships", command, &file]).0 == Some(0)
-    });
+    let mut arguments = vec!["relationships", command, &file];
+    if command == "delete" {
+        // An attempt that failed may have committed.
+        arguments.push("--allow-absent");
+    }
+    eventually_blocking("the command succeeds", || world.run(&arguments).0 == Some(0));
 }

@@ -247,14 +247,15 @@ fn item_schemas() {
 }
 
 #[test]
-fn rules_for_undeclared_parts_are_reported() {
+fn rules_for_undeclared_parts_are_enforced_or_reported() {
     for (rule, is_reported) in
-        [("false", true), ("{ type: string }", true), ("true", false), ("{}", false)]
+        [("false", false), ("{ type: string }", true), ("true", false), ("{}", false)]
     {
         let text = multipart(&format!(
             "properties: {{ a: {{ type: string }} }}, additionalProperties: {rule}"
         ));
         assert_eq!(text.contains("`additionalProperties` is not enforced"), is_reported, "{text}");
+        assert_eq!(text.contains("closed parts"), rule == "false", "{text}");
     }
 }
 
@@ -290,9 +291,9 @@ fn multipart(keywords: &str) -> String {
 }
 
 #[test]
-fn event_data_that_earlier_interfaces_read_as_text() {
+fn event_data_that_is_not_text() {
     content(
-        "event_data_as_text",
+        "event_data_as_json",
         "text/event-stream:\n  itemSchema: { properties: { data: { type: integer } } }",
     );
 }

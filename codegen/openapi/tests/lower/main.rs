@@ -16,6 +16,7 @@ mod plain;
 mod policies;
 mod print;
 mod problems;
+mod progenitor;
 mod responses;
 mod security;
 mod subtypes;
@@ -67,7 +68,7 @@ fn lowered_from(path: &Path, files: &dyn Files) -> Lowered {
 fn lowered_with(path: &Path, files: &dyn Files, options: &Options) -> Lowered {
     let mut sources = Sources::default();
     let mut diagnostics = Diagnostics::default();
-    let workspace = Workspace::load(path, files, &mut sources, &mut diagnostics);
+    let workspace = Workspace::load_with_overlays(path, &[], files, &mut sources, &mut diagnostics);
     let Some(workspace) = workspace else {
         return Lowered { contract: None, diagnostics, sources, expanded: None };
     };
@@ -88,8 +89,20 @@ fn lowered_file(path: &Path) -> Lowered {
 }
 
 fn lowered(text: &str) -> Lowered {
+    lowered_text(text, &Options::default())
+}
+
+fn lowered_text(text: &str, options: &Options) -> Lowered {
     let files = BTreeMap::from([(PathBuf::from("test.yaml"), text.as_bytes().to_vec())]);
-    lowered_from(Path::new("test.yaml"), &files)
+    lowered_with(Path::new("test.yaml"), &files, options)
+}
+
+/// The options for a progenitor-style client.
+fn for_progenitor() -> Options {
+    let mut options = Options::default();
+    options.is_for_progenitor = true;
+    options.omits_webhooks = true;
+    options
 }
 
 /// Indents all lines.

@@ -198,7 +198,8 @@ fn to_value(node: Node<'_>) -> Value {
 fn read(path: &Path) -> Option<Value> {
     let mut sources = Sources::default();
     let mut diagnostics = Diagnostics::default();
-    let workspace = Workspace::load(path, &Disk, &mut sources, &mut diagnostics)?;
+    let workspace =
+        Workspace::load_with_overlays(path, &[], &Disk, &mut sources, &mut diagnostics)?;
     let is_alone = workspace.documents().count() == 1;
     (is_alone && workspace.root().get("paths").is_some()).then(|| to_value(workspace.root()))
 }

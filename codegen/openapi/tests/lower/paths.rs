@@ -1,6 +1,6 @@
 //! Tests for paths, methods and names of operations.
 
-use super::{check, document, lowered};
+use super::check;
 
 #[test]
 fn partial_segments() {
@@ -69,17 +69,6 @@ paths:
     get: { operationId: getX, responses: { '204': { description: Here. } } }
 ",
     );
-}
-
-#[test]
-fn an_earlier_interface_says_that_a_pattern_needs_v4() {
-    let fragment = "\
-paths:
-  /files/{path=**}:
-    get: { operationId: getFile, responses: { '204': { description: Here. } } }
-";
-    let text = lowered(&document(fragment)).text();
-    assert!(text.contains("help: if this is a pattern, use the `v4` interface"), "{text}");
 }
 
 #[test]

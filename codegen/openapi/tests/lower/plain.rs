@@ -1,30 +1,15 @@
-//! Media types and names of operations with the interface `v3`.
+//! Media types and names of operations, which are simplified except for progenitor.
 
-use super::{document, lowered_with};
+use super::{document, for_progenitor, lowered_text};
 use counterpart_model::{Contract, Operation};
 use counterpart_openapi::Options;
-use std::collections::BTreeMap;
-use std::path::{Path, PathBuf};
-
-fn v2() -> Options {
-    let mut options = Options::default();
-    options.knows_frameworks = true;
-    options
-}
-
-fn v3() -> Options {
-    let mut options = v2();
-    options.is_v3 = true;
-    options
-}
 
 fn operations(fragment: &str, options: &Options) -> Vec<Operation> {
     contract(fragment, options).operations
 }
 
 fn contract(fragment: &str, options: &Options) -> Contract {
-    let files = BTreeMap::from([(PathBuf::from("test.yaml"), document(fragment).into_bytes())]);
-    lowered_with(Path::new("test.yaml"), &files, options).contract.expect("a contract")
+    lowered_text(&document(fragment), options).contract.expect("a contract")
 }
 
 /// The media types that remain of this `content`. They are the same in the request and in the
@@ -67,11 +52,11 @@ fn other_notations_of_the_json_are_removed() {
         "*/*",
     ] {
         let content = with_one_schema(&[other, JSON], PET);
-        assert_eq!(kept(&content, &v3()), [JSON]);
-        assert_eq!(kept(&content, &v2()), [other, JSON]);
+        assert_eq!(kept(&content, &Options::default()), [JSON]);
+        assert_eq!(kept(&content, &for_progenitor()), [other, JSON]);
     }
     let problems = with_one_schema(&["application/problem+xml", "application/problem+json"], PET);
-    assert_eq!(kept(&problems, &v3()), ["application/problem+json"]);
+    assert_eq!(kept(&problems, &Options::default()), ["application/problem+json"]);
 }
 
 #[test]
@@ -90,11 +75,11 @@ fn other_content_is_kept() {
         ([JSON, "text/html"], "{ anyOf: [{ type: object }, { type: string }] }"),
         ([JSON, "application/xml"], "{ type: string, format: binary }"),
     ] {
-        assert_eq!(kept(&with_one_schema(&names, schema), &v3()), names, "{schema}");
+        assert_eq!(kept(&with_one_schema(&names, schema), &Options::default()), names, "{schema}");
     }
     let page =
         format!("{{ {JSON}: {{ schema: {PET} }}, text/html: {{ schema: {{ type: object }} }} }}");
-    assert_eq!(kept(&page, &v3()), [JSON, "text/html"]);
+    assert_eq!(kept(&page, &Options::default()), [JSON, "text/html"]);
 }
 
 #[test]
@@ -108,9 +93,7 @@ paths: {{}}
 webhooks:
   born: {{ post: {{ requestBody: {{ content: {content} }}, responses: {{ '204': {{ description: x }} }} }} }}"
     );
-    let mut options = v3();
-    options.has_webhooks = true;
-    let webhook = contract(&fragment, &options).webhooks.operations.remove(0);
+    let webhook = contract(&fragment, &Options::default()).webhooks.operations.remove(0);
     assert_eq!(
         webhook
             .body
@@ -128,6 +111,6 @@ fn a_query_in_the_path_does_not_hide_the_suffix_of_fastapi() {
     let fragment = "
 paths:
   /v1/files?beta=true: { get: { operationId: list_files_v1_files_get, responses: { '204': { description: x } } } }";
-    assert_eq!(operations(fragment, &v3())[0].names.method, "list_files");
-    assert_eq!(operations(fragment, &v2())[0].names.method, "list_files_v1_files_get");
+    assert_eq!(operations(fragment, &Options::default())[0].names.method, "list_files");
+    assert_eq!(operations(fragment, &for_progenitor())[0].names.method, "list_files_v1_files_get");
 }

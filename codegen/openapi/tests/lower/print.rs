@@ -36,7 +36,11 @@ pub(crate) fn contract(contract: &Contract) -> String {
         let _ = writeln!(out, "outside {:?} -> #{}", outside.outside, outside.answer.0);
     }
     for operation in &contract.operations {
-        operation::operation(contract, operation, &mut out);
+        operation::operation(contract, &contract.services, operation, &mut out);
+    }
+    for webhook in &contract.webhooks.operations {
+        out.push_str("webhook ");
+        operation::operation(contract, &contract.webhooks.services, webhook, &mut out);
     }
     for (_, definition) in contract.types.iter() {
         types::definition(contract, definition, &mut out);

@@ -3,15 +3,18 @@
 use super::types::{self, presence, ty};
 use counterpart_model::{
     Content, Contract, ErrorKind, HeaderField, Kind, Media, Operation, Parameter, ParameterStyle,
-    PathPart, Policy, Served, Status, Xml, XmlForm, XmlMember, XmlName,
+    PathPart, Policy, Served, Service, Status, Xml, XmlForm, XmlMember, XmlName,
 };
 use std::fmt::Write;
 
-pub(crate) fn operation(contract: &Contract, operation: &Operation, out: &mut String) {
-    let service = contract
-        .services
-        .get(operation.service.0 as usize)
-        .map_or("?", |service| service.rust.as_str());
+pub(crate) fn operation(
+    contract: &Contract,
+    services: &[Service],
+    operation: &Operation,
+    out: &mut String,
+) {
+    let service =
+        services.get(operation.service.0 as usize).map_or("?", |service| service.rust.as_str());
     let names = &operation.names;
     let deprecated = if operation.deprecated { " deprecated" } else { "" };
     let _ = writeln!(
@@ -23,6 +26,9 @@ pub(crate) fn operation(contract: &Contract, operation: &Operation, out: &mut St
         operation.method.as_str(),
         path(operation)
     );
+    for server in &operation.servers {
+        let _ = writeln!(out, "  server {}", server.url);
+    }
     for parameter in &operation.parameters {
         let _ = writeln!(out, "  {}", self::parameter(contract, parameter));
     }
@@ -231,7 +237,8 @@ fn media(contract: &Contract, media: &Media) -> String {
                     )
                 })
                 .collect();
-            format!("parts {{ {} }}", parts.join(", "))
+            let closed = if media.refuses_other_parts { "closed " } else { "" };
+            format!("{closed}parts {{ {} }}", parts.join(", "))
         }
         Content::Text(inner) => format!("as text {}", ty(contract, inner)),
         Content::Bytes => "bytes".to_owned(),

@@ -1,6 +1,6 @@
 //! For each diagnostic code about schemas, a document that causes it.
 
-use super::{lower, lower_30};
+use super::{lower, lower_30, lower_for_progenitor};
 use counterpart_diagnostic::codes::lower as codes;
 
 const DOCUMENTS: &[(&str, &str)] = &[
@@ -66,7 +66,9 @@ const DOCUMENTS: &[(&str, &str)] = &[
 #[test]
 fn every_code_fires() {
     for (code, schemas) in DOCUMENTS {
-        let lowered = lower(schemas);
+        let is_for_progenitor = ["CP1123", "CP1165"].contains(code);
+        let lowered =
+            if is_for_progenitor { lower_for_progenitor(schemas) } else { lower(schemas) };
         assert!(lowered.contains(&format!(" {code} ")), "{code} does not fire:\n{lowered}");
     }
     let bound = format!("A: {}{}", "{ items: ".repeat(120), "}".repeat(120));

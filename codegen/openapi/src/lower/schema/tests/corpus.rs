@@ -21,7 +21,9 @@ fn lower(file: &Path) {
     let mut sources = Sources::default();
     let mut diagnostics = Diagnostics::default();
     let files = counterpart_document::load::Disk;
-    let Some(workspace) = Workspace::load(file, &files, &mut sources, &mut diagnostics) else {
+    let Some(workspace) =
+        Workspace::load_with_overlays(file, &[], &files, &mut sources, &mut diagnostics)
+    else {
         return;
     };
     let Some(version) = Version::of(workspace.root(), &mut Diagnostics::default()) else { return };

@@ -8,9 +8,9 @@ mod corpus;
 mod defaults;
 mod enums;
 mod hostile;
-mod interfaces;
 mod keywords;
 mod objects;
+mod progenitor;
 mod recursion;
 mod references;
 mod scalars;
@@ -37,6 +37,11 @@ fn lower_30(schemas: &str) -> String {
     lower_as(Version::V3_0, schemas, &Options::default())
 }
 
+/// Like [`lower`], for a progenitor-style client.
+fn lower_for_progenitor(schemas: &str) -> String {
+    lower_as(Version::V3_1, schemas, &Options { is_for_progenitor: true, ..Options::default() })
+}
+
 fn lower_as(version: Version, schemas: &str, options: &Options) -> String {
     let mut text = format!("openapi: {}\ncomponents:\n  schemas:\n", version.written());
     let margin = schemas
@@ -60,8 +65,13 @@ fn indent(line: &str) -> usize {
 fn lower_files(version: Version, files: &BTreeMap<PathBuf, Vec<u8>>, options: &Options) -> String {
     let mut sources = Sources::default();
     let mut diagnostics = Diagnostics::default();
-    let workspace =
-        Workspace::load(Path::new("openapi.yaml"), files, &mut sources, &mut diagnostics);
+    let workspace = Workspace::load_with_overlays(
+        Path::new("openapi.yaml"),
+        &[],
+        files,
+        &mut sources,
+        &mut diagnostics,
+    );
     let mut out = String::new();
     if let Some(workspace) = &workspace {
         let resolver = Resolver::new(workspace, version);

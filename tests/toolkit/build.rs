@@ -1,31 +1,31 @@
 //! Generates the servers and clients that the tests of this package run.
 
-use counterpart_build::{Build, Interface, PageRule, Sides};
+use counterpart_build::{Build, PageRule, Sides};
 
 const SHARED_SCHEMAS: &str = "constructs/shared/common.yaml";
 
 fn main() {
     openapi();
+    paging();
     security();
     shared_types();
     borrowed_types();
     grpc_services();
-    earlier_interfaces();
 }
 
-/// The module of this name for a document in `constructs`, with the interface `v4`.
+/// The module of this name for a document in `constructs`.
 fn construct(document: &str, name: &str) -> Build {
-    Build::new(format!("constructs/{document}.yaml")).name(name).interface(Interface::V4)
+    Build::new(format!("constructs/{document}.yaml")).name(name)
 }
 
 /// A tolerant client for a document that its server doesn't match.
 fn observed(name: &str) -> Build {
-    let build = Build::new("repairs/observed.yaml").name(name).interface(Interface::V4);
-    build.sides(Sides::Client).tolerant()
+    Build::new("repairs/observed.yaml").name(name).sides(Sides::Client).tolerant()
 }
 
 fn openapi() {
     construct("callers", "callers").sides(Sides::Server).compile();
+    construct("calls", "calls").sides(Sides::Client).idempotent("*_search").compile();
     construct("conventions", "conventions").compile();
     construct("conventions", "conventions-sdk").sides(Sides::Client).tolerant().compile();
     construct("coverage", "market").compile();
@@ -37,6 +37,7 @@ fn openapi() {
     construct("forms", "forms").sides(Sides::Server).compile();
     construct("foundry", "foundry").tolerant().compile();
     construct("gateway", "gateway").compile();
+    construct("gateway", "gateway-files").tag("files").compile();
     construct("habits", "habits").sides(Sides::Client).tolerant().compile();
     construct("kennel", "kennel").compile();
     construct("keys", "keys").sides(Sides::Server).compile();
@@ -47,11 +48,10 @@ fn openapi() {
     construct("oauth", "invoices").compile();
     observed("observed-before").compile();
     observed("observed-after").overlay("repairs/observed-overlay.yaml").compile();
-    paging("paging").accept("CP1123").compile();
-    construct("plain", "plain").accept("CP2905").compile();
-    construct("plain", "plain-client").sides(Sides::Client).accept("CP2905").compile();
+    construct("plain", "plain").compile();
+    construct("plain", "plain-client").sides(Sides::Client).compile();
     let vendor = Build::new("repairs/vendor.yaml").overlay("repairs/vendor-overlay.yaml");
-    vendor.name("repaired").interface(Interface::V4).sides(Sides::Client).tolerant().compile();
+    vendor.name("repaired").sides(Sides::Client).tolerant().compile();
     construct("relay", "relay").compile();
     construct("requests", "requests").compile();
     construct("search", "search")
@@ -88,7 +88,7 @@ fn shared_types() {
 
 /// Backends use the types of tolerant clients.
 fn borrowed_types() {
-    let client = |build: Build| build.interface(Interface::V4).sides(Sides::Client).tolerant();
+    let client = |build: Build| build.sides(Sides::Client).tolerant();
     let bundles = Build::new("../../contracts/provider-bundles/openapi.yaml");
     let bundles = client(bundles.name("borrowed-bundles").published(Vec::new()));
     let bundles = bundles.operation("CreateProviderBundle").operation("ListProviderBundles");
@@ -104,36 +104,15 @@ fn borrowed_types() {
 }
 
 fn grpc_services() {
-    shop("shop").input("grpc/protos/ledger.proto").compile();
-    Build::new("grpc/catalog/catalog.proto").interface(Interface::V4).compile();
-    Build::new("grpc/desk/desk.proto").name("office").interface(Interface::V4).compile();
-    Build::new("grpc/sizes/sizes.proto").interface(Interface::V4).compile();
+    let shop = Build::new("grpc/protos/shop.proto").include("grpc/protos").include("protos");
+    shop.name("shop").input("grpc/protos/ledger.proto").compile();
+    Build::new("grpc/catalog/catalog.proto").compile();
+    Build::new("grpc/desk/desk.proto").name("office").compile();
+    Build::new("grpc/sizes/sizes.proto").compile();
 }
 
-/// Each of these differs from `v4` in what its tests check.
-fn earlier_interfaces() {
-    let calls = construct("calls", "calls").interface(Interface::V1);
-    calls.sides(Sides::Client).idempotent("*_search").compile();
-    // With a single tag, the code has another layout too.
-    construct("gateway", "v1").interface(Interface::V1).tag("files").compile();
-    construct("gateway", "legacy").interface(Interface::Legacy).tag("files").compile();
-    construct("oauth", "invoices-v2").interface(Interface::V2).sides(Sides::Client).compile();
-    let pagers = paging("paging-v3").interface(Interface::V3).tolerant();
-    pagers.format_type("decimal", "rust_decimal::Decimal").compile();
-    construct("studio", "studio-v3").interface(Interface::V3).sides(Sides::Client).compile();
-    construct("shared/common", "shared-common-v2").interface(Interface::V2).only_types().compile();
-    let billing = construct("shared/billing", "shared-billing-v3").interface(Interface::V3);
-    let billing = billing.extern_schemas(SHARED_SCHEMAS, "crate::shared_types::common_v2");
-    billing.sides(Sides::Client).compile();
-    shop("shop-v1").interface(Interface::V1).compile();
-}
-
-fn shop(name: &str) -> Build {
-    let build = Build::new("grpc/protos/shop.proto").include("grpc/protos").include("protos");
-    build.name(name).interface(Interface::V4)
-}
-
-fn paging(name: &str) -> Build {
+fn paging() {
+    let client = |name| construct("paging", name).sides(Sides::Client);
     let rules = [
         PageRule::cursor("after", "/meta/next").done("/done"),
         PageRule::cursor("/page/after", "/last").items("/hits"),
@@ -148,5 +127,10 @@ fn paging(name: &str) -> Build {
         PageRule::link(),
         PageRule::next_url("/nextLink"),
     ];
-    rules.into_iter().fold(construct("paging", name).sides(Sides::Client), Build::pages)
+    rules.into_iter().fold(client("paging"), Build::pages).compile();
+
+    let custom = client("paging-custom").tolerant().format_type("decimal", "rust_decimal::Decimal");
+    let by_offset = PageRule::offset("$skip").first(0).total("/total");
+    let custom = custom.operation("byLink").operation("byOffset");
+    custom.pages(by_offset).pages(PageRule::link()).compile();
 }

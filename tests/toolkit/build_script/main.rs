@@ -1,8 +1,8 @@
 //! A build script that generates code from `openapi.yaml`, as a program that the test module
 //! `build_script` runs.
 
-use counterpart_build::{Build, Interface};
+use counterpart_build::Build;
 
 fn main() {
-    Build::new("openapi.yaml").interface(Interface::V4).compile();
+    Build::new("openapi.yaml").compile();
 }

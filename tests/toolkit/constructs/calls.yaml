@@ -19,11 +19,6 @@ paths:
                   title: { type: string }
                   message: { type: string, format: password }
                   errors: { type: array, items: { $ref: '#/components/schemas/Pin' } }
-  /payments:
-    post:
-      operationId: pay
-      parameters: [{ name: Idempotency-Key, in: header, required: true, schema: { type: string } }]
-      responses: { '204': { description: Done. } }
 components:
   schemas:
     Pin: { type: string, minLength: 4, x-counterpart: { secret: true } }

@@ -192,10 +192,6 @@ paths:
                 properties:
                   value: { type: array, items: { type: [string, 'null'], format: date } }
                   nextLink: { type: string }
-    delete:
-      # This takes the name of the pager of `byUrl`.
-      operationId: byUrlPager
-      responses: { '204': { description: Done. } }
 components:
   securitySchemes:
     key: { type: apiKey, in: query, name: key }

@@ -1,4 +1,4 @@
-# Schemas whose Rust types are plainer with the interface `v3`.
+# Schemas whose Rust types are plainer than the schemas look.
 openapi: 3.1.0
 info: { title: Plain, version: 1.0.0 }
 paths:

@@ -48,9 +48,9 @@ paths:
       servers: [{ url: 'https://mirror.studio.example' }, { url: 'https://api.studio.example/v1/' }]
       responses: { '204': { description: The main server has it too. } }
     delete:
-      operationId: forUrl
+      operationId: deleteFiles
       servers: [{ url: /v2 }]
-      responses: { '204': { description: 'Its server is relative, and its name is that of a generated function.' } }
+      responses: { '204': { description: Its server is relative. } }
   /takes:
     post:
       operationId: record

@@ -1,4 +1,5 @@
-//! A generated client requests tokens as `constructs/oauth.yaml` specifies.
+//! A generated client requests tokens, and a generated server checks their scopes, as
+//! `constructs/oauth.yaml` specifies.
 
 #![expect(clippy::unwrap_used, reason = "a test fails by a panic")]
 
@@ -7,8 +8,10 @@ use std::sync::{Arc, Mutex};
 use axum::http::{Request, Response};
 use counterpart::Body;
 use counterpart::client::{OAuth2, TestDouble, Transport, TransportFuture};
+use counterpart::server::{Call, Caller, Failure, SecurityRequirement, Unauthenticated};
 use invoices::client::Client;
-use invoices::operations::ClearRequest;
+use invoices::operations::{ClearRequest, ClearResult, ListRequest, ListResult};
+use invoices::server::{Authenticator, Credentials, Invoices, Router};
 
 #[allow(
     dead_code,
@@ -19,11 +22,6 @@ use invoices::operations::ClearRequest;
 )]
 mod invoices {
     include!(concat!(env!("OUT_DIR"), "/invoices/mod.rs"));
-}
-
-#[allow(dead_code, unreachable_pub, unused_imports, reason = "a library in a test")]
-mod v2 {
-    include!(concat!(env!("OUT_DIR"), "/invoices-v2/mod.rs"));
 }
 
 /// Keeps the target and the body of the last request.
@@ -73,17 +71,41 @@ async fn refresh_tokens_go_to_the_refresh_url_or_else_to_the_token_url() {
     assert_eq!(token_request(Client::with_other, login()).await, format!("/passwords {form}"));
 }
 
-#[tokio::test]
-async fn earlier_interfaces_ask_for_the_scopes_of_all_operations() {
-    let api = TestDouble::default();
-    let issuer = Issuer::default();
-    api.respond::<v2::operations::ClearRequest>(204, &());
-    let login = OAuth2::client_credentials("app", "secret").with_transport(issuer.clone());
+/// Accepts any token, and reports this scope.
+#[derive(Clone)]
+struct Ledger(Option<&'static str>);
 
-    let client = v2::client::Client::new(api).with_login(login);
-    client.clear(&v2::operations::ClearRequest {}).await.unwrap();
-    assert_eq!(
-        *issuer.0.lock().unwrap(),
-        "/oauth/programs grant_type=client_credentials&scope=read+write+%22all%22"
-    );
+impl Invoices for Ledger {
+    async fn list(&self, _: Call, _: ListRequest) -> ListResult {
+        Ok(())
+    }
+
+    async fn clear(&self, _: Call, _: ClearRequest) -> ClearResult {
+        Ok(())
+    }
+}
+
+impl Authenticator for Ledger {
+    async fn authenticate(
+        &self,
+        _: Credentials,
+        _: SecurityRequirement,
+    ) -> Result<Caller, Failure<Unauthenticated>> {
+        let caller = Caller::new("user", "ada");
+        Ok(match self.0 {
+            Some(scope) => caller.with_scopes([scope]),
+            None => caller,
+        })
+    }
+}
+
+/// The build script sets no option for this server.
+#[tokio::test]
+async fn a_caller_whose_authenticator_reports_no_scopes_has_none() {
+    for (scope, expected) in [(None, 403), (Some("unused"), 403), (Some("read"), 204)] {
+        let service = Router::shared(Ledger(scope)).into_service();
+        let request = Request::get("/invoices").header("authorization", "Bearer token");
+        let response = service.send(request.body(Body::empty()).unwrap()).await.unwrap();
+        assert_eq!(response.status(), expected, "{scope:?}");
+    }
 }

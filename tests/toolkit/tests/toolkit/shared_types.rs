@@ -3,7 +3,7 @@
 
 use common::types::{Cash, Country, Currency, Money, MoneyRounding, Payment, User, UserRequest};
 use counterpart::{decode, encode_to_string};
-use counterpart_build::{Build, Interface};
+use counterpart_build::Build;
 use counterpart_test_support::root;
 
 macro_rules! generated {
@@ -25,8 +25,6 @@ macro_rules! generated {
 generated!(common, "/shared-common/mod.rs");
 generated!(orders, "/shared-orders/mod.rs");
 generated!(billing, "/shared-billing/mod.rs");
-generated!(common_v2, "/shared-common-v2/mod.rs");
-generated!(billing_v3, "/shared-billing-v3/mod.rs");
 
 const INVOICE: &str =
     r#"{"due":{"cents":5,"currency":"USD","rounding":"up"},"payer":{"id":"7"},"country":"DE"}"#;
@@ -44,13 +42,6 @@ fn a_value_from_the_response_of_one_contract_goes_into_the_request_of_another() 
     order.tip = Some(MoneyRounding::Down);
     let expected = r#"{"buyer":{"password":"secret","country":"DE"},"total":{"cents":5,"currency":"USD","rounding":"up"},"tip":"down"}"#;
     assert_eq!(encode_to_string(&order), expected);
-}
-
-#[test]
-fn a_contract_with_v3_uses_types_that_were_generated_with_v2() {
-    let invoice: billing_v3::types::Invoice = decode(INVOICE.as_bytes()).unwrap();
-    let due: common_v2::types::Money = invoice.due;
-    assert_eq!(due.cents, 5);
 }
 
 #[test]
@@ -73,20 +64,18 @@ fn shared_types_check_their_values() {
 }
 
 #[test]
-fn a_server_implements_no_conversion_for_an_error_body_of_another_crate() {
+fn a_server_implements_no_conversion_for_a_shared_error_body() {
     let folder = root().join("tests/toolkit/constructs/shared");
-    for (interface, module, has_conversion) in [
-        (Interface::V2, "::common", false),
-        (Interface::V2, "crate::common", true),
-        (Interface::V4, "::common", false),
-        (Interface::V4, "crate::common", false),
-    ] {
-        let build = Build::new(folder.join("orders.yaml")).interface(interface);
-        let build = build.extern_schemas(folder.join("common.yaml"), module);
+    let has_conversion = |build: Build| {
         let product = build.generate(&mut |_| ()).unwrap().into_product();
-
         let server = product.files.iter().find(|file| file.path == "server.rs").unwrap();
-        let found = server.text.contains("problem_bodies!");
-        assert_eq!(found, has_conversion, "{interface:?}, {module}");
+        server.text.contains("problem_bodies!")
+    };
+
+    let orders = Build::new(folder.join("orders.yaml"));
+    for module in ["::common", "crate::common"] {
+        let sharing = orders.clone().extern_schemas(folder.join("common.yaml"), module);
+        assert!(!has_conversion(sharing), "{module}");
     }
+    assert!(has_conversion(orders));
 }

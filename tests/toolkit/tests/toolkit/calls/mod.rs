@@ -2,9 +2,9 @@
 
 #![expect(clippy::unwrap_used, reason = "a test fails by a panic")]
 
+mod declarations;
 mod errors;
 mod forwarding;
-mod legacy;
 mod lists;
 mod raw;
 mod repetition;

@@ -52,8 +52,14 @@ async fn only_calls_that_cannot_do_the_work_twice_are_repeated() {
 async fn an_empty_idempotency_key_is_replaced_even_without_repetition() {
     let (client, double) = client();
     double.succeed::<AddDogRequest>(Dog::new("Rex"));
-    client.without_repetition().add_dog("", Dog::new("Rex")).await.unwrap();
-    assert_eq!(double.requests::<AddDogRequest>()[0].headers()["idempotency-key"].len(), 36);
+    let client = client.without_repetition();
+    for key in ["", "mine"] {
+        client.add_dog(key, Dog::new("Rex")).await.unwrap();
+    }
+
+    let requests = double.requests::<AddDogRequest>().into_iter();
+    let lengths = requests.map(|request| request.headers()["idempotency-key"].len());
+    assert_eq!(lengths.collect::<Vec<_>>(), [36, 4]);
 }
 
 #[tokio::test(start_paused = true)]

@@ -3,7 +3,6 @@
 #![expect(clippy::panic, clippy::unwrap_used, reason = "a test fails by a panic")]
 
 mod counting;
-mod earlier;
 mod headers;
 mod model;
 mod script;
@@ -35,7 +34,7 @@ macro_rules! generated {
 }
 
 generated!(strict, "/paging/mod.rs");
-generated!(v3, "/paging-v3/mod.rs");
+generated!(custom, "/paging-custom/mod.rs");
 generated!(cursors, "/numbers/mod.rs");
 
 async fn serve(responses: &[Prepared]) -> (Client, Script) {
@@ -347,4 +346,19 @@ async fn items_have_the_tolerance_and_the_types_of_the_client() {
     assert_eq!(ids(&client.by_link().items().collect_all().await.unwrap()), [101]);
     let prices = client.by_offset().items().collect_all().await.unwrap();
     assert_eq!(texts(&prices), ["0.10000000000000000001"]);
+}
+
+#[tokio::test]
+async fn items_have_the_tolerance_and_the_custom_types_of_the_crate() {
+    let pages = [r#"[{"id":101}]"#, r#"{"prices":[0.10000000000000000001],"total":1}"#].map(ok);
+    let client = custom::client::Client::new(Script::serve(&pages).await.transport());
+
+    // A task needs a pager that can move between threads.
+    let task = tokio::spawn(async move {
+        let pets = client.by_link().items().collect_all().await.unwrap();
+        let prices: Vec<rust_decimal::Decimal> =
+            client.by_offset().items().collect_all().await.unwrap();
+        (pets[0].id, prices[0].to_string())
+    });
+    assert_eq!(task.await.unwrap(), (101, "0.10000000000000000001".to_owned()));
 }

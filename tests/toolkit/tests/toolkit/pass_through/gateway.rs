@@ -10,10 +10,10 @@ use counterpart::server::{
     Call, Caller, Failure, OriginalRequest, SecurityRequirement, Service, Unauthenticated,
 };
 use hyper_util::rt::TokioIo;
-use v4::operations::{
+use whole::operations::{
     self, GetHealthRequest, GetHealthResult, OriginalResult, ProxyRequest, ProxyResult,
 };
-use v4::server::{Authenticator, Backends, Credentials, Router};
+use whole::server::{Authenticator, Backends, Credentials, Router};
 
 macro_rules! generated {
     ($module:ident, $path:literal) => {
@@ -30,9 +30,8 @@ macro_rules! generated {
     };
 }
 
-generated!(v4, "/gateway/mod.rs");
-generated!(v1, "/v1/mod.rs");
-generated!(legacy, "/legacy/mod.rs");
+generated!(whole, "/gateway/mod.rs");
+generated!(one_tag, "/gateway-files/mod.rs");
 
 pub(super) const SLOW: Duration = Duration::from_hours(1);
 
@@ -43,11 +42,9 @@ pub(super) fn service() -> Service {
     Router::shared(Gateway).into_service()
 }
 
-pub(super) fn earlier_interfaces() -> [Service; 2] {
-    [
-        v1::server::Router { files: Gateway }.into_service(),
-        legacy::server::Router { files: Gateway }.into_service(),
-    ]
+/// Serves only the `files` tag. With a single tag, generated code has another layout.
+pub(super) fn files_service() -> Service {
+    one_tag::server::Router { files: Gateway }.into_service()
 }
 
 /// Returns the body of the request, and tells the rest of the path and the request line in header
@@ -84,7 +81,7 @@ impl Backends for Gateway {
     ) -> ProxyResult {
         assert_eq!((call.caller().subject(), call.deadline()), ("ada", None));
         match request.name.as_str() {
-            "gone" => return Err(v4::problem::NoBackend::new("there is no such backend").into()),
+            "gone" => return Err(whole::problem::NoBackend::new("there is no such backend").into()),
             "socket" => return Ok(upgrade(original).into()),
             "slow" => tokio::time::sleep(SLOW).await,
             _ => {}
@@ -118,18 +115,16 @@ impl Authenticator for Gateway {
     }
 }
 
-/// Implements the trait `Files` of an interface, whose handlers return these errors.
+/// Implements a module's `Files` trait.
 macro_rules! files {
-    ($module:ident, $asset:ty, $file:ty $(, $version:ty)?) => {
+    ($module:ident) => {
         impl $module::server::Files for Gateway {
-            $(type Implements = $version;)?
-
             async fn get_asset(
                 &self,
                 _: Call,
                 request: $module::operations::GetAssetRequest,
                 original: OriginalRequest,
-            ) -> Result<$module::operations::GetAssetResponse, $asset> {
+            ) -> $module::operations::GetAssetResult {
                 Ok(echo(&request.path, original).into())
             }
 
@@ -138,18 +133,12 @@ macro_rules! files {
                 _: Call,
                 request: $module::operations::GetFileRequest,
                 original: OriginalRequest,
-            ) -> Result<$module::operations::GetFileResponse, $file> {
+            ) -> $module::operations::GetFileResult {
                 Ok(echo(&request.path, original).into())
             }
         }
     };
 }
 
-files!(v4, Failure<operations::GetAssetError>, Failure<operations::GetFileError>);
-files!(v1, Failure<v1::operations::GetAssetError>, Failure<v1::operations::GetFileError>);
-files!(
-    legacy,
-    legacy::operations::GetAssetError,
-    legacy::operations::GetFileError,
-    legacy::version::V1_0_0
-);
+files!(whole);
+files!(one_tag);

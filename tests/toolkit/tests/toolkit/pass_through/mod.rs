@@ -10,8 +10,8 @@ use axum::body::{Body, Bytes};
 use axum::http::{HeaderMap, Request, Response, request};
 use counterpart::client::{ErrorKind, Transport};
 use counterpart::server::{Operation, Options};
-use gateway::v4::client::Client;
-use gateway::v4::operations::ProxyError;
+use gateway::whole::client::Client;
+use gateway::whole::operations::ProxyError;
 use gateway::{SLOW, service};
 use http_body_util::{BodyExt, Full};
 use tokio::io::{AsyncReadExt, AsyncWriteExt};
@@ -82,13 +82,9 @@ async fn the_rest_of_the_path_arrives_as_it_was_sent_unless_another_operation_ta
 }
 
 #[tokio::test]
-async fn earlier_interfaces_pass_requests_too() {
-    for service in gateway::earlier_interfaces() {
-        assert_eq!(
-            summary(&send(&service, request("GET /files/a/%2F")).await),
-            "200 GetFile <a/%2F>"
-        );
-    }
+async fn a_server_with_one_tag_passes_requests_too() {
+    let response = send(&gateway::files_service(), request("GET /files/a/%2F")).await;
+    assert_eq!(summary(&response), "200 GetFile <a/%2F>");
 }
 
 #[tokio::test]

@@ -58,7 +58,7 @@ impl Studio for Handlers {
         follow_edits(FollowEditsRequest) -> FollowEditsResult;
         upload(UploadRequest) -> UploadResult;
         list_files(ListFilesRequest) -> ListFilesResult;
-        for_url(ForUrlRequest) -> ForUrlResult;
+        delete_files(DeleteFilesRequest) -> DeleteFilesResult;
         record(RecordRequest) -> RecordResult;
     }
 

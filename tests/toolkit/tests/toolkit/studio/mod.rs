@@ -23,4 +23,3 @@ macro_rules! generated {
 
 generated!(both_sides, "/studio/mod.rs");
 generated!(tolerant, "/listener/mod.rs");
-generated!(v3, "/studio-v3/mod.rs");

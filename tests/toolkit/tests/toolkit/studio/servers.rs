@@ -1,6 +1,4 @@
 //! `servers` of paths and operations. The transports only record requests.
-//!
-//! Most tests use `v3`, whose `for_url` takes such transports. `v4` would connect to the hosts.
 
 #![expect(clippy::unwrap_used, reason = "a test fails by a panic")]
 
@@ -10,8 +8,7 @@ use axum::http::{Request, Response};
 use counterpart::Body;
 use counterpart::client::{Transport, TransportFuture};
 
-use super::v3::client::{Client, SERVER_EU_FILES_STUDIO_EXAMPLE};
-use super::v3::operations::{ForUrlRequest, ListFilesRequest, UploadRequest};
+use super::tolerant::client::{Client, SERVER_EU_FILES_STUDIO_EXAMPLE};
 
 const MAIN: &str = "https://api.studio.example/v1";
 
@@ -37,55 +34,42 @@ impl Log {
         Recorder { base: base.into(), log: self.clone() }
     }
 
-    fn client(&self, base: &str) -> Client {
-        // An operation has the name `for_url`.
-        Client::for_url_(base, |url| self.transport(url))
-    }
-
     /// Calls the operations with an absolute server, with the main server, and with a relative one.
     async fn destinations(&self, client: Client) -> Vec<String> {
         let client = client.with_key("secret");
-        client.upload(&UploadRequest::default()).await.unwrap();
-        client.list_files(&ListFilesRequest::default()).await.unwrap();
-        client.for_url(&ForUrlRequest::default()).await.unwrap();
+        client.upload().await.unwrap();
+        client.list_files().await.unwrap();
+        client.delete_files().await.unwrap();
         std::mem::take(&mut *self.0.lock().unwrap())
     }
 }
 
-#[tokio::test]
-async fn a_client_of_the_main_server_uses_the_servers_of_operations() {
-    let log = Log::default();
-    let expected = ["https://eu.files.studio.example", MAIN, "https://api.studio.example/v2"];
-    assert_eq!(log.destinations(log.client(MAIN)).await, expected);
+/// Such a client would connect to the document's hosts, so this reads its constructor. The runtime
+/// tests which URLs it selects with these arguments.
+#[test]
+fn a_client_of_the_main_server_knows_the_servers_of_operations() {
+    let code = include_str!(concat!(env!("OUT_DIR"), "/listener/client.rs"));
+    let arguments = format!("(server, {MAIN:?}, &[SERVER_V2, SERVER_EU_FILES_STUDIO_EXAMPLE])");
+    assert!(code.contains(&arguments), "{code}");
+    assert_eq!(SERVER_EU_FILES_STUDIO_EXAMPLE.url(), "https://eu.files.studio.example");
 }
 
 #[tokio::test]
-async fn other_clients_stay_on_their_host() {
+async fn a_client_from_a_transport_sends_everything_through_it() {
     let log = Log::default();
-    let sandbox = "https://sandbox.studio.example/v1";
-    assert_eq!(
-        log.destinations(log.client(sandbox)).await,
-        [sandbox, sandbox, "https://sandbox.studio.example/v2"]
-    );
     assert_eq!(log.destinations(Client::new(log.transport(MAIN))).await, [MAIN; 3]);
 }
 
 #[tokio::test]
 async fn a_server_can_be_replaced() {
     let log = Log::default();
-    let client = log
-        .client(MAIN)
+    let client = Client::new(log.transport(MAIN))
         .with_server(SERVER_EU_FILES_STUDIO_EXAMPLE, log.transport("another region"));
-    assert_eq!(
-        log.destinations(client).await,
-        ["another region", MAIN, "https://api.studio.example/v2"]
-    );
+    assert_eq!(log.destinations(client).await, ["another region", MAIN, MAIN]);
 }
 
 #[tokio::test]
 async fn a_client_from_a_url_resolves_relative_servers_and_stays_on_its_host() {
-    use super::tolerant::client::{Client, SERVER_EU_FILES_STUDIO_EXAMPLE};
-
     let log = Log::default();
     let paths = log.clone();
     let site = axum::Router::new().fallback(async move |uri: http::Uri| {
@@ -96,10 +80,9 @@ async fn a_client_from_a_url_resolves_relative_servers_and_stays_on_its_host() {
     let base = format!("http://{}/v1", listener.local_addr().unwrap());
     tokio::spawn(axum::serve(listener, site).into_future());
 
-    let client = Client::new(base).with_key("secret");
-    client.upload().await.unwrap();
-    client.for_url().await.unwrap();
+    let client = Client::new(base);
+    assert_eq!(log.destinations(client.clone()).await, ["/v1/files", "/v1/files", "/v2/files"]);
+
     let elsewhere = client.with_server(SERVER_EU_FILES_STUDIO_EXAMPLE, log.transport("elsewhere"));
-    elsewhere.upload().await.unwrap();
-    assert_eq!(*log.0.lock().unwrap(), ["/v1/files", "/v2/files", "elsewhere"]);
+    assert_eq!(log.destinations(elsewhere).await, ["elsewhere", "/v1/files", "/v2/files"]);
 }

@@ -1,10 +1,10 @@
-//! Repetition and detailed errors before the interface `v4`, in the client of
-//! `constructs/calls.yaml`.
+//! What the client of `constructs/calls.yaml` knows of its contract: the name, the idempotent
+//! operations and the secret properties.
 
 use axum::http::Response;
-use counterpart::client::{ClientOptions, Repetition, TestDouble};
+use counterpart::client::TestDouble;
 use generated::client::Client;
-use generated::operations::{OrdersCreateRequest, OrdersSearchRequest, PayRequest};
+use generated::operations::{OrdersCreateRequest, OrdersSearchRequest};
 
 #[allow(
     dead_code,
@@ -28,9 +28,7 @@ macro_rules! client {
 fn a_program_can_have_a_macro_named_client() {
     use counterpart::client;
 
-    let client = client!().with_options(
-        ClientOptions::default().with_credential(client::Credential::bearer("token")),
-    );
+    let client = client!().with_credential(client::Credential::bearer("token"));
     assert!(format!("{client:?}").contains("Client"));
 }
 
@@ -39,10 +37,9 @@ async fn only_a_post_that_is_declared_idempotent_is_repeated() {
     let double = TestDouble::default();
     double.fail::<OrdersSearchRequest>();
     double.fail::<OrdersCreateRequest>();
-    let client = Client::new(double.clone())
-        .with_options(ClientOptions::default().with_repetition(Repetition::default()));
-    client.orders_search(&OrdersSearchRequest {}).await.unwrap_err();
-    client.orders_create(&OrdersCreateRequest {}).await.unwrap_err();
+    let client = Client::new(double.clone());
+    client.orders_search().await.unwrap_err();
+    client.orders_create().await.unwrap_err();
     assert_eq!(double.requests::<OrdersSearchRequest>().len(), 3);
     assert_eq!(double.requests::<OrdersCreateRequest>().len(), 1);
 }
@@ -54,8 +51,7 @@ async fn an_error_names_the_contract_and_quotes_no_secret() {
     double.respond_with_http::<OrdersCreateRequest>(
         Response::builder().status(422).body(body).unwrap(),
     );
-    let error =
-        Client::new(double).orders_create(&OrdersCreateRequest {}).detailed().await.unwrap_err();
+    let error = Client::new(double).orders_create().await.unwrap_err();
     let text = error.to_string();
     assert!(
         text.starts_with(
@@ -64,17 +60,4 @@ async fn an_error_names_the_contract_and_quotes_no_secret() {
         "{text}"
     );
     assert!(text.ends_with(": Sold out.") && !format!("{error:?}").contains("s3cret"), "{error:?}");
-}
-
-#[tokio::test]
-async fn an_empty_idempotency_key_is_replaced_without_a_repetition() {
-    let double = TestDouble::default();
-    double.respond::<PayRequest>(204, &());
-    let client = Client::new(double.clone());
-    for key in ["", "mine"] {
-        client.pay(&PayRequest::new(key.to_owned())).await.unwrap();
-    }
-    let lengths = double.requests::<PayRequest>().into_iter();
-    let lengths = lengths.map(|request| request.headers()["idempotency-key"].len());
-    assert_eq!(lengths.collect::<Vec<_>>(), [36, 4]);
 }

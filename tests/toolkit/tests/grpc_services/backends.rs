@@ -132,26 +132,6 @@ async fn each_status_of_another_call_is_hidden() {
 }
 
 #[tokio::test]
-async fn earlier_interfaces_hide_them_only_on_request() {
-    use crate::generated::v1::{self, types::shop::v1::Item};
-
-    struct Refusing;
-    impl v1::shop::PartialHandlers for Refusing {
-        async fn get(&self, _: Call, _: Item) -> Result<Item, Failure<v1::shop::GetError>> {
-            Err(refusal().into())
-        }
-    }
-
-    let service = || v1::shop::service(Refusing);
-    for (service, code) in
-        [(service(), Code::Unauthenticated), (service().mask_backend_statuses(), Code::Internal)]
-    {
-        let error = v1::shop::Client::new(service).get(Item::default()).await.unwrap_err();
-        assert_eq!(error.code(), code);
-    }
-}
-
-#[tokio::test]
 async fn debug_output_of_errors_has_no_values_of_metadata() {
     let texts = [
         format!("{:?}", shop::Client::new(backend().await).get(Item::default()).await),

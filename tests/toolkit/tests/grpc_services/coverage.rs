@@ -6,8 +6,8 @@ use crate::generated::services::ledger::operations::BookError;
 use crate::generated::services::ledger::problem::Internal;
 use crate::generated::services::ledger::server::{Ledger, ledger};
 use crate::generated::services::types::ledger::v1::Entry;
+use counterpart_build::Build;
 use counterpart_build::coverage::{Coverage, State};
-use counterpart_build::{Build, Interface};
 use counterpart_grpc::{Call, Outcome};
 use counterpart_test_support::records::Records;
 use counterpart_test_support::root;
@@ -47,10 +47,8 @@ async fn missing_errors_are_named() {
         return;
     };
     let protos = root().join("tests/toolkit/grpc/protos");
-    let build = Build::new(protos.join("shop.proto"))
-        .interface(Interface::V4)
-        .input(protos.join("ledger.proto"))
-        .include(&protos);
+    let build =
+        Build::new(protos.join("shop.proto")).input(protos.join("ledger.proto")).include(&protos);
     let coverage =
         Coverage::default().contract(&build.include(root().join("tests/toolkit/protos"))).unwrap();
 

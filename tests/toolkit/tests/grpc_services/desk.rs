@@ -3,9 +3,8 @@
 use std::sync::Arc;
 
 use crate::generated::office::desk::{self, AskError, ReadError};
-use crate::generated::office::grpc::{Call, CallError, Code, Failure, SharedHandlers, Status};
+use crate::generated::office::grpc::{Call, CallError, Code, Failure, Status};
 use crate::generated::office::types::desk::v1::Note;
-use crate::generated::v1;
 
 /// Fails with the data of the note as details.
 struct Desk;
@@ -62,20 +61,4 @@ async fn details_that_resemble_a_standard_status_are_kept_too() {
     let status =
         plain.unary(tonic::Request::new(note("gone", own)), path, codec).await.unwrap_err();
     assert_eq!(status.details(), own);
-}
-
-#[tokio::test]
-async fn handlers_can_be_shared_with_earlier_interfaces_too() {
-    use v1::types::shop::v1::Item;
-
-    struct Echo;
-    impl v1::shop::PartialHandlers for Echo {
-        async fn get(&self, _: Call, item: Item) -> Result<Item, Failure<v1::shop::GetError>> {
-            Ok(item)
-        }
-    }
-
-    let client = v1::shop::Client::new(v1::shop::service(SharedHandlers(Arc::new(Echo))));
-    let item = Item { count: 1, ..Item::default() };
-    assert_eq!(client.get(item.clone()).await.unwrap().into_inner(), item);
 }

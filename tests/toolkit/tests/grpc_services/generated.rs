@@ -12,18 +12,6 @@ pub(crate) mod services {
     include!(concat!(env!("OUT_DIR"), "/shop/mod.rs"));
 }
 
-/// The service `Shop` with the interface `v1`.
-pub(crate) mod v1 {
-    include!(concat!(env!("OUT_DIR"), "/shop-v1/mod.rs"));
-
-    /// Before the interface `v3`, a program can implement the handlers both for a type and for its
-    /// `Arc`.
-    struct Idle;
-
-    impl shop::PartialHandlers for Idle {}
-    impl shop::PartialHandlers for std::sync::Arc<Idle> {}
-}
-
 pub(crate) mod catalog {
     include!(concat!(env!("OUT_DIR"), "/catalog/mod.rs"));
 }

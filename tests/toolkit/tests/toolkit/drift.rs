@@ -8,19 +8,18 @@ mod rows;
 
 use std::path::Path;
 
-use counterpart_build::{Build, Interface, Layout, Membership, Package, Runtime, Sides, write};
+use counterpart_build::{Build, Layout, Membership, Package, Runtime, Sides, write};
 use counterpart_diagnostic::render;
 use counterpart_test_support::components::slow_tests;
 use counterpart_test_support::drift::{Expected, Row, VersionError, Workspace, write_if_changed};
 use counterpart_test_support::root;
-use rows::{ROWS, UNVERSIONED_ROWS, V1_ROWS};
+use rows::{ROWS, UNVERSIONED_ROWS};
 
 const BASE: &str = include_str!("../../drift/base.yaml");
 
 /// Code that is written for the base contract, and the changes that it is compiled against.
 struct Table<'r> {
     prefix: &'static str,
-    interface: Interface,
     server: &'r str,
     client: &'r str,
     rows: &'r [Row],
@@ -44,7 +43,6 @@ fn changes_break_the_code_that_uses_them_and_no_other() {
 
     check(&Table {
         prefix: if cfg!(feature = "full") { "openapi" } else { "openapi-quick" },
-        interface: Interface::V4,
         server: include_str!("../../drift/server.rs"),
         client: include_str!("../../drift/client.rs"),
         rows: &rows,
@@ -70,7 +68,6 @@ fn changes_that_are_not_listed_fail_without_a_published_version() {
 
     check(&Table {
         prefix: "openapi-unpublished",
-        interface: Interface::V4,
         server: &include_str!("../../drift/server.rs")
             .replace("type Implements = version::V1_4_0;", ""),
         client: &include_str!("../../drift/client.rs").replace(", version::V1_4_0", ""),
@@ -84,7 +81,7 @@ fn generate_refuses_a_change_to_a_published_version() {
     let folder = Path::new(env!("CARGO_TARGET_TMPDIR")).join("drift-openapi-refused");
     let document = folder.join("openapi.yaml");
     write_if_changed(&folder.join("published/1.4.0.yaml"), BASE);
-    let build = crate_build(&document, "vault".to_owned(), Interface::V4);
+    let build = crate_build(&document, "vault".to_owned());
 
     let mut wrong = Vec::new();
     for row in selected_rows() {
@@ -102,7 +99,7 @@ fn generate_refuses_a_change_to_a_published_version() {
 fn generate_lists_the_changes_that_may_still_compile() {
     let folder = Path::new(env!("CARGO_TARGET_TMPDIR")).join("drift-openapi-notes");
     let document = folder.join("vault.yaml");
-    let build = crate_build(&document, "vault".to_owned(), Interface::V4);
+    let build = crate_build(&document, "vault".to_owned());
     let generate = |text: &str| {
         write_if_changed(&document, text);
         build.generate(&mut |_| ()).unwrap()
@@ -119,22 +116,6 @@ fn generate_lists_the_changes_that_may_still_compile() {
         wrong.extend(row.check_notes([Sides::Server, Sides::Client].map(notes)));
     }
     assert!(wrong.is_empty(), "{}", wrong.join("\n"));
-}
-
-#[test]
-fn they_do_so_with_an_earlier_interface() {
-    if !slow_tests() {
-        return;
-    }
-
-    check(&Table {
-        prefix: "openapi-v1",
-        interface: Interface::V1,
-        server: include_str!("../../drift/v1/server.rs"),
-        client: include_str!("../../drift/v1/client.rs"),
-        rows: V1_ROWS,
-        is_published: true,
-    });
 }
 
 fn selected_rows() -> impl Iterator<Item = Row> {
@@ -166,7 +147,7 @@ fn write_contract(workspace: &Workspace, index: usize, row: &Row, table: &Table)
 
     let name = workspace.package(index, "vault");
     let folder = workspace.folder.join(&name);
-    let build = crate_build(&document, name, table.interface);
+    let build = crate_build(&document, name);
     let published = if table.is_published { vec![published] } else { Vec::new() };
     let product = build.published(published).generate(&mut |_| ()).unwrap().into_product();
     let text = render::text(&product.diagnostics, &product.sources, render::Style::Plain);
@@ -174,8 +155,8 @@ fn write_contract(workspace: &Workspace, index: usize, row: &Row, table: &Table)
     write::write(&folder, &product.files).unwrap();
 }
 
-fn crate_build(document: &Path, name: String, interface: Interface) -> Build {
+fn crate_build(document: &Path, name: String) -> Build {
     let runtime = Runtime::Path(root().join("codegen/runtime").display().to_string());
     let layout = Layout::Crate(Package { name, runtime, membership: Membership::Plain });
-    Build::new(document).name("vault").interface(interface).layout(layout)
+    Build::new(document).name("vault").layout(layout)
 }

@@ -39,7 +39,6 @@ mod https;
 mod images;
 #[cfg(feature = "full")]
 mod init;
-mod interfaces;
 mod json_forms;
 #[cfg(feature = "full")]
 mod languages;

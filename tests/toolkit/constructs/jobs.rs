@@ -1,7 +1,7 @@
 //! Both sides of the contract `jobs` understand each other, and neither can send what it must not.
 
 use construct_jobs::client::Client;
-use construct_jobs::counterpart::server::{Call, Failure};
+use construct_jobs::counterpart::server::Call;
 use construct_jobs::counterpart::{decode, encode_to_string};
 use construct_jobs::operations::*;
 use construct_jobs::server::{Jobs, Router};
@@ -12,14 +12,14 @@ const COOKIES: [&str; 2] = ["a=1; Expires=Wed, 21 Oct 2026 07:28:00 GMT", "b=2"]
 struct Office;
 
 impl Jobs for Office {
-    async fn get_job(&self, _: Call, request: GetJobRequest) -> Result<GetJobResponse, Failure<GetJobError>> {
-        Ok(GetJobResponse::Ok(match request.id.as_str() {
+    async fn get_job(&self, _: Call, request: GetJobRequest) -> GetJobResult {
+        Ok(match request.id.as_str() {
             "failed" => Job::Failed(Failed { error: "full".to_owned() }),
             _ => Job::Finished(Finished { size: Some(7) }),
-        }))
+        })
     }
 
-    async fn get_log(&self, _: Call, request: GetLogRequest) -> Result<GetLogResponse, Failure<GetLogError>> {
+    async fn get_log(&self, _: Call, request: GetLogRequest) -> GetLogResult {
         Ok(GetLogResponse::Ok {
             content_length: Some(999),
             set_cookie: Some(COOKIES.map(str::to_owned).to_vec()),
@@ -28,19 +28,20 @@ impl Jobs for Office {
         })
     }
 
-    async fn add_step(&self, _: Call, request: AddStepRequest) -> Result<AddStepResponse, Failure<AddStepError>> {
-        Ok(AddStepResponse::Ok(request.body))
+    async fn add_step(&self, _: Call, request: AddStepRequest) -> AddStepResult {
+        Ok(request.body)
     }
 
-    async fn add_fetch(&self, _: Call, request: AddFetchRequest) -> Result<AddFetchResponse, Failure<AddFetchError>> {
+    async fn add_fetch(&self, _: Call, request: AddFetchRequest) -> AddFetchResult {
         assert_eq!(request.body.kind, "any");
-        Ok(AddFetchResponse::NoContent)
+        Ok(())
     }
 
-    async fn add_user(&self, _: Call, request: AddUserRequest) -> Result<AddUserResponse, Failure<AddUserError>> {
-        let UserRequest { id: _, name, password, manager: _ } = request.body;
+    async fn add_user(&self, _: Call, request: AddUserRequest) -> AddUserResult {
+        let UserRequest { id: _, name, password, manager } = request.body;
         assert_eq!(password, "secret");
-        Ok(AddUserResponse::Created(User { id: 1, name, manager: None }))
+        assert_eq!(manager.unwrap().password, "nested");
+        Ok(User { id: 1, name, manager: None })
     }
 }
 
@@ -50,10 +51,7 @@ fn client() -> Client {
 
 #[tokio::test]
 async fn responses_may_match_two_schemas() {
-    let job = async |id: &str| {
-        let GetJobResponse::Ok(job) = client().get_job(&GetJobRequest { id: id.to_owned() }).await.unwrap();
-        job
-    };
+    let job = async |id: &str| client().get_job(id).await.unwrap();
     assert!(matches!(job("failed").await, Job::Failed(_)));
     assert!(matches!(job("finished").await, Job::Finished(_)));
 }
@@ -63,18 +61,17 @@ async fn discriminators_follow_from_the_variant() {
     let wait = Step::Wait(Wait { seconds: Some(1) });
     assert_eq!(encode_to_string(&wait), r#"{"kind":"Wait","seconds":1}"#);
     let fetch = Fetch { kind: "any".to_owned(), from: "a".to_owned() };
-    client().add_fetch(&AddFetchRequest { body: fetch.clone() }).await.unwrap();
+    client().add_fetch(fetch.clone()).await.unwrap();
     assert_eq!(encode_to_string(&Step::Fetch(fetch.clone())), r#"{"kind":"Fetch","from":"a"}"#);
     for step in [wait, Step::Fetch(fetch)] {
-        let AddStepResponse::Ok(answer) = client().add_step(&AddStepRequest { body: step.clone() }).await.unwrap();
-        assert_eq!(answer, step);
+        assert_eq!(client().add_step(step.clone()).await.unwrap(), step);
     }
 }
 
 #[tokio::test]
 async fn passwords_are_only_in_requests() {
-    let body = UserRequest { id: None, name: None, password: "secret".to_owned(), manager: None };
-    let AddUserResponse::Created(user) = client().add_user(&AddUserRequest { body }).await.unwrap();
+    let body = UserRequest::new(None, "secret").with_manager(UserRequest::new(None, "nested"));
+    let user = client().add_user(body).await.unwrap();
     assert_eq!(encode_to_string(&user), r#"{"id":1,"name":null}"#);
     assert!(decode::<UserRequest>(br#"{"name":"Ada"}"#).is_err());
     assert!(decode::<User>(br#"{"id":1,"name":"Ada","password":"ignored"}"#).is_ok());
@@ -83,13 +80,13 @@ async fn passwords_are_only_in_requests() {
 
 #[tokio::test]
 async fn a_path_value_never_selects_another_operation() {
-    let result = client().get_job(&GetJobRequest { id: "7:log".to_owned() }).await;
-    assert!(matches!(result, Ok(GetJobResponse::Ok(Job::Finished(_)))), "{result:?}");
+    let result = client().get_job("7:log").await;
+    assert!(matches!(result, Ok(Job::Finished(_))), "{result:?}");
 }
 
 #[tokio::test]
 async fn declared_header_fields_arrive() {
-    let response = client().get_log(&GetLogRequest { id: "7".to_owned() }).await.unwrap();
+    let response = client().get_log("7").reply().await.unwrap().into_value();
     let GetLogResponse::Ok { content_length, set_cookie, x_request_id, body } = response;
     assert_eq!(body, "7");
     assert_eq!(content_length, Some(3));

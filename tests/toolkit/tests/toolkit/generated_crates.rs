@@ -7,9 +7,7 @@ use std::path::Path;
 
 use counterpart_build::diagnostic::render;
 use counterpart_build::write::File;
-use counterpart_build::{
-    Build, Interface, Layout, Membership, Package, Runtime, RustType, Severity,
-};
+use counterpart_build::{Build, Layout, Membership, Package, Runtime, RustType, Severity};
 use counterpart_test_support::cargo::check;
 use counterpart_test_support::components::slow_tests;
 use counterpart_test_support::dependencies::{dev_manifest_table, reusing_cargo};
@@ -277,12 +275,7 @@ struct Generated {
 }
 
 /// The files for a document, which must not have problems.
-fn files(
-    name: &'static str,
-    text: Option<&str>,
-    interface: Interface,
-    layout: Layout,
-) -> Vec<File> {
+fn files(name: &'static str, text: Option<&str>, layout: Layout) -> Vec<File> {
     let document = match text {
         None => root().join("contracts").join(name).join("openapi.yaml"),
         Some(text) => {
@@ -291,24 +284,23 @@ fn files(
             path
         }
     };
-    let build = Build::new(document).name(name).interface(interface).published(Vec::new());
+    let build = Build::new(document).name(name).published(Vec::new());
     complete_files(&build.layout(layout))
 }
 
 fn webhook_files(layout: Layout) -> Vec<File> {
-    let build =
-        Build::new(root().join("tests/toolkit/constructs/webhooks.yaml")).interface(Interface::V4);
+    let build = Build::new(root().join("tests/toolkit/constructs/webhooks.yaml"));
     build.layout(layout).generate(&mut |_| ()).unwrap().into_product().files
 }
 
 /// The OpenAPI documents, each as a crate of a workspace.
 fn openapi_crates(seeded: &Seeded) -> Vec<Generated> {
     let documents = [
-        ("shapes", Some(SHAPES), Interface::V4),
-        ("files", Some(FILES), Interface::V4),
-        ("pets", Some(PETS), Interface::V4),
-        ("jobs", Some(JOBS), Interface::V1),
-        ("provider-bundles", None, Interface::V4),
+        ("shapes", Some(SHAPES)),
+        ("files", Some(FILES)),
+        ("pets", Some(PETS)),
+        ("jobs", Some(JOBS)),
+        ("provider-bundles", None),
     ];
     let layout = |name: &str| {
         let runtime = Runtime::Path(root().join("codegen/runtime").display().to_string());
@@ -318,11 +310,9 @@ fn openapi_crates(seeded: &Seeded) -> Vec<Generated> {
             membership: Membership::Plain,
         })
     };
-    let generated = documents
-        .into_iter()
-        .map(|(name, text, interface)| (name, files(name, text, interface, layout(name))));
-    let build = Build::new(root().join("tests/toolkit/constructs/frameworks.yaml"))
-        .interface(Interface::V4);
+    let generated =
+        documents.into_iter().map(|(name, text)| (name, files(name, text, layout(name))));
+    let build = Build::new(root().join("tests/toolkit/constructs/frameworks.yaml"));
     let frameworks =
         build.layout(layout("frameworks")).generate(&mut |_| ()).unwrap().into_product();
     assert!(
@@ -349,7 +339,6 @@ fn openapi_crates(seeded: &Seeded) -> Vec<Generated> {
 fn ledger(layout: Layout) -> Vec<File> {
     let build = Build::new(root().join("tests/toolkit/constructs/ledger.yaml"))
         .name("ledger")
-        .interface(Interface::V4)
         .format_type("decimal", "rust_decimal::Decimal")
         .format_type("date-time", "chrono::DateTime<chrono::Utc>")
         .format_type("small", "u8")
@@ -370,7 +359,7 @@ fn ledger(layout: Layout) -> Vec<File> {
 
 /// Each kind of type in each position.
 fn everything() -> Build {
-    Build::new(root().join("tests/toolkit/constructs/everything.yaml")).interface(Interface::V4)
+    Build::new(root().join("tests/toolkit/constructs/everything.yaml"))
 }
 
 fn with_own_types(build: Build) -> Build {
@@ -393,7 +382,6 @@ fn with_own_types(build: Build) -> Build {
 fn secrets() -> Build {
     Build::new(root().join("tests/toolkit/constructs/secrets.yaml"))
         .name("secrets")
-        .interface(Interface::V4)
         .schema_type("Pin", "String")
         .schema_type("Login", "std::collections::BTreeMap<String, String>")
 }
@@ -466,7 +454,7 @@ fn write_workspace(folder: &Path, seeded: &Seeded) {
 fn write_including_crate(folder: &Path) {
     let mut library = "//! Includes generated modules.\n#![deny(missing_docs)]\n".to_owned();
     let modules = [("shapes", SHAPES), ("files", FILES)]
-        .map(|(name, text)| (name, files(name, Some(text), Interface::V4, Layout::Modules)));
+        .map(|(name, text)| (name, files(name, Some(text), Layout::Modules)));
     for (name, files) in modules.into_iter().chain([("webhooks", webhook_files(Layout::Modules))]) {
         for file in files {
             put(&folder.join("src/generated").join(name).join(file.path), &file.text);

@@ -13,7 +13,7 @@ mod versions;
 
 use std::path::PathBuf;
 
-use counterpart_build::{Interface, Layout};
+use counterpart_build::Layout;
 use counterpart_test_support::components::component;
 use counterpart_test_support::random::{Random, folder_size, sample_or_all, sample_within, seed};
 use counterpart_test_support::root;
@@ -33,7 +33,7 @@ fn own_definitions_compile_and_lose_nothing() {
     project.add_checks(&std::fs::read_to_string(fixtures.join("own_resource.rs")).unwrap());
 
     let known = project.input("known", &known::definition());
-    project.add_crate("known", &known, Interface::V2);
+    project.add_crate("known", &known);
     project.add_checks(&known::checks());
 
     for round in 0..sample_or_all(1, 8) {
@@ -41,8 +41,7 @@ fn own_definitions_compile_and_lose_nothing() {
             &format!("names{round}"),
             &names::definitions(&mut Random::new(seed() * 8 + round)),
         );
-        project.add_crate(&format!("names{round}_v1"), &input, Interface::V1);
-        project.add_crate(&format!("names{round}_v2"), &input, Interface::V2);
+        project.add_crate(&format!("names{round}"), &input);
     }
     project.run();
 }
@@ -61,10 +60,9 @@ fn public_definitions_compile_and_lose_nothing() {
     for set in &sets {
         let name = set.file_name().unwrap().to_str().unwrap().replace(['-', '.'], "_");
         if compiled.contains(set) {
-            project.add_crate(&format!("{name}_v2"), set, Interface::V2);
-            project.add_crate(&format!("{name}_v1"), set, Interface::V1);
+            project.add_crate(&format!("{name}_kinds"), set);
         } else {
-            assert_ne!(project::generate(set, Layout::Modules, Interface::V2), []);
+            assert_ne!(project::generate(set, Layout::Modules), []);
         }
     }
     project.run();

@@ -49,7 +49,7 @@ fn root(random: &mut Random) -> Value {
     let mut root = object(random, 2);
     // Kubernetes allows no other schema for it.
     root["properties"]["metadata"] = json!({ "type": "object" });
-    // Most have the form that the interface `V1` has its own shapes for.
+    // Most have the usual form, with a `spec` and a `status`.
     if random.percent(70) {
         root["required"] = json!(["spec"]);
         root["properties"]["spec"] = object(random, 1);

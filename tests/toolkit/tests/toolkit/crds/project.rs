@@ -3,7 +3,7 @@
 use std::path::{Path, PathBuf};
 
 use counterpart_build::write::{self, File};
-use counterpart_build::{Build, Interface, Layout, Membership, Package, Runtime};
+use counterpart_build::{Build, Layout, Membership, Package, Runtime};
 use counterpart_diagnostic::render;
 use counterpart_test_support::dependencies::{manifest_table, reusing_cargo};
 use counterpart_test_support::drift::write_if_changed;
@@ -33,20 +33,18 @@ impl Project {
         path
     }
 
-    pub(super) fn add_crate(&mut self, name: &str, input: &Path, interface: Interface) {
+    pub(super) fn add_crate(&mut self, name: &str, input: &Path) {
         let runtime = Runtime::Path(root().join("codegen/runtime").display().to_string());
         let package = Package { name: name.to_owned(), runtime, membership: Membership::Plain };
-        let files = generate(input, Layout::Crate(package), interface);
+        let files = generate(input, Layout::Crate(package));
         write::write(&self.folder.join(name), &files).unwrap();
         self.crates.push(name.to_owned());
-        if interface == Interface::V2 {
-            self.try_kinds(name, &files);
-        }
+        self.try_kinds(name, &files);
     }
 
     /// Includes code as that of a build script is included, in the module `kinds`.
     pub(super) fn add_modules(&mut self, input: &Path) {
-        let files = generate(input, Layout::Modules, Interface::default());
+        let files = generate(input, Layout::Modules);
         write::write(&self.folder.join("out"), &files).unwrap();
         self.items += "mod kinds { include!(\"../out/mod.rs\"); }\n";
         self.try_kinds("kinds", &files);
@@ -104,13 +102,8 @@ impl Project {
     }
 }
 
-pub(super) fn generate(input: &Path, layout: Layout, interface: Interface) -> Vec<File> {
-    let product = Build::new(input)
-        .layout(layout)
-        .interface(interface)
-        .generate(&mut |_| ())
-        .unwrap()
-        .into_product();
+pub(super) fn generate(input: &Path, layout: Layout) -> Vec<File> {
+    let product = Build::new(input).layout(layout).generate(&mut |_| ()).unwrap().into_product();
     assert!(
         !product.has_errors(),
         "{}",

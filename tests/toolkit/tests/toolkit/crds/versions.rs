@@ -2,9 +2,7 @@
 
 use std::path::{Path, PathBuf};
 
-use counterpart_build::{
-    Build, Interface, KubernetesVersion, Layout, Membership, Package, Runtime, write,
-};
+use counterpart_build::{Build, KubernetesVersion, Layout, Membership, Package, Runtime, write};
 use counterpart_test_support::cargo::{cargo, nested_cargo};
 use counterpart_test_support::drift::write_if_changed;
 use counterpart_test_support::random::is_soak_run;
@@ -12,7 +10,7 @@ use counterpart_test_support::root;
 use serde_json::{Value, json};
 
 fn things() -> Build {
-    Build::new(root().join("tests/toolkit/crds/fixtures/things.yaml")).interface(Interface::V2)
+    Build::new(root().join("tests/toolkit/crds/fixtures/things.yaml"))
 }
 
 /// A library with a generated crate and further dependencies.

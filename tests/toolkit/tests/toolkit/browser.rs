@@ -7,7 +7,7 @@ use std::io::Read;
 use std::path::Path;
 use std::process::{Command, Stdio};
 
-use counterpart_build::{Build, Interface, Layout, Membership, Package, Runtime, write};
+use counterpart_build::{Build, Layout, Membership, Package, Runtime, write};
 use counterpart_test_support::components::{component, soak_component};
 use counterpart_test_support::drift::write_if_changed;
 use counterpart_test_support::programs::Program;
@@ -83,7 +83,7 @@ fn write_workspace(workspace: &Path) {
         runtime: Runtime::Path(runtime),
         membership: Membership::Plain,
     };
-    let api = Build::new(source.join("openapi.yaml")).name("api").interface(Interface::V4);
+    let api = Build::new(source.join("openapi.yaml")).name("api");
     let product = api.layout(Layout::Crate(package)).generate(&mut |_| ()).unwrap().into_product();
     write::write(&workspace.join("api"), &product.files).unwrap();
 }

@@ -3,7 +3,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::path::PathBuf;
 
-use counterpart_build::{DocumentInput, Interface, LoadedDocument};
+use counterpart_build::LoadedDocument;
 use counterpart_document::load::Disk;
 use counterpart_model::{Contract, ErrorKind};
 use counterpart_test_support::components::{component, skip};
@@ -37,8 +37,7 @@ fn all_codes_are_found() {
     assert_eq!((documents.len(), rows.len()), (25, 814));
     let mut wrong = Vec::new();
     for document in documents {
-        let input = |path: PathBuf| DocumentInput::new(path).interface(Interface::V4);
-        let loaded = LoadedDocument::open(input(folder.join(document)), &Disk).unwrap();
+        let loaded = LoadedDocument::open(folder.join(document), &Disk).unwrap();
         let expected: BTreeSet<(String, u16, String)> = rows
             .iter()
             .filter(|row| row.first() == Some(&document))
@@ -54,7 +53,7 @@ fn all_codes_are_found() {
 
         let path = PathBuf::from("expanded.json");
         let files = BTreeMap::from([(path.clone(), loaded.expanded().unwrap().into_bytes())]);
-        let again = pinned(&LoadedDocument::open(input(path), &files).unwrap().contract);
+        let again = pinned(&LoadedDocument::open(path, &files).unwrap().contract);
         wrong.extend(
             found
                 .symmetric_difference(&again)

@@ -5,7 +5,7 @@
 use axum::http::{Request, Uri};
 use counterpart::Body;
 use counterpart::client::{ErrorKind, TestDouble, Transport};
-use counterpart_build::{Build, Generation, Interface, Sides};
+use counterpart_build::{Build, Generation, Sides};
 use counterpart_test_support::root;
 use generated::prelude::*;
 
@@ -180,24 +180,16 @@ fn codes(generation: &Generation) -> Vec<&str> {
 }
 
 #[test]
-fn earlier_interfaces_count_what_they_lack_and_name_the_present_one() {
-    let present = generate(|build| build.interface(Interface::V4));
-    assert_eq!(present.summary(), Some("8 of 8 operations are supported"));
-
-    let earlier = generate(|build| build.interface(Interface::V3));
-    assert_eq!(earlier.summary(), Some("2 of 8 operations are supported"));
-    for code in ["CP0051", "CP1510", "CP1516"] {
-        let found = earlier.product().diagnostics.iter().find(|one| one.code.id == code).unwrap();
-        assert!(found.help.as_ref().unwrap().contains("`v4` interface"), "{code}");
-    }
+fn every_operation_is_supported() {
+    assert_eq!(generate(|build| build).summary(), Some("8 of 8 operations are supported"));
 }
 
 #[test]
 fn a_tolerant_client_is_not_told_of_checks_that_it_ignores_anyway() {
-    let strict = generate(|build| build.interface(Interface::V4));
+    let strict = generate(|build| build);
     assert_eq!(codes(&strict), ["CP1105", "CP1111", "CP1514"]);
 
-    let tolerant = generate(|build| build.interface(Interface::V4).tolerant());
+    let tolerant = generate(Build::tolerant);
     assert_eq!(codes(&tolerant), ["CP1514"]);
     assert_eq!(tolerant.product().diagnostics.losses().checks, 0);
 }

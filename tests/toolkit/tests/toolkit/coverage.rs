@@ -8,8 +8,8 @@ use std::path::Path;
 use axum::body::Body;
 use axum::http::Request;
 use counterpart::server::Call;
+use counterpart_build::Build;
 use counterpart_build::coverage::{Coverage, State, VARIABLE};
-use counterpart_build::{Build, Interface};
 use counterpart_test_support::records::Records;
 use counterpart_test_support::root;
 use generated::operations::{BuyError, BuyRequest, BuyResult, LookError, LookRequest, LookResult};
@@ -46,9 +46,7 @@ impl Stock for EmptyShelf {
 }
 
 fn coverage(name: &str) -> Coverage {
-    let build = Build::new(root().join("tests/toolkit/constructs/coverage.yaml"))
-        .name(name)
-        .interface(Interface::V4);
+    let build = Build::new(root().join("tests/toolkit/constructs/coverage.yaml")).name(name);
     Coverage::default().contract(&build).unwrap()
 }
 

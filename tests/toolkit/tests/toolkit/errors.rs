@@ -7,7 +7,7 @@ use std::collections::BTreeMap;
 
 use axum::body::{Body, to_bytes};
 use axum::http::Request;
-use counterpart_build::{Build, Generation, Interface};
+use counterpart_build::{Build, Generation};
 use counterpart_test_support::drift::write_if_changed;
 use generated::prelude::*;
 use serde_json::{Value, json};
@@ -160,7 +160,7 @@ fn generate(operations: usize) -> Generation {
 
     let file = format!("{}/errors/{operations}.json", env!("CARGO_TARGET_TMPDIR"));
     write_if_changed(file.as_ref(), &document.to_string());
-    Build::new(&file).name("many").interface(Interface::V4).generate(&mut |_| ()).unwrap()
+    Build::new(&file).name("many").generate(&mut |_| ()).unwrap()
 }
 
 #[test]

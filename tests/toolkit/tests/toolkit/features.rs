@@ -5,10 +5,9 @@
 
 use std::path::Path;
 
-use counterpart_build::{Build, Interface, Layout, Membership, Package, Runtime, Severity};
+use counterpart_build::{Build, Layout, Membership, Package, Runtime, Severity};
 use counterpart_diagnostic::render;
 use counterpart_test_support::components::component;
-use counterpart_test_support::random::sample_within;
 
 #[test]
 fn each_feature_is_generated_or_has_a_diagnostic() {
@@ -20,18 +19,15 @@ fn each_feature_is_generated_or_has_a_diagnostic() {
     assert!(documents.len() > 100, "{} documents are not all features", documents.len());
 
     for document in &documents {
-        check(document, Interface::V4);
-    }
-    for document in sample_within(documents, 10, |_| 1) {
-        check(&document, Interface::V1);
+        check(document);
     }
 }
 
-fn check(document: &Path, interface: Interface) {
+fn check(document: &Path) {
     let shown = document.file_name().unwrap().to_string_lossy().into_owned();
     let name = "feature".to_owned();
     let package = Package { name, runtime: Runtime::Workspace, membership: Membership::Plain };
-    let build = Build::new(document).shown(&shown).name("feature").interface(interface);
+    let build = Build::new(document).shown(&shown).name("feature");
     let build = build.published(Vec::new()).layout(Layout::Crate(package));
     let product = build.generate(&mut |_| ()).unwrap().into_product();
 

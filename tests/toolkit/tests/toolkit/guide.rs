@@ -13,7 +13,7 @@ use std::collections::BTreeMap;
 use std::path::Path;
 use std::process::Command;
 
-use counterpart_build::{Build, Interface, Layout, Membership, Package, Runtime, Sides, write};
+use counterpart_build::{Build, Layout, Membership, Package, Runtime, Sides, write};
 use counterpart_diagnostic::{Diagnostic, codes, render};
 use counterpart_test_support::cargo::shared_target;
 use counterpart_test_support::components::slow_tests;
@@ -257,7 +257,7 @@ impl Page {
     fn generate_by_command(&self, folder: &Path, options: &str) {
         let runtime = root().join("codegen/runtime").display().to_string();
         let saved = format!(
-            "document = '../openapi.yaml'\nname = 'guide-{}-api'\ninterface = 'v4'\nruntime = {runtime:?}\n",
+            "document = '../openapi.yaml'\nname = 'guide-{}-api'\nruntime = {runtime:?}\n",
             self.name
         );
         let sides =
@@ -280,8 +280,7 @@ impl Page {
             runtime,
             membership: Membership::Plain,
         };
-        let build =
-            Build::new(folder.join(self.document().unwrap())).name("api").interface(Interface::V4);
+        let build = Build::new(folder.join(self.document().unwrap())).name("api");
         let build = self.with_options(build, folder);
         let product =
             build.layout(Layout::Crate(package)).generate(&mut |_| ()).unwrap().into_product();

@@ -1,16 +1,18 @@
-//! What the interface `v4` keeps of `constructs/habits.yaml`, and the warnings of earlier ones.
+//! Generated code keeps what the authors of `constructs/habits.yaml` meant.
 
 #![expect(clippy::unwrap_used, reason = "a test fails by a panic")]
 
+use std::collections::BTreeSet;
+
 use counterpart::{Events, Json, JsonObject, Lines, decode, encode_to_string};
-use counterpart_build::{Build, Interface, PageRule, Product, Sides};
+use counterpart_build::{Build, PageRule, Product, Sides};
 use counterpart_diagnostic::Severity;
 use counterpart_test_support::root;
 use futures_util::StreamExt;
 use generated::operations::{
     AddJarResponse, WatchJarsResponse, WatchNotesResponse, WatchShapesResponse, WatchSizesResponse,
 };
-use generated::types::{Jar, Jars, Order, Shape, Started, WatchJarsOk};
+use generated::types::{Jar, Jars, Order, Shape, Started, UserRequest, WatchJarsOk};
 
 #[allow(
     dead_code,
@@ -23,27 +25,12 @@ mod generated {
     include!(concat!(env!("OUT_DIR"), "/habits/mod.rs"));
 }
 
-fn build(interface: Interface) -> Build {
-    Build::new(root().join("tests/toolkit/constructs/habits.yaml")).interface(interface)
+fn build() -> Build {
+    Build::new(root().join("tests/toolkit/constructs/habits.yaml"))
 }
 
 fn generate(build: &Build) -> Product {
     build.generate(&mut |_| ()).unwrap().into_product()
-}
-
-/// The messages of the diagnostics that advise `v4`, none of which may prevent the generation.
-fn advice(build: &Build) -> Vec<String> {
-    let product = generate(build);
-    assert!(!product.has_errors() && product.count(Severity::Skipped) == 0);
-
-    let advising = product.diagnostics.iter().filter(|diagnostic| {
-        diagnostic.help.as_ref().is_some_and(|help| help.contains("`v4` interface"))
-    });
-    let mut lines: Vec<String> =
-        advising.map(|diagnostic| format!("{} {}", diagnostic.code, diagnostic.message)).collect();
-    lines.sort();
-    lines.dedup();
-    lines
 }
 
 #[test]
@@ -62,7 +49,7 @@ fn a_tolerant_client_keeps_any_value_for_a_bare_object() {
 
 #[test]
 fn other_crates_take_a_bare_object_by_the_letter() {
-    for build in [build(Interface::V4).sides(Sides::Client), build(Interface::V4).tolerant()] {
+    for build in [build().sides(Sides::Client), build().tolerant()] {
         let product = generate(&build);
         let types = product.files.iter().find(|file| file.path == "types.rs").unwrap();
         assert!(types.text.contains("pub glaze: Option<Any>"), "{}", types.text);
@@ -83,7 +70,7 @@ fn streams_have_the_types_of_their_values() {
     let _: fn(Events<String>) -> _ = WatchNotesResponse::Ok;
     let _: fn(Lines<WatchJarsOk>) -> _ = WatchJarsResponse::Ok;
 
-    let product = generate(&build(Interface::V4));
+    let product = generate(&build());
     let operations = product.files.iter().find(|file| file.path == "operations.rs").unwrap();
     assert_eq!(operations.text.matches(".done()").count(), 1);
 }
@@ -106,26 +93,28 @@ async fn streams_of_a_gateway_and_of_unions_are_read() {
 }
 
 #[test]
-fn earlier_interfaces_warn_of_what_they_lose() {
-    let mut report = String::new();
-    for (name, build) in [
-        ("legacy", build(Interface::Legacy)),
-        ("v2", build(Interface::V2)),
-        ("v3", build(Interface::V3)),
-        ("a tolerant client of v3", build(Interface::V3).sides(Sides::Client).tolerant()),
-    ] {
-        report += &format!("{name}:\n  {}\n", advice(&build).join("\n  "));
-    }
-    insta::assert_snapshot!(report);
+fn only_mistakes_of_the_document_are_reported() {
+    let codes = |build: Build| -> BTreeSet<&str> {
+        generate(&build).diagnostics.iter().map(|diagnostic| diagnostic.code.id).collect()
+    };
 
-    assert_eq!(advice(&build(Interface::V4)), [""; 0]);
-    assert_eq!(advice(&build(Interface::V4).sides(Sides::Client).tolerant()), [""; 0]);
+    assert_eq!(codes(build()), ["CP1115", "CP1130", "CP2021"].into());
+    assert_eq!(codes(build().sides(Sides::Client).tolerant()), ["CP1115"].into());
+}
+
+#[test]
+fn a_nested_password_and_a_decimal_are_kept() {
+    let order = Order::new().with_buyers(vec![UserRequest::new().with_password("secret")]);
+    assert_eq!(encode_to_string(&order), r#"{"buyers":[{"password":"secret"}]}"#);
+
+    let json = r#"{"price":0.10000000000000000001}"#;
+    assert_eq!(encode_to_string(&decode::<Jar>(json.as_bytes()).unwrap()), json);
 }
 
 #[test]
 fn a_rule_for_numbered_pages_needs_the_first_number() {
     let rule = || PageRule::page_number("page").items("/data");
-    let client = || build(Interface::V4).sides(Sides::Client).tolerant();
+    let client = || build().sides(Sides::Client).tolerant();
 
     let refused = generate(&client().pages(rule()));
     let error = refused.diagnostics.iter().find(|one| one.severity == Severity::Error).unwrap();

@@ -1,5 +1,5 @@
-//! Servers with the interface `v4`, in the code of `constructs/desk.yaml`: results of handlers,
-//! `map_error`, the prelude, and the requests that only this interface refuses.
+//! The server of `constructs/desk.yaml`: results of handlers, `map_error`, the prelude, and the
+//! requests that it refuses.
 
 #![expect(clippy::panic, clippy::unwrap_used, reason = "a test fails by a panic")]
 
@@ -409,7 +409,7 @@ async fn a_receiver_of_webhooks_maps_errors() {
 
 #[test]
 fn the_front_page_names_a_trait_as_the_prelude_does() {
-    use counterpart_build::{Build, Interface, Layout, Membership, Package, Runtime};
+    use counterpart_build::{Build, Layout, Membership, Package, Runtime};
 
     let package = Package {
         name: "desk".to_owned(),
@@ -417,7 +417,7 @@ fn the_front_page_names_a_trait_as_the_prelude_does() {
         membership: Membership::Inheriting,
     };
     let document = counterpart_test_support::root().join("tests/toolkit/constructs/desk.yaml");
-    let build = Build::new(document).interface(Interface::V4).tag("client");
+    let build = Build::new(document).tag("client");
     let product =
         build.layout(Layout::Crate(package)).generate(&mut |_| ()).unwrap().into_product();
 

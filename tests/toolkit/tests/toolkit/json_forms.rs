@@ -115,9 +115,7 @@ async fn a_cross_site_form_needs_cors_unless_multipart_is_accepted() {
 #[tokio::test]
 async fn the_mock_accepts_the_same_forms() {
     let path = counterpart_test_support::root().join("tests/toolkit/constructs/notes.yaml");
-    let input = counterpart_mock::DocumentInput::new(path);
-    let mock = counterpart_mock::Mock::open(input.interface(counterpart_build::Interface::V4));
-    let mock = mock.unwrap();
+    let mock = counterpart_mock::Mock::open(path).unwrap();
     for (body, expected) in [("title=a", 200), ("{}", 415)] {
         let request = Request::post("/add").header("content-type", FORM);
         let request = request.body(axum::body::Body::from(body)).unwrap();

@@ -173,12 +173,13 @@ fn watches_its_files(sandbox: &Sandbox, language: &Language) {
 }
 
 fn compiles_everything(sandbox: &Sandbox) {
-    let mut manifest =
+    let version = env!("CARGO_PKG_VERSION");
+    let mut manifest = format!(
         "[package]\nname = \"table-user\"\nedition = \"2024\"\n[workspace]\n[dependencies]\n\
-        counterpart = { version = \"0.1\", features = [\"client\", \"server\"] }\n\
-        counterpart-grpc = { version = \"0.1\", features = [\"client\", \"server\"] }\n\
-        counterpart-kube = \"0.1\"\nprost = \"0.14\"\nprost-types = \"0.14\"\n"
-            .to_owned();
+         counterpart = {{ version = {version:?}, features = [\"client\", \"server\"] }}\n\
+         counterpart-grpc = {{ version = {version:?}, features = [\"client\", \"server\"] }}\n\
+         counterpart-kube = {version:?}\nprost = \"0.14\"\nprost-types = \"0.14\"\n"
+    );
     let mut script = String::new();
     let mut library = String::new();
     for Language { name, input, .. } in &LANGUAGES {

@@ -8,8 +8,7 @@ use std::collections::BTreeSet;
 use axum::body::{Body, to_bytes};
 use axum::http::{Request, Response};
 use counterpart::server::{Call, Caller, Failure, SecurityRequirement, Unauthenticated};
-use counterpart_build::Interface;
-use counterpart_mock::{DocumentInput, Mock};
+use counterpart_mock::Mock;
 use counterpart_test_support::root;
 use generated::operations::{
     MediaRequest, MediaResult, OrderRequest, OrderResult, StylesRequest, StylesResult,
@@ -82,8 +81,8 @@ async fn summary(response: Response<Body>) -> (u16, String) {
 /// Returns the statuses that occur. The first request must be valid.
 async fn compare(requests: impl IntoIterator<Item = String>) -> Vec<u16> {
     let server = Router { requests: Accepting, authenticator: Accepting }.into_service();
-    let document = DocumentInput::new(root().join("tests/toolkit/constructs/requests.yaml"));
-    let mock = Mock::open(document.interface(Interface::V4)).unwrap();
+    let document = root().join("tests/toolkit/constructs/requests.yaml");
+    let mock = Mock::open(document).unwrap();
     let mut statuses = BTreeSet::new();
     for text in requests.into_iter().filter(|text| request(text).is_some()) {
         let Ok(expected) = server.handle(request(&text).unwrap()).await;

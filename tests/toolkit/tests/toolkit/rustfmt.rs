@@ -7,27 +7,14 @@ use std::path::Path;
 use std::process::Command;
 
 use counterpart_build::write::{File, compare, write};
-use counterpart_build::{
-    Layout, Membership, Package, ProjectKind, Runtime, Settings, generate, generate_proto, projects,
-};
+use counterpart_build::{Build, projects};
 use counterpart_test_support::root;
 
 /// The crates of all contracts in this repository, by name.
 fn generated_crates() -> Vec<(String, Vec<File>)> {
     let projects = projects(&root().join("contracts")).unwrap();
     let files = projects.into_iter().map(|project| {
-        let product = match &project.kind {
-            ProjectKind::Proto { .. } => generate_proto(&project, "cargo test"),
-            ProjectKind::OpenApi { document } => {
-                let runtime = Runtime::Workspace;
-                let membership = Membership::Plain;
-                let package = Package { name: project.name.clone(), runtime, membership };
-                generate(
-                    &Settings { layout: Layout::Crate(package), ..Settings::new(document) },
-                    &mut |_| (),
-                )
-            }
-        };
+        let product = Build::from(&project).generate(&mut |_| ()).unwrap().into_product();
         (project.name, product.files)
     });
     files.collect()

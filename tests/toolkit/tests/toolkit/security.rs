@@ -12,7 +12,7 @@ use counterpart::Body;
 use counterpart::client::{Credential, IncomingCall, Transport, TransportFuture};
 use counterpart::server::{Call, Caller, Failure, SecurityRequirement, Service, Unauthenticated};
 use counterpart::webhooks::Subscriber;
-use counterpart_build::{Build, Interface, Sides};
+use counterpart_build::{Build, Sides};
 
 macro_rules! generated {
     ($module:ident, $path:literal) => {
@@ -327,7 +327,7 @@ fn an_undefined_scheme_is_skipped_on_every_side() {
     std::fs::write(&path, document.replace("{ basic: [] }", "{ other: [] }")).unwrap();
 
     for sides in [Sides::Both, Sides::Client, Sides::Server] {
-        let build = Build::new(&path).interface(Interface::V4).sides(sides);
+        let build = Build::new(&path).sides(sides);
         let contract = build.generate(&mut |_| ()).unwrap().into_product().contract.unwrap();
         for operations in [contract.operations, contract.webhooks.operations] {
             let has = |name| operations.iter().any(|one| one.names.wire.ends_with(name));

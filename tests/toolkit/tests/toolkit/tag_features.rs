@@ -6,7 +6,7 @@ use std::fs;
 use std::path::{Path, PathBuf};
 
 use counterpart_build::write::{self, File};
-use counterpart_build::{Build, Interface, Layout, Membership, Package, Runtime};
+use counterpart_build::{Build, Layout, Membership, Package, Runtime};
 use counterpart_test_support::cargo::{CompilerError, check, nested_cargo};
 use counterpart_test_support::components::{component, soak_tests};
 use counterpart_test_support::random::sample_or_all;
@@ -38,7 +38,7 @@ fn folder(name: &str) -> PathBuf {
 fn sdk(document: &Path, name: &str) -> Build {
     let runtime = Runtime::Path(root().join("codegen/runtime").display().to_string());
     let package = Package { name: name.to_owned(), runtime, membership: Membership::Alone };
-    Build::new(document).name(name).layout(Layout::Crate(package)).interface(Interface::V4).sdk()
+    Build::new(document).name(name).layout(Layout::Crate(package)).sdk()
 }
 
 fn files(build: &Build) -> Vec<File> {
@@ -86,10 +86,6 @@ fn tags_and_paths_name_the_features() {
         "tag-baths tag-care-feeding tag-client tag-pets tag-root other-types webhooks"
     );
     assert!(text(&files, "README.md").contains("| `tag-pets` | This tag's operations"));
-
-    let released = self::files(&sdk(&zoo(), "zoo").interface(Interface::V3));
-    assert!(released.iter().all(|file| !file.text.contains("tag-")));
-    assert_eq!(enabled_by("default", &released), ["client", "reqwest"]);
 }
 
 #[test]

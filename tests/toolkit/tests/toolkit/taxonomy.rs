@@ -8,7 +8,7 @@
 use std::collections::BTreeSet;
 use std::path::Path;
 
-use counterpart_build::{Enums, Layout, Product, Settings, Sides, generate};
+use counterpart_build::{Build, Product};
 use counterpart_diagnostic::render;
 use counterpart_test_support::root;
 
@@ -17,18 +17,9 @@ fn product(name: &str, text: &str) -> Product {
     std::fs::create_dir_all(&folder).unwrap();
     let document = folder.join(format!("{name}.yaml"));
     std::fs::write(&document, text).unwrap();
-    let settings = Settings {
-        document,
-        shown: format!("{name}.yaml"),
-        name: name.to_owned(),
-        version: None,
-        published: Vec::new(),
-        layout: Layout::Modules,
-        sides: Sides::Both,
-        enums: Enums::Closed,
-        command: "cargo test".to_owned(),
-    };
-    generate(&settings, &mut |_| ())
+
+    let build = Build::new(document).shown(format!("{name}.yaml")).name(name).published(Vec::new());
+    build.generate(&mut |_| ()).unwrap().into_product()
 }
 
 /// All pairs of an operation and a problem code that one of its failures needs.

@@ -11,7 +11,7 @@ use counterpart::client::{ErrorKind, TestDouble, Tolerance, Transport};
 use counterpart::server::Call;
 use counterpart::webhooks::Receiver;
 use counterpart::{Body, Json, encode_to_string};
-use counterpart_build::{Build, Enums, Interface};
+use counterpart_build::{Build, Enums};
 use counterpart_test_support::root;
 use generated::client::Client;
 use generated::operations::{CastRequest, CastResponse, CastResult};
@@ -141,21 +141,15 @@ async fn a_receiver_reads_what_a_tolerant_client_does() {
 }
 
 #[test]
-fn other_settings_generate_none_of_this() {
+fn other_settings_generate_only_parts_of_this() {
     const ADDITIONS: [&str; 4] =
         [" else Unrecognized", "| Created(body)", "read_as_client", "read_as_tolerant_client"];
-    let additions = |interface, choose: fn(Build) -> Build| {
-        let build = choose(
-            Build::new(root().join("tests/toolkit/constructs/foundry.yaml")).interface(interface),
-        );
+    let additions = |choose: fn(Build) -> Build| {
+        let build = choose(Build::new(root().join("tests/toolkit/constructs/foundry.yaml")));
         let files = build.generate(&mut |_| ()).unwrap().into_product().files;
         ADDITIONS.map(|addition| files.iter().any(|file| file.text.contains(addition)))
     };
-    assert_eq!(additions(Interface::V2, Build::tolerant), [false; 4]);
-    assert_eq!(additions(Interface::V3, |build| build), [false, true, false, false]);
-    assert_eq!(
-        additions(Interface::V3, |build| build.enums(Enums::Open)),
-        [true, true, true, false]
-    );
-    assert_eq!(additions(Interface::V3, Build::tolerant), [true, true, false, true]);
+    assert_eq!(additions(|build| build), [false, true, false, false]);
+    assert_eq!(additions(|build| build.enums(Enums::Open)), [true, true, true, false]);
+    assert_eq!(additions(Build::tolerant), [true, true, false, true]);
 }

@@ -9,7 +9,7 @@ use std::fmt::Write as _;
 use std::fs;
 use std::path::{Path, PathBuf};
 
-use counterpart_build::{Build, Interface, Product, Sides};
+use counterpart_build::{Build, Product, Sides};
 use counterpart_model::{Additional, Shape, Type, TypeId, UnionVariant};
 use counterpart_test_support::components::slow_tests;
 use counterpart_test_support::dependencies::{manifest_table, reusing_cargo};
@@ -90,7 +90,7 @@ fn write_project(documents: &[PathBuf], project: &Path) -> Vec<Case> {
     let mut main = "#![allow(warnings)]\n#![recursion_limit = \"2048\"]\n".to_owned();
     let mut cases = Vec::new();
     for (index, document) in documents.iter().enumerate() {
-        let build = Build::new(document).interface(Interface::V4).sides(Sides::Client);
+        let build = Build::new(document).sides(Sides::Client);
         let build = build.tolerant().recursive_types().keep_undeclared_properties();
         let product = build.generate(&mut |_| ()).unwrap().into_product();
         let found = cases_of(&product, &format!("api{index}::types"));

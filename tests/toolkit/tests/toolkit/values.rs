@@ -1,11 +1,11 @@
-//! The types of the interface `v4`, in the generated code of `constructs/values.yaml`.
+//! The types in the generated code of `constructs/values.yaml`.
 
 #![expect(clippy::unwrap_used, reason = "a test fails by a panic")]
 
 use both::operations::{UpdateTaskRequest, UploadBodyMultipart};
 use both::types::{Integers, Names, Rate, Task, TaskPatch, Title};
 use counterpart::{Body, Decimal, decode, encode_to_string};
-use counterpart_build::{Build, Interface, Layout, Membership, Package, Runtime};
+use counterpart_build::{Build, Layout, Membership, Package, Runtime};
 use counterpart_test_support::root;
 
 #[allow(
@@ -33,10 +33,10 @@ mod client {
 
 /// All files of a crate for the document, as one text.
 fn generated(choose: impl FnOnce(Build) -> Build) -> String {
-    let runtime = Runtime::Version("0.1".to_owned());
+    let runtime = Runtime::Version(env!("CARGO_PKG_VERSION").to_owned());
     let package = Package { name: "values".to_owned(), runtime, membership: Membership::Plain };
     let build = Build::new(root().join("tests/toolkit/constructs/values.yaml"));
-    let build = choose(build.layout(Layout::Crate(package)).interface(Interface::V4));
+    let build = choose(build.layout(Layout::Crate(package)));
 
     let generation = build.generate(&mut |_| ()).unwrap();
     generation.product().files.iter().map(|file| file.text.as_str()).collect()
@@ -157,7 +157,6 @@ fn only_an_sdk_is_non_exhaustive() {
         lines.take_while(|line| line.starts_with("#[")).any(|line| line == "#[non_exhaustive]")
     };
     let sdk = generated(Build::sdk);
-    let released = generated(|build| build.interface(Interface::V3).sdk());
     let application = generated(|build| build);
 
     for item in [
@@ -168,7 +167,7 @@ fn only_an_sdk_is_non_exhaustive() {
         "pub enum UpdateTaskError ",
     ] {
         assert!(is_marked(&sdk, item), "{item}");
-        assert!(!is_marked(&released, item) && !is_marked(&application, item), "{item}");
+        assert!(!is_marked(&application, item), "{item}");
     }
 }
 
@@ -222,10 +221,7 @@ fn messages_of_protos_have_names() {
     let url = r#""type.googleapis.com/shop.Order""#;
     let path = std::path::Path::new(env!("CARGO_TARGET_TMPDIR")).join("named_messages.proto");
     std::fs::write(&path, "syntax = 'proto3'; package shop; message Order {}").unwrap();
-    let has_name = |interface| {
-        let generation = Build::new(&path).interface(interface).generate(&mut |_| ()).unwrap();
-        generation.product().files.iter().any(|file| file.text.contains(url))
-    };
 
-    assert!(has_name(Interface::V4) && !has_name(Interface::V3));
+    let generation = Build::new(&path).generate(&mut |_| ()).unwrap();
+    assert!(generation.product().files.iter().any(|file| file.text.contains(url)));
 }

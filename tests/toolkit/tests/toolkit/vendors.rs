@@ -6,7 +6,7 @@
 use std::path::{Path, PathBuf};
 use std::process::{Command, Stdio};
 
-use counterpart_build::{Build, Interface, Layout, Membership, Package, Runtime, Sides, write};
+use counterpart_build::{Build, Layout, Membership, Package, Runtime, Sides, write};
 use counterpart_test_support::cargo::shared_target;
 use counterpart_test_support::components::soak_component;
 use counterpart_test_support::dependencies::{manifest_table, reusing_cargo};
@@ -101,7 +101,7 @@ fn generate(vendor: &str, build: Build, operations: &[&str]) {
         membership: Membership::Plain,
     };
     let build = operations.iter().copied().fold(build, Build::operation);
-    let build = build.name(vendor).interface(Interface::V4).sides(Sides::Server);
+    let build = build.name(vendor).sides(Sides::Server);
     let product =
         build.layout(Layout::Crate(package)).generate(&mut |_| ()).unwrap().into_product();
     assert!(!product.has_errors(), "{:?}", product.diagnostics);

@@ -4,7 +4,7 @@
 
 use std::path::{Path, PathBuf};
 
-use counterpart_build::{Build, Interface, Layout, Membership, Package, Product, Runtime, Sides};
+use counterpart_build::{Build, Layout, Membership, Package, Product, Runtime, Sides};
 use counterpart_test_support::root;
 
 fn shop() -> PathBuf {
@@ -28,10 +28,6 @@ fn generate(build: Build) -> Product {
     build.layout(Layout::Crate(package)).generate(&mut |_| ()).unwrap().into_product()
 }
 
-fn v4(path: PathBuf) -> Build {
-    Build::new(path).interface(Interface::V4)
-}
-
 /// The path, the method in Rust and the request of each webhook.
 fn webhooks(product: &Product) -> Vec<String> {
     let all = product.contract.as_ref().unwrap().webhooks.operations.iter();
@@ -46,7 +42,7 @@ fn messages(product: &Product) -> Vec<String> {
 #[test]
 fn the_owner_sends_and_callers_receive() {
     let check = |sides, modules: &[&str], features: [&str; 2]| {
-        let files = generate(v4(shop()).sides(sides)).files;
+        let files = generate(Build::new(shop()).sides(sides)).files;
         let found = files
             .iter()
             .filter_map(|file| file.path.strip_prefix("src/webhooks/")?.strip_suffix(".rs"));
@@ -70,25 +66,15 @@ fn the_owner_sends_and_callers_receive() {
 }
 
 #[test]
-fn earlier_interfaces_name_the_setting() {
-    let product = generate(Build::new(shop()));
-    assert!(product.files.iter().all(|file| !file.path.contains("webhooks")));
-    let expected = [
-        "CP1522: callback `verified` is not generated",
-        "CP1523: webhook `user added` is not generated",
-    ];
-    assert_eq!(messages(&product), expected);
-    let helps = product.diagnostics.iter().filter_map(|found| found.help.as_deref());
-    assert_eq!(helps.filter(|help| help.contains("interface = \"v4\"")).count(), 2);
-}
-
-#[test]
 fn a_selection_has_its_webhooks_and_callbacks() {
     let selected = |build: Build| webhooks(&generate(build));
-    assert_eq!(selected(v4(shop()).operation("addUser")), ["/verified verified VerifiedRequest"]);
-    assert_eq!(selected(v4(shop()).tag("checks")), ["/verified verified VerifiedRequest"]);
     assert_eq!(
-        selected(v4(shop()).operation("user added")),
+        selected(Build::new(shop()).operation("addUser")),
+        ["/verified verified VerifiedRequest"]
+    );
+    assert_eq!(selected(Build::new(shop()).tag("checks")), ["/verified verified VerifiedRequest"]);
+    assert_eq!(
+        selected(Build::new(shop()).operation("user added")),
         ["/user%20added user_added UserAddedRequest"]
     );
 }
@@ -110,7 +96,7 @@ x-webhooks:
   '{both}': { post: { OK }, delete: { OK } }
   new-user: { post: { operationId: new_usernew_user_post, OK } }
 ";
-    let product = generate(v4(document("names", "1.0.0", fragment)));
+    let product = generate(Build::new(document("names", "1.0.0", fragment)));
     assert_eq!(messages(&product), [""; 0]);
     let contract = product.contract.as_ref().unwrap();
     assert_eq!(contract.operations.first().unwrap().names.request, "OrderRequest");
@@ -142,7 +128,7 @@ webhooks:
       callbacks: { again: {} }
       OK
 ";
-    let product = generate(v4(document("reports", "1.0.0", fragment)));
+    let product = generate(Build::new(document("reports", "1.0.0", fragment)));
     assert_eq!(webhooks(&product), ["/fine fine FineRequest"]);
     let messages: Vec<&str> =
         product.diagnostics.iter().map(|found| found.message.as_str()).collect();
@@ -160,7 +146,7 @@ fn a_later_version_keeps_the_names_and_lists_the_changes() {
     let published = document("published", "1.0.0", "webhooks: { a-b: { post: { OK } } }");
     let present =
         document("present", "1.1.0", "webhooks: { a-b: { put: { OK } }, a_b: { post: { OK } } }");
-    let product = generate(v4(present).published(vec![published]));
+    let product = generate(Build::new(present).published(vec![published]));
     assert_eq!(webhooks(&product), ["/a-b a_b ABRequest", "/a_b a_b_2 AB2Request"]);
     assert_eq!(
         product.changes.unwrap().notes,

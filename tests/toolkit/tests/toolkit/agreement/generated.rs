@@ -3,10 +3,8 @@
 use std::fmt::Write as _;
 use std::path::Path;
 
-use counterpart_build::{Build, Interface, Layout};
-use counterpart_diagnostic::codes;
+use counterpart_build::{Build, Layout};
 use counterpart_test_support::cargo::nested_cargo;
-use counterpart_test_support::random::sample_within;
 use counterpart_test_support::root;
 
 use super::{Row, by_conform, differences, supported_rows};
@@ -19,31 +17,20 @@ fn judge<T: counterpart::Decode>(bodies: &[&str]) {
 }
 "#;
 
-/// The number of rows that are also tested with an earlier interface.
-const EARLIER_ROWS: u64 = 12;
-
-/// The types of an interface, or those of `v3` if it is reported to lack a value.
-fn types(row: &Row, interface: Interface, folder: &Path) -> String {
+fn types(row: &Row, folder: &Path) -> String {
     let path = folder.join("openapi.json");
     put(&path, &row.with_value());
-    let generate = |interface| {
-        let build =
-            Build::new(&path).interface(interface).published(Vec::new()).layout(Layout::Modules);
-        build.generate(&mut |_| ()).unwrap().into_product()
-    };
-    let product = generate(interface);
-    let lacks_value =
-        product.diagnostics.iter().any(|found| found.code == codes::lower::LOST_VALUE);
-    assert!(!lacks_value || interface == Interface::V2, "{}", row.name());
-    let files = if lacks_value { generate(Interface::V3).files } else { product.files };
+
+    let build = Build::new(&path).published(Vec::new()).layout(Layout::Modules);
+    let files = build.generate(&mut |_| ()).unwrap().into_product().files;
     files.into_iter().find(|file| file.path == "types.rs").unwrap().text
 }
 
-fn write_program(rows: &[(&Row, Interface)], folder: &Path) {
+fn write_program(rows: &[Row], folder: &Path) {
     let mut modules = String::new();
     let mut calls = String::new();
-    for (index, (row, interface)) in rows.iter().enumerate() {
-        put(&folder.join(format!("src/row{index}.rs")), &types(row, *interface, folder));
+    for (index, row) in rows.iter().enumerate() {
+        put(&folder.join(format!("src/row{index}.rs")), &types(row, folder));
         let bodies: Vec<String> = row.cases.iter().map(|case| case.body().to_string()).collect();
         writeln!(modules, "mod row{index};").unwrap();
         writeln!(calls, "judge::<row{index}::Holder>(&{bodies:?});").unwrap();
@@ -63,11 +50,7 @@ fn write_program(rows: &[(&Row, Interface)], folder: &Path) {
 
 #[test]
 fn generated_code_agrees_with_conform() {
-    let supported = supported_rows();
-    let earlier = sample_within(supported.iter().collect(), EARLIER_ROWS, |_| 1);
-    let present = supported.iter().map(|row| (row, Interface::V4));
-    let rows: Vec<_> = present.chain(earlier.into_iter().map(|row| (row, Interface::V2))).collect();
-
+    let rows = supported_rows();
     let folder = Path::new(env!("CARGO_TARGET_TMPDIR")).join("agreement");
     write_program(&rows, &folder);
     let output = nested_cargo(&folder).args(["run", "--quiet", "--offline"]).output().unwrap();
@@ -75,11 +58,9 @@ fn generated_code_agrees_with_conform() {
     let printed = String::from_utf8(output.stdout).unwrap();
     assert_eq!(printed.lines().count(), rows.len());
     let mut found = String::new();
-    for ((row, interface), line) in rows.iter().zip(printed.lines()) {
+    for (row, line) in rows.iter().zip(printed.lines()) {
         let verdicts: Vec<bool> = line.chars().map(|verdict| verdict == '+').collect();
-        for difference in differences(row, &verdicts, &by_conform(row)).lines() {
-            writeln!(found, "{interface:?} {difference}").unwrap();
-        }
+        found += &differences(row, &verdicts, &by_conform(row));
     }
     assert!(found.is_empty(), "{found}");
 }

@@ -75,7 +75,7 @@ impl Case {
 }
 
 fn load(text: &str) -> Option<LoadedDocument> {
-    LoadedDocument::read(Path::new("openapi.json"), &[], &|path: &Path| {
+    LoadedDocument::open("openapi.json", &|path: &Path| {
         if path.ends_with("openapi.json") {
             Ok(text.as_bytes().to_vec())
         } else {
@@ -105,7 +105,7 @@ fn by_table(row: &Row) -> Vec<bool> {
 
 /// The verdicts to which all others are compared.
 fn by_conform(row: &Row) -> Vec<bool> {
-    let contract = Document::parse(&row.with_value()).unwrap().contract;
+    let (Document { contract, .. }, _) = Document::parse_with_hints(&row.with_value()).unwrap();
     let Content::Json(ty) = &contract.operations[0].body.as_ref().unwrap().media[0].content else {
         unreachable!()
     };

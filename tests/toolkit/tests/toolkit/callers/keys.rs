@@ -5,8 +5,7 @@ use axum::body::Body;
 use axum::http::Request;
 use counterpart::Json;
 use counterpart::server::{Call, Caller, Failure, SecurityRequirement, Unauthenticated};
-use counterpart_build::Interface;
-use counterpart_mock::{DocumentInput, Mock};
+use counterpart_mock::Mock;
 use counterpart_test_support::root;
 use generated::operations::{ClearRequest, ClearResult, FindRequest, FindResult};
 use generated::server::{Authenticator, Credentials, Keys, Router};
@@ -54,8 +53,8 @@ impl Authenticator for Echo {
 #[tokio::test]
 async fn a_key_is_no_entry_of_a_parameter() {
     let server = Router { keys: Echo, authenticator: Echo }.into_service();
-    let document = DocumentInput::new(root().join("tests/toolkit/constructs/keys.yaml"));
-    let mock = Mock::open(document.interface(Interface::V4)).unwrap();
+    let document = root().join("tests/toolkit/constructs/keys.yaml");
+    let mock = Mock::open(document).unwrap();
 
     let red = json!({ "color": "red" });
     for (method, query, headers, expected) in [

@@ -14,8 +14,7 @@ use axum::body::{Body, to_bytes};
 use axum::http::{Request, Response};
 use counterpart::Json;
 use counterpart::server::Call;
-use counterpart_build::Interface;
-use counterpart_mock::{DocumentInput, Mock};
+use counterpart_mock::Mock;
 use counterpart_test_support::root;
 use generated::operations::{
     ChangeRequest, ChangeResult, ClearRequest, ClearResult, FindRequest, FindResult, ReportRequest,
@@ -123,8 +122,8 @@ async fn outcome(response: Response<Body>) -> (u16, Value) {
 /// Each case has the input of the handler, or else the end of the refusal's `detail`.
 async fn check(request: fn(&str) -> Request<Body>, cases: &[(&str, Value)]) {
     let server = Router { callers: Echo }.into_service();
-    let document = DocumentInput::new(root().join("tests/toolkit/constructs/callers.yaml"));
-    let mock = Mock::open(document.interface(Interface::V4)).unwrap();
+    let document = root().join("tests/toolkit/constructs/callers.yaml");
+    let mock = Mock::open(document).unwrap();
     for (text, expected) in cases {
         let Ok(response) = server.handle(request(text)).await;
         let (status, body) = outcome(response).await;

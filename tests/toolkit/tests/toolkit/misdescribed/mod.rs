@@ -16,7 +16,7 @@ use axum::http::{Request, Response};
 use bytes::Bytes;
 use counterpart::client::{Transport, TransportFuture};
 use counterpart::{Body, Encode, encode_to_string};
-use counterpart_build::{Build, Interface, Sides};
+use counterpart_build::{Build, Sides};
 use generated::client::Client;
 
 #[allow(
@@ -91,7 +91,7 @@ fn check_warnings(sides: Sides, rows: &[(&str, &[&str])]) {
         let document = format!("openapi: 3.2.0\ninfo: {{ title: Shop, version: 1.0.0 }}\n{paths}");
         std::fs::write(&path, document).unwrap();
 
-        let build = Build::new(&path).interface(Interface::V4).sides(sides);
+        let build = Build::new(&path).sides(sides);
         let build = if sides == Sides::Client { build.tolerant() } else { build };
         let product = build.generate(&mut |_| ()).unwrap().into_product();
         let codes: Vec<_> = product.diagnostics.iter().map(|one| one.code.to_string()).collect();

@@ -17,7 +17,7 @@ mod unions;
 use std::path::Path;
 
 use counterpart_build::write::File;
-use counterpart_build::{Build, Interface, Layout, Product};
+use counterpart_build::{Build, Layout, Product};
 use counterpart_test_support::random::{Random, sample_or_all, seed};
 use serde_json::{Map, Value, json};
 
@@ -91,7 +91,7 @@ impl Seeded {
         });
         let path = Path::new(env!("CARGO_TARGET_TMPDIR")).join("seeded.json");
         std::fs::write(&path, document.to_string()).unwrap();
-        let build = Build::new(path).interface(Interface::V4).published(Vec::new()).layout(layout);
+        let build = Build::new(path).published(Vec::new()).layout(layout);
         build.generate(&mut |_| ()).unwrap().into_product()
     }
 

@@ -1,6 +1,6 @@
-//! `counterpart new --from shop.proto`: the project passes its own checks, `grpcurl` uses it, it
-//! logs and counts its calls, it stops in time without losing one, and its tests notice an unserved
-//! service. The proto has an edition.
+//! `counterpart init shop.proto`: the project passes its own checks, `grpcurl` uses it, it logs and
+//! counts its calls, it stops in time without losing one, and its tests notice an unserved service.
+//! The proto has an edition.
 
 #![expect(clippy::unwrap_used, reason = "a test fails by a panic")]
 
@@ -55,10 +55,12 @@ const GET_ORDER: &str = r#"match request.id() {
 fn grpcurl_uses_a_new_service() {
     let Some(grpcurl) = component("COUNTERPART_GRPCURL").filter(|_| slow_tests()) else { return };
     let sandbox = Sandbox::with_counterpart();
-    sandbox.write("shop.proto", PROTO);
-    sandbox.write("shop.counterpart.toml", DECLARATIONS);
+    sandbox.write("grpc-shop/shop.proto", PROTO);
+    sandbox.write("grpc-shop/shop.counterpart.toml", DECLARATIONS);
     let options = root().join("tests/toolkit/protos");
-    sandbox.run(&format!("counterpart new grpc-shop --from shop.proto -I '{}'", options.display()));
+    let init =
+        format!("counterpart init shop.proto --name grpc-shop-api -I '{}'", options.display());
+    sandbox.run(&format!("cd grpc-shop && {init} --output api"));
     sandbox.reuse_dependencies("grpc-shop");
     let tested = sandbox.run("cd grpc-shop && cargo fmt --check && cargo test 2>&1");
     assert!(
@@ -103,8 +105,8 @@ fn tests_notice_unserved_services(sandbox: &Sandbox) {
     let added = "import 'bank.proto';
         service Stock { rpc Count(Order) returns (bank.Coin); }
         service Audit {}";
-    sandbox.write("grpc-shop/contract/bank.proto", imported);
-    sandbox.edit("grpc-shop/contract/shop.proto", |text| format!("{text}{added}"));
+    sandbox.write("grpc-shop/bank.proto", imported);
+    sandbox.edit("grpc-shop/shop.proto", |text| format!("{text}{added}"));
     sandbox.run("cd grpc-shop && counterpart generate -o api");
 
     let failure = sandbox.run("cd grpc-shop && ! cargo test --test services 2>&1");

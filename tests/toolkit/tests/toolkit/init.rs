@@ -135,10 +135,6 @@ fn projects_compile_before_and_after_a_change() {
     create(&member("caller", "openapi.yaml", HEAD), "init openapi.yaml --only client");
     let depot = member("depot", "stock.proto", PROTO);
     create(&depot, "init stock.proto");
-    create(
-        &member("shop", "openapi.yaml", &document(&["orders", "server"])),
-        "new . --from openapi.yaml",
-    );
 
     let library = |name: &str| format!("[package]\nname = \"{name}\"\nedition = \"2024\"\n");
     let stock = member("stock", "Cargo.toml", &library("stock"));

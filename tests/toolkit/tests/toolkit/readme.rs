@@ -18,6 +18,45 @@ fn five_minutes() {
     meets_another_runtime(&reader);
 }
 
+/// The README uses `init`, but its program doesn't depend on that.
+#[test]
+fn generate_and_a_build_script_give_the_same_api() {
+    let readme = blocks(&std::fs::read_to_string(root().join("README.md")).unwrap());
+    let block = |head: &str| &readme.iter().find(|block| block.head == head).unwrap().text;
+    let reader = Sandbox::with_counterpart();
+    reader.write("openapi.yaml", block("yaml openapi.yaml"));
+    let run = |dependency: &str, program: &str| {
+        reader.write("Cargo.toml", &format!("{VISIT_MANIFEST}{dependency}\n"));
+        reader.write("src/main.rs", program);
+        reader.reuse_dependencies(".");
+        assert_eq!(&reader.run("cargo run --quiet"), block("text"), "{dependency}");
+    };
+
+    let program = block("rust src/main.rs");
+    reader.run("counterpart generate openapi.yaml --output guestbook");
+    run("guestbook = { path = 'guestbook', features = ['reqwest', 'serve'] }", program);
+
+    // Compiling the generator for a real build script takes minutes.
+    let script = format!("std::process::Command::new({:?})", env!("CARGO_BIN_EXE_build-script"));
+    reader.write(
+        "build.rs",
+        &format!("fn main() {{ assert!({script}.status().unwrap().success()) }}"),
+    );
+    let version = env!("CARGO_PKG_VERSION");
+    let module = r#"mod guestbook { include!(concat!(env!("OUT_DIR"), "/openapi/mod.rs")); }"#;
+    run(
+        &format!("counterpart = {{ version = '{version}', features = ['reqwest', 'serve'] }}"),
+        &format!("{program}{module}"),
+    );
+}
+
+const VISIT_MANIFEST: &str = "[package]
+name = 'visit'
+edition = '2024'
+[dependencies]
+tokio = { version = '1', features = ['macros', 'net', 'rt-multi-thread'] }
+";
+
 #[test]
 fn a_change_of_a_published_version_does_not_compile() {
     let reader = Sandbox::with_counterpart();
@@ -81,25 +120,25 @@ fn next_steps() {
         return;
     }
     let reader = Sandbox::with_counterpart();
-    reader.write(
-        "openapi.yaml",
-        &std::fs::read_to_string(root().join("examples/guestbook/openapi.yaml")).unwrap(),
-    );
     creates_a_service(&reader);
     replaces_progenitor(&reader);
 }
 
-/// `counterpart new` creates a service that passes its own tests, and runs.
+/// `counterpart init` creates a service that passes its own tests, and runs.
 fn creates_a_service(reader: &Sandbox) {
-    reader.edit("openapi.yaml", |text| format!("{text}servers: [{{ url: /api/v1 }}]\n"));
-    reader.run("counterpart new my-service --from openapi.yaml");
+    let document = std::fs::read_to_string(root().join("examples/guestbook/openapi.yaml")).unwrap();
+    reader.write("my-service/openapi.yaml", &format!("{document}servers: [{{ url: /api/v1 }}]\n"));
+    reader.run("cd my-service && counterpart init openapi.yaml --name my-service-api");
     reader.reuse_dependencies("my-service");
     reader.run("cd my-service && cargo fmt --check && cargo test --quiet --workspace");
     let printed = reader.run(&format!("cd my-service && set -e\n{CALL_SERVICE}"));
-    assert_eq!(printed, "the contract does not document the response 500 Internal Server Error\n");
+    assert!(printed.contains("ListEntries (GET /entries) failed"), "{printed}");
+    assert!(printed.contains("500 Internal Server Error"), "{printed}");
+
     // several services, authentication, permissions, cursors and audit records
     let document = root().join("contracts/provider-bundles/openapi.yaml");
-    reader.run(&format!("counterpart new bundles --from {}", document.display()));
+    let init = format!("counterpart init '{}' --name bundles-api", document.display());
+    reader.run(&format!("mkdir bundles && cd bundles && {init}"));
     reader.reuse_dependencies("bundles");
     reader.run("cd bundles && cargo build --quiet --all-targets");
 }

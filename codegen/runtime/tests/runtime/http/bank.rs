@@ -1,11 +1,8 @@
 //! A contract whose problems have every kind of `retry` and `effect`, and a server that follows a
 //! script.
 
-use super::ping::PingResponse;
-use counterpart::client::{
-    CallFuture, Client, ClientOptions, Repetition, Transport, TransportError, TransportFuture,
-};
-use counterpart::message::{Request, Write};
+use super::client::Client;
+use counterpart::client::{Transport, TransportError, TransportFuture};
 use counterpart::{Body, problem, problems, request};
 use http::{HeaderMap, Response};
 use std::sync::{Arc, Mutex};
@@ -44,19 +41,12 @@ problems! {
 
 request! { #[derive(Clone)] pub struct ChargeRequest: POST "/charges" {} }
 request! { #[derive(Clone)] pub struct CancelRequest: DELETE "/charges" {} }
-request! { pub struct BalanceRequest: GET "/balance" {} }
+request! { #[derive(Clone)] pub struct BalanceRequest: GET "/balance" {} }
 request! {
     #[derive(Clone)]
     pub struct TransferRequest: POST "/transfers" {
         pub key: Option<String> = header("Idempotency-Key") => optional string,
     }
-}
-
-pub fn call<'c>(
-    client: &'c Client,
-    request: &(impl Request + Write),
-) -> CallFuture<'c, PingResponse, BankError> {
-    client.call(request)
 }
 
 /// Ends an attempt as a step says: `refused`, `broken`, `silent`, a status such as `404`, a problem
@@ -91,8 +81,8 @@ impl Script {
         Self { steps: steps.to_vec(), requests: Arc::default() }
     }
 
-    pub fn client(&self, options: ClientOptions) -> Client {
-        Client::new(self.clone()).named("bank").with_options(options)
+    pub fn client(&self) -> Client {
+        Client::new(self.clone()).named("bank")
     }
 
     /// The values of a header field in the requests so far.
@@ -114,8 +104,4 @@ impl Transport for Script {
         self.requests.lock().unwrap().push(request.headers().clone());
         Box::pin(perform(step))
     }
-}
-
-pub fn repeating(repetition: Repetition) -> ClientOptions {
-    ClientOptions::default().with_repetition(repetition)
 }

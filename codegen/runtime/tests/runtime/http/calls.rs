@@ -6,8 +6,8 @@ use super::operations::*;
 use super::types;
 use counterpart::Body;
 use counterpart::client::{
-    AccessToken, CallError, ClientOptions, Credential, RetryPolicy, TestDouble, TokenSource,
-    Transport, TransportError, TransportFuture,
+    AccessToken, Credential, ErrorKind, Repetition, TestDouble, TokenSource, Transport,
+    TransportError, TransportFuture,
 };
 use http::{HeaderMap, Request, Response};
 use std::collections::VecDeque;
@@ -32,7 +32,7 @@ impl Script {
     }
 
     fn client(&self) -> Client {
-        Client::new(self.clone())
+        Client::new(self.clone()).without_repetition()
     }
 
     /// The values of a header field in the requests so far.
@@ -69,11 +69,11 @@ async fn a_timeout_for_one_call() {
     let client = Script::default().client();
     let start = tokio::time::Instant::now();
     for (call, seconds) in [
-        (client.delete_pet(&DELETE).with_timeout(Duration::from_secs(5)), 5),
-        (client.delete_pet(&DELETE), 5 + 30),
+        (client.call(DELETE).with_timeout(Duration::from_secs(5)), 5),
+        (client.call(DELETE), 5 + 30),
     ] {
         let error = call.await.unwrap_err();
-        assert!(matches!(error, CallError::Transport(TransportError::TimedOut)), "{error:?}");
+        assert_eq!(error.kind(), ErrorKind::TimedOut, "{error:?}");
         assert_eq!(start.elapsed().as_secs(), seconds);
     }
 }
@@ -83,23 +83,23 @@ async fn header_fields_for_one_call() {
     let script = Script::new(&[204, 204]);
     let client = script.client();
     client
-        .delete_pet(&DELETE)
+        .call(DELETE)
         .with_header("accept", "text/x")
         .with_header("x-tenant", "acme")
         .await
         .unwrap();
-    client.delete_pet(&DELETE).await.unwrap();
+    client.call(DELETE).await.unwrap();
     assert_eq!(script.sent("x-tenant"), ["acme", ""]);
     assert_eq!(script.sent("accept")[0], "text/x");
 
-    let invalid =
-        client.delete_pet(&DELETE).with_header("x-tenant", "a\nb").with_header("a b", "c").await;
-    let CallError::InvalidRequest(sentences) = invalid.unwrap_err() else { panic!("it was sent") };
+    let invalid = client.call(DELETE).with_header("x-tenant", "a\nb").with_header("a b", "c").await;
+    let error = invalid.unwrap_err();
+    assert_eq!(error.kind(), ErrorKind::InvalidRequest);
     let expected = [
         "header `x-tenant` contains characters that are not allowed in headers",
         "a header has an invalid name",
     ];
-    assert_eq!(sentences, expected);
+    assert_eq!(error.violations(), expected);
     assert_eq!(script.attempts(), 2);
 }
 
@@ -117,10 +117,9 @@ fn tokens() -> TokenSource {
 #[tokio::test(start_paused = true)]
 async fn tokens_are_renewed_when_they_expire_or_are_rejected() {
     let script = Script::new(&[500, 500, 500, 401, 500, 401, 401]);
-    let client = Client(script.client().0.with_credential("bearer", Credential::bearer(tokens())));
-    let call = async || {
-        client.list_pets(&ListPetsRequest { cursor: None, limit: None }).await.unwrap_err()
-    };
+    let client = script.client().with_scheme("bearer", Credential::bearer(tokens()));
+    let call =
+        async || client.call(ListPetsRequest { cursor: None, limit: None }).await.unwrap_err();
     call().await;
     tokio::time::advance(Duration::from_secs(80)).await;
     call().await;
@@ -129,7 +128,7 @@ async fn tokens_are_renewed_when_they_expire_or_are_rejected() {
     assert_eq!(script.sent("authorization"), ["Bearer t1", "Bearer t1", "Bearer t2"]);
     // the token is replaced once for each call
     call().await;
-    assert!(matches!(call().await, CallError::Undocumented(response) if response.status == 401));
+    assert_eq!(call().await.status().unwrap(), 401);
     assert_eq!(
         script.sent("authorization")[3..],
         ["Bearer t2", "Bearer t3", "Bearer t3", "Bearer t4"]
@@ -141,34 +140,27 @@ async fn a_failed_renewal() {
     let script = Script::default();
     let source =
         TokenSource::renewable(|| async { Err::<AccessToken, _>(Error::other("no network")) });
-    let client = Client(script.client().0.with_credential("bearer", Credential::bearer(source)));
-    let error = client.list_pets(&ListPetsRequest { cursor: None, limit: None }).await.unwrap_err();
-    assert!(matches!(&error, CallError::Transport(TransportError::Token(_))), "{error:?}");
+    let client = script.client().with_scheme("bearer", Credential::bearer(source));
+    let error = client.call(ListPetsRequest { cursor: None, limit: None }).await.unwrap_err();
+    assert_eq!(error.kind(), ErrorKind::Token, "{error:?}");
     assert_eq!(script.attempts(), 0);
 }
 
 #[tokio::test(start_paused = true)]
 async fn retries_of_idempotent_calls() {
-    let mut options = ClientOptions::default();
-    options.retry_policy = Some(RetryPolicy::default());
-    let delete = async |statuses: &[u16], options: &ClientOptions| {
+    let delete = async |statuses: &[u16]| {
         let script = Script::new(statuses);
-        let outcome = script.client().with_options(options.clone()).delete_pet(&DELETE).await;
+        let outcome = script.client().with_repetition(Repetition::default()).call(DELETE).await;
         (script.attempts(), outcome.is_ok())
     };
-    assert_eq!(delete(&[0, 502, 204], &options).await, (3, true));
-    assert_eq!(delete(&[504, 429, 502, 204], &options).await, (3, false));
-    assert_eq!(delete(&[500], &options).await, (1, false));
-    assert_eq!(delete(&[502], &ClientOptions::default()).await, (1, false));
-    let mut disabled = options.clone();
-    disabled.retries = false;
-    assert_eq!(delete(&[502, 204], &disabled).await, (1, false));
+    assert_eq!(delete(&[0, 502, 204]).await, (3, true));
+    assert_eq!(delete(&[504, 429, 502, 204]).await, (3, false));
+    assert_eq!(delete(&[500]).await, (1, false));
 
     for (header, attempts) in [("x-key", 1), ("idempotency-key", 3)] {
         let script = Script::new(&[502, 502, 502]);
-        let client = script.client().with_options(options.clone());
-        let body = "paint".to_owned();
-        let call = client.0.call::<_, StartJobResponse, StartJobError>(&StartJobRequest { body });
+        let client = script.client().with_repetition(Repetition::default());
+        let call = client.call(StartJobRequest { body: "paint".to_owned() });
         call.with_header(header, "1").await.unwrap_err();
         assert_eq!(script.attempts(), attempts, "{header}");
     }
@@ -176,8 +168,8 @@ async fn retries_of_idempotent_calls() {
 
 #[tokio::test]
 async fn each_call_has_a_span() {
-    let client = Client(Script::new(&[204]).client().0.named("pets"));
-    let log = logged(async { client.delete_pet(&DELETE).await.unwrap() }).await;
+    let client = Script::new(&[204]).client().named("pets");
+    let log = logged(async { client.call(DELETE).await.unwrap() }).await;
     let expected = r#"call{otel.kind="client" contract="pets" operation="DeletePet" method="DELETE" path="/v1/pets/{id}" status=204}"#;
     assert!(log.contains(expected), "{log}");
 }
@@ -185,23 +177,24 @@ async fn each_call_has_a_span() {
 #[tokio::test]
 async fn a_test_double() {
     let double = TestDouble::default();
-    let client = Client::new(double.clone());
-    let request = PatchPetRequest { id: 7, body: types::PetPatch { name: None, age: None }.into() };
+    let client = Client::new(double.clone()).without_repetition();
+    let request =
+        || PatchPetRequest { id: 7, body: types::PetPatch { name: None, age: None }.into() };
     double.respond::<PatchPetRequest>(200, &types::StoredPet { id: 7, name: "Rex".to_owned() });
     double.fail::<PatchPetRequest>();
     double.respond::<DeletePetRequest>(204, &());
 
-    let PatchPetResponse::Ok(pet) = client.patch_pet(&request).await.unwrap();
+    let PatchPetResponse::Ok(pet) = client.call(request()).await.unwrap();
     assert_eq!(pet.name, "Rex");
     for _ in 0..2 {
-        let error = client.patch_pet(&request).await.unwrap_err();
-        assert!(matches!(error, CallError::Transport(TransportError::Failed(_))), "{error:?}");
+        let error = client.call(request()).await.unwrap_err();
+        assert_eq!(error.kind(), ErrorKind::Transport, "{error:?}");
     }
-    client.delete_pet(&DELETE).await.unwrap();
+    client.call(DELETE).await.unwrap();
     assert_eq!(double.requests::<PatchPetRequest>().len(), 3);
     assert_eq!(double.requests::<DeletePetRequest>()[0].uri(), "/v1/pets/1");
 
-    let error = client.list_pets(&ListPetsRequest { cursor: None, limit: None }).await.unwrap_err();
+    let error = client.call(ListPetsRequest { cursor: None, limit: None }).await.unwrap_err();
     let cause = std::error::Error::source(&error).unwrap().to_string();
     assert_eq!(cause, "the test has no response for `GET /v1/pets`");
 }

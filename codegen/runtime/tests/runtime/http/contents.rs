@@ -5,9 +5,8 @@ use super::harness::{everywhere, run};
 use super::operations::*;
 use super::shop::Iter;
 use super::types::{Pet, PetName, Tick};
-use counterpart::client::{CallError, ClientOptions};
+use counterpart::client::Error;
 use counterpart::{Body, Events, Lines};
-use http::HeaderMap;
 use http::header::ACCEPT;
 
 fn pet() -> Pet {
@@ -21,9 +20,9 @@ fn pet() -> Pet {
 async fn upload(
     client: &Client,
     body: impl Into<Option<UploadBody>>,
-) -> Result<String, CallError<UploadError>> {
+) -> Result<String, Error<UploadError>> {
     let request = UploadRequest { accept: None, body: body.into() };
-    client.upload(&request).await.map(|UploadResponse::Ok(answer)| match answer {
+    client.call(request).await.map(|UploadResponse::Ok(answer)| match answer {
         UploadOk::Json(echo) => echo.text,
         UploadOk::Text(text) => format!("text: {text}"),
     })
@@ -68,9 +67,8 @@ fn no_content() {
 fn parts_without_a_boundary() {
     run(everywhere(async |client, _| {
         let error = upload(&client, UploadBody::Mixed(Body::from("--b--"))).await.unwrap_err();
-        let sentence =
-            "the request cannot be sent: the media type of the multipart body has no boundary";
-        assert_eq!(error.to_string(), sentence);
+        let sentence = "the media type of the multipart body has no boundary";
+        assert_eq!(error.violations(), [sentence]);
     }));
 }
 
@@ -108,43 +106,14 @@ fn parts() {
 #[test]
 fn response_uses_the_preferred_media_type() {
     run(everywhere(async |client, _| {
-        let accepting = |accept: &'static str| {
-            let mut options = ClientOptions::default();
-            options.headers =
-                HeaderMap::from_iter([(ACCEPT, http::HeaderValue::from_static(accept))]);
-            client.clone().with_options(options)
-        };
+        let accepting = |accept: &'static str| client.clone().with_header(ACCEPT, accept);
         assert_eq!(
             upload(&accepting("text/*;q=0.9, */*;q=0.1"), None).await.unwrap(),
             "text: none"
         );
         assert_eq!(upload(&accepting("application/json"), None).await.unwrap(), "none");
-        let refused = upload(&accepting("image/png"), None).await;
-        assert!(
-            matches!(refused, Err(CallError::Problem(UploadError::NotAcceptable))),
-            "{refused:?}"
-        );
-    }));
-}
-
-#[test]
-fn streams_can_only_be_sent_once() {
-    run(everywhere(async |client, _| {
-        let image = Body::from_stream(Iter([Ok::<_, String>("12".into())].into_iter()))
-            .with_media_type("image/png");
-        let request = UploadRequest { accept: None, body: Some(UploadBody::Image(image)) };
-        client.upload(&request).await.unwrap();
-        let again = client.upload(&request).await;
-        let cut =
-            |text: &str| text == "the body has already been sent" || text.contains("incomplete");
-        assert!(
-            match &again {
-                Err(CallError::Transport(_)) => true,
-                Ok(UploadResponse::Ok(UploadOk::Json(echo))) => cut(&echo.text),
-                _ => false,
-            },
-            "{again:?}"
-        );
+        let refused = upload(&accepting("image/png"), None).await.unwrap_err();
+        assert!(matches!(refused.problem(), Some(UploadError::NotAcceptable)), "{refused:?}");
     }));
 }
 
@@ -152,8 +121,8 @@ fn streams_can_only_be_sent_once() {
 fn too_much_is_refused() {
     run(everywhere(async |client, _| {
         let image = Body::from(vec![0; 1001]).with_media_type("image/png");
-        let refused = upload(&client, UploadBody::Image(image)).await;
-        assert!(matches!(refused, Err(CallError::Problem(UploadError::TooLarge))), "{refused:?}");
+        let refused = upload(&client, UploadBody::Image(image)).await.unwrap_err();
+        assert!(matches!(refused.problem(), Some(UploadError::TooLarge)), "{refused:?}");
         let pieces = Iter((0..300).map(|_| Ok::<_, String>(vec![b'x'; 10].into())));
         let refused = upload(
             &client,

@@ -1,8 +1,8 @@
 //! Scopes, challenges, cookies and public operations.
 
+use super::client::{Client, calls};
 use super::harness::logged;
 use super::ping::{PingError, PingResponse};
-use super::present::{Client, calls};
 use super::wire::exchange;
 use counterpart::client::{AccessToken, Credential, TestDouble, TokenSource};
 use counterpart::server::{
@@ -115,7 +115,7 @@ impl Handler for Club {
 }
 
 fn service() -> Service {
-    Service::new(&SURFACE, Club)
+    Service::new(&SURFACE, Club).require_scopes()
 }
 
 /// The status, and the challenges.
@@ -134,8 +134,7 @@ async fn a_missing_scope_gets_the_documented_403() {
         exchange(&service(), "GET /admin\nauthorization: Bearer read").await.contains("x-own: 1")
     );
     assert_eq!(get(&service(), "/either", "b").await, "204");
-    assert_eq!(get(&service(), "/admin", "unstated").await, "204");
-    assert_eq!(get(&service().require_scopes(), "/admin", "unstated").await, forbidden);
+    assert_eq!(get(&service(), "/admin", "unstated").await, forbidden);
 }
 
 #[tokio::test]
@@ -147,9 +146,8 @@ async fn the_first_403_for_a_caller_without_reported_scopes_is_explained() {
         });
         log.await.matches("`Caller::with_scopes`").count()
     };
-    assert_eq!(hints(service().require_scopes(), "unstated").await, 1);
-    assert_eq!(hints(service().require_scopes(), "read").await, 0);
-    assert_eq!(hints(service(), "unstated").await, 0);
+    assert_eq!(hints(service(), "unstated").await, 1);
+    assert_eq!(hints(service(), "read").await, 0);
 }
 
 #[tokio::test]

@@ -1,10 +1,9 @@
 //! `Debug` output ends up in logs, so it has no credentials.
 
+use super::client::Client;
 use super::ping::{PingError, PingResponse};
 use super::wire::exchange;
-use counterpart::client::{
-    Client, ClientOptions, DecodeFailure, ReqwestTransport, UndocumentedResponse,
-};
+use counterpart::client::{DecodeFailure, ReqwestTransport, UndocumentedResponse};
 use counterpart::server::{
     AuthenticationFuture, Call, Caller, Exchange, Failure, Handler, HandlerFuture, Operation,
     Phase, PresentedCredentials, Scheme, SchemeKind, Service, Surface,
@@ -29,13 +28,7 @@ fn check(value: &impl Debug, shown: &str) {
 
 #[test]
 fn clients_show_neither_header_values_nor_more_of_a_url_than_its_origin() {
-    let mut options = ClientOptions::default();
-    options.headers = headers();
-    check(&options, r#"headers: ["x-session"]"#);
-    check(
-        &Client::new(ReqwestTransport::new("http://shop.example")).with_options(options),
-        "x-session",
-    );
+    check(&Client::new("http://shop.example").with_header("x-session", SECRET), "x-session");
 
     let builder = || super::harness::reqwest_builder().default_headers(headers());
     check(&SubscriberPool::new(builder()).unwrap(), "SubscriberPool");

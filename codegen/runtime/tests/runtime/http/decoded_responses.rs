@@ -1,8 +1,9 @@
 //! Responses that are far larger decoded than as text, and the limit of a client.
 
+use super::client::Client;
 use super::memory::{Content, HoldError, HoldRequest};
 use super::shop::next;
-use counterpart::client::{Client, Tolerance, Transport, TransportFuture};
+use counterpart::client::{Tolerance, Transport, TransportFuture};
 use counterpart::{Body, responses};
 
 const LIMIT: usize = 200_000;
@@ -36,7 +37,7 @@ fn list(items: usize) -> String {
 
 /// The number of values that are read, or the first error.
 async fn read(client: &Client) -> Result<usize, String> {
-    let call = client.call::<_, Held, HoldError>(&HoldRequest { list: None, body: None });
+    let call = client.call_as::<Held, HoldError>(HoldRequest { list: None, body: None });
     let Held::Ok(mut content) = call.await.map_err(|error| error.to_string())?;
     for count in 0.. {
         let item = match &mut content {
@@ -71,7 +72,7 @@ fn no_format_is_decoded_beyond_the_limit() {
         ("a/lines", format!("{list}\n")),
         ("text/event-stream", format!("data: {list}\n\n")),
     ] {
-        let client = Client::for_server(Reply { status: 200, media_type, body }, "", &[]);
+        let client = Client::new(Reply { status: 200, media_type, body });
         let (outcome, whole) = measure(&client);
         assert_eq!(outcome, Ok(1), "{media_type}");
 
@@ -94,8 +95,7 @@ fn the_searches_for_a_closer_response_and_for_advice_are_limited_too() {
         (200, "text/plain", Tolerance::Tolerant, true),
         (200, "a/list", Tolerance::Strict, false),
     ] {
-        let client =
-            Client::for_server(Reply { status, media_type, body: marked.clone() }, "", &[]);
+        let client = Client::new(Reply { status, media_type, body: marked.clone() });
         let (outcome, peak) = measure(&client.with_decoded_limit(LIMIT).with_tolerance(tolerance));
         assert_eq!(
             outcome.unwrap_err().contains("decoded_limit"),
@@ -112,8 +112,7 @@ fn each_item_of_a_stream_has_the_whole_limit() {
     for (media_type, item) in
         [("a/lines", format!("{list}\n")), ("text/event-stream", format!("data: {list}\n\n"))]
     {
-        let client =
-            Client::for_server(Reply { status: 200, media_type, body: item.repeat(20) }, "", &[]);
+        let client = Client::new(Reply { status: 200, media_type, body: item.repeat(20) });
         assert_eq!(measure(&client.with_decoded_limit(LIMIT)).0, Ok(20), "{media_type}");
     }
 }
@@ -121,6 +120,6 @@ fn each_item_of_a_stream_has_the_whole_limit() {
 #[test]
 fn the_default_refuses_four_mebibytes_of_empty_items() {
     let reply = Reply { status: 200, media_type: "a/list", body: list((4 << 20) / "{},".len()) };
-    let (outcome, _) = measure(&Client::for_server(reply, "", &[]));
+    let (outcome, _) = measure(&Client::new(reply));
     assert!(outcome.unwrap_err().contains(&format!("{} bytes", 512 << 20)));
 }

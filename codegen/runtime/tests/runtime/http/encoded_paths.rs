@@ -1,5 +1,6 @@
 //! Paths whose literal text has to be percent-encoded.
 
+use super::client::Client;
 use super::ping::{PingError, PingResponse};
 use counterpart::request;
 use counterpart::server::{
@@ -48,8 +49,7 @@ async fn encoded_text_reaches_its_operation() {
 
 #[tokio::test]
 async fn clients_encode_the_text() {
-    let client = counterpart::client::Client::new(Service::new(&SURFACE, Handlers));
-    let response: Result<PingResponse, counterpart::client::CallError<PingError>> =
-        client.call(&MenuRequest {}).await;
+    let client = Client::new(Service::new(&SURFACE, Handlers));
+    let response = client.call_as::<PingResponse, PingError>(MenuRequest {}).await;
     assert!(response.is_ok(), "{response:?}");
 }

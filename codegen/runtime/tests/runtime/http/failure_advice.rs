@@ -1,8 +1,8 @@
 //! Failed calls whose error has to say what went wrong: rejected requests, redirected writes, and
 //! files that the document describes as JSON.
 
+use super::client::{Client, calls};
 use super::ping::PingError;
-use super::present::{Client, calls};
 use super::shop::Channel;
 use bytes::Bytes;
 use counterpart::client::{self, ErrorKind, Tolerance, Transport, TransportFuture};

@@ -1,17 +1,15 @@
 //! Seeded calls through a faulty proxy, to a server that counts its work. No error may deny work
 //! that was done.
 
-use super::bank::{
-    CancelRequest, ChargeRequest, HalfDone, TransferRequest, call, perform, repeating,
-};
+use super::bank::{CancelRequest, ChargeRequest, HalfDone, TransferRequest, perform};
+use super::client::Client;
 use super::ping::PingResponse;
 use super::shop::Iter;
 use axum::body::Bytes;
 use counterpart::client::{
-    AccessToken, CallFuture, Client, ClientOptions, Credential, IdempotencyKeys, Repetition,
-    RetryPolicy, TokenSource, Transport, TransportFuture, Verdict,
+    self, AccessToken, Credential, IdempotencyKeys, Repetition, TokenSource, Transport,
+    TransportFuture, Verdict,
 };
-use counterpart::message::{Read, Response};
 use counterpart::{Body, problems};
 use counterpart_test_support::random::{sample_or_all, seed};
 use fastrand::Rng;
@@ -89,8 +87,8 @@ impl Transport for Proxy {
 }
 
 impl Proxy {
-    fn client(&self, options: ClientOptions, has_tokens: bool) -> Client {
-        let client = Client::new(self.clone()).with_options(options);
+    fn client(&self, has_tokens: bool) -> Client {
+        let client = Client::new(self.clone());
         let proxy = self.clone();
         let source = TokenSource::renewable(move || {
             // A token with a line break cannot be sent.
@@ -101,27 +99,20 @@ impl Proxy {
                 Ok(AccessToken::new(token))
             })
         });
-        if has_tokens {
-            client.with_credential("login", Credential::bearer(source))
-        } else {
-            client
-        }
+        if has_tokens { client.with_scheme("login", Credential::bearer(source)) } else { client }
     }
 
-    /// Makes a call and checks its claims. `is_idempotent` is true if the server may do its work
-    /// twice.
-    async fn check<E: Response + Read>(
+    /// Checks what the outcome of a call claims. `is_idempotent` is true if the server may do its
+    /// work twice.
+    fn check<E>(
         &self,
-        call: CallFuture<'_, PingResponse, E>,
+        outcome: Result<PingResponse, client::Error<E>>,
         is_idempotent: bool,
     ) -> Option<Verdict> {
-        let outcome = call.detailed().await;
         let world = self.0.lock().unwrap();
         assert!(is_idempotent || world.work <= 1, "the work was done twice: {:?}", world.story);
         let error = outcome.err()?;
         let denies_work = error.is_not_done()
-            || error.error().is_not_sent()
-            || !error.error().is_outcome_unknown()
             || error.verdict() == Verdict::Final
             || error.verdict() == Verdict::Repeat && !is_idempotent;
         assert!(world.work == 0 || !denies_work, "{error:?} after {:?}", world.story);
@@ -129,35 +120,36 @@ impl Proxy {
     }
 }
 
-fn all_options() -> [ClientOptions; 5] {
-    let mut disabled = ClientOptions::default();
-    let mut with_policy = ClientOptions::default();
-    disabled.retries = false;
-    with_policy.retry_policy = Some(RetryPolicy::default());
-    let eager = Repetition::default().attempts(6).statuses([404, 408, 429, 500, 502, 503, 504]);
-    let with_keys = Repetition::default()
-        .idempotency_keys(IdempotencyKeys::Always)
-        .deadline(Duration::from_secs(45));
-    [disabled, ClientOptions::default(), with_policy, repeating(eager), repeating(with_keys)]
-}
+const POLICIES: [fn(Client) -> Client; 4] = [
+    Client::without_repetition,
+    std::convert::identity,
+    |client| {
+        let statuses = [404, 408, 429, 500, 502, 503, 504];
+        client.with_repetition(Repetition::default().attempts(6).statuses(statuses))
+    },
+    |client| {
+        let with_keys = Repetition::default().idempotency_keys(IdempotencyKeys::Always);
+        client.with_repetition(with_keys).with_deadline(Duration::from_secs(45))
+    },
+];
 
 #[tokio::test(start_paused = true)]
 async fn no_error_denies_work_that_was_done() {
     let mut random = Rng::with_seed(seed());
-    for options in all_options() {
+    for (index, policy) in POLICIES.into_iter().enumerate() {
         let mut verdicts = HashSet::new();
         for _ in 0..sample_or_all(1000, 50_000) {
             let world =
                 World { random: random.fork(), work: 0, keys: HashSet::new(), story: Vec::new() };
             let proxy = Proxy(Arc::new(Mutex::new(world)));
-            let client = proxy.client(options.clone(), random.bool());
+            let client = policy(proxy.client(random.bool()));
             verdicts.extend(match random.u8(..4) {
-                0 => proxy.check(call(&client, &ChargeRequest {}), false).await,
-                1 => proxy.check(call(&client, &TransferRequest { key: None }), false).await,
-                2 => proxy.check(call(&client, &CancelRequest {}), true).await,
-                _ => proxy.check::<FewErrors>(client.call(&ChargeRequest {}), false).await,
+                0 => proxy.check(client.call(ChargeRequest {}).await, false),
+                1 => proxy.check(client.call(TransferRequest { key: None }).await, false),
+                2 => proxy.check(client.call(CancelRequest {}).await, true),
+                _ => proxy.check::<FewErrors>(client.call_as(ChargeRequest {}).await, false),
             });
         }
-        assert_eq!(verdicts.len(), 4, "{verdicts:?} with {options:?}");
+        assert_eq!(verdicts.len(), 4, "{verdicts:?} with policy {index}");
     }
 }

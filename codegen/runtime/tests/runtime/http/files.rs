@@ -1,13 +1,12 @@
 //! Uploads and downloads: whose fault an error is, their pauses, and large parts.
 
+use super::client::Client;
 use super::harness::logged;
 use super::ping::PingError;
 use super::shop::{Channel, Iter, next};
 use super::types::Tick;
 use bytes::Bytes;
-use counterpart::client::{
-    CallError, Client, ReqwestTransport, Transport, TransportError, TransportFuture,
-};
+use counterpart::client::{Error, ErrorKind, ReqwestTransport, Transport, TransportFuture};
 use counterpart::server::{
     Call, Exchange, Failure, Handler, HandlerFuture, Operation, Options, Phase, Service, Surface,
 };
@@ -220,8 +219,8 @@ impl Transport for SlowNetwork {
 async fn upload(
     transport: impl Transport + 'static,
     file: Body,
-) -> Result<Stored, CallError<PingError>> {
-    Client::new(transport).call(&Put { body: Upload::File(file) }).await
+) -> Result<Stored, Error<PingError>> {
+    Client::new(transport).call(Put { body: Upload::File(file) }).await
 }
 
 #[tokio::test(start_paused = true)]
@@ -231,8 +230,8 @@ async fn timeouts_limit_the_pauses_of_uploads_and_not_their_length() {
     assert_eq!(send(PARTS, slowly(chunks, 20)).await, (200, "Sea".into()));
     upload(service(), slowly(chunks, 20)).await.unwrap();
     upload(SlowNetwork, vec![0; 2 << 20].into()).await.unwrap();
-    let stalled = upload(SlowNetwork, slowly(chunks, 40)).await;
-    assert!(matches!(stalled, Err(CallError::Transport(TransportError::TimedOut))), "{stalled:?}");
+    let stalled = upload(SlowNetwork, slowly(chunks, 40)).await.unwrap_err();
+    assert_eq!(stalled.kind(), ErrorKind::TimedOut, "{stalled:?}");
 }
 
 #[tokio::test]

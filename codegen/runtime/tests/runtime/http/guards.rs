@@ -65,7 +65,8 @@ impl Handler for Open {
         credentials: PresentedCredentials<'a>,
     ) -> AuthenticationFuture<'a> {
         self.0.lock().unwrap().extend(credentials.requirement().scopes);
-        Box::pin(async { Ok(Caller::new("user", "ada")) })
+        let caller = Caller::new("user", "ada").with_scopes(self.0.lock().unwrap().clone());
+        Box::pin(async { Ok(caller) })
     }
 }
 

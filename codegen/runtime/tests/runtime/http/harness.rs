@@ -2,7 +2,6 @@
 
 use super::client::Client;
 use super::shop::Shop;
-use counterpart::client::ReqwestTransport;
 use counterpart::server::Service;
 use std::io::{Result, Write};
 use std::net::SocketAddr;
@@ -18,15 +17,16 @@ pub async fn serve(service: Service) -> SocketAddr {
     address
 }
 
-/// Runs a test with an in-process client, through an axum router, and over TCP.
+/// Runs a test with an in-process client, through an axum router, and over TCP. The clients
+/// don't retry.
 pub async fn everywhere(test: impl AsyncFn(Client, Shop)) {
     let shop = Shop::default();
-    test(Client::new(shop.service()), shop).await;
+    test(Client::new(shop.service()).without_repetition(), shop).await;
     let shop = Shop::default();
-    test(Client::new(axum::Router::from(shop.service())), shop).await;
+    test(Client::new(axum::Router::from(shop.service())).without_repetition(), shop).await;
     let shop = Shop::default();
     let address = serve(shop.service()).await;
-    test(Client::new(ReqwestTransport::new(format!("http://{address}/"))), shop).await;
+    test(Client::new(format!("http://{address}/")).without_repetition(), shop).await;
 }
 
 pub fn run(test: impl Future<Output = ()>) {

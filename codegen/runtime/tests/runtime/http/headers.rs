@@ -9,7 +9,7 @@ fn declared_headers() {
         // over TCP, the second request reads the wrong bytes if the length of the first message was
         // wrong
         for length in [None, Some(7)] {
-            let response = client.headers(&HeadersRequest { length }).await.unwrap();
+            let response = client.call(HeadersRequest { length }).await.unwrap();
             let HeadersResponse::Ok { request_id, length, cookies, body } = response;
             assert_eq!(request_id, "own");
             assert_eq!(

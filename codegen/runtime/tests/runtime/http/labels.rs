@@ -1,9 +1,10 @@
 //! Responses whose media type or header fields depart from the contract.
 
+use super::client::Client;
 use super::operations::HeadersRequest;
 use super::shop::next;
 use super::tolerance::{AnyError, Run, RunError};
-use counterpart::client::{CallError, Client, Tolerance, Transport, TransportFuture};
+use counterpart::client::{Error, ErrorKind, Tolerance, Transport, TransportFuture};
 use counterpart::message::{Read, Response};
 use counterpart::{Body, Events, Json, Lines, responses};
 use std::fmt::Debug;
@@ -31,20 +32,20 @@ impl Reply {
     }
 
     /// `limit` applies to bodies that are not streamed.
-    async fn read<R, E>(&self, tolerance: Tolerance, limit: u64) -> Result<R, CallError<E>>
+    async fn read<R, E>(&self, tolerance: Tolerance, limit: u64) -> Result<R, Error<E>>
     where
-        R: Response + Read,
-        E: Response + Read,
+        R: Response + Read + 'static,
+        E: Response + Read + Send + Sync + 'static,
     {
         let client = Client::new(self.clone()).with_tolerance(tolerance).with_body_limit(limit);
-        client.call(&HeadersRequest { length: None }).await
+        client.call_as(HeadersRequest { length: None }).await
     }
 
     /// What a strict and a tolerant client return.
-    async fn shown<R: Response + Read + Debug>(&self) -> [String; 2] {
+    async fn shown<R: Response + Read + Debug + 'static>(&self) -> [String; 2] {
         let show = async |tolerance| match self.read::<R, RunError>(tolerance, 1000).await {
             Ok(response) => format!("{response:?}"),
-            Err(CallError::Undocumented(_)) => "undocumented".to_owned(),
+            Err(error) if error.kind() == ErrorKind::Undocumented => "undocumented".to_owned(),
             Err(_) => "invalid".to_owned(),
         };
         [show(Tolerance::Strict).await, show(Tolerance::Tolerant).await]
@@ -129,7 +130,7 @@ async fn a_file_is_streamed_under_any_label() {
 async fn an_error_or_an_unlisted_status_is_not_taken_for_a_file() {
     let error = Reply::labelled("application/json", br#"{"error":"a"}"#);
     let outcome = error.read::<Report, AnyError>(Tolerance::Tolerant, 1000).await;
-    assert!(matches!(outcome, Err(CallError::Problem(_))), "{outcome:?}");
+    assert_eq!(outcome.unwrap_err().kind(), ErrorKind::Problem);
 
     let pending = Reply { status: 202, ..Reply::labelled("application/json", b"{}") };
     assert_eq!(pending.shown::<Report>().await, ["undocumented"; 2]);

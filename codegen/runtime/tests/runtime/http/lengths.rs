@@ -1,9 +1,9 @@
 //! The length of a streamed body: when it's sent, and what happens if it's wrong.
 
+use super::client::{Client, calls};
 use super::files::{Album, Get, Put, Stored, Upload};
 use super::harness::serve;
 use super::ping::PingError;
-use super::present::{Client, calls};
 use super::shop::{Iter, next};
 use axum::http::HeaderMap;
 use bytes::Bytes;

@@ -1,13 +1,13 @@
 //! Tokens from an authorization server, and credentials that the document does not describe.
 
+use super::client::Client;
 use super::credentials::{Health, Session};
 use super::ping::{PingError, PingRequest, PingResponse};
-use super::present::Client;
 use axum::response::{IntoResponse, Redirect};
 use counterpart::Body;
 use counterpart::client::{
-    ClientOptions, Credential, Error, ErrorKind, MiddlewareTransport, OAuth2, OAuth2Error,
-    ReqwestTransport, TokenSource, Transport, TransportFuture, Verdict,
+    Credential, Error, ErrorKind, MiddlewareTransport, OAuth2, OAuth2Error, ReqwestTransport,
+    TokenSource, Transport, TransportFuture, Verdict,
 };
 use http::{Request, Response, StatusCode};
 use std::collections::VecDeque;
@@ -382,10 +382,6 @@ async fn the_secret_follows_no_redirect() {
         assert_eq!(failure(&client).await.status(), Some(StatusCode::TEMPORARY_REDIRECT));
         assert_eq!(log.take(), ["/moved -"]);
     }
-    let following =
-        signed_in(ReqwestTransport::with_client(builder().build().unwrap(), &base), "moved");
-    assert!(failure(&following).await.to_string().contains("`OAuth2::with_transport`"));
-    assert!(log.take().is_empty());
 }
 
 #[tokio::test(start_paused = true)]
@@ -397,23 +393,4 @@ async fn an_undocumented_credential_is_sent_unless_the_operation_is_public() {
     let client = client.with_scheme("session", Credential::cookie("sid", "1"));
     client.call(Session { note: None }).await.unwrap();
     assert_eq!(api.take(), ["/ping Basic YWRhOnB3", "/health -", "/session Basic YWRhOnB3"]);
-}
-
-#[tokio::test(start_paused = true)]
-async fn an_earlier_client_sends_an_undocumented_credential_only_where_no_other_one_applies() {
-    let api = Script::default();
-    let options = ClientOptions::default().with_credential(Credential::basic("ada", "pw"));
-    let client = counterpart::client::Client::new(api.clone()).with_options(options);
-    let session = Session { note: None };
-    client.call::<_, PingResponse, PingError>(&PingRequest {}).await.unwrap();
-    client.call::<_, PingResponse, PingError>(&Health {}).await.unwrap();
-    client.call::<_, PingResponse, PingError>(&session).await.unwrap();
-    let client = client.with_credential("session", Credential::cookie("sid", "1"));
-    client.call::<_, PingResponse, PingError>(&session).await.unwrap();
-    let client = client.with_options(ClientOptions::default());
-    client.call::<_, PingResponse, PingError>(&PingRequest {}).await.unwrap();
-    assert_eq!(
-        api.take(),
-        ["/ping Basic YWRhOnB3", "/health -", "/session Basic YWRhOnB3", "/session -", "/ping -"]
-    );
 }

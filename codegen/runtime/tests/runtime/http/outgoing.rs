@@ -1,13 +1,15 @@
 //! Requests that a client refuses to send, and the texts of its errors.
 
+use super::client::Client;
 use super::operations::{UploadBody, UploadRequest};
 use super::ping::{PingError, PingResponse};
 use super::shop::Iter;
 use super::types::{Pet, PetName};
-use counterpart::client::{CallError, Client, ClientOptions, TestDouble, UndocumentedResponse};
+use counterpart::client::{Error, ErrorKind, TestDouble, UndocumentedResponse};
 use counterpart::message::{Request, Write};
 use counterpart::{Lines, bodies, multipart, problem, request, tuple};
 use std::collections::BTreeMap;
+use std::convert::identity;
 
 multipart! {
     pub struct Parts {
@@ -36,29 +38,27 @@ fn measure(body: Ratios) -> Measure {
     Measure { id: 1, ratio: None, note: None, body: Some(body) }
 }
 
-async fn send<Q: Request + Write>(
-    request: &Q,
-    options: &ClientOptions,
-) -> Result<http::Request<bytes::Bytes>, CallError<PingError>> {
+async fn send<Q: Request + Write + Send + 'static>(
+    request: Q,
+    configure: fn(Client) -> Client,
+) -> Result<http::Request<bytes::Bytes>, Error<PingError>> {
     let double = TestDouble::default();
     double.respond::<Q>(204, &());
-    Client::new(double.clone())
-        .with_options(options.clone())
-        .call::<_, PingResponse, _>(request)
-        .await?;
+    configure(Client::new(double.clone())).call_as::<PingResponse, _>(request).await?;
     Ok(double.requests::<Q>().remove(0))
 }
 
-async fn refusal<Q: Request + Write>(request: &Q, options: &ClientOptions) -> Vec<String> {
-    match send(request, options).await {
-        Err(CallError::InvalidRequest(sentences)) => sentences,
-        other => panic!("{other:?}"),
-    }
+async fn refusal(
+    request: impl Request + Write + Send + 'static,
+    configure: fn(Client) -> Client,
+) -> Vec<String> {
+    let error = send(request, configure).await.unwrap_err();
+    assert_eq!(error.kind(), ErrorKind::InvalidRequest, "{error:?}");
+    error.violations().to_vec()
 }
 
 #[tokio::test]
 async fn numbers_that_json_lacks_are_never_sent() {
-    let options = ClientOptions::default();
     for ratio in [f64::NAN, f64::INFINITY] {
         let map = || BTreeMap::from([("a".to_owned(), ratio)]);
         for body in [
@@ -68,16 +68,16 @@ async fn numbers_that_json_lacks_are_never_sent() {
             Ratios::Parts(Parts { ratio }),
         ] {
             assert_eq!(
-                refusal(&measure(body), &options).await,
+                refusal(measure(body), identity).await,
                 ["the body contains NaN or an infinite number"]
             );
         }
         let request = Measure { ratio: Some(ratio), ..measure(Ratios::Text(0.5)) };
         assert_eq!(
-            refusal(&request, &options).await,
+            refusal(request, identity).await,
             ["query parameter `ratio` contains NaN or an infinite number"]
         );
-        let error = send(&measure(Ratios::Lines(Lines::new(Iter([ratio].into_iter())))), &options)
+        let error = send(measure(Ratios::Lines(Lines::new(Iter([ratio].into_iter())))), identity)
             .await
             .unwrap_err();
         let cause = std::error::Error::source(&error).unwrap().to_string();
@@ -100,44 +100,42 @@ request! {
 
 #[tokio::test]
 async fn an_item_of_a_tuple_never_takes_the_position_of_an_absent_one() {
-    let options = ClientOptions::default();
     let range = |from, to, rest: &[i64]| Range { from, to, rest: rest.to_vec() };
 
     for shifted in [range(None, Some(2), &[]), range(Some(1), None, &[3])] {
         assert_eq!(
-            refusal(&Select { body: vec![shifted] }, &options).await,
+            refusal(Select { body: vec![shifted] }, identity).await,
             ["the body contains a value that cannot be written in the format of the contract"]
         );
     }
 
     let body = vec![range(Some(1), None, &[]), range(Some(1), Some(2), &[3])];
-    let sent = send(&Select { body }, &options).await.unwrap();
+    let sent = send(Select { body }, identity).await.unwrap();
     assert_eq!(sent.body(), "[[1],[1,2,3]]");
 }
 
 #[tokio::test]
 async fn limits_are_checked_on_request() {
-    let beyond = Measure { id: 10, ratio: Some(2.0), note: Some("long".to_owned()), body: None };
-    let mut options = ClientOptions::default();
-    assert_eq!(send(&beyond, &options).await.unwrap().uri(), "/measure/10?ratio=2");
-    options.validates_requests = true;
-    let sentences = refusal(&beyond, &options).await;
+    let beyond = || Measure { id: 10, ratio: Some(2.0), note: Some("long".to_owned()), body: None };
+    assert_eq!(send(beyond(), identity).await.unwrap().uri(), "/measure/10?ratio=2");
+    let validating = Client::with_request_validation;
+    let sentences = refusal(beyond(), validating).await;
     let places: Vec<_> =
         sentences.iter().map(|sentence| sentence.split(" must").next().unwrap()).collect();
     assert_eq!(places, ["path parameter `id`", "query parameter `ratio`", "cookie `note`"]);
     let pet = || Pet { name: PetName::new("Rex").unwrap(), age: Some(31), tags: None };
     for body in [UploadBody::Json(pet()), UploadBody::Form(pet())] {
         let request = UploadRequest { accept: None, body: Some(body) };
-        assert_eq!(refusal(&request, &options).await, ["/age must be an integer from 0 to 30"]);
+        assert_eq!(refusal(request, validating).await, ["/age must be an integer from 0 to 30"]);
     }
     assert!(
-        refusal(&measure(Ratios::Parts(Parts { ratio: 2.0 })), &options).await[0]
+        refusal(measure(Ratios::Parts(Parts { ratio: 2.0 })), validating).await[0]
             .starts_with("/ratio must")
     );
     for valid in
         [Ratios::Parts(Parts { ratio: 0.5 }), Ratios::Lines(Lines::new(Iter([0.5].into_iter())))]
     {
-        send(&measure(valid), &options).await.unwrap();
+        send(measure(valid), validating).await.unwrap();
     }
 }
 
@@ -145,10 +143,7 @@ async fn limits_are_checked_on_request() {
 async fn text_beyond_ascii_names_its_charset() {
     for (text, media_type) in [("u", "text/plain"), ("ü", "text/plain; charset=utf-8")] {
         let request = UploadRequest { accept: None, body: Some(UploadBody::Text(text.to_owned())) };
-        assert_eq!(
-            send(&request, &ClientOptions::default()).await.unwrap().headers()["content-type"],
-            media_type
-        );
+        assert_eq!(send(request, identity).await.unwrap().headers()["content-type"], media_type);
     }
 }
 

@@ -1,7 +1,7 @@
 //! Every way to read a list agrees with a loop of ordinary calls, whether its pages are valid,
 //! repairable or invalid.
 
-use super::present::Client;
+use super::client::Client;
 use counterpart::client::{
     Error, ListItems, PageError, PageErrorKind, PageInput, Paging, Transport, TransportFuture,
 };

@@ -7,7 +7,9 @@ use super::operations::*;
 use super::shop::{Shop, UNSEALED};
 use super::types::{Pet, PetName, PetPatch};
 use counterpart::Cursor;
-use counterpart::client::{CallError, WaitError, WaitOutcome};
+use counterpart::client::{Error, ErrorKind, Repetition, WaitOutcome};
+use counterpart::message::Response;
+use std::fmt::Debug;
 
 fn pet(name: &str) -> CreatePetRequest {
     CreatePetRequest { body: Pet { name: PetName::new(name).unwrap(), age: None, tags: None } }
@@ -21,6 +23,12 @@ fn list(cursor: Option<Cursor<u32>>, limit: Option<i32>) -> ListPetsRequest {
     ListPetsRequest { cursor, limit }
 }
 
+/// The documented error that a call has failed with.
+#[track_caller]
+fn problem<E: Response + 'static>(outcome: Result<impl Debug, Error<E>>) -> E {
+    outcome.unwrap_err().into_problem().unwrap()
+}
+
 #[test]
 fn authentication_is_required() {
     run(everywhere(async |client, _| {
@@ -29,12 +37,8 @@ fn authentication_is_required() {
             client.clone().with_bearer("mallory"),
             client.with_key_and_login("k", "ada", "wrong"),
         ] {
-            let error =
-                client.get_pet(&GetPetRequest { id: 1, if_none_match: None }).await.unwrap_err();
-            assert!(
-                matches!(error, CallError::Problem(GetPetError::Unauthenticated(_))),
-                "{error:?}"
-            );
+            let error = problem(client.call(GetPetRequest { id: 1, if_none_match: None }).await);
+            assert!(matches!(error, GetPetError::Unauthenticated(_)), "{error:?}");
         }
     }));
 }
@@ -54,7 +58,7 @@ async fn a_tolerant_server_authorizes_the_number_that_the_handler_receives() {
 fn two_schemes_together() {
     run(everywhere(async |client, shop| {
         let client = client.with_key_and_login("k", "ada", "s:3");
-        client.get_pet(&GetPetRequest { id: 1, if_none_match: None }).await.unwrap();
+        client.call(GetPetRequest { id: 1, if_none_match: None }).await.unwrap();
         assert_eq!(log(&shop), "user:ada observe pet:1");
     }));
 }
@@ -68,11 +72,10 @@ fn authentication_can_be_optional() {
         let check = async |client: &Client, expected: [&str; 3]| {
             // without `security`, with an optional scheme, and with a response to invalid
             // credentials as well
-            let _ = client.fail(&FailRequest { how: "not".to_owned() }).await.unwrap();
-            let _ = client.get_job(&GetJobRequest { id: 1 }).await.unwrap();
-            let started = client.start_job(&StartJobRequest { body: "now".to_owned() }).await;
-            let rejected =
-                matches!(started, Err(CallError::Undocumented(response)) if response.status == 401);
+            let _ = client.call(FailRequest { how: "not".to_owned() }).await.unwrap();
+            let _ = client.call(GetJobRequest { id: 1 }).await.unwrap();
+            let started = client.call(StartJobRequest { body: "now".to_owned() }).await;
+            let rejected = started.is_err_and(|error| error.status().unwrap() == 401);
             let log = log(&shop) + if rejected { "\n401" } else { "" };
             assert_eq!(log.lines().collect::<Vec<_>>(), expected);
         };
@@ -92,24 +95,18 @@ fn authorization_decides() {
     run(everywhere(async |client, shop| {
         let get = async |who: &str, id: u32| {
             let request = GetPetRequest { id, if_none_match: None };
-            client.clone().with_bearer(who).get_pet(&request).await
+            client.clone().with_bearer(who).call(request).await
         };
         let response = get("ada", 7).await.unwrap();
         assert!(
             matches!(response, GetPetResponse::Ok { etag: Some(_), counts: Some(counts), .. } if counts == [1, 2])
         );
-        assert!(matches!(get("eve", 7).await, Err(CallError::Problem(GetPetError::Permission(_)))));
-        assert!(matches!(
-            get("bob", 500).await,
-            Err(CallError::Problem(GetPetError::AuthzUnavailable(_)))
-        ));
-        assert!(matches!(
-            get("bob", 501).await,
-            Err(CallError::Problem(GetPetError::PetNotFound(_)))
-        ));
+        assert!(matches!(problem(get("eve", 7).await), GetPetError::Permission(_)));
+        assert!(matches!(problem(get("bob", 500).await), GetPetError::AuthzUnavailable(_)));
+        assert!(matches!(problem(get("bob", 501).await), GetPetError::PetNotFound(_)));
         assert!(log(&shop).contains("user:eve observe pet:7"));
         let request = GetPetRequest { id: 7, if_none_match: Some("v1".to_owned()) };
-        let response = client.clone().with_bearer("ada").get_pet(&request).await.unwrap();
+        let response = client.clone().with_bearer("ada").call(request).await.unwrap();
         assert!(matches!(response, GetPetResponse::NotModified));
     }));
 }
@@ -117,7 +114,7 @@ fn authorization_decides() {
 #[test]
 fn a_change_is_recorded() {
     run(everywhere(async |client, shop| {
-        let response = client.with_bearer("ada").create_pet(&pet(" Rex ")).await.unwrap();
+        let response = client.with_bearer("ada").call(pet(" Rex ")).await.unwrap();
         let CreatePetResponse::Created { location, body } = response;
         assert_eq!((&*location, body.id, &*body.name), ("/v1/pets/8", 8, "Rex"));
         assert_eq!(log(&shop), r#"pet.create {"name":"Rex"} | PetCreated 8 {"id":8}"#);
@@ -128,7 +125,7 @@ fn a_change_is_recorded() {
 fn pages_follow_one_another() {
     run(everywhere(async |client, shop| {
         let client = client.with_bearer("bob");
-        let mut pages = client.list_pets_pages(list(None, Some(3)));
+        let mut pages = client.call(list(None, Some(3))).items();
         let mut ids = Vec::new();
         while let Some(item) = pages.next().await {
             ids.push(item.unwrap().id);
@@ -137,37 +134,32 @@ fn pages_follow_one_another() {
         let counts =
             ["2", "3", "1"].map(|count| format!("pet.list user:bob {{\"item_count\":{count}}}"));
         assert_eq!(log(&shop), counts.join("\n"));
-        let error =
-            client.clone().with_bearer("eve").list_pets(&list(None, None)).await.unwrap_err();
-        assert!(matches!(error, CallError::Problem(ListPetsError::AuthzUnavailable(_))));
+        let error = client.clone().with_bearer("eve").call(list(None, None)).await.unwrap_err();
+        assert!(matches!(error.problem(), Some(ListPetsError::AuthzUnavailable(_))));
     }));
 }
 
 #[test]
 fn cursors_are_bound_to_their_caller() {
     run(everywhere(async |client, _| {
-        let first =
-            client.clone().with_bearer("ada").list_pets(&list(None, Some(1))).await.unwrap();
+        let first = client.clone().with_bearer("ada").call(list(None, Some(1))).await.unwrap();
         let ListPetsResponse::Ok(page) = first;
         let cursor = page.next_cursor.unwrap();
         let turn = async |who: &str, cursor: Cursor<u32>| {
-            client.clone().with_bearer(who).list_pets(&list(Some(cursor), Some(2))).await
+            client.clone().with_bearer(who).call(list(Some(cursor), Some(2))).await
         };
         let ListPetsResponse::Ok(page) = turn("ada", cursor.clone()).await.unwrap();
         assert_eq!(page.items.iter().map(|pet| pet.id).collect::<Vec<_>>(), [1, 2]);
         assert!(matches!(
-            turn("bob", cursor.clone()).await,
-            Err(CallError::Problem(ListPetsError::ForeignCursor(_)))
+            problem(turn("bob", cursor.clone()).await),
+            ListPetsError::ForeignCursor(_)
         ));
         let text = cursor.as_str().unwrap();
         let tampered =
             [&text[1..], &text[..text.len() - 1], "", "7", "{\"at\":3}", &"x".repeat(600), "%00"];
         for text in tampered {
-            let outcome = turn("ada", Cursor::from_text(text)).await;
-            assert!(
-                matches!(outcome, Err(CallError::Problem(ListPetsError::InvalidCursor(_)))),
-                "{text} {outcome:?}"
-            );
+            let error = problem(turn("ada", Cursor::from_text(text)).await);
+            assert!(matches!(error, ListPetsError::InvalidCursor(_)), "{text} {error:?}");
         }
     }));
 }
@@ -175,14 +167,10 @@ fn cursors_are_bound_to_their_caller() {
 #[test]
 fn clients_cannot_send_positions() {
     run(everywhere(async |client, shop| {
-        let error = client
-            .with_bearer("ada")
-            .list_pets(&list(Some(Cursor::at(3)), None))
-            .await
-            .unwrap_err();
-        let CallError::InvalidRequest(faults) = error else { panic!("{error}") };
+        let error =
+            client.with_bearer("ada").call(list(Some(Cursor::at(3)), None)).await.unwrap_err();
         assert_eq!(
-            faults,
+            error.violations(),
             ["query parameter `cursor` contains a position instead of a cursor from the server"]
         );
         assert_eq!(log(&shop), "", "nothing was sent");
@@ -193,21 +181,17 @@ fn clients_cannot_send_positions() {
 fn invented_cursors_are_not_sent() {
     run(everywhere(async |client, _| {
         let limit = i32::try_from(UNSEALED).unwrap();
-        let error = client
-            .clone()
-            .with_bearer("ada")
-            .list_pets(&list(None, Some(limit)))
-            .await
-            .unwrap_err();
-        assert!(matches!(error, CallError::Problem(ListPetsError::Internal(_))), "{error:?}");
+        let error =
+            client.clone().with_bearer("ada").call(list(None, Some(limit))).await.unwrap_err();
+        assert!(matches!(error.problem(), Some(ListPetsError::Internal(_))), "{error:?}");
     }));
 }
 
 async fn patch(client: &Client, id: u32, patch: PetPatch) -> Result<String, String> {
     let request = PatchPetRequest { id, body: patch.into() };
-    match client.patch_pet(&request).await {
+    match client.call(request).await {
         Ok(PatchPetResponse::Ok(pet)) => Ok(pet.name),
-        Err(error) => Err(error.to_string()),
+        Err(error) => Err(error.problem().unwrap().to_string()),
     }
 }
 
@@ -232,46 +216,41 @@ fn patches() {
 #[test]
 fn problems_are_distinguished_by_code() {
     run(everywhere(async |client, _| {
-        let delete = async |id: u32| client.delete_pet(&DeletePetRequest { id }).await;
+        let delete = async |id: u32| client.call(DeletePetRequest { id }).await;
         assert!(matches!(delete(1).await, Ok(DeletePetResponse::NoContent)));
         let busy = delete(2).await;
         assert!(
-            matches!(busy, Err(CallError::Problem(DeletePetError::PetBusy(problem))) if problem.jobs == Some(3))
+            matches!(problem(busy), DeletePetError::PetBusy(problem) if problem.jobs == Some(3))
         );
-        assert!(matches!(delete(3).await, Err(CallError::Problem(DeletePetError::Gone))));
+        assert!(matches!(problem(delete(3).await), DeletePetError::Gone));
     }));
 }
 
 #[test]
 fn retries_only_as_often_as_the_contract_says() {
     run(everywhere(async |client, shop| {
+        let client = client.with_repetition(Repetition::default().attempts(9));
         // refused eight times, of which each call sees three
         for tries in [3, 6] {
-            let outcome = client.delete_pet(&DeletePetRequest { id: 8 }).await;
-            assert!(
-                matches!(outcome, Err(CallError::Problem(DeletePetError::Overloaded(_)))),
-                "{outcome:?}"
-            );
+            let error = problem(client.call(DeletePetRequest { id: 8 }).await);
+            assert!(matches!(error, DeletePetError::Overloaded(_)), "{error:?}");
             assert_eq!(shop.overloads.load(std::sync::atomic::Ordering::SeqCst), tries);
         }
-        client.delete_pet(&DeletePetRequest { id: 8 }).await.unwrap();
+        client.call(DeletePetRequest { id: 8 }).await.unwrap();
     }));
 }
 
 #[test]
 fn long_running_work() {
     run(everywhere(async |client, _| {
-        let start = async |body: &str| {
-            client.start_job_wait(&StartJobRequest { body: body.to_owned() }).await
-        };
+        let start =
+            async |body: &str| client.call(StartJobRequest { body: body.to_owned() }).wait().await;
         assert!(matches!(start("now").await, Ok(WaitOutcome::Immediate(_))));
         let finished = start("later").await.unwrap();
         assert!(matches!(finished, WaitOutcome::Finished(GetJobResponse::Ok(job)) if !job.running));
-        assert!(matches!(
-            start("lost").await,
-            Err(WaitError::Poll(CallError::Problem(GetJobError::NotFound)))
-        ));
-        assert!(matches!(start("never").await, Err(WaitError::TimedOut)));
+        let lost = start("lost").await.unwrap_err().erase();
+        assert!(matches!(lost.problem(), Some(GetJobError::NotFound)), "{lost:?}");
+        assert_eq!(start("never").await.unwrap_err().kind(), ErrorKind::TimedOut);
     }));
 }
 
@@ -279,22 +258,17 @@ fn long_running_work() {
 fn statuses_by_range_and_default() {
     run(everywhere(async |client, _| {
         let odd =
-            async |base: u32| client.odd(&OddRequest { base, head: "a.b...c".to_owned() }).await;
+            async |base: u32| client.call(OddRequest { base, head: "a.b...c".to_owned() }).await;
         let text = |body: &super::types::BasicError| body.message == "a.b...c";
         assert!(matches!(odd(207).await, Ok(OddResponse::Success { status: 207, .. })));
-        assert!(
-            matches!(odd(404).await, Err(CallError::Problem(OddError::NotFound(body))) if text(&body))
-        );
+        assert!(matches!(problem(odd(404).await), OddError::NotFound(body) if text(&body)));
         let conflict = odd(409).await;
         assert!(
-            matches!(conflict, Err(CallError::Problem(OddError::Conflict { retry_after: Some(7), body })) if text(&body))
+            matches!(problem(conflict), OddError::Conflict { retry_after: Some(7), body } if text(&body))
         );
-        assert!(matches!(odd(410).await, Err(CallError::Problem(OddError::Gone))));
-        assert!(matches!(
-            odd(418).await,
-            Err(CallError::Problem(OddError::ClientError { status: 418, .. }))
-        ));
-        let Err(CallError::Problem(OddError::Other { status: 502, body })) = odd(502).await else {
+        assert!(matches!(problem(odd(410).await), OddError::Gone));
+        assert!(matches!(problem(odd(418).await), OddError::ClientError { status: 418, .. }));
+        let OddError::Other { status: 502, body } = problem(odd(502).await) else {
             panic!("other")
         };
         assert_eq!(body.bytes(100).await.unwrap(), "a.b...c");
@@ -304,25 +278,21 @@ fn statuses_by_range_and_default() {
 #[test]
 fn internal_failures_get_a_response() {
     run(everywhere(async |client, _| {
-        let fail = async |how: &str| client.fail(&FailRequest { how: how.to_owned() }).await;
+        let fail = async |how: &str| client.call(FailRequest { how: how.to_owned() }).await;
         fail("not").await.unwrap();
         for how in ["panic", "internal", "answer"] {
-            let outcome = fail(how).await;
-            assert!(
-                matches!(outcome, Err(CallError::Problem(FailError::Internal(_)))),
-                "{how} {outcome:?}"
-            );
+            let error = problem(fail(how).await);
+            assert!(matches!(error, FailError::Internal(_)), "{how} {error:?}");
         }
-        let error =
-            client.clone().with_bearer("panic").list_pets(&list(None, None)).await.unwrap_err();
-        assert!(matches!(error, CallError::Problem(ListPetsError::Internal(_))));
+        let error = client.clone().with_bearer("panic").call(list(None, None)).await.unwrap_err();
+        assert!(matches!(error.problem(), Some(ListPetsError::Internal(_))));
     }));
 }
 
 #[tokio::test]
 async fn an_internal_failure_is_logged_once_with_its_place() {
     let client = Client::new(Shop::default().service());
-    let log = logged(client.fail(&FailRequest { how: "internal".to_owned() })).await;
+    let log = logged(client.call(FailRequest { how: "internal".to_owned() })).await;
     let errors: Vec<&str> = log.lines().filter(|line| line.contains("ERROR")).collect();
     assert_eq!(errors.len(), 1, "{log}");
     assert!(errors[0].contains("tests/runtime/http/shop.rs:"), "{log}");

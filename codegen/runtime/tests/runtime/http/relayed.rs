@@ -1,6 +1,7 @@
 //! `relay_events` only ends with `[DONE]` if its upstream was complete.
 
-use counterpart::client::{Client, TestDouble};
+use super::client::{Client, calls};
+use counterpart::client::TestDouble;
 use counterpart::server::{
     self, Call, Exchange, Failure, HandlerFuture, Operation, Service, Surface,
 };
@@ -21,6 +22,7 @@ responses! {
 problems! {
     pub enum ChatError {}
 }
+calls! { ChatCall: ChatRequest => ChatResponse | ChatError; }
 
 static SURFACE: Surface = Surface {
     contract: "chat",
@@ -38,8 +40,7 @@ static SURFACE: Surface = Surface {
 
 async fn open(client: &Client, source: &str) -> Events<i64> {
     let request = ChatRequest { source: source.to_owned() };
-    let response: Result<ChatResponse, counterpart::client::CallError<ChatError>> =
-        client.call(&request).await;
+    let response = client.call(request).await;
     let (ChatResponse::Marked(events) | ChatResponse::Unmarked(events)) = response.unwrap();
     events
 }

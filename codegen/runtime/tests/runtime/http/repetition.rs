@@ -1,9 +1,9 @@
 //! Repeating calls: the conditions, keys, the budget, the deadline and rejected tokens.
 
 use super::bank::{BankError, CancelRequest, ChargeRequest, Script, TransferRequest};
+use super::client::{Client, calls};
 use super::operations::{GetJobRequest, GetJobResponse, StartJobRequest};
 use super::ping::PingResponse;
-use super::present::{Client, calls};
 use super::shop::Iter;
 use super::types::Job;
 use axum::body::Bytes;
@@ -266,97 +266,6 @@ async fn all_alternatives_are_sent_unless_they_need_the_same_header() {
     client.call(SudoRequest {}).await.unwrap();
     assert_eq!(script.sent("authorization"), ["Bearer t"]);
     assert_eq!(script.sent("sudo"), ["bob"]);
-}
-
-/// What differs in the clients of the interfaces before `v4`.
-mod legacy {
-    use super::*;
-    use crate::http::bank::{call, repeating};
-    use counterpart::client::{CallError, ClientOptions, RetryPolicy, TransportError, WaitError};
-
-    #[tokio::test(start_paused = true)]
-    async fn a_retry_policy_repeats_no_post() {
-        let mut options = ClientOptions::default();
-        options.retry_policy = Some(RetryPolicy::default());
-        for step in ["refused", "429", "broken", "408", "503", "404", "204"] {
-            let script = Script::new(&[step]);
-            drop(call(&script.client(options.clone()), &TransferRequest { key: None }).await);
-            assert_eq!(script.attempts(), 1, "{step}");
-        }
-    }
-
-    #[tokio::test(start_paused = true)]
-    async fn a_method_of_the_call_declares_it_idempotent() {
-        let script = Script::new(&["504"]);
-        let client = script.client(repeating(Repetition::default()));
-        call(&client, &ChargeRequest {}).idempotent().await.unwrap_err();
-        assert_eq!(script.attempts(), 3);
-    }
-
-    #[tokio::test(start_paused = true)]
-    async fn the_repetition_has_the_deadline_unless_the_call_has_one() {
-        let repetition = Repetition::default().deadline(Duration::from_secs(10));
-        let client = Script::new(&["silent"]).client(repeating(repetition));
-        let cancel = || call(&client, &CancelRequest {});
-        for (call, seconds) in [(cancel(), 10), (cancel().with_deadline(Duration::from_secs(2)), 2)]
-        {
-            let start = Instant::now();
-            let error = call.await.unwrap_err();
-            assert!(matches!(error, CallError::Transport(TransportError::TimedOut)), "{error:?}");
-            assert_eq!(start.elapsed().as_secs(), seconds);
-        }
-    }
-
-    #[tokio::test(start_paused = true)]
-    async fn waiting_resumes_after_a_failed_poll_and_after_a_timeout() {
-        let double = TestDouble::default();
-        let client = crate::http::client::Client::new(double.clone());
-        let request = StartJobRequest { body: "paint".to_owned() };
-        let mut refused = client.start_job_wait(&request);
-        assert!(matches!((&mut refused).await, Err(WaitError::Call(_))));
-        assert!(refused.poll_request().is_none() && refused.resume().is_none());
-
-        double.respond::<StartJobRequest>(202, &Job { id: 7, running: true });
-        double.fail::<GetJobRequest>();
-        double.respond::<GetJobRequest>(200, &Job { id: 7, running: true });
-        let mut waiting = client.start_job_wait(&request);
-        assert!(matches!((&mut waiting).await, Err(WaitError::Poll(_))));
-        let mut waiting = waiting.resume().unwrap();
-        assert!(matches!((&mut waiting).await, Err(WaitError::TimedOut)));
-        assert_eq!(waiting.poll_request().unwrap().id, 7);
-
-        double.respond::<GetJobRequest>(200, &Job { id: 7, running: false });
-        let outcome = waiting.resume().unwrap().await.unwrap();
-        assert!(matches!(outcome, WaitOutcome::Finished(GetJobResponse::Ok(job)) if !job.running));
-        assert_eq!(double.requests::<StartJobRequest>().len(), 1);
-    }
-
-    #[tokio::test]
-    async fn the_next_call_does_not_send_a_token_that_was_rejected_last() {
-        let script = Script::new(&["401", "401", "204"]);
-        let client = script.client(ClientOptions::default()).with_credential("a", tokens(None));
-        call(&client, &CancelRequest {}).await.unwrap_err();
-        call(&client, &CancelRequest {}).await.unwrap();
-        assert_eq!(script.sent("x-token"), ["t1", "t2", "t3"]);
-    }
-
-    #[tokio::test]
-    async fn only_an_option_sends_more_than_the_first_alternative() {
-        for (options, sudo) in [
-            (ClientOptions::default(), ""),
-            (ClientOptions::default().with_all_credentials(), "bob"),
-        ] {
-            let script = Script::new(&["204"]);
-            let client = script
-                .client(options)
-                .with_credential("login", Credential::basic("ada", "secret"))
-                .with_credential("token", Credential::bearer("t"))
-                .with_credential("sudo", Credential::header("sudo", "bob"));
-            call(&client, &SudoRequest {}).await.unwrap();
-            assert_eq!(script.sent("authorization"), ["Bearer t"]);
-            assert_eq!(script.sent("sudo"), [sudo]);
-        }
-    }
 }
 
 /// A policy whose hook reads this many seconds from every response.

@@ -1,8 +1,8 @@
 //! Event streams that reconnect.
 
 use super::bank::perform;
+use super::client::{Client, calls};
 use super::ping::PingError;
-use super::present::{Client, calls};
 use super::shop::Channel;
 use bytes::Bytes;
 use counterpart::client::{ErrorKind, Repetition, ResumableEvents, Transport, TransportFuture};

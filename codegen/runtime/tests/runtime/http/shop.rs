@@ -93,7 +93,11 @@ impl Authenticator for Shop {
         assert_ne!(name, "panic", "the authenticator panics");
         let known = ["ada", "bob", "eve"].contains(&&*name);
         known
-            .then(|| Caller::new("user", &*name).with(demand.scopes))
+            .then(|| {
+                Caller::new("user", &*name)
+                    .with_scopes(demand.scopes.iter().copied())
+                    .with(demand.scopes)
+            })
             .ok_or_else(|| Unauthenticated::new("who?").into())
     }
 }

@@ -5,14 +5,14 @@ use super::harness::{everywhere, run, serve};
 use super::operations::{StreamRequest, StreamResponse};
 use super::shop::{Shop, next};
 use super::types::Tick;
-use counterpart::client::{ClientOptions, ReqwestTransport, Transport, TransportFuture};
+use counterpart::client::{CallOptions, ReqwestTransport, Transport, TransportFuture};
 use counterpart::{Body, BodyError};
 use counterpart_test_support::components::component;
 use counterpart_test_support::nginx::Nginx;
 use std::time::Duration;
 
 async fn open(client: &Client, how: &str) -> StreamResponse {
-    client.stream(&StreamRequest { how: how.to_owned() }).await.unwrap()
+    client.call(StreamRequest { how: how.to_owned() }).await.unwrap()
 }
 
 fn tick(shop: &Shop, n: i32) {
@@ -144,8 +144,8 @@ async fn a_client_skips_foreign_events_and_can_resume() {
     );
     assert_eq!(events.retry_delay(), Some(Duration::from_secs(5)));
     let call = client
-        .stream(&StreamRequest { how: "events".to_owned() })
-        .with_last_event_id(events.last_event_id().as_deref());
+        .call(StreamRequest { how: "events".to_owned() })
+        .with_options(CallOptions::default().last_event_id(events.last_event_id().as_deref()));
     let StreamResponse::Events(mut resumed) = call.await.unwrap() else { panic!("events") };
     assert_eq!(next(&mut resumed).await.unwrap().unwrap().name.unwrap(), "after 9é");
 }
@@ -171,9 +171,7 @@ async fn idle_event_streams_have_heartbeats() {
 async fn a_client_limits_the_pauses_of_responses() {
     let shop = Shop::default();
     let minute = Duration::from_secs(60);
-    let mut options = ClientOptions::default();
-    options.stream_timeout = Some(Duration::from_secs(20));
-    let client = Client::new(shop.service()).with_options(options);
+    let client = Client::new(shop.service()).with_stream_timeout(Duration::from_secs(20));
     let StreamResponse::Bytes { mut body, .. } = open(&client, "bytes").await else {
         panic!("bytes")
     };

@@ -34,8 +34,9 @@ fn request() -> StylesRequest {
 fn every_style() {
     run(everywhere(async |client, _| {
         let sent = request();
-        let StylesResponse::Ok(echo) = client.styles(&sent).await.unwrap();
-        assert_eq!(echo.text, format!("{sent:?}"));
+        let shown = format!("{sent:?}");
+        let StylesResponse::Ok(echo) = client.call(sent).await.unwrap();
+        assert_eq!(echo.text, shown);
         assert!(echo.text.contains("[redacted]") && !echo.text.contains("hush"), "{}", echo.text);
     }));
 }
@@ -62,8 +63,9 @@ fn only_required_fields() {
             secret: None,
             ..full
         };
-        let StylesResponse::Ok(echo) = client.styles(&sent).await.unwrap();
-        assert_eq!(echo.text, format!("{sent:?}"));
+        let shown = format!("{sent:?}");
+        let StylesResponse::Ok(echo) = client.call(sent).await.unwrap();
+        assert_eq!(echo.text, shown);
     }));
 }
 
@@ -72,10 +74,10 @@ fn invalid_requests_are_not_sent() {
     run(everywhere(async |client, _| {
         let sent =
             StylesRequest { simple: Vec::new(), secret: Some("a\nb".to_owned()), ..request() };
-        let error = client.styles(&sent).await.unwrap_err();
+        let error = client.call(sent).await.unwrap_err();
         let sentences = "the request cannot be sent: path parameter `simple` must not be empty; \
             header `X-Secret` contains characters that are not allowed in headers";
-        assert_eq!(error.to_string(), sentences);
+        assert!(error.to_string().ends_with(sentences), "{error}");
         let sent = StylesRequest {
             spaces: Some(vec!["a b".to_owned()]),
             list: Some(vec!["a,b".to_owned()]),
@@ -84,8 +86,9 @@ fn invalid_requests_are_not_sent() {
         let sentences = "the request cannot be sent: query parameter `spaces` contains the \
                          separator of its items; header `X-List` contains the separator of its \
                          items";
-        assert_eq!(client.styles(&sent).await.unwrap_err().to_string(), sentences);
+        let error = client.call(sent).await.unwrap_err();
+        assert!(error.to_string().ends_with(sentences), "{error}");
         let sent = StylesRequest { simple: vec!["..".to_owned()], ..request() };
-        assert!(client.styles(&sent).await.unwrap_err().to_string().contains("dot segment"));
+        assert!(client.call(sent).await.unwrap_err().to_string().contains("dot segment"));
     }));
 }

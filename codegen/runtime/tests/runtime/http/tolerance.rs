@@ -1,19 +1,14 @@
 //! Clients that accept responses which depart from the contract.
 
+use super::client::Client;
 use super::operations::*;
 use super::ping::PingRequest;
-use super::present::Client;
 use super::shop::{Shop, next};
 use super::types::Pet;
-use counterpart::client::{
-    Conversions, Error, ErrorKind, Operation, PageErrorKind, PendingCall, Tolerance, Transport,
-    TransportFuture,
-};
-use counterpart::message::{Draft, Read, Request, RequestSpec, Response, Write};
+use counterpart::client::{ErrorKind, PageErrorKind, Tolerance, Transport, TransportFuture};
+use counterpart::message::{Read, Response};
 use counterpart::{Body, decode_tolerantly};
-use std::convert::identity;
 use std::fmt::Debug;
-use std::marker::PhantomData;
 
 const ADVICE: &str = "set `tolerant = true` in `counterpart.toml`";
 
@@ -39,40 +34,6 @@ fn tolerant(transport: impl Transport + 'static) -> Client {
 async fn odd(client: Client) -> String {
     let error = client.call(OddRequest { base: 409, head: "a".to_owned() }).await.unwrap_err();
     error.problem().map_or_else(|| error.to_string(), |problem| format!("{problem:?}"))
-}
-
-/// The request of an operation with the responses `R` and the errors `E`.
-struct AnyRequest<R, E>(PhantomData<fn() -> (R, E)>);
-
-impl<R, E> Request for AnyRequest<R, E> {
-    const SPEC: &'static RequestSpec = PingRequest::SPEC;
-}
-
-impl<R, E> Write for AnyRequest<R, E> {
-    fn write(&self, _: &mut Draft) {}
-}
-
-impl<R, E> Operation for AnyRequest<R, E>
-where
-    R: Response + Read + 'static,
-    E: Response + Read + Send + Sync + 'static,
-{
-    type Client = Client;
-    type Call = PendingCall<Self>;
-    type Response = R;
-    type Problem = E;
-    type Output = R;
-    const CONVERSIONS: Conversions<Self> =
-        Conversions { into_call: identity, into_output: identity };
-}
-
-async fn receive<R, E>(client: &Client) -> Result<R, Error<E>>
-where
-    R: Response + Read + 'static,
-    E: Response + Read + Send + Sync + 'static,
-{
-    let mut call = client.call(AnyRequest::<R, E>(PhantomData));
-    std::future::poll_fn(|context| call.poll(context)).await
 }
 
 #[tokio::test]
@@ -147,7 +108,7 @@ counterpart::responses! {
 async fn the_advice_covers_enumerations_and_streamed_responses() {
     let reply = Reply { status: 200, headers: &[("x-color", "red")], body: "GIF89a" };
     for (client, is_advised) in [(Client::new(reply), true), (tolerant(reply), false)] {
-        let call = receive::<Download, HeadersError>(&client);
+        let call = client.call_as::<Download, HeadersError>(PingRequest {});
         let text = call.await.unwrap_err().to_string();
         assert!(
             text.contains("must be one of black, white") && text.contains(ADVICE) == is_advised,
@@ -315,7 +276,7 @@ where
     let reply = Reply { status, headers, body };
     let mut names = Vec::new();
     for client in [Client::new(reply), tolerant(reply)] {
-        let shown = match receive::<R, E>(&client).await {
+        let shown = match client.call_as::<R, E>(PingRequest {}).await {
             Ok(response) => format!("{response:?}"),
             Err(error) => match error.kind() {
                 ErrorKind::Problem => format!("{:?}", error.problem().unwrap()),
@@ -409,7 +370,7 @@ async fn a_stream_with_an_unlisted_status_is_not_collected() {
         body: "GIF89a",
     };
     let client = tolerant(reply).with_body_limit(1);
-    let response = receive::<Download, RunError>(&client).await;
+    let response = client.call_as::<Download, RunError>(PingRequest {}).await;
     let Download::Ok { body, .. } = response.unwrap();
     assert_eq!(body.bytes(6).await.unwrap(), "GIF89a");
 }
@@ -418,68 +379,10 @@ async fn a_stream_with_an_unlisted_status_is_not_collected() {
 async fn the_advice_covers_repairs() {
     let reply = Reply { status: 200, headers: JSON, body: r#"{"id":1,"note":"hot \ud83d"}"# };
     let client = Client::new(reply);
-    let error = receive::<OneBody, RunError>(&client).await.unwrap_err();
+    let error = client.call_as::<OneBody, RunError>(PingRequest {}).await.unwrap_err();
     assert!(
         error.to_string().contains("unpaired surrogate") && error.to_string().contains(ADVICE),
         "{error}"
     );
     assert_eq!(variants::<OneBody, RunError>(200, JSON, reply.body).await, "invalid, Ok");
-}
-
-/// What differs in the clients of the interfaces before `v4`.
-mod legacy {
-    use super::*;
-    use crate::http::client::Client;
-    use counterpart::client::{CallError, ClientOptions};
-
-    /// A tolerant client, which has to stay so although its options are replaced.
-    fn tolerant(reply: Reply) -> Client {
-        Client(Client::new(reply).0.tolerant()).with_options(ClientOptions::default())
-    }
-
-    #[tokio::test]
-    async fn a_null_or_empty_cursor_ends_the_pages() {
-        for body in [
-            r#"{"items":[{"id":1,"name":"Rex"}],"next_cursor":null}"#,
-            r#"{"items":[{"id":1,"name":"Rex"}],"next_cursor":""}"#,
-        ] {
-            let client = tolerant(Reply { status: 200, headers: &[], body }).with_bearer("a");
-            let mut pages = client.list_pets_pages(ListPetsRequest { cursor: None, limit: None });
-            assert_eq!(pages.next().await.unwrap().unwrap().name, "Rex");
-            assert!(pages.next().await.is_none(), "{body}");
-        }
-    }
-
-    #[tokio::test]
-    async fn a_repeated_cursor_is_an_error_after_the_items() {
-        let body = r#"{"items":[{"id":1,"name":"Rex"}],"next_cursor":"again"}"#;
-        let client = Client::new(Reply { status: 200, headers: &[], body }).with_bearer("a");
-        let mut pages = client.list_pets_pages(ListPetsRequest { cursor: None, limit: None });
-        for _ in 0..2 {
-            assert_eq!(pages.next().await.unwrap().unwrap().name, "Rex");
-        }
-        let error = pages.next().await.unwrap().unwrap_err();
-        assert_eq!(
-            error.to_string(),
-            "the request cannot be sent: the server sent the same cursor for the second time"
-        );
-        assert!(pages.next().await.is_none());
-    }
-
-    #[tokio::test]
-    async fn errors_have_the_status_of_their_response() {
-        let status = async |status, body| {
-            let client = Client::new(Reply { status, headers: &[], body });
-            let plain =
-                client.odd(&OddRequest { base: 200, head: "a".to_owned() }).await.unwrap_err();
-            let coded = client.fail(&FailRequest { how: "a".to_owned() }).await.unwrap_err();
-            [plain.status(), coded.status()].map(|status| status.map(|status| status.as_u16()))
-        };
-        for code in [404, 409, 410, 418, 500, 502] {
-            for body in [r#"{"message":"a","code":"internal","detail":"a"}"#, "{}"] {
-                assert_eq!(status(code, body).await, [Some(code); 2], "{body}");
-            }
-        }
-        assert_eq!(CallError::<OddError>::InvalidRequest(Vec::new()).status(), None);
-    }
 }

@@ -1,11 +1,11 @@
 //! Requests and errors of the transport over reqwest.
 
-use super::bank;
+use super::bank::{CancelRequest, ChargeRequest};
+use super::client::Client;
 use super::operations::{UploadOk, UploadResponse};
 use super::ping::{PingError, PingRequest};
 use counterpart::client::{
-    CallError, Client, ClientOptions, Credential, MiddlewareTransport, Repetition,
-    ReqwestTransport, RetryPolicy, Verdict,
+    Credential, Error, ErrorKind, MiddlewareTransport, Repetition, ReqwestTransport, Verdict,
 };
 use counterpart::webhooks::{Subscriber, SubscriberPool};
 use reqwest_middleware::{ClientBuilder, Next, RequestBuilder};
@@ -35,11 +35,12 @@ async fn once(response: Vec<u8>) -> (String, JoinHandle<String>) {
 
 fn client(base: &str) -> Client {
     Client::new(ReqwestTransport::new(base))
-        .with_credential("key", Credential::query("api_key", "SECRET"))
+        .without_repetition()
+        .with_scheme("key", Credential::query("api_key", "SECRET"))
 }
 
-async fn call(client: &Client) -> Result<UploadResponse, CallError<PingError>> {
-    client.call(&PingRequest {}).await
+async fn call(client: &Client) -> Result<UploadResponse, Error<PingError>> {
+    client.call_as(PingRequest {}).await
 }
 
 #[tokio::test]
@@ -47,32 +48,29 @@ async fn errors_tell_whether_the_request_was_sent_and_hide_its_key() {
     let (address, server) = once(Vec::new()).await;
     let broken = call(&client(&format!("http://{address}"))).await.unwrap_err();
     assert!(server.await.unwrap().starts_with("GET /ping?api_key=SECRET "));
-    assert!(broken.is_outcome_unknown() && !broken.is_not_sent());
-    assert_eq!(
-        broken.to_string(),
-        "no response arrived, but the server may have received the request"
-    );
+    assert!(!broken.is_not_done());
+    let text = "no response arrived, but the server may have received the request";
+    assert!(broken.to_string().ends_with(text), "{broken}");
     assert!(!format!("{broken:?}").contains("SECRET"), "{broken:?}");
+
     for (base, text) in [
         (
             &*format!("http://{address}"),
             "the server cannot be reached, so the request was not sent",
         ),
-        ("localhost:8080", "the request was not sent"),
+        ("localhost:8080", "the request cannot be sent"),
     ] {
         let error = call(&client(base)).await.unwrap_err();
-        assert!(error.is_not_sent() && !error.is_outcome_unknown());
-        assert_eq!(error.to_string(), text);
+        assert!(error.is_not_done() && error.to_string().contains(text), "{error:?}");
         assert!(!format!("{error:?}").contains("SECRET"), "{error:?}");
     }
 }
 
 #[tokio::test]
-async fn a_detailed_error_names_the_origin_or_the_fault_of_the_base_url() {
+async fn an_error_names_the_origin_or_the_fault_of_the_base_url() {
     let (address, _server) = once(Vec::new()).await;
     let broken = client(&format!("http://ada:SECRET@{address}/SECRET?key=SECRET"));
-    let text =
-        bank::call(&broken, &bank::CancelRequest {}).detailed().await.unwrap_err().to_string();
+    let text = broken.call(CancelRequest {}).await.unwrap_err().to_string();
     assert!(
         text.starts_with(&format!(
             "Cancel (DELETE /charges) at http://{address} failed: no response"
@@ -80,8 +78,8 @@ async fn a_detailed_error_names_the_origin_or_the_fault_of_the_base_url() {
         "{text}"
     );
 
-    let invalid = client("/api/v1").with_options(bank::repeating(Repetition::default()));
-    let error = bank::call(&invalid, &bank::CancelRequest {}).detailed().await.unwrap_err();
+    let invalid = client("/api/v1").with_repetition(Repetition::default());
+    let error = invalid.call(CancelRequest {}).await.unwrap_err();
     let expected = "Cancel (DELETE /charges) failed: the request cannot be sent: the text is not \
                     a valid base URL: it must begin with `http://` or `https://`";
     assert_eq!((error.to_string().as_str(), error.verdict()), (expected, Verdict::Final));
@@ -89,12 +87,11 @@ async fn a_detailed_error_names_the_origin_or_the_fault_of_the_base_url() {
 
 #[tokio::test]
 async fn the_outcome_stays_unknown_if_only_the_retry_is_not_sent() {
-    let mut options = ClientOptions::default();
-    options.retry_policy = Some(RetryPolicy { max_attempts: 2, first_delay: Duration::ZERO });
+    let policy = Repetition::default().attempts(2).backoff(Duration::ZERO, Duration::ZERO);
     let (address, _server) = once(Vec::new()).await;
-    let error =
-        call(&client(&format!("http://{address}")).with_options(options)).await.unwrap_err();
-    assert!(error.is_outcome_unknown(), "{error:?}");
+    let client = client(&format!("http://{address}")).with_repetition(policy);
+    let error = call(&client).await.unwrap_err();
+    assert!(!error.is_not_done(), "{error:?}");
     let cause = std::error::Error::source(&error).unwrap().to_string();
     assert_eq!(cause, "the server cannot be reached, so the request was not sent");
 }
@@ -136,16 +133,14 @@ async fn download(
     status: u16,
     encoding: &'static str,
     body: &[u8],
-) -> Result<Download, CallError<PingError>> {
+) -> Result<Download, Error<PingError>> {
     let head = format!(
         "HTTP/1.1 {status} OK\r\ncontent-type: application/json\r\n\
          content-encoding: {encoding}\r\n\r\n"
     );
     let (address, _server) = once([head.as_bytes(), body].concat()).await;
-    let mut options = ClientOptions::default();
-    options.headers.insert("accept-encoding", encoding.parse().unwrap());
-    options.body_limit = 1000;
-    client(&format!("http://{address}")).with_options(options).call(&PingRequest {}).await
+    let client = client(&format!("http://{address}")).with_header("accept-encoding", encoding);
+    client.with_body_limit(1000).call_as(PingRequest {}).await
 }
 
 fn gzip(text: &str) -> Vec<u8> {
@@ -169,78 +164,69 @@ async fn with_an_explicit_accept_encoding_only_bytes_stay_compressed() {
     assert_eq!(super::shop::next(&mut lines).await.unwrap().unwrap(), "a");
 
     let large = download(200, "gzip", &gzip(&" ".repeat(2000))).await.unwrap_err();
-    assert!(format!("{large:?}").contains("TooLarge(1000)"), "{large:?}");
+    assert_eq!(large.kind(), ErrorKind::TooLarge, "{large:?}");
     let brotli = download(200, "br", b"\x8b\x01").await.unwrap_err();
     assert!(brotli.to_string().contains("can't decompress `br`"), "{brotli}");
 }
 
 #[tokio::test]
-async fn only_a_client_that_the_program_has_built_follows_redirects() {
+async fn no_transport_follows_redirects() {
     type Connect<'a> = &'a dyn Fn(&str) -> Client;
     let builder =
         || super::harness::reqwest_builder().redirect(reqwest::redirect::Policy::limited(5));
-    let cases: [(Connect, u16); 7] = [
-        (&|url| Client::new(ReqwestTransport::new(url)), 307),
-        (&|url| Client::new(ReqwestTransport::with_builder(builder(), url).unwrap()), 307),
-        (&|url| Client::new(Subscriber::new(url)), 307),
-        (&|url| Client::new(SubscriberPool::new(builder()).unwrap().subscriber(url)), 307),
-        (&|url| Client::new(ReqwestTransport::with_client(builder().build().unwrap(), url)), 418),
-        (
-            &|url| {
-                Client::new(
-                    MiddlewareTransport::with_builder(builder(), url, |client| client).unwrap(),
-                )
-            },
-            307,
-        ),
-        (
-            &|url| {
-                Client::new(MiddlewareTransport::with_client(
-                    builder().build().unwrap().into(),
-                    url,
-                ))
-            },
-            418,
-        ),
+    let cases: [Connect; 5] = [
+        &|url| Client::new(ReqwestTransport::new(url)),
+        &|url| Client::new(ReqwestTransport::with_builder(builder(), url).unwrap()),
+        &|url| Client::new(Subscriber::new(url)),
+        &|url| Client::new(SubscriberPool::new(builder()).unwrap().subscriber(url)),
+        &|url| {
+            Client::new(MiddlewareTransport::with_builder(builder(), url, |client| client).unwrap())
+        },
     ];
-    for (index, (connect, expected)) in cases.into_iter().enumerate() {
+    for (index, connect) in cases.into_iter().enumerate() {
         let (other, _other_server) =
             once(b"HTTP/1.1 418 Other\r\ncontent-length: 0\r\n\r\n".to_vec()).await;
         let redirect =
             format!("HTTP/1.1 307 Moved\r\nlocation: http://{other}/\r\ncontent-length: 0\r\n\r\n");
         let (address, _server) = once(redirect.into_bytes()).await;
         let error = call(&connect(&format!("http://{address}"))).await.unwrap_err();
-        assert_eq!(error.status().unwrap(), expected, "case {index}");
+        assert_eq!(error.status().unwrap(), 307, "case {index}");
     }
+}
+
+type MiddlewareFuture<'a> =
+    Pin<Box<dyn Future<Output = reqwest_middleware::Result<reqwest::Response>> + Send + 'a>>;
+
+/// Middleware that fetches the `Location` of each response.
+fn follow<'a>(
+    request: reqwest::Request,
+    extensions: &'a mut http::Extensions,
+    next: Next<'a>,
+) -> MiddlewareFuture<'a> {
+    Box::pin(async move {
+        let redirect = next.clone().run(request, extensions).await?;
+        let location = redirect.headers()["location"].to_str().unwrap().parse().unwrap();
+        next.run(reqwest::Request::new(http::Method::GET, location), extensions).await
+    })
 }
 
 #[tokio::test]
 async fn a_refusal_after_a_redirect_does_not_deny_the_work() {
-    type Connect<'a> = &'a dyn Fn(&str) -> Client;
-    let following = || super::harness::reqwest_builder().build().unwrap();
-    let cases: [Connect; 2] =
-        [&|url| Client::new(ReqwestTransport::with_client(following(), url)), &|url| {
-            Client::new(MiddlewareTransport::with_client(following().into(), url))
-        }];
-    for connect in cases {
-        for options in [
-            ClientOptions::default(),
-            ClientOptions::default().with_repetition(Repetition::default()),
-        ] {
-            let (other, _other_server) =
-                once(b"HTTP/1.1 429 Later\r\ncontent-length: 0\r\n\r\n".to_vec()).await;
-            let created = format!(
-                "HTTP/1.1 303 Done\r\nlocation: http://{other}/\r\ncontent-length: 0\r\n\r\n"
-            );
-            let (address, _server) = once(created.into_bytes()).await;
-            let client = connect(&format!("http://{address}")).with_options(options);
-            let error = bank::call(&client, &bank::ChargeRequest {}).detailed().await.unwrap_err();
-            assert_eq!(
-                (error.status().map(u16::from), error.verdict()),
-                (Some(429), Verdict::OutcomeUnknown)
-            );
-        }
-    }
+    let (other, _other_server) =
+        once(b"HTTP/1.1 429 Later\r\ncontent-length: 0\r\n\r\n".to_vec()).await;
+    let created =
+        format!("HTTP/1.1 303 Done\r\nlocation: http://{other}/\r\ncontent-length: 0\r\n\r\n");
+    let (address, _server) = once(created.into_bytes()).await;
+
+    let builder = super::harness::reqwest_builder();
+    let add = |client: ClientBuilder| client.with(follow);
+    let transport =
+        MiddlewareTransport::with_builder(builder, format!("http://{address}"), add).unwrap();
+    let error = Client::new(transport).call(ChargeRequest {}).await.unwrap_err();
+    assert_eq!(
+        (error.status().map(u16::from), error.verdict()),
+        (Some(429), Verdict::OutcomeUnknown)
+    );
 }
 
 /// Middleware that sends each request again after a failure.
@@ -248,7 +234,7 @@ fn twice<'a>(
     request: reqwest::Request,
     extensions: &'a mut http::Extensions,
     next: Next<'a>,
-) -> Pin<Box<dyn Future<Output = reqwest_middleware::Result<reqwest::Response>> + Send + 'a>> {
+) -> MiddlewareFuture<'a> {
     Box::pin(async move {
         let first = next.clone().run(request.try_clone().unwrap(), extensions).await;
         if first.is_ok() { first } else { next.run(request, extensions).await }
@@ -264,8 +250,9 @@ async fn a_request_that_middleware_has_repeated_does_not_count_as_not_sent() {
     };
     let transport =
         MiddlewareTransport::with_builder(builder, format!("http://{address}/v1"), add).unwrap();
-    let client =
-        Client::new(transport).with_credential("key", Credential::query("api_key", "SECRET"));
+    let client = Client::new(transport)
+        .without_repetition()
+        .with_scheme("key", Credential::query("api_key", "SECRET"));
     let error = call(&client).await.unwrap_err();
     let request = server.await.unwrap();
     for line in [
@@ -279,6 +266,6 @@ async fn a_request_that_middleware_has_repeated_does_not_count_as_not_sent() {
         .unwrap()
         .downcast_ref::<reqwest_middleware::Error>()
         .unwrap();
-    assert!(cause.is_connect() && error.is_outcome_unknown(), "{error:?}");
+    assert!(cause.is_connect() && !error.is_not_done(), "{error:?}");
     assert!(!format!("{error:?}").contains("SECRET"), "{error:?}");
 }

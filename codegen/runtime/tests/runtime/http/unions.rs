@@ -2,9 +2,10 @@
 
 use super::client::Client;
 use super::harness::{everywhere, logged, run, serve};
-use super::operations::{UploadBody, UploadOk, UploadRequest, UploadResponse};
+use super::operations::{UploadBody, UploadError, UploadOk, UploadRequest, UploadResponse};
 use super::shop::Shop;
 use super::types::{Labels, Line, Names, Order, Unset};
+use counterpart::client::Error;
 use tokio::io::{AsyncReadExt, AsyncWriteExt};
 
 fn labels(pairs: &[(&str, &str)]) -> Labels {
@@ -17,12 +18,11 @@ fn line(price: &str, quantity: Option<i64>, labels: Option<Labels>) -> Line {
     Line { price: price.to_owned(), quantity, labels }
 }
 
-async fn upload(client: &Client, order: Order) -> Result<String, String> {
+async fn upload(client: &Client, order: Order) -> Result<String, Error<UploadError>> {
     let request = UploadRequest { accept: None, body: Some(UploadBody::Order(order)) };
-    match client.upload(&request).await {
-        Ok(UploadResponse::Ok(UploadOk::Json(echo))) => Ok(echo.text),
-        Ok(UploadResponse::Ok(UploadOk::Text(text))) => Ok(text),
-        Err(error) => Err(error.to_string()),
+    match client.call(request).await? {
+        UploadResponse::Ok(UploadOk::Json(echo)) => Ok(echo.text),
+        UploadResponse::Ok(UploadOk::Text(text)) => Ok(text),
     }
 }
 
@@ -46,7 +46,7 @@ fn server_reads_what_the_client_writes() {
             },
         ] {
             let shown = format!("{order:?}");
-            assert_eq!(upload(&client, order).await, Ok(shown));
+            assert_eq!(upload(&client, order).await.unwrap(), shown);
         }
     }));
 }
@@ -63,7 +63,8 @@ fn ambiguous_values_are_not_sent() {
                          or has brackets; field `labels` is empty, which would be read as \
                          something else; field `names` is empty, which would be read as something \
                          else";
-        assert_eq!(upload(&client, order).await, Err(sentences.to_owned()));
+        let error = upload(&client, order).await.unwrap_err();
+        assert!(error.to_string().ends_with(sentences), "{error}");
     }));
 }
 
@@ -72,8 +73,7 @@ fn properties_with_any_name() {
     run(everywhere(async |client, _| {
         let counts = [("a&b".to_owned(), 1), ("c[d]".to_owned(), 2)].into();
         let request = UploadRequest { accept: None, body: Some(UploadBody::Counts(counts)) };
-        let UploadResponse::Ok(UploadOk::Json(echo)) = client.upload(&request).await.unwrap()
-        else {
+        let UploadResponse::Ok(UploadOk::Json(echo)) = client.call(request).await.unwrap() else {
             panic!("not JSON")
         };
         assert_eq!(echo.text, r#"{"a&b": 1, "c[d]": 2}"#);

@@ -1,7 +1,7 @@
 //! Handling the errors of other services: `DocumentedError`, and `map_error` for `client::Error`.
 
-use super::operations::{DeletePetError, DeletePetRequest, DeletePetResponse};
-use super::present::{Client, calls};
+use super::client::Client;
+use super::operations::{DeletePetError, DeletePetRequest};
 use super::problem::{Overloaded, PetBusy};
 use api::prelude::*;
 use counterpart::client::{Error, ErrorKind, TestDouble};
@@ -10,8 +10,6 @@ use gitea::operations::{CreateCurrentUserRepoError, CreateCurrentUserRepoRequest
 use gitea::operations::{UserCurrentListReposError, UserCurrentListReposRequest};
 use std::sync::Arc;
 use tower_service::Service as _;
-
-calls! { DeletePetCall: DeletePetRequest => DeletePetResponse | DeletePetError; }
 
 #[derive(Debug)]
 enum ShopError {

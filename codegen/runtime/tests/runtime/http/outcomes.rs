@@ -1,21 +1,19 @@
-//! Detailed calls: whole responses, the text of errors, and verdicts.
+//! What a call returns: whole responses, the text of errors, and verdicts.
 
 use super::bank::{
-    BalanceRequest, BankError, CancelRequest, ChargeRequest, Script, TransferRequest, call,
-    repeating,
+    BalanceRequest, BankError, CancelRequest, ChargeRequest, Script, TransferRequest,
 };
 use super::client::Client;
 use super::operations::*;
+use super::ping::PingResponse;
 use super::{problem, types};
 use counterpart::client::Verdict::{Final, OutcomeUnknown, ReadFirst, Repeat};
-use counterpart::client::{
-    CallError, ClientOptions, DetailedError, Repetition, RetryPolicy, TestDouble, Verdict,
-};
-use counterpart::message::{Request, Write};
+use counterpart::client::{self, Operation, TestDouble, Verdict};
 use counterpart::server::Failure;
 use http::Response;
 use std::error::Error;
 use std::task::{Context, Waker};
+use std::time::Duration;
 
 const DELETE: DeletePetRequest = DeletePetRequest { id: 1 };
 
@@ -24,10 +22,10 @@ fn response(status: u16, body: &'static str) -> Response<&'static str> {
     head.header("x-session", "s3cret").body(body).unwrap()
 }
 
-async fn failed_deletion(status: u16, body: &'static str) -> DetailedError<DeletePetError> {
+async fn failed_deletion(status: u16, body: &'static str) -> client::Error<DeletePetError> {
     let double = TestDouble::default();
     double.respond_with_http::<DeletePetRequest>(response(status, body));
-    Client(Client::new(double).0.named("pets")).delete_pet(&DELETE).detailed().await.unwrap_err()
+    Client::new(double).named("pets").call(DELETE).await.unwrap_err()
 }
 
 #[tokio::test]
@@ -35,7 +33,7 @@ async fn a_reply_has_the_whole_response() {
     let double = TestDouble::default();
     let body = r#"{"id": 7, "running": true, "token": "s3cret"}"#;
     double.respond_with_http::<GetJobRequest>(response(200, body));
-    let reply = Client::new(double).get_job(&GetJobRequest { id: 7 }).detailed().await.unwrap();
+    let reply = Client::new(double).call(GetJobRequest { id: 7 }).reply().await.unwrap();
     assert_eq!(reply.headers()["x-session"], "s3cret");
     assert_eq!((reply.status().as_u16(), &reply.body()[..]), (200, body.as_bytes()));
     assert_eq!(
@@ -61,7 +59,7 @@ async fn an_error_keeps_a_response_that_is_documented_without_content() {
         debug.contains("x-session") && debug.contains("Final") && !debug.contains("s3cret"),
         "{debug}"
     );
-    assert!(matches!(error.into_error(), CallError::Problem(DeletePetError::Gone)));
+    assert!(matches!(error.into_problem(), Ok(DeletePetError::Gone)));
 }
 
 #[tokio::test]
@@ -77,13 +75,12 @@ async fn the_text_names_the_call_and_quotes_the_server() {
             402,
             r#"{"message": "Pay."}"#,
             ": the server responded with 402 Payment Required: Pay. (the contract does not \
-             document the response 402 Payment Required with the media type `application/json`)",
+             document the response 402 Payment Required)",
         ),
         (
             201,
             r#"{"message": "s3cret"}"#,
-            " with an unknown outcome: the contract does not document the response 201 Created \
-             with the media type `application/json`",
+            " with an unknown outcome: the contract does not document the response 201 Created",
         ),
     ] {
         let error = failed_deletion(status, body).await;
@@ -101,18 +98,18 @@ async fn the_text_names_the_call_and_quotes_the_server() {
 
 #[tokio::test(start_paused = true)]
 async fn the_question_mark_keeps_the_text_and_the_cause() {
-    let client = Script::new(&["broken"]).client(repeating(Repetition::default()));
+    let client = Script::new(&["broken"]).client();
     let expected = "bank: Cancel (DELETE /charges) failed after 3 attempts: no response arrived, \
                     but the server may have received the request";
     let function = async || -> Result<(), Box<dyn Error + Send + Sync>> {
-        call(&client, &CancelRequest {}).detailed().await?;
+        client.call(CancelRequest {}).await?;
         Ok(())
     };
     let error = function().await.unwrap_err();
     assert_eq!(error.to_string(), expected);
     assert_eq!(error.source().unwrap().to_string(), "the connection broke");
     let handler = async || -> Result<(), Failure<BankError>> {
-        call(&client, &CancelRequest {}).detailed().await?;
+        client.call(CancelRequest {}).await?;
         Ok(())
     };
     assert!(
@@ -123,14 +120,13 @@ async fn the_question_mark_keeps_the_text_and_the_cause() {
 const NOT_DONE: bool = true;
 const MAYBE_DONE: bool = false;
 
-async fn check(
-    request: &(impl Request + Write),
-    options: &ClientOptions,
-    cases: &[(&[&'static str], Verdict, bool)],
-) {
+async fn check<Q>(request: Q, cases: &[(&[&'static str], Verdict, bool)])
+where
+    Q: Operation<Client = Client> + Clone,
+    Q::Call: Future<Output = Result<PingResponse, client::Error<BankError>>>,
+{
     for (steps, verdict, is_not_done) in cases {
-        let client = Script::new(steps).client(options.clone());
-        let error = call(&client, request).detailed().await.unwrap_err();
+        let error = Script::new(steps).client().call(request.clone()).await.unwrap_err();
         assert_eq!((error.verdict(), error.is_not_done()), (*verdict, *is_not_done), "{steps:?}");
     }
 }
@@ -161,53 +157,43 @@ async fn verdicts_follow_the_contract_and_the_status() {
         (&["409"], OutcomeUnknown, MAYBE_DONE),
         (&["503 interrupted", "404"], OutcomeUnknown, MAYBE_DONE),
     ];
-    check(&ChargeRequest {}, &ClientOptions::default(), cases).await;
+    check(ChargeRequest {}, cases).await;
     let reading: &[(&[&str], Verdict, bool)] =
         &[(&["broken"], Repeat, MAYBE_DONE), (&["500"], Final, MAYBE_DONE)];
-    check(&BalanceRequest {}, &ClientOptions::default(), reading).await;
+    check(BalanceRequest {}, reading).await;
 }
 
 #[tokio::test(start_paused = true)]
 async fn verdicts_count_earlier_attempts() {
-    let mut options = ClientOptions::default();
-    options.retry_policy = Some(RetryPolicy::default());
     let cases: &[(&[&str], Verdict, bool)] = &[
         (&["silent", "404"], OutcomeUnknown, MAYBE_DONE),
         (&["504", "409 stale"], OutcomeUnknown, MAYBE_DONE),
         (&["broken", "refused"], Repeat, MAYBE_DONE),
         (&["429", "refused", "404"], Final, NOT_DONE),
     ];
-    check(&CancelRequest {}, &options, cases).await;
+    check(CancelRequest {}, cases).await;
 }
 
 #[tokio::test(start_paused = true)]
 async fn a_generated_key_does_not_protect_the_next_call() {
-    let options = repeating(Repetition::default());
     for (key, verdict) in [(None, OutcomeUnknown), (Some("mine".to_owned()), Repeat)] {
         let cases: &[(&[&str], Verdict, bool)] = &[
             (&["broken", "429"], verdict, MAYBE_DONE),
             (&["503 interrupted"], verdict, MAYBE_DONE),
             (&["429"], Repeat, NOT_DONE),
         ];
-        check(&TransferRequest { key }, &options, cases).await;
+        check(TransferRequest { key }, cases).await;
     }
 }
 
 #[tokio::test(start_paused = true)]
-async fn a_call_that_has_started_can_still_become_detailed() {
-    let client = Script::new(&["silent", "404"]).client(repeating(Repetition::default()));
-    let mut started = call(&client, &CancelRequest {});
+async fn a_call_that_has_started_can_still_return_its_reply() {
+    let client = Script::new(&["silent", "404"]).client();
+    let mut started = client.call(CancelRequest {});
     assert!(
         std::pin::Pin::new(&mut started).poll(&mut Context::from_waker(Waker::noop())).is_pending()
     );
-    assert_eq!(started.detailed().await.unwrap_err().verdict(), OutcomeUnknown);
-}
-
-#[tokio::test]
-async fn a_plain_error_does_not_claim_to_know_the_outcome_of_a_problem() {
-    let client = Script::new(&["504"]).client(ClientOptions::default());
-    let error = call(&client, &ChargeRequest {}).await.unwrap_err();
-    assert!(matches!(error, CallError::Problem(_)) && error.is_outcome_unknown());
+    assert_eq!(started.reply().await.unwrap_err().verdict(), OutcomeUnknown);
 }
 
 #[tokio::test(start_paused = true)]
@@ -221,7 +207,7 @@ async fn a_test_double_sends_typed_responses_with_their_header_fields() {
         body,
     });
     for _ in 0..2 {
-        let response = client.get_pet(&GetPetRequest { id: 7, if_none_match: None }).await.unwrap();
+        let response = client.call(GetPetRequest { id: 7, if_none_match: None }).await.unwrap();
         assert!(
             matches!(response, GetPetResponse::Ok { etag: Some(etag), body, .. } if etag == "v1" && body.id == 7)
         );
@@ -229,8 +215,7 @@ async fn a_test_double_sends_typed_responses_with_their_header_fields() {
 
     let overloaded = problem::Overloaded { detail: "Later.".to_owned(), retry_after: Some(7) };
     double.respond_with::<DeletePetRequest>(&DeletePetError::Overloaded(overloaded));
-    double.respond_with::<DeletePetRequest>(&DeletePetResponse::NoContent);
-    let start = tokio::time::Instant::now();
-    client.delete_pet(&DELETE).await.unwrap();
-    assert_eq!(start.elapsed().as_secs(), 7);
+    let error = client.call(DELETE).await.unwrap_err();
+    assert!(matches!(error.problem(), Some(DeletePetError::Overloaded(_))), "{error:?}");
+    assert_eq!(error.retry_after(), Some(Duration::from_secs(7)));
 }

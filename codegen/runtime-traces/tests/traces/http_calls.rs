@@ -2,19 +2,10 @@
 
 use std::time::Duration;
 
-use counterpart::client::{
-    ClientOptions, PlainHttpTransport, Repetition, Transport, TransportFuture,
-};
-use counterpart::server::{Call, Failure, Service, serve};
+use counterpart::client::{PlainHttpTransport, Repetition, Transport, TransportFuture};
 use counterpart_test_support::collector::Collector;
 use counterpart_traces::Traces;
-use provisioner::client::Client;
-use provisioner::operations::{
-    ApplyError, ApplyRequest, ApplyResponse, GetOperationError, GetOperationRequest,
-    GetOperationResponse, InspectError, InspectRequest, InspectResponse, PlanError, PlanRequest,
-    PlanResponse,
-};
-use provisioner::server::{Provisioner, Router};
+use provisioner::prelude::*;
 use provisioner::types::OperationId;
 use provisioner::version::V0_2_0;
 use tracing::Instrument;
@@ -34,27 +25,19 @@ fn broken<T, E>() -> Result<T, Failure<E>> {
 impl Provisioner for Handlers {
     type Implements = V0_2_0;
 
-    async fn plan(&self, _: Call, _: PlanRequest) -> Result<PlanResponse, Failure<PlanError>> {
+    async fn plan(&self, _: Call, _: PlanRequest) -> PlanResult {
         broken()
     }
 
-    async fn apply(&self, _: Call, _: ApplyRequest) -> Result<ApplyResponse, Failure<ApplyError>> {
+    async fn apply(&self, _: Call, _: ApplyRequest) -> ApplyResult {
         broken()
     }
 
-    async fn inspect(
-        &self,
-        _: Call,
-        _: InspectRequest,
-    ) -> Result<InspectResponse, Failure<InspectError>> {
+    async fn inspect(&self, _: Call, _: InspectRequest) -> InspectResult {
         broken()
     }
 
-    async fn get_operation(
-        &self,
-        _: Call,
-        _: GetOperationRequest,
-    ) -> Result<GetOperationResponse, Failure<GetOperationError>> {
+    async fn get_operation(&self, _: Call, _: GetOperationRequest) -> GetOperationResult {
         broken()
     }
 }
@@ -84,14 +67,8 @@ impl Transport for Fixed {
     }
 }
 
-fn request() -> GetOperationRequest {
-    GetOperationRequest::new(OperationId::new(ID.parse::<counterpart::Uuid>().unwrap()).unwrap())
-}
-
-fn without_retries() -> ClientOptions {
-    let mut options = ClientOptions::default();
-    options.retries = false;
-    options
+fn id() -> OperationId {
+    OperationId::new(ID.parse::<counterpart::Uuid>().unwrap()).unwrap()
 }
 
 #[tokio::test]
@@ -100,11 +77,10 @@ async fn a_trace_is_passed_on_and_taken_up() {
     let traces = Traces::to_collector(&format!("http://{}", collector.address()), "shop").unwrap();
     tracing_subscriber::registry().with(traces.layer()).init();
     let client = Client::new(Remote(Router { provisioner: Handlers }.into_service()), V0_2_0);
-    let request = request();
 
-    client.get_operation(&request).instrument(tracing::info_span!("job")).await.unwrap_err();
+    client.get_operation(id()).instrument(tracing::info_span!("job")).await.unwrap_err();
     for sent in [format!("00-{FOREIGN_TRACE}-b7ad6b7169203331-01"), "malformed".to_owned()] {
-        client.get_operation(&request).with_header("traceparent", sent).await.unwrap_err();
+        client.get_operation(id()).with_header("traceparent", sent).await.unwrap_err();
     }
     tracing::debug_span!("database").in_scope(|| {});
     drop(traces);
@@ -146,7 +122,7 @@ fn both_sides_follow_the_conventions() {
         tokio::spawn(server.with_shutdown(std::future::pending()).into_future());
         let client =
             Client::new(PlainHttpTransport::new(format!("http://127.0.0.1:{port}")), V0_2_0);
-        client.with_options(without_retries()).get_operation(&request()).await.unwrap_err();
+        client.get_operation(id()).await.unwrap_err();
     });
     let outcome = r#"error.type="500" http.request.method="GET" http.response.status_code=500"#;
     let server = format!(r#"server.address="127.0.0.1" server.port={port}"#);
@@ -186,19 +162,10 @@ fn a_rejected_request_is_no_error_of_the_server_and_keeps_its_secrets() {
 fn a_failed_call_names_the_kind_of_its_failure() {
     let spans = exported(async {
         tokio::time::pause();
-        let repeating = ClientOptions::default().with_repetition(Repetition::default().attempts(2));
-        let cases = [
-            (None, without_retries()),
-            (Some(418), without_retries()),
-            (Some(302), without_retries()),
-        ];
-        for (status, options) in cases.into_iter().chain([(Some(503), repeating)]) {
-            let client = Client::new(Fixed(status), V0_2_0).with_options(options);
-            client
-                .get_operation(&request())
-                .with_timeout(Duration::from_secs(1))
-                .await
-                .unwrap_err();
+        for (status, attempts) in [(None, 1), (Some(418), 1), (Some(302), 1), (Some(503), 2)] {
+            let client = Client::new(Fixed(status), V0_2_0)
+                .with_repetition(Repetition::default().attempts(attempts));
+            client.get_operation(id()).with_timeout(Duration::from_secs(1)).await.unwrap_err();
         }
     });
     let expected = [

@@ -1,9 +1,15 @@
 //! Whole crates: versions, the root, the manifest, the page; and the same output twice.
 
-use crate::options::{Acceptance, EarlierVersion, Evolution, Options, Sides};
+use counterpart_model::Contract;
+
+use crate::options::{Acceptance, EarlierVersion, Evolution, File, Options, Settings, Sides};
 use crate::testing::alike::alike;
 use crate::testing::bundles::bundles;
 use crate::testing::options;
+
+fn emit(contract: &Contract, options: &Options) -> Vec<File> {
+    crate::emit_with_settings(contract, options, &Settings::default())
+}
 
 fn file(path: &str) -> String {
     let evolution = Evolution {
@@ -14,7 +20,7 @@ fn file(path: &str) -> String {
         }],
         clients: Acceptance { accepted: vec!["V1_3_0".to_owned()], notes: Vec::new() },
     };
-    let files = crate::emit(&bundles(), &Options { evolution: Some(evolution), ..options() });
+    let files = emit(&bundles(), &Options { evolution: Some(evolution), ..options() });
     files.into_iter().find(|file| file.path == path).map(|file| file.text).unwrap_or_default()
 }
 
@@ -25,7 +31,7 @@ fn versions() {
 
 #[test]
 fn nothing_asks_for_a_version_before_the_first_one_is_published() {
-    let files = crate::emit(&bundles(), &Options { evolution: None, ..options() });
+    let files = emit(&bundles(), &Options { evolution: None, ..options() });
     let asks = |text: &str| {
         ["version::", "type Implements", "mod version"].iter().any(|words| text.contains(words))
     };
@@ -56,13 +62,13 @@ fn page() {
 
 #[test]
 fn generating_twice_gives_equal_files() {
-    assert_eq!(crate::emit(&bundles(), &options()), crate::emit(&bundles(), &options()));
+    assert_eq!(emit(&bundles(), &options()), emit(&bundles(), &options()));
 }
 
 #[test]
 fn operations_that_only_clients_have() {
     let shown = ["src/client/links.rs", "src/server.rs", "src/surface.rs", "src/taxonomy.rs"];
-    let files = crate::emit(&alike(), &options());
+    let files = emit(&alike(), &options());
     let files: String = files
         .into_iter()
         .filter(|file| shown.contains(&file.path.as_str()))
@@ -74,7 +80,7 @@ fn operations_that_only_clients_have() {
 #[test]
 fn a_crate_without_a_client_has_no_operations_that_only_clients_have() {
     let has_operation = |sides| {
-        let files = crate::emit(&alike(), &Options { sides, ..options() });
+        let files = emit(&alike(), &Options { sides, ..options() });
         files.iter().any(|file| file.text.contains("ShareFile"))
     };
     assert_eq!([Sides::Server, Sides::Client, Sides::Both].map(has_operation), [false, true, true]);

@@ -1,10 +1,7 @@
 //! Server and client of a contract with every policy.
 
-use counterpart_model::runtime::{Release, TargetRuntime};
-
 use crate::context::layout::Modules;
 use crate::context::outline::Outline;
-use crate::interface::Interface;
 use crate::testing::bundles::bundles;
 use crate::testing::options;
 
@@ -22,20 +19,15 @@ fn server() {
 }
 
 #[test]
-fn handlers_are_called_through_adapters_if_the_runtime_has_them() {
+fn handlers_are_called_through_adapters() {
     let contract = bundles();
-    let mut modules = Modules::new(&contract, &options(), HEADER);
-    modules.interface = Interface::V4;
-    for (release, has_adapters) in [(Release(0, 1, 7), false), (Release(0, 1, 8), true)] {
-        modules.runtime = TargetRuntime::Pinned(release);
+    let modules = Modules::new(&contract, &options(), HEADER);
 
-        let files = super::server_files(&contract, &modules, &mut Outline::default());
+    let files = super::server_files(&contract, &modules, &mut Outline::default());
 
-        let text: String = files.into_iter().map(|file| file.text).collect();
-        assert_eq!(text.contains("adapter!("), has_adapters, "{text}");
-        let is_generic = text.contains(".respond(") || text.contains(".respond_with(");
-        assert_eq!(is_generic, !has_adapters, "{text}");
-    }
+    let text: String = files.into_iter().map(|file| file.text).collect();
+    assert!(text.contains("adapter!("), "{text}");
+    assert!(!text.contains(".respond(") && !text.contains(".respond_with("), "{text}");
 }
 
 #[test]

@@ -1,7 +1,6 @@
 //! Verdicts on new rules in CEL.
 
 use counterpart_crd::judge;
-use counterpart_emit::Interface;
 
 use crate::{of_file, with_properties};
 
@@ -20,8 +19,7 @@ fn object(keywords: &str, rules: &[&str]) -> String {
 fn breaks_callers(keywords: &str, added: &str, old_rules: &[&str], rule: &str) -> bool {
     let old = object(keywords, old_rules).replace("NEW", "");
     let new = object(keywords, &[rule]).replace("NEW", added);
-    let [old, new] =
-        [old, new].map(|schema| of_file(&with_properties(&schema), Interface::V2).model.unwrap());
+    let [old, new] = [old, new].map(|schema| of_file(&with_properties(&schema)).model.unwrap());
     let report = judge(&old, &new);
     report
         .changes
@@ -106,8 +104,7 @@ fn a_new_default_breaks_callers_if_an_outer_rule_tests_its_property() {
     let breaks = |rule: &str| {
         let old = object("", &[rule]).replace("NEW", "");
         let new = old.replace("a: { type: string } }", "a: { type: string, default: x } }");
-        let [old, new] = [old, new]
-            .map(|schema| of_file(&with_properties(&schema), Interface::V2).model.unwrap());
+        let [old, new] = [old, new].map(|schema| of_file(&with_properties(&schema)).model.unwrap());
         judge(&old, &new).changes.iter().any(|change| change.breaks.hurts_callers())
     };
     assert!(breaks("!has(self.needed.a) || has(self.c)"));

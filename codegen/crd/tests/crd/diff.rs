@@ -4,7 +4,6 @@ use std::collections::BTreeSet;
 
 use counterpart_check::verdict::{Change, Report};
 use counterpart_crd::{RULES, judge};
-use counterpart_emit::Interface;
 
 use crate::{GREETINGS, edited, of_file, with_properties};
 
@@ -125,7 +124,7 @@ const SCHEMAS: &[(&str, &str)] = &[
 ];
 
 fn compare(old: &str, new: &str) -> Report {
-    let [old, new] = [old, new].map(|text| of_file(text, Interface::V2).model.unwrap());
+    let [old, new] = [old, new].map(|text| of_file(text).model.unwrap());
     assert_eq!(judge(&new, &new).changes, []);
     judge(&old, &new)
 }

@@ -2,12 +2,11 @@
 
 use counterpart_check::evolution::{Versioned, check_version, sentences};
 use counterpart_crd::Model;
-use counterpart_emit::Interface;
 
 use crate::{GREETINGS, edited, of_file};
 
 fn model(text: &str) -> Model {
-    of_file(text, Interface::V2).model.unwrap()
+    of_file(text).model.unwrap()
 }
 
 #[test]

@@ -1,7 +1,6 @@
 //! The forms in which people have definitions, and invalid ones.
 
 use counterpart_crd::holds_definitions;
-use counterpart_emit::Interface;
 
 use crate::{GREETINGS, edited, of_file, of_folder};
 
@@ -28,21 +27,18 @@ fn each_form_yields_the_same_types() {
             as_item(&GREETINGS[GREETINGS.find("metadata").unwrap()..])
         ),
     ];
-    for (interface, module) in [(Interface::V1, "src/greeting.rs"), (Interface::V2, MODULE)] {
-        let expected = of_file(GREETINGS, interface);
-        for form in &forms {
-            let output = of_file(form, interface);
-            assert_eq!(output.diagnostics, "", "{form}");
-            assert_eq!(
-                output.file(module).replace("greetings.example.com.yaml", "greetings.yaml"),
-                expected.file(module)
-            );
-            // The copy is a definition of its own, which a program can install.
-            let copy =
-                output.files.iter().find(|file| file.path.starts_with("definitions/")).unwrap();
-            assert!(!copy.text.contains("ClusterRole") && !copy.text.contains("resourceVersion"));
-            assert_eq!(of_file(&copy.text, interface).file(module), expected.file(module));
-        }
+    let expected = of_file(GREETINGS);
+    for form in &forms {
+        let output = of_file(form);
+        assert_eq!(output.diagnostics, "", "{form}");
+        assert_eq!(
+            output.file(MODULE).replace("greetings.example.com.yaml", "greetings.yaml"),
+            expected.file(MODULE)
+        );
+        // The copy is a definition of its own, which a program can install.
+        let copy = output.files.iter().find(|file| file.path.starts_with("definitions/")).unwrap();
+        assert!(!copy.text.contains("ClusterRole") && !copy.text.contains("resourceVersion"));
+        assert_eq!(of_file(&copy.text).file(MODULE), expected.file(MODULE));
     }
 }
 
@@ -56,11 +52,8 @@ fn other_files_in_a_folder_are_passed_over() {
         ("latin.yaml", b"name: \xE4"),
         ("package.json", b"{"),
     ];
-    let output = of_folder(&files, Interface::V2);
-    assert_eq!(
-        (output.files, output.diagnostics),
-        (of_file(GREETINGS, Interface::V2).files, String::new())
-    );
+    let output = of_folder(&files);
+    assert_eq!((output.files, output.diagnostics), (of_file(GREETINGS).files, String::new()));
 }
 
 #[test]
@@ -68,11 +61,8 @@ fn each_version_can_have_a_file_of_its_own() {
     let old = edited("name: v1", "name: v0")
         .replace("storage: true", "storage: false")
         .replace("served: true", "served: false");
-    assert!(
-        of_file(&old, Interface::V2).file("src/lib.rs").contains("pub use self::example_com::v0::")
-    );
-    let both =
-        of_folder(&[("v0.yaml", old.as_bytes()), ("v1.yaml", GREETINGS.as_bytes())], Interface::V2);
+    assert!(of_file(&old).file("src/lib.rs").contains("pub use self::example_com::v0::"));
+    let both = of_folder(&[("v0.yaml", old.as_bytes()), ("v1.yaml", GREETINGS.as_bytes())]);
     assert!(both.file("src/example_com.rs").ends_with("pub mod v0;\npub mod v1;\n"));
     assert!(both.file("src/lib.rs").contains("pub use self::example_com::v1::"));
 }
@@ -113,7 +103,7 @@ fn invalid_input_is_an_error_with_its_place() {
     for content in
         texts.chain([twice, KUSTOMIZATION.to_owned()]).map(String::into_bytes).chain([utf16])
     {
-        let output = of_folder(&[("crd.yaml", &content)], Interface::V2);
+        let output = of_folder(&[("crd.yaml", &content)]);
         assert_eq!(output.paths(), [""; 0]);
         found.extend(output.diagnostics.lines().take(2).map(str::to_owned));
     }

@@ -7,15 +7,12 @@ mod cel;
 mod diff;
 mod evolution;
 mod inputs;
-mod v1;
-mod v2;
+mod types;
 
-use counterpart_crd::{Model, Settings, definitions_at, emit, load};
+use counterpart_crd::{KubernetesVersion, Model, Settings, definitions_at, emit_for_version, load};
 use counterpart_diagnostic::render::{Style, text};
 use counterpart_diagnostic::{Diagnostics, Sources};
-use counterpart_emit::{
-    Enums, File, Interface, Layout, Membership, Options, Package, Runtime, Sides,
-};
+use counterpart_emit::{Enums, File, Layout, Membership, Options, Package, Runtime, Sides};
 
 const GREETINGS: &str = include_str!("../fixtures/greetings.yaml");
 
@@ -38,7 +35,7 @@ impl Output {
 }
 
 /// Generates a crate from a folder with these files.
-fn of_folder(files: &[(&str, &[u8])], interface: Interface) -> Output {
+fn of_folder(files: &[(&str, &[u8])]) -> Output {
     let folder = tempfile::tempdir().unwrap();
     files
         .iter()
@@ -58,15 +55,15 @@ fn of_folder(files: &[(&str, &[u8])], interface: Interface) -> Output {
     };
     let files = model
         .as_ref()
-        .map(|model| emit(model, &options, interface, &mut diagnostics))
+        .map(|model| emit_for_version(model, &options, KubernetesVersion::default()))
         .unwrap_or_default();
     let diagnostics = text(&diagnostics, &sources, Style::Plain)
         .replace(&format!("{}/", folder.path().display()), "");
     Output { model, files, diagnostics }
 }
 
-fn of_file(text: &str, interface: Interface) -> Output {
-    of_folder(&[("greetings.yaml", text.as_bytes())], interface)
+fn of_file(text: &str) -> Output {
+    of_folder(&[("greetings.yaml", text.as_bytes())])
 }
 
 fn package() -> Package {

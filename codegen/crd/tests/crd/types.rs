@@ -1,12 +1,10 @@
-//! Modules, types, names and diagnostics of the interface `V2`.
-
-use counterpart_emit::Interface;
+//! Modules, types, names and diagnostics.
 
 use crate::{GREETINGS, code, edited, of_file, of_folder, with_properties};
 
 /// The lines that declare a type or a field.
 fn declarations(properties: &str) -> String {
-    let output = of_file(&with_properties(properties), Interface::V2);
+    let output = of_file(&with_properties(properties));
     assert_eq!(output.diagnostics, "");
     let lines = output
         .file("src/example_com/v1/greeting.rs")
@@ -17,9 +15,29 @@ fn declarations(properties: &str) -> String {
 
 #[test]
 fn a_definition_becomes_a_crate() {
-    let output = of_file(GREETINGS, Interface::V2);
+    let output = of_file(GREETINGS);
     assert_eq!(output.diagnostics, "");
+    assert_eq!(output.file("definitions/greetings.yaml"), GREETINGS);
     insta::assert_snapshot!(code(&output.files));
+}
+
+#[test]
+fn patterns_have_the_meaning_of_go() {
+    let word = "word: { type: string, pattern: '^(?i)[[:alpha:]]\\d$' }";
+    let output = of_file(&with_properties(word));
+    assert_eq!(output.diagnostics, "");
+    let code = output.file("src/example_com/v1/greeting.rs");
+    assert!(code.contains("^(?i)[[:alpha:]][0-9]$"), "{code}");
+}
+
+#[test]
+fn unknown_fields_and_durations_cause_no_warning() {
+    let text = with_properties(
+        "keep: { type: object, properties: { a: { type: string } }, x-kubernetes-preserve-unknown-fields: true }
+         whole: { type: object, x-kubernetes-preserve-unknown-fields: true }
+         timeout: { type: string, format: duration }",
+    ) + "            extra: { type: string }\n";
+    assert_eq!(of_file(&text).diagnostics, "");
 }
 
 #[test]
@@ -29,16 +47,13 @@ fn each_group_and_each_served_version_has_a_module() {
     - { name: v1alpha1, served: false, storage: false, schema: { openAPIV3Schema: { type: object } } }\n";
     let one = edited("  versions:\n", versions);
     let other = edited("group: example.com", "group: other.com");
-    for interface in [Interface::V1, Interface::V2] {
-        let output =
-            of_folder(&[("a.yaml", one.as_bytes()), ("b.yaml", other.as_bytes())], interface);
-        let kinds: Vec<&str> =
-            output.paths().into_iter().filter(|path| path.ends_with("greeting.rs")).collect();
-        let expected = ["example_com/v1", "example_com/v1beta1", "other_com/v1"]
-            .map(|at| format!("src/{at}/greeting.rs"));
-        assert_eq!(kinds, expected);
-        assert!(!output.file("src/lib.rs").contains("Greeting"));
-    }
+    let output = of_folder(&[("a.yaml", one.as_bytes()), ("b.yaml", other.as_bytes())]);
+    let kinds: Vec<&str> =
+        output.paths().into_iter().filter(|path| path.ends_with("greeting.rs")).collect();
+    let expected = ["example_com/v1", "example_com/v1beta1", "other_com/v1"]
+        .map(|at| format!("src/{at}/greeting.rs"));
+    assert_eq!(kinds, expected);
+    assert!(!output.file("src/lib.rs").contains("Greeting"));
 }
 
 #[test]
@@ -73,7 +88,7 @@ fn types_of_k8s_openapi_are_used_only_where_they_hold_everything() {
 #[test]
 fn the_checks_know_an_embedded_resource() {
     let template = "template: { type: object, x-kubernetes-embedded-resource: true }";
-    let output = of_file(&with_properties(template), Interface::V2);
+    let output = of_file(&with_properties(template));
     let code = output.file("src/example_com/v1/greeting.rs");
     assert!(code.contains(r#""x-kubernetes-embedded-resource":true"#), "{code}");
 }
@@ -86,13 +101,13 @@ fn there_is_one_diagnostic_for_each_kind_of_finding() {
          c: { type: strin, x-kubernetes-validations: [{ rule: self != 'c' }], maxLenght: 3 }
          d: { type: string, pattern: '^(?i)(abort|warn)?$', format: go-version }",
     );
-    insta::assert_snapshot!(of_file(&text, Interface::V2).diagnostics);
+    insta::assert_snapshot!(of_file(&text).diagnostics);
 }
 
 #[test]
 fn each_type_names_its_place_in_the_schema() {
     let properties = "a/b: { type: object, additionalProperties: { type: array, items: { type: string, enum: [x] } } }";
-    let output = of_file(&with_properties(properties), Interface::V2);
+    let output = of_file(&with_properties(properties));
     let module = output.file("src/example_com/v1/greeting.rs");
     for place in
         ["", "/properties/spec", "/properties/spec/properties/a~1b/additionalProperties/items"]

@@ -5,7 +5,7 @@ use std::fmt::Write;
 use std::path::Path;
 
 use counterpart_diagnostic::{Diagnostics, Sources, codes};
-use counterpart_proto::{CelRules, Documents, Loaded, Request};
+use counterpart_proto::{Documents, Loaded, Request};
 
 /// Loads a fixture. Returns the codes and the text of the diagnostics.
 fn load(name: &str) -> (Option<Loaded>, Vec<&'static str>, String) {
@@ -99,8 +99,7 @@ fn every_code_has_a_fixture() {
 
 #[test]
 fn rules_in_cel_are_enforced_or_an_error_names_the_feature() {
-    let documents = Documents::texts([("shop.proto", include_str!("../fixtures/CP5063.proto"))]);
-    let documents = documents.with_cel_rules(CelRules::Enforced);
+    let documents = Documents::texts([("shop.proto", include_str!("../fixtures/cel.proto"))]);
     let roots = ["shop.proto".to_owned()];
     let request = Request { name: "shop", version: "1.0.0", roots: &roots, documents };
     let mut diagnostics = Diagnostics::default();

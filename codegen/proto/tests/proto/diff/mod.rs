@@ -7,7 +7,7 @@ use std::collections::BTreeSet;
 use counterpart_check::verdict::{Change, Report, Side};
 use counterpart_diagnostic::render::{Style, text};
 use counterpart_diagnostic::{Diagnostics, Sources};
-use counterpart_proto::{Documents, Model, Purpose, RULES, Request, judge};
+use counterpart_proto::{CelRules, Documents, Model, Purpose, RULES, Request, judge};
 
 /// Text of a contract, and its replacement.
 type Edit = (&'static str, &'static str);
@@ -45,7 +45,8 @@ fn load(contract: &str, sources: &mut Sources) -> Model {
     let (protos, declarations): (Vec<_>, Vec<_>) =
         files.partition(|(name, _)| name.contains(".proto"));
     let roots: Vec<String> = protos.iter().map(|(name, _)| (*name).to_owned()).collect();
-    let documents = Documents::texts(protos.into_iter().chain(LIBRARIES));
+    let documents =
+        Documents::texts(protos.into_iter().chain(LIBRARIES)).with_cel_rules(CelRules::Uncompiled);
     let documents = declarations
         .into_iter()
         .fold(documents, |all, (name, text)| all.with_declarations(name, text));

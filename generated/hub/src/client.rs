@@ -7,14 +7,20 @@
 use counterpart::client::{Credential, IntoTransport, TokenSource};
 
 mod enablement;
+mod portal;
 mod providers;
 mod proxies;
+mod sign_in;
 mod tools;
+mod workspaces;
 
 pub use self::enablement::*;
+pub use self::portal::*;
 pub use self::providers::*;
 pub use self::proxies::*;
+pub use self::sign_in::*;
 pub use self::tools::*;
+pub use self::workspaces::*;
 
 pub use counterpart::client::Error;
 
@@ -85,6 +91,6 @@ impl counterpart::client::forwarding::ForwardRequestId for Client {
 counterpart::generated_client! {
     /// A provider adds an API to the platform. Its administrator creates a `Provider` object with
     /// the Kubernetes API, and the provider itself creates a `CatalogEntry`. Both are described by
-    /// the CustomResourceDefinitions next to this document. Tenants use the operations below.
+    /// the CustomResourceDefinitions in `crds`. Tenants use the operations below.
     pub struct Client;
 }

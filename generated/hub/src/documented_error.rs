@@ -9,6 +9,8 @@
 /// Use `from_error` to get it from a failed call.
 #[derive(Debug, Clone, PartialEq)]
 pub enum DocumentedError {
+    /// A `400 Bad Request` response without an error code.
+    BadRequest,
     /// `409 binding_name_taken`: The workspace has an API binding with the provider's name that
     /// refers to another API.
     BindingNameTaken(crate::problem::BindingNameTaken),
@@ -30,21 +32,37 @@ pub enum DocumentedError {
     Internal(crate::problem::Internal),
     /// `400 invalid_body`: The request body is malformed, or a property is missing or invalid.
     InvalidBody(crate::problem::InvalidBody),
+    /// `502 issuer_unavailable`: The issuer does not respond, or its response is invalid.
+    IssuerUnavailable(crate::problem::IssuerUnavailable),
     /// `404 mcp_server_not_found`: The workspace has no MCP server with this name.
     McpServerNotFound(crate::problem::McpServerNotFound),
-    /// `403 not_a_member`: The workspace does not exist, or the caller does not administer it.
+    /// `409 naming_conflict`: The workspace already has a kind with a name that the provider's API
+    /// uses.
+    NamingConflict(crate::problem::NamingConflict),
+    /// `403 not_a_member`: The workspace does not exist, or the control plane does not allow the
+    /// caller to do this in it.
     NotAMember(crate::problem::NotAMember),
     /// `409 not_a_provider_binding`: The API binding with this name does not belong to the
     /// provider, so it is not deleted.
     NotAProviderBinding(crate::problem::NotAProviderBinding),
+    /// A `404 Not Found` response without an error code.
+    NotFound,
     /// `403 not_this_provider`: The token belongs to another account than that of the provider.
     NotThisProvider(crate::problem::NotThisProvider),
+    /// `403 origin_not_allowed`: The request comes from a web page of another site.
+    OriginNotAllowed(crate::problem::OriginNotAllowed),
+    /// `409 provider_being_deleted`: The administrator has deleted the provider, so no further
+    /// workspace can enable it.
+    ProviderBeingDeleted(crate::problem::ProviderBeingDeleted),
     /// `404 provider_has_no_backend`: The provider has no backend.
     ProviderHasNoBackend(crate::problem::ProviderHasNoBackend),
     /// `409 provider_has_no_export`: The provider has no API that a workspace could use.
     ProviderHasNoExport(crate::problem::ProviderHasNoExport),
     /// `404 provider_has_no_ui`: The provider has no user interface.
     ProviderHasNoUi(crate::problem::ProviderHasNoUi),
+    /// `403 provider_not_enabled`: The provider has an API, and the request names no workspace that
+    /// has enabled it.
+    ProviderNotEnabled(crate::problem::ProviderNotEnabled),
     /// `404 provider_not_found`: The catalogue has no provider with this name.
     ProviderNotFound(crate::problem::ProviderNotFound),
     /// `409 provider_not_provisioned`: The provider has not created its API yet.
@@ -52,6 +70,9 @@ pub enum DocumentedError {
     /// `503 provider_not_ready`: The provider has an invalid address, fails its health check, or
     /// has stopped sending heartbeats.
     ProviderNotReady(crate::problem::ProviderNotReady),
+    /// `503 provider_overloaded`: Too many requests are waiting for this provider. This one was not
+    /// passed on.
+    ProviderOverloaded(crate::problem::ProviderOverloaded),
     /// `504 provider_timed_out`: The provider did not respond in time.
     ProviderTimedOut(crate::problem::ProviderTimedOut),
     /// `502 provider_unreachable`: The connection to the provider failed, or ended before its
@@ -59,11 +80,16 @@ pub enum DocumentedError {
     ProviderUnreachable(crate::problem::ProviderUnreachable),
     /// `409 required_by_others`: Other enabled providers require this one.
     RequiredByOthers(crate::problem::RequiredByOthers),
-    /// `400 tenant_header_missing`: The request lacks `X-Kedge-Org` or `X-Kedge-Workspace`.
-    TenantHeaderMissing(crate::problem::TenantHeaderMissing),
+    /// `404 sign_in_not_configured`: The hub has no OpenID Connect issuer or client, so callers
+    /// bring their tokens from elsewhere.
+    SignInNotConfigured(crate::problem::SignInNotConfigured),
+    /// `400 sign_in_rejected`: The issuer rejects the code or the refresh token, or its token is
+    /// not valid for the hub.
+    SignInRejected(crate::problem::SignInRejected),
     /// `400 tenant_mismatch`: The tenant headers name another workspace than the path.
     TenantMismatch(crate::problem::TenantMismatch),
     /// `401 unauthenticated`: The bearer token of the request is missing or invalid.
+    /// `WWW-Authenticate` is `Bearer`, for MCP with the parameters `resource_metadata` and `scope`.
     Unauthenticated(crate::problem::Unauthenticated),
     /// `415 unsupported_media_type`: The request body is not `application/json`.
     UnsupportedMediaType(crate::problem::UnsupportedMediaType),
@@ -71,6 +97,7 @@ pub enum DocumentedError {
 
 counterpart::documented_errors! {
     impl DocumentedError for crate::client::Client {
+        BadRequest = 400,
         BindingNameTaken(crate::problem::BindingNameTaken),
         BodyTooLarge(crate::problem::BodyTooLarge),
         ClaimNotDeclared(crate::problem::ClaimNotDeclared),
@@ -79,20 +106,28 @@ counterpart::documented_errors! {
         DisableInProgress(crate::problem::DisableInProgress),
         Internal(crate::problem::Internal),
         InvalidBody(crate::problem::InvalidBody),
+        IssuerUnavailable(crate::problem::IssuerUnavailable),
         McpServerNotFound(crate::problem::McpServerNotFound),
+        NamingConflict(crate::problem::NamingConflict),
         NotAMember(crate::problem::NotAMember),
         NotAProviderBinding(crate::problem::NotAProviderBinding),
+        NotFound = 404,
         NotThisProvider(crate::problem::NotThisProvider),
+        OriginNotAllowed(crate::problem::OriginNotAllowed),
+        ProviderBeingDeleted(crate::problem::ProviderBeingDeleted),
         ProviderHasNoBackend(crate::problem::ProviderHasNoBackend),
         ProviderHasNoExport(crate::problem::ProviderHasNoExport),
         ProviderHasNoUi(crate::problem::ProviderHasNoUi),
+        ProviderNotEnabled(crate::problem::ProviderNotEnabled),
         ProviderNotFound(crate::problem::ProviderNotFound),
         ProviderNotProvisioned(crate::problem::ProviderNotProvisioned),
         ProviderNotReady(crate::problem::ProviderNotReady),
+        ProviderOverloaded(crate::problem::ProviderOverloaded),
         ProviderTimedOut(crate::problem::ProviderTimedOut),
         ProviderUnreachable(crate::problem::ProviderUnreachable),
         RequiredByOthers(crate::problem::RequiredByOthers),
-        TenantHeaderMissing(crate::problem::TenantHeaderMissing),
+        SignInNotConfigured(crate::problem::SignInNotConfigured),
+        SignInRejected(crate::problem::SignInRejected),
         TenantMismatch(crate::problem::TenantMismatch),
         Unauthenticated(crate::problem::Unauthenticated),
         UnsupportedMediaType(crate::problem::UnsupportedMediaType),

@@ -6,6 +6,14 @@
 
 /// Each operation's ID, to compare with `operation.id` in `Service::with_layers`.
 pub mod operation_ids {
+    /// `BeginSignIn`
+    pub const BEGIN_SIGN_IN: &str = "BeginSignIn";
+    /// `CompleteSignIn`
+    pub const COMPLETE_SIGN_IN: &str = "CompleteSignIn";
+    /// `RenewSignIn`
+    pub const RENEW_SIGN_IN: &str = "RenewSignIn";
+    /// `ListWorkspaces`
+    pub const LIST_WORKSPACES: &str = "ListWorkspaces";
     /// `ListProviders`
     pub const LIST_PROVIDERS: &str = "ListProviders";
     /// `HeartbeatProvider`
@@ -24,10 +32,26 @@ pub mod operation_ids {
     pub const PROXY_PROVIDER_BACKEND: &str = "ProxyProviderBackend";
     /// `CallMcp`
     pub const CALL_MCP: &str = "CallMcp";
+    /// `DescribeHubResource`
+    pub const DESCRIBE_HUB_RESOURCE: &str = "DescribeHubResource";
+    /// `DescribeMcpResource`
+    pub const DESCRIBE_MCP_RESOURCE: &str = "DescribeMcpResource";
+    /// `DescribeUser`
+    pub const DESCRIBE_USER: &str = "DescribeUser";
+    /// `ListKinds`
+    pub const LIST_KINDS: &str = "ListKinds";
+    /// `DescribeCluster`
+    pub const DESCRIBE_CLUSTER: &str = "DescribeCluster";
+    /// `CountObjects`
+    pub const COUNT_OBJECTS: &str = "CountObjects";
 }
 
 /// Each operation's first tag, to compare with `operation.service` or pass to `Service::without`.
 pub mod operation_tags {
+    /// `signIn`
+    pub const SIGN_IN: &str = "signIn";
+    /// `workspaces`
+    pub const WORKSPACES: &str = "workspaces";
     /// `providers`
     pub const PROVIDERS: &str = "providers";
     /// `enablement`
@@ -36,4 +60,6 @@ pub mod operation_tags {
     pub const PROXIES: &str = "proxies";
     /// `tools`
     pub const TOOLS: &str = "tools";
+    /// `portal`
+    pub const PORTAL: &str = "portal";
 }

@@ -5,62 +5,127 @@
 #![cfg_attr(rustfmt, rustfmt_skip)]
 
 mod enablement;
+mod portal;
 mod providers;
 mod proxies;
+mod sign_in;
 mod tools;
+mod workspaces;
 
 pub use self::enablement::*;
+pub use self::portal::*;
 pub use self::providers::*;
 pub use self::proxies::*;
+pub use self::sign_in::*;
 pub use self::tools::*;
+pub use self::workspaces::*;
 
 counterpart::conversions! {
     group {
+        BeginSignInError,
+    }
+    with { SignInNotConfigured(problem), Internal(problem), IssuerUnavailable(problem) }
+    from { DescribeHubResourceError };
+
+    group {
+        CompleteSignInError,
+        RenewSignInError,
+    }
+    with {
+        InvalidBody(problem), SignInRejected(problem), SignInNotConfigured(problem),
+        BodyTooLarge(problem), UnsupportedMediaType(problem), Internal(problem),
+        IssuerUnavailable(problem),
+    }
+    from { BeginSignInError, DescribeHubResourceError };
+
+    group {
+        ListWorkspacesError,
+        DescribeClusterError,
+        CountObjectsError,
+    }
+    with {
+        Unauthenticated(problem), NotAMember(problem), Internal(problem),
+        ControlPlaneUnavailable(problem),
+    }
+    from { ListProvidersError, DescribeUserError };
+
+    group {
         ListProvidersError,
     }
-    with { Unauthenticated(problem), Internal(problem) };
+    with { Unauthenticated(problem), Internal(problem), ControlPlaneUnavailable(problem) }
+    from { DescribeUserError };
 
     group {
         HeartbeatProviderError,
     }
-    from { ListProvidersError };
+    from { ListProvidersError, DescribeUserError, ListKindsError };
 
     group {
         ListEnabledProvidersError,
     }
     with {
-        TenantHeaderMissing(problem), TenantMismatch(problem), Unauthenticated(problem),
-        NotAMember(problem), Internal(problem), ControlPlaneUnavailable(problem),
+        TenantMismatch(problem), Unauthenticated(problem), NotAMember(problem), Internal(problem),
+        ControlPlaneUnavailable(problem),
     }
-    from { ListProvidersError };
+    from { ListWorkspacesError, ListProvidersError, DescribeUserError };
 
     group {
         EnableProviderError,
     }
-    from { ListProvidersError, ListEnabledProvidersError, CreatePageTokenError };
+    from {
+        ListWorkspacesError, ListProvidersError, ListEnabledProvidersError, DescribeUserError,
+        ListKindsError,
+    };
 
     group {
         DisableProviderError,
     }
-    from { ListProvidersError, ListEnabledProvidersError };
+    from { ListWorkspacesError, ListProvidersError, ListEnabledProvidersError, DescribeUserError };
 
     group {
         CreatePageTokenError,
     }
-    with {
-        TenantHeaderMissing(problem), TenantMismatch(problem), Unauthenticated(problem),
-        NotAMember(problem), ProviderNotFound(problem), Internal(problem),
-        ControlPlaneUnavailable(problem),
+    from {
+        ListWorkspacesError, ListProvidersError, ListEnabledProvidersError, DescribeUserError,
+        ListKindsError,
+    };
+
+    group {
+        ProxyProviderUiError,
     }
-    from { ListProvidersError, ListEnabledProvidersError };
+    from { ListProvidersError, DescribeUserError, ListKindsError };
 
     group {
         ProxyProviderBackendError,
     }
-    from { ListProvidersError };
+    from { ListWorkspacesError, ListProvidersError, DescribeUserError, ListKindsError };
 
     group {
         CallMcpError,
     }
-    from { ListProvidersError };
+    from { ListWorkspacesError, ListProvidersError, DescribeUserError };
+
+    group {
+        DescribeHubResourceError,
+    }
+    with { SignInNotConfigured(problem), Internal(problem) };
+
+    group {
+        DescribeMcpResourceError,
+    }
+    from { DescribeHubResourceError };
+
+    group {
+        DescribeUserError,
+    }
+    with { Unauthenticated(problem), Internal(problem) };
+
+    group {
+        ListKindsError,
+    }
+    with {
+        Unauthenticated(problem), ProviderNotFound(problem), Internal(problem),
+        ControlPlaneUnavailable(problem),
+    }
+    from { ListProvidersError, DescribeUserError };
 }

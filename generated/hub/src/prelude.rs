@@ -15,7 +15,8 @@ pub use crate::operations::*;
 pub use crate::client::Client;
 #[cfg(feature = "server")]
 pub use crate::server::{
-    Authenticator, Credentials, Enablement, Problem, Providers, Proxies, Router, Tools,
+    Authenticator, Credentials, Enablement, Portal, Problem, Providers, Proxies, Router, SignIn,
+    Tools, Workspaces,
 };
 #[cfg(feature = "server")]
 pub use counterpart::server::{Caller, SecurityRequirement, Unauthenticated};

@@ -9,6 +9,7 @@ use crate::types;
 
 problem! {
     /// `401 unauthenticated`: The bearer token of the request is missing or invalid.
+    /// `WWW-Authenticate` is `Bearer`, for MCP with the parameters `resource_metadata` and `scope`.
     pub struct Unauthenticated: 401 "unauthenticated" "application/problem+json" says detail, effect None {
         pin "type" = "https://errors.example.com/unauthenticated",
         pin "title" = "Not authenticated",
@@ -18,7 +19,6 @@ problem! {
         instance "instance",
         code "code",
     }
-    header "WWW-Authenticate" = "Bearer";
 }
 
 impl Unauthenticated {
@@ -137,10 +137,33 @@ impl UnsupportedMediaType {
 }
 
 problem! {
-    /// `400 tenant_header_missing`: The request lacks `X-Kedge-Org` or `X-Kedge-Workspace`.
-    pub struct TenantHeaderMissing: 400 "tenant_header_missing" "application/problem+json" says detail, effect None {
-        pin "type" = "https://errors.example.com/tenant-header-missing",
-        pin "title" = "Tenant header missing",
+    /// `404 sign_in_not_configured`: The hub has no OpenID Connect issuer or client, so callers
+    /// bring their tokens from elsewhere.
+    pub struct SignInNotConfigured: 404 "sign_in_not_configured" "application/problem+json" says detail, effect None {
+        pin "type" = "https://errors.example.com/sign-in-not-configured",
+        pin "title" = "No sign-in",
+        pin "status" = 404,
+        /// An explanation of this occurrence.
+        pub detail: String = required "detail" string,
+        instance "instance",
+        code "code",
+    }
+}
+
+impl SignInNotConfigured {
+    /// Creates the problem with an explanation for the caller.
+    #[must_use]
+    pub fn because(detail: impl Into<String>) -> Self {
+        Self { detail: detail.into() }
+    }
+}
+
+problem! {
+    /// `400 sign_in_rejected`: The issuer rejects the code or the refresh token, or its token is
+    /// not valid for the hub.
+    pub struct SignInRejected: 400 "sign_in_rejected" "application/problem+json" says detail, effect None {
+        pin "type" = "https://errors.example.com/sign-in-rejected",
+        pin "title" = "Sign-in rejected",
         pin "status" = 400,
         /// An explanation of this occurrence.
         pub detail: String = required "detail" string,
@@ -149,7 +172,28 @@ problem! {
     }
 }
 
-impl TenantHeaderMissing {
+impl SignInRejected {
+    /// Creates the problem with an explanation for the caller.
+    #[must_use]
+    pub fn because(detail: impl Into<String>) -> Self {
+        Self { detail: detail.into() }
+    }
+}
+
+problem! {
+    /// `502 issuer_unavailable`: The issuer does not respond, or its response is invalid.
+    pub struct IssuerUnavailable: 502 "issuer_unavailable" "application/problem+json" says detail, effect Unknown {
+        pin "type" = "https://errors.example.com/issuer-unavailable",
+        pin "title" = "Issuer unavailable",
+        pin "status" = 502,
+        /// An explanation of this occurrence.
+        pub detail: String = required "detail" string,
+        instance "instance",
+        code "code",
+    }
+}
+
+impl IssuerUnavailable {
     /// Creates the problem with an explanation for the caller.
     #[must_use]
     pub fn because(detail: impl Into<String>) -> Self {
@@ -179,7 +223,8 @@ impl TenantMismatch {
 }
 
 problem! {
-    /// `403 not_a_member`: The workspace does not exist, or the caller does not administer it.
+    /// `403 not_a_member`: The workspace does not exist, or the control plane does not allow the
+    /// caller to do this in it.
     pub struct NotAMember: 403 "not_a_member" "application/problem+json" says detail, effect None {
         pin "type" = "https://errors.example.com/not-a-member",
         pin "title" = "Not a member",
@@ -385,6 +430,50 @@ impl BindingNameTaken {
 }
 
 problem! {
+    /// `409 naming_conflict`: The workspace already has a kind with a name that the provider's API
+    /// uses.
+    pub struct NamingConflict: 409 "naming_conflict" "application/problem+json" says detail, effect None {
+        pin "type" = "https://errors.example.com/naming-conflict",
+        pin "title" = "Naming conflict",
+        pin "status" = 409,
+        /// An explanation of this occurrence.
+        pub detail: String = required "detail" string,
+        instance "instance",
+        code "code",
+    }
+}
+
+impl NamingConflict {
+    /// Creates the problem with an explanation for the caller.
+    #[must_use]
+    pub fn because(detail: impl Into<String>) -> Self {
+        Self { detail: detail.into() }
+    }
+}
+
+problem! {
+    /// `409 provider_being_deleted`: The administrator has deleted the provider, so no further
+    /// workspace can enable it.
+    pub struct ProviderBeingDeleted: 409 "provider_being_deleted" "application/problem+json" says detail, effect None {
+        pin "type" = "https://errors.example.com/provider-being-deleted",
+        pin "title" = "Provider being deleted",
+        pin "status" = 409,
+        /// An explanation of this occurrence.
+        pub detail: String = required "detail" string,
+        instance "instance",
+        code "code",
+    }
+}
+
+impl ProviderBeingDeleted {
+    /// Creates the problem with an explanation for the caller.
+    #[must_use]
+    pub fn because(detail: impl Into<String>) -> Self {
+        Self { detail: detail.into() }
+    }
+}
+
+problem! {
     /// `409 required_by_others`: Other enabled providers require this one.
     pub struct RequiredByOthers: 409 "required_by_others" "application/problem+json" shows detail, effect None {
         pin "type" = "https://errors.example.com/required-by-others",
@@ -481,6 +570,51 @@ impl ProviderHasNoBackend {
 }
 
 problem! {
+    /// `403 provider_not_enabled`: The provider has an API, and the request names no workspace that
+    /// has enabled it.
+    pub struct ProviderNotEnabled: 403 "provider_not_enabled" "application/problem+json" says detail, effect None {
+        pin "type" = "https://errors.example.com/provider-not-enabled",
+        pin "title" = "Provider not enabled",
+        pin "status" = 403,
+        /// An explanation of this occurrence.
+        pub detail: String = required "detail" string,
+        instance "instance",
+        code "code",
+    }
+}
+
+impl ProviderNotEnabled {
+    /// Creates the problem with an explanation for the caller.
+    #[must_use]
+    pub fn because(detail: impl Into<String>) -> Self {
+        Self { detail: detail.into() }
+    }
+}
+
+problem! {
+    /// `503 provider_overloaded`: Too many requests are waiting for this provider. This one was not
+    /// passed on.
+    pub struct ProviderOverloaded: 503 "provider_overloaded" "application/problem+json" says detail, retry same_request().after(1000).at_most(3), effect None {
+        pin "type" = "https://errors.example.com/provider-overloaded",
+        pin "title" = "Provider overloaded",
+        pin "status" = 503,
+        /// An explanation of this occurrence.
+        pub detail: String = required "detail" string,
+        instance "instance",
+        code "code",
+    }
+    header "Retry-After" = "1";
+}
+
+impl ProviderOverloaded {
+    /// Creates the problem with an explanation for the caller.
+    #[must_use]
+    pub fn because(detail: impl Into<String>) -> Self {
+        Self { detail: detail.into() }
+    }
+}
+
+problem! {
     /// `503 provider_not_ready`: The provider has an invalid address, fails its health check, or
     /// has stopped sending heartbeats.
     pub struct ProviderNotReady: 503 "provider_not_ready" "application/problem+json" says detail, retry same_request().after(10_000).at_most(5), effect None {
@@ -560,6 +694,27 @@ problem! {
 }
 
 impl McpServerNotFound {
+    /// Creates the problem with an explanation for the caller.
+    #[must_use]
+    pub fn because(detail: impl Into<String>) -> Self {
+        Self { detail: detail.into() }
+    }
+}
+
+problem! {
+    /// `403 origin_not_allowed`: The request comes from a web page of another site.
+    pub struct OriginNotAllowed: 403 "origin_not_allowed" "application/problem+json" says detail, effect None {
+        pin "type" = "https://errors.example.com/origin-not-allowed",
+        pin "title" = "Origin not allowed",
+        pin "status" = 403,
+        /// An explanation of this occurrence.
+        pub detail: String = required "detail" string,
+        instance "instance",
+        code "code",
+    }
+}
+
+impl OriginNotAllowed {
     /// Creates the problem with an explanation for the caller.
     #[must_use]
     pub fn because(detail: impl Into<String>) -> Self {
@@ -709,7 +864,9 @@ counterpart::serialize_problems! {
     InvalidBody,
     BodyTooLarge,
     UnsupportedMediaType,
-    TenantHeaderMissing,
+    SignInNotConfigured,
+    SignInRejected,
+    IssuerUnavailable,
     TenantMismatch,
     NotAMember,
     ProviderNotFound,
@@ -720,14 +877,19 @@ counterpart::serialize_problems! {
     ProviderNotProvisioned,
     DisableInProgress,
     BindingNameTaken,
+    NamingConflict,
+    ProviderBeingDeleted,
     RequiredByOthers,
     NotAProviderBinding,
     ProviderHasNoUi,
     ProviderHasNoBackend,
+    ProviderNotEnabled,
+    ProviderOverloaded,
     ProviderNotReady,
     ProviderUnreachable,
     ProviderTimedOut,
     McpServerNotFound,
+    OriginNotAllowed,
     RouteNotFound,
     MethodNotAllowed,
     RequestTimeout,
@@ -744,7 +906,9 @@ counterpart::deserialize_problems! {
     InvalidBody,
     BodyTooLarge,
     UnsupportedMediaType,
-    TenantHeaderMissing,
+    SignInNotConfigured,
+    SignInRejected,
+    IssuerUnavailable,
     TenantMismatch,
     NotAMember,
     ProviderNotFound,
@@ -755,14 +919,19 @@ counterpart::deserialize_problems! {
     ProviderNotProvisioned,
     DisableInProgress,
     BindingNameTaken,
+    NamingConflict,
+    ProviderBeingDeleted,
     RequiredByOthers,
     NotAProviderBinding,
     ProviderHasNoUi,
     ProviderHasNoBackend,
+    ProviderNotEnabled,
+    ProviderOverloaded,
     ProviderNotReady,
     ProviderUnreachable,
     ProviderTimedOut,
     McpServerNotFound,
+    OriginNotAllowed,
     RouteNotFound,
     RequestTimeout,
     UriTooLong,

@@ -15,14 +15,20 @@ mod problem;
 pub use self::problem::Problem;
 
 mod enablement;
+mod portal;
 mod providers;
 mod proxies;
+mod sign_in;
 mod tools;
+mod workspaces;
 
 pub use self::enablement::*;
+pub use self::portal::*;
 pub use self::providers::*;
 pub use self::proxies::*;
+pub use self::sign_in::*;
 pub use self::tools::*;
+pub use self::workspaces::*;
 
 /// The credentials sent with a request, for each security scheme.
 #[derive(Debug)]
@@ -50,25 +56,34 @@ pub trait Authenticator: Send + Sync + 'static {
 
 /// Holds your handlers. Call `into_service` to serve them.
 #[derive(Debug)]
-pub struct Router<S1, S2, S3, S4, I> {
+pub struct Router<S1, S2, S3, S4, S5, S6, S7, I> {
+    /// Your implementation of [`SignIn`].
+    pub sign_in: S1,
+    /// Your implementation of [`Workspaces`].
+    pub workspaces: S2,
     /// Your implementation of [`Providers`].
-    pub providers: S1,
+    pub providers: S3,
     /// Your implementation of [`Enablement`].
-    pub enablement: S2,
+    pub enablement: S4,
     /// Your implementation of [`Proxies`].
-    pub proxies: S3,
+    pub proxies: S5,
     /// Your implementation of [`Tools`].
-    pub tools: S4,
+    pub tools: S6,
+    /// Your implementation of [`Portal`].
+    pub portal: S7,
     /// Authenticates callers.
     pub authenticator: I,
 }
 
-impl<S1, S2, S3, S4, I> Router<S1, S2, S3, S4, I>
+impl<S1, S2, S3, S4, S5, S6, S7, I> Router<S1, S2, S3, S4, S5, S6, S7, I>
 where
-    S1: ProvidersHandlers,
-    S2: EnablementHandlers,
-    S3: ProxiesHandlers,
-    S4: ToolsHandlers,
+    S1: SignInHandlers,
+    S2: WorkspacesHandlers,
+    S3: ProvidersHandlers,
+    S4: EnablementHandlers,
+    S5: ProxiesHandlers,
+    S6: ToolsHandlers,
+    S7: PortalHandlers,
     I: Authenticator,
 {
     /// Converts the router into a tower service, which you can also turn into an `axum::Router`.
@@ -89,49 +104,61 @@ where
     }
 
     /// Replaces the authenticator, for example in a test.
-    pub fn with_authenticator<T>(self, authenticator: T) -> Router<S1, S2, S3, S4, T> {
+    pub fn with_authenticator<T>(self, authenticator: T) -> Router<S1, S2, S3, S4, S5, S6, S7, T> {
         Router {
             authenticator,
+            sign_in: self.sign_in,
+            workspaces: self.workspaces,
             providers: self.providers,
             enablement: self.enablement,
             proxies: self.proxies,
             tools: self.tools,
+            portal: self.portal,
         }
     }
 }
 
-impl<T> Router<T, T, T, T, T>
+impl<T> Router<T, T, T, T, T, T, T, T>
 where
-    T: Clone + ProvidersHandlers + EnablementHandlers + ProxiesHandlers + ToolsHandlers + Authenticator,
+    T: Clone + SignInHandlers + WorkspacesHandlers + ProvidersHandlers + EnablementHandlers + ProxiesHandlers + ToolsHandlers + PortalHandlers + Authenticator,
 {
     /// Creates a router from a single value that implements all the traits.
     ///
     /// The value is cloned for each trait, so keep shared state in an `Arc`.
     pub fn shared(all: T) -> Self {
         Self {
+            sign_in: all.clone(),
+            workspaces: all.clone(),
             providers: all.clone(),
             enablement: all.clone(),
             proxies: all.clone(),
             tools: all.clone(),
+            portal: all.clone(),
             authenticator: all,
         }
     }
 }
 
-impl<S1, S2, S3, S4, I> Handler for Router<S1, S2, S3, S4, I>
+impl<S1, S2, S3, S4, S5, S6, S7, I> Handler for Router<S1, S2, S3, S4, S5, S6, S7, I>
 where
-    S1: ProvidersHandlers,
-    S2: EnablementHandlers,
-    S3: ProxiesHandlers,
-    S4: ToolsHandlers,
+    S1: SignInHandlers,
+    S2: WorkspacesHandlers,
+    S3: ProvidersHandlers,
+    S4: EnablementHandlers,
+    S5: ProxiesHandlers,
+    S6: ToolsHandlers,
+    S7: PortalHandlers,
     I: Authenticator,
 {
     fn call<'a>(&'a self, exchange: Exchange<'a>) -> HandlerFuture<'a> {
         match exchange.service() {
+            "signIn" => self.sign_in.dispatch(exchange),
+            "workspaces" => self.workspaces.dispatch(exchange),
             "providers" => self.providers.dispatch(exchange),
             "enablement" => self.enablement.dispatch(exchange),
             "proxies" => self.proxies.dispatch(exchange),
             "tools" => self.tools.dispatch(exchange),
+            "portal" => self.portal.dispatch(exchange),
             _ => exchange.unknown(),
         }
     }

@@ -8,14 +8,17 @@ use counterpart::indexed;
 use counterpart::server::*;
 
 mod enablement;
+mod portal;
 mod providers;
 mod proxies;
+mod sign_in;
 mod tools;
+mod workspaces;
 
 /// Describes the contract to the runtime.
 pub(crate) static SURFACE: Surface = Surface {
     contract: "hub",
-    version: "0.1.0",
+    version: "2.1.0",
     phases: &[
         Phase::Unauthenticated, Phase::NotProvisioned, Phase::Parameter, Phase::Cursor, Phase::Gate,
         Phase::NotAcceptable, Phase::MediaType, Phase::TooLarge, Phase::Unreadable, Phase::Reject,
@@ -32,15 +35,21 @@ pub(crate) static SURFACE: Surface = Surface {
         (ServiceError::Overloaded, Prepared::OVERLOADED),
     ],
     operations: &joined::<{
-        providers::OPERATIONS.len()
+        sign_in::OPERATIONS.len()
+        + workspaces::OPERATIONS.len()
+        + providers::OPERATIONS.len()
         + enablement::OPERATIONS.len()
         + proxies::OPERATIONS.len()
         + tools::OPERATIONS.len()
+        + portal::OPERATIONS.len()
     }>(&[
+        sign_in::OPERATIONS,
+        workspaces::OPERATIONS,
         providers::OPERATIONS,
         enablement::OPERATIONS,
         proxies::OPERATIONS,
         tools::OPERATIONS,
+        portal::OPERATIONS,
     ]),
 };
 
@@ -227,17 +236,17 @@ indexed! {
             ],
             headers: &[],
         },
-        TENANT_HEADER_MISSING = PreparedResponse {
+        TENANT_MISMATCH = PreparedResponse {
             status: 400,
-            code: Some("tenant_header_missing"),
+            code: Some("tenant_mismatch"),
             media_type: Some("application/problem+json"),
             members: &[
-                ("type", Source::Literal(r#""https://errors.example.com/tenant-header-missing""#)),
-                ("title", Source::Literal(r#""Tenant header missing""#)),
+                ("type", Source::Literal(r#""https://errors.example.com/tenant-mismatch""#)),
+                ("title", Source::Literal(r#""Tenant mismatch""#)),
                 ("status", Source::Literal("400")),
                 ("detail", Source::Violations(Form::Joined)),
                 ("instance", Source::Instance),
-                ("code", Source::Literal(r#""tenant_header_missing""#)),
+                ("code", Source::Literal(r#""tenant_mismatch""#)),
             ],
             headers: &[],
         },
@@ -253,7 +262,7 @@ indexed! {
                 ("instance", Source::Instance),
                 ("code", Source::Literal(r#""unauthenticated""#)),
             ],
-            headers: &[("WWW-Authenticate", "Bearer")],
+            headers: &[],
         },
         UNSUPPORTED_MEDIA_TYPE = PreparedResponse {
             status: 415,

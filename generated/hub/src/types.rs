@@ -58,6 +58,95 @@ object! {
 }
 
 object! {
+    /// The beginning of a sign-in.
+    pub struct SignInAttempt, open {
+        /// The page of the issuer.
+        pub authorization_url: String = required "authorizationURL" string,
+        /// The issuer sends it back. With another value, the caller must ignore the code.
+        pub state: String = required "state" string,
+        /// The PKCE verifier, for `CompleteSignIn`.
+        pub verifier: String = required "verifier" string,
+        /// Ties the token to this attempt, for `CompleteSignIn`.
+        pub nonce: String = required "nonce" string,
+    }
+    new(
+        authorization_url: String,
+        nonce: String,
+        state: String,
+        verifier: String,
+    ) into SignInAttemptFields;
+}
+
+object! {
+    /// The code of the issuer, with the values of its attempt.
+    pub struct SignInCode, closed {
+        /// From 1 to 4096 characters.
+        pub code: String = required "code" text(1, 4096),
+        /// From 43 to 128 characters.
+        pub verifier: String = required "verifier" text(43, 128),
+        /// From 1 to 128 characters.
+        pub nonce: String = required "nonce" text(1, 128),
+    }
+    new(code: String, nonce: String, verifier: String) into SignInCodeFields;
+}
+
+object! {
+    /// The refresh token of a session.
+    pub struct SignInRenewal, closed {
+        /// From 1 to 8192 characters.
+        pub refresh_token: String = required "refreshToken" text(1, 8192),
+    }
+    new(refresh_token: impl Into<String>) into(refresh_token);
+}
+
+object! {
+    /// The tokens of a user.
+    pub struct Session, open {
+        /// The bearer token for the other operations.
+        pub token: String = required "token" string,
+        /// Seconds until it expires.
+        ///
+        /// At least 0.
+        pub expires_in: i64 = required "expiresIn" i64(0, i64::MAX),
+        /// For `RenewSignIn`, if the issuer has sent one.
+        pub refresh_token: Option<String> = optional "refreshToken" string_if,
+        /// A name to show to the user.
+        pub user: String = required "user" string,
+    }
+    new(expires_in: i64, token: String, user: String) into SessionFields;
+    setters {
+        /// For `RenewSignIn`, if the issuer has sent one.
+        with_refresh_token(refresh_token: String),
+    }
+}
+
+object! {
+    /// The workspaces of the caller.
+    pub struct WorkspaceList, open {
+        pub items: Vec<Workspace> = required "items" items(0, usize::MAX),
+        /// False if some workspaces are unavailable, or if there are too many to ask about all;
+        /// name an organization then.
+        pub complete: bool = required "complete" boolean,
+    }
+    new(complete: bool, items: Vec<Workspace>) into();
+}
+
+object! {
+    /// A workspace that the caller may enter.
+    pub struct Workspace, open {
+        /// The name of an organization or of a workspace within one.
+        ///
+        /// From 1 to 63 characters. Matches `^[a-z0-9]([-a-z0-9]*[a-z0-9])?$`.
+        pub org: WorkspaceName = required "org" value,
+        /// The name of an organization or of a workspace within one.
+        ///
+        /// From 1 to 63 characters. Matches `^[a-z0-9]([-a-z0-9]*[a-z0-9])?$`.
+        pub name: WorkspaceName = required "name" value,
+    }
+    new(name: WorkspaceName, org: WorkspaceName) into WorkspaceFields;
+}
+
+object! {
     /// The catalogue, sorted by name.
     pub struct ProviderList, open {
         pub items: Vec<Provider> = required "items" items(0, usize::MAX),
@@ -221,8 +310,22 @@ object! {
     /// The providers that a workspace uses, sorted by name.
     pub struct EnabledProviderList, open {
         pub items: Vec<EnabledProvider> = required "items" items(0, usize::MAX),
+        /// Whether the caller may enable providers in this workspace.
+        pub may_enable: bool = required "mayEnable" boolean,
+        /// Whether the caller may disable all providers in this workspace.
+        pub may_disable: bool = required "mayDisable" boolean,
+        /// The providers whose pages, backends and tools the caller may use here. One with an API
+        /// must be enabled.
+        ///
+        /// Each item: from 1 to 63 characters; matches `^[a-z0-9]([-a-z0-9]*[a-z0-9])?$`.
+        pub usable: Vec<ProviderName> = required "usable" items(0, usize::MAX),
     }
-    new(items: Vec<EnabledProvider>) into();
+    new(
+        items: Vec<EnabledProvider>,
+        may_disable: bool,
+        may_enable: bool,
+        usable: Vec<ProviderName>,
+    ) into EnabledProviderListFields;
 }
 
 object! {
@@ -235,19 +338,28 @@ object! {
         /// The name of the APIBinding.
         pub binding_name: String = required "bindingName" string,
         /// `enabled`: the API can be used. `enabling`: it soon can. `disabling`: its objects are
-        /// being deleted. `broken`: the provider has removed the API.
+        /// being deleted. `broken`: the provider has removed the API, or the workspace has other
+        /// kinds with its names.
         pub state: EnablementState = required "state" value,
         /// What is being waited for, or what is wrong.
         pub message: Option<String> = optional "message" string_if,
-        /// Permissions that the provider asks for and does not have.
+        /// Permissions that the provider has, with the verbs that were accepted.
+        pub accepted_claims: Vec<PermissionClaim> = required "acceptedClaims" items(0, usize::MAX),
+        /// Permissions that the provider asks for and does not have, including the undecided ones.
         pub rejected_claims: Vec<PermissionClaim> = required "rejectedClaims" items(0, usize::MAX),
+        /// Permissions without a decision, such as those that the provider has added or widened
+        /// since.
+        pub undecided_claims: Vec<PermissionClaim> =
+            required "undecidedClaims" items(0, usize::MAX),
     }
     new(
-        binding_name: impl Into<String>,
+        accepted_claims: Vec<PermissionClaim>,
+        binding_name: String,
         provider: ProviderName,
         rejected_claims: Vec<PermissionClaim>,
         state: EnablementState,
-    ) into(binding_name);
+        undecided_claims: Vec<PermissionClaim>,
+    ) into EnabledProviderFields;
     setters {
         /// What is being waited for, or what is wrong.
         with_message(message: String),
@@ -256,7 +368,8 @@ object! {
 
 string_enum! {
     /// `enabled`: the API can be used. `enabling`: it soon can. `disabling`: its objects are being
-    /// deleted. `broken`: the provider has removed the API.
+    /// deleted. `broken`: the provider has removed the API, or the workspace has other kinds with
+    /// its names.
     #[derive(PartialOrd, Ord)]
     pub enum EnablementState {
         /// `enabled`
@@ -294,34 +407,162 @@ string_enum! {
     }
 }
 
+object! {
+    /// The metadata of a protected resource.
+    pub struct ResourceMetadata, open {
+        /// The address of the resource.
+        pub resource: String = required "resource" string,
+        /// The issuer.
+        pub authorization_servers: Vec<String> =
+            required "authorization_servers" items(0, usize::MAX),
+        pub bearer_methods_supported: Vec<String> =
+            required "bearer_methods_supported" items(0, usize::MAX),
+        pub scopes_supported: Option<Vec<String>> =
+            optional "scopes_supported" items_if(0, usize::MAX),
+    }
+    new(
+        authorization_servers: Vec<String>,
+        bearer_methods_supported: Vec<String>,
+        resource: String,
+    ) into ResourceMetadataFields;
+    setters {
+        with_scopes_supported(scopes_supported: Vec<String>),
+    }
+}
+
+object! {
+    /// A user, as the control plane knows it.
+    pub struct User, open {
+        /// With the prefix, if there is one.
+        pub name: String = required "name" string,
+        /// With their prefix.
+        pub groups: Vec<String> = required "groups" items(0, usize::MAX),
+    }
+    new(groups: Vec<String>, name: impl Into<String>) into(name);
+}
+
+object! {
+    /// The kinds of a provider.
+    pub struct KindList, open {
+        /// Sorted plural names with their groups, as `kubectl` takes them.
+        pub items: Vec<String> = required "items" items(0, usize::MAX),
+    }
+    new(items: Vec<String>) into();
+}
+
+object! {
+    /// How `kubectl` reaches a workspace.
+    pub struct Cluster, open {
+        /// The server is `/clusters/<id>` at the hub.
+        pub id: String = required "id" string,
+        /// The `certificate-authority-data` of the hub's public address, if it has a private
+        /// authority.
+        pub authority: Option<String> = optional "authority" string_if,
+        /// A public OpenID Connect client, with which a credential plugin gets tokens.
+        pub login: Option<Login> = optional "login" value_if,
+    }
+    new(id: impl Into<String>) into(id);
+    setters {
+        /// The `certificate-authority-data` of the hub's public address, if it has a private
+        /// authority.
+        with_authority(authority: String),
+        /// A public OpenID Connect client, with which a credential plugin gets tokens.
+        with_login(login: Login),
+    }
+}
+
+object! {
+    /// A public OpenID Connect client, with which a credential plugin gets tokens.
+    pub struct Login, open {
+        pub issuer: String = required "issuer" string,
+        pub client: String = required "client" string,
+        pub scopes: Vec<String> = required "scopes" items(0, usize::MAX),
+    }
+    new(client: String, issuer: String, scopes: Vec<String>) into LoginFields;
+}
+
+object! {
+    /// The objects of a provider in a workspace.
+    pub struct ObjectCounts, open {
+        /// One item for each kind that the workspace has from the provider, sorted by name.
+        pub items: Vec<KindCount> = required "items" items(0, usize::MAX),
+    }
+    new(items: Vec<KindCount>) into();
+}
+
+object! {
+    /// The objects of one kind, in all namespaces.
+    pub struct KindCount, open {
+        /// The plural name with its group, as `kubectl` takes it.
+        pub kind: String = required "kind" string,
+        /// It is absent if the kind cannot be listed, and so may have any number of objects.
+        ///
+        /// At least 0.
+        pub count: Option<i64> = optional "count" i64_if(0, i64::MAX),
+    }
+    new(kind: impl Into<String>) into(kind);
+    setters {
+        /// It is absent if the kind cannot be listed, and so may have any number of objects.
+        ///
+        /// At least 0.
+        with_count(count: i64),
+    }
+}
+
 counterpart::eq_by_json! {
     AcceptedClaim,
+    Cluster,
     EnableRequest,
     EnabledProvider,
     EnabledProviderList,
     Heartbeat,
     HeartbeatReceipt,
+    KindCount,
+    KindList,
+    Login,
+    ObjectCounts,
     PageToken,
     PermissionClaim,
     Problem,
     Provider,
     ProviderList,
     ProviderPage,
+    ResourceMetadata,
+    Session,
+    SignInAttempt,
+    SignInCode,
+    SignInRenewal,
+    User,
+    Workspace,
+    WorkspaceList,
 }
 
 counterpart::hash_by_json! {
     AcceptedClaim,
+    Cluster,
     EnableRequest,
     EnabledProvider,
     EnabledProviderList,
     Heartbeat,
     HeartbeatReceipt,
+    KindCount,
+    KindList,
+    Login,
+    ObjectCounts,
     PageToken,
     PermissionClaim,
     Problem,
     Provider,
     ProviderList,
     ProviderPage,
+    ResourceMetadata,
+    Session,
+    SignInAttempt,
+    SignInCode,
+    SignInRenewal,
+    User,
+    Workspace,
+    WorkspaceList,
 }
 
 counterpart::string_conversions! {
@@ -332,13 +573,18 @@ counterpart::string_conversions! {
 #[cfg(feature = "serde")]
 counterpart::serde_bridge! {
     AcceptedClaim,
+    Cluster,
     EnableRequest,
     EnabledProvider,
     EnabledProviderList,
     EnablementState,
     Heartbeat,
     HeartbeatReceipt,
+    KindCount,
+    KindList,
+    Login,
     McpServer,
+    ObjectCounts,
     PageToken,
     PermissionClaim,
     Problem,
@@ -346,6 +592,14 @@ counterpart::serde_bridge! {
     ProviderList,
     ProviderName,
     ProviderPage,
+    ResourceMetadata,
+    Session,
+    SignInAttempt,
+    SignInCode,
+    SignInRenewal,
+    User,
+    Workspace,
+    WorkspaceList,
     WorkspaceName,
 }
 

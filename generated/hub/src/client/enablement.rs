@@ -14,7 +14,7 @@ impl Client {
     ///
     /// `GET /api/orgs/{org}/workspaces/{ws}/providers/enabled`
     ///
-    /// Arguments (passed in [`ListEnabledProvidersRequestFields`]):
+    /// Arguments:
     ///
     /// - `org`: The organization.
     ///
@@ -22,18 +22,21 @@ impl Client {
     /// - `ws`: The workspace within the organization.
     ///
     ///   From 1 to 63 characters. Matches `^[a-z0-9]([-a-z0-9]*[a-z0-9])?$`.
-    /// - `x_kedge_org`: The organization again. Browsers cannot be tricked into sending it from
-    ///   another site.
-    /// - `x_kedge_workspace`: The workspace again.
     ///
     /// Returns [`types::EnabledProviderList`] on success. See [`ListEnabledProvidersError`] for the
     /// documented errors.
     #[inline]
     pub fn list_enabled_providers(
         &self,
-        fields: ListEnabledProvidersRequestFields,
+        org: types::WorkspaceName,
+        ws: types::WorkspaceName,
     ) -> ListEnabledProvidersCall {
-        self.call(ListEnabledProvidersRequest::new(fields))
+        self.call(ListEnabledProvidersRequest {
+            org,
+            ws,
+            x_kedge_org: None,
+            x_kedge_workspace: None,
+        })
     }
 
     /// Adds the API of a provider to a workspace.
@@ -41,11 +44,11 @@ impl Client {
     /// The provider gets the permissions that the request accepts, with the verbs that the provider
     /// declares. Claims that are not accepted are rejected; the API is added nevertheless, but the
     /// provider may not work completely. If the provider is enabled already, its permissions are
-    /// changed.
+    /// changed. A request without a body accepts no new claim, and keeps earlier decisions.
     ///
     /// `POST /api/orgs/{org}/workspaces/{ws}/providers/{name}/enable`
     ///
-    /// Arguments (passed in [`EnableProviderRequestFields`]):
+    /// Arguments:
     ///
     /// - `org`: The organization.
     ///
@@ -56,16 +59,24 @@ impl Client {
     /// - `name`: The provider.
     ///
     ///   From 1 to 63 characters. Matches `^[a-z0-9]([-a-z0-9]*[a-z0-9])?$`.
-    /// - `x_kedge_org`: The organization again. Browsers cannot be tricked into sending it from
-    ///   another site.
-    /// - `x_kedge_workspace`: The workspace again.
-    /// - `body`: The permissions that the provider gets.
     ///
     /// Returns [`types::EnabledProvider`] on success. See [`EnableProviderError`] for the
     /// documented errors.
     #[inline]
-    pub fn enable_provider(&self, fields: EnableProviderRequestFields) -> EnableProviderCall {
-        self.call(EnableProviderRequest::new(fields))
+    pub fn enable_provider(
+        &self,
+        org: types::WorkspaceName,
+        ws: types::WorkspaceName,
+        name: types::ProviderName,
+    ) -> EnableProviderCall {
+        self.call(EnableProviderRequest {
+            org,
+            ws,
+            name,
+            x_kedge_org: None,
+            x_kedge_workspace: None,
+            body: None,
+        })
     }
 
     /// Removes the API of a provider from a workspace, and deletes all objects of this API there.
@@ -74,7 +85,7 @@ impl Client {
     ///
     /// `POST /api/orgs/{org}/workspaces/{ws}/providers/{name}/disable`
     ///
-    /// Arguments (passed in [`DisableProviderRequestFields`]):
+    /// Arguments:
     ///
     /// - `org`: The organization.
     ///
@@ -83,15 +94,23 @@ impl Client {
     ///
     ///   From 1 to 63 characters. Matches `^[a-z0-9]([-a-z0-9]*[a-z0-9])?$`.
     /// - `name`: The provider. Disabling one that the workspace does not use has no effect.
-    /// - `x_kedge_org`: The organization again. Browsers cannot be tricked into sending it from
-    ///   another site.
-    /// - `x_kedge_workspace`: The workspace again.
     ///
     /// Returns [`DisableProviderResponse`] on success. See [`DisableProviderError`] for the
     /// documented errors.
     #[inline]
-    pub fn disable_provider(&self, fields: DisableProviderRequestFields) -> DisableProviderCall {
-        self.call(DisableProviderRequest::new(fields))
+    pub fn disable_provider(
+        &self,
+        org: types::WorkspaceName,
+        ws: types::WorkspaceName,
+        name: impl Into<String>,
+    ) -> DisableProviderCall {
+        self.call(DisableProviderRequest {
+            org,
+            ws,
+            name: name.into(),
+            x_kedge_org: None,
+            x_kedge_workspace: None,
+        })
     }
 }
 
@@ -99,7 +118,12 @@ call! {
     /// A call to `ListEnabledProviders`. Awaiting it sends the request and returns
     /// `types::EnabledProviderList` on success.
     pub struct ListEnabledProvidersCall for Client:
-    ListEnabledProvidersRequest => ListEnabledProvidersResponse | ListEnabledProvidersError {}
+    ListEnabledProvidersRequest => ListEnabledProvidersResponse | ListEnabledProvidersError {
+        /// The organization again. If it is sent, it must equal the name in the path.
+        x_kedge_org(x_kedge_org: String),
+        /// The workspace again. If it is sent, it must equal the name in the path.
+        x_kedge_workspace(x_kedge_workspace: String),
+    }
     output types::EnabledProviderList = ListEnabledProvidersResponse::into_inner;
 }
 
@@ -107,7 +131,14 @@ call! {
     /// A call to `EnableProvider`. Awaiting it sends the request and returns
     /// `types::EnabledProvider` on success.
     pub struct EnableProviderCall for Client:
-    EnableProviderRequest => EnableProviderResponse | EnableProviderError {}
+    EnableProviderRequest => EnableProviderResponse | EnableProviderError {
+        /// The organization again. If it is sent, it must equal the name in the path.
+        x_kedge_org(x_kedge_org: String),
+        /// The workspace again. If it is sent, it must equal the name in the path.
+        x_kedge_workspace(x_kedge_workspace: String),
+        /// The permissions that the provider gets.
+        body(body: types::EnableRequest),
+    }
     output types::EnabledProvider = EnableProviderResponse::into_inner;
 }
 
@@ -115,6 +146,11 @@ call! {
     /// A call to `DisableProvider`. Awaiting it sends the request and returns
     /// `DisableProviderResponse` on success.
     pub struct DisableProviderCall for Client:
-    DisableProviderRequest => DisableProviderResponse | DisableProviderError {}
+    DisableProviderRequest => DisableProviderResponse | DisableProviderError {
+        /// The organization again. If it is sent, it must equal the name in the path.
+        x_kedge_org(x_kedge_org: String),
+        /// The workspace again. If it is sent, it must equal the name in the path.
+        x_kedge_workspace(x_kedge_workspace: String),
+    }
     output DisableProviderResponse = ::std::convert::identity;
 }

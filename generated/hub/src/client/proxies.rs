@@ -4,7 +4,7 @@
 
 #![cfg_attr(rustfmt, rustfmt_skip)]
 
-use counterpart::call;
+use counterpart::{PassedResponse, call};
 use crate::types;
 use crate::operations::*;
 use super::Client;
@@ -18,7 +18,7 @@ impl Client {
     ///
     /// `POST /api/orgs/{org}/workspaces/{ws}/providers/{name}/token`
     ///
-    /// Arguments (passed in [`CreatePageTokenRequestFields`]):
+    /// Arguments:
     ///
     /// - `org`: The organization.
     ///
@@ -29,24 +29,35 @@ impl Client {
     /// - `name`: The provider.
     ///
     ///   From 1 to 63 characters. Matches `^[a-z0-9]([-a-z0-9]*[a-z0-9])?$`.
-    /// - `x_kedge_org`: The organization again. Browsers cannot be tricked into sending it from
-    ///   another site.
-    /// - `x_kedge_workspace`: The workspace again.
     ///
     /// Returns [`types::PageToken`] on success. See [`CreatePageTokenError`] for the documented
     /// errors.
     #[inline]
-    pub fn create_page_token(&self, fields: CreatePageTokenRequestFields) -> CreatePageTokenCall {
-        self.call(CreatePageTokenRequest::new(fields))
+    pub fn create_page_token(
+        &self,
+        org: types::WorkspaceName,
+        ws: types::WorkspaceName,
+        name: types::ProviderName,
+    ) -> CreatePageTokenCall {
+        self.call(CreatePageTokenRequest {
+            org,
+            ws,
+            name,
+            x_kedge_org: None,
+            x_kedge_workspace: None,
+        })
     }
 
     /// Returns a file of a provider's user interface.
     ///
-    /// `path` has any number of segments, which OpenAPI cannot express. If its last segment has no
-    /// extension, the provider's index page is returned, so that the page can have addresses of its
-    /// own.
+    /// If the last segment of `path` has no extension, or `path` is the route of a child page, the
+    /// provider's index page is returned, so that the page can have addresses of its own. If the
+    /// file's URL is under the backend's, it must be a public path, or HTML, a script, a source
+    /// map, WebAssembly, a style sheet, an image or a font.
     ///
     /// `GET /ui/providers/{name}/{path}`
+    ///
+    /// This is a pass-through operation. `path` holds the rest of the path, exactly as sent.
     ///
     /// Arguments:
     ///
@@ -55,7 +66,8 @@ impl Client {
     ///   From 1 to 63 characters. Matches `^[a-z0-9]([-a-z0-9]*[a-z0-9])?$`.
     /// - `path`: The path at the provider.
     ///
-    /// Returns `()` on success. See [`ProxyProviderUiError`] for the documented errors.
+    /// Returns [`PassedResponse`] on success. See [`ProxyProviderUiError`] for the documented
+    /// errors.
     #[inline]
     pub fn proxy_provider_ui(
         &self,
@@ -68,13 +80,17 @@ impl Client {
     /// Passes a request on to a provider's backend.
     ///
     /// This works with every method, with bodies of any size and with upgrades such as WebSocket.
-    /// `path` has any number of segments, which OpenAPI cannot express. The backend receives
-    /// `X-Kedge-User` with the caller, and `X-Kedge-Org`, `X-Kedge-Workspace`, `X-Kedge-Tenant` and
-    /// `X-Kedge-Cluster` with the workspace, if the request names one. These values are verified.
-    /// `Authorization` is replaced with a token that proves them to this provider, and is valid for
-    /// a minute. A request without a token is passed on without them.
+    /// The backend receives `X-Kedge-User` with the caller, and `X-Kedge-Org`, `X-Kedge-Workspace`,
+    /// `X-Kedge-Tenant` and `X-Kedge-Cluster` with the workspace, if the request names one. These
+    /// values are verified. `Authorization` is replaced with a token that proves them to this
+    /// provider, and is valid for a minute. If the provider has an API, the workspace must have
+    /// enabled it. A request without a token is only passed on if the provider declares its path as
+    /// public, and has none of these headers.
     ///
     /// `GET /services/providers/{name}/{path}`
+    ///
+    /// This is a pass-through operation for all methods. `path` holds the rest of the path, exactly
+    /// as sent.
     ///
     /// Arguments:
     ///
@@ -83,7 +99,8 @@ impl Client {
     ///   From 1 to 63 characters. Matches `^[a-z0-9]([-a-z0-9]*[a-z0-9])?$`.
     /// - `path`: The path at the provider.
     ///
-    /// Returns `()` on success. See [`ProxyProviderBackendError`] for the documented errors.
+    /// Returns [`PassedResponse`] on success. See [`ProxyProviderBackendError`] for the documented
+    /// errors.
     #[inline]
     pub fn proxy_provider_backend(
         &self,
@@ -98,20 +115,27 @@ call! {
     /// A call to `CreatePageToken`. Awaiting it sends the request and returns `types::PageToken` on
     /// success.
     pub struct CreatePageTokenCall for Client:
-    CreatePageTokenRequest => CreatePageTokenResponse | CreatePageTokenError {}
+    CreatePageTokenRequest => CreatePageTokenResponse | CreatePageTokenError {
+        /// The organization again. If it is sent, it must equal the name in the path.
+        x_kedge_org(x_kedge_org: String),
+        /// The workspace again. If it is sent, it must equal the name in the path.
+        x_kedge_workspace(x_kedge_workspace: String),
+    }
     output types::PageToken = CreatePageTokenResponse::into_inner;
 }
 
 call! {
-    /// A call to `ProxyProviderUi`. Awaiting it sends the request and returns `()` on success.
+    /// A call to `ProxyProviderUi`. Awaiting it sends the request and returns `PassedResponse` on
+    /// success.
     pub struct ProxyProviderUiCall for Client:
     ProxyProviderUiRequest => ProxyProviderUiResponse | ProxyProviderUiError {}
-    output () = drop;
+    output PassedResponse = ProxyProviderUiResponse::into_inner;
 }
 
 call! {
-    /// A call to `ProxyProviderBackend`. Awaiting it sends the request and returns `()` on success.
+    /// A call to `ProxyProviderBackend`. Awaiting it sends the request and returns `PassedResponse`
+    /// on success.
     pub struct ProxyProviderBackendCall for Client:
     ProxyProviderBackendRequest => ProxyProviderBackendResponse | ProxyProviderBackendError {}
-    output () = drop;
+    output PassedResponse = ProxyProviderBackendResponse::into_inner;
 }

@@ -12,8 +12,8 @@ use super::Client;
 impl Client {
     /// Handles a message of the Model Context Protocol.
     ///
-    /// The server has the tools of all providers that are enabled in the workspace and ready, named
-    /// `<provider>__<tool>`. The transport is Streamable HTTP without sessions.
+    /// The server has the tools of the providers that are ready and that the caller may use in the
+    /// workspace, named `<provider>__<tool>`. The transport is Streamable HTTP without sessions.
     ///
     /// `POST /services/mcpserver/{cluster}/apis/kedge.faros.sh/v1alpha1/mcpservers/{server}/mcp`
     ///
@@ -33,6 +33,39 @@ impl Client {
     ) -> CallMcpCall {
         self.call(CallMcpRequest { cluster: cluster.into(), server, body })
     }
+
+    /// Tells clients where to get a token for the hub (RFC 9728).
+    ///
+    /// `GET /.well-known/oauth-protected-resource`
+    ///
+    /// Returns [`types::ResourceMetadata`] on success. See [`DescribeHubResourceError`] for the
+    /// documented errors.
+    #[inline]
+    pub fn describe_hub_resource(&self) -> DescribeHubResourceCall {
+        self.call(DescribeHubResourceRequest {})
+    }
+
+    /// Tells MCP clients where to get a token for one server (RFC 9728).
+    ///
+    /// The response is the same whether or not the workspace exists.
+    ///
+    /// `GET /.well-known/oauth-protected-resource/services/mcpserver/{cluster}/apis/kedge.faros.sh/v1alpha1/mcpservers/{server}/mcp`
+    ///
+    /// Arguments:
+    ///
+    /// - `cluster`: The path of the workspace, such as `root:kedge:tenants:acme:shop`.
+    /// - `server`: The selection of tools.
+    ///
+    /// Returns [`types::ResourceMetadata`] on success. See [`DescribeMcpResourceError`] for the
+    /// documented errors.
+    #[inline]
+    pub fn describe_mcp_resource(
+        &self,
+        cluster: impl Into<String>,
+        server: types::McpServer,
+    ) -> DescribeMcpResourceCall {
+        self.call(DescribeMcpResourceRequest { cluster: cluster.into(), server })
+    }
 }
 
 call! {
@@ -40,4 +73,20 @@ call! {
     pub struct CallMcpCall for Client:
     CallMcpRequest => CallMcpResponse | CallMcpError {}
     output CallMcpResponse = ::std::convert::identity;
+}
+
+call! {
+    /// A call to `DescribeHubResource`. Awaiting it sends the request and returns
+    /// `types::ResourceMetadata` on success.
+    pub struct DescribeHubResourceCall for Client:
+    DescribeHubResourceRequest => DescribeHubResourceResponse | DescribeHubResourceError {}
+    output types::ResourceMetadata = DescribeHubResourceResponse::into_inner;
+}
+
+call! {
+    /// A call to `DescribeMcpResource`. Awaiting it sends the request and returns
+    /// `types::ResourceMetadata` on success.
+    pub struct DescribeMcpResourceCall for Client:
+    DescribeMcpResourceRequest => DescribeMcpResourceResponse | DescribeMcpResourceError {}
+    output types::ResourceMetadata = DescribeMcpResourceResponse::into_inner;
 }

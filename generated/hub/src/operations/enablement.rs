@@ -11,10 +11,10 @@ request! {
     /// The request type for `ListEnabledProviders`.
     #[derive(Clone)]
     pub struct ListEnabledProvidersRequest: GET "/api/orgs/{org}/workspaces/{ws}/providers/enabled" [["bearer"]] {
-        /// The organization again. Browsers cannot be tricked into sending it from another site.
-        pub x_kedge_org: String = header("X-Kedge-Org") => required string,
-        /// The workspace again.
-        pub x_kedge_workspace: String = header("X-Kedge-Workspace") => required string,
+        /// The organization again. If it is sent, it must equal the name in the path.
+        pub x_kedge_org: Option<String> = header("X-Kedge-Org") => optional string,
+        /// The workspace again. If it is sent, it must equal the name in the path.
+        pub x_kedge_workspace: Option<String> = header("X-Kedge-Workspace") => optional string,
         /// The organization.
         ///
         /// From 1 to 63 characters. Matches `^[a-z0-9]([-a-z0-9]*[a-z0-9])?$`.
@@ -24,12 +24,7 @@ request! {
         /// From 1 to 63 characters. Matches `^[a-z0-9]([-a-z0-9]*[a-z0-9])?$`.
         pub ws: types::WorkspaceName = path("ws") => required value,
     }
-    new(
-        org: types::WorkspaceName,
-        ws: types::WorkspaceName,
-        x_kedge_org: String,
-        x_kedge_workspace: String,
-    ) into ListEnabledProvidersRequestFields;
+    new(org: types::WorkspaceName, ws: types::WorkspaceName) into();
 }
 
 responses! {
@@ -46,13 +41,13 @@ responses! {
 #[derive(Clone, PartialEq)]
 #[allow(clippy::all, reason = "depends on the contract")]
 pub enum ListEnabledProvidersError {
-    /// `400 tenant_header_missing`: The request lacks `X-Kedge-Org` or `X-Kedge-Workspace`.
-    TenantHeaderMissing(problem::TenantHeaderMissing),
     /// `400 tenant_mismatch`: The tenant headers name another workspace than the path.
     TenantMismatch(problem::TenantMismatch),
     /// `401 unauthenticated`: The bearer token of the request is missing or invalid.
+    /// `WWW-Authenticate` is `Bearer`, for MCP with the parameters `resource_metadata` and `scope`.
     Unauthenticated(problem::Unauthenticated),
-    /// `403 not_a_member`: The workspace does not exist, or the caller does not administer it.
+    /// `403 not_a_member`: The workspace does not exist, or the control plane does not allow the
+    /// caller to do this in it.
     NotAMember(problem::NotAMember),
     /// `500 internal`: The server failed. The reason is in its log.
     Internal(problem::Internal),
@@ -63,7 +58,6 @@ pub enum ListEnabledProvidersError {
 
 problems! {
     impl for ListEnabledProvidersError by "code" {
-        400 "tenant_header_missing" TenantHeaderMissing(problem::TenantHeaderMissing),
         400 "tenant_mismatch" TenantMismatch(problem::TenantMismatch),
         401 "unauthenticated" Unauthenticated(problem::Unauthenticated),
         403 "not_a_member" NotAMember(problem::NotAMember),
@@ -83,10 +77,10 @@ request! {
     /// The request type for `EnableProvider`.
     #[derive(Clone)]
     pub struct EnableProviderRequest: POST "/api/orgs/{org}/workspaces/{ws}/providers/{name}/enable" [["bearer"]] {
-        /// The organization again. Browsers cannot be tricked into sending it from another site.
-        pub x_kedge_org: String = header("X-Kedge-Org") => required string,
-        /// The workspace again.
-        pub x_kedge_workspace: String = header("X-Kedge-Workspace") => required string,
+        /// The organization again. If it is sent, it must equal the name in the path.
+        pub x_kedge_org: Option<String> = header("X-Kedge-Org") => optional string,
+        /// The workspace again. If it is sent, it must equal the name in the path.
+        pub x_kedge_workspace: Option<String> = header("X-Kedge-Workspace") => optional string,
         /// The organization.
         ///
         /// From 1 to 63 characters. Matches `^[a-z0-9]([-a-z0-9]*[a-z0-9])?$`.
@@ -100,16 +94,9 @@ request! {
         /// From 1 to 63 characters. Matches `^[a-z0-9]([-a-z0-9]*[a-z0-9])?$`.
         pub name: types::ProviderName = path("name") => required value,
         /// The permissions that the provider gets.
-        pub body: types::EnableRequest = json("application/json") => required value,
+        pub body: Option<types::EnableRequest> = json("application/json") => optional value,
     }
-    new(
-        org: types::WorkspaceName,
-        ws: types::WorkspaceName,
-        name: types::ProviderName,
-        x_kedge_org: String,
-        x_kedge_workspace: String,
-        body: types::EnableRequest,
-    ) into EnableProviderRequestFields;
+    new(org: types::WorkspaceName, ws: types::WorkspaceName, name: types::ProviderName) into();
 }
 
 responses! {
@@ -134,8 +121,6 @@ responses! {
 #[derive(Clone, PartialEq)]
 #[allow(clippy::all, reason = "depends on the contract")]
 pub enum EnableProviderError {
-    /// `400 tenant_header_missing`: The request lacks `X-Kedge-Org` or `X-Kedge-Workspace`.
-    TenantHeaderMissing(problem::TenantHeaderMissing),
     /// `400 tenant_mismatch`: The tenant headers name another workspace than the path.
     TenantMismatch(problem::TenantMismatch),
     /// `400 invalid_body`: The request body is malformed, or a property is missing or invalid.
@@ -144,8 +129,10 @@ pub enum EnableProviderError {
     /// declare.
     ClaimNotDeclared(problem::ClaimNotDeclared),
     /// `401 unauthenticated`: The bearer token of the request is missing or invalid.
+    /// `WWW-Authenticate` is `Bearer`, for MCP with the parameters `resource_metadata` and `scope`.
     Unauthenticated(problem::Unauthenticated),
-    /// `403 not_a_member`: The workspace does not exist, or the caller does not administer it.
+    /// `403 not_a_member`: The workspace does not exist, or the control plane does not allow the
+    /// caller to do this in it.
     NotAMember(problem::NotAMember),
     /// `404 provider_not_found`: The catalogue has no provider with this name.
     ProviderNotFound(problem::ProviderNotFound),
@@ -162,6 +149,12 @@ pub enum EnableProviderError {
     /// `409 binding_name_taken`: The workspace has an API binding with the provider's name that
     /// refers to another API.
     BindingNameTaken(problem::BindingNameTaken),
+    /// `409 naming_conflict`: The workspace already has a kind with a name that the provider's API
+    /// uses.
+    NamingConflict(problem::NamingConflict),
+    /// `409 provider_being_deleted`: The administrator has deleted the provider, so no further
+    /// workspace can enable it.
+    ProviderBeingDeleted(problem::ProviderBeingDeleted),
     /// `413 body_too_large`: The request body is too large.
     BodyTooLarge(problem::BodyTooLarge),
     /// `415 unsupported_media_type`: The request body is not `application/json`.
@@ -175,7 +168,6 @@ pub enum EnableProviderError {
 
 problems! {
     impl for EnableProviderError by "code" {
-        400 "tenant_header_missing" TenantHeaderMissing(problem::TenantHeaderMissing),
         400 "tenant_mismatch" TenantMismatch(problem::TenantMismatch),
         400 "invalid_body" InvalidBody(problem::InvalidBody),
         400 "claim_not_declared" ClaimNotDeclared(problem::ClaimNotDeclared),
@@ -187,6 +179,8 @@ problems! {
         409 "provider_not_provisioned" ProviderNotProvisioned(problem::ProviderNotProvisioned),
         409 "disable_in_progress" DisableInProgress(problem::DisableInProgress),
         409 "binding_name_taken" BindingNameTaken(problem::BindingNameTaken),
+        409 "naming_conflict" NamingConflict(problem::NamingConflict),
+        409 "provider_being_deleted" ProviderBeingDeleted(problem::ProviderBeingDeleted),
         413 "body_too_large" BodyTooLarge(problem::BodyTooLarge),
         415 "unsupported_media_type" UnsupportedMediaType(problem::UnsupportedMediaType),
         500 "internal" Internal(problem::Internal),
@@ -203,10 +197,10 @@ request! {
     /// The request type for `DisableProvider`.
     #[derive(Clone)]
     pub struct DisableProviderRequest: POST "/api/orgs/{org}/workspaces/{ws}/providers/{name}/disable" [["bearer"]] {
-        /// The organization again. Browsers cannot be tricked into sending it from another site.
-        pub x_kedge_org: String = header("X-Kedge-Org") => required string,
-        /// The workspace again.
-        pub x_kedge_workspace: String = header("X-Kedge-Workspace") => required string,
+        /// The organization again. If it is sent, it must equal the name in the path.
+        pub x_kedge_org: Option<String> = header("X-Kedge-Org") => optional string,
+        /// The workspace again. If it is sent, it must equal the name in the path.
+        pub x_kedge_workspace: Option<String> = header("X-Kedge-Workspace") => optional string,
         /// The organization.
         ///
         /// From 1 to 63 characters. Matches `^[a-z0-9]([-a-z0-9]*[a-z0-9])?$`.
@@ -218,13 +212,7 @@ request! {
         /// The provider. Disabling one that the workspace does not use has no effect.
         pub name: String = path("name") => required string,
     }
-    new(
-        org: types::WorkspaceName,
-        ws: types::WorkspaceName,
-        name: String,
-        x_kedge_org: String,
-        x_kedge_workspace: String,
-    ) into DisableProviderRequestFields;
+    new(org: types::WorkspaceName, ws: types::WorkspaceName, name: impl Into<String>) into(name);
 }
 
 responses! {
@@ -248,13 +236,13 @@ responses! {
 #[derive(Clone, PartialEq)]
 #[allow(clippy::all, reason = "depends on the contract")]
 pub enum DisableProviderError {
-    /// `400 tenant_header_missing`: The request lacks `X-Kedge-Org` or `X-Kedge-Workspace`.
-    TenantHeaderMissing(problem::TenantHeaderMissing),
     /// `400 tenant_mismatch`: The tenant headers name another workspace than the path.
     TenantMismatch(problem::TenantMismatch),
     /// `401 unauthenticated`: The bearer token of the request is missing or invalid.
+    /// `WWW-Authenticate` is `Bearer`, for MCP with the parameters `resource_metadata` and `scope`.
     Unauthenticated(problem::Unauthenticated),
-    /// `403 not_a_member`: The workspace does not exist, or the caller does not administer it.
+    /// `403 not_a_member`: The workspace does not exist, or the control plane does not allow the
+    /// caller to do this in it.
     NotAMember(problem::NotAMember),
     /// `409 required_by_others`: Other enabled providers require this one.
     RequiredByOthers(problem::RequiredByOthers),
@@ -270,7 +258,6 @@ pub enum DisableProviderError {
 
 problems! {
     impl for DisableProviderError by "code" {
-        400 "tenant_header_missing" TenantHeaderMissing(problem::TenantHeaderMissing),
         400 "tenant_mismatch" TenantMismatch(problem::TenantMismatch),
         401 "unauthenticated" Unauthenticated(problem::Unauthenticated),
         403 "not_a_member" NotAMember(problem::NotAMember),

@@ -29,15 +29,20 @@ responses! {
 #[allow(clippy::all, reason = "depends on the contract")]
 pub enum ListProvidersError {
     /// `401 unauthenticated`: The bearer token of the request is missing or invalid.
+    /// `WWW-Authenticate` is `Bearer`, for MCP with the parameters `resource_metadata` and `scope`.
     Unauthenticated(problem::Unauthenticated),
     /// `500 internal`: The server failed. The reason is in its log.
     Internal(problem::Internal),
+    /// `503 control_plane_unavailable`: The control plane does not respond. The request may have
+    /// had an effect; repeat it to complete it.
+    ControlPlaneUnavailable(problem::ControlPlaneUnavailable),
 }
 
 problems! {
     impl for ListProvidersError by "code" {
         401 "unauthenticated" Unauthenticated(problem::Unauthenticated),
         500 "internal" Internal(problem::Internal),
+        503 "control_plane_unavailable" ControlPlaneUnavailable(problem::ControlPlaneUnavailable),
     }
 }
 
@@ -79,6 +84,7 @@ pub enum HeartbeatProviderError {
     /// `400 invalid_body`: The request body is malformed, or a property is missing or invalid.
     InvalidBody(problem::InvalidBody),
     /// `401 unauthenticated`: The bearer token of the request is missing or invalid.
+    /// `WWW-Authenticate` is `Bearer`, for MCP with the parameters `resource_metadata` and `scope`.
     Unauthenticated(problem::Unauthenticated),
     /// `403 not_this_provider`: The token belongs to another account than that of the provider.
     NotThisProvider(problem::NotThisProvider),
@@ -90,6 +96,9 @@ pub enum HeartbeatProviderError {
     UnsupportedMediaType(problem::UnsupportedMediaType),
     /// `500 internal`: The server failed. The reason is in its log.
     Internal(problem::Internal),
+    /// `503 control_plane_unavailable`: The control plane does not respond. The request may have
+    /// had an effect; repeat it to complete it.
+    ControlPlaneUnavailable(problem::ControlPlaneUnavailable),
 }
 
 problems! {
@@ -101,6 +110,7 @@ problems! {
         413 "body_too_large" BodyTooLarge(problem::BodyTooLarge),
         415 "unsupported_media_type" UnsupportedMediaType(problem::UnsupportedMediaType),
         500 "internal" Internal(problem::Internal),
+        503 "control_plane_unavailable" ControlPlaneUnavailable(problem::ControlPlaneUnavailable),
     }
 }
 

@@ -4,17 +4,17 @@
 
 #![cfg_attr(rustfmt, rustfmt_skip)]
 
-use counterpart::{problems, request, responses};
+use counterpart::{passed_response, problems, request, responses};
 use crate::{problem, types};
 
 request! {
     /// The request type for `CreatePageToken`.
     #[derive(Clone)]
     pub struct CreatePageTokenRequest: POST "/api/orgs/{org}/workspaces/{ws}/providers/{name}/token" [["bearer"]] {
-        /// The organization again. Browsers cannot be tricked into sending it from another site.
-        pub x_kedge_org: String = header("X-Kedge-Org") => required string,
-        /// The workspace again.
-        pub x_kedge_workspace: String = header("X-Kedge-Workspace") => required string,
+        /// The organization again. If it is sent, it must equal the name in the path.
+        pub x_kedge_org: Option<String> = header("X-Kedge-Org") => optional string,
+        /// The workspace again. If it is sent, it must equal the name in the path.
+        pub x_kedge_workspace: Option<String> = header("X-Kedge-Workspace") => optional string,
         /// The organization.
         ///
         /// From 1 to 63 characters. Matches `^[a-z0-9]([-a-z0-9]*[a-z0-9])?$`.
@@ -28,13 +28,7 @@ request! {
         /// From 1 to 63 characters. Matches `^[a-z0-9]([-a-z0-9]*[a-z0-9])?$`.
         pub name: types::ProviderName = path("name") => required value,
     }
-    new(
-        org: types::WorkspaceName,
-        ws: types::WorkspaceName,
-        name: types::ProviderName,
-        x_kedge_org: String,
-        x_kedge_workspace: String,
-    ) into CreatePageTokenRequestFields;
+    new(org: types::WorkspaceName, ws: types::WorkspaceName, name: types::ProviderName) into();
 }
 
 responses! {
@@ -51,14 +45,17 @@ responses! {
 #[derive(Clone, PartialEq)]
 #[allow(clippy::all, reason = "depends on the contract")]
 pub enum CreatePageTokenError {
-    /// `400 tenant_header_missing`: The request lacks `X-Kedge-Org` or `X-Kedge-Workspace`.
-    TenantHeaderMissing(problem::TenantHeaderMissing),
     /// `400 tenant_mismatch`: The tenant headers name another workspace than the path.
     TenantMismatch(problem::TenantMismatch),
     /// `401 unauthenticated`: The bearer token of the request is missing or invalid.
+    /// `WWW-Authenticate` is `Bearer`, for MCP with the parameters `resource_metadata` and `scope`.
     Unauthenticated(problem::Unauthenticated),
-    /// `403 not_a_member`: The workspace does not exist, or the caller does not administer it.
+    /// `403 not_a_member`: The workspace does not exist, or the control plane does not allow the
+    /// caller to do this in it.
     NotAMember(problem::NotAMember),
+    /// `403 provider_not_enabled`: The provider has an API, and the request names no workspace that
+    /// has enabled it.
+    ProviderNotEnabled(problem::ProviderNotEnabled),
     /// `404 provider_not_found`: The catalogue has no provider with this name.
     ProviderNotFound(problem::ProviderNotFound),
     /// `500 internal`: The server failed. The reason is in its log.
@@ -70,10 +67,10 @@ pub enum CreatePageTokenError {
 
 problems! {
     impl for CreatePageTokenError by "code" {
-        400 "tenant_header_missing" TenantHeaderMissing(problem::TenantHeaderMissing),
         400 "tenant_mismatch" TenantMismatch(problem::TenantMismatch),
         401 "unauthenticated" Unauthenticated(problem::Unauthenticated),
         403 "not_a_member" NotAMember(problem::NotAMember),
+        403 "provider_not_enabled" ProviderNotEnabled(problem::ProviderNotEnabled),
         404 "provider_not_found" ProviderNotFound(problem::ProviderNotFound),
         500 "internal" Internal(problem::Internal),
         503 "control_plane_unavailable" ControlPlaneUnavailable(problem::ControlPlaneUnavailable),
@@ -96,24 +93,23 @@ request! {
         /// From 1 to 63 characters. Matches `^[a-z0-9]([-a-z0-9]*[a-z0-9])?$`.
         pub name: types::ProviderName = path("name") => required value,
         /// The path at the provider.
-        pub path: String = path("path") => required string,
+        pub path: String = path("path").rest() => required string,
     }
     new(name: types::ProviderName, path: impl Into<String>) into(path);
 }
 
-responses! {
-    /// A successful response from `ProxyProviderUi`.
-    #[derive(Clone, PartialEq)]
-    pub enum ProxyProviderUiResponse {
-        /// `200 OK`: The response of the provider. Its status and header fields are passed on too.
-        200 Ok,
-    }
+passed_response! {
+    /// The response from the `ProxyProviderUi` pass-through operation.
+    pub enum ProxyProviderUiResponse;
 }
 
 /// The documented errors for `ProxyProviderUi`.
 #[derive(Clone, PartialEq)]
 #[allow(clippy::all, reason = "depends on the contract")]
 pub enum ProxyProviderUiError {
+    /// `401 unauthenticated`: The bearer token of the request is missing or invalid.
+    /// `WWW-Authenticate` is `Bearer`, for MCP with the parameters `resource_metadata` and `scope`.
+    Unauthenticated(problem::Unauthenticated),
     /// `404 provider_not_found`: The catalogue has no provider with this name.
     ProviderNotFound(problem::ProviderNotFound),
     /// `404 provider_has_no_ui`: The provider has no user interface.
@@ -126,23 +122,34 @@ pub enum ProxyProviderUiError {
     /// `503 provider_not_ready`: The provider has an invalid address, fails its health check, or
     /// has stopped sending heartbeats.
     ProviderNotReady(problem::ProviderNotReady),
+    /// `503 provider_overloaded`: Too many requests are waiting for this provider. This one was not
+    /// passed on.
+    ProviderOverloaded(problem::ProviderOverloaded),
+    /// `503 control_plane_unavailable`: The control plane does not respond. The request may have
+    /// had an effect; repeat it to complete it.
+    ControlPlaneUnavailable(problem::ControlPlaneUnavailable),
+    /// `504 provider_timed_out`: The provider did not respond in time.
+    ProviderTimedOut(problem::ProviderTimedOut),
 }
 
 problems! {
     impl for ProxyProviderUiError by "code" {
+        401 "unauthenticated" Unauthenticated(problem::Unauthenticated),
         404 "provider_not_found" ProviderNotFound(problem::ProviderNotFound),
         404 "provider_has_no_ui" ProviderHasNoUi(problem::ProviderHasNoUi),
         500 "internal" Internal(problem::Internal),
         502 "provider_unreachable" ProviderUnreachable(problem::ProviderUnreachable),
         503 "provider_not_ready" ProviderNotReady(problem::ProviderNotReady),
+        503 "provider_overloaded" ProviderOverloaded(problem::ProviderOverloaded),
+        503 "control_plane_unavailable" ControlPlaneUnavailable(problem::ControlPlaneUnavailable),
+        504 "provider_timed_out" ProviderTimedOut(problem::ProviderTimedOut),
     }
 }
 
 /// The return type of the `ProxyProviderUi` handler.
-///
-/// Returning `Ok` sends a `200 OK` response.
 #[cfg(feature = "server")]
-pub type ProxyProviderUiResult = Result<(), counterpart::server::Failure<ProxyProviderUiError>>;
+pub type ProxyProviderUiResult =
+    Result<ProxyProviderUiResponse, counterpart::server::Failure<ProxyProviderUiError>>;
 
 request! {
     /// The request type for `ProxyProviderBackend`.
@@ -157,18 +164,14 @@ request! {
         /// From 1 to 63 characters. Matches `^[a-z0-9]([-a-z0-9]*[a-z0-9])?$`.
         pub name: types::ProviderName = path("name") => required value,
         /// The path at the provider.
-        pub path: String = path("path") => required string,
+        pub path: String = path("path").rest().any_method() => required string,
     }
     new(name: types::ProviderName, path: impl Into<String>) into(path);
 }
 
-responses! {
-    /// A successful response from `ProxyProviderBackend`.
-    #[derive(Clone, PartialEq)]
-    pub enum ProxyProviderBackendResponse {
-        /// `200 OK`: The response of the provider. Its status and header fields are passed on too.
-        200 Ok,
-    }
+passed_response! {
+    /// The response from the `ProxyProviderBackend` pass-through operation.
+    pub enum ProxyProviderBackendResponse;
 }
 
 /// The documented errors for `ProxyProviderBackend`.
@@ -176,9 +179,14 @@ responses! {
 #[allow(clippy::all, reason = "depends on the contract")]
 pub enum ProxyProviderBackendError {
     /// `401 unauthenticated`: The bearer token of the request is missing or invalid.
+    /// `WWW-Authenticate` is `Bearer`, for MCP with the parameters `resource_metadata` and `scope`.
     Unauthenticated(problem::Unauthenticated),
-    /// `403 not_a_member`: The workspace does not exist, or the caller does not administer it.
+    /// `403 not_a_member`: The workspace does not exist, or the control plane does not allow the
+    /// caller to do this in it.
     NotAMember(problem::NotAMember),
+    /// `403 provider_not_enabled`: The provider has an API, and the request names no workspace that
+    /// has enabled it.
+    ProviderNotEnabled(problem::ProviderNotEnabled),
     /// `404 provider_not_found`: The catalogue has no provider with this name.
     ProviderNotFound(problem::ProviderNotFound),
     /// `404 provider_has_no_backend`: The provider has no backend.
@@ -191,6 +199,12 @@ pub enum ProxyProviderBackendError {
     /// `503 provider_not_ready`: The provider has an invalid address, fails its health check, or
     /// has stopped sending heartbeats.
     ProviderNotReady(problem::ProviderNotReady),
+    /// `503 provider_overloaded`: Too many requests are waiting for this provider. This one was not
+    /// passed on.
+    ProviderOverloaded(problem::ProviderOverloaded),
+    /// `503 control_plane_unavailable`: The control plane does not respond. The request may have
+    /// had an effect; repeat it to complete it.
+    ControlPlaneUnavailable(problem::ControlPlaneUnavailable),
     /// `504 provider_timed_out`: The provider did not respond in time.
     ProviderTimedOut(problem::ProviderTimedOut),
 }
@@ -199,18 +213,19 @@ problems! {
     impl for ProxyProviderBackendError by "code" {
         401 "unauthenticated" Unauthenticated(problem::Unauthenticated),
         403 "not_a_member" NotAMember(problem::NotAMember),
+        403 "provider_not_enabled" ProviderNotEnabled(problem::ProviderNotEnabled),
         404 "provider_not_found" ProviderNotFound(problem::ProviderNotFound),
         404 "provider_has_no_backend" ProviderHasNoBackend(problem::ProviderHasNoBackend),
         500 "internal" Internal(problem::Internal),
         502 "provider_unreachable" ProviderUnreachable(problem::ProviderUnreachable),
         503 "provider_not_ready" ProviderNotReady(problem::ProviderNotReady),
+        503 "provider_overloaded" ProviderOverloaded(problem::ProviderOverloaded),
+        503 "control_plane_unavailable" ControlPlaneUnavailable(problem::ControlPlaneUnavailable),
         504 "provider_timed_out" ProviderTimedOut(problem::ProviderTimedOut),
     }
 }
 
 /// The return type of the `ProxyProviderBackend` handler.
-///
-/// Returning `Ok` sends a `200 OK` response.
 #[cfg(feature = "server")]
 pub type ProxyProviderBackendResult =
-    Result<(), counterpart::server::Failure<ProxyProviderBackendError>>;
+    Result<ProxyProviderBackendResponse, counterpart::server::Failure<ProxyProviderBackendError>>;

@@ -4,7 +4,7 @@
 
 #![cfg_attr(rustfmt, rustfmt_skip)]
 
-use counterpart::{JsonObject, problems, request, responses};
+use counterpart::{Events, JsonObject, bodies, problems, request, responses};
 use crate::{problem, types};
 
 request! {
@@ -22,12 +22,22 @@ request! {
 
 responses! {
     /// A successful response from `CallMcp`.
-    #[derive(Clone, PartialEq)]
     pub enum CallMcpResponse {
-        /// `200 OK`: The JSON-RPC response, with a result or an error.
-        200 Ok(JsonObject) = json("application/json") => value,
+        /// `200 OK`: The JSON-RPC response, with a result or an error. A call of a tool can be an
+        /// event stream instead, in which notifications of progress come first.
+        200 Ok(CallMcpOkBody) = choice,
         /// `202 Accepted`: The message was a notification.
         202 Accepted,
+    }
+}
+
+bodies! {
+    /// A body that can use one of several media types.
+    pub enum CallMcpOkBody {
+        /// `application/json`
+        Json(JsonObject) = json("application/json") => value,
+        /// `text/event-stream`
+        EventStream(Events<JsonObject>) = events("text/event-stream") => value,
     }
 }
 
@@ -35,12 +45,23 @@ responses! {
 #[derive(Clone, PartialEq)]
 #[allow(clippy::all, reason = "depends on the contract")]
 pub enum CallMcpError {
+    /// `400 Bad Request`: The JSON-RPC error for an unsupported protocol version, a missing client
+    /// capability, a malformed `_meta`, or an `Mcp-*` header that doesn't match the body. Revisions
+    /// before 2026-07-28 receive it with status 200.
+    BadRequest(JsonObject),
     /// `400 invalid_body`: The request body is malformed, or a property is missing or invalid.
     InvalidBody(problem::InvalidBody),
     /// `401 unauthenticated`: The bearer token of the request is missing or invalid.
+    /// `WWW-Authenticate` is `Bearer`, for MCP with the parameters `resource_metadata` and `scope`.
     Unauthenticated(problem::Unauthenticated),
-    /// `403 not_a_member`: The workspace does not exist, or the caller does not administer it.
+    /// `403 not_a_member`: The workspace does not exist, or the control plane does not allow the
+    /// caller to do this in it.
     NotAMember(problem::NotAMember),
+    /// `403 origin_not_allowed`: The request comes from a web page of another site.
+    OriginNotAllowed(problem::OriginNotAllowed),
+    /// `404 Not Found`: The JSON-RPC error for an unknown method. Revisions before 2026-07-28
+    /// receive it with status 200.
+    NotFound(JsonObject),
     /// `404 mcp_server_not_found`: The workspace has no MCP server with this name.
     McpServerNotFound(problem::McpServerNotFound),
     /// `413 body_too_large`: The request body is too large.
@@ -56,17 +77,117 @@ pub enum CallMcpError {
 
 problems! {
     impl for CallMcpError by "code" {
+        400 BadRequest(JsonObject) = json("application/json") => value,
         400 "invalid_body" InvalidBody(problem::InvalidBody),
         401 "unauthenticated" Unauthenticated(problem::Unauthenticated),
         403 "not_a_member" NotAMember(problem::NotAMember),
+        403 "origin_not_allowed" OriginNotAllowed(problem::OriginNotAllowed),
+        404 NotFound(JsonObject) = json("application/json") => value,
         404 "mcp_server_not_found" McpServerNotFound(problem::McpServerNotFound),
         413 "body_too_large" BodyTooLarge(problem::BodyTooLarge),
         415 "unsupported_media_type" UnsupportedMediaType(problem::UnsupportedMediaType),
         500 "internal" Internal(problem::Internal),
         503 "control_plane_unavailable" ControlPlaneUnavailable(problem::ControlPlaneUnavailable),
     }
+    status BadRequest(JsonObject), NotFound(JsonObject);
 }
 
 /// The return type of the `CallMcp` handler.
 #[cfg(feature = "server")]
 pub type CallMcpResult = Result<CallMcpResponse, counterpart::server::Failure<CallMcpError>>;
+
+request! {
+    /// The request type for `DescribeHubResource`.
+    #[derive(Clone)]
+    pub struct DescribeHubResourceRequest: GET "/.well-known/oauth-protected-resource" [[]] {}
+    new() into();
+}
+
+responses! {
+    /// A successful response from `DescribeHubResource`.
+    #[derive(Clone, PartialEq)]
+    pub enum DescribeHubResourceResponse {
+        /// `200 OK`: The metadata.
+        200 Ok(types::ResourceMetadata) = json("application/json") => value,
+    }
+    inner Ok(0: types::ResourceMetadata);
+}
+
+/// The documented errors for `DescribeHubResource`.
+#[derive(Clone, PartialEq)]
+#[allow(clippy::all, reason = "depends on the contract")]
+pub enum DescribeHubResourceError {
+    /// `404 sign_in_not_configured`: The hub has no OpenID Connect issuer or client, so callers
+    /// bring their tokens from elsewhere.
+    SignInNotConfigured(problem::SignInNotConfigured),
+    /// `500 internal`: The server failed. The reason is in its log.
+    Internal(problem::Internal),
+}
+
+problems! {
+    impl for DescribeHubResourceError by "code" {
+        404 "sign_in_not_configured" SignInNotConfigured(problem::SignInNotConfigured),
+        500 "internal" Internal(problem::Internal),
+    }
+}
+
+/// The return type of the `DescribeHubResource` handler.
+///
+/// Returning `Ok` sends a `200 OK` response.
+#[cfg(feature = "server")]
+pub type DescribeHubResourceResult =
+    Result<types::ResourceMetadata, counterpart::server::Failure<DescribeHubResourceError>>;
+
+request! {
+    /// The request type for `DescribeMcpResource`.
+    #[derive(Clone)]
+    pub struct DescribeMcpResourceRequest: GET "/.well-known/oauth-protected-resource/services/mcpserver/{cluster}/apis/kedge.faros.sh/v1alpha1/mcpservers/{server}/mcp" [[]] {
+        /// The path of the workspace, such as `root:kedge:tenants:acme:shop`.
+        pub cluster: String = path("cluster") => required string,
+        /// The selection of tools.
+        pub server: types::McpServer = path("server") => required value,
+    }
+    new(cluster: impl Into<String>, server: types::McpServer) into(cluster);
+}
+
+responses! {
+    /// A successful response from `DescribeMcpResource`.
+    #[derive(Clone, PartialEq)]
+    pub enum DescribeMcpResourceResponse {
+        /// `200 OK`: The metadata.
+        200 Ok(types::ResourceMetadata) = json("application/json") => value,
+    }
+    inner Ok(0: types::ResourceMetadata);
+}
+
+/// The documented errors for `DescribeMcpResource`.
+#[derive(Clone, PartialEq)]
+#[allow(clippy::all, reason = "depends on the contract")]
+pub enum DescribeMcpResourceError {
+    /// `403 not_a_member`: The workspace does not exist, or the control plane does not allow the
+    /// caller to do this in it.
+    NotAMember(problem::NotAMember),
+    /// `404 sign_in_not_configured`: The hub has no OpenID Connect issuer or client, so callers
+    /// bring their tokens from elsewhere.
+    SignInNotConfigured(problem::SignInNotConfigured),
+    /// `404 mcp_server_not_found`: The workspace has no MCP server with this name.
+    McpServerNotFound(problem::McpServerNotFound),
+    /// `500 internal`: The server failed. The reason is in its log.
+    Internal(problem::Internal),
+}
+
+problems! {
+    impl for DescribeMcpResourceError by "code" {
+        403 "not_a_member" NotAMember(problem::NotAMember),
+        404 "sign_in_not_configured" SignInNotConfigured(problem::SignInNotConfigured),
+        404 "mcp_server_not_found" McpServerNotFound(problem::McpServerNotFound),
+        500 "internal" Internal(problem::Internal),
+    }
+}
+
+/// The return type of the `DescribeMcpResource` handler.
+///
+/// Returning `Ok` sends a `200 OK` response.
+#[cfg(feature = "server")]
+pub type DescribeMcpResourceResult =
+    Result<types::ResourceMetadata, counterpart::server::Failure<DescribeMcpResourceError>>;

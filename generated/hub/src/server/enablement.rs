@@ -27,7 +27,7 @@ pub trait Enablement: Send + Sync + 'static {
     /// The provider gets the permissions that the request accepts, with the verbs that the provider
     /// declares. Claims that are not accepted are rejected; the API is added nevertheless, but the
     /// provider may not work completely. If the provider is enabled already, its permissions are
-    /// changed.
+    /// changed. A request without a body accepts no new claim, and keeps earlier decisions.
     ///
     /// `POST /api/orgs/{org}/workspaces/{ws}/providers/{name}/enable`
     fn enable_provider(

@@ -4,7 +4,7 @@
 
 #![cfg_attr(rustfmt, rustfmt_skip)]
 
-use counterpart::problems;
+use counterpart::{JsonObject, problems};
 use crate::problem;
 
 problems! {
@@ -14,29 +14,45 @@ problems! {
     #[derive(Clone, PartialEq)]
     #[non_exhaustive]
     pub enum Problem {
+        /// `400 Bad Request`
+        400 BadRequest(JsonObject) = json("application/json") => value,
         /// `400 claim_not_declared`: The request accepts a permission claim that the provider does
         /// not declare.
         400 "claim_not_declared" ClaimNotDeclared(problem::ClaimNotDeclared),
         /// `400 invalid_body`: The request body is malformed, or a property is missing or invalid.
         400 "invalid_body" InvalidBody(problem::InvalidBody),
-        /// `400 tenant_header_missing`: The request lacks `X-Kedge-Org` or `X-Kedge-Workspace`.
-        400 "tenant_header_missing" TenantHeaderMissing(problem::TenantHeaderMissing),
+        /// `400 sign_in_rejected`: The issuer rejects the code or the refresh token, or its token
+        /// is not valid for the hub.
+        400 "sign_in_rejected" SignInRejected(problem::SignInRejected),
         /// `400 tenant_mismatch`: The tenant headers name another workspace than the path.
         400 "tenant_mismatch" TenantMismatch(problem::TenantMismatch),
         /// `401 unauthenticated`: The bearer token of the request is missing or invalid.
+        /// `WWW-Authenticate` is `Bearer`, for MCP with the parameters `resource_metadata` and
+        /// `scope`.
         401 "unauthenticated" Unauthenticated(problem::Unauthenticated),
-        /// `403 not_a_member`: The workspace does not exist, or the caller does not administer it.
+        /// `403 not_a_member`: The workspace does not exist, or the control plane does not allow
+        /// the caller to do this in it.
         403 "not_a_member" NotAMember(problem::NotAMember),
         /// `403 not_this_provider`: The token belongs to another account than that of the provider.
         403 "not_this_provider" NotThisProvider(problem::NotThisProvider),
+        /// `403 origin_not_allowed`: The request comes from a web page of another site.
+        403 "origin_not_allowed" OriginNotAllowed(problem::OriginNotAllowed),
+        /// `403 provider_not_enabled`: The provider has an API, and the request names no workspace
+        /// that has enabled it.
+        403 "provider_not_enabled" ProviderNotEnabled(problem::ProviderNotEnabled),
         /// `404 mcp_server_not_found`: The workspace has no MCP server with this name.
         404 "mcp_server_not_found" McpServerNotFound(problem::McpServerNotFound),
+        /// `404 Not Found`
+        404 NotFound(JsonObject) = json("application/json") => value,
         /// `404 provider_has_no_backend`: The provider has no backend.
         404 "provider_has_no_backend" ProviderHasNoBackend(problem::ProviderHasNoBackend),
         /// `404 provider_has_no_ui`: The provider has no user interface.
         404 "provider_has_no_ui" ProviderHasNoUi(problem::ProviderHasNoUi),
         /// `404 provider_not_found`: The catalogue has no provider with this name.
         404 "provider_not_found" ProviderNotFound(problem::ProviderNotFound),
+        /// `404 sign_in_not_configured`: The hub has no OpenID Connect issuer or client, so callers
+        /// bring their tokens from elsewhere.
+        404 "sign_in_not_configured" SignInNotConfigured(problem::SignInNotConfigured),
         /// `409 binding_name_taken`: The workspace has an API binding with the provider's name that
         /// refers to another API.
         409 "binding_name_taken" BindingNameTaken(problem::BindingNameTaken),
@@ -46,9 +62,15 @@ problems! {
         /// `409 disable_in_progress`: The provider is being disabled in the workspace. It can be
         /// enabled again afterwards.
         409 "disable_in_progress" DisableInProgress(problem::DisableInProgress),
+        /// `409 naming_conflict`: The workspace already has a kind with a name that the provider's
+        /// API uses.
+        409 "naming_conflict" NamingConflict(problem::NamingConflict),
         /// `409 not_a_provider_binding`: The API binding with this name does not belong to the
         /// provider, so it is not deleted.
         409 "not_a_provider_binding" NotAProviderBinding(problem::NotAProviderBinding),
+        /// `409 provider_being_deleted`: The administrator has deleted the provider, so no further
+        /// workspace can enable it.
+        409 "provider_being_deleted" ProviderBeingDeleted(problem::ProviderBeingDeleted),
         /// `409 provider_has_no_export`: The provider has no API that a workspace could use.
         409 "provider_has_no_export" ProviderHasNoExport(problem::ProviderHasNoExport),
         /// `409 provider_not_provisioned`: The provider has not created its API yet.
@@ -61,6 +83,8 @@ problems! {
         415 "unsupported_media_type" UnsupportedMediaType(problem::UnsupportedMediaType),
         /// `500 internal`: The server failed. The reason is in its log.
         500 "internal" Internal(problem::Internal),
+        /// `502 issuer_unavailable`: The issuer does not respond, or its response is invalid.
+        502 "issuer_unavailable" IssuerUnavailable(problem::IssuerUnavailable),
         /// `502 provider_unreachable`: The connection to the provider failed, or ended before its
         /// response.
         502 "provider_unreachable" ProviderUnreachable(problem::ProviderUnreachable),
@@ -70,6 +94,9 @@ problems! {
         /// `503 provider_not_ready`: The provider has an invalid address, fails its health check,
         /// or has stopped sending heartbeats.
         503 "provider_not_ready" ProviderNotReady(problem::ProviderNotReady),
+        /// `503 provider_overloaded`: Too many requests are waiting for this provider. This one was
+        /// not passed on.
+        503 "provider_overloaded" ProviderOverloaded(problem::ProviderOverloaded),
         /// `504 provider_timed_out`: The provider did not respond in time.
         504 "provider_timed_out" ProviderTimedOut(problem::ProviderTimedOut),
     }

@@ -5,7 +5,7 @@
 #![cfg_attr(rustfmt, rustfmt_skip)]
 
 use counterpart::adapter;
-use counterpart::server::{Call, Exchange, HandlerFuture, Unimplemented};
+use counterpart::server::{Call, Exchange, HandlerFuture, OriginalRequest, Unimplemented};
 use crate::operations::*;
 
 /// User interfaces and backends of providers.
@@ -28,31 +28,40 @@ pub trait Proxies: Send + Sync + 'static {
 
     /// Returns a file of a provider's user interface.
     ///
-    /// `path` has any number of segments, which OpenAPI cannot express. If its last segment has no
-    /// extension, the provider's index page is returned, so that the page can have addresses of its
-    /// own.
+    /// If the last segment of `path` has no extension, or `path` is the route of a child page, the
+    /// provider's index page is returned, so that the page can have addresses of its own. If the
+    /// file's URL is under the backend's, it must be a public path, or HTML, a script, a source
+    /// map, WebAssembly, a style sheet, an image or a font.
     ///
     /// `GET /ui/providers/{name}/{path}`
+    ///
+    /// This is a pass-through operation. `path` holds the rest of the path, exactly as sent.
     fn proxy_provider_ui(
         &self,
         call: Call,
         request: ProxyProviderUiRequest,
+        original: OriginalRequest,
     ) -> impl Future<Output = ProxyProviderUiResult> + Send;
 
     /// Passes a request on to a provider's backend.
     ///
     /// This works with every method, with bodies of any size and with upgrades such as WebSocket.
-    /// `path` has any number of segments, which OpenAPI cannot express. The backend receives
-    /// `X-Kedge-User` with the caller, and `X-Kedge-Org`, `X-Kedge-Workspace`, `X-Kedge-Tenant` and
-    /// `X-Kedge-Cluster` with the workspace, if the request names one. These values are verified.
-    /// `Authorization` is replaced with a token that proves them to this provider, and is valid for
-    /// a minute. A request without a token is passed on without them.
+    /// The backend receives `X-Kedge-User` with the caller, and `X-Kedge-Org`, `X-Kedge-Workspace`,
+    /// `X-Kedge-Tenant` and `X-Kedge-Cluster` with the workspace, if the request names one. These
+    /// values are verified. `Authorization` is replaced with a token that proves them to this
+    /// provider, and is valid for a minute. If the provider has an API, the workspace must have
+    /// enabled it. A request without a token is only passed on if the provider declares its path as
+    /// public, and has none of these headers.
     ///
     /// `GET /services/providers/{name}/{path}`
+    ///
+    /// This is a pass-through operation for all methods. `path` holds the rest of the path, exactly
+    /// as sent.
     fn proxy_provider_backend(
         &self,
         call: Call,
         request: ProxyProviderBackendRequest,
+        original: OriginalRequest,
     ) -> impl Future<Output = ProxyProviderBackendResult> + Send;
 }
 
@@ -72,21 +81,11 @@ impl<S: Proxies> ProxiesHandlers for S {
                 ),
                 |call, request| self.create_page_token(call, request),
             ),
-            "ProxyProviderUi" => exchange.respond_by(
-                adapter!(
-                    ProxyProviderUiRequest,
-                    ProxyProviderUiResult,
-                    |()| ProxyProviderUiResponse::Ok,
-                ),
-                |call, request| self.proxy_provider_ui(call, request),
+            "ProxyProviderUi" => exchange.pass_through(
+                |call, request, original| self.proxy_provider_ui(call, request, original)
             ),
-            "ProxyProviderBackend" => exchange.respond_by(
-                adapter!(
-                    ProxyProviderBackendRequest,
-                    ProxyProviderBackendResult,
-                    |()| ProxyProviderBackendResponse::Ok,
-                ),
-                |call, request| self.proxy_provider_backend(call, request),
+            "ProxyProviderBackend" => exchange.pass_through(
+                |call, request, original| self.proxy_provider_backend(call, request, original)
             ),
             _ => exchange.unknown(),
         }

@@ -15,8 +15,8 @@ use crate::operations::*;
 pub trait Tools: Send + Sync + 'static {
     /// Handles a message of the Model Context Protocol.
     ///
-    /// The server has the tools of all providers that are enabled in the workspace and ready, named
-    /// `<provider>__<tool>`. The transport is Streamable HTTP without sessions.
+    /// The server has the tools of the providers that are ready and that the caller may use in the
+    /// workspace, named `<provider>__<tool>`. The transport is Streamable HTTP without sessions.
     ///
     /// `POST /services/mcpserver/{cluster}/apis/kedge.faros.sh/v1alpha1/mcpservers/{server}/mcp`
     fn call_mcp(
@@ -24,6 +24,26 @@ pub trait Tools: Send + Sync + 'static {
         call: Call,
         request: CallMcpRequest,
     ) -> impl Future<Output = CallMcpResult> + Send;
+
+    /// Tells clients where to get a token for the hub (RFC 9728).
+    ///
+    /// `GET /.well-known/oauth-protected-resource`
+    fn describe_hub_resource(
+        &self,
+        call: Call,
+        request: DescribeHubResourceRequest,
+    ) -> impl Future<Output = DescribeHubResourceResult> + Send;
+
+    /// Tells MCP clients where to get a token for one server (RFC 9728).
+    ///
+    /// The response is the same whether or not the workspace exists.
+    ///
+    /// `GET /.well-known/oauth-protected-resource/services/mcpserver/{cluster}/apis/kedge.faros.sh/v1alpha1/mcpservers/{server}/mcp`
+    fn describe_mcp_resource(
+        &self,
+        call: Call,
+        request: DescribeMcpResourceRequest,
+    ) -> impl Future<Output = DescribeMcpResourceResult> + Send;
 }
 
 /// An implementation of [`Tools`], or [`Unimplemented`].
@@ -39,6 +59,20 @@ impl<S: Tools> ToolsHandlers for S {
             "CallMcp" => exchange.respond_by(
                 adapter!(CallMcpRequest, CallMcpResult),
                 |call, request| self.call_mcp(call, request),
+            ),
+            "DescribeHubResource" => exchange.respond_by(
+                adapter!(
+                    DescribeHubResourceRequest, DescribeHubResourceResult,
+                    DescribeHubResourceResponse::Ok,
+                ),
+                |call, request| self.describe_hub_resource(call, request),
+            ),
+            "DescribeMcpResource" => exchange.respond_by(
+                adapter!(
+                    DescribeMcpResourceRequest, DescribeMcpResourceResult,
+                    DescribeMcpResourceResponse::Ok,
+                ),
+                |call, request| self.describe_mcp_resource(call, request),
             ),
             _ => exchange.unknown(),
         }

@@ -22,7 +22,11 @@ pub(super) const OPERATIONS: &[Operation] = &[
             (Fault::Answer, Prepared::INTERNAL),
         ],
         security: &[&[(Schemes::BEARER, &[])]],
-        problems: &[(401, "unauthenticated"), (500, "internal")],
+        problems: &[
+            (401, "unauthenticated"),
+            (500, "internal"),
+            (503, "control_plane_unavailable"),
+        ],
         ..Operation::of::<operations::ListProvidersRequest, operations::ListProvidersResponse>()
     },
     Operation {
@@ -50,6 +54,7 @@ pub(super) const OPERATIONS: &[Operation] = &[
             (413, "body_too_large"),
             (415, "unsupported_media_type"),
             (500, "internal"),
+            (503, "control_plane_unavailable"),
         ],
         ..Operation::of::<
             operations::HeartbeatProviderRequest, operations::HeartbeatProviderResponse,

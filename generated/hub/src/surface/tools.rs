@@ -35,6 +35,7 @@ pub(super) const OPERATIONS: &[Operation] = &[
             (400, "invalid_body"),
             (401, "unauthenticated"),
             (403, "not_a_member"),
+            (403, "origin_not_allowed"),
             (404, "mcp_server_not_found"),
             (413, "body_too_large"),
             (415, "unsupported_media_type"),
@@ -42,5 +43,42 @@ pub(super) const OPERATIONS: &[Operation] = &[
             (503, "control_plane_unavailable"),
         ],
         ..Operation::of::<operations::CallMcpRequest, operations::CallMcpResponse>()
+    },
+    Operation {
+        id: "DescribeHubResource",
+        service: "tools",
+        faults: &[
+            (Fault::Timeout, Prepared::INTERNAL),
+            (Fault::Panic, Prepared::INTERNAL),
+            (Fault::Answer, Prepared::INTERNAL),
+        ],
+        security: &[&[]],
+        problems: &[(404, "sign_in_not_configured"), (500, "internal")],
+        ..Operation::of::<
+            operations::DescribeHubResourceRequest, operations::DescribeHubResourceResponse,
+        >()
+    },
+    Operation {
+        id: "DescribeMcpResource",
+        service: "tools",
+        faults: &[
+            (Fault::Timeout, Prepared::INTERNAL),
+            (Fault::Panic, Prepared::INTERNAL),
+            (Fault::Answer, Prepared::INTERNAL),
+        ],
+        parameters: &[
+            ("cluster", Prepared::NOT_A_MEMBER),
+            ("server", Prepared::MCP_SERVER_NOT_FOUND),
+        ],
+        security: &[&[]],
+        problems: &[
+            (403, "not_a_member"),
+            (404, "sign_in_not_configured"),
+            (404, "mcp_server_not_found"),
+            (500, "internal"),
+        ],
+        ..Operation::of::<
+            operations::DescribeMcpResourceRequest, operations::DescribeMcpResourceResponse,
+        >()
     },
 ];

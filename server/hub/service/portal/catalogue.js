@@ -1,9 +1,10 @@
 // The cards of the providers, with the actions that the user may take.
 
 import { askForClaims, askToDisable, claimName } from "/portal/dialogs.js";
-import { attempt, byId, element, showError, update } from "/portal/dom.js";
+import { attempt, byId, element, update } from "/portal/dom.js";
 import { loadKinds } from "/portal/kubectl.js";
 import { providersPath, request, session } from "/portal/session.js";
+import { selectedWorkspace } from "/portal/workspaces.js";
 
 const STATES = {
   enabled: { text: "Enabled", tone: "good" },
@@ -13,7 +14,7 @@ const STATES = {
 };
 const COLOURS = 6;
 
-// `{ providers, mayEnable, mayDisable }`, or `null` while it is being loaded.
+// `{ providers, mayEnable }`, or `null` while it is being loaded.
 let catalogue = null;
 // Providers for which a request is running.
 const busy = new Set();
@@ -22,9 +23,9 @@ const brokenIcons = new Set();
 // `change`: the user has changed the workspace's providers.
 export const catalogueEvents = new EventTarget();
 
-// Each provider gets its `binding` in the workspace, and `isUsable`.
+// Each provider gets its `binding` in the workspace, and the user's rights: `isUsable`, `mayChange` and `mayDisable`.
 export async function loadCatalogue() {
-  const { items, usable, mayEnable, mayDisable } = await request("GET", providersPath(session, "enabled"));
+  const { items, usable, mayEnable, mayDisable, changeable, removable } = await request("GET", providersPath(selectedWorkspace(), "enabled"));
   // Read second, so that it has every claim that a binding reports as undecided.
   const all = await request("GET", "/api/providers");
   const bindings = new Map(items.map((binding) => [binding.provider, binding]));
@@ -36,8 +37,15 @@ export async function loadCatalogue() {
   const providers = [...all.items, ...unlisted]
     .sort((one, other) => !one.category - !other.category
       || categoryOf(one).localeCompare(categoryOf(other)) || one.displayName.localeCompare(other.displayName))
-    .map((provider) => ({ ...provider, binding: bindings.get(provider.name), isUsable: usable.includes(provider.name) }));
-  return { providers, mayEnable, mayDisable };
+    .map((provider) => ({
+      ...provider,
+      binding: bindings.get(provider.name),
+      isUsable: usable.includes(provider.name),
+      // During a rolling upgrade, a 0.1 replica may respond without these lists.
+      mayChange: changeable?.includes(provider.name) ?? mayEnable,
+      mayDisable: removable?.includes(provider.name) ?? mayDisable,
+    }));
+  return { providers, mayEnable };
 }
 
 export function showCatalogue(next) {
@@ -113,58 +121,101 @@ function icon(provider) {
   return element("span", { className, ariaHidden: "true" }, [...provider.displayName][0]?.toUpperCase(), image);
 }
 
+const canEnable = ({ binding, apiExport }) => catalogue.mayEnable && !binding && apiExport;
+const canChange = ({ mayChange, binding, permissionClaims }) => mayChange && binding?.state === "enabled" && permissionClaims.length;
+
 function buttons(provider) {
-  const { name, apiExport, binding, permissionClaims } = provider;
-  const { mayEnable, mayDisable } = catalogue;
-  const button = (text, className, action, properties) =>
-    element("button", { className, disabled: busy.has(name), onclick: () => action(find(name)), ...properties }, text);
+  const { name, binding, mayDisable } = provider;
+  const button = (text, className, action, properties) => {
+    const onclick = () => attempt(`change ${name}`, () => action(find(name)));
+    return element("button", { className, disabled: busy.has(name), onclick, ...properties }, text);
+  };
   const blocked = missingFor(provider).length > 0 && { className: "enable blocked", disabled: true };
   const needsDecision = binding?.undecidedClaims.length > 0;
   return [
-    mayEnable && !binding && apiExport && button("Enable", "enable primary", enable, blocked),
-    mayEnable && binding?.state === "enabled" && permissionClaims.length
-      && button("Permissions", needsDecision ? "permissions primary" : "permissions", enable),
+    canEnable(provider) && button("Enable", "enable primary", enable, blocked),
+    canChange(provider) && button("Permissions", needsDecision ? "permissions primary" : "permissions", enable),
     mayDisable && binding && binding.state !== "disabling" && button("Disable", "disable", disable),
   ];
 }
 
-async function enable(provider) {
-  const path = providersPath(session, `${provider.name}/enable`);
+// Enables a provider, or changes its permissions.
+async function enable(provider, notice) {
+  const { name, displayName, binding } = provider;
+  const path = providersPath(selectedWorkspace(), `${name}/enable`);
   const reason = obstacle(provider, { missing: missingFor(provider) });
-  if (reason) return showError(reason, "change");
+  if (reason) throw new Error(reason);
   const isStillHere = rememberPlace();
   // The decision does not depend on the kinds, so it can do without them.
-  const kinds = provider.binding ? [] : await whileBusy(provider, () => loadKinds(provider).catch(() => []));
+  const kinds = binding ? [] : await whileBusy(provider, () => loadKinds(provider).catch(() => []));
   if (!isStillHere()) return;
-  const acceptedClaims = await askForClaims(provider, kinds);
+  const acceptedClaims = await askForClaims(provider, kinds, notice);
   if (!acceptedClaims) return;
-  // The hub grants the verbs that the provider declares now, which must be those that the user has seen.
-  if (JSON.stringify(find(provider.name)?.permissionClaims) !== JSON.stringify(provider.permissionClaims)) {
-    return showError(`${provider.displayName} just changed its requested permissions. Please review them again.`, "change");
+
+  const failure = binding ? `Couldn't save the permissions for ${displayName}.` : `Couldn't enable ${displayName}.`;
+  try {
+    await change(provider, failure, () => request("POST", path, { body: { acceptedClaims }, headers: reviewHeader(provider) }));
+  } catch (error) {
+    if (error.cause?.problem?.code !== "claims_changed" || !isStillHere()) throw error;
+    const next = await whileBusy(provider, () => loadCatalogue().catch(() => null));
+    if (!next || !isStillHere()) throw error;
+    showCatalogue(next);
+    const current = find(name);
+    if (!current || !(canEnable(current) || canChange(current))) throw error;
+    await enable(current, `Nothing was saved, because ${describeChange(provider, current)} while the dialog was open. Please review it again.`);
   }
-  await change(provider, path, { acceptedClaims });
+}
+
+// Tells the hub what the dialog has shown. The hub refuses the request if that's no longer true.
+function reviewHeader({ claimsDigest, binding }) {
+  const digests = binding ? [claimsDigest, binding.decisionsDigest] : [claimsDigest];
+  // A 0.1 replica sends no digests.
+  return digests.every(Boolean) ? { "X-Kedge-Reviewed": digests.join(".") } : {};
+}
+
+function describeChange(shown, { displayName, binding, claimsDigest }) {
+  if (!shown.binding !== !binding) return `${displayName} was ${binding ? "enabled" : "disabled"}`;
+  if (shown.claimsDigest !== claimsDigest) return `${displayName} changed its requested permissions`;
+  return `the permissions for ${displayName} were changed`;
 }
 
 async function disable(provider) {
-  const path = providersPath(session, `${provider.name}/disable`);
+  const place = selectedWorkspace();
   const reason = obstacle(provider, { dependents: dependentsOf(provider) });
-  if (reason) return showError(reason, "change");
+  if (reason) throw new Error(reason);
   const isStillHere = rememberPlace();
   // A provider that is broken must stay removable, so the question can do without the numbers.
-  const counts = await whileBusy(provider, () => countObjects(provider).catch(() => null));
-  if (!isStillHere()) return;
-  if (await askToDisable(provider, session, counts)) await change(provider, path);
+  const count = () => whileBusy(provider, () => countObjects(provider, place).catch(() => null));
+  const failure = `Couldn't disable ${provider.displayName}.`;
+
+  let shown = await count();
+  let notice = null;
+  while (isStillHere() && await askToDisable(provider, place, shown, notice)) {
+    const current = await count();
+    if (isWithin(current, shown)) return change(provider, failure, () => request("POST", providersPath(place, `${provider.name}/disable`)));
+    if (!isStillHere()) throw new Error(`${failure} Its objects changed while the dialog was open.`);
+    shown = current;
+    notice = "Nothing was deleted, because counting the objects again gave a different result. Please review it again.";
+  }
 }
 
-async function countObjects({ name }) {
-  const [org, workspace] = [session.org, session.workspace].map(encodeURIComponent);
+async function countObjects({ name }, { org, workspace }) {
   return (await request("GET", `/api/inventory/orgs/${org}/workspaces/${workspace}/providers/${name}`)).items;
+}
+
+// Whether Disable would delete no more than the dialog has shown. An unknown number only matches another unknown one.
+function isWithin(current, shown) {
+  if (!current || !shown) return current === shown;
+  return current.every(({ kind, count }) => {
+    const { count: limit } = shown.find((own) => own.kind === kind) ?? { count: 0 };
+    return count === limit || count <= limit;
+  });
 }
 
 // Returns a function that tells whether the user is still on this page of this workspace.
 function rememberPlace() {
-  const [page, place] = [location.hash, providersPath(session, "")];
-  return () => session && location.hash === page && providersPath(session, "") === place;
+  const address = location.href;
+  return () => session && location.href === address;
 }
 
 // Why a provider cannot be enabled or disabled, from the catalogue or from a problem of the hub.
@@ -174,13 +225,17 @@ function obstacle({ displayName }, { missing, dependents }) {
   return null;
 }
 
-async function change(provider, path, body) {
-  await whileBusy(provider, () => attempt("change", () => request("POST", path, body).catch((error) => {
+// Sends a request that changes the workspace. If it fails, the error's message begins with `failure`.
+async function change(provider, failure, send) {
+  try {
+    await whileBusy(provider, send);
+  } catch (cause) {
+    if (cause.name === "AbortError") throw cause;
     // Another user may have changed the workspace since the catalogue was loaded.
-    const reason = obstacle(provider, error.problem ?? {});
-    throw reason ? new Error(reason) : error;
-  })));
-  catalogueEvents.dispatchEvent(new Event("change"));
+    throw new Error(obstacle(provider, cause.problem ?? {}) ?? `${failure} ${cause.message}`, { cause });
+  } finally {
+    catalogueEvents.dispatchEvent(new Event("change"));
+  }
 }
 
 async function whileBusy({ name }, task) {

@@ -3,11 +3,13 @@
 import { element } from "/portal/dom.js";
 
 const READ_VERBS = ["get", "list", "watch"];
+// Longer than the pause within a double click or tap.
+const SETTLING_MS = 600;
 
 export const claimName = ({ group, resource }) => (group ? `${resource}.${group}` : resource);
 
-// Returns the accepted claims, or `null` if the user cancels.
-export async function askForClaims({ displayName, permissionClaims: claims, binding }, kinds) {
+// Returns the accepted claims, or `null` if the user cancels. `notice` says why the user is asked again.
+export async function askForClaims({ displayName, permissionClaims: claims, binding }, kinds, notice) {
   const rows = claims.map((claim) => claimRow(claim, binding));
   const details = [
     kinds.length && element("p", {}, `Adds these resource kinds: ${kinds.join(", ")}`),
@@ -17,7 +19,7 @@ export async function askForClaims({ displayName, permissionClaims: claims, bind
       ...rows),
   ];
   const [question, textContent] = binding ? [`Permissions for ${displayName}`, "Save"] : [`Enable ${displayName}?`, "Enable"];
-  if (!await confirmed(question, details, { textContent, className: "primary" })) return null;
+  if (!await confirmed({ question, notice, details }, { textContent, className: "primary" })) return null;
   return claims.filter((_, index) => rows[index].control.checked).map(({ group, resource }) => ({ group, resource }));
 }
 
@@ -44,11 +46,11 @@ function risks({ group, resource, verbs }) {
 }
 
 // `counts` has the `kind` and the `count` of the provider's objects. It is `null` if the hub could not count them.
-export function askToDisable({ displayName }, { org, workspace }, counts) {
+export function askToDisable({ displayName }, { org, workspace }, counts, notice) {
   const warning = element("p", { className: "bad" },
     `All of this provider's objects in ${org} / ${workspace} will be deleted. Re-enabling the provider won't restore them.`);
   const details = [warning, ...describeCounts(counts)];
-  return confirmed(`Disable ${displayName}?`, details, { textContent: "Disable and delete", className: "danger" });
+  return confirmed({ question: `Disable ${displayName}?`, notice, details }, { textContent: "Disable and delete", className: "danger" });
 }
 
 function describeCounts(counts) {
@@ -75,15 +77,17 @@ export function dismissDialogs() {
 }
 
 // Each question has a dialog of its own. The event `close` is queued, and would otherwise end the next question.
-function confirmed(question, details, button) {
+function confirmed({ question, notice, details }, button) {
   dismissDialogs();
   const dialog = element("dialog", { ariaLabel: question },
     element("form", { method: "dialog" },
       element("h2", {}, question),
+      notice && element("p", { id: "notice", className: "warn", role: "alert" }, notice),
       ...details,
       element("footer", {},
         element("button", { id: "cancel", value: "", autofocus: true }, "Cancel"),
         element("button", { id: "confirm", value: "yes", ...button }))));
+  ignoreEarlyTaps(dialog);
   document.body.append(dialog);
   dialog.showModal();
   return new Promise((resolve) => {
@@ -92,4 +96,17 @@ function confirmed(question, details, button) {
       resolve(dialog.returnValue === "yes");
     };
   });
+}
+
+// A dialog opens under the user's finger, where the second tap of a double tap would answer it. It therefore only
+// accepts taps and clicks after a pause.
+function ignoreEarlyTaps(dialog) {
+  let timer;
+  const wait = () => {
+    clearTimeout(timer);
+    timer = setTimeout(() => dialog.classList.remove("settling"), SETTLING_MS);
+  };
+  dialog.classList.add("settling");
+  dialog.onpointerdown = wait;
+  wait();
 }

@@ -22,10 +22,23 @@ export function update(parent, children) {
   if (focused && !focused.isConnected) byId(focused.id)?.focus({ preventScroll: true });
 }
 
-let failedTask = null;
+// The message of each task that has failed. A poll's failure or success must not hide that a save has failed.
+const errors = new Map();
 
-export function showError(text, task = null) {
-  failedTask = task;
+export function showError(text, task) {
+  errors.set(task, text);
+  renderErrors();
+}
+
+export function clearErrors() {
+  errors.clear();
+  renderErrors();
+}
+
+function renderErrors() {
+  // A cause that another message names already needs no line of its own.
+  const messages = [...new Set(errors.values())];
+  const text = messages.filter((own) => !messages.some((other) => other !== own && other.endsWith(own))).join("\n");
   // A screen reader would repeat the text each time that it is set.
   if (byId("error").textContent !== text) byId("error").textContent = text;
 }
@@ -34,7 +47,8 @@ export function showError(text, task = null) {
 export async function attempt(name, task) {
   try {
     await task();
-    if (failedTask === name) showError("");
+    errors.delete(name);
+    renderErrors();
   } catch (error) {
     if (error.name !== "AbortError") showError(error.message, name);
   }

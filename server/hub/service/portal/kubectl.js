@@ -3,6 +3,7 @@
 import { attempt, byId, element, update } from "/portal/dom.js";
 import { request, session } from "/portal/session.js";
 import { hasPassThrough } from "/portal/settings.js";
+import { selectedWorkspace } from "/portal/workspaces.js";
 
 const hasTls = location.protocol === "https:";
 // The kinds of each version of a provider. The list is empty while it is being loaded.
@@ -35,7 +36,7 @@ function renderKinds() {
 
 // `credentials` turns the `login` of the response into the user of the kubeconfig.
 const download = (credentials) => attempt("kubeconfig", async () => {
-  const { org, workspace } = session;
+  const { org, workspace } = selectedWorkspace();
   const path = `/api/portal/orgs/${encodeURIComponent(org)}/workspaces/${encodeURIComponent(workspace)}/cluster`;
   const { id, authority, login } = await request("GET", path);
   const [server, user] = [new URL(`/clusters/${id}`, location.origin), credentials(login)];

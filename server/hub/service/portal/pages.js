@@ -1,9 +1,13 @@
 // The pages of providers: their links, and the frame that shows one.
 
 import { attempt, byId, element, update } from "/portal/dom.js";
-import { providersPath, request, session } from "/portal/session.js";
+import { providersPath, request } from "/portal/session.js";
+import { selectedWorkspace } from "/portal/workspaces.js";
 
 const RETRY_MS = 5000;
+
+// The check that runs before a page is opened, or `null`.
+let opening = null;
 
 // The page that the address names, or `null`.
 export function selectedPage() {
@@ -33,20 +37,44 @@ function links({ name, displayName, children = [] }) {
   return [link("", displayName, ""), ...further.map((child) => link(child.builtinRoute, child.displayName, "child"))];
 }
 
-function showPage({ url }, provider) {
-  const explain = (text) => update(byId("page"), [element("p", { className: "panel" }, text)]);
+export function closePage() {
+  opening = null;
+  byId("page").replaceChildren();
+}
+
+function explain(text) {
+  opening = null;
+  update(byId("page"), [element("p", { className: "panel" }, text)]);
+}
+
+const explainOutage = (displayName) => explain(`Couldn't reach ${displayName}. Its page will open as soon as it's back.`);
+
+async function showPage({ url }, provider) {
   if (!provider?.hasUI) return explain("Page not found.");
   if (!provider.isUsable) return explain(`${provider.displayName} isn't enabled in this workspace, or you don't have permission to use it.`);
   // An open page stays through a short outage, since it may hold input of the user.
-  if (byId("page").querySelector("iframe")) return;
+  if (opening || byId("page").querySelector("iframe")) return;
   if (!provider.ready) return explain(`${provider.displayName} isn't ready: ${provider.notReadyReason}`);
-  byId("page").replaceChildren(providerFrame(provider, url));
+
+  const own = opening = isReachable(url);
+  const isUp = await own;
+  if (own !== opening) return;
+  opening = null;
+  if (isUp) byId("page").replaceChildren(providerFrame(provider, url));
+  else explainOutage(provider.displayName);
+}
+
+// A frame doesn't reveal the status of its response, and would show the hub's problem as raw JSON.
+async function isReachable(url) {
+  const response = await fetch(url, { redirect: "manual" }).catch(() => null);
+  response?.body?.cancel();
+  return response !== null && ![502, 503, 504].includes(response.status);
 }
 
 // Without `allow-same-origin`, the page can read neither this document nor its storage. It receives a token that is
 // only valid for its own backend.
 function providerFrame({ name, displayName }, src) {
-  const { org, workspace } = session;
+  const { org, workspace } = selectedWorkspace();
   const sandbox = "allow-scripts allow-forms allow-popups allow-modals allow-downloads";
   const frame = element("iframe", { title: displayName, sandbox, src });
   let renewal;
@@ -59,6 +87,10 @@ function providerFrame({ name, displayName }, src) {
     clearTimeout(renewal);
     renewal = setTimeout(sendToken, expiresIn * 1000 / 2);
   });
-  frame.onload = sendToken;
+  frame.onload = async () => {
+    sendToken();
+    // The user may have followed a link within the frame during an outage.
+    if (!await isReachable(src) && frame.isConnected) explainOutage(displayName);
+  };
   return frame;
 }

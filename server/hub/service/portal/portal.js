@@ -2,32 +2,37 @@
 
 import { catalogueEvents, loadCatalogue, showCatalogue } from "/portal/catalogue.js";
 import { dismissDialogs } from "/portal/dialogs.js";
-import { attempt, byId, showError } from "/portal/dom.js";
+import { attempt, byId, clearErrors, showError } from "/portal/dom.js";
 import { showKinds } from "/portal/kubectl.js";
-import { selectedPage, showPages } from "/portal/pages.js";
-import { renewIfDue, session, sessionEvents, setSession } from "/portal/session.js";
+import { closePage, selectedPage, showPages } from "/portal/pages.js";
+import { renewIfDue, session, sessionEvents } from "/portal/session.js";
 import { showSignIn, signInFromAddress } from "/portal/sign-in.js";
-import { showNames, showWorkspaces } from "/portal/workspaces.js";
+import { cancelChoice, selectedWorkspace, showNames, showWorkspaces, workspaceEvents } from "/portal/workspaces.js";
 
 const REFRESH_MS = 5000;
 
 function currentView() {
   if (!session) return "sign-in";
-  if (!session.workspace || location.hash === "#/workspaces") return "workspaces";
+  if (!selectedWorkspace() || location.hash === "#/workspaces") return "workspaces";
   return selectedPage() ? "page" : "catalogue";
 }
 
 const isInWorkspace = () => ["catalogue", "page"].includes(currentView());
 
 let routes = 0;
+// The address for which the view was selected.
+let routed = null;
 
 function route() {
   routes++;
+  if (routed?.search !== location.search) forgetProviders();
+  routed = new URL(location);
   const view = currentView();
+  cancelChoice();
   dismissDialogs();
   for (const section of document.querySelectorAll("main > section")) section.hidden = section.id !== view;
   document.querySelector("nav").hidden = !isInWorkspace();
-  byId("page").replaceChildren();
+  closePage();
   showHeader();
   if (view === "sign-in") showSignIn();
   else if (view === "workspaces") showWorkspaces();
@@ -36,8 +41,8 @@ function route() {
 }
 
 function showHeader() {
-  const { user = "", org, workspace } = session ?? {};
-  byId("user").textContent = user;
+  const { org, workspace } = (session && selectedWorkspace()) ?? {};
+  byId("user").textContent ||= session?.user ?? "";
   byId("sign-out").hidden = !session;
   byId("workspace").hidden = !workspace;
   byId("workspace").textContent = workspace ? `${org} / ${workspace}` : "";
@@ -61,31 +66,44 @@ const refresh = () => isInWorkspace() && attempt("refresh", async () => {
   showPages(catalogue.providers);
 });
 
+function forgetProviders() {
+  latest = null;
+  showCatalogue(null);
+  showKinds([]);
+  showPages([]);
+}
+
 function leaveWorkspace() {
-  const { org, workspace, ...rest } = session;
+  const { org, workspace } = selectedWorkspace();
   history.replaceState(null, "", "/#/workspaces");
-  setSession(rest);
-  showError(`You don't have access to ${org} / ${workspace}.`);
+  clearErrors();
+  route();
+  showError(`You don't have access to ${org} / ${workspace}.`, "access");
 }
 
 async function navigate() {
+  // A click on the current page's link must not reload its frame.
+  if (routed?.href === location.href) return;
   const before = routes;
-  showError("");
+  clearErrors();
   await signInFromAddress();
   // A new session has selected its view already.
   if (routes === before) route();
 }
 
 sessionEvents.addEventListener("change", () => {
-  latest = null;
-  showError("");
-  showCatalogue(null);
-  showKinds([]);
-  showPages([]);
+  // The next user must not see what the previous one has typed.
+  for (const field of document.querySelectorAll("main :is(input, select)")) field.value = "";
+  byId("by-name").open = false;
+  byId("user").textContent = "";
+  clearErrors();
+  forgetProviders();
   route();
 });
+workspaceEvents.addEventListener("change", navigate);
 catalogueEvents.addEventListener("change", refresh);
-addEventListener("hashchange", navigate);
+addEventListener("popstate", navigate);
+byId("dismiss").onclick = clearErrors;
 // On a slow connection, each new request would otherwise outdate the previous one before its response.
 setInterval(() => (document.hidden || latest ? renewIfDue() : refresh()), REFRESH_MS);
 navigate();

@@ -1,13 +1,13 @@
-// The user's tokens and workspace, and requests with them.
+// The user's tokens, and requests with them.
 //
-// A session has `token`, and may have `user`, `org` and `workspace`. One from the issuer also has `obtainedAt`, `renewAt`
-// and perhaps `refreshToken`. It lasts as long as the tab.
+// A session has `token` and `lastSignOut`. One from the issuer also has `user`, `obtainedAt`, `renewAt` and perhaps
+// `refreshToken`. It lasts as long as the tab, or until the user signs out in any tab.
 
 const RENEWAL_PAUSE_MS = 10_000;
 
-export let session = JSON.parse(sessionStorage.getItem("session"));
+export let session = null;
 
-// `change`: another user or workspace. `expiry`: the session has ended by itself; `detail` is what it was.
+// `change`: another user, or none. `expiry`: the session has ended by itself; `detail` is what it was.
 export const sessionEvents = new EventTarget();
 
 function store(next) {
@@ -15,9 +15,26 @@ function store(next) {
   sessionStorage.setItem("session", JSON.stringify(session));
 }
 
-export function setSession(next) {
+function setSession(next) {
   store(next);
   sessionEvents.dispatchEvent(new Event("change"));
+}
+
+export function startSession(fields) {
+  setSession({ ...fields, lastSignOut: localStorage.getItem("lastSignOut") });
+}
+
+export function signOut() {
+  localStorage.setItem("lastSignOut", Date.now());
+  setSession(null);
+}
+
+// Adopts the stored session, unless the user has signed out since it began. Session storage alone can't tell: a page
+// that returns from the back/forward cache may read an outdated copy of it.
+function loadSession() {
+  const stored = JSON.parse(sessionStorage.getItem("session"));
+  if (stored && stored.lastSignOut !== localStorage.getItem("lastSignOut")) setSession(null);
+  else if (JSON.stringify(stored) !== JSON.stringify(session)) setSession(stored);
 }
 
 // The fields of a session for a response of `CompleteSignIn` or `RenewSignIn`.
@@ -27,8 +44,8 @@ export function fromIssuer({ token, expiresIn, refreshToken, user }) {
 }
 
 // Sends a request. The error of a problem has its `status` and its properties as `problem`.
-export async function send(method, path, { token, body } = {}) {
-  const headers = { ...token && { "Authorization": `Bearer ${token}` }, ...body && { "Content-Type": "application/json" } };
+export async function send(method, path, { token, body, headers: extra } = {}) {
+  const headers = { ...extra, ...token && { "Authorization": `Bearer ${token}` }, ...body && { "Content-Type": "application/json" } };
   for (let count = 1; ; count++) {
     const response = await fetch(path, { method, headers, body: JSON.stringify(body) }).catch(() => {
       throw new Error("Couldn't reach the hub.");
@@ -47,12 +64,12 @@ export async function send(method, path, { token, body } = {}) {
 }
 
 // Sends a request as the user. A token that the hub rejects is renewed once.
-export async function request(method, path, body) {
+export async function request(method, path, options) {
   await renewIfDue();
   for (let isRepeated = false; session; isRepeated = true) {
     const { token } = session;
     try {
-      return await send(method, path, { token, body });
+      return await send(method, path, { ...options, token });
     } catch (error) {
       if (error.status !== 401) throw error;
       if (session?.token !== token) continue;
@@ -95,3 +112,7 @@ function expire() {
   setSession(null);
   sessionEvents.dispatchEvent(new CustomEvent("expiry", { detail }));
 }
+
+loadSession();
+addEventListener("pageshow", loadSession);
+addEventListener("storage", loadSession);

@@ -1,7 +1,8 @@
 // Signing in at the issuer or with a pasted token, and signing out.
 
 import { attempt, byId, onSubmit, showError } from "/portal/dom.js";
-import { fromIssuer, providersPath, send, sessionEvents, setSession } from "/portal/session.js";
+import { fromIssuer, providersPath, send, sessionEvents, signOut, startSession } from "/portal/session.js";
+import { parseName, workspaceAddress } from "/portal/workspaces.js";
 
 // A session that ends sooner than this is not begun again automatically, since that could go on forever.
 const MIN_SESSION_MS = 30_000;
@@ -29,9 +30,9 @@ export async function showSignIn() {
 }
 
 // Leaves for the issuer. Afterwards, the user is in the same workspace and on the same page.
-async function begin({ org, workspace } = {}) {
+async function begin() {
   const { authorizationURL, state, verifier, nonce } = await send("POST", "/api/sign-in");
-  sessionStorage.setItem("attempt", JSON.stringify({ state, verifier, nonce, org, workspace, page: location.hash }));
+  sessionStorage.setItem("attempt", JSON.stringify({ state, verifier, nonce, page: location.search + location.hash }));
   const url = new URL(authorizationURL);
   // The issuer has a session of its own, and would let the next person in as the one who has signed out.
   if (localStorage.getItem("signedOut")) url.searchParams.set("prompt", "login");
@@ -52,23 +53,24 @@ async function complete(response) {
     const reason = [response.get("error"), response.get("error_description")].filter(Boolean).join(": ");
     throw new Error(`Your identity provider didn't sign you in (${reason}).`);
   }
-  const { verifier, nonce, org, workspace, page } = pending;
+  const { verifier, nonce, page } = pending;
   const tokens = await send("POST", "/api/sign-in/complete", { body: { code: response.get("code"), verifier, nonce } });
   localStorage.removeItem("signedOut");
   history.replaceState(null, "", `/${page}`);
-  setSession({ ...fromIssuer(tokens), org, workspace });
+  startSession(fromIssuer(tokens));
 }
 
 // The session only begins when the hub has accepted the token and the workspace.
 async function useToken({ token = "", org, workspace }) {
   if (!org !== !workspace) throw new Error("Enter both an organization and a workspace, or leave both blank.");
+  const place = org && { org: parseName(org), workspace: parseName(workspace) };
   const invalid = new Error("Your token is invalid or has expired.");
   if (!/^[!-~]+$/.test(token)) throw invalid;
-  await send("GET", org ? providersPath({ org, workspace }, "enabled") : "/api/providers", { token }).catch((error) => {
+  await send("GET", place ? providersPath(place, "enabled") : "/api/providers", { token }).catch((error) => {
     throw error.status === 401 ? invalid : error;
   });
-  form.reset();
-  setSession({ token, org, workspace });
+  if (place) history.replaceState(null, "", workspaceAddress(place));
+  startSession({ token });
 }
 
 // Handles a response of the issuer or a link with a token, and removes it from the address bar and the history.
@@ -83,8 +85,8 @@ export function signInFromAddress() {
 }
 
 sessionEvents.addEventListener("expiry", ({ detail: ended }) => {
-  if (Date.now() - ended.obtainedAt > MIN_SESSION_MS) attempt("sign-in", () => begin(ended));
-  else showError("Your token is invalid or has expired. Sign in again.");
+  if (Date.now() - ended.obtainedAt > MIN_SESSION_MS) attempt("sign-in", begin);
+  else showError("Your token is invalid or has expired. Sign in again.", "sign-in");
 });
 
 onSubmit(form, "sign-in", useToken);
@@ -92,5 +94,5 @@ byId("at-issuer").onclick = () => attempt("sign-in", begin);
 byId("sign-out").onclick = () => {
   localStorage.setItem("signedOut", "true");
   history.replaceState(null, "", "/");
-  setSession(null);
+  signOut();
 };

@@ -1,10 +1,33 @@
 // Lists the user's workspaces, and switches between them.
+//
+// Only the address says which workspace is open, so that links and the browser's history lead to the right one.
 
 import { attempt, byId, element, onSubmit } from "/portal/dom.js";
-import { providersPath, request, session, setSession } from "/portal/session.js";
+import { providersPath, request, session } from "/portal/session.js";
+
+const NAME = /^[a-z0-9]([-a-z0-9]{0,61}[a-z0-9])?$/;
 
 let listings = 0;
 let lookups = 0;
+let choices = 0;
+
+// `change`: the user has chosen a workspace.
+export const workspaceEvents = new EventTarget();
+
+// The `org` and `workspace` in the address, or `null`.
+export function selectedWorkspace() {
+  const { org = "", workspace = "" } = Object.fromEntries(new URLSearchParams(location.search));
+  return NAME.test(org) && NAME.test(workspace) ? { org, workspace } : null;
+}
+
+export const workspaceAddress = (place) => `/?${new URLSearchParams(place)}`;
+
+// Turns the user's input into the name of an organization or a workspace.
+export function parseName(text) {
+  const name = text.toLowerCase();
+  if (NAME.test(name)) return name;
+  throw new Error(`"${text}" isn't a valid name. Use up to 63 letters, digits and hyphens, with no hyphen at either end.`);
+}
 
 // The names that an administrator needs for a role binding. They often differ from the name in the header.
 export function showNames() {
@@ -15,6 +38,7 @@ export function showNames() {
   attempt("names", async () => {
     const { name, groups } = await request("GET", "/api/portal/user");
     if (own !== lookups) return;
+    byId("user").textContent ||= name;
     const code = (text) => element("code", {}, text);
     for (const place of places) {
       place.append("In role bindings, your username is ", code(name), " and your groups are ", ...groups.flatMap((group) => [code(group), " "]));
@@ -26,14 +50,15 @@ export function showWorkspaces() {
   byId("workspace-list").replaceChildren();
   byId("workspace-note").textContent = "Looking for your workspaces…";
   return attempt("workspaces", async () => {
+    const before = choices;
     const list = await load("").catch((error) => {
       byId("workspace-note").textContent = "";
       byId("by-name").open = true;
       throw error;
     });
-    // With one workspace there is nothing to choose, unless the user has asked for the list.
-    if (list?.complete && list.items.length === 1 && location.hash !== "#/workspaces") {
-      await enter(list.items[0].org, list.items[0].name);
+    // With one workspace there is nothing to choose, unless the user has asked for the list or entered a name.
+    if (list?.complete && list.items.length === 1 && location.hash !== "#/workspaces" && choices === before) {
+      await enter({ org: list.items[0].org, workspace: list.items[0].name });
     }
   });
 }
@@ -57,18 +82,27 @@ function note({ items, complete }, organization) {
 }
 
 function choice({ org, name }) {
-  const ariaCurrent = String(session.org === org && session.workspace === name);
-  const onclick = () => attempt("workspaces", () => enter(org, name));
+  const selected = selectedWorkspace();
+  const ariaCurrent = String(selected?.org === org && selected.workspace === name);
+  const onclick = () => attempt("workspaces", () => enter({ org, workspace: name }));
   return element("button", { value: `${org}/${name}`, ariaCurrent, onclick }, name);
 }
 
-// The workspace only changes when the hub has accepted it.
-async function enter(org, workspace) {
-  await request("GET", providersPath({ org, workspace }, "enabled"));
-  if (!session) return;
-  if (location.hash === "#/workspaces") history.pushState(null, "", "/");
-  setSession({ ...session, org, workspace });
+// Discards a choice for which the hub hasn't responded yet.
+export function cancelChoice() {
+  choices++;
+}
+
+// The workspace only changes when the hub has accepted it, and the user hasn't chosen anything else since.
+async function enter(place) {
+  const own = ++choices;
+  const failure = await request("GET", providersPath(place, "enabled")).then(() => null, (error) => error);
+  if (own !== choices) throw new DOMException("The choice is out of date.", "AbortError");
+  if (failure) throw failure;
+  if (location.hash === "#/workspaces") history.pushState(null, "", workspaceAddress(place));
+  else history.replaceState(null, "", workspaceAddress(place) + location.hash);
+  workspaceEvents.dispatchEvent(new Event("change"));
 }
 
 onSubmit(document.querySelector("#by-name form"), "workspaces", ({ org, workspace }) =>
-  (workspace ? enter(org, workspace) : load(org)));
+  (workspace ? enter({ org: parseName(org), workspace: parseName(workspace) }) : load(parseName(org))));

@@ -210,8 +210,9 @@ pub(crate) struct CrateOptions {
     ///
     /// A copied binary, such as one from an archive, may not know its source. In that case it uses
     /// its own version and warns that this may not be on crates.io. If you pass a version
-    /// explicitly, it assumes your registry has it and skips that warning. You still get a warning
-    /// if the version in `Cargo.lock` is older than the generator.
+    /// explicitly, it assumes your registry has it and skips that warning.
+    ///
+    /// The runtime can't be older than the generator. If it's known to be, nothing is written.
     #[arg(long, value_name = "SOURCE")]
     pub(crate) runtime: Option<RuntimeSource>,
 }

@@ -30,8 +30,7 @@ fn the_page_of_commands_has_the_help_of_each() {
     root.build();
 
     let mut page = "This page reproduces the output of `counterpart COMMAND --help`.\n\
-                    Most options that `generate` and `new` share with `init` are listed only \
-                    under `init`.\n\
+                    Most options that `generate` shares with `init` are listed only under `init`.\n\
                     Every command also accepts `--color auto`, `always` or `never`.\n\n"
         .to_owned();
     page += "| Command | Description |\n|---|---|\n";

@@ -5,7 +5,7 @@ mod template;
 use std::path::{Path, PathBuf};
 
 use clap::Args;
-use counterpart_build::config::RuntimeSource;
+use counterpart_build::config::{RuntimeSource, check_runtime_source};
 
 use self::template::Template;
 use crate::arguments::Format;
@@ -18,22 +18,26 @@ use crate::service::folder::part_of_package;
 /// The folder of the generated crate.
 const API: &str = "api";
 
+/// Clap prints this after any mistake in the arguments, so it also tells where services come from.
+const USAGE: &str = "\
+counterpart new [OPTIONS] --template <KIND> <FOLDER>
+
+To create a service from a contract, run `counterpart init CONTRACT` in an empty directory.";
+
 const NEW_HELP: &str = "\
 Examples:
   counterpart new my-postgres --template provisioner
-  counterpart new my-cloud --template plugin
-
-To create a service, run `counterpart init CONTRACT` in an empty directory.";
+  counterpart new my-cloud --template plugin";
 
 /// Arguments of `counterpart new`.
 #[derive(Debug, Args)]
-#[command(after_help = NEW_HELP)]
+#[command(override_usage = USAGE, after_help = NEW_HELP)]
 pub(crate) struct New {
     /// Project directory, also used as the package name. Must not already contain a Rust package.
     folder: PathBuf,
-    /// The kind of project to create. Required.
+    /// The kind of project to create.
     #[arg(long, value_name = "KIND", value_parser = template::parser())]
-    template: Option<&'static Template>,
+    template: &'static Template,
     /// Where to get the `counterpart` dependency. See `counterpart init --help`.
     #[arg(long, value_name = "SOURCE")]
     runtime: Option<RuntimeSource>,
@@ -43,17 +47,16 @@ pub(crate) struct New {
 }
 
 pub(crate) fn run(arguments: &New) -> Result<ExitStatus, String> {
-    let template = arguments.template.ok_or(
-        "`counterpart new` needs `--template`\n  \
-         help: to create a service from a contract, run `counterpart init CONTRACT` in an empty \
-         directory\n  \
-         help: to list the templates, run `counterpart new --help`",
-    )?;
     if let Some(warning) = platform_warning(std::env::consts::FAMILY) {
         eprintln!("warning: {warning}");
     }
     check_new(&arguments.folder)?;
-    let status = template.run(&arguments.folder, arguments.runtime.as_ref(), arguments.format)?;
+    if let Some(runtime) = &arguments.runtime {
+        check_runtime_source(runtime, &arguments.folder, &installation::generator())?;
+    }
+
+    let status =
+        arguments.template.run(&arguments.folder, arguments.runtime.as_ref(), arguments.format)?;
     if status == ExitStatus::Success {
         service::report_runtime_access(arguments.runtime.as_ref());
         installation::warn_of_runtime_pins(&arguments.folder);

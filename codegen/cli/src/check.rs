@@ -45,7 +45,7 @@ fn inspect(source: &Source, check: &Check) -> Result<ExitStatus, String> {
     if let Some(note) = note {
         eprintln!("note: {note}");
     }
-    // This is no failure, since `check` was released without regard to these options.
+    // This isn't a failure, since `check` judges the contract, not the crate's options.
     if let Some(refusal) = source.refusal_of_options() {
         eprintln!("warning: `counterpart generate` will fail: {refusal}");
     }

@@ -7,7 +7,7 @@ use counterpart_build::{Generation, Runtime};
 use counterpart_model::SchemeKind;
 
 /// Returns the comment for a package, whose generated crate is in `api_folder`. It's `None` if no
-/// scheme has bearer tokens, or if the runtime is older than the crate.
+/// scheme has bearer tokens.
 pub(super) fn advice(generation: &Generation, api_folder: &Path, package: &Path) -> Option<String> {
     let schemes = &generation.product().contract.as_ref()?.schemes;
     let has_tokens = schemes.iter().any(|scheme| scheme.kind == SchemeKind::Bearer);

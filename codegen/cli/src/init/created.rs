@@ -6,15 +6,15 @@ use counterpart_build::Generation;
 use counterpart_build::config::{Paths, RuntimeSource, relative};
 use counterpart_build::write::{File, with_relative_paths};
 
+use super::contract_copy::ContractCopy;
 use super::manifest::{self, Entry};
 use super::needs::Needs;
 use super::place::Place;
 use crate::changes::Changes;
 use crate::installation::Installation;
 use crate::project::{exists, library_name, normalized};
-use crate::service::contract::ContractCopy;
 use crate::service::folder::fitted;
-use crate::service::{Code, Service, call, change_check, replace_once};
+use crate::service::{Code, Service, call, replace_once};
 use crate::shell;
 use crate::target::Target;
 
@@ -36,13 +36,8 @@ pub(super) fn copy_contract(
 ) -> Result<(), String> {
     let copy = ContractCopy::new(generation, &target.build.inputs())
         .map_err(|error| format!("failed to read the contract: {error}"))?;
-    // The options of the copy are those of a crate one level below the project.
-    let moved = |paths: &Paths| {
-        let paths = paths.0.iter().map(|path| PathBuf::from(path.trim_start_matches("../")));
-        Paths::relative_to(&target.folder, &paths.collect::<Vec<_>>())
-    };
-    target.config.document = moved(&copy.config.document)?;
-    target.config.include = moved(&copy.config.include)?;
+    target.config.document = Paths::relative_to(&target.folder, &copy.inputs)?;
+    target.config.include = Paths::relative_to(&target.folder, &copy.includes)?;
     copy.files.into_iter().for_each(|(path, bytes)| changes.create(path.into(), bytes));
     Ok(())
 }
@@ -89,12 +84,9 @@ pub(super) fn project(
         installation: runtime.unwrap_or_else(RuntimeSource::of_this_command).installation(here)?,
     };
 
-    let served = needs.has_server.then(|| service.code(generation).ok()).flatten();
+    let served = if needs.has_server { service.code(generation)? } else { None };
     let (kind, Code { files, next }) = match served {
-        Some(mut code) => {
-            change_check::add(&service, &mut code.files);
-            ("service", code)
-        }
+        Some(code) => ("service", code),
         None => ("package", program(&service, generation, needs)?),
     };
     for file in fitted(here, files) {

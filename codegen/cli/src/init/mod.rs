@@ -1,10 +1,12 @@
 //! `counterpart init`: gives a project a crate for a contract.
 //!
 //! `place` decides what is created where, and `needs` what a first program depends on. `manifest`
-//! adds that to a project, and `created` makes a new one. `imports` copies imported protos into
-//! either. All of them only collect [`Changes`], which are applied at the end.
+//! adds that to a project, and `created` makes a new one, with a `contract_copy` if it needs one.
+//! `imports` copies imported protos into either. All of them only collect [`Changes`], which are
+//! applied at the end.
 
 mod client_advice;
+mod contract_copy;
 mod created;
 mod imports;
 mod manifest;

@@ -10,7 +10,7 @@ const JOB: &str = include_str!("../../templates/service/changes_job.yml");
 const ACCEPTED_CHANGES: &str = include_str!("../../templates/service/accepted-changes.txt");
 
 /// Adds the job and the crate's accept file to a service's files.
-pub(crate) fn add(service: &Service, files: &mut Vec<File>) {
+pub(super) fn add(service: &Service, files: &mut Vec<File>) {
     let Some(workflow) = files.iter_mut().find(|file| file.path == WORKFLOW) else { return };
     workflow.text += &replace_once(JOB, &[(INSTALLATION, service.installation.clone())]);
     files.push(File {

@@ -37,7 +37,7 @@ pub(crate) fn name_of_package(folder: &Path, manifest: &str) -> String {
 }
 
 /// Fails if another file is at this place.
-pub(crate) fn check_free(path: &Path, content: &[u8]) -> io::Result<()> {
+fn check_free(path: &Path, content: &[u8]) -> io::Result<()> {
     if std::fs::read(path).is_ok_and(|present| present == content) {
         Ok(())
     } else {

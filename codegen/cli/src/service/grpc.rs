@@ -67,7 +67,7 @@ pub(super) fn code(
     project: &Service,
     contract: &Contract,
     generation: &Generation,
-) -> Result<Code, String> {
+) -> Option<Code> {
     let services = served(contract)?;
     let api = project.library();
     let route = |service: &&StandardService| {
@@ -100,7 +100,7 @@ pub(super) fn code(
     allocator::add(project, allocator::GRPC_COMMENT, &mut files);
     files.extend(handlers::new_grpc_files(&services, generation, &api));
     let protocols = if has_rest { " as gRPC, gRPC-Web and REST\n" } else { "\n" };
-    Ok(Code { files, next: NEXT.replacen('\n', protocols, 1) })
+    Some(Code { files, next: NEXT.replacen('\n', protocols, 1) })
 }
 
 /// Returns true if a project should serve REST: a method has an explicit route.
@@ -124,22 +124,13 @@ fn rest_parts() -> [(&'static str, String); 2] {
     ]
 }
 
-fn served(contract: &Contract) -> Result<Vec<&StandardService>, String> {
-    if let Some(service) = contract.services.first() {
-        return Err(format!(
-            "`{}` uses the `counterpart.v1.service` option, which no template supports; use \
-             `counterpart init`",
-            service.name.wire
-        ));
-    }
+/// The services to implement. Returns `None` if there are none, or if one is strict, since no
+/// template serves those.
+fn served(contract: &Contract) -> Option<Vec<&StandardService>> {
     let is_own = |service: &&StandardService| !PROVIDED.contains(&service.name.wire.as_str());
     let services: Vec<&StandardService> =
         contract.standard_services.iter().filter(is_own).collect();
-    if services.is_empty() {
-        Err("the input files don't define a service to implement".to_owned())
-    } else {
-        Ok(services)
-    }
+    (contract.services.is_empty() && !services.is_empty()).then_some(services)
 }
 
 /// The full name of a method, for the README's example declarations.

@@ -58,12 +58,11 @@ const EXAMPLE: &str = include_str!("../../templates/service/examples/client.rs")
 const TEST: &str = include_str!("../../templates/service/tests/calls.rs");
 const AUTHENTICATED_TEST: &str = include_str!("../../templates/service/tests/authenticated.rs");
 
-pub(super) fn code(project: &Service, generation: &Generation) -> Result<Code, String> {
+pub(super) fn code(project: &Service, generation: &Generation) -> Option<Code> {
     let product = generation.product();
     let api = project.library();
     let has_server = product.files.iter().any(|file| file.path == "src/server.rs");
-    let contract = product.contract.as_ref().filter(|_| has_server);
-    let contract = contract.ok_or("the document has no operations to serve")?;
+    let contract = product.contract.as_ref().filter(|_| has_server)?;
     let mut parts = vec![(ROUTER, handlers::router(contract, &api, "self"))];
 
     let path = base_path(contract).unwrap_or_default();
@@ -112,7 +111,7 @@ pub(super) fn code(project: &Service, generation: &Generation) -> Result<Code, S
     let mut files = project.fill_in(&templates, &parts);
     allocator::add(project, allocator::HTTP_COMMENT, &mut files);
     files.extend(stubs);
-    Ok(Code { files, next })
+    Some(Code { files, next })
 }
 
 /// Names the places that have stubs. With a file per tag, `src/handlers.rs` may only declare

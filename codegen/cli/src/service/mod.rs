@@ -6,8 +6,7 @@
 mod allocator;
 mod base_path;
 pub(crate) mod call;
-pub(crate) mod change_check;
-pub(crate) mod contract;
+mod change_check;
 pub(crate) mod folder;
 mod grpc;
 mod http;
@@ -58,17 +57,20 @@ pub(crate) struct Code {
 }
 
 impl Service {
-    /// Fails if the contract has nothing that a template could serve.
-    pub(crate) fn code(&self, generation: &Generation) -> Result<Code, String> {
-        let (mut code, runtime) = match generation.grpc_contract() {
-            Some(contract) => (grpc::code(self, contract, generation)?, "counterpart-grpc"),
-            None => (http::code(self, generation)?, "counterpart"),
+    /// Returns `None` if the contract has nothing that a template could serve.
+    pub(crate) fn code(&self, generation: &Generation) -> Result<Option<Code>, String> {
+        let (code, runtime) = match generation.grpc_contract() {
+            Some(contract) => (grpc::code(self, contract, generation), "counterpart-grpc"),
+            None => (http::code(self, generation), "counterpart"),
         };
+        let Some(mut code) = code else { return Ok(None) };
+
         let test = [("tests/generated_crate.rs", FRESHNESS_TEST)];
         code.files.extend(self.fill_in(&test, &[(RUNTIME, runtime.to_owned())]));
         image::build_from_workspace(self, &mut code.files)?;
+        change_check::add(self, &mut code.files);
         generation.root_attributes().add_to_package(&self.name, &mut code.files);
-        Ok(code)
+        Ok(Some(code))
     }
 
     /// The name of the generated crate in Rust code.

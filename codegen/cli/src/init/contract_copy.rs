@@ -1,24 +1,25 @@
-//! The copy of the contract in a new service.
+//! The copy of the contract in a new project.
 
 use std::collections::BTreeSet;
 use std::io;
 use std::path::PathBuf;
 
-use counterpart_build::config::{Config, Paths};
 use counterpart_build::write::with_relative_paths;
 use counterpart_build::{ContractFile, Generation, Language, Role};
 
 use crate::project::normalized;
 
-pub(crate) struct ContractCopy {
+pub(super) struct ContractCopy {
     /// Paths in the project, and contents.
-    pub(crate) files: Vec<(String, Vec<u8>)>,
-    /// The options with which `counterpart generate` finds the files from the folder `api`.
-    pub(crate) config: Config,
+    pub(super) files: Vec<(String, Vec<u8>)>,
+    /// The files or folders to generate from, in the project.
+    pub(super) inputs: Vec<PathBuf>,
+    /// The folders to search for imports, in the project.
+    pub(super) includes: Vec<PathBuf>,
 }
 
 impl ContractCopy {
-    pub(crate) fn new(generation: &Generation, inputs: &[PathBuf]) -> io::Result<Self> {
+    pub(super) fn new(generation: &Generation, inputs: &[PathBuf]) -> io::Result<Self> {
         let files = generation.contract_files();
         if generation.language() == Language::OpenApi {
             Self::of_document(&generation.product().documents)
@@ -29,13 +30,13 @@ impl ContractCopy {
             let folder = |file: &ContractFile| {
                 if belongs_to_import(file, files) { "imports" } else { "contract" }
             };
-            Ok(Self::of_protos(files, folder, vec!["../contract".to_owned()]))
+            Ok(Self::of_protos(files, folder, vec!["contract".into()]))
         } else {
             let entries = files.iter().filter(|file| file.role == Role::Entry);
             Ok(Self::of_protos(
                 files,
                 |_| "contract",
-                entries.map(|file| format!("../contract/{}", file.path)).collect(),
+                entries.map(|file| format!("contract/{}", file.path).into()).collect(),
             ))
         }
     }
@@ -44,7 +45,8 @@ impl ContractCopy {
         let documents = with_relative_paths(documents)?;
         let root = documents.first().map_or("", |document| &document.path);
         Ok(Self {
-            config: config(Paths(vec![format!("../contract/{root}")]), Paths::default()),
+            inputs: vec![format!("contract/{root}").into()],
+            includes: Vec::new(),
             files: documents
                 .into_iter()
                 .map(|file| (format!("contract/{}", file.path), file.text.into()))
@@ -67,34 +69,28 @@ impl ContractCopy {
             .map(|file| (format!("{place}/{}", file.path), file.bytes.clone()))
             .collect();
 
-        let documents = match folder {
-            Some(folder) => vec![format!("../{folder}")],
-            None => files.iter().map(|(path, _)| format!("../{path}")).collect(),
+        let inputs = match folder {
+            Some(folder) => vec![folder.into()],
+            None => files.iter().map(|(path, _)| path.into()).collect(),
         };
-        Self { files, config: config(Paths(documents), Paths::default()) }
+        Self { files, inputs, includes: Vec::new() }
     }
 
     fn of_protos(
         protos: &[ContractFile],
         folder: impl Fn(&ContractFile) -> &'static str,
-        inputs: Vec<String>,
+        inputs: Vec<PathBuf>,
     ) -> Self {
         let folders: BTreeSet<&str> = protos.iter().map(&folder).collect();
-        let include = Paths(folders.iter().map(|folder| format!("../{folder}")).collect());
         Self {
             files: protos
                 .iter()
                 .map(|file| (format!("{}/{}", folder(file), file.path), file.bytes.clone()))
                 .collect(),
-            config: config(Paths(inputs), include),
+            inputs,
+            includes: folders.into_iter().map(PathBuf::from).collect(),
         }
     }
-}
-
-fn config(document: Paths, include: Paths) -> Config {
-    let mut config = Config::default();
-    (config.document, config.include) = (document, include);
-    config
 }
 
 /// Returns true for an imported proto and for its `.counterpart.toml`.

@@ -10,7 +10,7 @@ use counterpart_diagnostic::{Diagnostics, Severity, Sources};
 use counterpart_document::load::{Version, Workspace};
 use counterpart_document::resolve::Resolver;
 use counterpart_model::Contract;
-use counterpart_openapi::{Settings, lower};
+use counterpart_openapi::{Options, Settings, lower_with_options};
 
 /// A small shop with one of everything that can change.
 const BASE: &str = include_str!("base.yaml");
@@ -31,11 +31,18 @@ fn contract(text: &str) -> Contract {
     let mut sources = Sources::default();
     let mut diagnostics = Diagnostics::default();
     let files = BTreeMap::from([(PathBuf::from("shop.yaml"), text.as_bytes().to_vec())]);
-    let workspace = Workspace::load(Path::new("shop.yaml"), &files, &mut sources, &mut diagnostics)
-        .expect("a document");
+    let workspace = Workspace::load_with_overlays(
+        Path::new("shop.yaml"),
+        &[],
+        &files,
+        &mut sources,
+        &mut diagnostics,
+    )
+    .expect("a document");
     let version = Version::of(workspace.root(), &mut diagnostics).expect("a version of OpenAPI");
     let resolver = Resolver::new(&workspace, version);
-    let (lowered, found) = lower(&resolver, &Settings { name: "shop".to_owned(), version: None });
+    let settings = Settings { name: "shop".to_owned(), version: None };
+    let (lowered, found) = lower_with_options(&resolver, &settings, &Options::default());
     diagnostics.extend(found);
     let broken = diagnostics.iter().filter(|one| one.severity <= Severity::Skipped);
     assert_eq!(broken.map(|one| one.message.as_str()).collect::<Vec<_>>(), Vec::<&str>::new());

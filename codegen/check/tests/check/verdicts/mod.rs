@@ -30,14 +30,13 @@ impl Loaded {
     fn from_files(path: &Path, files: &dyn Files) -> Option<Self> {
         let mut sources = Sources::default();
         let mut diagnostics = Diagnostics::default();
-        let workspace = Workspace::load(path, files, &mut sources, &mut diagnostics)?;
+        let workspace =
+            Workspace::load_with_overlays(path, &[], files, &mut sources, &mut diagnostics)?;
         let resolver = Resolver::new(&workspace, Version::of(workspace.root(), &mut diagnostics)?);
-        let mut options = Options::default();
-        options.has_webhooks = true;
         let (lowered, found) = lower_with_options(
             &resolver,
             &Settings { name: "api".to_owned(), version: None },
-            &options,
+            &Options::default(),
         );
         let lowered = lowered.filter(|_| !diagnostics.has_errors() && !found.has_errors())?;
         Some(Self { remainder: remainder(&lowered), contract: lowered.contract, sources })

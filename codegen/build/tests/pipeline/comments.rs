@@ -4,11 +4,11 @@
 
 use std::sync::LazyLock;
 
-use counterpart_build::{Build, Interface};
+use counterpart_build::Build;
 
 static CODE: LazyLock<String> = LazyLock::new(|| {
     let document = concat!(env!("CARGO_MANIFEST_DIR"), "/tests/pipeline/comments.yaml");
-    let build = Build::new(document).name("pottery").interface(Interface::V4);
+    let build = Build::new(document).name("pottery");
     let product = build.generate(&mut |_| ()).unwrap().into_product();
     assert!(!product.has_errors(), "{:?}", product.diagnostics);
     product.files.into_iter().map(|file| file.text).collect()

@@ -4,7 +4,7 @@
 
 use std::path::{Path, PathBuf};
 
-use counterpart_build::{Settings, generate};
+use counterpart_build::Build;
 
 const HEAD: &str = "openapi: 3.1.0\ninfo: { title: Files, version: ";
 
@@ -30,8 +30,8 @@ fn share(path: &str, answer: &str) -> String {
 fn holds(name: &str, before: &str, after: &str) -> (bool, bool, Vec<String>) {
     let published = vec![written(name, "1.0.0", before)];
     let document = written(name, "1.1.0", after);
-    let settings = Settings { name: "files".to_owned(), published, ..Settings::new(document) };
-    let product = generate(&settings, &mut |_| ());
+    let build = Build::new(document).name("files").published(published);
+    let product = build.generate(&mut |_| ()).unwrap().into_product();
     let version = &product.files.iter().find(|file| file.path == "version.rs").unwrap().text;
     let holds = |name: &str| version.contains(&format!("impl {name} for V1_0_0 "));
     let notes = version.lines().filter_map(|line| line.trim().strip_prefix("note = \""));

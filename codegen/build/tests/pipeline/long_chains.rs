@@ -4,7 +4,7 @@
 
 use std::path::Path;
 
-use counterpart_build::{Interface, Settings, generate_with_interface};
+use counterpart_build::Build;
 
 fn reference(name: &str) -> String {
     format!("{{ $ref: '#/components/schemas/{name}' }}")
@@ -37,8 +37,7 @@ components:
     );
     let document = Path::new(env!("CARGO_TARGET_TMPDIR")).join(format!("chain-of-{name}.yaml"));
     std::fs::write(&document, text).unwrap();
-    let settings = Settings { name: "chains".to_owned(), ..Settings::new(document) };
-    let product = generate_with_interface(&settings, Interface::V2, &mut |_| ());
+    let product = Build::new(document).name("chains").generate(&mut |_| ()).unwrap().into_product();
     assert!(!product.has_errors(), "{:?}", product.diagnostics);
     product.files.into_iter().map(|file| file.text).collect()
 }

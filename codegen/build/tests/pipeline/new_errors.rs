@@ -5,7 +5,7 @@
 use std::collections::BTreeMap;
 use std::path::Path;
 
-use counterpart_build::{Settings, generate};
+use counterpart_build::Build;
 
 /// `ERROR` stands for one more response of the first operation. The second has prepared responses,
 /// a scheme and patterns.
@@ -48,8 +48,7 @@ fn generated(error: &str) -> BTreeMap<String, String> {
     std::fs::create_dir_all(&folder).unwrap();
     let document = folder.join("openapi.yaml");
     std::fs::write(&document, DOCUMENT.replace("ERROR", error)).unwrap();
-    let product =
-        generate(&Settings { name: "shop".to_owned(), ..Settings::new(document) }, &mut |_| ());
+    let product = Build::new(document).name("shop").generate(&mut |_| ()).unwrap().into_product();
     assert!(!product.has_errors(), "{:?}", product.diagnostics);
     product.files.into_iter().map(|file| (file.path, file.text)).collect()
 }
@@ -62,9 +61,10 @@ fn response(status: u16, properties: &str) -> String {
     )
 }
 
-/// The declarations of a file that mention a name.
+/// The declarations of a file that mention a name, without the lists of types that share a trait.
 fn declarations<'t>(text: &'t str, name: &str) -> Vec<&'t str> {
-    text.split("\n\n").filter(|block| block.contains("! {\n") && block.contains(name)).collect()
+    let is_declaration = |block: &&str| block.contains("! {\n") && block.contains("pub ");
+    text.split("\n\n").filter(is_declaration).filter(|block| block.contains(name)).collect()
 }
 
 #[test]

@@ -4,7 +4,7 @@
 
 use std::path::{Path, PathBuf};
 
-use counterpart_build::{Build, Interface, Product};
+use counterpart_build::{Build, Product};
 
 const PROBLEM: &str = "application/problem+json";
 
@@ -36,7 +36,7 @@ paths:
 }
 
 fn generate(document: PathBuf, published: Vec<PathBuf>) -> Product {
-    let build = Build::new(document).name("shop").interface(Interface::V4).published(published);
+    let build = Build::new(document).name("shop").published(published);
     let product = build.generate(&mut |_| ()).unwrap().into_product();
     assert!(!product.has_errors(), "{:?}", product.diagnostics);
     product

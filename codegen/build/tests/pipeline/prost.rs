@@ -132,13 +132,12 @@ fn extern_paths_keep_their_spelling() {
 }
 
 #[test]
-fn programs_can_implement_name_unless_they_ask_for_it() {
-    assert!(!generate(&shop("names")).unwrap().contains("::Name for"));
-    let code = generate(&shop("names").prost(Prost::new().enable_type_names())).unwrap();
-    assert!(
-        code.contains("impl ::prost::Name for Order") && code.contains("\"/shop.v1.Order\""),
-        "{code}"
-    );
+fn messages_implement_name_with_or_without_the_option() {
+    for prost in [Prost::new(), Prost::new().enable_type_names()] {
+        let code = generate(&shop("names").prost(prost)).unwrap();
+        assert!(code.contains("impl ::prost::Name for Order"), "{code}");
+        assert!(code.contains("\"type.googleapis.com/shop.v1.Order\""), "{code}");
+    }
 }
 
 #[test]

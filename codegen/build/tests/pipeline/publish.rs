@@ -5,8 +5,7 @@
 use std::path::{Path, PathBuf};
 
 use counterpart_build::{
-    Product, Project, Publication, Settings, generate, generate_proto, projects, publish,
-    published_versions,
+    Build, Product, Project, Publication, projects, publish, published_versions,
 };
 
 const MANIFEST: &str = "name = \"shop\"\nversion = \"1.0.0\"\ndocument = \"shop.proto\"\n";
@@ -45,7 +44,7 @@ fn publish_protos(folder: &Path, shop: &str) -> (Vec<String>, Publication) {
     write(&folder.join("shop/contract.toml"), MANIFEST);
     write(&folder.join("shop/shop.proto"), shop);
     let project = projects(folder).unwrap().remove(0);
-    let mut product = generate_proto(&project, "cargo test");
+    let mut product = Build::from(&project).generate(&mut |_| ()).unwrap().into_product();
     let publication = publish(&project, &mut product).unwrap();
     (found(&product), publication)
 }
@@ -86,7 +85,7 @@ paths:
 ";
 
 fn generated(document: &Path) -> Product {
-    generate(&Settings::new(document), &mut |_| ())
+    Build::new(document).generate(&mut |_| ()).unwrap().into_product()
 }
 
 fn publish_document(document: &Path) -> (Vec<String>, Publication) {

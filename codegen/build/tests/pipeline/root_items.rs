@@ -4,7 +4,7 @@
 
 use std::path::Path;
 
-use counterpart_build::{Build, Interface};
+use counterpart_build::Build;
 
 const DOCUMENT: &str = "
 openapi: 3.1.0
@@ -32,7 +32,7 @@ paths:
 fn check(name: &str, document: &str, path: &str, lines: &[&str]) {
     let input = Path::new(env!("CARGO_TARGET_TMPDIR")).join(format!("root-items-{name}.yaml"));
     std::fs::write(&input, document).unwrap();
-    let build = Build::new(input).interface(Interface::V4);
+    let build = Build::new(input);
     let files = build.generate(&mut |_| ()).unwrap().into_product().files;
     let text = &files.iter().find(|file| file.path == path).unwrap().text;
     for expected in lines {

@@ -4,7 +4,7 @@
 
 use std::path::Path;
 
-use counterpart_build::{Build, Interface, Layout, Membership, Package, Runtime};
+use counterpart_build::{Build, Layout, Membership, Package, Runtime};
 
 const INFO: &str = "info: { title: Files, version: '2024-06-20' }";
 const DONE: &str = "responses: { '204': { description: Done. } }";
@@ -17,7 +17,7 @@ fn build(name: &str, lines: &[&str]) -> Build {
     std::fs::create_dir_all(&folder).unwrap();
     let document = folder.join(format!("{name}.yaml"));
     std::fs::write(&document, format!("openapi: 3.1.0\n{}\n", lines.join("\n"))).unwrap();
-    let runtime = Runtime::Version("0.1".to_owned());
+    let runtime = Runtime::Version("0.2".to_owned());
     Build::new(document).layout(Layout::Crate(Package {
         name: name.to_owned(),
         runtime,
@@ -54,23 +54,19 @@ fn the_example_reads_with_the_server_and_the_credentials_of_the_document() {
     ];
     let readme = file(&build("my-files", &lines).sdk(), "README.md");
     let expected = r#"```rust,no_run
-use my_files::client::Client;
-use my_files::counterpart::client::ReqwestTransport;
-use my_files::operations::GetFileRequest;
+use my_files::prelude::*;
 
 #[tokio::main]
 async fn main() -> Result<(), Box<dyn std::error::Error>> {
-    let transport = ReqwestTransport::new("https://eu.files.example");
-    let client = Client::new(transport).with_login(&std::env::var("MY_FILES_USER")?, &std::env::var("MY_FILES_PASSWORD")?);
-    let request = GetFileRequest::new("example".to_owned(), 1);
-    match client.get_file(&request).detailed().await {
+    let client = Client::new("https://eu.files.example").with_login(&std::env::var("MY_FILES_USER")?, &std::env::var("MY_FILES_PASSWORD")?);
+    let output = client.get_file("example", 1).await?;
 "#;
     assert!(readme.contains(expected), "{readme}");
 }
 
 #[test]
 fn the_reader_supplies_what_the_document_lacks() {
-    let body = "requestBody: { required: true, content: { application/json: { schema: { type: string } } } }";
+    let body = "requestBody: { required: true, content: { application/json: { schema: { type: object } } } }";
     let paths = format!(
         "paths: {{ /files: {{ post: {{ operationId: add, security: [{{ apiKey: [] }}], {body}, \
          {DONE} }} }} }}"
@@ -78,10 +74,10 @@ fn the_reader_supplies_what_the_document_lacks() {
     let build = build("box", &[INFO, "servers: [{ url: /api/v1 }]", SCHEMES, &paths]).sdk();
     let readme = file(&build, "README.md");
     for part in [
-        "use r#box::client::Client;",
-        r#"ReqwestTransport::new(std::env::var("BOX_URL")? + "/api/v1");"#,
+        "use r#box::prelude::*;",
+        r#"Client::new(std::env::var("BOX_URL")? + "/api/v1")"#,
         r#".with_api_key(std::env::var("BOX_API_KEY")?);"#,
-        "let request: AddRequest = todo!(",
+        r#"client.add(todo!("body"))"#,
     ] {
         assert!(readme.contains(part), "{part}\n{readme}");
     }
@@ -108,8 +104,7 @@ Rust client for \<b\>\*A\*\</b\>  \`\`\` \[x\](y), version 1\_0.
 fn options_are_refused_in_any_order() {
     let build = || build("refused", &[INFO, "paths: {}"]);
     let error = |build: Build| build.generate(&mut |_| ()).unwrap_err().to_string();
-    assert!(error(build().interface(Interface::V2).sdk()).contains("requires interface `v3`"));
-    assert!(error(build().sdk().interface(Interface::V2)).contains("requires interface `v3`"));
+    assert!(error(build().layout(Layout::Modules).sdk()).contains("a whole crate, not modules"));
     assert!(error(build().sdk().layout(Layout::Modules)).contains("a whole crate, not modules"));
     assert!(
         error(build().layout(Layout::Modules).package_key("publish", "true"))
@@ -143,7 +138,7 @@ fn the_example_can_succeed_with_the_credential_that_most_operations_need() {
         ),
         &get("/tags", "listTags", &key),
     ];
-    let build = build("first", &lines).interface(Interface::V4).sdk();
+    let build = build("first", &lines).sdk();
     let readme = file(&build, "README.md");
     for part in [
         "Rust client for first.\n",
@@ -162,6 +157,6 @@ fn the_example_deletes_only_if_nothing_else_is_there() {
     let close = format!("  /account: {{ delete: {{ operationId: close, {DONE} }} }}");
     let chat = format!("  /chat: {{ post: {{ operationId: chat, {body}, {DONE} }} }}");
     let lines = ["info: { title: Chat, version: 1.0.0 }", "paths:", &close, &chat];
-    let readme = file(&build("chat", &lines).interface(Interface::V4).sdk(), "README.md");
+    let readme = file(&build("chat", &lines).sdk(), "README.md");
     assert!(readme.contains("client.chat("), "{readme}");
 }

@@ -2,7 +2,7 @@
 
 use std::path::Path;
 
-use counterpart_build::{Build, Interface, Sides};
+use counterpart_build::{Build, Sides};
 
 const DOCUMENT: &str = "
 openapi: 3.1.0
@@ -21,7 +21,7 @@ components:
 fn each_choice_that_makes_a_secret_an_alias_has_one_warning() {
     let path = Path::new(env!("CARGO_TARGET_TMPDIR")).join("secret-aliases.yaml");
     std::fs::write(&path, DOCUMENT).unwrap();
-    let build = || Build::new(&path).interface(Interface::V4).sides(Sides::Client);
+    let build = || Build::new(&path).sides(Sides::Client);
     let warned = |build: Build| -> Vec<String> {
         let product = build.generate(&mut |_| ()).unwrap().into_product();
         let found = product.diagnostics.iter().filter(|found| found.code.id == "CP2907");

@@ -4,7 +4,7 @@
 
 use std::path::Path;
 
-use counterpart_build::{Build, Interface, Layout, Membership, Package, Runtime, Sides};
+use counterpart_build::{Build, Layout, Membership, Package, Runtime, Sides};
 
 const PARENT: &str = "code: { type: string }, parent: REFINED";
 const CHILDREN: &str = "children: { type: array, items: REFINED }";
@@ -28,9 +28,9 @@ components: {{ schemas: {{ Category: {{ type: object, properties: {{ {properties
     let path = Path::new(env!("CARGO_TARGET_TMPDIR")).join(format!("refinement-{name}.yaml"));
     std::fs::write(&path, text).unwrap();
 
-    let runtime = Runtime::Version("0.1".to_owned());
+    let runtime = Runtime::Version("0.2".to_owned());
     let package = Package { name: "shop".to_owned(), runtime, membership: Membership::Plain };
-    Build::new(path).layout(Layout::Crate(package)).interface(Interface::V4).sides(Sides::Client)
+    Build::new(path).layout(Layout::Crate(package)).sides(Sides::Client)
 }
 
 /// Returns the names of the types, and the diagnostics' messages.
@@ -69,7 +69,6 @@ fn other_crates_keep_their_types_and_name_the_cycle() {
         (client("both", REQUEST, PARENT).sides(Sides::Both), 100),
         (client("sdk", REQUEST, PARENT).sdk(), 100),
         (client("script", REQUEST, PARENT).layout(Layout::Modules), 100),
-        (client("v3", REQUEST, PARENT).interface(Interface::V3), 100),
         (client("response", RESPONSE, PARENT), 100),
         (client("json", REQUEST, &format!("{PARENT}, {CHILDREN}")), 1),
     ] {

@@ -1,7 +1,7 @@
 //! The operator pages and the documentation.
 
 use crate::support::{ServerFiles, get, request, send};
-use counterpart_store::{Database, Location, Store};
+use counterpart_store::{Database, Store};
 use counterpart_test_support::wait::eventually;
 
 fn body(answer: &str) -> &str {
@@ -81,7 +81,7 @@ async fn operator_pages_only_allow_get_and_head() {
 async fn readiness_fails_while_another_process_keeps_the_write_lock() {
     let files = ServerFiles::new();
     let running = files.start().await;
-    let other = Database::open_shared(&Location::File(files.settings().database)).await.unwrap();
+    let other = Database::open_shared(&files.settings().database).await.unwrap();
     let change = other.begin().await.unwrap();
     let readiness = async || get(running.address(), "/readyz", "ada").await;
     eventually("it names the lock", async || readiness().await.contains("locked")).await;

@@ -18,7 +18,7 @@ async fn patch<S: Everything>(
     store: S,
     id: provider_bundles::types::ProviderBundleId,
     tag: String,
-) -> Option<u64> {
+) -> Option<i64> {
     let read = store.bundle(id).await.expect("read").expect("there");
     tokio::task::yield_now().await;
     let mut change = store.begin().await.expect("begin");
@@ -50,11 +50,11 @@ pub(crate) async fn concurrent_updates_lose_no_version<S: Everything>(store: S, 
         });
     }
     let outcomes = writers.join_all().await.concat();
-    let published: BTreeSet<u64> = outcomes.iter().flatten().copied().collect();
+    let published: BTreeSet<i64> = outcomes.iter().flatten().copied().collect();
     let accepted = outcomes.iter().flatten().count();
     assert!(accepted < outcomes.len(), "somebody lost");
     // There is exactly one version for each accepted update.
-    assert_eq!(published, (2..=u64::try_from(accepted).expect("few") + 1).collect());
+    assert_eq!(published, (2..=i64::try_from(accepted).expect("few") + 1).collect());
     let bundle = store.bundle(bundle.id).await.expect("read").expect("there");
     assert_eq!(bundle.latest_version, version(i64::try_from(accepted).expect("few") + 1));
     let versions = store.versions(bundle.id, None, 1000).await.expect("versions").rows;

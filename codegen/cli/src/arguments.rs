@@ -213,7 +213,7 @@ pub(crate) struct CrateOptions {
     /// explicitly, it assumes your registry has it and skips that warning.
     ///
     /// The runtime can't be older than the generator. If it's known to be, nothing is written.
-    #[arg(long, value_name = "SOURCE")]
+    #[arg(long, value_parser = flag_values::runtime, value_name = "SOURCE")]
     pub(crate) runtime: Option<RuntimeSource>,
 }
 

@@ -5,7 +5,7 @@ use std::str::FromStr;
 
 use clap::builder::{PossibleValue, PossibleValuesParser, TypedValueParser};
 use counterpart_build::config::{
-    ClientInterface, EnumKind, InterfaceName, Side, git_repository, relative,
+    ClientInterface, EnumKind, InterfaceName, RuntimeSource, Side, git_repository, relative,
 };
 use semver::VersionReq;
 
@@ -29,6 +29,11 @@ pub(crate) fn enum_kinds() -> impl TypedValueParser<Value = EnumKind> {
             EnumKind::Open,
         ),
     ])
+}
+
+/// Parses `--runtime`. Clap would prefer `From<String>`, which accepts any version requirement.
+pub(crate) fn runtime(text: &str) -> Result<RuntimeSource, String> {
+    text.parse()
 }
 
 /// The earlier names parse, so that they get the same error as in `counterpart.toml`.

@@ -10,10 +10,9 @@ use counterpart_build::config::{RuntimeSource, check_runtime_source};
 use self::template::Template;
 use crate::arguments::Format;
 use crate::exit_status::ExitStatus;
-use crate::installation;
 use crate::project::exists;
-use crate::service;
 use crate::service::folder::part_of_package;
+use crate::{flag_values, installation, service};
 
 /// The folder of the generated crate.
 const API: &str = "api";
@@ -39,7 +38,7 @@ pub(crate) struct New {
     #[arg(long, value_name = "KIND", value_parser = template::parser())]
     template: &'static Template,
     /// Where to get the `counterpart` dependency. See `counterpart init --help`.
-    #[arg(long, value_name = "SOURCE")]
+    #[arg(long, value_parser = flag_values::runtime, value_name = "SOURCE")]
     runtime: Option<RuntimeSource>,
     /// Output format for diagnostics.
     #[arg(long, value_enum, default_value_t = Format::Text)]

@@ -46,12 +46,7 @@ fn resolved_crates(project: &Path, edges: &str) -> BTreeSet<String> {
 
 #[test]
 fn tests_use_the_same_crates_and_features_as_the_build() {
-    for command in [
-        "init openapi.yaml",
-        "init openapi.yaml --only server",
-        "init stock.proto",
-        "new . --from openapi.yaml",
-    ] {
+    for command in ["init openapi.yaml", "init openapi.yaml --only server", "init stock.proto"] {
         let project = scaffold("same-features", command);
         fs::copy(root().join("Cargo.lock"), project.join("Cargo.lock")).unwrap();
 

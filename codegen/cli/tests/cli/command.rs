@@ -5,6 +5,9 @@
 use std::path::{Path, PathBuf};
 use std::process::{Command, Output};
 
+use crate::init::{contents, empty, read, repository_in};
+use crate::workspace::run;
+
 pub(crate) const DOCUMENT: &str = r"openapi: 3.1.0
 info: { title: Pets, version: 1.0.0 }
 paths:
@@ -284,17 +287,12 @@ fn a_new_service_has_a_copy_of_its_contract_and_handlers_for_it() {
     std::fs::create_dir(folder.join("pets")).unwrap();
     std::fs::rename(folder.join("openapi.yaml"), folder.join("common.yaml")).unwrap();
     std::fs::write(folder.join("pets/openapi.yaml"), shared).unwrap();
-    let output = counterpart(&folder, &["new", "pet-shop", "--from", "pets/openapi.yaml"]);
-    assert_eq!(code(&output), Some(0), "{}", text(&output));
+    let service = repository_in(&folder, "pet-shop");
+    run(&service, "init ../pets/openapi.yaml --name pet-shop-api --output api", 0);
 
-    let service = folder.join("pet-shop");
-    let read = |path: &str| std::fs::read_to_string(service.join(path)).unwrap();
+    let read = |path: &str| read(&service, path);
     assert!(read("src/handlers.rs").contains("async fn list_pets"), "{}", read("src/handlers.rs"));
-    assert!(
-        read("tests/calls.rs").contains("client.list_pets(&ListPetsRequest::default())"),
-        "{}",
-        read("tests/calls.rs")
-    );
+    assert!(read("tests/calls.rs").contains("client.list_pets()"), "{}", read("tests/calls.rs"));
     assert!(service.join("contract/common.yaml").is_file());
     std::fs::remove_dir_all(folder.join("pets")).unwrap();
     let output = counterpart(&service, &["generate", "--check", "--output", "api"]);
@@ -318,64 +316,66 @@ fn a_new_service_has_a_copy_of_its_contract_and_handlers_for_it() {
 
 #[test]
 fn a_new_service_is_at_the_path_of_its_server() {
-    let folder = folder("new-prefix");
+    let folder = empty("new-prefix");
     let servers = "servers: [{ url: 'https://pets.example/api/{version}', variables: { version: { default: v1 } } }]";
     std::fs::write(folder.join("openapi.yaml"), format!("{DOCUMENT}\n{servers}\n")).unwrap();
-    let output = counterpart(&folder, &["new", "pets", "--from", "openapi.yaml"]);
-    assert!(text(&output).contains("serves http://127.0.0.1:8080/api/v1,"), "{}", text(&output));
+    let service = repository_in(&folder, "pets");
+    let printed = run(&service, "init ../openapi.yaml", 0);
+    assert!(printed.contains("serves http://127.0.0.1:8080/api/v1,"), "{printed}");
     for (path, part) in [
-        ("src/lib.rs", ".nest_service(\"/api/v1\", self.into_service())"),
+        ("src/main.rs", ".with_base_paths([\"/api/v1\"])"),
         ("examples/client.rs", "\"http://127.0.0.1:8080/api/v1\""),
         ("README.md", "serves http://127.0.0.1:8080/api/v1,"),
         ("Dockerfile", "CMD [\"/usr/local/bin/pets\"]"),
         (".dockerignore", "/target"),
     ] {
-        let text = std::fs::read_to_string(folder.join("pets").join(path)).unwrap();
+        let text = read(&service, path);
         assert!(text.contains(part), "{path}: {text}");
     }
 }
 
 #[test]
-fn a_service_is_only_created_from_a_valid_document_in_a_new_folder() {
-    let folder = folder("new-errors");
-    std::fs::write(folder.join("Cargo.toml"), "").unwrap();
-    let output = counterpart(&folder, &["new", ".", "--from", "openapi.yaml"]);
-    assert_eq!(code(&output), Some(2));
-    assert_eq!(text(&output), "error: `./Cargo.toml` already exists; specify a new directory\n");
-
-    let output = counterpart(&folder, &["new", "pets", "--from", "missing.yaml"]);
-    assert_eq!(code(&output), Some(2));
+fn a_service_is_only_created_from_a_valid_document_with_operations() {
+    let folder = empty("new-errors");
     std::fs::write(folder.join("broken.yaml"), "openapi: 3.1.0\npaths: [").unwrap();
-    let output = counterpart(&folder, &["new", "pets", "--from", "broken.yaml"]);
-    assert_eq!(code(&output), Some(1));
-    assert!(text(&output).ends_with("nothing was written\n"), "{}", text(&output));
     std::fs::write(
         folder.join("empty.yaml"),
         "{ openapi: 3.1.0, info: { title: None, version: 1.0.0 }, paths: {} }",
     )
     .unwrap();
-    let output = counterpart(&folder, &["new", "pets", "--from", "empty.yaml"]);
-    assert_eq!(code(&output), Some(2));
-    assert!(
-        text(&output).ends_with("error: the document has no operations to serve\n"),
-        "{}",
-        text(&output)
+
+    let before = contents(&folder);
+    run(&folder, "init missing.yaml", 2);
+    let printed = run(&folder, "init broken.yaml", 1);
+    assert!(printed.ends_with("nothing was written\n"), "{printed}");
+    assert!(contents(&folder) == before);
+
+    let printed = run(&folder, "init empty.yaml", 0);
+    assert!(printed.contains("created the `new-errors` package"), "{printed}");
+    assert_eq!(read(&folder, "src/main.rs"), "fn main() {}\n");
+}
+
+#[test]
+fn a_template_is_not_written_into_a_package() {
+    let folder = folder("new-in-package");
+    std::fs::write(folder.join("Cargo.toml"), "").unwrap();
+    assert_eq!(
+        run(&folder, "new . --template plugin", 2),
+        "error: `./Cargo.toml` already exists; specify a new directory\n"
     );
-    assert!(!folder.join("pets").exists());
 }
 
 #[test]
 fn a_new_project_that_builds_on_one_machine_only_gets_a_warning() {
-    let folder = folder("new-local");
     let warns = |arguments: &[&str]| {
-        let output = counterpart(&folder, arguments);
+        let output = counterpart(&empty("new-local"), arguments);
         assert_eq!(code(&output), Some(0), "{}", text(&output));
         text(&output).contains("won't build on other machines")
     };
     let local = concat!(env!("CARGO_MANIFEST_DIR"), "/../runtime");
-    assert!(warns(&["new", "service", "--runtime", local]));
+    assert!(warns(&["init", "openapi.yaml", "--runtime", local]));
     assert!(warns(&["new", "cloud", "--template", "plugin", "--runtime", local]));
-    assert!(!warns(&["new", "portable", "--runtime", "https://git.example/counterpart#3f2a"]));
+    assert!(!warns(&["init", "openapi.yaml", "--runtime", "https://git.example/counterpart#3f2a"]));
 }
 
 #[test]
@@ -407,21 +407,18 @@ fn tolerance_is_saved_and_opens_enumerations_unless_they_are_stated() {
 #[test]
 fn an_option_that_is_not_saved_gets_a_note() {
     let folder = folder("unsaved");
-    let has_note = |interface: &str| {
-        let output = counterpart(
-            &folder,
-            &["generate", "openapi.yaml", "--output", "api", "--interface", interface],
-        );
-        text(&output).contains("`--interface` applies to this run only")
+    let has_note = |enums: &str| {
+        let printed = run(&folder, &format!("generate openapi.yaml -o api --enums {enums}"), 0);
+        printed.contains("`--enums` applies to this run only")
     };
-    assert_eq!(["v1", "v1", "legacy"].map(has_note), [false, false, true]);
+    assert_eq!(["open", "open", "closed"].map(has_note), [false, false, true]);
 }
 
 #[test]
 fn folders_in_printed_commands_are_quoted() {
-    let folder = folder("quoted-folders");
+    let folder = empty("quoted-folders");
     for (arguments, expected) in [
-        (["new", "My Service", "--from", "openapi.yaml"], "cd 'My Service'\n"),
+        (["init", "openapi.yaml", "--sdk", "--output=My SDK"], "cd 'My SDK'\n"),
         (["new", "our plugins/cloud", "--template", "plugin"], "cd 'our plugins/cloud'\n"),
         (
             ["generate", "openapi.yaml", "--output", "our crates/api"],

@@ -6,6 +6,7 @@ use std::fs;
 use std::path::Path;
 
 use crate::command::{DOCUMENT, counterpart, folder, text};
+use crate::init::{empty, files, repository_in};
 
 /// Runs a command that has to succeed, and returns what it prints.
 pub(crate) fn run(folder: &Path, line: &str) -> String {
@@ -40,12 +41,13 @@ fn the_last_note_counts_lost_types_and_checks() {
         let expected = format!(
             "note: {types} schemas fell back to `Json`, and {checks} checks are not enforced;"
         );
-        for line in [
-            "check openapi.yaml",
-            "generate openapi.yaml -o api",
-            &format!("new s{types} --from openapi.yaml"),
+        let service = repository_in(&folder, &format!("s{types}"));
+        for (folder, line) in [
+            (&folder, "check openapi.yaml"),
+            (&folder, "generate openapi.yaml -o api"),
+            (&service, "init ../openapi.yaml"),
         ] {
-            let printed = run(&folder, line);
+            let printed = run(folder, line);
             let note = printed.lines().rfind(|line| line.starts_with("note:"));
             assert!(note.unwrap().starts_with(&expected), "{printed}");
         }
@@ -65,7 +67,6 @@ fn messages_name_the_cause() {
         ("{ type: [string, null] }", "quote it, as in `type: [string, 'null']`"),
         ("{ \u{a0}required: [a] }", "a no-break space (U+00A0)"),
         ("{ type: string\u{200b} }", "a zero-width space (U+200B)"),
-        ("{ type: number, format: decimal }", "rounded to `f64`"),
     ] {
         add_schemas(&folder, &format!("Odd: {schema}"));
         let printed = run(&folder, "generate openapi.yaml -o api --dry-run");
@@ -93,31 +94,23 @@ fn invisible_characters_do_not_reach_generated_code() {
         .replace("/pets", r#""/pets\u202A""#);
     fs::write(folder.join("a\u{202a}.yaml"), document).unwrap();
     run(&folder, "generate a\u{202a}.yaml -o api");
-    for file in fs::read_dir(folder.join("api/src")).unwrap() {
-        let code = fs::read_to_string(file.unwrap().path()).unwrap();
+    for code in files(&folder.join("api/src")).into_values() {
         assert!(!code.contains(['\u{202a}', '\u{202c}', '\u{1b}', '\0']), "{code}");
     }
     assert!(read(&folder, "api/src/client.rs").contains(r"/// A client for \[Pets\]."));
 }
 
 #[test]
-fn new_crates_keep_all_of_any_of_and_older_ones_are_warned() {
+fn any_of_keeps_the_properties_of_all_matching_schemas() {
     let folder = folder("any-of");
     let query = "      parameters: [{ name: q, in: query, schema: { type: [string, 'null'] } }]\n      responses:";
     let contact =
         "    Contact: { anyOf: [{ properties: { mail: {} } }, { properties: { phone: {} } }] }\n";
     fs::write(folder.join("openapi.yaml"), DOCUMENT.replace("      responses:", query) + contact)
         .unwrap();
-    assert!(!run(&folder, "generate openapi.yaml -o new").contains("CP2902"));
-    assert!(read(&folder, "new/counterpart.toml").contains("interface = \"v2\""));
-    assert!(read(&folder, "new/src/types.rs").contains("pub enum Contact any_of or Several {"));
-    assert!(read(&folder, "new/src/operations.rs").contains("pub q: Option<String> ="));
-    assert!(
-        run(&folder, "generate openapi.yaml -o old --interface v1")
-            .contains("`Contact` drops properties")
-    );
-    assert!(read(&folder, "old/src/types.rs").contains("pub enum Contact any_of {"));
-    assert!(read(&folder, "old/src/operations.rs").contains("pub q: Option<Option<String>> ="));
+    run(&folder, "generate openapi.yaml -o api");
+    assert!(read(&folder, "api/src/types.rs").contains("pub enum Contact any_of or Several {"));
+    assert!(read(&folder, "api/src/operations.rs").contains("pub q: Option<String> ="));
 }
 
 #[test]
@@ -177,8 +170,12 @@ fn a_new_service_joins_a_workspace_that_lists_it() {
         "[workspace]\nresolver = \"3\"\nmembers = [\"crates/*\"]\n",
     )
     .unwrap();
-    run(&folder, "new crates/pets --from openapi.yaml");
-    run(&folder, "new apart --from openapi.yaml");
+    for (project, document) in [("crates/pets", "../../openapi.yaml"), ("apart", "../openapi.yaml")]
+    {
+        fs::create_dir_all(folder.join(project)).unwrap();
+        let name = project.trim_start_matches("crates/");
+        run(&folder.join(project), &format!("init {document} --name {name}-api"));
+    }
     for (project, name) in [(".", "pets-api"), ("apart", "apart-api")] {
         let mut cargo =
             std::process::Command::new(std::env::var_os("CARGO").unwrap_or_else(|| "cargo".into()));
@@ -193,16 +190,16 @@ fn a_new_service_joins_a_workspace_that_lists_it() {
 
 #[test]
 fn a_service_is_created_next_to_other_files() {
-    let folder = folder("new-here");
+    let folder = repository_in(&empty("next-to-files"), "new-here");
     fs::create_dir(folder.join("contract")).unwrap();
     for path in ["README.md", "contract/openapi.yaml"] {
         fs::write(folder.join(path), "mine").unwrap();
     }
-    let printed = text(&counterpart(&folder, &["new", ".", "--from", "openapi.yaml"]));
+    let printed = text(&counterpart(&folder, &["init", "../openapi.yaml"]));
     assert!(printed.contains("contract/openapi.yaml` already exists"), "{printed}");
     assert!(!folder.join("Cargo.toml").exists());
     fs::rename(folder.join("contract/openapi.yaml"), folder.join("contract/notes")).unwrap();
-    run(&folder, "new . --from openapi.yaml");
+    run(&folder, "init ../openapi.yaml");
     assert!(read(&folder, "Cargo.toml").contains("name = \"new-here\""));
     assert_eq!([read(&folder, "README.md"), read(&folder, "contract/notes")], ["mine", "mine"]);
     run(&folder.join("api"), "generate --check");
@@ -259,7 +256,7 @@ components:
 }
 
 #[test]
-fn the_style_cookie_is_generated_only_with_v3() {
+fn a_parameter_with_the_cookie_style_is_sent_verbatim() {
     let folder = folder("cookie");
     let parameter = "{ name: q, in: cookie, style: cookie, schema: { type: string } }";
     let responses = "{ '204': { description: Done. } }";
@@ -269,12 +266,7 @@ fn the_style_cookie_is_generated_only_with_v3() {
             "paths: {{ /x: {{ get: {{ parameters: [{parameter}], responses: {responses} }} }} }}"
         ),
     );
-    let printed = text(&counterpart(&folder, &["generate", "openapi.yaml", "-o", "old"]));
-    assert!(
-        printed.contains("`style: cookie` requires interface `v3`") && printed.contains("0 of 1"),
-        "{printed}"
-    );
-    assert!(run(&folder, "generate openapi.yaml -o api --interface v3").contains("1 of 1"));
+    assert!(run(&folder, "generate openapi.yaml -o api").contains("1 of 1"));
     assert!(read(&folder, "api/src/operations.rs").contains(r#"cookie("q").verbatim()"#));
 }
 
@@ -299,7 +291,7 @@ fn messages_about_other_files_name_the_cause() {
 }
 
 #[test]
-fn a_reference_in_place_of_all_schemas_has_a_type_only_before_v3() {
+fn a_reference_in_place_of_all_schemas_has_no_type() {
     let folder = folder("schemas-reference");
     let response =
         "{ description: It., content: { application/json: { schema: { $ref: ref.yaml } } } }";
@@ -307,17 +299,13 @@ fn a_reference_in_place_of_all_schemas_has_a_type_only_before_v3() {
     write_document(&folder, &(paths + "\ncomponents: { schemas: { $ref: index.yaml } }"));
     fs::write(folder.join("ref.yaml"), "{ type: object, properties: { sha: { type: string } } }")
         .unwrap();
-    for (interface, has_alias, name) in [("v2", true, "Ref2"), ("v3", false, "Ref")] {
-        let printed =
-            run(&folder, &format!("generate openapi.yaml -o {interface} --interface {interface}"));
-        assert!(
-            printed.contains("`components.schemas` is a reference") && !printed.contains("CP1101"),
-            "{printed}"
-        );
-        let types = read(&folder, &format!("{interface}/src/types.rs"));
-        assert_eq!(types.contains("pub type Ref = Json;"), has_alias, "{types}");
-        assert!(types.contains(&format!("pub struct {name},")), "{types}");
-    }
+    let printed = run(&folder, "generate openapi.yaml -o api");
+    assert!(
+        printed.contains("`components.schemas` is a reference") && !printed.contains("CP1101"),
+        "{printed}"
+    );
+    let types = read(&folder, "api/src/types.rs");
+    assert!(types.contains("pub struct Ref,") && !types.contains("pub type Ref"), "{types}");
 }
 
 #[test]

@@ -8,7 +8,7 @@ use std::path::{Path, PathBuf};
 
 use counterpart_test_support::drift::write_if_changed;
 
-use crate::command::{DOCUMENT, counterpart, folder, text};
+use crate::command::{DOCUMENT, folder};
 use crate::workspace::run;
 
 const PACKAGE: &str = "[package]\nname = \"shop\"\nedition = \"2024\"\n";
@@ -23,6 +23,13 @@ const DEFINITION: &str = include_str!("../../templates/provider/crds/greetings.y
 pub(crate) fn empty(name: &str) -> PathBuf {
     let root = folder(name);
     fs::create_dir(root.join(".git")).unwrap();
+    root
+}
+
+/// A new repository below `parent`, whose own files `init` then copies into the project.
+pub(crate) fn repository_in(parent: &Path, name: &str) -> PathBuf {
+    let root = parent.join(name);
+    fs::create_dir_all(root.join(".git")).unwrap();
     root
 }
 
@@ -47,6 +54,15 @@ pub(crate) fn contents(folder: &Path) -> BTreeMap<PathBuf, Vec<u8>> {
         all.insert(path.clone(), fs::read(path).unwrap_or_default());
     }
     all
+}
+
+/// The text of each file, by its path below the folder.
+pub(crate) fn files(folder: &Path) -> BTreeMap<PathBuf, String> {
+    let files = contents(folder).into_iter().filter(|(path, _)| path.is_file());
+    let relative = files.map(|(path, bytes)| {
+        (path.strip_prefix(folder).unwrap().to_owned(), String::from_utf8(bytes).unwrap())
+    });
+    relative.collect()
 }
 
 #[test]
@@ -111,10 +127,10 @@ fn a_package_gets_the_crate_and_what_a_program_needs() {
     assert!(read(&root, "api/Cargo.toml").contains(rust_version));
 
     let options = read(&root, "api/counterpart.toml");
-    assert!(options.ends_with(
-        "document = \"../openapi.yaml\"\nname = \"api\"\nportable-openapi = true\n\
-         interface = \"v4\"\n"
-    ));
+    assert!(
+        options
+            .ends_with("document = \"../openapi.yaml\"\nname = \"api\"\nportable-openapi = true\n")
+    );
     for command in ["generate --check", "generate --check --output api", "check"] {
         run(&root, command, 0);
     }
@@ -279,8 +295,7 @@ fn a_new_project_needs_no_file_outside_its_repository() {
         write_if_changed(&root.join("in/title.yaml"), overlay);
         write_if_changed(&root.join("in/stock.proto"), proto);
         write_if_changed(&root.join("in/crds/greetings.yaml"), DEFINITION);
-        let project = root.join("project");
-        fs::create_dir_all(project.join(".git")).unwrap();
+        let project = repository_in(&root, "project");
 
         run(&project, &format!("init {inputs}"), 0);
         fs::remove_dir_all(root.join("in")).unwrap();
@@ -342,51 +357,29 @@ fn a_failure_leaves_nothing_behind() {
 }
 
 #[test]
-fn released_commands_keep_their_interface_and_name_init() {
-    const NOTE: &str = "`counterpart init` creates crates with the current one";
-    let root = empty("init-note");
-    for (arguments, options) in [
-        ("generate openapi.yaml --output one", "one/counterpart.toml"),
-        ("new two --from openapi.yaml", "two/api/counterpart.toml"),
-    ] {
-        let output = counterpart(&root, &arguments.split(' ').collect::<Vec<_>>());
-        assert!(output.stdout.is_empty() && text(&output).contains(NOTE), "{}", text(&output));
-        assert!(read(&root, options).contains("interface = \"v2\""));
-    }
-    for arguments in [
-        "generate --output one",
-        "generate openapi.yaml --output json --format json",
-        "generate openapi.yaml --output present --interface v4",
-        "generate openapi.yaml --output unwritten --dry-run",
-    ] {
-        assert!(!run(&root, arguments, 0).contains(NOTE), "{arguments}");
-    }
-    assert!(run(&root, "--help", 0).contains("Commands:\n  init "));
-}
-
-#[test]
 fn other_commands_read_the_document_as_its_crate_does() {
     let root = package("init-tools");
-    let cookie = "listPets\n      parameters: [{ name: id, in: cookie, style: cookie, schema: { type: string } }]";
-    let document = DOCUMENT.replace("3.1.0", "3.2.0").replace("listPets", cookie);
-    write_if_changed(&root.join("openapi.yaml"), &document);
-    assert!(run(&root, "check openapi.yaml", 0).contains("default to older interfaces"));
-    run(&root, "init openapi.yaml", 0);
-    assert!(run(&root, "check openapi.yaml", 0).contains("1 of 1 operations"));
+    let limit =
+        "listPets\n      parameters: [{ name: limit, in: query, schema: { type: integer } }]";
+    write_if_changed(&root.join("openapi.yaml"), &DOCUMENT.replace("listPets", limit));
+    // Only a server needs a response for invalid requests.
+    assert!(run(&root, "check openapi.yaml", 0).contains("CP2021"));
+    run(&root, "init openapi.yaml --only client", 0);
+    assert!(!run(&root, "check openapi.yaml", 0).contains("CP2021"));
 }
 
 #[test]
 fn a_proto_with_routes_is_served_as_rest() {
     let annotations = "syntax = 'proto3'; package google.api; import 'google/protobuf/descriptor.proto';
         message Http { string get = 2; } extend google.protobuf.MethodOptions { Http http = 72295728; }";
-    let has_rest = |root: PathBuf, option: &str, command: &str| {
+    let has_rest = |root: PathBuf, option: &str| {
         let proto = format!(
             "syntax = 'proto3'; import 'google/api/annotations.proto'; message Item {{}}
             service Stock {{ rpc Get(Item) returns (Item) {{ {option} }} }}"
         );
         write_if_changed(&root.join("protos/stock.proto"), &proto);
         write_if_changed(&root.join("protos/google/api/annotations.proto"), annotations);
-        run(&root, &format!("{command} protos/stock.proto -I protos"), 0);
+        run(&root, "init protos/stock.proto -I protos", 0);
 
         let mentions = |(file, text): (&str, &str)| {
             fs::read_to_string(root.join(file)).is_ok_and(|content| content.contains(text))
@@ -396,10 +389,9 @@ fn a_proto_with_routes_is_served_as_rest() {
     };
 
     let route = "option (google.api.http).get = '/item';";
-    assert_eq!(has_rest(empty("init-rest"), route, "init"), [true; 3]);
-    assert_eq!(has_rest(package("init-rest-package"), route, "init"), [true, false, false]);
-    assert_eq!(has_rest(empty("init-without-rest"), "", "init"), [false; 3]);
-    assert_eq!(has_rest(empty("new-without-rest"), route, "new . --from"), [false; 3]);
+    assert_eq!(has_rest(empty("init-rest"), route), [true; 3]);
+    assert_eq!(has_rest(package("init-rest-package"), route), [true, false, false]);
+    assert_eq!(has_rest(empty("init-without-rest"), ""), [false; 3]);
 }
 
 #[test]
@@ -433,11 +425,9 @@ fn only_the_program_of_a_new_service_gets_an_allocator() {
 
     for contract in ["openapi.yaml", "stock.proto"] {
         let init = format!("init {contract}");
-        let new = format!("new . --from {contract}");
 
         assert_eq!(has_mimalloc(empty("allocator"), &init), [true, true, false], "{init}");
         assert_eq!(has_mimalloc(package("allocator-package"), &init), [false; 3], "{init}");
-        assert_eq!(has_mimalloc(empty("allocator-new"), &new), [false; 3], "{new}");
     }
 }
 
@@ -523,11 +513,11 @@ fn a_workflow_below_the_top_of_the_repository_gets_a_warning() {
 }
 
 #[test]
-fn only_the_long_help_has_the_earlier_ways_to_create_a_crate() {
+fn the_help_leads_to_init_first() {
     let root = folder("init-help");
-    for (command, flag) in [("generate", "--only"), ("new", "--from")] {
-        let short = run(&root, &format!("{command} -h"), 0);
-        assert!(!short.contains(flag) && short.contains("counterpart init"), "{short}");
-        assert!(run(&root, &format!("{command} --help"), 0).contains(flag));
-    }
+    assert!(run(&root, "--help", 0).contains("Commands:\n  init "));
+
+    let short = run(&root, "generate -h", 0);
+    assert!(!short.contains("--only") && short.contains("counterpart init"), "{short}");
+    assert!(run(&root, "generate --help", 0).contains("--only"));
 }

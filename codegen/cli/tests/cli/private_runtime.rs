@@ -41,7 +41,6 @@ fn the_warning_names_every_file_with_the_token() {
     for command in [
         "init openapi.yaml",
         "init openapi.yaml --only client --format json",
-        "new shop",
         "new shop --template plugin",
         "new shop --template provider",
         "generate openapi.yaml --output api",
@@ -184,7 +183,7 @@ fn a_new_project_says_if_other_machines_may_not_reach_its_runtime() {
         ("file:///clone", [false, true, false]),
         (CLEAN_URL, [false; 3]),
     ] {
-        for command in ["init openapi.yaml", "new shop", "new shop --template provisioner"] {
+        for command in ["init openapi.yaml", "new shop --template provisioner"] {
             let printed = run(&empty("private-access"), &format!("{command} --runtime {url}"), 0);
             assert_eq!(messages.map(|text| printed.contains(text)), expected, "{printed}");
             assert_eq!(printed.contains(url), url != CLEAN_URL, "{printed}");

@@ -6,6 +6,7 @@ use std::fs;
 use std::path::{Path, PathBuf};
 
 use crate::command::{counterpart, folder, text};
+use crate::init::repository_in;
 
 const ORDERS: &str = r#"syntax = "proto3";
 package shop.v1;
@@ -93,7 +94,6 @@ fn inputs_and_their_options_are_saved() {
         document = ["../protos/shop/v1/orders.proto", "../protos/shop/v1/stock.proto"]
         include = ["../protos", "../vendor"]
         name = "api"
-        interface = "v1"
         extern-package = { money = "::my_money::types" }
         dependencies = { my-money = { path = "../money" } }
     };
@@ -191,9 +191,17 @@ fn wrong_inputs_and_options_without_effect_are_refused() {
         2,
         "none of the methods in these protos is served over REST",
     );
-    project.run("new service --from crds", 2, "don't describe a service");
-    project.run("new service --from vendor", 2, "don't define a service to implement");
-    assert!(!project.0.join("api").exists() && !project.0.join("service").exists());
+    assert!(!project.0.join("api").exists());
+}
+
+#[test]
+fn a_contract_with_nothing_to_serve_gets_a_plain_package() {
+    let project = Project::new("protos-plain");
+    for (name, input) in [("kinds", "crds"), ("messages", "vendor")] {
+        repository_in(&project.0, name);
+        project.run_in(name, &format!("init ../{input}"), 0, &format!("the `{name}` package"));
+        assert_eq!(project.read(&format!("{name}/src/main.rs")), "fn main() {}\n");
+    }
 }
 
 #[test]
@@ -357,13 +365,13 @@ fn a_new_service_has_all_its_protos() {
     let project = Project::new("protos-new");
     project.write("protos/shop/v1/orders.counterpart.toml", "version = \"1.0.0\"\n");
     project.write("vendor/money/money.counterpart.toml", "version = \"7.0.0\"\n");
-    project.run(
-        "new of-files --from protos/shop/v1/orders.proto --from protos/shop/v1/stock.proto -I \
-         vendor",
-        0,
-        "",
-    );
-    project.run("new of-folder --from protos -I vendor", 0, "");
+    for (service, inputs) in [
+        ("of-files", "../protos/shop/v1/orders.proto ../protos/shop/v1/stock.proto"),
+        ("of-folder", "../protos"),
+    ] {
+        repository_in(&project.0, service);
+        project.run_in(service, &format!("init {inputs} -I ../vendor"), 0, "");
+    }
     for folder in ["protos", "vendor"] {
         fs::remove_dir_all(project.0.join(folder)).unwrap();
     }
@@ -401,7 +409,7 @@ fn a_file_that_moves_to_an_edition_keeps_its_code_and_can_be_published() {
     project.write("old/shop.proto", &proto3);
     project.write("shop.proto", &proto3);
     project.write("shop.counterpart.toml", "version = '1.0.0'");
-    project.run("generate shop.proto -o api --interface v4", 0, "files written");
+    project.run("generate shop.proto -o api", 0, "files written");
 
     let edition = proto3.replace("syntax = 'proto3'", "edition = '2024'").replace("optional ", "");
     project.write("shop.proto", &edition);

@@ -10,7 +10,7 @@ use crate::warnings::Installed;
 use crate::workspace::run;
 
 const URL: &str = "https://git.example/counterpart";
-const RELEASE_0_1_8: &str = "7e8d2eb9a6f49633944c1987de0863d5991e9c25";
+const VERSION: &str = env!("CARGO_PKG_VERSION");
 
 const PROTO: &str =
     "syntax = 'proto3'; message Item {} service Stock { rpc Get(Item) returns (Item); }";
@@ -34,20 +34,32 @@ fn variables(dockerfile: &str) -> Vec<&str> {
 }
 
 #[test]
-fn readiness_needs_a_free_path_and_a_recent_runtime() {
+fn readiness_needs_a_free_path() {
     let declared = DOCUMENT.replace("/orders", "/readyz");
     let below_base = format!("{declared}servers: [{{ url: /v1 }}]\n");
-    let older = format!("{URL}#{RELEASE_0_1_8}");
-    for (document, runtime, expected) in [
-        (DOCUMENT, URL, true),
-        (&declared, URL, false),
-        (&below_base, URL, true),
-        (DOCUMENT, &older, false),
-    ] {
-        let root = init("scaffold-readiness", document, runtime);
+    for (document, expected) in [(DOCUMENT, true), (&declared, false), (&below_base, true)] {
+        let root = init("scaffold-readiness", document, URL);
         for file in ["src/main.rs", "README.md"] {
-            assert_eq!(read(&root, file).contains("/readyz"), expected, "{runtime}\n{document}");
+            assert_eq!(read(&root, file).contains("/readyz"), expected, "{document}");
         }
+    }
+}
+
+#[test]
+fn a_grpc_service_has_health_endpoints_with_and_without_rest() {
+    let route = "import 'google/api/annotations.proto';
+        service Routed { rpc Get(Item) returns (Item) { option (google.api.http).get = '/a'; } }";
+    for (addition, builder) in
+        [("", "grpc::server()"), (route, "grpc::rest::server(api::REST_BINDINGS)")]
+    {
+        let root = empty("scaffold-grpc-health");
+        write_if_changed(&root.join("stock.proto"), &format!("{PROTO}{addition}"));
+        run(&root, "init stock.proto -I . --name api", 0);
+
+        let server = read(&root, "src/lib.rs");
+        assert!(server.contains(builder) && server.contains("Lifecycle::new("), "{server}");
+        assert_eq!(server.matches("lifecycle").count(), 3, "{server}");
+        assert!(read(&root, "README.md").contains("/readyz"));
     }
 }
 
@@ -62,17 +74,15 @@ fn init_says_when_the_contract_displaces_the_readiness_endpoint() {
 }
 
 #[test]
-fn only_workflows_for_the_current_interface_cache_the_build() {
+fn workflows_cache_the_build() {
     for (file, contract) in [("shop.yaml", DOCUMENT), ("stock.proto", PROTO)] {
-        for (command, project, expected) in [("init", "", true), ("new old --from", "old", false)] {
-            let root = empty("scaffold-cache");
-            write_if_changed(&root.join(file), contract);
-            run(&root, &format!("{command} {file}"), 0);
+        let root = empty("scaffold-cache");
+        write_if_changed(&root.join(file), contract);
+        run(&root, &format!("init {file}"), 0);
 
-            let workflow = read(&root.join(project), ".github/workflows/ci.yml");
-            let (setup, _) = workflow.split_once("- run: cargo").unwrap();
-            assert_eq!(setup.contains("/target\n"), expected, "{workflow}");
-        }
+        let workflow = read(&root, ".github/workflows/ci.yml");
+        let (setup, _) = workflow.split_once("- run: cargo").unwrap();
+        assert!(setup.contains("/target\n"), "{workflow}");
     }
 }
 
@@ -94,32 +104,12 @@ fn images_set_one_variable_per_line() {
 }
 
 #[test]
-fn services_for_earlier_interfaces_keep_their_settings() {
-    let root = empty("scaffold-earlier");
-    write_if_changed(&root.join("shop.yaml"), DOCUMENT);
-    write_if_changed(&root.join("stock.proto"), PROTO);
-    run(&root, &format!("new shop --from shop.yaml --runtime {URL}"), 0);
-    run(&root, &format!("new stock --from stock.proto --runtime {URL}"), 0);
-
-    assert_eq!(variables(&read(&root, "shop/Dockerfile")), ["ADDRESS=0.0.0.0:8080"]);
-    assert_eq!(
-        variables(&read(&root, "stock/Dockerfile")),
-        ["SHUTDOWN_DELAY_SECONDS=5", "ADDRESS=0.0.0.0:50051"]
-    );
-    for file in ["shop/README.md", "shop/src/main.rs", "stock/README.md", "stock/src/main.rs"] {
-        assert!(!read(&root, file).contains("PORT"), "{file}");
-    }
-    assert!(!read(&root, "shop/src/handlers.rs").contains("oidc"));
-}
-
-#[test]
 fn the_authenticator_stub_takes_the_oidc_crate_from_the_source_of_the_runtime() {
     let basic = DOCUMENT.replace("scheme: bearer", "scheme: basic");
     for (document, runtime, expected) in [
-        (DOCUMENT, "0.1".to_owned(), Some("@0.1".to_owned())),
+        (DOCUMENT, VERSION.to_owned(), Some(format!("@{VERSION}"))),
         (DOCUMENT, URL.to_owned(), Some(format!(" --git {URL}"))),
         (DOCUMENT, format!("{URL}#aaaa"), Some(format!(" --git {URL} --rev aaaa"))),
-        (DOCUMENT, format!("{URL}#{RELEASE_0_1_8}"), None),
         (&basic, URL.to_owned(), None),
     ] {
         let root = init("scaffold-oidc", document, &runtime);
@@ -151,12 +141,11 @@ fn only_a_workflow_for_the_commit_of_the_cli_uses_its_quick_profile() {
     for (runtime, expected) in [
         (String::new(), 2),
         (format!(" --runtime https://git.example/fork#{}", &commit[..8]), 2),
-        (format!(" --runtime {URL}#v{}", env!("CARGO_PKG_VERSION")), 2),
-        (format!(" --runtime {URL}#{RELEASE_0_1_8}"), 0),
-        (format!(" --runtime {URL}#v0.1.10"), 0),
+        (format!(" --runtime {URL}#v{VERSION}"), 2),
+        (format!(" --runtime {URL}#aaaaaaaa"), 0),
         (format!(" --runtime {URL}#main"), 0),
         (format!(" --runtime {URL}"), 0),
-        (" --runtime 0.1".to_owned(), 0),
+        (format!(" --runtime {VERSION}"), 0),
     ] {
         let root = empty("scaffold-profile");
         command.run(&root, &format!("init openapi.yaml{runtime}"));
@@ -171,7 +160,7 @@ fn only_a_members_new_dockerfile_builds_from_the_workspace() {
     for (members, has_dockerfile, expected) in
         [("['services/*']", false, true), ("['services/*']", true, false), ("[]", false, false)]
     {
-        for command in ["init ../../openapi.yaml", "init ../../stock.proto", "new ."] {
+        for command in ["init ../../openapi.yaml", "init ../../stock.proto"] {
             let root = empty("scaffold-member");
             write_if_changed(&root.join("Cargo.toml"), &format!("workspace.members = {members}"));
             write_if_changed(&root.join("stock.proto"), PROTO);

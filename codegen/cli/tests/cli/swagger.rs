@@ -9,6 +9,7 @@ use std::process::{Command, Stdio};
 use counterpart_test_support::programs::Program;
 
 use crate::command::{counterpart, folder, text};
+use crate::init::{read, repository_in};
 
 const PETS: &str = "swagger: '2.0'
 info: { title: Pets, version: 1.0.0 }
@@ -64,11 +65,10 @@ fn a_document_is_mocked_and_its_mock_conforms() {
 
 #[test]
 fn a_new_service_keeps_the_original_document() {
-    let folder = with_document("swagger-new", PETS);
-    run(&folder, "new pets --from swagger.yaml");
-    let read = |path: &str| fs::read_to_string(folder.join("pets").join(path)).unwrap();
-    assert_eq!(read("contract/swagger.yaml"), PETS);
-    assert!(read("src/handlers.rs").contains("async fn list_pets("));
+    let service = repository_in(&with_document("swagger-new", PETS), "pets");
+    run(&service, "init ../swagger.yaml");
+    assert_eq!(read(&service, "contract/swagger.yaml"), PETS);
+    assert!(read(&service, "src/handlers.rs").contains("async fn list_pets("));
 }
 
 #[test]

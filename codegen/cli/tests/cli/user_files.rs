@@ -60,7 +60,7 @@ fn a_crate_of_the_user_is_refused() {
         assert!(error.contains("did not generate: `Cargo.toml`, `src/lib.rs`;"), "{error}");
     }
     run(&folder, "generate openapi.yaml -o missing/../mine").unwrap_err();
-    run(&folder, "new missing/../mine").unwrap_err();
+    run(&folder, "new missing/../mine --template plugin").unwrap_err();
 }
 
 #[test]

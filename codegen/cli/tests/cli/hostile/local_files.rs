@@ -15,7 +15,7 @@ use crate::workspace::run;
 
 const SECRET: &str = "dummy-secret";
 const WARNING: &str = "the written files can include content from these files";
-const GENERATE: &str = "generate openapi.yaml --output api --interface v4";
+const GENERATE: &str = "generate openapi.yaml --output api";
 
 const PROTO: &str = r#"syntax = "proto3"; package shop; import "IMPORT"; message Item {}"#;
 
@@ -177,9 +177,7 @@ fn a_contracts_own_files_get_no_message() {
 
 #[test]
 fn each_command_that_writes_names_private_files() {
-    for command in
-        ["init openapi.yaml", GENERATE, "publish openapi.yaml", "new a --from openapi.yaml"]
-    {
+    for command in ["init openapi.yaml", GENERATE, "publish openapi.yaml"] {
         let root = repository("commands");
         refer_to(&root.join("openapi.yaml"), &["prod%2Eenv", "../notes.md", ".docker/config.json"]);
         let expected = [

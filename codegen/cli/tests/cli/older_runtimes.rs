@@ -1,6 +1,6 @@
-//! Regenerating a crate whose runtime is from an earlier release.
+//! A runtime from an earlier release is found wherever Cargo would find it, and refused.
 //!
-//! The runtimes here are only manifests. `tests/compatibility` compiles against the real ones.
+//! The runtimes here are only manifests and lock file entries.
 
 #![expect(clippy::unwrap_used, reason = "a test fails by a panic")]
 
@@ -9,6 +9,7 @@ use std::path::{Path, PathBuf};
 use counterpart_build::generate_workspace;
 use counterpart_test_support::drift::write_if_changed;
 
+use crate::command::{counterpart, text};
 use crate::init::{contents, empty, package, read};
 use crate::workspace::run;
 
@@ -22,36 +23,26 @@ message Item {}
 service Stock { rpc Get(Item) returns (Item); }
 ";
 
-/// Its description is a fragment of code that needs 0.1.5.
-const ONE_OPERATION: &str = "openapi: 3.1.0
-info: { title: Pets, version: 1.0.0, description: 'counterpart::conversions!' }
-paths:
-  /cats: { get: { responses: { 204: { description: A }, 404: { description: B } } } }
-";
-
-/// With this line, the error enums convert into each other, which needs 0.1.5.
-const SECOND_OPERATION: &str =
-    "  /dogs: { get: { responses: { 204: { description: A }, 404: { description: B } } } }\n";
-
 #[test]
 fn a_git_pin_is_dated_by_its_own_lock_entry() {
     let root = grpc_project("older-git");
     let cases = [
-        (", rev = 'aaaa'", "?rev=aaaa", "0.1.6", false),
-        (", rev = 'aaaa'", ".git?rev=aaaa", "0.1.6", false),
-        (", rev = 'refs/a'", "?rev=refs%2Fa", "0.1.6", false),
-        ("", "", "0.1.6", false),
-        (", rev = 'aaaa'", "?rev=aaaa", "0.1.7", true),
+        (", rev = 'aaaa'", "?rev=aaaa", "0.1.6", true),
+        (", rev = 'aaaa'", ".git?rev=aaaa", "0.1.6", true),
+        (", rev = 'refs/a'", "?rev=refs%2Fa", "0.1.6", true),
+        ("", "", "0.1.6", true),
+        (", rev = 'aaaa'", "?rev=aaaa", VERSION, false),
         // The pin has moved since Cargo wrote the lock file.
-        (", rev = 'bbbb'", "?rev=aaaa", "0.1.6", true),
-        ("", "?rev=aaaa", "0.1.6", true),
-        ("", "-fork", "0.1.6", true),
-        (", rev = 'v0.1.6'", "?rev=aaaa", "0.1.7", false),
+        (", rev = 'bbbb'", "?rev=aaaa", "0.1.6", false),
+        ("", "?rev=aaaa", "0.1.6", false),
+        ("", "-fork", "0.1.6", false),
+        (", rev = 'v0.1.6'", "?rev=aaaa", VERSION, true),
     ];
-    for (revision, locked, version, expected) in cases {
+    for (revision, locked, version, is_refused) in cases {
         pin(&root, &format!("git = '{URL}'{revision}"));
         lock(&root, "counterpart-grpc", version, &format!("git+{URL}{locked}#aaaa"));
-        assert_eq!(regenerates_with_metrics(&root), expected, "{revision} {locked} {version}");
+        let found = regenerate(&root).is_err_and(|error| error.contains("version 0.1.6"));
+        assert_eq!(found, is_refused, "{revision} {locked} {version}");
     }
 }
 
@@ -60,6 +51,7 @@ fn every_commit_in_the_changelog_is_dated_without_a_lock_file() {
     let root = grpc_project("older-released");
     let changelog = read(&counterpart_test_support::root(), "CHANGELOG.md");
     let rows = changelog.lines().filter_map(|line| line.strip_prefix("| ")?.split_once(" | `"));
+    let rows = rows.filter(|(name, _)| name.starts_with("Release") || name.starts_with("0."));
     let mut releases: Vec<_> = rows.map(|(name, rest)| (name, &rest[..7])).collect();
     assert!(releases.len() >= 9, "{releases:?}");
     releases.push(("0.1.7", "38FD86464696505ec4e9189bc1da358ef55c3408"));
@@ -67,7 +59,7 @@ fn every_commit_in_the_changelog_is_dated_without_a_lock_file() {
     for (name, commit) in releases {
         pin(&root, &format!("git = '{URL}', rev = '{commit}'"));
         let version = if name.starts_with("Release") { "0.1.0" } else { name };
-        let printed = run(&root, "generate", 0);
+        let printed = run(&root, "generate", 2);
         assert!(printed.contains(&format!("version {version} in")), "{commit}: {printed}");
     }
 }
@@ -77,23 +69,21 @@ fn a_publishable_crate_needs_no_lock_file() {
     let root = grpc_project("older-publishable");
     pin(&root, &format!("version = '0.1.6', git = '{URL}', rev = 'aaaa'"));
     append(&root, "api/counterpart.toml", "package.publish = true\n");
-    assert!(!regenerates_with_metrics(&root));
+    assert_refused(&root, "version 0.1.6 in");
 
     run(&root, &format!("generate --output api --runtime {URL}#bbbb"), 0);
-    assert!(regenerates_with_metrics(&root));
+    regenerate(&root).unwrap();
 }
 
 #[test]
 fn a_path_pin_is_dated_by_its_manifest() {
     let root = grpc_project("older-path");
     pin(&root, "path = '../old/runtime-grpc'");
-    append(&root, "api/counterpart.toml", "package.publish = true\n");
-    assert!(!regenerates_with_metrics(&root));
-    assert!(read(&root, "api/Cargo.toml").contains("{ version = \"0.1.6\", path = "));
+    assert_refused(&root, "version 0.1.6 in `old/runtime`");
 
     lock(&root, "counterpart-grpc", "0.1.6", "");
     write_runtime(&root, VERSION);
-    assert!(regenerates_with_metrics(&root));
+    regenerate(&root).unwrap();
 }
 
 #[test]
@@ -101,14 +91,30 @@ fn a_version_rises_unless_it_is_saved() {
     let root = grpc_project("older-version");
     pin(&root, "version = '0.1.6'");
     lock(&root, "counterpart-grpc", "0.1.6", REGISTRY);
-    assert!(regenerates_with_metrics(&root));
+    regenerate(&root).unwrap();
+    assert!(read(&root, "api/Cargo.toml").contains(&format!("{{ version = \"{VERSION}\"")));
 
-    append(&root, "api/counterpart.toml", "runtime = '0.1.5'\n");
-    assert!(!regenerates_with_metrics(&root));
-    assert!(run(&root, "generate --output api --check", 0).contains("run `cargo update`"));
+    append(&root, "api/counterpart.toml", "runtime = '>=0.1.5'\n");
+    assert_refused(&root, "run `cargo update`");
 
+    // Cargo replaces an entry that the requirement excludes.
     lock(&root, "counterpart-grpc", "0.1.4", REGISTRY);
-    assert!(regenerates_with_metrics(&root));
+    regenerate(&root).unwrap();
+}
+
+#[test]
+fn a_saved_requirement_that_excludes_the_generator_only_stops_generate() {
+    let root = grpc_project("older-requirement");
+    let options = read(&root, "api/counterpart.toml");
+    append(&root, "api/counterpart.toml", "runtime = '^0.1'\n");
+    let key = format!("runtime = \"{VERSION}\"");
+
+    assert_refused(&root, &format!("set `{key}` in `api/counterpart.toml`"));
+    assert!(run(&root.join("api"), "generate", 2).contains(&key));
+    run(&root, "check", 0);
+
+    write_if_changed(&root.join("api/counterpart.toml"), &(options + &key));
+    regenerate(&root).unwrap();
 }
 
 #[test]
@@ -126,10 +132,7 @@ fn the_workspace_can_hold_a_version_back() {
         let root = grpc_project(&format!("older-held-{index}"));
         pin(&root, "version = '0.1.6'");
         append(&root, file, table);
-
-        assert!(!regenerates_with_metrics(&root), "{table}");
-        assert!(read(&root, "api/Cargo.toml").contains("version = \"0.1.6\""), "{table}");
-        assert!(run(&root, "generate", 0).contains(&format!(" in `{file}`")), "{table}");
+        assert_refused(&root, &format!(" in `{file}`"));
     }
 }
 
@@ -140,63 +143,55 @@ fn a_patch_replaces_a_git_pin() {
     let patch =
         format!("[patch.'{URL}']\ncounterpart-grpc = {{ git = '{URL}-fork', branch = 'a' }}");
     append(&root, "Cargo.toml", &patch);
-    for (version, expected) in [("0.1.6", false), (VERSION, true)] {
-        lock(&root, "counterpart-grpc", version, &format!("git+{URL}-fork?branch=a#aaaa"));
-        assert_eq!(regenerates_with_metrics(&root), expected);
-    }
+    let fork = format!("git+{URL}-fork?branch=a#aaaa");
+
+    lock(&root, "counterpart-grpc", "0.1.6", &fork);
+    assert_refused(&root, "the runtime's `[patch]` entries in `Cargo.toml`");
+
+    lock(&root, "counterpart-grpc", VERSION, &fork);
+    regenerate(&root).unwrap();
 }
 
 #[test]
-fn code_that_cannot_be_omitted_is_refused_with_a_way_out() {
+fn one_crate_stops_all_until_the_help_is_followed() {
     let root = grpc_project("older-refused");
-    write_if_changed(&root.join("pets.yaml"), ONE_OPERATION);
-    write_if_changed(&root.join("pets/counterpart.toml"), "document = '../pets.yaml'\n");
-    lock(&root, "counterpart", "0.1.4", &format!("git+{URL}?rev=aaaa#aaaa"));
+    write_if_changed(&root.join("pets/counterpart.toml"), "document = '../openapi.yaml'\n");
     let move_back = format!("generate --output pets --runtime {URL}#aaaa");
     run(&root, &move_back, 0);
-
-    append(&root, "pets.yaml", SECOND_OPERATION);
+    lock(&root, "counterpart", "0.1.4", &format!("git+{URL}?rev=aaaa#aaaa"));
     append(&root, "stock.proto", "message Shelf {}");
-    let before = contents(&root);
-    let printed = run(&root, "generate --handlers", 2);
-    assert!(printed.contains("`pets` needs runtime 0.1.5 or later"), "{printed}");
-    assert_eq!(run(&root, "generate --check", 2), printed);
-    assert!(generate_workspace(&root).unwrap_err().to_string().contains("needs runtime 0.1.5"));
-    assert!(contents(&root) == before);
+
+    let printed = regenerate(&root).unwrap_err();
+    assert!(printed.contains(&format!("`pets` needs runtime {VERSION}")), "{printed}");
 
     let (_, command) = printed.split_once("run `counterpart ").unwrap();
     // A CLI that was built outside its checkout prints a placeholder for its source.
     let command = command.replace("'URL#COMMIT'", &format!("{URL}#bbbb"));
     run(&root, command.split('`').next().unwrap(), 0);
-    assert!(!run(&root, "generate", 0).contains("0.1.4"));
+    regenerate(&root).unwrap();
     run(&root, &move_back, 2);
-
-    // Once the crate has the code, regenerating makes nothing worse.
-    lock(&root, "counterpart", "0.1.4", REGISTRY);
-    run(&root, &move_back, 0);
-    lock(&root, "counterpart", "0.1.4", &format!("git+{URL}?rev=aaaa#aaaa"));
-    assert!(run(&root, "generate", 0).contains("generator: version 0.1.4"));
 }
 
 #[test]
-fn a_new_grpc_service_only_has_health_endpoints_if_its_runtime_does() {
-    let route = "import 'google/api/annotations.proto';
-        service Routed { rpc Get(Item) returns (Item) { option (google.api.http).get = '/a'; } }";
-    let builders = [("", "grpc::server()"), (route, "grpc::rest::server(api::REST_BINDINGS)")];
-    for (index, (addition, builder)) in builders.into_iter().enumerate() {
-        for (version, has_endpoints) in [("0.1.11", false), (VERSION, true)] {
-            let root = empty(&format!("older-service-{index}-{has_endpoints}"));
-            write_if_changed(&root.join("stock.proto"), &format!("{PROTO}{addition}"));
-            run(&root, &format!("init stock.proto -I . --name api --runtime {URL}#v{version}"), 0);
+fn a_new_project_is_not_created() {
+    for command in [
+        "init openapi.yaml",
+        "generate openapi.yaml --output api",
+        "new shop --template plugin",
+        "new shop --template provider",
+        "new shop --template provisioner",
+    ] {
+        let root = empty("older-new");
+        let before = contents(&root);
 
-            let server = read(&root, "src/lib.rs");
-            assert!(server.contains(builder), "{server}");
-            assert_eq!(server.matches("lifecycle").count(), if has_endpoints { 3 } else { 0 });
-            assert_eq!(server.contains("Lifecycle"), has_endpoints, "{server}");
-            for text in [server, read(&root, "README.md")] {
-                assert_eq!(text.contains("/readyz"), has_endpoints, "{text}");
-            }
-        }
+        let printed = run(&root, &format!("{command} --runtime {URL}#v0.1.12"), 2);
+        assert!(
+            printed.contains("version 0.1.12") && printed.contains("pass `--runtime "),
+            "{printed}"
+        );
+        let printed = run(&root, &format!("{command} --runtime 0.1"), 2);
+        assert!(printed.contains(&format!("requires runtime {VERSION}")), "{printed}");
+        assert!(contents(&root) == before, "{command}");
     }
 }
 
@@ -236,11 +231,28 @@ fn append(root: &Path, file: &str, text: &str) {
     write_if_changed(&root.join(file), &format!("{before}\n{text}"));
 }
 
-/// Regenerates all crates, checks that the result is stable, and returns true if `api` has the
-/// `metrics` feature of 0.1.7.
-fn regenerates_with_metrics(root: &Path) -> bool {
-    run(root, "generate --handlers", 0);
-    run(root, "generate --check", 0);
-    generate_workspace(root).unwrap().check().unwrap();
-    read(root, "api/Cargo.toml").contains("counterpart-grpc/metrics")
+/// Regenerates all crates, or returns the refusal after checking that nothing was written.
+/// `--check` and the library must come to the same result.
+fn regenerate(root: &Path) -> Result<(), String> {
+    let before = contents(root);
+    let output = counterpart(root, &["generate", "--handlers"]);
+    if output.status.success() {
+        run(root, "generate --check", 0);
+        generate_workspace(root).unwrap().check().unwrap();
+        return Ok(());
+    }
+
+    let refusal = text(&output);
+    assert_eq!(output.status.code(), Some(2), "{refusal}");
+    assert!(contents(root) == before, "{refusal}");
+    assert_eq!(run(root, "generate --check", 2), refusal);
+    let from_library = generate_workspace(root).unwrap_err().to_string();
+    assert!(from_library.contains(&format!("needs runtime {VERSION}")), "{from_library}");
+    Err(refusal)
+}
+
+#[track_caller]
+fn assert_refused(root: &Path, part: &str) {
+    let refusal = regenerate(root).unwrap_err();
+    assert!(refusal.contains(part), "{refusal}");
 }

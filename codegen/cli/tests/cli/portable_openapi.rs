@@ -43,7 +43,7 @@ fn both_spellings(root: &Path) -> [Value; 2] {
     let clients = [("plain", &plain), ("portable", &portable)].map(|(name, text)| {
         write_if_changed(&root.join(format!("{name}.json")), text);
         write_if_changed(&root.join("served.json"), text);
-        run(root, "generate served.json --output client --only client --interface v4", 0);
+        run(root, "generate served.json --output client --only client", 0);
         let files = contents(&root.join("client/src")).into_values();
         files.map(|bytes| String::from_utf8(bytes).unwrap()).collect::<String>()
     });
@@ -106,13 +106,12 @@ fn the_default_of_an_enum_or_a_long_integer_is_next_to_an_any_of() {
 }
 
 #[test]
-fn init_only_writes_the_key_for_a_server_whose_cli_can_read_it() {
+fn init_only_writes_the_key_for_a_server() {
     for (arguments, expected) in [
         ("--only server", true),
         ("--only client", false),
         ("--only types", false),
         ("--client progenitor", false),
-        ("--runtime https://git.example/counterpart#4973a093", false),
     ] {
         let root = project("portable-init", "document");
         run(&root, &format!("init library.yaml {arguments}"), 0);
@@ -125,7 +124,7 @@ fn init_only_writes_the_key_for_a_server_whose_cli_can_read_it() {
 fn the_key_is_refused_if_there_is_no_document_to_write() {
     for options in ["only = 'types'", "client = 'progenitor'"] {
         let root = project("portable-refused", "document");
-        let options = format!("document = '../library.yaml'\ninterface = 'v4'\n{KEY}{options}");
+        let options = format!("document = '../library.yaml'\n{KEY}{options}");
         write_if_changed(&root.join("api/counterpart.toml"), &options);
         let printed = run(&root, "generate --output api", 2);
         assert!(printed.contains("`portable-openapi` has no effect"), "{printed}");

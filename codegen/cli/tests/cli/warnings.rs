@@ -117,7 +117,7 @@ fn a_version_is_only_named_silently_by_a_command_from_the_registry() {
     assert!(read(&root, "api/Cargo.toml").contains("/My Code (1)/codegen/runtime\""));
 
     write_if_changed(&manifest, &runtime.replace(VERSION, "0.1.0"));
-    assert!(command.run(&root, "generate --workspace").contains("generator: version 0.1.0 in "));
+    assert!(run(&root, "generate --workspace", 2).contains("uses version 0.1.0 in "));
 }
 
 #[test]
@@ -305,7 +305,7 @@ fn a_handwritten_dependency_gets_a_command_or_the_text_to_write() {
 #[test]
 fn a_version_is_only_suggested_once_cargo_has_found_it() {
     let root = package("warnings-unpublished");
-    run(&root, "init openapi.yaml --runtime 0.1", 0);
+    run(&root, &format!("init openapi.yaml --runtime {VERSION}"), 0);
     let manifest = format!("dependencies.counterpart.git = '{URL}'");
     write_if_changed(&root.join("tool/Cargo.toml"), &manifest);
 
@@ -314,7 +314,8 @@ fn a_version_is_only_suggested_once_cargo_has_found_it() {
         write_if_changed(&root.join("Cargo.lock"), &lock);
 
         let printed = run(&root, "generate", 0);
-        assert_eq!(printed.contains("cargo add counterpart@'^0.1'"), is_published, "{printed}");
+        let suggestion = format!("cargo add counterpart@'^{VERSION}'");
+        assert_eq!(printed.contains(&suggestion), is_published, "{printed}");
         assert_eq!(printed.contains(&format!("to use `{URL}`")), !is_published, "{printed}");
 
         let printed = run(&root, &format!("generate --output api --runtime {URL}"), 0);

@@ -112,24 +112,15 @@ fn a_change_to_a_protos_input_fails_until_it_is_accepted() {
 }
 
 #[test]
-fn a_workflow_whose_cli_is_too_old_has_no_check() {
-    const URL: &str = "https://git.example/counterpart";
-    for (flags, has_check, has_note) in [
-        (format!("--runtime {URL}#v0.1.11"), false, true),
-        (format!("--runtime {URL}#4973a093"), false, true),
-        (format!("--runtime {URL}#main"), true, false),
-        ("--runtime 0.1".to_owned(), true, false),
-        ("--interface v3".to_owned(), false, false),
-    ] {
+fn a_workflow_has_the_check_whichever_cli_it_installs() {
+    for runtime in ["https://git.example/counterpart#main", env!("CARGO_PKG_VERSION")] {
         let directory = TempDir::with_prefix("service").unwrap();
         let root = directory.path();
         fs::write(root.join("pets.yaml"), PETS).unwrap();
-        let printed = run(root, &format!("init pets.yaml {flags}"), 0);
+        run(root, &format!("init pets.yaml --runtime {runtime}"), 0);
 
-        let workflow = read(root, ".github/workflows/ci.yml");
-        assert_eq!(workflow.contains("contract-changes"), has_check, "{flags}");
-        assert_eq!(root.join(ACCEPT_FILE).exists(), has_check, "{flags}");
-        assert_eq!(printed.contains("doesn't check contract changes"), has_note, "{printed}");
+        assert!(read(root, ".github/workflows/ci.yml").contains("contract-changes"), "{runtime}");
+        assert!(root.join(ACCEPT_FILE).exists(), "{runtime}");
     }
 }
 

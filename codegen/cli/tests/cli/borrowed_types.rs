@@ -51,10 +51,9 @@ fn document(uses: &[&str], file: &str) -> String {
 }
 
 fn write_options(root: &Path, name: &str, options: &str) {
-    let interface = if options.contains("interface") { "" } else { "interface = 'v4'" };
     write_if_changed(
         &root.join(name).join("counterpart.toml"),
-        &format!("document = '../{name}.yaml'\n{interface}\n{options}\n"),
+        &format!("document = '../{name}.yaml'\n{options}\n"),
     );
 }
 
@@ -132,7 +131,6 @@ fn crates_that_do_not_match_are_refused() {
         ),
         ("overlay = '../open.yaml'", "", "`Pet` is different in `::upstream`"),
         ("formats.years = 'u8'", "", "in the `age` property"),
-        ("interface = 'v3'", "", "has another `interface`"),
         ("", "schemas.Pet.derive = 'Ord'", "`[schemas]` cannot change it"),
         ("", "schemas.Pet.attribute = '#[non_exhaustive]'", "`[schemas]` cannot change it"),
         (keep, "", "a server cannot use the types of `::upstream`"),

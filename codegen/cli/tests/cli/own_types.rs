@@ -47,10 +47,12 @@ fn run(folder: &Path, command: &str, code: i32) -> String {
 }
 
 #[test]
-fn the_diagnostic_about_rounding_names_the_setting_that_ends_it() {
-    assert!(
-        run(&project("own-rounded", ""), "check", 0).contains("`[formats]` in `counterpart.toml`")
-    );
+fn a_decimal_is_exact_and_can_have_a_custom_type() {
+    let folder = project("own-default-decimal", "");
+    assert!(!run(&folder, "generate", 0).contains("decimal"));
+    let types = fs::read_to_string(folder.join("src/types.rs")).unwrap();
+    assert!(types.contains("pub total: Option<counterpart::Decimal>"), "{types}");
+
     let folder =
         project("own-exact", "formats.decimal = 'exact::Decimal'\ndependencies.exact = '1'");
     for command in ["check", "generate"] {
@@ -70,7 +72,7 @@ fn derives_reach_their_types_once() {
         ("db::Type, db::Row", "struct User,"),
         ("db::Type, db::Row", "struct UserRequest,"),
         ("db::Type", "struct Order,"),
-        ("db::Type, Ord", "enum OrderState"),
+        ("PartialOrd, Ord, db::Type", "enum OrderState"),
     ];
     for (derives, item) in expected {
         assert!(
@@ -120,7 +122,6 @@ async fn main() -> sqlx::Result<()> {
     let runtime = root().join("codegen/runtime").display().to_string();
     let options = format!(
         r#"name = "shop"
-interface = "v4"
 only = "types"
 runtime = '{runtime}'
 
@@ -170,7 +171,7 @@ fn a_decimal_limit_that_is_a_printed_double_only_accepts_more() {
         ("minimum: 0.30000000000000004", "0.30000000000000004"),
         ("maximum: 9999999999999999.99", "9999999999999999.99"),
     ] {
-        let folder = project("own-decimal-limits", "interface = 'v4'");
+        let folder = project("own-decimal-limits", "");
         let document = DOCUMENT.replace("format: decimal", &format!("format: decimal, {limit}"));
         fs::write(folder.join("openapi.yaml"), document).unwrap();
         let printed = run(&folder, "generate", 0);
@@ -187,7 +188,7 @@ fn a_decimal_limit_that_is_a_printed_double_only_accepts_more() {
 
 #[test]
 fn the_short_form_of_a_decimal_limit_changes_no_type() {
-    let folder = project("own-decimal-enum", "interface = 'v4'");
+    let folder = project("own-decimal-enum", "");
     let keywords = "format: decimal, maximum: 99.989999999999995, enum: [1, 99.99], default: 99.99";
     fs::write(folder.join("openapi.yaml"), DOCUMENT.replace("format: decimal", keywords)).unwrap();
     assert!(run(&folder, "generate", 0).contains("CP1140"));
@@ -203,7 +204,7 @@ fn wrong_choices_are_refused() {
             "[dependencies]\ndb = '1'\ntolerant = true",
             "`tolerant` in `[dependencies]` must be a version or a table",
         ),
-        ("[dependencies]\ninterface = 'v2'", "move it above the first table"),
+        ("[dependencies]\nonly = 'client'", "move it above the first table"),
         ("format.decimal = 'f64'", "unknown field `format`"),
         (
             "schemas.Order.derives = ['Eq']",

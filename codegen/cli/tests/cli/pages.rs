@@ -122,6 +122,11 @@ fn lists(name: &str, options: &str, lists: &[(&str, &str)]) -> PathBuf {
     folder
 }
 
+/// Fills in the number that suggested rules ask for.
+fn answered(rules: &str) -> String {
+    rules.replace("# first = ?", "first = 1")
+}
+
 fn client_code(folder: &Path) -> String {
     let files = fs::read_dir(folder.join("src/client")).into_iter().flatten();
     let paths = files.map(|entry| entry.unwrap().path()).chain([folder.join("src/client.rs")]);
@@ -132,9 +137,13 @@ fn client_code(folder: &Path) -> String {
 fn pagers(folder: &Path) -> Vec<String> {
     run(folder, &["generate"], 0);
     let code = client_code(folder);
-    let methods =
-        code.split("pub fn ").filter_map(|rest| rest.split_once('(')?.0.strip_suffix("_pager"));
-    let mut methods: Vec<String> = methods.map(str::to_owned).collect();
+    let blocks = code.split("\nimpl ").filter(|block| block.contains("pub fn pages("));
+    let method_of = |block: &str| {
+        let result = format!("-> {}", block.lines().next().unwrap());
+        let signature = code.lines().find(|line| line.ends_with(&result)).unwrap();
+        signature.trim().trim_start_matches("pub fn ").split('(').next().unwrap().to_owned()
+    };
+    let mut methods: Vec<String> = blocks.map(method_of).collect();
     methods.sort();
     methods
 }
@@ -151,7 +160,10 @@ fn suggestions_have_no_effect_until_they_are_pasted() {
     assert!(!run(&folder, &["check", "--format", "json"], 0).contains("pages"));
     assert_eq!(pagers(&folder), [""; 0]);
 
-    let folder = project("pages-pasted", SUGGESTED);
+    let unanswered = run(&project("pages-pasted", SUGGESTED), &["generate"], 1);
+    assert!(unanswered.contains("rule 4 must set `first`"), "{unanswered}");
+
+    let folder = project("pages-pasted", &answered(SUGGESTED));
     assert!(!run(&folder, &["check"], 0).contains("[[pages]]"));
     assert_eq!(pagers(&folder), ["azure", "dropshot", "list_cats", "list_dogs", "speakeasy"]);
 }
@@ -217,10 +229,14 @@ fn nothing_is_suggested_without_a_client_that_has_pagers() {
 #[test]
 fn tags_and_names_limit_a_rule_and_names_vouch_for_an_operation() {
     let cases: [(&str, &[&str]); 5] = [
-        ("style = 'page-number', parameter = 'page', except = 'listCats'", &["list_dogs"]),
-        ("style = 'page-number', parameter = 'page', tag = 'cats'", &["list_cats"]),
         (
-            "style = 'page-number', parameter = 'page', operation = ['feedCats', 'list_dogs']",
+            "style = 'page-number', parameter = 'page', first = 1, except = 'listCats'",
+            &["list_dogs"],
+        ),
+        ("style = 'page-number', parameter = 'page', first = 1, tag = 'cats'", &["list_cats"]),
+        (
+            "style = 'page-number', parameter = 'page', first = 1, \
+             operation = ['feedCats', 'list_dogs']",
             &["feed_cats", "list_dogs"],
         ),
         ("style = 'link', parameter = 'page'", &["list_cats", "list_dogs"]),
@@ -298,33 +314,36 @@ fn a_rule_without_effect_is_an_error_that_gives_the_reason() {
 }
 
 #[test]
-fn the_first_number_is_only_sent_if_it_is_stated_and_otherwise_asked_for() {
+fn the_first_number_is_asked_for_unless_it_is_stated() {
     for (style, keywords, first, expected) in [
-        ("page-number", "", "", r#"page_number(PageInput::Query("page"), 1)"#),
-        ("page-number", "minimum: 0", "", r#"page_number(PageInput::Query("page"), 0)"#),
-        ("page-number", "minimum: 1", "", r#"pages_from(PageInput::Query("page"), 1)"#),
-        ("page-number", "default: 0", "", r#"pages_from(PageInput::Query("page"), 0)"#),
-        ("page-number", "", "first = 0", r#"pages_from(PageInput::Query("page"), 0)"#),
-        ("offset", "", "", r#"offset(PageInput::Query("offset"))"#),
-        ("offset", "minimum: 1", "", r#"offset(PageInput::Query("offset"))"#),
-        ("offset", "default: 20", "", r#"offset(PageInput::Query("offset"))"#),
-        ("offset", "default: 1", "", r#"offsets_from(PageInput::Query("offset"), 1)"#),
-        ("offset", "", "first = 1", r#"offsets_from(PageInput::Query("offset"), 1)"#),
+        ("page-number", "", "", None),
+        ("page-number", "minimum: 0", "", None),
+        ("page-number", "minimum: 1", "", Some(1)),
+        ("page-number", "default: 0", "", Some(0)),
+        ("page-number", "", "first = 0", Some(0)),
+        ("offset", "", "", None),
+        ("offset", "minimum: 1", "", None),
+        ("offset", "default: 20", "", None),
+        ("offset", "default: 1", "", Some(1)),
+        ("offset", "", "first = 1", Some(1)),
     ] {
         let case = format!("{style} {keywords} {first}");
         let name = style.trim_end_matches("-number");
         let parameter = format!("name: {name}, schema: {{ type: integer, {keywords} }}");
-        let is_assumed = !expected.contains("_from");
 
         let suggested = run(&lists("pages-first", "", &[(&parameter, "")]), &["check"], 0);
         assert!(suggested.contains(&format!("style = \"{style}\"")), "{case}: {suggested}");
-        assert_eq!(suggested.contains("# first = ?"), is_assumed || !first.is_empty(), "{case}");
+        let is_documented = expected.is_some() && first.is_empty();
+        assert_eq!(suggested.contains("# first = ?"), !is_documented, "{case}");
 
         let rule = format!("[[pages]]\nstyle = '{style}'\nparameter = '{name}'\n{first}");
         let folder = lists("pages-first", &rule, &[(&parameter, "")]);
-        let printed = run(&folder, &["generate"], 0);
-        assert_eq!(printed.contains("warning[CP1570]"), is_assumed, "{case}: {printed}");
-        assert!(client_code(&folder).contains(expected), "{case}: {}", client_code(&folder));
+        let printed = run(&folder, &["generate"], i32::from(expected.is_none()));
+        assert_eq!(printed.contains("CP1570"), expected.is_none(), "{case}: {printed}");
+        if let Some(number) = expected {
+            let paging = format!("{name}s_from(PageInput::Query(\"{name}\"), {number})");
+            assert!(client_code(&folder).contains(&paging), "{case}: {}", client_code(&folder));
+        }
     }
 }
 
@@ -587,7 +606,7 @@ fn rules_are_only_suggested_for_the_operations_that_are_generated() {
     assert!(printed.contains("note: 1 operation looks paginated"), "{printed}");
     let rules = printed.split("\n\n").find(|part| part.contains("[[pages]]")).unwrap();
     assert_eq!(
-        pagers(&project("pages-selected", &format!("tag = 'cats'\n{rules}"))),
+        pagers(&project("pages-selected", &format!("tag = 'cats'\n{}", answered(rules)))),
         ["list_cats"]
     );
 }

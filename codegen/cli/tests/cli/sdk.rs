@@ -36,30 +36,31 @@ fn manifest(folder: &Path) -> toml::Table {
 }
 
 fn notes(printed: &str) -> Vec<&str> {
-    let notes = printed.lines().filter_map(|line| line.strip_prefix("note: "));
-    notes.filter(|note| !note.contains("`counterpart init`")).collect()
+    printed.lines().filter_map(|line| line.strip_prefix("note: ")).collect()
 }
 
 #[test]
 fn an_sdk_is_a_tolerant_client_that_can_be_published() {
     let folder = folder("sdk-new");
-    let printed = run(&folder, "generate openapi.yaml -o pets --sdk --runtime 0.1", 0);
+    let printed = run(&folder, "generate openapi.yaml -o pets --sdk --runtime 0.2", 0);
     assert_eq!(notes(&printed), ["crates.io requires `license` or `license-file` in `[package]`"]);
     let saved = read(&folder, "counterpart.toml");
-    assert!(saved.contains("sdk = true\n") && saved.contains("interface = \"v3\"\n"), "{saved}");
+    assert!(saved.contains("sdk = true\n"), "{saved}");
     assert!(
         read(&folder, "src/client.rs").contains(".tolerant()")
             && !folder.join("pets/src/server.rs").exists()
     );
 
+    let runtime = include_str!("../../../runtime/Cargo.toml");
+    let rust_version = runtime.lines().find(|line| line.starts_with("rust-version")).unwrap();
     let expected = format!(
         "name = 'pets'\ndescription = 'Rust client for Pets'\nversion = '1.0.0'\nedition = '2024'\npublish = true\n\
-         rust-version = '{}'\ninclude = ['/CHANGELOG.md', '/LICENSE*', '/README.md', '/examples', '/src']",
-        env!("CARGO_PKG_RUST_VERSION")
+         {rust_version}\ninclude = ['/CHANGELOG.md', '/LICENSE*', '/README.md', '/examples', '/src']"
     );
     let manifest = manifest(&folder);
     assert_eq!(manifest["package"].as_table(), Some(&expected.parse::<toml::Table>().unwrap()));
-    assert_eq!(manifest["features"]["default"], toml::Value::from(vec!["client", "reqwest"]));
+    let features = toml::Value::from(vec!["client", "reqwest", "full"]);
+    assert_eq!(manifest["features"]["default"], features);
     run(&folder.join("pets"), "generate --check", 0);
     run(&folder.join("pets"), "check", 0);
 }
@@ -77,7 +78,7 @@ fn the_owner_keeps_the_handwritten_module_and_can_take_the_readme_over() {
     run(&folder, "generate -o pets", 0);
     assert_eq!(read(&folder, "src/extra.rs"), "pub fn mine() {}\n");
     let generated = read(&folder, "README.md");
-    assert!(generated.contains("client.find_pets(&request).detailed()"), "{generated}");
+    assert!(generated.contains("client.find_pets()"), "{generated}");
 
     let (_, own) = generated.split_once('\n').unwrap();
     write("pets/README.md", own);
@@ -154,7 +155,7 @@ fn the_runtime_of_a_publishable_crate_has_a_version_in_every_language() {
 
 #[test]
 fn notes_name_what_crates_io_would_refuse() {
-    let options = "document = '../openapi.yaml'\nsdk = true\nruntime = '0.1'\ndependencies.geo.path = '../geo'\n\
+    let options = "document = '../openapi.yaml'\nsdk = true\nruntime = '0.2'\ndependencies.geo.path = '../geo'\n\
                    [package]\nlicense = 'MIT'\nkeywords = ['a', 'b', 'c', 'd', 'c++', 'pet shop']";
     let printed = run(&project("sdk-notes", options), "generate -o pets", 0);
     let starts: Vec<&str> =
@@ -177,8 +178,6 @@ fn wrong_options_are_refused() {
             "",
             "`--sdk` always generates a client without a server",
         ),
-        ("openapi.yaml --sdk --interface v1", "", "`--sdk` requires interface `v3`"),
-        ("openapi.yaml --sdk", "interface = 'v2'", "`--sdk` requires interface `v3`"),
         ("openapi.yaml --sdk --client progenitor", "", "not a progenitor-style client"),
         (
             "openapi.yaml",

@@ -67,8 +67,7 @@ fn each_form_of_a_file_of_schemas_gives_a_crate_without_warnings() {
 #[test]
 fn a_crate_of_types_accepts_the_formats_of_its_contracts() {
     let folder = project("shared-formats", "", "");
-    let options =
-        "document = '../common.yaml'\nonly = 'types'\ninterface = 'v4'\nformats.decimal = 'f64'";
+    let options = "document = '../common.yaml'\nonly = 'types'\nformats.decimal = 'f64'";
     write_if_changed(&folder.join("counterpart.toml"), options);
     run(&folder, "check", 0);
     run(&folder, "generate", 0);
@@ -76,12 +75,8 @@ fn a_crate_of_types_accepts_the_formats_of_its_contracts() {
 
 #[test]
 fn fingerprints_differ_for_the_types_that_an_option_changes() {
-    let cases = [
-        ("interface = 'v2'", [true, true]),
-        ("interface = 'v3'\nonly = 'client'", [true, true]),
-        ("interface = 'v2'\ntolerant = true", [true, false]),
-        ("interface = 'v1'", [false, false]),
-    ];
+    let cases =
+        [("", [true, true]), ("only = 'client'", [true, true]), ("tolerant = true", [true, false])];
     for (options, expected) in cases {
         let api = project("shared-fingerprints", PRICE, &format!("{options}\n{SHARING}"));
         run(api.parent().unwrap(), "generate common.yaml --output common --only types", 0);
@@ -159,9 +154,8 @@ Jar: { type: object, properties: { lid: { $ref: '#/Lid', nullable: true } } }
 ";
 
 /// Like [`project`], with a contract of this version that uses `Jar`. It generates `common`.
-fn project_with_jar(version: &str, common: &str, interface: &str) -> PathBuf {
-    let options = format!("interface = '{interface}'\n{SHARING}");
-    let api = project("shared-dialects", "A: { $ref: 'common.yaml#/Jar' }", &options);
+fn project_with_jar(version: &str, common: &str) -> PathBuf {
+    let api = project("shared-dialects", "A: { $ref: 'common.yaml#/Jar' }", SHARING);
     let root = api.parent().unwrap();
     write_if_changed(
         &root.join("openapi.yaml"),
@@ -169,9 +163,7 @@ fn project_with_jar(version: &str, common: &str, interface: &str) -> PathBuf {
     );
     write_if_changed(&root.join("common.yaml"), common);
 
-    let command =
-        format!("generate common.yaml --output common --only types --interface {interface}");
-    let printed = run(root, &command, 0);
+    let printed = run(root, "generate common.yaml --output common --only types", 0);
     assert!(read(root, "common/src/types.rs").contains("pub struct Jar"), "{common}\n{printed}");
     api
 }
@@ -182,13 +174,10 @@ fn a_file_of_schemas_has_the_version_that_it_names_or_that_its_keywords_show() {
     let in_example =
         JAR.replace("nullable: true } }", "maxLength: 1 } }, example: { nullable: true }");
     let mixed = JAR.replace("type: object,", "type: object, unevaluatedProperties: false,");
-    for (version, common, interface) in [
-        ("3.0.3", JAR, "v4"),
-        ("3.0.3", &named, "v2"),
-        ("3.1.0", &in_example, "v4"),
-        ("3.1.0", &mixed, "v4"),
-    ] {
-        let api = project_with_jar(version, common, interface);
+    for (version, common) in
+        [("3.0.3", JAR), ("3.0.3", &named), ("3.1.0", &in_example), ("3.1.0", &mixed)]
+    {
+        let api = project_with_jar(version, common);
         run(&api, "generate", 0);
 
         let types = read(&api, "src/types.rs");
@@ -197,11 +186,9 @@ fn a_file_of_schemas_has_the_version_that_it_names_or_that_its_keywords_show() {
         assert!(read(&api, "../common/src/fingerprints.rs").contains(&constant), "{common}");
     }
 
-    for (version, interface) in [("3.0.3", "v2"), ("3.1.0", "v4")] {
-        let printed = run(&project_with_jar(version, JAR, interface), "generate", 2);
-        assert!(printed.contains("because the property `lid` differs"), "{printed}");
-        assert!(printed.contains(&format!("add `openapi: {version}` at the top")), "{printed}");
-    }
+    let printed = run(&project_with_jar("3.1.0", JAR), "generate", 2);
+    assert!(printed.contains("because the property `lid` differs"), "{printed}");
+    assert!(printed.contains("add `openapi: 3.1.0` at the top"), "{printed}");
 }
 
 #[test]
@@ -221,7 +208,7 @@ fn a_file_without_schemas_is_a_warning() {
 #[test]
 fn a_contract_in_swagger_advises_its_own_version() {
     let common = "definitions: { Jar: { type: object, required: [lid], properties: { lid: { type: string, x-nullable: true } } } }";
-    let api = project("shared-swagger", "", &format!("interface = 'v4'\n{SHARING}"));
+    let api = project("shared-swagger", "", SHARING);
     let root = api.parent().unwrap();
     let contract = "swagger: '2.0'\ninfo: { title: Shop, version: 1.0.0 }\npaths: {}\n\
                     definitions: { A: { $ref: 'common.yaml#/definitions/Jar' } }";
@@ -236,7 +223,7 @@ fn a_contract_in_swagger_advises_its_own_version() {
 
 #[test]
 fn shared_types_are_read_with_the_words_of_the_contract() {
-    let options = format!("interface = 'v4'\nwords = 'IDs'\n{SHARING}");
+    let options = format!("words = 'IDs'\n{SHARING}");
     let api = project("shared-words", "A: { $ref: 'common.yaml#/JarIDs' }", &options);
     let common = "JarIDs: { type: object, properties: { IDs: { type: string } } }";
     write_if_changed(&api.join("../common.yaml"), common);

@@ -20,35 +20,27 @@ fn reports(root: &Path) -> Vec<String> {
 }
 
 #[test]
-fn what_only_earlier_interfaces_lack_is_counted_in_a_note() {
+fn what_a_crate_would_support_is_not_reported() {
     let root = package("before-init-servers");
     let document = DOCUMENT.replace("listPets", "listPets\n      servers: [{ url: /other }]");
     fs::write(root.join("openapi.yaml"), document).unwrap();
+    let check = || run(&root, "check openapi.yaml --fail-on-warnings", 0);
 
-    assert_eq!(
-        run(&root, "check openapi.yaml --fail-on-warnings", 0),
-        "note: this contract triggers 1 more diagnostic with `generate` or a build script \
-         (both default to older interfaces)\n\
-         1 of 1 operations are supported\n"
-    );
-
+    assert_eq!(check(), "1 of 1 operations are supported\n");
     run(&root, "generate openapi.yaml --output api", 0);
-    let printed = run(&root, "check openapi.yaml --fail-on-warnings", 1);
-    assert!(
-        printed.contains("`servers` is not supported") && !printed.contains("more diagnostic"),
-        "{printed}"
-    );
+    assert_eq!(check(), "1 of 1 operations are supported\n");
 }
 
 #[test]
-fn what_only_the_present_interface_reports_does_not_fail() {
+fn what_a_crate_would_fail_on_is_reported() {
     let root = package("before-init-overloads");
-    // Earlier interfaces do not read `x-ms-paths`.
     let paths = "x-ms-paths: { '/pets?all': { $ref: '#/Gone' } }";
     fs::write(root.join("openapi.yaml"), format!("{DOCUMENT}{paths}")).unwrap();
 
-    let printed = run(&root, "check openapi.yaml", 0);
-    assert!(printed.contains("1 more diagnostic in a crate created by `init`"), "{printed}");
+    for command in ["check openapi.yaml", "generate openapi.yaml --output api"] {
+        let printed = run(&root, command, 1);
+        assert!(printed.contains("CP1001"), "{printed}");
+    }
 }
 
 #[test]

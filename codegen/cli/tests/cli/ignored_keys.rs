@@ -39,7 +39,7 @@ fn note(name: &str, paths: &str, keys: &str) -> Option<String> {
     let root = folder(name);
     write_if_changed(&root.join("Cargo.toml"), "[workspace]\n");
     write_if_changed(&root.join("openapi.yaml"), &format!("{PLAIN}{paths}"));
-    let head = "document = '../openapi.yaml'\ninterface = 'v4'\nonly = 'client'";
+    let head = "document = '../openapi.yaml'\nonly = 'client'";
     write_if_changed(&root.join("api/counterpart.toml"), &format!("{head}\n{keys}\n"));
 
     let printed = run(&root.join("api"), "check --fail-on-warnings", 0);

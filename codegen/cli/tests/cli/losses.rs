@@ -87,12 +87,7 @@ types without a valid value: `Kiln.a`, `Kiln.b`, `Kiln.c`, and 1 more
 
 #[test]
 fn other_crates_keep_every_text_and_name_their_missing_operations() {
-    for options in [
-        "--interface v4 --tolerant",
-        "--interface v4 --only client",
-        "--interface v4 --only client --tolerant --sdk",
-        "--interface v3 --only client --tolerant",
-    ] {
+    for options in ["--tolerant", "--only client", "--only client --tolerant --sdk"] {
         let root = project("losses-whole", LOSSY);
         let printed = run(&root, &format!("generate openapi.yaml -o api {options}"), 0);
         assert!(printed.contains("warning[CP1108]"), "{printed}");

@@ -28,7 +28,7 @@ const COPY: &str = "{ target: $.paths, update: { /index: {} } },
 
 /// A repository with a crate that has these options and overlay actions.
 fn project(options: &str, actions: &[&str]) -> PathBuf {
-    let common = "document = '../../openapi.yaml'\ninterface = 'v4'\noverlay = 'fix.yaml'";
+    let common = "document = '../../openapi.yaml'\noverlay = 'fix.yaml'";
     repository(&[
         ("openapi.yaml", DOCUMENT),
         ("empty.yaml", "overlay: 1.1.0\nactions: []"),
@@ -72,7 +72,7 @@ fn the_note_only_suggests_what_brings_the_overlays_back() {
 fn omitting_overlays_does_not_change_whose_accepted_codes_apply() {
     let root = project(&format!("{CLIENT}\naccept = ['CP1512']"), &[REMOVE]);
     let document = DOCUMENT.replace("/stats:", "/stats/{undeclared}:");
-    let server = "document = '../../openapi.yaml'\ninterface = 'v4'";
+    let server = "document = '../../openapi.yaml'";
     write(&root, &[("openapi.yaml", &document), ("server/api/counterpart.toml", server)]);
     commit(&root);
 

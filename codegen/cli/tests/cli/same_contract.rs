@@ -179,7 +179,7 @@ fn a_client_in_the_workspace_gives_its_overlays_to_all_but_verdicts_on_a_named_d
 
 #[test]
 fn a_client_that_only_git_finds_keeps_its_overlays_to_its_own_directory() {
-    let options = "document = '../../openapi.yaml'\ninterface = 'v4'\noverlay = 'fix.yaml'\n";
+    let options = "document = '../../openapi.yaml'\noverlay = 'fix.yaml'\n";
     let root = repository(&[
         ("openapi.yaml", DOCUMENT),
         ("clients/rust/counterpart.toml", &format!("{options}only = 'client'")),
@@ -290,7 +290,7 @@ fn the_document_of_a_server_is_finished_and_that_of_a_vendor_is_raw() {
     assert_eq!(number_after(&printed(&root, "check api/openapi.json"), "at most "), 50);
     assert_eq!(limit_of_mock(&root, "api/openapi.json"), Some(50));
 
-    edit(&root, "api/counterpart.toml", "interface =", "only = 'client'\ninterface =");
+    edit(&root, "api/counterpart.toml", "portable-openapi = true", "only = 'client'");
     commit(&root);
     for versions in [
         &format!("{url}/raw"),
@@ -331,10 +331,6 @@ fn one_line_says_whether_the_overlays_of_the_project_apply() {
     ] {
         assert!(note(line).contains(expected), "{line}: {}", note(line));
     }
-
-    edit(&root, "api/counterpart.toml", "\"v4\"", "\"v3\"");
-    assert!(note("check openapi.yaml").contains("since that crate uses an earlier interface"));
-    assert_eq!(limit_of_mock(&root, "openapi.yaml"), Some(100));
     assert!(run(&root.join("api"), "diff main:../openapi.yaml", 0).contains("no changes"));
 }
 
@@ -365,10 +361,6 @@ fn of_two_crates_the_first_reads_their_document_unless_a_server_is_judged() {
     commit(&root);
     write(&root, &[("fix.yaml", &overlay(10))]);
     assert!(run(&root, "diff feature:", 1).contains("from 50 to 10"));
-
-    // The named document of an earlier server gets no overlay, and so none of the client.
-    edit(&root, "api/counterpart.toml", "\"v4\"", "\"v3\"");
-    assert_eq!(limit_of_conform(&root, "openapi.yaml"), Some(100));
 }
 
 #[test]
@@ -398,7 +390,7 @@ fn a_named_proto_gets_the_imports_of_its_crate() {
 fn a_mistake_in_the_options_is_reported_at_its_place() {
     let root = project("");
     let server = Site::start(&[]);
-    let start = "document = '../openapi.yaml'\ninterface = 'v4'\n";
+    let start = "document = '../openapi.yaml'\nonly = 'server'\n";
     for (options, place) in [
         (format!("{start}tolerent = true"), [3, 1]),
         (format!("{start}name = "), [3, 8]),

@@ -30,7 +30,7 @@ const SCHEMAS: &str = "components:
 #[test]
 fn a_borrowed_type_passes_its_new_properties_on() {
     let root = folder("drift-borrowed");
-    let options = "interface = 'v4'\ndocument = ";
+    let options = "document = ";
     let borrowing = "extern-schemas.'../upstream.yaml' = '::upstream'
 dependencies.upstream.path = '../upstream'";
     for (file, text) in [
@@ -69,7 +69,7 @@ dependencies.upstream.path = '../upstream'";
 
 #[test]
 fn another_crates_message_passes_its_new_fields_on() {
-    let folder = project("extern-message", &["shop.proto", "--interface", "v4"]);
+    let folder = project("extern-message", &["shop.proto"]);
     let money = "syntax = 'proto3'; package common; message Money { int64 cents = 1; }";
     fs::write(folder.join("money.proto"), money).unwrap();
     edit(&folder.join("shop.proto"), "package shop;", "package shop; import 'money.proto';");
@@ -86,7 +86,7 @@ fn another_crates_message_passes_its_new_fields_on() {
 
 #[test]
 fn the_compiler_is_not_trusted_with_a_custom_type() {
-    let folder = project("custom", &["openapi.yaml", "--interface", "v4"]);
+    let folder = project("custom", &["openapi.yaml"]);
     let schemas =
         "components: { schemas: { Order: { properties: { total: {}, note: {} } } } }\npaths:";
     edit(&folder.join("openapi.yaml"), "order.yaml", "#/components/schemas/Order");

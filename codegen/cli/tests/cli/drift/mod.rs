@@ -235,8 +235,7 @@ properties: { id: { type: string, readOnly: true }, sku: { type: string } }";
             .into_iter()
             .enumerate()
     {
-        let folder =
-            project(&format!("constructors-{index}"), &["openapi.yaml", "--interface", "v4"]);
+        let folder = project(&format!("constructors-{index}"), &["openapi.yaml"]);
         edit(&folder.join("openapi.yaml"), "application/json", media);
         edit(&folder.join("openapi.yaml"), "'204': { description: Done. }", response);
         fs::write(folder.join("order.yaml"), item).unwrap();
@@ -251,7 +250,7 @@ properties: { id: { type: string, readOnly: true }, sku: { type: string } }";
 
 #[test]
 fn a_body_with_several_media_types_has_its_property_named_once() {
-    let folder = project("media-types", &["openapi.yaml", "--interface", "v4"]);
+    let folder = project("media-types", &["openapi.yaml"]);
     let media = ["application/json", "application/x-www-form-urlencoded", "multipart/form-data"];
     let [json, form, multipart] =
         media.map(|name| format!("{name}: {{ schema: {{ $ref: 'order.yaml' }} }}"));

@@ -42,7 +42,7 @@ const ROWS: &[(&str, &str, &[&str])] = &[
 #[test]
 fn a_line_names_each_field_whose_rules_changed() {
     let protos = root().join("tests/toolkit/protos");
-    let arguments = ["shop.proto", "--interface", "v4", "-I", protos.to_str().unwrap()];
+    let arguments = ["shop.proto", "-I", protos.to_str().unwrap()];
     let folder = project("rules", &arguments);
     let generate = |order: &str| {
         let order = order.replace('@', "(buf.validate.field)").replace("CEL", CEL);
@@ -66,7 +66,7 @@ fn a_line_names_each_field_whose_rules_changed() {
 
 #[test]
 fn a_new_generator_alone_lists_nothing() {
-    let fixture = root().join("tests/compatibility/fixtures/50d1d47");
+    let fixture = root().join("tests/compatibility/fixtures/50d1d47/data/till");
     let copy = folder("drift-till");
     for (from, to) in [("crates/till", "crates/api"), ("programs", "programs")] {
         let files = contents(&fixture.join(from)).into_iter().filter(|(path, _)| path.is_file());
@@ -77,6 +77,7 @@ fn a_new_generator_alone_lists_nothing() {
         }
     }
     let crates = copy.join("crates");
+    edit(&crates.join("api/counterpart.toml"), "interface = \"v1\"", "");
     assert_eq!(notes(&crates, &["--dry-run"]), "");
 
     edit(&copy.join("programs/till.proto"), "[a-z]", "[a-y]");

@@ -65,7 +65,7 @@ fn family(name: &str) -> PathBuf {
 }
 
 fn set_options(root: &Path, options: &str) {
-    let text = format!("document = '../openapi.yaml'\ninterface = 'v4'\n{options}\n");
+    let text = format!("document = '../openapi.yaml'\n{options}\n");
     write_if_changed(&root.join("api/counterpart.toml"), &text);
 }
 
@@ -518,7 +518,7 @@ fn a_borrower_is_told_if_only_one_crate_merges_files() {
 
         for (key, code) in [("", 2), (KEY, 0)] {
             let options = format!(
-                "document = '../shop.yaml'\ninterface = 'v4'\nonly = 'client'\n{key}
+                "document = '../shop.yaml'\nonly = 'client'\n{key}
 extern-schemas.'../openapi.yaml' = '::api'\ndependencies.api.path = '../api'\n"
             );
             write_if_changed(&root.join("shop/counterpart.toml"), &options);

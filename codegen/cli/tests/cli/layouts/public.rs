@@ -5,9 +5,7 @@ use std::panic::catch_unwind;
 use std::path::{Path, PathBuf};
 
 use counterpart_build::verdict::Change;
-use counterpart_build::{
-    Build, Interface, Layout as Output, Membership, Package, Product, Runtime,
-};
+use counterpart_build::{Build, Layout as Output, Membership, Package, Product, Runtime};
 use counterpart_test_support::components::component;
 
 use super::refile::{Layout, refile};
@@ -29,7 +27,7 @@ fn build(document: &Path) -> Build {
     let runtime = Runtime::Version(env!("CARGO_PKG_VERSION").to_owned());
     let package = Package { name: "api".to_owned(), runtime, membership: Membership::Plain };
     let build = Build::new(document).name("api").shown("openapi.json");
-    build.interface(Interface::V4).layout(Output::Crate(package))
+    build.layout(Output::Crate(package))
 }
 
 fn generate(build: &Build) -> Product {

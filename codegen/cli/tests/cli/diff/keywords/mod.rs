@@ -3,7 +3,7 @@
 
 use std::path::Path;
 
-use counterpart_build::{Build, Interface};
+use counterpart_build::Build;
 use counterpart_diagnostic::{Diagnostics, Sources};
 use counterpart_document::load::{Format, Kind, Node, parse};
 use counterpart_test_support::random::sample_within;
@@ -123,7 +123,7 @@ fn save(mut document: Value, layout: Layout, folder: &Path) -> Build {
         }
     }
     write(folder, &[("openapi.json", &document.to_string())]);
-    Build::new(folder.join("openapi.json")).interface(Interface::V4)
+    Build::new(folder.join("openapi.json"))
 }
 
 /// Returns true if the report says that something changed, or if the new version is refused.

@@ -8,7 +8,7 @@ use std::collections::BTreeSet;
 use std::path::Path;
 
 use counterpart_build::verdict::Change;
-use counterpart_build::{Build, Diff, Interface};
+use counterpart_build::{Build, Diff};
 use counterpart_model::{Content, Contract, Type};
 use counterpart_test_support::random::{Random, sample_or_all, seed};
 use counterpart_values::witness::Search;
@@ -24,8 +24,7 @@ const SHARED: &str = "/components/schemas/Shared";
 /// Compares two documents in this process. `None` if one has errors.
 fn compare(folder: &Path, old: &Value, new: &Value) -> Option<Diff> {
     write(folder, &[("old.json", &old.to_string()), ("new.json", &new.to_string())]);
-    let [old, new] =
-        ["old.json", "new.json"].map(|name| Build::new(folder.join(name)).interface(Interface::V2));
+    let [old, new] = ["old.json", "new.json"].map(|name| Build::new(folder.join(name)));
     Some(new.diff(&old).unwrap()).filter(|diff| diff.verdict.is_some())
 }
 

@@ -1,0 +1,221 @@
+//! The retired `interface` key and flag, which projects from 0.1 still have.
+
+#![expect(clippy::unwrap_used, reason = "a test fails by a panic")]
+
+use std::path::{Path, PathBuf};
+
+use counterpart_build::{Build, Interface, generate_workspace};
+use counterpart_test_support::drift::write_if_changed;
+
+use crate::diff::revisions::{commit, repository};
+use crate::init::{contents, empty, files, read};
+use crate::one_api::{CONTRACTS, project};
+use crate::remote::Site;
+use crate::workspace::run;
+
+const OPTIONS: &str = "api/counterpart.toml";
+const EARLIER: [&str; 4] = ["legacy", "v1", "v2", "v3"];
+const STEPS: &str = "read \"Upgrading to 0.2.0\" in Counterpart's `CHANGELOG.md`";
+
+/// A project whose `api` crate was generated with these arguments, and has no key.
+fn generated(name: &str, arguments: &str) -> PathBuf {
+    let root = project(name);
+    run(&root, &format!("generate {arguments} --output api"), 0);
+    root
+}
+
+fn set_key(root: &Path, value: &str) {
+    let options = read(root, OPTIONS);
+    let others = options.split_inclusive('\n').filter(|line| !line.starts_with("interface"));
+    let others: String = others.collect();
+    write_if_changed(&root.join(OPTIONS), &format!("interface = '{value}'\n{others}"));
+}
+
+/// Checks that a value, as a key and as a flag, changes neither a file nor a message.
+fn assert_no_effect(arguments: &str, value: &str) {
+    let name = format!("key-{}-{value}", arguments.replace(' ', ""));
+    let root = generated(&name, arguments);
+    let expected = files(&root.join("api"));
+    let printed = run(&root, "generate --output api", 0);
+
+    assert_eq!(run(&root, &format!("generate --output api --interface {value}"), 0), printed);
+    set_key(&root, value);
+    assert_eq!(run(&root, "generate --output api", 0), printed);
+    run(&root, "generate --workspace --check", 0);
+    generate_workspace(&root).unwrap().check().unwrap();
+
+    let root = generated(&name, &format!("{arguments} --interface {value}"));
+    assert_eq!(files(&root.join("api")), expected, "{arguments}");
+}
+
+#[test]
+fn no_command_writes_the_key_or_shows_the_flag() {
+    for command in [
+        "init openapi.yaml",
+        "init openapi.yaml --interface v4",
+        "init openapi.yaml --sdk --output api",
+        "generate openapi.yaml --output api",
+        "new . --template provider",
+    ] {
+        let root = empty("key-unwritten");
+        run(&root, command, 0);
+        assert!(!read(&root, OPTIONS).contains("interface"), "{command}");
+    }
+    for command in ["init --help", "generate --help"] {
+        assert!(!run(&empty("key-unwritten"), command, 0).contains("--interface"), "{command}");
+    }
+}
+
+#[test]
+fn v4_does_nothing() {
+    for arguments in CONTRACTS.into_iter().chain(["shop.yaml --sdk"]) {
+        assert_no_effect(arguments, "v4");
+    }
+
+    let root = project("key-script");
+    let build = Build::new(root.join("shop.yaml"));
+    build.compile_into(&root.join("plain")).unwrap();
+    build.interface(Interface::V4).compile_into(&root.join("named")).unwrap();
+    assert_eq!(files(&root.join("named")), files(&root.join("plain")));
+}
+
+#[test]
+fn crates_whose_code_is_the_same_with_an_earlier_value_are_exempt() {
+    for value in ["v2", "v3"] {
+        assert_no_effect("crds", value);
+    }
+    for value in EARLIER {
+        assert_no_effect("openapi.yaml --client progenitor", value);
+    }
+    assert_no_effect("openapi.yaml --client progenitor-builder", "v2");
+}
+
+#[test]
+fn an_earlier_key_stops_generate_until_it_is_removed() {
+    for (contract, values) in
+        [("shop.yaml", &EARLIER[..]), ("shop.proto", &EARLIER), ("crds", &EARLIER[..2])]
+    {
+        let root = generated("key-refused", contract);
+        let options = read(&root, OPTIONS);
+        // Both crates are out of date, and the one without a key comes first.
+        run(&root, "generate openapi.yaml --output another", 0);
+        for folder in ["another", "api"] {
+            std::fs::remove_file(root.join(folder).join("src/lib.rs")).unwrap();
+        }
+
+        for value in values {
+            set_key(&root, value);
+            let before = contents(&root);
+            let commands = [
+                "generate",
+                "generate --check",
+                "generate --handlers",
+                "generate --workspace --dry-run",
+                "generate --output api",
+                "generate --output api --interface v4",
+            ];
+            let messages = commands.map(|command| run(&root, command, 2));
+            let from_library = generate_workspace(&root).unwrap_err().to_string();
+
+            for message in messages.iter().chain([&from_library]) {
+                let headline = format!("the `{value}` interface no longer exists");
+                for part in [&headline, STEPS, "remove `interface` from `", "api/counterpart.toml`"]
+                {
+                    assert!(message.contains(part), "{contract}: {message}");
+                }
+            }
+            assert!(contents(&root) == before, "{contract} {value}");
+        }
+
+        write_if_changed(&root.join(OPTIONS), &options);
+        run(&root, "generate", 0);
+        assert!(root.join("api/src/lib.rs").exists());
+    }
+}
+
+#[test]
+fn an_earlier_flag_creates_nothing() {
+    let root = project("key-flag");
+    let before = contents(&root);
+    for command in ["init shop.yaml", "init shop.yaml --sdk", "generate shop.proto --output api"] {
+        for value in EARLIER {
+            let printed = run(&root, &format!("{command} --interface {value}"), 2);
+            assert!(
+                printed.contains(STEPS) && printed.contains("remove `--interface`"),
+                "{printed}"
+            );
+        }
+    }
+    assert!(contents(&root) == before);
+}
+
+#[test]
+fn the_message_names_a_section_of_the_changelog() {
+    let changelog = read(&counterpart_test_support::root(), "CHANGELOG.md");
+    let section = STEPS.split('"').nth(1).unwrap();
+    assert!(changelog.lines().any(|line| line.starts_with('#') && line.ends_with(section)));
+}
+
+#[test]
+fn other_commands_find_the_crate_and_ignore_its_key() {
+    let overlay = "overlay: 1.0.0\ninfo: { title: Rename, version: '1' }\n\
+                   actions: [{ target: '$.paths.*.get', update: { operationId: findOrders } }]\n";
+    let root = repository(&[
+        ("Cargo.toml", "[package]\nname = 'shop'\n"),
+        ("shop.yaml", &read(&project("key-ignored"), "shop.yaml")),
+        ("fix.yaml", overlay),
+    ]);
+    run(&root, "generate shop.yaml --overlay fix.yaml --output api", 0);
+    commit(&root);
+    run(&root, "publish", 0);
+
+    let server = Site::start(&[]);
+    let conform = format!("conform {} --dry-run --only findOrders", server.url);
+    let commands = ["check", "check shop.yaml", "publish", "diff main:", &conform];
+    let outputs = || commands.map(|command| run(&root, command, 0));
+    let expected = outputs();
+    assert!(expected[1].contains("with the overlays from `api/counterpart.toml`"), "{expected:?}");
+
+    for value in EARLIER {
+        set_key(&root, value);
+        assert_eq!(outputs(), expected, "{value}");
+    }
+    // The old revision has the key too.
+    commit(&root);
+    assert_eq!(outputs(), expected);
+}
+
+#[test]
+fn replacing_a_crate_from_0_1_that_has_no_key_warns_once() {
+    let version_check = ("api/src/lib.rs", "generated_for!(\"0.2\"", "generated_for!(\"0.1\"");
+    // A CRD crate has no version check, but only had this feature with `v1`.
+    let feature = ("api/Cargo.toml", "[features]\n", "[features]\nserde = []\n");
+    for (contract, (file, current, earlier)) in
+        CONTRACTS.into_iter().zip([version_check, version_check, feature])
+    {
+        let root = generated("key-missing", contract);
+        let make_old = || {
+            let text = read(&root, file);
+            assert!(text.contains(current), "{text}");
+            write_if_changed(&root.join(file), &text.replace(current, earlier));
+        };
+
+        for command in ["generate", "generate --output api"] {
+            make_old();
+            assert!(generate_workspace(&root).unwrap().diagnostics().contains(STEPS));
+            assert!(run(&root, "generate --check", 1).contains(STEPS));
+
+            let printed = run(&root, command, 0);
+            assert!(
+                printed.contains("warning: `api` was generated by Counterpart 0.1"),
+                "{printed}"
+            );
+            assert_eq!(printed.matches(STEPS).count(), 1, "{printed}");
+            assert!(!run(&root, command, 0).contains(STEPS), "{contract}");
+        }
+
+        make_old();
+        set_key(&root, "v4");
+        assert!(!run(&root, "generate", 0).contains(STEPS), "{contract}");
+    }
+}

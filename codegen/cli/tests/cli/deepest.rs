@@ -48,7 +48,7 @@ fn the_commands_of_a_workflow_handle_the_deepest_schemas() {
         write_if_changed(&root.join("old.json"), &document(outer, levels, 1));
         write_if_changed(&root.join("new.json"), &document(outer, levels, 2));
 
-        let output = on_small_stack(&root, "generate new.json --output api --interface v4");
+        let output = on_small_stack(&root, "generate new.json --output api");
         assert!(output.status.success(), "{outer}: {}", text(&output));
         let output = on_small_stack(&root, "diff old.json new.json --format markdown");
         assert!(matches!(output.status.code(), Some(0 | 1)), "{outer}: {}", text(&output));

@@ -7,7 +7,7 @@ use std::fs;
 use std::path::Path;
 use std::process::Command;
 
-use counterpart_build::{Build, Interface, Layout, Membership, Package, Runtime};
+use counterpart_build::{Build, Layout, Membership, Package, Runtime};
 use counterpart_test_support::drift::write_if_changed;
 use counterpart_test_support::random::sample_or_all;
 
@@ -173,9 +173,9 @@ fn protos(directory: &Path, edits: &[Edit]) -> Build {
 }
 
 fn generate(build: Build) -> Files {
-    let runtime = Runtime::Version("0.1".to_owned());
+    let runtime = Runtime::Version(env!("CARGO_PKG_VERSION").to_owned());
     let package = Package { name: "shop".to_owned(), runtime, membership: Membership::Plain };
-    let build = build.interface(Interface::V4).layout(Layout::Crate(package));
+    let build = build.layout(Layout::Crate(package));
     let product = build.generate(&mut |_| ()).unwrap().into_product();
     assert!(!product.has_errors(), "{:?}", product.diagnostics);
     product.files.into_iter().map(|file| (file.path, file.text)).collect()
@@ -281,7 +281,7 @@ fn generate_repairs_conflicts_on_any_line() {
         openapi(&root, &[]);
         protos(&root, &[]);
         write_if_changed(&root.join("Cargo.toml"), "[workspace]\nmembers = ['api']\n");
-        run(&root, &format!("generate {arguments} --interface v4 --output api"), 0);
+        run(&root, &format!("generate {arguments} --output api"), 0);
         let original = contents(&root.join("api"));
 
         for command in ["generate", "generate --output api"] {

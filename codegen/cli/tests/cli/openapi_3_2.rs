@@ -8,7 +8,7 @@ use std::net::TcpStream;
 use std::path::{Path, PathBuf};
 use std::process::{Command, Stdio};
 
-use counterpart_build::{Build, Interface};
+use counterpart_build::Build;
 use counterpart_diagnostic::Diagnostic;
 use counterpart_test_support::programs::Program;
 
@@ -38,7 +38,7 @@ fn taking(media_type: &str, schema: &str) -> String {
 fn repair(root: &Path, code: &str) -> Vec<Diagnostic> {
     let diagnostics = || {
         let build = Build::new(root.join("openapi.yaml")).overlay(root.join("overlay.yaml"));
-        let product = build.interface(Interface::V4).generate(&mut |_| ()).unwrap().into_product();
+        let product = build.generate(&mut |_| ()).unwrap().into_product();
         product
             .diagnostics
             .iter()

@@ -52,7 +52,7 @@ fn project(name: &str, document: &str, options: &str) -> PathBuf {
     let root = folder(name);
     fs::write(root.join("openapi.yaml"), document).unwrap();
     fs::create_dir(root.join("api")).unwrap();
-    let options = format!("document = '../openapi.yaml'\ninterface = 'v4'\n{options}");
+    let options = format!("document = '../openapi.yaml'\n{options}");
     fs::write(root.join("api/counterpart.toml"), options).unwrap();
     root.join("api")
 }

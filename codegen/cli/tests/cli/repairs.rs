@@ -6,7 +6,7 @@ use std::collections::BTreeSet;
 use std::fs;
 use std::path::{Path, PathBuf};
 
-use counterpart_build::{Build, Interface, Product, Sides};
+use counterpart_build::{Build, Product, Sides};
 use counterpart_diagnostic::{Code, Diagnostic, codes};
 use counterpart_test_support::{corpus, root};
 
@@ -19,7 +19,7 @@ const RENAMING: [&Code; 2] = [codes::operation::PATH_COLON, codes::lint::HASHED_
 fn generate(document: &Path, actions: &[&str], scratch: &Path) -> Option<Product> {
     let overlay = scratch.join("overlay.yaml");
     fs::write(&overlay, format!("overlay: 1.0.0\nactions: [{}]", actions.join(", "))).unwrap();
-    let build = Build::new(document).name("api").overlay(overlay).interface(Interface::V4);
+    let build = Build::new(document).name("api").overlay(overlay);
     let build =
         build.advise(codes::lint::UNDESCRIBED_BODY).advise(codes::lint::HASHED_OPERATION_ID);
     let generation = build.sides(Sides::Client).tolerant().generate(&mut |_| ());

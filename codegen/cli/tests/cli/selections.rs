@@ -5,7 +5,7 @@
 use std::fs;
 use std::path::PathBuf;
 
-use counterpart_build::{Build, Interface};
+use counterpart_build::Build;
 
 use crate::command::folder;
 use crate::workspace::run;
@@ -25,7 +25,7 @@ components:
 "
     );
     fs::write(root.join("openapi.yaml"), document).unwrap();
-    let options = format!("document = 'openapi.yaml'\ninterface = 'v4'\n{options}");
+    let options = format!("document = 'openapi.yaml'\n{options}");
     fs::write(root.join("counterpart.toml"), options).unwrap();
     root
 }
@@ -170,7 +170,7 @@ webhooks:
 fn select(tags: &[&str], operations: &[&str]) -> String {
     let document = folder("selection-exclusions").join("openapi.yaml");
     fs::write(&document, SHOP).unwrap();
-    let build = Build::new(document).interface(Interface::V4);
+    let build = Build::new(document);
     let build = tags.iter().copied().fold(build, Build::tag);
     let build = operations.iter().copied().fold(build, Build::operation);
     match build.generate(&mut |_| ()) {

@@ -121,11 +121,10 @@ fn keys(object: &Value) -> Vec<&str> {
 #[test]
 fn an_exclusion_removes_what_only_excluded_operations_use() {
     for options in [
-        "interface = 'v4'\ntag = '!internal'",
-        "interface = 'v4'\noperation = '!secret*'",
-        "interface = 'v4'\noperation = ['!secret_report', '!secret_audit', '!secret_progress']",
-        "interface = 'v4'\ntag = 'pets'\noperation = '!secretProgress'",
-        "interface = 'v1'\ntag = '!internal'",
+        "tag = '!internal'",
+        "operation = '!secret*'",
+        "operation = ['!secret_report', '!secret_audit', '!secret_progress']",
+        "tag = 'pets'\noperation = '!secretProgress'",
     ] {
         let document = served("served-excluding", DOCUMENT, options);
         assert!(!document.to_string().to_lowercase().contains("secret"), "{options}\n{document:#}");
@@ -141,7 +140,7 @@ fn an_exclusion_removes_what_only_excluded_operations_use() {
 
 #[test]
 fn a_selection_without_an_exclusion_only_removes_paths() {
-    let document = served("served-selecting", DOCUMENT, "interface = 'v4'\ntag = 'pets'");
+    let document = served("served-selecting", DOCUMENT, "tag = 'pets'");
     assert_eq!(keys(&document["paths"]), ["/pets"]);
     assert_eq!(keys(&document["webhooks"]), ["petAdded", "secretAudit"]);
     assert_eq!(document["components"]["schemas"]["SecretLock"], json!({ "type": "string" }));
@@ -186,7 +185,7 @@ components:
   schemas:
     Age: { type: integer }
 ";
-    let document = served("served-sharing", SHARING, "interface = 'v4'\ntag = '!internal'");
+    let document = served("served-sharing", SHARING, "tag = '!internal'");
     assert!(!document.to_string().to_lowercase().contains("secret"), "{document:#}");
 
     let target = |holder: &Value| document.pointer(&holder["$ref"].as_str().unwrap()[1..]).unwrap();
@@ -215,7 +214,7 @@ paths:
     get: { tags: [pets], responses: &done { '204': { description: Done. } } }
     delete: { tags: [internal, audit, animals, pets], responses: *done }
 ";
-    let document = served("served-tags", TAGGED, "interface = 'v4'\ntag = '!internal'");
+    let document = served("served-tags", TAGGED, "tag = '!internal'");
     let names = document["tags"].as_array().unwrap().iter().map(|tag| &tag["name"]);
     assert_eq!(names.collect::<Vec<_>>(), ["guide", "animals", "pets"]);
     assert_eq!(document["x-tagGroups"], json!([{ "name": "All", "tags": ["pets"] }]));

@@ -93,7 +93,7 @@ fn a_note_gives_the_overlay_that_opens_closed_schemas() {
         let root = project("undeclared-closed", &closed);
         let api = root.join("api");
         let configure = |more: &str| {
-            let options = "document = '../openapi.yaml'\ninterface = 'v4'\nonly = 'client'";
+            let options = "document = '../openapi.yaml'\nonly = 'client'";
             write_if_changed(&api.join("counterpart.toml"), &format!("{options}\n{KEY}\n{more}"));
         };
         configure("");

@@ -149,13 +149,13 @@ fn only_production_handlers_are_reported() {
 fn a_service_of_the_same_name_in_another_crate_does_not_count() {
     let root = init(package("unserved-versions"), SHOP);
     write_if_changed(&root.join("next.proto"), &SHOP.replace("v1", "v2"));
-    run(&root, "init next.proto --interface v3", 0);
+    run(&root, "init next.proto", 0);
     let code = format!("{SERVED_SHOP}impl next_api::shop::Handlers for App {{}}");
     write_if_changed(&root.join("src/main.rs"), &code);
 
     let printed = run(&root, "generate", 0);
     assert_eq!(printed.matches("has handlers, but").count(), 1, "{printed}");
-    let line = ".add_service(next_api::shop::service(app.clone()).mask_backend_statuses())";
+    let line = ".add_service(next_api::shop::service(app.clone()))";
     assert!(printed.contains(line), "{printed}");
 }
 
@@ -164,7 +164,7 @@ fn crates_that_the_run_restores_are_told_apart() {
     let root = init(package("unserved-restored"), SHOP);
     for name in ["next", "other"] {
         write_if_changed(&root.join(format!("{name}.proto")), SHOP);
-        run(&root, &format!("init {name}.proto --name {name} -o {name} --runtime 0.1"), 0);
+        run(&root, &format!("init {name}.proto --name {name} -o {name} --runtime 0.2"), 0);
     }
     let code = "impl other::shop::Handlers for App {} fn f() { next::shop::service(App); }";
     write_if_changed(&root.join("src/main.rs"), &format!("{SERVED_SHOP}{code}"));

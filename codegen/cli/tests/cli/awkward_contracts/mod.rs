@@ -11,7 +11,7 @@ use std::collections::BTreeSet;
 use std::fs;
 use std::path::{Path, PathBuf};
 
-use counterpart_build::{Build, Interface};
+use counterpart_build::Build;
 use counterpart_test_support::cargo::nested_cargo;
 use counterpart_test_support::components::{slow_tests, soak_tests};
 use counterpart_test_support::drift::write_if_changed;
@@ -33,7 +33,7 @@ const NAMES: &str = "Usuários, 用户, 订单, Заказы, ผู้ใช้
 fn awkward_names(workspace: &Workspace) -> Vec<String> {
     let seed = workspace.folder.join("seed.json");
     write_if_changed(&seed, &documents::tags(&["a", "b"]).to_string());
-    let generation = Build::new(seed).interface(Interface::V4).generate(&mut |_| ()).unwrap();
+    let generation = Build::new(seed).generate(&mut |_| ()).unwrap();
     let lines = generation.product().files.iter().flat_map(|file| file.text.lines());
     let code = lines.filter(|line| !line.trim_start().starts_with("//"));
     let outside_strings = code.flat_map(|line| line.split('"').step_by(2));
@@ -90,7 +90,7 @@ impl Workspace {
 /// trigger.
 fn include_modules(project: &Path) {
     let tests = project.join("api/tests");
-    Build::new(project.join("openapi.json")).interface(Interface::V4).compile_into(&tests).unwrap();
+    Build::new(project.join("openapi.json")).compile_into(&tests).unwrap();
     let source = r#"#![forbid(clippy::disallowed_methods, clippy::perf)]
         #![allow(uncommon_codepoints)]
         mod api { include!("openapi/mod.rs"); }"#;
@@ -232,7 +232,7 @@ fn only_a_new_service_gets_recursive_types() {
 fn a_client_can_keep_its_unrolled_types() {
     let root = package("self-refining-client");
     write_if_changed(&root.join("openapi.json"), &documents::self_refining().to_string());
-    let options = "document = '../openapi.json'\ninterface = 'v4'\nonly = 'client'\n";
+    let options = "document = '../openapi.json'\nonly = 'client'\n";
     for (line, is_unrolled) in [("", false), ("recursive-types = false", true)] {
         write_if_changed(&root.join("api/counterpart.toml"), &format!("{options}{line}"));
 

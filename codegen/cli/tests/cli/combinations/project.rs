@@ -126,7 +126,7 @@ impl Project {
     fn write_options(&self, name: &str, document: &str, options: &str) {
         let runtime = root().join("codegen/runtime").display().to_string();
         let text = format!(
-            "document = '../{document}'\nname = '{name}'\ninterface = 'v4'\nruntime = '{runtime}'\n\
+            "document = '../{document}'\nname = '{name}'\nruntime = '{runtime}'\n\
              {options}"
         );
         self.write(&format!("{name}/counterpart.toml"), &text);

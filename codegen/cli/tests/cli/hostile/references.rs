@@ -11,7 +11,7 @@ use super::{capped, start};
 use crate::command::text;
 use crate::init::{empty, read};
 
-const GENERATE: [&str; 6] = ["generate", "openapi.json", "--output", "api", "--interface", "v4"];
+const GENERATE: [&str; 4] = ["generate", "openapi.json", "--output", "api"];
 
 fn reference(text: &str) -> Value {
     json!({ "$ref": text })

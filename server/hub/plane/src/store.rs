@@ -76,7 +76,10 @@ impl Store {
         store.pending =
             store.objects.iter().map(|(key, text)| (key.clone(), Some(text.clone()))).collect();
         store.flush()?;
+        // The new file stays open and locked, so `write_durably` can't do this.
+        File::open(&new)?.sync_all()?;
         std::fs::rename(new, path)?;
+        counterpart_files::sync_directory(path)?;
         Ok(store)
     }
 

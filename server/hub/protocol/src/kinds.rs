@@ -142,16 +142,20 @@ impl APIResourceSchema {
             spec["conversion"] = conversion.clone();
         }
         let mut schema = Self::new("", spec).with_defaults()?;
-        schema.spec.sort_all_objects();
-        let digest =
-            ring::digest::digest(&ring::digest::SHA256, schema.spec.to_string().as_bytes());
-        let digest = u32::from_be_bytes(*digest.as_ref().first_chunk()?);
-        schema.metadata.name =
-            Some(format!("v{digest:08x}.{}", definition["metadata"]["name"].as_str()?));
+        schema.name_after_content(definition["metadata"]["name"].as_str()?);
         let approval = definition["metadata"]["annotations"][API_APPROVAL].as_str();
         schema.metadata.annotations =
             approval.map(|text| [(API_APPROVAL.to_owned(), text.to_owned())].into());
         Some(schema)
+    }
+
+    /// Names the schema with a digest of its content, followed by `kind`, such as
+    /// `greetings.example.com`.
+    pub fn name_after_content(&mut self, kind: &str) {
+        self.spec.sort_all_objects();
+        let digest = ring::digest::digest(&ring::digest::SHA256, self.spec.to_string().as_bytes());
+        let prefix = digest.as_ref().first_chunk().copied().map_or(0, u32::from_be_bytes);
+        self.metadata.name = Some(format!("v{prefix:08x}.{kind}"));
     }
 
     /// Fills in what Kubernetes adds to a CustomResourceDefinition, but kcp requires of a schema:

@@ -88,8 +88,6 @@ fn limits() -> Limits {
         // The hub adds fields to those of the user.
         header_bytes: 32 << 10,
         header_fields: 200,
-        // This also ends idle connections, which the hub may reuse for 90 seconds.
-        header_timeout: Duration::from_mins(2),
         // The largest `--request-timeout` of the hub.
         request_timeout: Duration::from_hours(1),
         ..Limits::default()

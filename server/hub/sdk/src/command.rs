@@ -4,6 +4,7 @@ use crate::{BootstrapOptions, Error, Hub, Manifest, Provider, files};
 use axum::Router;
 use clap::builder::BoolishValueParser;
 use clap::{Args, CommandFactory, FromArgMatches, Parser, Subcommand};
+use counterpart_process::settings::check_variables;
 use counterpart_process::{LogFormat, Signal, Signals, log};
 use std::ffi::OsString;
 use std::net::IpAddr;
@@ -16,6 +17,8 @@ use tokio::net::TcpListener;
 const MOUNTED: &str = "/var/run/secrets/kedge/kedge-provider-kubeconfig";
 /// The place at which images usually have their schemas.
 const BAKED: &str = "/etc/kedge/schemas";
+/// The variables of `serve` that restrict access, so that a typo in one must stop the server.
+const ACCESS_VARIABLES: &[&str] = &["KEDGE_HUB_CA_FILE", "KEDGE_LISTEN_ADDRESS"];
 
 /// A provider for a Counterpart hub. Runs `serve` if no command is given
 ///
@@ -78,15 +81,15 @@ struct InitFlags {
     /// How long to keep retrying while the control plane or the provider's workspace isn't ready
     #[arg(long, env = "KEDGE_INIT_WAIT", value_name = "SECONDS", default_value_t = 120)]
     wait: u64,
-    /// Continue even if tenants may lose objects, for example because a kind or stored version is
-    /// removed
+    /// Remove the fields that this release doesn't define, and continue even if tenants may lose
+    /// objects, for example because a kind or stored version is removed
     ///
     /// If you remove a version that objects are stored in, kcp can no longer list the kind. A
     /// removed kind stays in tenants' workspaces, but your controllers can't reach its objects or
     /// remove their finalizers.
     ///
-    /// Without this flag, `init` fails without changing anything, even if no tenant has any
-    /// affected objects.
+    /// Without this flag, `init` keeps removed fields as optional. For any other loss, it fails
+    /// without changing anything, even if no tenant has any affected objects.
     #[arg(long, env = "KEDGE_ALLOW_DATA_LOSS", value_parser = BoolishValueParser::new())]
     allow_data_loss: bool,
     /// Keep exporting kinds that this release doesn't define, and warn instead of failing
@@ -221,6 +224,8 @@ impl ServeFlags {
         manifest: Manifest,
         start: impl FnOnce(&Provider) -> Router,
     ) -> Result<(), Error> {
+        check_variables::<CommandLine>(ACCESS_VARIABLES)
+            .map_err(|invalid| Error::Configuration(invalid.to_string()))?;
         let provider = common.provider(manifest)?;
         // A pod may leave the Secret out of this container. Any other path that is missing is a
         // mistake.

@@ -1,6 +1,7 @@
 //! Heartbeats, which tell the hub that the provider runs.
 
 use crate::{Error, Provider};
+use counterpart_formats::ip_address::is_loopback;
 use counterpart_hub_protocol::error_text;
 use hub::client::Client;
 use hub::counterpart::client::ReqwestTransport;
@@ -42,7 +43,7 @@ enum Trust {
 impl Hub {
     /// A hub at this base URL. For `https`, the authorities of the system are trusted, or those of
     /// `SSL_CERT_FILE`. If the server of the kubeconfig has the same origin, its authority is
-    /// trusted too.
+    /// trusted too. `HTTP_PROXY` and `HTTPS_PROXY` apply unless the host is a loopback address.
     pub fn new(url: &str) -> Self {
         Self { url: url.to_owned(), token: None, trust: Trust::System }
     }
@@ -72,11 +73,17 @@ impl Hub {
 
     /// `of_kubeconfig` are certificates in DER that add to those of the system.
     fn transport(&self, of_kubeconfig: &[Vec<u8>]) -> Result<ReqwestTransport, Error> {
+        let url = Url::parse(&self.url).ok();
+        let is_local = url.as_ref().and_then(Url::host_str).is_some_and(is_loopback);
         let builder = reqwest::Client::builder();
+        // A proxy would see the token, and can't reach this machine's loopback address anyway.
+        let builder = if is_local { builder.no_proxy() } else { builder };
         let builder = match &self.trust {
-            Trust::System if of_kubeconfig.is_empty() => {
+            Trust::System if of_kubeconfig.is_empty() && !is_local => {
                 return Ok(ReqwestTransport::new(&self.url));
             }
+            // Many containers have no certificates to load.
+            _ if url.is_some_and(|url| url.scheme() == "http") => builder.tls_certs_only([]),
             Trust::System => builder
                 .tls_certs_merge(of_kubeconfig.iter().flat_map(|der| Certificate::from_der(der))),
             Trust::Authorities(certificates) => builder.tls_certs_only(certificates.clone()),

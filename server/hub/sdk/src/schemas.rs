@@ -49,6 +49,10 @@ pub(crate) fn versions(schema: &APIResourceSchema) -> &[Value] {
     schema.spec["versions"].as_array().map_or(&[], Vec::as_slice)
 }
 
+pub(crate) fn storage_version(schema: &APIResourceSchema) -> Option<&Value> {
+    versions(schema).iter().find(|version| version["storage"] == true)
+}
+
 fn has_webhook(schema: &APIResourceSchema) -> bool {
     schema.spec["conversion"]["strategy"] == "Webhook"
 }

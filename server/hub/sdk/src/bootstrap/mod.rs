@@ -1,6 +1,7 @@
 //! The five steps of `init`.
 
 mod export;
+mod removed_fields;
 mod upgrade;
 mod workspace;
 
@@ -9,7 +10,7 @@ use crate::{Error, Provider};
 use counterpart_hub_protocol::kinds::{
     APIExport, APIExportEndpointSlice, APIResourceSchema, EndpointSliceSpec, ExportReference,
 };
-use counterpart_hub_protocol::{create_if_missing, if_found, is_unavailable, open_backend_warning};
+use counterpart_hub_protocol::{create_if_missing, if_found, is_unavailable};
 use hub_crds::CatalogEntry;
 use k8s_openapi::api::rbac::v1::{ClusterRole, ClusterRoleBinding, Subject};
 use kube::api::{DeleteParams, Patch, PatchParams};
@@ -56,8 +57,8 @@ impl BootstrapOptions {
         Self { wait, ..self }
     }
 
-    /// Applies the manifest even if objects of tenants become unreadable, for example because it
-    /// drops a stored version.
+    /// Applies the manifest as it is, even if it removes a field from tenants' objects, or makes
+    /// them unreadable by dropping a stored version.
     #[must_use]
     pub fn allow_data_loss(self) -> Self {
         Self { allows_data_loss: true, ..self }
@@ -104,7 +105,8 @@ impl Provider {
     /// of each object that is up to date, and warnings go to the log.
     ///
     /// If the kubeconfig is that of another workspace, or the manifest would make objects of
-    /// tenants unreadable, this fails before it changes anything.
+    /// tenants unreadable, this fails before it changes anything. A field that the manifest removes
+    /// stays in the schema as optional, with a warning.
     ///
     /// Schemas cannot change, so the name of each contains a digest of the content. The export has
     /// the permission claims of the manifest. Resources that others have added to it are kept.
@@ -115,9 +117,6 @@ impl Provider {
     ) -> Result<(), Error> {
         let mut progress = Progress { report, told: BTreeSet::new() };
         progress.warn(self.0.manifest.warnings()?);
-        if self.0.entry.spec.backend.is_some() {
-            progress.warn(open_backend_warning(&self.0.entry.metadata));
-        }
         let schemas = self.0.manifest.parse_schemas()?;
         let start = Instant::now();
         let mut pause = FIRST_PAUSE;
@@ -162,15 +161,15 @@ impl Provider {
         progress: &mut Progress<impl FnMut(&str, &str)>,
     ) -> Result<(), Error> {
         self.check_workspace().await?;
-        let upgrade = self.examine_upgrade(schemas).await?.permit(options)?;
+        let upgrade = self.examine_upgrade(schemas).await?.permit(schemas, options)?;
         progress.warn(upgrade.warnings);
         let mut entry = self.0.entry.clone();
         if let Some(declared) = &mut entry.spec.api_export {
-            for schema in schemas {
+            for schema in &upgrade.schemas {
                 self.create_schema(schema).await?;
                 progress.done("APIResourceSchema", &schema.name_any());
             }
-            let export = self.apply_export(declared, schemas, upgrade.kept).await?;
+            let export = self.apply_export(declared, &upgrade.schemas, upgrade.kept).await?;
             progress.done("APIExport", &declared.name);
             progress.warn(export::settle_claims(declared, &export));
             self.create_slice(&export).await?;

@@ -4,8 +4,9 @@
 //! objects still fit, nor migrates them: an object stays in the version in which it was last
 //! written.
 
+use super::removed_fields::RemovedFields;
 use super::{BootstrapOptions, MANAGER};
-use crate::schemas::{kind_name, versions};
+use crate::schemas::{kind_name, storage_version, versions};
 use crate::{Error, Provider};
 use counterpart_hub_protocol::kinds::{
     APIExport, APIResourceSchema, ExportedResource, qualified_name,
@@ -22,11 +23,16 @@ pub(super) struct Consequences {
     losses: Vec<String>,
     /// Kinds that the manifest doesn't define, but that could stay in the export.
     removed: Vec<ExportedResource>,
-    warnings: Vec<String>,
+    /// Fields that the manifest doesn't define, such as "`.spec.size` of `widgets.example.com`".
+    removed_fields: Vec<String>,
+    /// Copies of the manifest's schemas that still have those fields.
+    extended_schemas: Vec<APIResourceSchema>,
 }
 
 /// An upgrade that the options allow.
 pub(super) struct Upgrade {
+    /// The manifest's schemas, with the fields that stay although it doesn't define them.
+    pub(super) schemas: Vec<APIResourceSchema>,
     /// Kinds that stay in the export although the manifest doesn't define them.
     pub(super) kept: Vec<ExportedResource>,
     pub(super) warnings: Vec<String>,
@@ -76,15 +82,21 @@ impl Provider {
 }
 
 impl Consequences {
-    /// Decides what happens to removed kinds. Fails if there is a loss that the options do not allow.
-    pub(super) fn permit(mut self, options: &BootstrapOptions) -> Result<Upgrade, Error> {
+    /// Decides what happens to removed kinds and fields. Fails if there is a loss that the options
+    /// do not allow.
+    pub(super) fn permit(
+        mut self,
+        schemas: &[APIResourceSchema],
+        options: &BootstrapOptions,
+    ) -> Result<Upgrade, Error> {
+        let mut warnings = Vec::new();
         let mut kept = Vec::new();
         for resource in self.removed {
             let kind = qualified_name(&resource.group, &resource.name);
             if options.allows_data_loss {
                 self.losses.push(format!("it drops the kind `{kind}`"));
             } else if options.keeps_removed_kinds {
-                self.warnings.push(format!(
+                warnings.push(format!(
                     "keeping the kind `{kind}` and its objects, although this release doesn't \
                      define it; to remove it, pass `--allow-data-loss`"
                 ));
@@ -96,19 +108,33 @@ impl Consequences {
             }
         }
 
-        if self.losses.is_empty() {
-            return Ok(Upgrade { kept, warnings: self.warnings });
+        for field in &self.removed_fields {
+            if options.allows_data_loss {
+                self.losses.push(format!("it drops the field {field}"));
+            } else {
+                warnings.push(format!(
+                    "keeping the field {field} as optional, although this release doesn't define \
+                     it; to remove it from tenants' objects, pass `--allow-data-loss`"
+                ));
+            }
         }
-        let loss = format!("tenants may lose objects, because {}", self.losses.join(", and "));
-        if !options.allows_data_loss {
-            let help = refusal_help(&kept);
-            return Err(Error::invalid(
-                "refusing to apply the manifest",
-                format_args!("{loss}; {help}"),
-            ));
+
+        if !self.losses.is_empty() {
+            let loss = format!("tenants may lose data, because {}", self.losses.join(", and "));
+            if !options.allows_data_loss {
+                let help = refusal_help(&kept, &self.removed_fields);
+                let reason = format!("{loss}; {help}");
+                return Err(Error::invalid("refusing to apply the manifest", reason));
+            }
+            warnings.push(format!("the manifest is applied, although {loss}"));
         }
-        self.warnings.push(format!("the manifest is applied, although {loss}"));
-        Ok(Upgrade { kept, warnings: self.warnings })
+
+        let choose = |own: &APIResourceSchema| {
+            let extended =
+                self.extended_schemas.iter().find(|other| kind_name(other) == kind_name(own));
+            extended.filter(|_| !options.allows_data_loss).unwrap_or(own).clone()
+        };
+        Ok(Upgrade { schemas: schemas.iter().map(choose).collect(), kept, warnings })
     }
 
     /// `history` has all schemas of the workspace. `init` deletes none, so they tell which versions
@@ -139,27 +165,29 @@ impl Consequences {
                 ));
             }
         }
-        if next.spec["conversion"]["strategy"] != "Webhook"
-            && let (Some(before), Some(after)) = (storage_version(present), storage_version(next))
-        {
-            for path in removed_properties(&before["schema"], &after["schema"], "") {
-                self.warnings.push(format!(
-                    "`{kind}` no longer stores `{path}`, so objects of tenants lose this field"
-                ));
-            }
-        }
+
+        let mut extended = next.clone();
+        let fields = RemovedFields::restore(present, &mut extended);
+        self.extended_schemas.push(extended);
+        self.removed_fields.extend(fields.kept.iter().map(|path| format!("`{path}` of `{kind}`")));
+        self.losses.extend(fields.retyped.iter().map(|path| {
+            format!(
+                "it changes the type of `{path}` of `{kind}`, so the fields in it can't be kept"
+            )
+        }));
     }
 }
 
-/// Explains how to override a refusal. It names the kept kinds, since the override drops them too.
-fn refusal_help(kept: &[ExportedResource]) -> String {
-    let help = "nothing was changed; if no tenant needs these objects, pass `--allow-data-loss`";
-    if kept.is_empty() {
+/// Explains how to override a refusal. It names the kept kinds and fields, since the override drops
+/// them too.
+fn refusal_help(kinds: &[ExportedResource], fields: &[String]) -> String {
+    let help = "nothing was changed; if no tenant needs this data, pass `--allow-data-loss`";
+    let kinds = kinds.iter().map(|kind| format!("`{}`", qualified_name(&kind.group, &kind.name)));
+    let dropped: Vec<_> = kinds.chain(fields.iter().cloned()).collect();
+    if dropped.is_empty() {
         return help.to_owned();
     }
-
-    let kinds: Vec<_> = kept.iter().map(|kind| qualified_name(&kind.group, &kind.name)).collect();
-    format!("{help}, which also drops `{}`", kinds.join("` and `"))
+    format!("{help}, which also drops {}", dropped.join(" and "))
 }
 
 /// Finds a kind in the same group that uses one of a removed kind's names, as happens after a
@@ -178,32 +206,6 @@ fn names(schema: &APIResourceSchema) -> impl Iterator<Item = &str> {
     let long = ["kind", "listKind", "plural", "singular"].map(|field| &names[field]);
     let short = names["shortNames"].as_array().into_iter().flatten();
     long.into_iter().chain(short).filter_map(Value::as_str)
-}
-
-fn storage_version(schema: &APIResourceSchema) -> Option<&Value> {
-    versions(schema).iter().find(|version| version["storage"] == true)
-}
-
-/// The paths of the properties that one JSON schema declares, and that the next one prunes.
-fn removed_properties(before: &Value, after: &Value, path: &str) -> Vec<String> {
-    let keeps_unknown = after["x-kubernetes-preserve-unknown-fields"] == true
-        || after["additionalProperties"].is_object();
-    let mut removed = Vec::new();
-    for (name, property) in before["properties"].as_object().into_iter().flatten() {
-        let is_implicit =
-            path.is_empty() && matches!(name.as_str(), "apiVersion" | "kind" | "metadata");
-        match after["properties"].get(name) {
-            Some(next) => {
-                removed.extend(removed_properties(property, next, &format!("{path}.{name}")));
-            }
-            None if keeps_unknown || is_implicit => {}
-            None => removed.push(format!("{path}.{name}")),
-        }
-    }
-    if let (Some(before), Some(after)) = (before.get("items"), after.get("items")) {
-        removed.extend(removed_properties(before, after, &format!("{path}[]")));
-    }
-    removed
 }
 
 /// Only these resources leave the export when the manifest lacks them. Others were added by

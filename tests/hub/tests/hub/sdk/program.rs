@@ -1,7 +1,8 @@
 //! The quickstart program with the variables and files of a pod.
 
-use super::{GROUP, KCP};
-use counterpart_hub_tests::{ENTRIES, Program, Trouble, World, eventually};
+use super::{GROUP, KCP, init};
+use counterpart_hub_protocol::PUBLIC_PATHS;
+use counterpart_hub_tests::{Backend, ENTRIES, Program, Trouble, World, eventually};
 use counterpart_test_support::programs::program;
 use serde_json::json;
 use std::process::{Command, Output};
@@ -253,26 +254,47 @@ async fn init_waits_reads_files_from_windows_and_names_what_it_skips() {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn init_warns_about_a_backend_without_public_paths() {
+async fn public_paths_that_an_operator_has_added_survive_init() {
     let world = World::start().await;
     let access = world.provision("quickstart").await;
-    let file = world.folder.path().join("entry");
-    let closed = quickstart::manifest().catalog_entry;
-    let open = closed.replace("providers.kedge.faros.sh/public-paths", "example.com/other");
-    for (entry, warnings) in [(open, 1), (closed, 0)] {
-        std::fs::write(&file, entry).unwrap();
-        let mut command = quickstart();
-        command
-            .arg("init")
-            .env("KEDGE_PROVIDER_KUBECONFIG", &access.kubeconfig)
-            .env("KEDGE_CATALOGENTRY_FILE", &file);
-        let output = run(command).await;
-        let log = String::from_utf8_lossy(&output.stderr);
-        assert!(
-            output.status.success() && log.matches("lists no public paths").count() == warnings,
-            "{log}"
-        );
-    }
+    let mut manifest = quickstart::manifest();
+    manifest.catalog_entry = manifest.catalog_entry.replace(PUBLIC_PATHS, "example.com/other");
+    init(&access, manifest.clone()).await.unwrap();
+    let entry = format!("{ENTRIES}/quickstart");
+    let annotation = json!({ "metadata": { "annotations": { PUBLIC_PATHS: "/" } } });
+    access.account.patch(&entry, &annotation).await;
+
+    init(&access, manifest).await.unwrap();
+    let entry = access.account.get(&entry).await.unwrap();
+    assert_eq!(entry["metadata"]["annotations"][PUBLIC_PATHS], "/");
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn heartbeats_to_a_loopback_address_bypass_the_proxy() {
+    let (sender, mut arrivals) = mpsc::unbounded_channel();
+    let serve = async |name: &'static str| {
+        let sender = sender.clone();
+        let report = async move || sender.send(name).unwrap_or_default();
+        Backend::serve(axum::Router::new().fallback(report)).await.url
+    };
+    let (hub, proxy) = (serve("hub").await, serve("proxy").await);
+    let mut command = quickstart();
+    command.envs([("KEDGE_HUB_URL", &*hub), ("KEDGE_HUB_TOKEN", "token"), ("HTTP_PROXY", &*proxy)]);
+    let _provider = Program::start(&mut command);
+    assert_eq!(tokio::time::timeout(super::PATIENCE, arrivals.recv()).await, Ok(Some("hub")));
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn a_misspelled_variable_that_restricts_access_stops_the_provider() {
+    let mut command = Command::new(program("quickstart"));
+    command.args(["serve", "--kubeconfig", "missing"]);
+    command.env_clear().env("KEDGE_LISTEN_ADRESS", "127.0.0.1");
+    let output = run(command).await;
+    let errors = String::from_utf8_lossy(&output.stderr);
+    assert!(
+        output.status.code() == Some(2) && errors.contains("looks like `KEDGE_LISTEN_ADDRESS`"),
+        "{errors}"
+    );
 }
 
 #[tokio::test(flavor = "multi_thread")]

@@ -5,6 +5,7 @@ use crate::eventually;
 use crate::world::{Reply, World, token};
 use base64::Engine;
 use base64::engine::general_purpose::STANDARD;
+use counterpart_hub_protocol::PUBLIC_PATHS;
 use http::Request;
 use serde_json::{Value, json};
 use std::path::PathBuf;
@@ -85,6 +86,16 @@ impl World {
         provider
     }
 
+    /// Like [`add_provider`](Self::add_provider), for a backend whose paths are all public.
+    pub async fn add_public_provider(&self, name: &str, spec: Value) -> ProviderAccess {
+        let provider = self.provision(name).await;
+        provider.export_api().await;
+        let metadata = json!({ "name": name, "annotations": { PUBLIC_PATHS: "/" } });
+        provider.create_entry(metadata, spec).await;
+        self.listed(name).await;
+        provider
+    }
+
     /// Waits until the hub lists a provider, and returns its item.
     pub async fn listed(&self, name: &str) -> Value {
         let token = token("ada");
@@ -123,10 +134,14 @@ impl World {
 
 impl ProviderAccess {
     pub async fn enter_catalogue(&self, name: &str, spec: Value) {
+        self.create_entry(json!({ "name": name }), spec).await;
+    }
+
+    async fn create_entry(&self, metadata: Value, spec: Value) {
         let entry = json!({
             "apiVersion": "providers.kedge.faros.sh/v1alpha1",
             "kind": "CatalogEntry",
-            "metadata": { "name": name },
+            "metadata": metadata,
             "spec": spec,
         });
         self.account.create(ENTRIES, &entry).await;

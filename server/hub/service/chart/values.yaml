@@ -54,8 +54,6 @@ issuer:
   principalTypeClaim: ""
 
 providers:
-  # Set this to true. Otherwise, anyone can call a backend whose catalogue entry lists no public paths.
-  closedBackends: false
   # Whether the kubeconfigs of providers name `publicUrl` instead of kcp. This excludes `serverUrl`.
   throughHub: false
   # The namespace of the providers' pods, which must exist. The hub keeps their kubeconfigs there, and may read and
@@ -74,7 +72,7 @@ providers:
   # Requests that may wait for one provider at the same time, and that one token may have open at kcp.
   requests: null
 
-# How long a connection without a request stays open. Choose more than the idle time of your balancer, such as 75s.
+# How long a connection without a request stays open. It must exceed your load balancer's idle timeout.
 idleTimeout: ""
 # The size of a request's header section, up to 65536. Raise it if tokens with many groups get status 431.
 headerBytes: null

@@ -74,7 +74,7 @@ pub async fn start(settings: Settings) -> Result<RunningServer, Failure> {
         Failure::new(format!("cannot listen on {:?}: {error}", settings.listen))
     })?;
     let address = listener.local_addr()?;
-    let catalogue = Catalogue::new(&settings);
+    let catalogue = Catalogue::new(settings.provider_hosts.clone());
     let handlers = Handlers::new(plane.clone(), catalogue.clone(), verifier.clone(), &settings)?;
     let health = handlers.health.clone();
     let service = handlers.into_service(&settings);
@@ -128,13 +128,6 @@ fn warn_of_unsafe_settings(settings: &Settings) {
             "kubeconfigs for an `http://` address have the token in their server URL, since \
              kubectl sends none without TLS; use `https://` in --public-url and \
              --provider-server-url"
-        );
-    }
-
-    if !settings.closed_backends {
-        tracing::warn!(
-            "backends that list no public paths can be called without a token; --closed-backends \
-             closes them"
         );
     }
 

@@ -67,7 +67,6 @@ async fn show(flags: &Flags) -> Result<(RunningServer, ControlPlane), Failure> {
     let settings = Settings {
         listen: vec![flags.listen],
         provider_hosts: AddressPolicy::new(["localhost", "127.0.0.1"].map(str::to_owned)),
-        closed_backends: true,
         ..Settings::new(kubeconfig, keys, expected)
     };
     let from = SystemTime::now();

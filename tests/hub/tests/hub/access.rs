@@ -369,7 +369,7 @@ async fn a_backend_is_available_from_enable_until_disable() {
     let anonymous = async |path: &str| {
         world.get(&format!("/services/providers/quickstart{path}"), None).await.status
     };
-    assert_eq!(anonymous("/admin").await, 200);
+    assert_eq!(anonymous("/hooks").await, 401);
     let annotations = json!({ "providers.kedge.faros.sh/public-paths": "/hooks" });
     provider
         .account
@@ -378,9 +378,9 @@ async fn a_backend_is_available_from_enable_until_disable() {
             &json!({ "metadata": { "annotations": annotations } }),
         )
         .await;
-    eventually("the annotation is in force", async || anonymous("/admin").await == 401).await;
+    eventually("the annotation is in force", async || anonymous("/hooks").await == 200).await;
     for (path, status) in [
-        ("/hooks", 200),
+        ("/admin", 401),
         ("/hooks/a", 200),
         ("", 401),
         ("/hooks2", 401),

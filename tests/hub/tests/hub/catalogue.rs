@@ -53,10 +53,10 @@ async fn no_provider_can_take_the_name_of_another() {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn the_status_warns_while_a_whole_backend_is_public() {
-    async fn wait_for_warning(provider: &ProviderAccess, expected: bool) {
-        eventually("the warning follows entry and hub", async || {
-            let entry = provider.account.get(&format!("{ENTRIES}/open")).await?;
+async fn the_status_says_that_a_backend_without_the_annotation_is_closed() {
+    async fn wait_for_remark(provider: &ProviderAccess, expected: bool) {
+        eventually("the remark follows the entry", async || {
+            let entry = provider.account.get(&format!("{ENTRIES}/shop")).await?;
             let ready = &entry["status"]["conditions"][0];
             (ready["status"] == "True"
                 && ready["message"].as_str()?.contains(PUBLIC_PATHS) == expected)
@@ -64,18 +64,15 @@ async fn the_status_warns_while_a_whole_backend_is_public() {
         })
         .await;
     }
-    let mut world = World::start().await;
+    let world = World::start().await;
     let provider =
-        world.add_provider("open", catalogue_entry("open", &Backend::start().await.url)).await;
-    wait_for_warning(&provider, true).await;
+        world.add_provider("shop", catalogue_entry("shop", &Backend::start().await.url)).await;
+    wait_for_remark(&provider, true).await;
     for paths in [Some(""), None] {
         let changes = json!({ "metadata": { "annotations": { PUBLIC_PATHS: paths } } });
-        provider.account.patch(&format!("{ENTRIES}/open"), &changes).await;
-        wait_for_warning(&provider, paths.is_none()).await;
+        provider.account.patch(&format!("{ENTRIES}/shop"), &changes).await;
+        wait_for_remark(&provider, paths.is_none()).await;
     }
-    world.settings.closed_backends = true;
-    world.restart().await;
-    wait_for_warning(&provider, false).await;
 }
 
 #[tokio::test(flavor = "multi_thread")]

@@ -34,7 +34,10 @@ async fn a_backend_knows_its_public_address_and_its_redirects_lead_there() {
     };
     let redirecting = Backend::serve(Router::new().fallback(redirect)).await;
     world
-        .add_provider("moved", catalogue_entry("moved", &format!("{}/base", redirecting.url)))
+        .add_public_provider(
+            "moved",
+            catalogue_entry("moved", &format!("{}/base", redirecting.url)),
+        )
         .await;
     for (sent, received) in [
         ("/base/target?a=b", "/services/providers/moved/target?a=b"),
@@ -52,7 +55,7 @@ async fn a_backend_knows_its_public_address_and_its_redirects_lead_there() {
 
     let mut entry = catalogue_entry("echo", &Backend::start().await.url);
     entry["ui"]["children"] = json!([{ "displayName": "Daily", "builtinRoute": "reports.daily" }]);
-    world.add_provider("echo", entry).await;
+    world.add_public_provider("echo", entry).await;
     let request =
         http::Request::post("/services/providers/echo/x").header("x-forwarded-proto", "https");
     let reply =
@@ -126,7 +129,8 @@ async fn a_provider_behind_tls_needs_a_known_authority() {
     let backend =
         Backend::serve(Router::new().route("/mcp", tools).fallback(async || "secure")).await;
     let secure = SecureBackend::start(&backend.url).await;
-    let provider = world.add_provider("secure", catalogue_entry("secure", &secure.url)).await;
+    let provider =
+        world.add_public_provider("secure", catalogue_entry("secure", &secure.url)).await;
     assert_eq!(
         world.get("/services/providers/secure/x", None).await.code(),
         "provider_unreachable"
@@ -155,7 +159,7 @@ async fn a_steady_upload_may_take_longer_than_a_request() {
         Router::new().fallback(async |body: String| format!("{} bytes.", body.len())),
     )
     .await;
-    world.add_provider("store", catalogue_entry("store", &backend.url)).await;
+    world.add_public_provider("store", catalogue_entry("store", &backend.url)).await;
     // A busy machine must not pause for four fifths of this time.
     world.request_timeout = Duration::from_secs(15);
     world.restart().await;
@@ -204,9 +208,10 @@ async fn a_thousand_requests_for_a_slow_provider_hold_up_no_other() {
     let slow = serve_with_long_queue(
         Router::new().route("/slow", get(wait)).with_state(release.subscribe()),
     );
-    world.add_provider("slow", catalogue_entry("slow", &slow)).await;
-    let other =
-        world.add_provider("other", catalogue_entry("other", &Backend::start().await.url)).await;
+    world.add_public_provider("slow", catalogue_entry("slow", &slow)).await;
+    let other = world
+        .add_public_provider("other", catalogue_entry("other", &Backend::start().await.url))
+        .await;
 
     // All connections stay open, also those whose request is refused.
     let mut callers = FuturesUnordered::new();

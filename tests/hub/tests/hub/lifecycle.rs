@@ -107,7 +107,7 @@ impl Platform {
     async fn start_hub(&mut self) -> Program {
         let hub = self.spawn(
             "counterpart-hub serve --kubeconfig admin.kubeconfig --listen 127.0.0.1:0 \
-             --jwt-issuer tests --jwt-audience hub --jwt-secret-file secret --closed-backends",
+             --jwt-issuer tests --jwt-audience hub --jwt-secret-file secret",
         );
         self.world.url.clone_from(&hub.url);
         assert_eq!(self.world.get("/healthz", None).await.status, 200);

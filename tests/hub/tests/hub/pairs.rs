@@ -165,7 +165,7 @@ async fn provoke() {
     unavailable(&mut world).await;
     let backend = Backend::start().await;
     let provider =
-        world.add_provider("quickstart", catalogue_entry("quickstart", &backend.url)).await;
+        world.add_public_provider("quickstart", catalogue_entry("quickstart", &backend.url)).await;
     world.add_tenant(TENANT, "ada").await;
     callers(&world, &provider).await;
     portal(&world).await;
@@ -474,8 +474,10 @@ async fn proxies(world: &World, backend: &Backend) {
     }
     Draft::new("ProxyProviderBackend", "bare").fails("provider_has_no_backend", world).await;
     let headless = json!({ "displayName": "headless", "backend": { "url": backend.url } });
-    world.add_provider("headless", headless).await;
+    world.add_public_provider("headless", headless).await;
     Draft::new("ProxyProviderUi", "headless").fails("provider_has_no_ui", world).await;
+    let page = Draft::new("ProxyProviderUi", "dependent").at("main.js", "export.csv");
+    page.fails("unauthenticated", world).await;
     let url = closing_server().await;
     let gone = world
         .add_provider(

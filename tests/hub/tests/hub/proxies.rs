@@ -1,5 +1,6 @@
 //! Requests that the hub passes on to providers.
 
+use counterpart_hub_protocol::PUBLIC_PATHS;
 use counterpart_hub_protocol::token::{Claims, SigningKey};
 use counterpart_hub_tests::{Backend, ENTRIES, World, catalogue_entry, eventually, token};
 use http::Request;
@@ -11,7 +12,7 @@ use tokio::net::TcpStream;
 async fn world() -> World {
     let world = World::start().await;
     let backend = Backend::start().await;
-    world.add_provider("quickstart", catalogue_entry("quickstart", &backend.url)).await;
+    world.add_public_provider("quickstart", catalogue_entry("quickstart", &backend.url)).await;
     world
 }
 
@@ -73,11 +74,8 @@ async fn callers_without_a_token_pass_without_an_identity() {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn with_closed_backends_no_path_is_public_until_it_is_listed() {
-    let mut world = World::without_hub().await;
-    world.settings.closed_backends = true;
-    world.restart().await;
-    world.wait_until_ready().await;
+async fn no_path_of_a_backend_is_public_until_it_is_listed() {
+    let world = World::start().await;
     let entry = json!({ "displayName": "Store", "backend": { "url": Backend::start().await.url } });
     let provider = world.add_provider("store", entry).await;
     let bucket = "/services/providers/store/buckets/1";
@@ -89,11 +87,37 @@ async fn with_closed_backends_no_path_is_public_until_it_is_listed() {
     assert_eq!(world.get(hook, None).await.code(), "unauthenticated");
     assert_eq!(world.get(bucket, Some(&token("ada"))).await.status, 200);
 
-    let listed = json!({ "metadata": { "annotations": { "providers.kedge.faros.sh/public-paths": "/hooks" } } });
+    let listed = json!({ "metadata": { "annotations": { PUBLIC_PATHS: "/hooks" } } });
     provider.account.patch(&format!("{ENTRIES}/store"), &listed).await;
     eventually("the listed path is public", async || world.get(hook, None).await.status == 200)
         .await;
     assert_eq!(world.get(bucket, None).await.code(), "unauthenticated");
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn the_page_route_does_not_open_a_backend_at_the_same_address() {
+    let world = World::start().await;
+    let url = Backend::start().await.url;
+    let provider = world.add_provider("shared", catalogue_entry("shared", &url)).await;
+    let mut entry = catalogue_entry("apart", &url);
+    entry["backend"]["url"] = Backend::start().await.url.into();
+    world.add_provider("apart", entry).await;
+    let status = async |path: &str| world.get(&format!("/ui/providers/{path}"), None).await.status;
+    for (path, expected) in [
+        ("shared/api/export.csv", 401),
+        ("shared/i18n/de.json", 401),
+        ("shared/assets/main.js", 200),
+        ("shared/orders/7", 200),
+        ("apart/i18n/de.json", 200),
+    ] {
+        assert_eq!(status(path).await, expected, "{path}");
+    }
+
+    let listed = json!({ "metadata": { "annotations": { PUBLIC_PATHS: "/i18n" } } });
+    provider.account.patch(&format!("{ENTRIES}/shared"), &listed).await;
+    eventually("the listed file is public", async || status("shared/i18n/de.json").await == 200)
+        .await;
+    assert_eq!(status("shared/api/export.csv").await, 401);
 }
 
 #[tokio::test(flavor = "multi_thread")]

@@ -9,6 +9,7 @@ use axum::body::{Body, Bytes};
 use counterpart_hub_tests::{Backend, PROVIDERS, World, token};
 use counterpart_test_support::programs::{Program, program};
 use counterpart_test_support::wait::eventually;
+use http::Request;
 use serde_json::json;
 use std::fs::File;
 use std::process::{Command, Stdio};
@@ -36,13 +37,38 @@ fn serve(world: &mut World, flags: &[&str]) -> (Program, String) {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn a_hub_warns_unless_its_backends_are_closed() {
+async fn the_flag_for_closed_backends_is_still_accepted() {
     let mut world = World::without_hub().await;
-    for flags in [&[][..], &["--closed-backends"][..]] {
-        let (_hub, log) = serve(&mut world, flags);
-        let has_warning =
-            log.lines().any(|line| line.contains("WARN") && line.contains("--closed-backends"));
-        assert_eq!(has_warning, flags.is_empty(), "{log}");
+    let (_hub, _) = serve(&mut world, &["--closed-backends"]);
+    assert_eq!(world.get("/healthz", None).await.status, 200);
+}
+
+#[test]
+fn a_misspelled_variable_that_restricts_access_stops_the_hub() {
+    for (typo, intended) in [
+        ("COUNTERPART_REQUIRED_CLAIMS", "COUNTERPART_REQUIRED_CLAIM"),
+        ("COUNTERPART_NO_PASSTHROUGH", "COUNTERPART_NO_PASS_THROUGH"),
+        ("COUNTERPART_PROVIDER_HOST", "COUNTERPART_PROVIDER_HOSTS"),
+        ("COUNTERPART_GROUP_PREFIX", "COUNTERPART_GROUPS_PREFIX"),
+        ("COUNTERPART_USER_NAME_PREFIX", "COUNTERPART_USERNAME_PREFIX"),
+    ] {
+        let mut command = Command::new(program("counterpart-hub"));
+        command.args(["serve", "--kubeconfig", "missing", "--jwt-secret-file", "missing"]);
+        let output = command.env_clear().env(typo, "a").output().unwrap();
+        let errors = String::from_utf8_lossy(&output.stderr);
+        let expected = format!("`{typo}` looks like `{intended}`");
+        assert!(output.status.code() == Some(2) && errors.contains(&expected), "{errors}");
+    }
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn metrics_are_hidden_from_requests_through_a_proxy() {
+    let world = World::start().await;
+    assert!(world.get("/metrics", None).await.text.contains("counterpart_hub_leader"));
+    for (name, value) in [("x-forwarded-for", "192.0.2.1"), ("forwarded", "for=192.0.2.1")] {
+        let request = |path| Request::get(path).header(name, value).body(String::new()).unwrap();
+        assert_eq!(world.send(request("/metrics")).await.code(), "route_not_found");
+        assert_eq!(world.send(request("/readyz")).await.status, 200);
     }
 }
 

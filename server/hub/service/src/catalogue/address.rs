@@ -98,7 +98,13 @@ impl Address {
             .filter(|rest| rest.is_empty() || rest.starts_with(['/', '?', '#']))
     }
 
-    fn is_at(&self, other: &Authority) -> bool {
+    /// The path in front of all others, without a final slash.
+    pub(crate) fn path(&self) -> &str {
+        &self.path
+    }
+
+    /// Whether this address has the same host and port.
+    pub(crate) fn is_at(&self, other: &Authority) -> bool {
         let default = if self.scheme == Scheme::HTTPS { 443 } else { 80 };
         let port = |authority: &Authority| authority.port_u16().unwrap_or(default);
         other.host().eq_ignore_ascii_case(self.authority.host())

@@ -22,7 +22,7 @@ pub(crate) use self::watch::{watch_entries, watch_providers};
 
 use self::entries::Entries;
 use self::mirror::{Key, Mirror, WatchState};
-use crate::Settings;
+use counterpart_hub_protocol::PUBLIC_PATHS;
 use hub_crds::{CatalogEntry, Provider};
 use kube::ResourceExt;
 use std::collections::BTreeSet;
@@ -38,8 +38,6 @@ struct Shared {
     content: RwLock<Content>,
     changed: tokio::sync::watch::Sender<()>,
     policy: AddressPolicy,
-    /// See [`Settings::closed_backends`].
-    closed_backends: bool,
 }
 
 #[derive(Debug, Default)]
@@ -82,6 +80,11 @@ impl Listing {
     pub(crate) fn is_being_deleted(&self) -> bool {
         self.is_being_deleted
     }
+
+    /// The comma-separated prefixes of the backend's paths that need no token.
+    pub(crate) fn public_paths(&self) -> &str {
+        self.entry.annotations().get(PUBLIC_PATHS).map_or("", String::as_str)
+    }
 }
 
 /// The providers as a controller needs them, which must not act on an entry that is missing or out
@@ -110,11 +113,9 @@ impl Changes {
 }
 
 impl Catalogue {
-    pub(crate) fn new(settings: &Settings) -> Self {
-        let policy = settings.provider_hosts.clone();
+    pub(crate) fn new(policy: AddressPolicy) -> Self {
         let changed = tokio::sync::watch::Sender::new(());
-        let closed_backends = settings.closed_backends;
-        Self(Arc::new(Shared { content: RwLock::default(), changed, policy, closed_backends }))
+        Self(Arc::new(Shared { content: RwLock::default(), changed, policy }))
     }
 
     /// All providers whose entry is known, sorted by name. Fails if there is none only because

@@ -3,7 +3,7 @@
 
 use super::mirror::Key;
 use super::{Catalogue, Readiness};
-use counterpart_hub_protocol::{ControlPlane, error_text, if_found, open_backend_warning};
+use counterpart_hub_protocol::{ControlPlane, PUBLIC_PATHS, error_text, if_found};
 use hub_crds::CatalogEntry;
 use hub_crds::catalog_entry::{Condition, ConditionStatus, ConditionType, Reason};
 use k8s_openapi::apimachinery::pkg::apis::meta::v1::Time;
@@ -95,13 +95,13 @@ impl Catalogue {
     }
 
     fn status(&self, entry: &CatalogEntry, workspace: &str, mut readiness: Readiness) -> OwnStatus {
-        // Released providers cannot parse an entry with a condition other than `Ready`, so the
-        // warning has none of its own.
-        if entry.spec.backend.is_some()
-            && !self.0.closed_backends
-            && let Some(warning) = open_backend_warning(&entry.metadata)
-        {
-            readiness.message = format!("{}; warning: {warning}", readiness.message);
+        // Providers from 0.1 can't parse a condition other than `Ready`, so this has none of its own.
+        if entry.spec.backend.is_some() && !entry.annotations().contains_key(PUBLIC_PATHS) {
+            readiness.message = format!(
+                "{}; every path of the backend needs a token, because the entry has no \
+                 `{PUBLIC_PATHS}` annotation",
+                readiness.message
+            );
         }
         let address = |url: Option<&String>| {
             url.and_then(|url| self.address(url)).map(|address| address.to_string())

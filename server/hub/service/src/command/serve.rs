@@ -1,7 +1,8 @@
 //! `counterpart-hub serve`
 
-use crate::settings::{ServeFlags, Settings};
+use crate::settings::{ACCESS_VARIABLES, ServeFlags, Settings};
 use crate::start;
+use counterpart_identity::flags::ACCESS_VARIABLES as TOKEN_VARIABLES;
 use counterpart_process::command::{CommandError, CommandResult, print};
 use counterpart_process::settings::check_variables;
 use counterpart_process::{Signal, Signals, allow_open_files, log};
@@ -16,7 +17,7 @@ pub(super) fn run(flags: ServeFlags) -> CommandResult {
     let mut settings = flags.into_settings()?;
     settings.limits.connections = settings.limits.connections.max(affordable_connections());
     log::start(settings.log);
-    check_variables::<ServeFlags>(&[])?;
+    check_variables::<ServeFlags>(&[ACCESS_VARIABLES, TOKEN_VARIABLES].concat())?;
     if settings.provider_hosts.has_useless_pattern() {
         tracing::warn!(
             "an item of --provider-hosts has a scheme, a port or a path, and matches no host"

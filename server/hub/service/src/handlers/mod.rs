@@ -51,7 +51,6 @@ pub(crate) struct Handlers {
     user_names: UserNameRule,
     groups_claim: String,
     renewal: Renewal,
-    closed_backends: bool,
 }
 
 impl Handlers {
@@ -83,7 +82,6 @@ impl Handlers {
                 retry: settings.access_check_interval,
                 lifetime: settings.access_lifetime,
             },
-            closed_backends: settings.closed_backends,
             user_names: UserNameRule::new(settings),
             groups_claim: settings.groups_claim.clone(),
             verifier,

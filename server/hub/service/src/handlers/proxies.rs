@@ -1,13 +1,13 @@
 //! User interfaces and backends of providers.
 
-use super::access::OpenRequest;
+use super::access::{OpenRequest, page_files, require_public_or_token};
 use super::{Handlers, access_ended, failure, loading, provider_not_found};
 use crate::catalogue::Listing;
 use crate::proxy::{Destination, ForwardError, Mount, Permit};
 use crate::signing_keys::is_token_missing;
 use counterpart::server::{Internal, OriginalRequest};
 use counterpart_hub_protocol::error_text;
-use http::HeaderMap;
+use http::{HeaderMap, Uri};
 use hub::prelude::*;
 use hub::problem::{
     ProviderHasNoBackend, ProviderHasNoUi, ProviderNotReady, ProviderOverloaded, ProviderTimedOut,
@@ -40,9 +40,12 @@ impl Proxies for Handlers {
         let ui =
             ui.ok_or_else(|| ProviderHasNoUi::because("the provider has no user interface"))?;
         self.require_ready(&listing)?;
-        let path =
-            if is_file(ui, &request.path) { request.path } else { ui.index_path_or_default() };
+        let names_file = is_file(ui, &request.path);
+        let path = if names_file { request.path } else { ui.index_path_or_default() };
         let destination = self.destination(&listing, Mount::Ui, &path, original.uri().query())?;
+        if names_file {
+            self.require_page_file(&listing, &destination.target)?;
+        }
         let response = self
             .forwarder
             .forward(original, destination, HeaderMap::new(), Permit::UNLIMITED)
@@ -65,7 +68,7 @@ impl Proxies for Handlers {
             return Err(ProviderHasNoBackend::because("the provider has no backend").into());
         }
         self.require_ready(&listing)?;
-        self.require_public_or_token(&call, &listing, &request.path)?;
+        require_public_or_token(&call, &listing, &request.path)?;
         let identity = self.backend_identity(&call, &listing).await?;
         let fields = match &identity {
             Some(identity) => identity.headers(&listing, &self.keys).await.map_err(key_failure)?,
@@ -91,6 +94,23 @@ impl Handlers {
     fn require_ready(&self, listing: &Listing) -> Result<(), ProviderNotReady> {
         let readiness = self.catalogue.readiness(&listing.entry);
         if readiness.is_ready { Ok(()) } else { Err(ProviderNotReady::because(readiness.message)) }
+    }
+
+    fn require_page_file(
+        &self,
+        listing: &Listing,
+        file: &Uri,
+    ) -> Result<(), problem::Unauthenticated> {
+        let backend = listing.entry.spec.backend.as_ref();
+        let backend = backend.and_then(|backend| self.catalogue.address(&backend.url));
+        if backend.is_none_or(|own| page_files::may_be_fetched(file, &own, listing.public_paths()))
+        {
+            return Ok(());
+        }
+        Err(problem::Unauthenticated::because(
+            "this file is under the provider's backend, and is neither a page asset nor a public \
+             path",
+        ))
     }
 
     fn destination<'a>(

@@ -82,6 +82,11 @@ impl Operations for Front {
             || is_for_control_plane(path)
             || self.service.is_pass_through(request.method(), request.uri())
     }
+
+    /// The metrics name every provider, so they're hidden from whoever comes through a proxy.
+    fn may_read_metrics(&self, request: &Request<Body>) -> bool {
+        !["forwarded", "x-forwarded-for"].iter().any(|name| request.headers().contains_key(*name))
+    }
 }
 
 impl Front {

@@ -4,6 +4,14 @@
 use counterpart_identity::flags::{Audience, RuleFlags, TokenFlags};
 use counterpart_process::settings::{ConnectionFlags, ShutdownFlag};
 
+/// The hub's own variables that restrict access, so that a typo in one must stop the server.
+pub(crate) const ACCESS_VARIABLES: &[&str] = &[
+    "COUNTERPART_GROUPS_PREFIX",
+    "COUNTERPART_NO_PASS_THROUGH",
+    "COUNTERPART_PROVIDER_HOSTS",
+    "COUNTERPART_USERNAME_PREFIX",
+];
+
 #[derive(Debug, Clone)]
 pub(crate) struct Hub;
 
@@ -77,10 +85,9 @@ pub(crate) struct ServeFlags {
     /// compare `type` or validate responses against the contract file.
     #[arg(long, env = "COUNTERPART_PROBLEM_TYPE_BASE", value_name = "URL")]
     pub(super) problem_type_base: Option<String>,
-    /// Require a token for all requests to backends whose catalog entry lists no public paths.
-    /// Recommended, because otherwise anyone can call these backends
-    #[arg(long, env = "COUNTERPART_CLOSED_BACKENDS")]
-    pub(super) closed_backends: bool,
+    /// Has no effect, since backends are always closed. The chart sets it for older images
+    #[arg(long, env = "COUNTERPART_CLOSED_BACKENDS", hide = true)]
+    closed_backends: bool,
     /// Reject requests to `/clusters/`, `/services/apiexport/` and `/shards/` instead of proxying
     /// them. `kubectl` and providers must then connect to the control plane directly
     #[arg(long, env = "COUNTERPART_NO_PASS_THROUGH")]

@@ -5,7 +5,7 @@
 mod flags;
 mod parse;
 
-pub(crate) use self::flags::{ControlPlaneFlag, Hub, ServeFlags};
+pub(crate) use self::flags::{ACCESS_VARIABLES, ControlPlaneFlag, Hub, ServeFlags};
 
 use crate::catalogue::AddressPolicy;
 use counterpart_identity::{ExpectedClaims, KeySource, PrincipalTypeClaim, TokenRules};
@@ -70,9 +70,6 @@ pub struct Settings {
     /// The kubeconfig of the cluster that runs these pods. `None` selects the cluster that the hub
     /// runs in.
     pub pod_kubeconfig: Option<PathBuf>,
-    /// Whether a backend that lists no public paths has none. Otherwise, all of its paths are
-    /// public.
-    pub closed_backends: bool,
     /// Whether the hub passes the requests of `kubectl` and of controllers on to the control plane.
     pub pass_through: bool,
     /// Whether the kubeconfigs of providers name [`public_url`](Self::public_url), which must then
@@ -96,7 +93,8 @@ pub struct Settings {
 impl Settings {
     /// Takes the settings that have no default. The others get the same defaults as their flags.
     pub fn new(kubeconfig: impl Into<PathBuf>, keys: KeySource, expected: ExpectedClaims) -> Self {
-        let principal_type = PrincipalTypeClaim::optional(None);
+        let mut token_rules = TokenRules::default();
+        token_rules.principal_type = PrincipalTypeClaim::optional(None);
         Self {
             listen: vec![(Ipv4Addr::LOCALHOST, 8080).into()],
             kubeconfig: kubeconfig.into(),
@@ -111,7 +109,7 @@ impl Settings {
             oidc_client_id: None,
             oidc_client_secret_file: None,
             oidc_scopes: ["openid", "profile", "email", "offline_access"].map(str::to_owned).into(),
-            token_rules: TokenRules { principal_type, ..TokenRules::default() },
+            token_rules,
             kubectl_client_id: None,
             username_claim: None,
             username_prefix: None,
@@ -122,7 +120,6 @@ impl Settings {
             tool_timeout: Duration::from_mins(10),
             pod_namespace: None,
             pod_kubeconfig: None,
-            closed_backends: false,
             pass_through: true,
             kubeconfigs_through_hub: false,
             public_ca_file: None,

@@ -75,7 +75,6 @@ impl ServeFlags {
             tool_timeout: tool_timeout?.unwrap_or(default.tool_timeout),
             pod_namespace: self.pod_namespace.filter(|name| !name.is_empty()),
             pod_kubeconfig: pod_kubeconfig?,
-            closed_backends: self.closed_backends,
             pass_through: !self.no_pass_through,
             kubeconfigs_through_hub: self.kubeconfigs_through_hub,
             public_ca_file: public_ca_file?,

@@ -20,7 +20,7 @@ async fn a_provider_and_kubectl_only_need_the_address_of_the_hub() {
     platform.write("hub.kubeconfig", &platform.world.admin_kubeconfig());
     let hub = platform.spawn(&format!(
         "counterpart-hub serve --kubeconfig hub.kubeconfig --listen {address} --jwt-issuer tests \
-         --jwt-secret-file secret --closed-backends --public-url {} --public-ca-file hub-ca.pem \
+         --jwt-secret-file secret --public-url {} --public-ca-file hub-ca.pem \
          --kubeconfigs-through-hub",
         front.url
     ));

@@ -3,10 +3,12 @@
 //! It takes two things: the caller has the right to use the provider in a workspace, and that
 //! workspace has enabled the provider's API, if there is one.
 
+pub(super) mod page_files;
 pub(super) mod page_token;
 mod public_paths;
 mod renewal;
 
+pub(super) use self::public_paths::require_public_or_token;
 pub(super) use self::renewal::OpenRequest;
 
 use super::authenticator::KeyUnavailable;
@@ -16,12 +18,10 @@ use crate::enablement::Bindings;
 use crate::proxy::Identity;
 use crate::tenants::{Right, TenantName, keep_allowed};
 use counterpart::server::{Call, Failure};
-use counterpart_hub_protocol::PUBLIC_PATHS;
 use counterpart_hub_protocol::token::{Claims, Tenant};
 use hub::operations::{CreatePageTokenError, CreatePageTokenRequest, ProxyProviderBackendError};
 use hub::problem::{ControlPlaneUnavailable, NotAMember, ProviderNotEnabled, Unauthenticated};
 use hub::types::PageToken;
-use kube::ResourceExt;
 use std::time::Duration;
 
 /// The portal renews the token of an open page after half of this time.
@@ -125,24 +125,6 @@ impl Handlers {
             _ => return Err(not_a_member().into()),
         };
         Ok(Some(Identity { user: call.caller().subject().to_owned(), tenant }))
-    }
-
-    /// Refuses a request without a token, unless its path is public. `path` is the part after the
-    /// name of the provider, as it was sent.
-    pub(super) fn require_public_or_token(
-        &self,
-        call: &Call,
-        provider: &Listing,
-        path: &str,
-    ) -> Result<(), Unauthenticated> {
-        let is_public = match provider.entry.annotations().get(PUBLIC_PATHS) {
-            Some(prefixes) => public_paths::is_public(prefixes, path),
-            None => !self.closed_backends,
-        };
-        if call.caller().is_anonymous() && !is_public {
-            return Err(Unauthenticated::because("this path of the provider needs a token"));
-        }
-        Ok(())
     }
 
     /// Returns the workspace, if it has enabled the provider and the caller may use it there.

@@ -1,9 +1,26 @@
 //! The paths of a backend that can be called without a token.
 
+use crate::catalogue::Listing;
+use counterpart::server::Call;
+use hub::problem::Unauthenticated;
+
 /// Parts of a path that some servers resolve before they choose a route, in lower case. `%25` can
 /// hide any of the others, and parsers of URLs drop control characters, which begin with `%0` or
 /// `%1`.
 const AMBIGUOUS: [&str; 10] = ["..", "\\", ";", "%2e", "%2f", "%5c", "%3b", "%25", "%0", "%1"];
+
+/// Refuses a request without a token, unless its path is public. `path` is the part after the name
+/// of the provider, as it was sent.
+pub(in crate::handlers) fn require_public_or_token(
+    call: &Call,
+    provider: &Listing,
+    path: &str,
+) -> Result<(), Unauthenticated> {
+    if call.caller().is_anonymous() && !is_public(provider.public_paths(), path) {
+        return Err(Unauthenticated::because("this path of the provider needs a token"));
+    }
+    Ok(())
+}
 
 /// Whether a path, as it was sent, begins with one of the prefixes in a list such as
 /// `/hooks, /ws/connect`.

@@ -1,6 +1,6 @@
 //! Repeats the decision about a request for as long as it is open.
 
-use super::page_token;
+use super::{page_token, require_public_or_token};
 use crate::catalogue::Listing;
 use crate::handlers::{Handlers, failure, loading, not_a_member, provider_not_found};
 use crate::proxy::{Access, Lapse, Permit};
@@ -71,7 +71,7 @@ impl Handlers {
         let present = present
             .filter(|present| present.cluster == provider.cluster)
             .ok_or_else(provider_not_found)?;
-        self.require_public_or_token(call, &present, path)?;
+        require_public_or_token(call, &present, path)?;
         let Some(tenant) = tenant else { return Ok(()) };
         let name = TenantName { org: tenant.org.clone(), workspace: tenant.workspace.clone() };
         if self.tenant_using(call, &name, &present).await? == *tenant {

@@ -2,11 +2,11 @@
 //!
 //! Servers run on threads of their own: a test may pause its clock, and the servers go on.
 
-use std::fmt::{Debug, Display};
 use std::net::{SocketAddr, TcpListener};
 use std::sync::LazyLock;
 
-use counterpart::client::{CallError, ReqwestTransport};
+use counterpart::client::{Error, ReqwestTransport};
+use counterpart::message::Response;
 use counterpart::server::{Failure, Service};
 use tokio::runtime::{Builder, Runtime};
 
@@ -50,12 +50,8 @@ pub fn transport(server: SocketAddr) -> ReqwestTransport {
 /// # Panics
 ///
 /// If the call failed with anything but a documented problem.
-pub fn forward<R, E: Display + Debug>(outcome: Result<R, CallError<E>>) -> Result<R, Failure<E>> {
-    match outcome {
-        Ok(response) => Ok(response),
-        Err(CallError::Problem(problem)) => Err(Failure::Problem(problem)),
-        Err(other) => panic!("{other}: {other:?}"),
-    }
+pub fn forward<R, E: Response + 'static>(outcome: Result<R, Error<E>>) -> Result<R, Failure<E>> {
+    outcome.map_err(|error| Failure::Problem(error.into_problem().expect("a documented problem")))
 }
 
 /// Runs a task with a listener on a free port.

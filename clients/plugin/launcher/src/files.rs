@@ -1,8 +1,7 @@
-//! Reading of small text files, and writing of whole files.
+//! Reads small text files, and removes files that may not exist.
 
-use std::fs::{self, File, Permissions};
+use std::fs::{self, File};
 use std::io::{self, Read};
-use std::os::unix::fs::PermissionsExt;
 use std::path::Path;
 
 /// Largest lock file, signature, key or checksum file, in bytes.
@@ -35,23 +34,6 @@ pub(crate) fn read_text(source: impl Read) -> io::Result<String> {
         [0xef, 0xbb, 0xbf, rest @ ..] | rest => str::from_utf8(rest).ok().map(str::to_owned),
     };
     text.ok_or_else(|| io::Error::new(io::ErrorKind::InvalidData, "not valid UTF-8"))
-}
-
-/// Writes a file in such a way that it is never seen incomplete.
-pub(crate) fn replace(path: &Path, mut content: impl Read, mode: u32) -> io::Result<()> {
-    let permissions = Permissions::from_mode(mode);
-    let mut file = tempfile::Builder::new()
-        .prefix(".")
-        .permissions(permissions)
-        .tempfile_in(folder_of(path))?;
-    io::copy(&mut content, &mut file)?;
-    file.as_file().sync_all()?;
-    file.persist(path).map(|_| ()).map_err(|error| error.error)
-}
-
-/// The folder that contains a file; `.` for a bare name.
-pub(crate) fn folder_of(path: &Path) -> &Path {
-    path.parent().filter(|folder| !folder.as_os_str().is_empty()).unwrap_or(Path::new("."))
 }
 
 /// Treats a file that does not exist as removed.

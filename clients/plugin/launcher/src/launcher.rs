@@ -4,12 +4,12 @@ use std::path::{Path, PathBuf};
 use std::sync::Arc;
 use std::time::Duration;
 
+use counterpart_files::directory;
 use counterpart_plugin_protocol::PROTOCOL_VERSION;
 use plugin::counterpart_grpc::Method;
 
 use crate::connection::Connection;
 use crate::error::{ProviderError, Reason};
-use crate::files::folder_of;
 use crate::install::signed;
 use crate::lock::{Entry, Lock};
 use crate::lock_file::{Digest, LockFile, ProviderId, Signer};
@@ -208,7 +208,7 @@ impl Launcher {
 
     /// The folder at which paths in the lock file begin.
     pub(crate) fn folder(&self) -> &Path {
-        folder_of(&self.lock_file)
+        directory(&self.lock_file)
     }
 }
 

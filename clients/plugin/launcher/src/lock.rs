@@ -2,13 +2,14 @@
 
 use std::collections::BTreeMap;
 use std::fs::File;
-use std::io;
+use std::io::{self, Write};
 use std::path::Path;
 
+use counterpart_files::{directory, write_durably};
 use serde::{Deserialize, Serialize};
 
 use crate::error::Reason;
-use crate::files::{folder_of, read_small_file, replace};
+use crate::files::read_small_file;
 use crate::lock_file::{Digest, LockFile, LockedProvider, ProviderId, without_duplicates};
 use crate::platform::normalize;
 use crate::publisher::Publisher;
@@ -72,7 +73,7 @@ impl Lock {
     ) -> Result<T, E> {
         let failed = |error: io::Error| invalid(path, &error);
         // The lock is on the folder, since the file is replaced.
-        let folder = File::open(folder_of(path)).map_err(failed)?;
+        let folder = File::open(directory(path)).map_err(failed)?;
         folder.lock().map_err(failed)?;
         let old = Self::read(path)?;
         let mut new = old.clone();
@@ -80,9 +81,7 @@ impl Lock {
         if new != old {
             let text =
                 serde_json::to_string_pretty(&new).map_err(|error| invalid(path, &error))? + "\n";
-            replace(path, text.as_bytes(), 0o644)
-                .and_then(|()| folder.sync_all())
-                .map_err(failed)?;
+            write_durably(path, 0o644, |file| file.write_all(text.as_bytes())).map_err(failed)?;
         }
         Ok(result)
     }

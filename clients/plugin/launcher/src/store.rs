@@ -8,8 +8,10 @@ use std::io::{self, Seek};
 use std::os::unix::fs::DirBuilderExt;
 use std::path::{Path, PathBuf};
 
+use counterpart_files::write_durably;
+
 use crate::error::Reason;
-use crate::files::{removed, replace};
+use crate::files::removed;
 use crate::lock::Lock;
 use crate::lock_file::{Digest, ProviderId};
 use crate::program::{Place, Program, open_installed, open_named};
@@ -62,7 +64,9 @@ impl Store {
         let folder = self.folder(id, digest);
         let write = |name, part: &Part, mode| {
             (&part.copy.file).rewind()?;
-            replace(&folder.join(name), &part.copy.file, mode)
+            write_durably(&folder.join(name), mode, |file| {
+                io::copy(&mut &part.copy.file, file).map(drop)
+            })
         };
         let stored = self.create(&folder).and_then(|()| {
             write(FILE, release.file(), 0o755)?;

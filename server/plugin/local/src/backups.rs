@@ -6,6 +6,7 @@ use std::os::unix::fs::DirBuilderExt;
 use std::path::{Path, PathBuf};
 use std::time::SystemTime;
 
+use counterpart_files::{remove_partial_files, write_durably};
 use counterpart_plugin_sdk::event::log;
 use counterpart_plugin_sdk::operations::RestoreError;
 use counterpart_plugin_sdk::problem::{Integrity, Invalid, NotFound};
@@ -17,7 +18,7 @@ use serde::{Deserialize, Serialize};
 use sha2::{Digest, Sha256};
 use uuid::Uuid;
 
-use crate::site::{Site, read, replace, write};
+use crate::site::{Site, read, write};
 use crate::stack::{Stack, StackState, machine};
 
 /// The data that a stack consists of.
@@ -76,7 +77,7 @@ impl Backups {
         DirBuilder::new().recursive(true).mode(0o700).create(&self.folder)?;
         let id = Uuid::new_v4();
         let is_folder = class == DataClass::Database && state.command.is_some();
-        replace(&self.content(id), |file| match class {
+        write_durably(&self.content(id), 0o600, |file| match class {
             _ if is_folder => self.site.pack_data(BufWriter::new(file)),
             DataClass::Database => {
                 // Notes that are added from now on do not belong to the backup.
@@ -190,7 +191,8 @@ impl Backups {
             return self.site.swap_data();
         }
         let mut content = File::open(self.content(backup.id))?;
-        replace(&self.site.database(), |file| io::copy(&mut content, file).map(drop))
+        remove_partial_files(&self.site.database())?;
+        write_durably(&self.site.database(), 0o600, |file| io::copy(&mut content, file).map(drop))
     }
 
     pub(crate) fn item(&self, backup: &Backup) -> BackupItem {

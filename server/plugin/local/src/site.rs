@@ -3,10 +3,11 @@
 use std::collections::BTreeMap;
 use std::fs::{DirBuilder, File, OpenOptions};
 use std::io::{self, Write};
-use std::os::unix::fs::{DirBuilderExt, OpenOptionsExt};
+use std::os::unix::fs::DirBuilderExt;
 use std::path::{Path, PathBuf};
 use std::time::SystemTime;
 
+use counterpart_files::write_durably;
 use serde::de::DeserializeOwned;
 use serde::{Deserialize, Serialize};
 use sha2::{Digest, Sha256};
@@ -184,21 +185,5 @@ pub(crate) fn read<T: DeserializeOwned>(path: &Path) -> io::Result<Option<T>> {
 
 /// Writes a JSON file.
 pub(crate) fn write(path: &Path, value: &impl Serialize) -> io::Result<()> {
-    replace(path, |file| file.write_all(&serde_json::to_vec(value)?))
-}
-
-/// Replaces a file as a whole: after a crash, it has the old or the new content.
-pub(crate) fn replace(
-    path: &Path,
-    write: impl FnOnce(&mut File) -> io::Result<()>,
-) -> io::Result<()> {
-    let new = path.with_extension("new");
-    let mut file =
-        OpenOptions::new().write(true).create(true).truncate(true).mode(0o600).open(&new)?;
-    // Half a backup would keep a full disk full.
-    write(&mut file)
-        .and_then(|()| file.sync_all())
-        .inspect_err(|_| drop(std::fs::remove_file(&new)))?;
-    std::fs::rename(new, path)?;
-    path.parent().map_or(Ok(()), |folder| File::open(folder)?.sync_all())
+    write_durably(path, 0o600, |file| file.write_all(&serde_json::to_vec(value)?))
 }

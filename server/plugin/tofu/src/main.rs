@@ -16,6 +16,7 @@ mod logs;
 mod outputs;
 mod planning;
 mod previews;
+mod protection;
 mod provider;
 mod recovery;
 mod reports;

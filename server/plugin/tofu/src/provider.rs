@@ -33,6 +33,7 @@ use crate::ephemeral::Supplied;
 use crate::failure::{unchanged, unsupported};
 use crate::folder::Folder;
 use crate::previews::{self, Previews};
+use crate::protection::{self, ConfiguredModules};
 use crate::stack::{Stack, StackState};
 use crate::{backups, exec, logs, outputs, planning, recovery, reports, settings, teardown};
 
@@ -62,6 +63,7 @@ pub(crate) const PROFILE: Profile = Profile {
 pub(crate) struct TofuProvider {
     previews: Previews,
     supplied: Supplied,
+    modules: ConfiguredModules,
 }
 
 impl Provider for TofuProvider {
@@ -110,6 +112,7 @@ impl Provider for TofuProvider {
         } = request;
         let state = Box::pin(planning::state(&call, &request, &self.supplied)).await?;
         let warnings = if Requests::from_call(&call).unapplied_edits {
+            self.modules.insert(request.envelope.as_ref(), &state.settings.module);
             let edits = state.settings.unapplied_edits(&state.module);
             edits.into_iter().chain(state.retained_warnings()).collect()
         } else {
@@ -200,11 +203,20 @@ impl Provider for TofuProvider {
         events: DestroyEventSender,
     ) -> Result<types::StackResult, DestroyError> {
         let types::StackRequest { context, envelope, plan, ownership: _ } = request;
-        let mut stack =
-            Stack::open::<DestroyError>(&call, envelope.as_ref(), plan.as_ref()).await?;
-        if envelope.as_ref().is_some_and(|envelope| envelope.protected) {
+        let (envelope, plan) = (envelope.as_ref(), plan.as_ref());
+        let mut stack = Stack::open::<DestroyError>(&call, envelope, plan).await?;
+        if envelope.is_some_and(|envelope| envelope.protected) {
             return Err(Conflict::new(Outcome::NothingChanged, "the stack is protected").into());
         }
+        let edited = self.modules.find(&stack);
+        if stack.workspace.lacks_protection_in(&edited)
+            && stack.collect_state().map_err(unchanged::<DestroyError>)? > 0
+        {
+            drop(stack);
+            Box::pin(protection::check(&call, (envelope, plan), &edited, &self.supplied)).await?;
+            stack = Stack::open::<DestroyError>(&call, envelope, plan).await?;
+        }
+
         if Requests::from_call(&call).no_refresh {
             stack.workspace.skip_refresh();
         }

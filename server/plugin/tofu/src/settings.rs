@@ -16,7 +16,7 @@ use crate::stack::StackState;
 #[derive(Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub(crate) struct Settings {
-    module: PathBuf,
+    pub(crate) module: PathBuf,
     #[serde(default)]
     pub(crate) variables: Variables,
     #[serde(default)]
@@ -54,8 +54,8 @@ impl Settings {
             Err(cause) => cause.to_string(),
         };
         let message = format!(
-            "{finding}; `destroy` uses the module as it was applied, so an edit such as \
-             `prevent_destroy` has no effect before `apply`"
+            "{finding}; `destroy` uses the module as it was applied, so edits other than a new \
+             `prevent_destroy` have no effect before `apply`"
         );
         Some(warning("/module", "unapplied", &message))
     }

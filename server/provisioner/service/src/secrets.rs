@@ -1,17 +1,18 @@
 //! Generated secrets, one file for each. The operator serves the folder over HTTPS.
 
-use std::fs::{DirBuilder, Permissions};
-use std::io::{self, ErrorKind};
-use std::os::unix::fs::{DirBuilderExt, PermissionsExt};
+use std::fs::DirBuilder;
+use std::io::{self, ErrorKind, Write};
+use std::os::unix::fs::DirBuilderExt;
 use std::path::{Path, PathBuf};
 
 use base64::Engine;
 use base64::engine::general_purpose::STANDARD as BASE64;
+use counterpart_files::{remove_partial_files, write_durably};
 use counterpart_provisioner_starter::{Failure, SecretUrl};
 use ring::rand::{SecureRandom, SystemRandom};
 use ring::{digest, hmac, pbkdf2};
 use tokio::fs;
-use tokio::io::AsyncWriteExt;
+use tokio::task::spawn_blocking;
 
 #[derive(Debug, Clone)]
 pub(crate) struct Secrets {
@@ -98,8 +99,8 @@ impl Secrets {
 
     /// Checks that [`remove`](Self::remove) will be able to change the folder.
     pub(crate) async fn check_removable(&self, name: &str) -> Result<(), Failure> {
-        let partial = self.partial(name);
-        let tried = async { fs::write(&partial, "").await.and(fs::remove_file(&partial).await) };
+        let probe = self.folder.join(format!("{name}.partial"));
+        let tried = async { fs::write(&probe, "").await.and(fs::remove_file(&probe).await) };
         tried.await.map_err(|error| Failure::in_file(&self.folder, &error))
     }
 
@@ -113,27 +114,15 @@ impl Secrets {
         }
     }
 
-    /// The file is renamed at the end, so that a crash cannot leave half a secret.
     pub(crate) async fn write(&self, name: &str, secret: &str) -> io::Result<()> {
         create_private(&self.folder)?;
-        let partial = self.partial(name);
-        let mut file = fs::OpenOptions::new()
-            .write(true)
-            .create(true)
-            .truncate(true)
-            .mode(0o600)
-            .open(&partial)
-            .await?;
-        file.set_permissions(Permissions::from_mode(0o600)).await?;
-        file.write_all(secret.as_bytes()).await?;
-        file.flush().await?;
-        file.sync_all().await?;
-        fs::rename(&partial, self.folder.join(name)).await?;
-        fs::File::open(&self.folder).await?.sync_all().await
-    }
-
-    fn partial(&self, name: &str) -> PathBuf {
-        self.folder.join(format!("{name}.partial"))
+        let path = self.folder.join(name);
+        let secret = secret.to_owned();
+        let write = move || {
+            remove_partial_files(&path)?;
+            write_durably(&path, 0o600, |file| file.write_all(secret.as_bytes()))
+        };
+        spawn_blocking(write).await?
     }
 }
 

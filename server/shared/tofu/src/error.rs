@@ -45,6 +45,19 @@ impl Error {
         matches!(self, Self::Failed(text)
             if text.contains("cannot be destroyed") && text.contains("prevent_destroy"))
     }
+
+    /// Explains a failure to plan a removal with a module that has [a new
+    /// `prevent_destroy`](crate::Workspace::lacks_protection_in).
+    #[must_use]
+    pub fn for_new_protection(self) -> Self {
+        match self {
+            Self::Module(_) | Self::Settings(_) | Self::Failed(_) => Self::Module(format!(
+                "the module has a new `prevent_destroy`, and the removal can't be planned with it; \
+                 to go ahead, undo that edit: {self}"
+            )),
+            other => other,
+        }
+    }
 }
 
 impl fmt::Display for Error {

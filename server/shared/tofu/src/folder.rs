@@ -1,10 +1,12 @@
 //! The files of an instance, and its lock.
 
 use std::fs::{self, File, Permissions, TryLockError};
-use std::io::{self, ErrorKind, Write};
+use std::io::{ErrorKind, Write};
 use std::os::unix::fs::PermissionsExt;
 use std::path::{Path, PathBuf};
 use std::time::{Duration, Instant};
+
+use counterpart_files::{remove_partial_files, sync_directory, write_durably};
 
 use crate::error::{AtPath, Error};
 use crate::process::POLL;
@@ -17,7 +19,8 @@ pub(crate) const LOCK: &str = "counterpart-tofu.lock";
 pub(crate) const APPLY_LOG: &str = "apply.log";
 /// The latest whole state seen during the current apply. OpenTofu overwrites its file in place.
 pub(crate) const CHECKPOINT: &str = "checkpoint.tfstate";
-const DRAFT: &str = "draft";
+/// Written and removed to find out whether the disk is full.
+const SPACE_PROBE: &str = "space-probe";
 
 /// The free bytes below which a disk counts as full. OpenTofu frees a few blocks when it exits.
 const MIN_SPACE: usize = 64 * 1024;
@@ -70,13 +73,16 @@ impl Folder {
 
     /// Replaces a file atomically and durably.
     pub(crate) fn write(&self, name: &str, content: &[u8]) -> Result<(), Error> {
-        replace_file(&self.path(name), &self.path(DRAFT), content)
+        replace_file(&self.path(name), content)
     }
 
-    /// Moves a file, if it exists.
+    /// Moves a file durably, if it exists.
     pub(crate) fn rename(&self, from: &str, to: &str) -> Result<(), Error> {
         let path = self.path(from);
-        if path.exists() { fs::rename(&path, self.path(to)).at(&path) } else { Ok(()) }
+        if !path.exists() {
+            return Ok(());
+        }
+        fs::rename(&path, self.path(to)).and_then(|()| sync_directory(&path)).at(&path)
     }
 
     pub(crate) fn remove(&self, name: &str) -> Result<(), Error> {
@@ -89,18 +95,18 @@ impl Folder {
 
     /// Fails if the disk is full. A trial write also detects quotas and a lack of inodes.
     pub(crate) fn check_space(&self) -> Result<(), Error> {
-        let written = write_durably(&self.path(DRAFT), &vec![1; MIN_SPACE]);
-        written.at(&self.root).and(self.remove(DRAFT))
+        let written = write_durably(&self.path(SPACE_PROBE), 0o600, |file| {
+            file.write_all(&vec![1; MIN_SPACE])
+        });
+        written.at(&self.root).and(self.remove(SPACE_PROBE))
     }
 }
 
-/// Replaces a file atomically and durably, by renaming the temporary file `draft`.
-pub(crate) fn replace_file(path: &Path, draft: &Path, content: &[u8]) -> Result<(), Error> {
-    let replaced = write_durably(draft, content).and_then(|()| fs::rename(draft, path));
-    if replaced.is_err() {
-        _ = fs::remove_file(draft);
-    }
-    replaced.at(path)
+/// Replaces a file atomically and durably. The caller holds the instance's lock.
+pub(crate) fn replace_file(path: &Path, content: &[u8]) -> Result<(), Error> {
+    // What a killed process left may contain secrets that are never meant to be stored.
+    remove_partial_files(path).at(path)?;
+    write_durably(path, 0o600, |file| file.write_all(content)).at(path)
 }
 
 pub(crate) fn read_if_present(path: &Path) -> Result<Option<Vec<u8>>, Error> {
@@ -113,10 +119,4 @@ pub(crate) fn read_if_present(path: &Path) -> Result<Option<Vec<u8>>, Error> {
 /// Deletes a folder or a link, if it exists.
 pub(crate) fn remove_folder(path: &Path) -> Result<(), Error> {
     if path.symlink_metadata().is_ok() { fs::remove_dir_all(path).at(path) } else { Ok(()) }
-}
-
-fn write_durably(path: &Path, content: &[u8]) -> io::Result<()> {
-    let mut file = File::create(path)?;
-    file.write_all(content)?;
-    file.sync_all()
 }

@@ -216,9 +216,9 @@ pub(crate) struct Preview {
     pub(crate) stack: Stack,
     /// Exit with 3 if the stack differs from the configuration
     ///
-    /// If an edit to an OpenTofu module doesn't change any resources, such as adding
-    /// `prevent_destroy`, this prints a warning but exits with 0. The edit still needs an `apply`
-    /// to take effect.
+    /// If an edit to an OpenTofu module doesn't change any resources, such as a new
+    /// destroy-time command, this prints a warning but exits with 0. The edit still needs an
+    /// `apply` to take effect.
     #[arg(long)]
     pub(crate) exit_code: bool,
     /// Use the newest module and provider versions that an OpenTofu module allows, instead of the

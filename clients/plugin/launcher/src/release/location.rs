@@ -4,13 +4,13 @@ use std::ffi::{OsStr, OsString};
 use std::fmt;
 use std::path::{Component, Path, PathBuf};
 
+use counterpart_files::directory;
 use counterpart_formats::ip_address::is_loopback;
 use counterpart_secret_names::is_secret_name;
 use reqwest::Url;
 
 use super::TOKENS_VARIABLE;
 use crate::error::Reason;
-use crate::files::folder_of;
 
 /// Parts of the names of query parameters with credentials, besides those of secret settings.
 const CREDENTIAL_WORDS: [&str; 7] = ["auth", "hmac", "jwt", "key", "pass", "pwd", "sig"];
@@ -49,7 +49,7 @@ impl Location {
             Self::Url(url) => return Some(without_credentials(url).into()),
         };
         // The file itself may be a link to the latest build, which is not resolved.
-        let file = folder_of(path).canonicalize().ok()?.join(path.file_name()?);
+        let file = directory(path).canonicalize().ok()?.join(path.file_name()?);
         let folder = folder.canonicalize().ok()?;
         let (steps, rest) = folder
             .ancestors()

@@ -8,14 +8,15 @@
 //! only the stored values are available, and the edited module doesn't accept `size = 10`.
 //!
 //! So each apply keeps a *snapshot* of the module, and inspections and removals plan the snapshot
-//! with the stored variables. The edited module is only planned in two cases:
+//! with the stored variables. The edited module is only planned in three cases:
 //!
 //! - An inspection needs to report what the next apply would change.
 //! - The snapshot fails to plan, for example because it reads a file that's gone.
+//! - The edit adds a `prevent_destroy`, which must be able to stop a removal.
 //!
-//! This means that an edit such as adding `prevent_destroy` doesn't affect removals until it's
-//! applied. Since it changes no resource, nothing would trigger that apply. An inspection therefore
-//! reports the edit itself as drift, and the control plane responds with an update.
+//! Other edits, such as a new destroy-time command, don't affect removals until they're applied.
+//! Since they change no resource, nothing would trigger that apply. An inspection therefore reports
+//! the edit itself as drift, and the control plane responds with an update.
 
 use counterpart_provisioner_starter::{Failure, Inspected, Target};
 use counterpart_tofu::{Error, Pins, Plan, Variables, Workspace};
@@ -109,7 +110,15 @@ impl Module {
         target: &Target,
         purpose: Purpose,
     ) -> Result<Replanned, Failure> {
-        let workspace = self.open_applied(instance, target).await?;
+        let mut workspace = self.open_applied(instance, target).await?;
+        if matches!(purpose, Purpose::Removal)
+            && workspace.lacks_protection_in(&self.declaration.folder)
+        {
+            drop(workspace);
+            Box::pin(self.check_new_protection(instance, target)).await?;
+            workspace = self.open_applied(instance, target).await?;
+        }
+
         let is_edited = workspace.is_edited();
         let needs_snapshot = workspace.is_removal_edited();
         let error = match self.plan_again(workspace, instance, purpose).await {
@@ -149,6 +158,19 @@ impl Module {
         };
         variables.retain(|name, _| declared.iter().any(|variable| variable.name == *name));
         Ok(variables)
+    }
+
+    /// Fails unless the edited module allows the removal too.
+    async fn check_new_protection(
+        &self,
+        instance: &Instance,
+        target: &Target,
+    ) -> Result<(), Failure> {
+        let (mut workspace, _) = self.open(instance, &instance.workspace(), target).await?;
+        // A failed refresh would stop the plan before it checks `prevent_destroy`.
+        workspace.skip_refresh();
+        let planned = self.plan_again(workspace, instance, Purpose::Removal).await;
+        planned.map(drop).map_err(|error| Failure::new(error.for_new_protection().to_string()))
     }
 
     async fn plan_edited(

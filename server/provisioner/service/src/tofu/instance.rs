@@ -7,9 +7,10 @@
 use std::fmt;
 use std::fs::{DirBuilder, File};
 use std::io::{self, ErrorKind, Write};
-use std::os::unix::fs::{DirBuilderExt, OpenOptionsExt};
+use std::os::unix::fs::DirBuilderExt;
 use std::path::{Path, PathBuf};
 
+use counterpart_files::write_durably;
 use counterpart_provisioner_starter::api::types::Action;
 use counterpart_provisioner_starter::{Failure, Target};
 use counterpart_tofu::{ImportedObject, Layout, Owner, State};
@@ -241,9 +242,7 @@ fn read_or_create_key(path: &Path) -> io::Result<[u8; 32]> {
 
     let mut key = [0; 32];
     SystemRandom::new().fill(&mut key).map_err(|_| io::Error::other("no random numbers"))?;
-    let mut file =
-        File::options().mode(0o600).write(true).create(true).truncate(true).open(path)?;
-    file.write_all(&key)?;
+    write_durably(path, 0o600, |file| file.write_all(&key))?;
     Ok(key)
 }
 

@@ -3,11 +3,12 @@
 //! Each resource has its own downloads. Without this file, it would keep what a branch had on the
 //! day of its first plan.
 
-use std::fs::{self, File};
-use std::io::{self, ErrorKind, Write};
+use std::fs;
+use std::io::{ErrorKind, Write};
 use std::path::{Path, PathBuf};
 use std::sync::{Mutex, PoisonError};
 
+use counterpart_files::write_durably;
 use counterpart_provisioner_starter::Failure;
 use counterpart_tofu::Pins;
 
@@ -48,16 +49,9 @@ impl PinFile {
         self.write(used)
     }
 
-    /// The file is renamed at the end, so that a crash cannot leave half of it.
     pub(super) fn write(&self, pins: &Pins) -> Result<(), Failure> {
         let bytes = serde_json::to_vec_pretty(pins)?;
-        let partial = self.path.with_extension(format!("{}.partial", std::process::id()));
-        let write = || -> io::Result<()> {
-            let mut file = File::create(&partial)?;
-            file.write_all(&bytes)?;
-            file.sync_all()?;
-            fs::rename(&partial, &self.path)
-        };
-        write().map_err(|error| Failure::in_file(&self.path, &error))
+        write_durably(&self.path, 0o644, |file| file.write_all(&bytes))
+            .map_err(|error| Failure::in_file(&self.path, &error))
     }
 }

@@ -2,18 +2,19 @@
 //! writes it.
 
 use std::collections::{BTreeMap, BTreeSet};
-use std::io::{self, ErrorKind};
+use std::io::{ErrorKind, Write};
 use std::path::Path;
 
 use base64::Engine;
 use base64::engine::general_purpose::STANDARD as BASE64;
+use counterpart_files::write_durably;
 use counterpart_provisioner_starter::Failure;
 use counterpart_tofu::{Layout, Variables};
 use ring::digest::{SHA256, digest};
 use serde::{Deserialize, Serialize};
 use serde_json::Value;
 use tokio::fs;
-use tokio::io::AsyncWriteExt;
+use tokio::task::spawn_blocking;
 
 use super::instance::Instance;
 
@@ -68,20 +69,14 @@ impl Record {
         }
     }
 
-    /// The file is renamed at the end, so that a crash cannot leave half of it.
     pub(super) async fn write(&self, instance: &Instance) -> Result<(), Failure> {
         let path = instance.folder.join(FILE);
         let bytes = serde_json::to_vec(self)?;
-        let partial = path.with_extension("partial");
-        let written: io::Result<()> = async {
-            let mut file = fs::File::create(&partial).await?;
-            file.write_all(&bytes).await?;
-            file.flush().await?;
-            file.sync_all().await?;
-            fs::rename(&partial, &path).await
-        }
-        .await;
-        written.map_err(|error| Failure::in_file(&path, &error))
+        let write = move || {
+            write_durably(&path, 0o600, |file| file.write_all(&bytes))
+                .map_err(|error| Failure::in_file(&path, &error))
+        };
+        spawn_blocking(write).await?
     }
 
     /// Notes the risks that a plan shows.

@@ -48,6 +48,5 @@ pub(super) fn write(copy: &Path, versions: &Versions) -> Result<(), Error> {
         .iter()
         .map(|(address, version)| format!("provider {address:?} {{\n  version = {version:?}\n}}\n"))
         .collect();
-    let path = copy.join(NAME);
-    replace_file(&path, &path.with_extension("draft"), blocks.concat().as_bytes())
+    replace_file(&copy.join(NAME), blocks.concat().as_bytes())
 }

@@ -226,7 +226,6 @@ fn whole_manifest(folder: &Path) -> Result<Manifest, Error> {
 }
 
 fn write_manifest(folder: &Path, manifest: &Manifest) -> Result<(), Error> {
-    let path = folder.join(MANIFEST);
     let bytes = serde_json::to_vec(manifest).expect("only paths in UTF-8 are listed");
-    replace_file(&path, &path.with_extension("draft"), &bytes)
+    replace_file(&folder.join(MANIFEST), &bytes)
 }

@@ -13,6 +13,7 @@ pub(crate) mod copy;
 mod listing;
 mod outside;
 mod portable;
+mod protection;
 mod removal;
 
 use std::path::{Component, Path, PathBuf};

@@ -15,7 +15,7 @@ use super::listing::{Links, Listing, is_configuration, normalize};
 use super::removal::decides_removal;
 use super::{ROOT, outside, place};
 use crate::error::{AtPath, Error};
-use crate::folder::read_if_present;
+use crate::folder::{read_if_present, replace_file};
 use crate::layout::Layout;
 use crate::pins::Pins;
 use crate::program::Tofu;
@@ -114,10 +114,9 @@ impl Snapshot {
             }
         }
 
-        let draft = list.with_extension("draft");
         let names: Vec<&PathBuf> = self.files.keys().collect();
         let names = serde_json::to_vec(&names).expect("only paths in UTF-8 are listed");
-        fs::write(&draft, names).and_then(|()| fs::rename(&draft, &list)).at(&list)?;
+        replace_file(&list, &names)?;
         for (name, file) in &self.files {
             let path = folder.join(place(name)?);
             file.write(&path, layout).at(&path)?;

@@ -212,3 +212,39 @@ async fn a_computed_source_and_one_behind_a_link_have_the_paths_of_plain_opentof
     symlink("../modules", fixture.path("module/linked")).unwrap();
     assert_eq!(apply(fixture.open().await).await.0, "../modules/app ../modules/app");
 }
+
+#[tokio::test]
+async fn only_an_added_or_changed_line_counts_as_a_new_protection() {
+    let block = |name: &str, line: &str| {
+        format!("resource terraform_data {name} {{\n  lifecycle {{\n    {line}\n  }}\n}}\n")
+    };
+    let applied = block("a", "prevent_destroy = true");
+    let Some(fixture) = Fixture::new(&applied) else { return };
+    let workspace = fixture.open().await;
+    assert!(!workspace.lacks_protection_in(&fixture.path("missing")));
+
+    fixture.write("called/main.tf", &applied);
+    for (edited, is_new) in [
+        (String::new(), false),
+        (block("a", "prevent_destroy    = true") + &block("b", ""), false),
+        (block("b", "prevent_destroy = false"), false),
+        (block("b", "# prevent_destroy = true"), false),
+        (block("b", "prevent_destroy = true"), true),
+        (block("a", "prevent_destroy = var.keep"), true),
+        ("module called { source = \"../called\" }".to_owned(), true),
+    ] {
+        fixture.write("edited/renamed.tf", &edited);
+        assert_eq!(workspace.lacks_protection_in(&fixture.path("edited")), is_new, "{edited}");
+    }
+}
+
+#[tokio::test]
+async fn a_write_removes_what_a_killed_write_left() {
+    let Some(fixture) = Fixture::new("variable token { ephemeral = true }") else { return };
+    let partial = "instance/.variables.tfvars.json.a1b2c3.partial";
+    fixture.write(partial, r#"{"token": "hunter2"}"#);
+
+    let values = variables(json!({ "token": "hunter3" }));
+    fixture.open().await.plan(&values).await.unwrap();
+    assert!(!fixture.path(partial).exists());
+}

@@ -1,12 +1,16 @@
-//! The warning about an edit that could decide a removal, and that was never applied.
+//! Edits that could decide a removal, and that were never applied.
 
 use std::fs::{self, Permissions};
 use std::os::unix::fs::PermissionsExt;
+
+use serde_json::json;
 
 use super::{DATA, Project};
 
 const PREVIEW: &[&str] = &["preview", "staging", "--exit-code"];
 const APPLY: &[&str] = &["apply", "staging"];
+const DESTROY: &[&str] = &["destroy", "staging", "--yes"];
+const NEW_PROTECTION: &str = "the module has a new `prevent_destroy`";
 /// Without a terminal, it ends at the question.
 const ASK_TO_DESTROY: &[&str] = &["destroy", "staging", "--no-refresh"];
 
@@ -21,7 +25,7 @@ fn check(project: &Project, arguments: &[&str], code: i32, finding: Option<&str>
 }
 
 #[test]
-fn preview_and_destroy_warn_of_a_protection_that_is_not_applied() {
+fn a_protection_holds_before_it_is_applied() {
     let Some(project) = Project::new() else { return };
     let warning = Some("`module/main.tf` has an edit that is not applied");
     project.write("main.tf", DATA);
@@ -33,13 +37,38 @@ fn preview_and_destroy_warn_of_a_protection_that_is_not_applied() {
     project.write("main.tf", &protected);
     check(&project, PREVIEW, 0, warning);
     check(&project, APPLY, 0, None);
-    check(&project, &["destroy", "staging", "--yes"], 1, None);
+    check(&project, DESTROY, 1, None);
 
     project.write("main.tf", DATA);
     check(&project, APPLY, 0, None);
     project.write("main.tf", &protected);
-    check(&project, &["destroy", "staging", "--yes"], 0, warning);
+    project.world.refuse(DESTROY, 1, &[NEW_PROTECTION, "cannot be destroyed", "NOTHING_CHANGED"]);
+    check(&project, PREVIEW, 0, warning);
+
+    // This one protects nothing that exists.
+    project.write("main.tf", &format!("{DATA}{}", protected.replace("first", "unborn")));
+    check(&project, DESTROY, 0, warning);
     check(&project, PREVIEW, 3, None);
+}
+
+#[test]
+fn a_broken_module_only_stops_destroy_if_it_has_a_new_protection() {
+    let Some(project) = Project::new() else { return };
+    project.write("main.tf", DATA);
+    check(&project, APPLY, 0, None);
+
+    // The config file decides which module is the edited one.
+    fs::create_dir(project.world.path("moved")).unwrap();
+    project.configure("{}", &json!({ "module": "moved" }));
+    let broken = |value: &str| {
+        let block =
+            format!("{{\nno_such_argument = 1\nlifecycle {{ prevent_destroy = {value} }}\n}}");
+        project.write("../moved/main.tf", &DATA.replace("{}", &block));
+    };
+    broken("true");
+    project.world.refuse(DESTROY, 1, &[NEW_PROTECTION, "no_such_argument"]);
+    broken("false");
+    project.world.succeed(DESTROY);
 }
 
 #[test]
@@ -72,7 +101,7 @@ fn the_warning_covers_scripts_and_called_modules_and_needs_no_secret() {
     check(&project, ASK_TO_DESTROY, 2, Some(both));
 
     fs::remove_dir_all(project.world.path("module")).unwrap();
-    let finished = project.world.run(&["destroy", "staging", "--yes"]);
+    let finished = project.world.run(DESTROY);
     let has_warned = finished.stderr.contains("warning: cannot use the module `module`");
     assert!(finished.code == Some(0) && has_warned, "{}", finished.text());
 }

@@ -158,6 +158,26 @@ fn an_edit_without_changes_is_drift_only_if_a_removal_depends_on_it() {
 }
 
 #[test]
+fn a_new_protection_stops_a_removal_before_it_is_applied() {
+    let Some(scene) = Scene::with_note() else { return };
+    scene.change("/apply", "created", &json!({ "note": "a" })).unwrap();
+
+    let lifecycle = "lifecycle { prevent_destroy = true }\ntriggers_replace";
+    scene.world.write("module/main.tf", &NOTE.replace("triggers_replace", lifecycle));
+    for path in ["/plan", "/apply"] {
+        let refusal = scene.change(path, "removed", &Value::Null).unwrap_err();
+        assert_contains(&refusal, "the module has a new `prevent_destroy`");
+        assert_contains(&refusal, "cannot be destroyed");
+    }
+
+    // This one protects nothing that exists.
+    let unborn = "resource terraform_data unborn {\nlifecycle { prevent_destroy = true }\n}";
+    scene.world.write("module/main.tf", &format!("{NOTE}{unborn}"));
+    scene.change("/apply", "removed", &Value::Null).unwrap();
+    assert_eq!(scene.inspect(&json!({}))["state"], "absent");
+}
+
+#[test]
 fn a_protection_outlasts_a_broken_snapshot_until_the_edit_is_applied() {
     if !soak_tests() {
         return;

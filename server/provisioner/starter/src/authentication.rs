@@ -1,13 +1,18 @@
 //! Refuses callers without the token, before their request is routed or its body is read.
 //!
+//! Without a token, it refuses requests from web pages on other machines. A page can reach a
+//! loopback port through DNS rebinding, but browsers then name it in `Origin`. `Host` isn't
+//! checked, because local proxies preserve it.
+//!
 //! The contract has no security scheme, so this is a layer around the generated service. The pages
 //! for operators, such as `/readyz`, do not pass through it.
 
 use axum::body::Body;
 use counterpart::server::Service;
+use counterpart_formats::ip_address::is_loopback;
 use counterpart_process::Operations;
-use http::header::{AUTHORIZATION, CONNECTION, CONTENT_TYPE, WWW_AUTHENTICATE};
-use http::{HeaderMap, HeaderValue, Request, Response, StatusCode};
+use http::header::{AUTHORIZATION, CONNECTION, CONTENT_TYPE, ORIGIN, WWW_AUTHENTICATE};
+use http::{HeaderMap, HeaderValue, Request, Response, StatusCode, Uri};
 use serde_json::json;
 use sha2::{Digest, Sha256};
 use subtle::ConstantTimeEq;
@@ -16,16 +21,22 @@ use crate::token::Token;
 
 pub(crate) struct Authenticated {
     pub(crate) service: Service,
-    /// Without one, every caller is admitted.
+    /// Without one, every caller is admitted except web pages from other machines.
     pub(crate) token: Option<Token>,
 }
 
 impl Operations for Authenticated {
     async fn handle(&self, request: Request<Body>) -> Response<Body> {
-        let checked = self.token.as_ref().map_or(Ok(()), |token| check(token, request.headers()));
+        let headers = request.headers();
+        let checked = match &self.token {
+            Some(token) => {
+                check(token, headers).map_err(|detail| (StatusCode::UNAUTHORIZED, detail))
+            }
+            None => check_origin(headers).map_err(|detail| (StatusCode::FORBIDDEN, detail)),
+        };
         match checked {
             Ok(()) => Operations::handle(&self.service, request).await,
-            Err(detail) => refusal(request.uri().path(), detail),
+            Err((status, detail)) => refusal(status, request.uri().path(), detail),
         }
     }
 
@@ -47,18 +58,37 @@ fn check(token: &Token, headers: &HeaderMap) -> Result<(), &'static str> {
     }
 }
 
+fn check_origin(headers: &HeaderMap) -> Result<(), &'static str> {
+    let is_local = |origin: &HeaderValue| {
+        Uri::try_from(origin.as_bytes()).is_ok_and(|origin| origin.host().is_some_and(is_loopback))
+    };
+    if headers.get_all(ORIGIN).iter().all(is_local) {
+        Ok(())
+    } else {
+        Err("this provisioner has no token, so it only accepts a loopback `Origin`")
+    }
+}
+
 fn bearer_token(headers: &HeaderMap) -> Option<&str> {
     let (scheme, token) = headers.get(AUTHORIZATION)?.to_str().ok()?.split_once(' ')?;
     scheme.eq_ignore_ascii_case("bearer").then_some(token.trim())
 }
 
-fn refusal(path: &str, detail: &str) -> Response<Body> {
-    let problem = json!({ "type": "about:blank", "title": "Unauthorized", "status": 401, "detail": detail, "instance": path });
+fn refusal(status: StatusCode, path: &str, detail: &str) -> Response<Body> {
+    let problem = json!({
+        "type": "about:blank",
+        "title": status.canonical_reason(),
+        "status": status.as_u16(),
+        "detail": detail,
+        "instance": path,
+    });
     let mut response = Response::new(Body::from(problem.to_string()));
-    *response.status_mut() = StatusCode::UNAUTHORIZED;
+    *response.status_mut() = status;
     let headers = response.headers_mut();
     headers.insert(CONTENT_TYPE, HeaderValue::from_static("application/problem+json"));
-    headers.insert(WWW_AUTHENTICATE, HeaderValue::from_static("Bearer"));
+    if status == StatusCode::UNAUTHORIZED {
+        headers.insert(WWW_AUTHENTICATE, HeaderValue::from_static("Bearer"));
+    }
     // After a body that was not read, the next request on the connection cannot be found.
     headers.insert(CONNECTION, HeaderValue::from_static("close"));
     response

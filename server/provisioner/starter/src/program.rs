@@ -3,12 +3,14 @@
 use std::net::SocketAddr;
 use std::path::{Path, PathBuf};
 use std::process::ExitCode;
+use std::time::Duration;
 
 use clap::Parser;
 use counterpart::server::Service;
 use counterpart_process::command::{CommandResult, exit_code, print};
 use counterpart_process::settings::{
-    ConfigFlag, InvalidSettings, SettingsCheck, parse, parse_listen,
+    ConfigFlag, IdleTimeoutFlag, InvalidSettings, SettingsCheck, check_variables, parse,
+    parse_listen,
 };
 use counterpart_process::{
     ApiDocument, Application, Failure, HttpServer, Limits, LogFormat, Metrics, Signal, Signals, log,
@@ -19,7 +21,7 @@ use crate::authentication::Authenticated;
 use crate::operations::Operations;
 use crate::provisioner_service::Provisioner;
 use crate::readiness::Readiness;
-use crate::token::{Token, TokenFlag};
+use crate::token::{TOKEN_VARIABLES, Token, TokenFlag};
 
 /// The document that clients are written against.
 const DOCUMENT: &str = include_str!("../openapi.json");
@@ -58,6 +60,20 @@ pub struct ServerFlags {
     log: String,
     #[command(flatten)]
     token: TokenFlag,
+    /// Listen on a non-loopback address without a token. Anyone who can connect can then remove
+    /// resources
+    #[arg(long, env = "COUNTERPART_ALLOW_ANONYMOUS_CALLERS", hide_env_values = true)]
+    allow_anonymous_callers: bool,
+    #[command(flatten)]
+    idle_timeout: IdleTimeoutFlag,
+}
+
+/// The validated values of [`ServerFlags`].
+struct ServerSettings {
+    log: LogFormat,
+    addresses: Vec<SocketAddr>,
+    token: Option<Token>,
+    idle_timeout: Option<Duration>,
 }
 
 /// The whole `main` of a provisioner. `create` receives the flags that the program has
@@ -70,7 +86,7 @@ pub fn run<Own: clap::Args>(
 ) -> ExitCode {
     exit_code(parse::<CommandLine<Own>>().map_err(Into::into).and_then(
         |CommandLine { server, own, .. }| {
-            server.block_on(async |server| {
+            server.block_on_with_flags::<Own>(async |server| {
                 let provisioner = create(own).await?;
                 let readiness = provisioner.readiness();
                 let service = provisioner.into_service(server.operations().await?).await?;
@@ -86,11 +102,18 @@ impl ServerFlags {
     /// When the command ends, this drops unfinished tasks and waits for blocking ones. That's how
     /// `counterpart-tofu` keeps the process alive until OpenTofu has saved its state.
     pub fn block_on(&self, command: impl AsyncFnOnce(&Self) -> CommandResult) -> CommandResult {
-        let mut check = SettingsCheck::default();
-        let format = check.take(LogFormat::parse(Some(&self.log)));
-        // Checked here too, so that a mistake ends the program before it continues any work.
-        check.take(self.token.read());
-        log::start(check.finish(format)?);
+        self.block_on_with_flags::<()>(command)
+    }
+
+    /// Like [`block_on`](Self::block_on), for a program with its own flags. Their `COUNTERPART_`
+    /// variables aren't reported as unknown.
+    pub fn block_on_with_flags<Own: clap::Args>(
+        &self,
+        command: impl AsyncFnOnce(&Self) -> CommandResult,
+    ) -> CommandResult {
+        // A mistake must end the program before it resumes any work.
+        log::start(self.settings()?.log);
+        check_variables::<CommandLine<Own>>(TOKEN_VARIABLES)?;
         tokio::runtime::Runtime::new()?.block_on(command(self))
     }
 
@@ -111,47 +134,51 @@ impl ServerFlags {
     /// `/readyz` runs the checks from [`Provisioner::readiness`].
     pub async fn serve_with_readiness(&self, service: Service, probe: Readiness) -> CommandResult {
         let mut signals = Signals::listen()?;
-        let token = self.read_token()?;
-        let listener = self.bind().await?;
+        let ServerSettings { addresses, token, idle_timeout, .. } = self.settings()?;
+        let listener = TcpListener::bind(&*addresses).await.map_err(|error| {
+            Failure::new(format!("failed to listen on {}: {error}", self.listen))
+        })?;
         let address = listener.local_addr()?;
-        if is_exposed(address, token.as_ref()) {
-            tracing::warn!(%address, "every caller can remove resources; set --provisioner-token-file");
-        }
         let limits = limits_for(&service);
         let service = Authenticated { service, token };
         let document = ApiDocument::new(DOCUMENT)?;
         let metrics = Metrics::new(|_| {});
-        let server =
-            HttpServer::start(listener, Application { service, document, probe, metrics, limits });
+        let application = Application { service, document, probe, metrics, limits };
+        let server = HttpServer::builder().idle_timeout(idle_timeout).start(listener, application);
         print(&format!("listening on http://{address}\n"))?;
         while signals.next().await != Signal::Stop {}
         server.drain().await;
         Ok(ExitCode::SUCCESS)
     }
 
-    async fn bind(&self) -> Result<TcpListener, counterpart_process::command::CommandError> {
-        let addresses = self.addresses()?;
-        let bound = TcpListener::bind(&*addresses).await;
-        Ok(bound.map_err(|error| {
-            Failure::new(format!("failed to listen on {}: {error}", self.listen))
-        })?)
-    }
-
-    fn read_token(&self) -> Result<Option<Token>, InvalidSettings> {
+    fn settings(&self) -> Result<ServerSettings, InvalidSettings> {
         let mut check = SettingsCheck::default();
-        let token = check.take(self.token.read());
-        check.finish(token)
-    }
-
-    fn addresses(&self) -> Result<Vec<SocketAddr>, InvalidSettings> {
-        let mut check = SettingsCheck::default();
+        let log = check.take(LogFormat::parse(Some(&self.log)));
         let addresses = check.take(parse_listen(&self.listen));
-        check.finish(addresses)
+        let token = check.take(self.token.read());
+        let idle_timeout = check.take(self.idle_timeout.idle_timeout());
+        if let (Some(addresses), Some(None)) = (&addresses, &token)
+            && !self.allow_anonymous_callers
+        {
+            check.take(require_loopback(addresses));
+        }
+
+        let (((log, addresses), token), idle_timeout) =
+            check.finish(log.zip(addresses).zip(token).zip(idle_timeout))?;
+        Ok(ServerSettings { log, addresses, token, idle_timeout })
     }
 }
 
-fn is_exposed(address: SocketAddr, token: Option<&Token>) -> bool {
-    token.is_none() && !address.ip().to_canonical().is_loopback()
+/// Checks the addresses of a provisioner that has no token.
+fn require_loopback(addresses: &[SocketAddr]) -> Result<(), String> {
+    match addresses.iter().find(|address| !address.ip().to_canonical().is_loopback()) {
+        None => Ok(()),
+        Some(address) => Err(format!(
+            "without a token, anyone who can reach {address} could remove resources; set \
+             COUNTERPART_PROVISIONER_TOKEN or --provisioner-token-file, or, if the network \
+             restricts access, COUNTERPART_ALLOW_ANONYMOUS_CALLERS=true (--allow-anonymous-callers)"
+        )),
+    }
 }
 
 /// The server must not end a request before the deadline of the service, which grows with the
@@ -164,8 +191,6 @@ fn limits_for(service: &Service) -> Limits {
 
 #[cfg(test)]
 mod tests {
-    use std::time::Duration;
-
     use super::*;
 
     #[test]
@@ -178,7 +203,8 @@ mod tests {
             "[::]:80",
             "192.0.2.1:80",
         ];
-        let exposed = addresses.map(|address| is_exposed(address.parse().unwrap(), None));
+        let exposed =
+            addresses.map(|address| require_loopback(&[address.parse().unwrap()]).is_err());
         assert_eq!(exposed, [false, false, false, true, true, true]);
     }
 

@@ -7,6 +7,9 @@ use std::path::{Path, PathBuf};
 /// Holds the token itself. It has no flag, since other users can see a command line.
 const VARIABLE: &str = "COUNTERPART_PROVISIONER_TOKEN";
 
+/// The variables that can supply the token.
+pub(crate) const TOKEN_VARIABLES: &[&str] = &[VARIABLE, "COUNTERPART_PROVISIONER_TOKEN_FILE"];
+
 /// The flag `--provisioner-token-file`, for [`clap`].
 // The names are long because a provisioner may have a `--token-file` of its own, and its
 // environment other tokens.

@@ -1,8 +1,9 @@
-//! A provisioner with a token.
+//! Who may call a provisioner, and for how long a connection stays open.
 
 use std::io::{Read, Write};
 use std::net::TcpStream;
 use std::process::Command;
+use std::time::Duration;
 
 use counterpart_conform::http::{Client, Request};
 use counterpart_provisioner_tests::{Provisioner, Report, World, provisioner};
@@ -69,4 +70,90 @@ fn a_refusal_does_not_wait_for_the_body() {
     {
         assert!(response.contains(part), "{response}");
     }
+}
+
+/// Runs `serve` with a database that can't be opened, so that it never listens. Returns the exit
+/// code and stderr.
+fn try_settings(listen: &str, variables: &[(&str, &str)]) -> (Option<i32>, String) {
+    let world = World::new("");
+    let mut command = Command::new(provisioner());
+    command.args(["serve", "--database=postgres://unusable", "--listen", listen]);
+    command.envs(variables.iter().copied()).current_dir(world.file(""));
+    let output = command.output().unwrap();
+    (output.status.code(), String::from_utf8_lossy(&output.stderr).into_owned())
+}
+
+/// Part of the error for that database, which shows that all other settings were accepted.
+const ACCEPTED: &str = "not a URL";
+
+#[test]
+fn a_public_address_needs_a_token_or_an_opt_out() {
+    for variables in [&[][..], &[("COUNTERPART_ALLOW_ANONYMOUS_CALLERS", "false")]] {
+        let (code, errors) = try_settings("0.0.0.0:0", variables);
+        assert!(code == Some(2) && errors.contains("without a token, anyone"), "{errors}");
+    }
+    for variable in
+        [("COUNTERPART_ALLOW_ANONYMOUS_CALLERS", "true"), ("COUNTERPART_PROVISIONER_TOKEN", "a")]
+    {
+        let (_, errors) = try_settings("0.0.0.0:0", &[variable]);
+        assert!(errors.contains(ACCEPTED), "{errors}");
+    }
+}
+
+#[test]
+fn a_misspelled_token_variable_is_an_error_and_any_other_a_warning() {
+    for name in ["COUNTERPART_PROVISIONER_TOKN", "COUNTERPART_PROVISIONER_TOKENFILE"] {
+        let (code, errors) = try_settings("127.0.0.1:0", &[(name, "hunter2")]);
+        assert!(code == Some(2) && errors.contains(&format!("`{name}` looks like")), "{errors}");
+        assert!(!errors.contains("hunter2"), "{errors}");
+    }
+
+    let names = ["COUNTERPART_SECRET", "COUNTERPART_DIRECTORIES", "COUNTERPART_TOFU"];
+    let (_, errors) = try_settings("127.0.0.1:0", &names.map(|name| (name, "value")));
+    assert!(errors.contains(ACCEPTED), "{errors}");
+    assert_eq!(names.map(|name| errors.contains(name)), [true, false, false], "{errors}");
+}
+
+/// Sends a request for an unknown operation with these header lines, and returns the status line.
+fn status_line(provisioner: &Provisioner, headers: &str) -> String {
+    let mut stream = TcpStream::connect(provisioner.address()).unwrap();
+    stream.set_read_timeout(Some(Duration::from_mins(1))).unwrap();
+    let head = "GET /operations/3fa85f64-5717-4562-b3fc-2c963f66afa6 HTTP/1.1\r\nHost: proxy.test";
+    write!(stream, "{head}\r\n{headers}\r\n\r\n").unwrap();
+    let mut response = String::new();
+    stream.read_to_string(&mut response).unwrap();
+    response.lines().next().unwrap().to_owned()
+}
+
+#[test]
+fn without_a_token_only_local_pages_may_call() {
+    let world = World::new("");
+    let open = world.serve(&[]);
+    for (origin, status) in [
+        ("http://localhost:3000", "404"),
+        ("http://127.0.0.1:8080", "404"),
+        ("https://[::1]", "404"),
+        ("http://example.test:8080", "403"),
+        ("http://localhost.example.test", "403"),
+        ("null", "403"),
+        ("", "403"),
+    ] {
+        let line = status_line(&open, &format!("Connection: close\r\nOrigin: {origin}"));
+        assert!(line.contains(status), "{origin}: {line}");
+    }
+
+    let world = World::new("");
+    world.write("token", "hunter2");
+    let guarded = world.serve(&["--provisioner-token-file=token"]);
+    let headers =
+        "Connection: close\r\nOrigin: https://example.test\r\nAuthorization: Bearer hunter2";
+    assert_eq!(status_line(&guarded, headers), "HTTP/1.1 404 Not Found");
+}
+
+#[test]
+fn an_idle_connection_is_closed_after_the_idle_timeout() {
+    let world = World::new("");
+    let provisioner = world.serve(&["--idle-timeout=1s"]);
+    // This reads until the connection is closed, and gives up before the default timeout.
+    assert_eq!(status_line(&provisioner, "Connection: keep-alive"), "HTTP/1.1 404 Not Found");
 }

@@ -38,10 +38,20 @@ pub(super) struct Flags {
     broken: Option<&'static Rule>,
 }
 
+/// Declares every variable that `serve` reads, so that none is reported as unknown. It's never
+/// parsed.
+#[derive(clap::Args)]
+struct KnownVariables {
+    #[command(flatten)]
+    _flags: Flags,
+    #[arg(long, env = "COUNTERPART_TOFU")]
+    _tofu: Option<String>,
+}
+
 pub(super) fn run(flags: &Flags, settings_file: Option<&Path>) -> CommandResult {
     let provisioner = flags.provisioner(settings_file)?;
     let readiness = provisioner.readiness();
-    flags.server.block_on(async |server| {
+    flags.server.block_on_with_flags::<KnownVariables>(async |server| {
         let service = provisioner.into_service(server.operations().await?).await?;
         let service = match &flags.broken {
             Some(rule) => broken::plant(service, rule),

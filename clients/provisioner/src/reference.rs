@@ -50,6 +50,11 @@ pub(crate) fn references(text: &str) -> Result<Vec<Reference<'_>>, String> {
     Ok(references.collect())
 }
 
+/// Returns true if a text is empty, or consists of nothing but references.
+pub(crate) fn has_only_references(text: &str) -> bool {
+    parts(text).is_ok_and(|parts| parts.iter().all(|part| matches!(part, Part::Reference(_))))
+}
+
 /// Whether a value contains a reference at any depth.
 pub(crate) fn has_reference(value: &Value) -> bool {
     let mut found = false;

@@ -2,6 +2,9 @@
 //!
 //! Plans and records contain a *sealed* value instead: a digest, which tells whether the value has
 //! changed. The references in the value follow the digest, since they decide the order of changes.
+//!
+//! Strings that only have a secret's name, such as `password`, are hidden in output but stored as
+//! they are. Replacing stored values with digests would delete the state's history.
 
 use std::collections::BTreeMap;
 use std::ops::Range;
@@ -11,7 +14,7 @@ use counterpart_formats::redaction::{find_secrets, replace_ranges, secret_forms}
 use serde_json::Value;
 
 use crate::files::SensitiveSettings;
-use crate::reference::{references, visit_texts};
+use crate::reference::{has_only_references, join, references, visit_texts};
 use crate::resource::{MASK, ResourceKey, Settings, digest};
 use crate::state::Record;
 
@@ -48,17 +51,32 @@ impl Secrets {
         key: &ResourceKey,
         settings: &Settings,
     ) -> Settings {
-        let seal = |(name, value): (&String, &Value)| {
-            (
-                name.clone(),
-                if sensitive.contains(key, name) || is_sealed(value) {
-                    self.seal_value(value)
-                } else {
-                    value.clone()
-                },
-            )
-        };
-        settings.iter().map(seal).collect()
+        let mut settings = settings.clone();
+        for (name, value) in &mut settings {
+            if sensitive.contains(key, name) || is_sealed(value) {
+                *value = self.seal_value(value);
+            } else {
+                self.learn_named(sensitive, name, value);
+            }
+        }
+        settings
+    }
+
+    /// Seals the strings in a setting that have a secret's name. The result is only for output.
+    pub(crate) fn seal_named(&self, sensitive: &SensitiveSettings, name: &str, value: &mut Value) {
+        for pointer in find_named(sensitive, name, value) {
+            if let Some(text) = value.pointer_mut(&pointer) {
+                *text = self.seal_value(text);
+            }
+        }
+    }
+
+    /// Has [`redact`](Self::redact) hide the strings in a setting that have a secret's name.
+    pub(crate) fn learn_named(&self, sensitive: &SensitiveSettings, name: &str, value: &Value) {
+        let pointers = find_named(sensitive, name, value);
+        for text in pointers.iter().filter_map(|pointer| value.pointer(pointer)) {
+            self.seal_value(text);
+        }
     }
 
     /// Seals what was stored before the catalogue called it sensitive.
@@ -156,6 +174,19 @@ impl Secrets {
     fn known(&self) -> MutexGuard<'_, BTreeMap<String, Option<Value>>> {
         self.known.lock().unwrap_or_else(PoisonError::into_inner)
     }
+}
+
+/// Returns JSON pointers to the unsealed strings in a setting that have a secret's name.
+fn find_named(sensitive: &SensitiveSettings, name: &str, value: &Value) -> Vec<String> {
+    let setting = join("", name);
+    let mut pointers = Vec::new();
+    visit_texts(value, "", &mut |pointer, text| {
+        let is_literal = !text.starts_with(SEAL) && !has_only_references(text);
+        if is_literal && sensitive.has_secret_name(&format!("{setting}{pointer}")) {
+            pointers.push(pointer.to_owned());
+        }
+    });
+    pointers
 }
 
 /// Adds a secret's forms with and without quotes. The quotes count toward [`SHORTEST_PART`], so a

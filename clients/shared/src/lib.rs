@@ -4,3 +4,4 @@ pub mod console;
 pub mod journal;
 pub mod marks;
 pub mod plan_file;
+pub mod private_directory;

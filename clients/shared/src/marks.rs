@@ -7,7 +7,7 @@ use std::collections::HashSet;
 use std::ptr;
 
 use jsonschema::{Draft, Registry, Uri};
-use serde_json::Value;
+use serde_json::{Value, json};
 
 /// The address of a schema without `$id`.
 const BASE: &str = "json-schema:///";
@@ -70,6 +70,24 @@ impl<'s> Search<'s> {
         parts
     }
 
+    /// Returns the parts that describe a property of the object that `parts` describe.
+    pub fn property<'p>(&self, parts: &[Part<'p>], name: &str) -> Vec<Part<'p>> {
+        let is_declared = parts.iter().any(|part| part.schema["properties"].get(name).is_some());
+        let inner = parts.iter().flat_map(|part| {
+            let rest = part.schema.get("unevaluatedProperties").filter(|_| !is_declared);
+            self.children(part, property_schemas(part.schema, name).into_iter().chain(rest))
+        });
+        inner.collect()
+    }
+
+    /// Returns the parts that describe an item of the array that `parts` describe.
+    pub fn item<'p>(&self, parts: &[Part<'p>], index: usize) -> Vec<Part<'p>> {
+        parts
+            .iter()
+            .flat_map(|part| self.children(part, item_schemas(part.schema, index)))
+            .collect()
+    }
+
     fn lookup(&self, from: &Part<'_>, reference: &str) -> Option<Part<'_>> {
         let found = self.registry.resolver(from.base.clone()).lookup(reference).ok()?;
         Some(Part { schema: found.contents(), base: Uri::clone(&found.resolver().base_uri()) })
@@ -113,4 +131,25 @@ pub fn composed_schemas(schema: &Value) -> impl Iterator<Item = &Value> {
         schema["dependentSchemas"].as_object().into_iter().flat_map(serde_json::Map::values);
     let single = ["if", "then", "else"].into_iter().filter_map(|keyword| schema.get(keyword));
     lists.flatten().chain(dependent).chain(single)
+}
+
+fn property_schemas<'s>(schema: &'s Value, name: &str) -> Vec<&'s Value> {
+    let matches = |pattern: &str| {
+        jsonschema::validator_for(&json!({"pattern": pattern}))
+            .map_or(true, |found| found.is_valid(&json!(name)))
+    };
+    let patterns = schema["patternProperties"].as_object().into_iter().flatten();
+    let matching = patterns.filter(|(pattern, _)| matches(pattern)).map(|(_, schema)| schema);
+    let named: Vec<&Value> = matching.chain(schema["properties"].get(name)).collect();
+    if named.is_empty() { schema.get("additionalProperties").into_iter().collect() } else { named }
+}
+
+/// Before the draft 2020-12, `items` could be a list, and `additionalItems` described the rest.
+fn item_schemas(schema: &Value, index: usize) -> Vec<&Value> {
+    let positional = schema["prefixItems"].get(index).or_else(|| schema["items"].get(index));
+    let rest = ["items", "additionalItems", "unevaluatedItems"]
+        .into_iter()
+        .filter_map(|keyword| schema.get(keyword));
+    let own = positional.or_else(|| rest.into_iter().find(|schema| !schema.is_array()));
+    own.into_iter().chain(schema.get("contains")).collect()
 }

@@ -100,7 +100,7 @@ impl Place {
         fs::create_dir_all(&self.data).map_err(fault)?;
         let password = random(16)?;
         let configuration = format!(
-            "project: example\nunknown_effects: stop\nenvironments:\n  demo: {{}}\n\
+            "project: example\nenvironments:\n  demo: {{}}\n\
              target:\n  local:\n    title: Notes\n    password: '{password}'\n"
         );
         fs::write(self.data.join("counterpart.yaml"), configuration).map_err(fault)?;

@@ -1,13 +1,13 @@
 //! Files and providers that commands use.
 
-use std::fs::{DirBuilder, File};
+use std::fs::File;
 use std::io::Read;
-use std::os::unix::fs::DirBuilderExt;
 use std::path::PathBuf;
 use std::sync::Arc;
 
 use counterpart_clients::console::{Failure, LockFlag};
 use counterpart_clients::journal::LockWait;
+use counterpart_clients::private_directory;
 use counterpart_yaml::{Problem, Severity};
 
 use crate::arguments::Common;
@@ -74,20 +74,14 @@ impl Host {
 
     /// The folder for files that do not belong into version control. It may not exist yet.
     pub(crate) fn folder(&self) -> PathBuf {
-        self.file.with_file_name(".counterpart")
+        self.file.with_file_name(private_directory::NAME)
     }
 
     /// Creates the [folder](Self::folder) for its owner only, and tells Git to ignore it.
     pub(crate) fn private_folder(&self) -> Result<PathBuf, Failure> {
         let folder = self.folder();
-        let ignore = folder.join(".gitignore");
-        let created =
-            DirBuilder::new().recursive(true).mode(0o700).create(&folder).and_then(|()| {
-                let is_written = ignore.metadata().is_ok_and(|file| file.len() > 0);
-                if is_written { Ok(()) } else { std::fs::write(&ignore, "*\n") }
-            });
-        created.map_err(|error| {
-            Failure::work(format!("failed to write `{}`: {error}", ignore.display()))
+        private_directory::create(&folder).map_err(|error| {
+            Failure::work(format!("failed to create `{}`: {error}", folder.display()))
         })?;
         Ok(folder)
     }

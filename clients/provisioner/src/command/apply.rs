@@ -6,7 +6,7 @@ use std::path::Path;
 use control_plane::{
     ChangeOutcome, ControlError, ControlPlane, Proposal, ResourceKey, SavedPlan, Scope,
 };
-use counterpart_clients::console::{Agreement, Failure, print};
+use counterpart_clients::console::{Agreement, Failure, YesFlag, print};
 use counterpart_clients::journal::{JournalError, SubjectLock};
 use serde_json::{Value, json};
 
@@ -61,19 +61,16 @@ pub(super) async fn apply(
     let outcomes = while_locked(&lock, control.execute(&proposal)).await?;
     let mut report = json!(proposal);
     (report["resumed"], report["outcomes"]) = (with_keys(&resumed), with_keys(&outcomes));
-    let stale = control.stale_resources(&outcomes).await.unwrap_or_else(|error| {
-        // The changes are made, so their outcomes still have to be reported.
-        inform(&format!("warning: failed to check for stale resources: {error}"));
-        Vec::new()
-    });
-    if !stale.is_empty() {
+    // The changes are made, so their outcomes are reported even if this check fails.
+    let stale = control.stale_resources(&outcomes).await;
+    if let Some(stale) = stale.as_ref().ok().filter(|stale| !stale.is_empty()) {
         report["stale"] = json!(stale);
     }
     output.show(&report, |_| text::outcomes(&outcomes))?;
+    let stale = stale?;
     for resource in &stale {
         inform(&format!(
-            "warning: `{resource}` is stale, because this run changed an output that it uses; \
-             plan and apply again to update it"
+            "warning: `{resource}` is stale, because this run changed an output that it uses"
         ));
     }
     fail_if(
@@ -88,7 +85,14 @@ pub(super) async fn apply(
             .iter()
             .filter(|key| outcomes.get(key) != Some(&ChangeOutcome::Succeeded))
             .count(),
-    )
+    )?;
+    if !stale.is_empty() {
+        return Err(Failure::work(format!(
+            "{} resource(s) still use outdated outputs; plan and apply again to update them",
+            stale.len()
+        )));
+    }
+    Ok(())
 }
 
 /// Abandons the work if the lock is lost. That is as safe as a kill: the next holder continues it.
@@ -138,7 +142,13 @@ fn get_agreement(proposal: &Proposal, flags: &ApplyFlags, output: Output) -> Res
     if questions.is_empty() {
         questions.push("Apply these changes?".to_owned());
     }
-    if flags.yes.confirm(&questions.join("\n"))? {
+    let advice = if proposal.only_asks_about_unknown_effects() {
+        "if updates to this type never delete data, set `updates: keep-data` in the catalog; to \
+         apply such changes anyway, set `unknown-effects: warn` in the application file"
+    } else {
+        YesFlag::ADVICE
+    };
+    if flags.yes.confirm_with_advice(&questions.join("\n"), advice)? {
         Ok(!flags.yes.yes)
     } else {
         Err(Failure::work("nothing was changed"))

@@ -14,10 +14,10 @@ use counterpart_clients::journal::Location;
 /// Plan and apply an application's resources through provisioners
 ///
 /// Exits with 0 on success, even if there are pending changes or drift. Exits with 1 if an
-/// operation failed, a change isn't possible, a resource's state is unknown, or you declined a
-/// prompt. Exits with 2, without changing anything, if the command line or a file is invalid, a
-/// saved plan is stale, or confirmation is required. Exits with 3 if `drift --exit-code` finds
-/// drift.
+/// operation failed, a change isn't possible, a resource's state is unknown, `apply` left a
+/// resource stale, or you declined a prompt. Exits with 2, without changing anything, if the
+/// command line or a file is invalid, a saved plan is stale, or confirmation is required. Exits
+/// with 3 if `drift --exit-code` finds drift.
 ///
 /// `drift`, `status` and `history` exit with 2 if the application isn't in the state, since
 /// `--state` may be mistyped.
@@ -275,8 +275,9 @@ pub(super) struct PollingFlags {
     operation_limit: humantime::Duration,
     /// Keep polling if a provisioner doesn't respond properly, instead of abandoning the operation
     ///
-    /// Without this flag, a failed poll marks the change as failed, even though the provisioner may
-    /// still complete it. Use it for provisioners that restart often.
+    /// Without this flag, the change is marked as failed after 30 consecutive connection errors,
+    /// timeouts, 429 or 5xx responses, or after any other invalid response. The provisioner may
+    /// still complete it.
     #[arg(long, global = true)]
     keep_polling: bool,
 }

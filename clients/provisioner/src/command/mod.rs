@@ -9,7 +9,7 @@ use std::process::ExitCode;
 
 use clap::Parser;
 use control_plane::{
-    ControlError, ControlPlane, Files, Inspected, Inspection, Options, Record, Scope, mask_secrets,
+    ControlError, ControlPlane, Files, Inspected, Inspection, Options, Scope, mask_secrets,
 };
 use counterpart_clients::console::{Failure, JsonFlag, Progress, print};
 use counterpart_clients::journal::LockWait;
@@ -82,7 +82,7 @@ async fn execute(arguments: CommandLine) -> Result<ExitCode, Failure> {
         Command::Status(flag) => {
             control.require_state().await.map_err(failure)?;
             let mut records = control.records_in(&flag.scope()).await.map_err(failure)?;
-            records.iter_mut().for_each(Record::conceal);
+            records.iter_mut().for_each(|record| control.conceal(record));
             output.show(&records, |records| text::status(records))
         }
         Command::History { limit } => {
@@ -109,7 +109,7 @@ async fn drift(
 ) -> Result<Vec<Inspected>, Failure> {
     control.require_state().await.map_err(failure)?;
     let mut inspected = control.inspect_in(scope).await.map_err(failure)?;
-    inspected.iter_mut().for_each(|found| found.record.conceal());
+    inspected.iter_mut().for_each(|found| control.conceal_inspected(found));
     let records = control.records_in(scope).await.map_err(failure)?;
     let tools = records.iter().filter(|record| record.key.environment.is_none()).count();
     output.show(&inspected, |inspected| text::drift(inspected, tools))?;

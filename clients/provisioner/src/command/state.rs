@@ -5,16 +5,15 @@ use std::io::{self, Read};
 use std::path::{Path, PathBuf};
 use std::time::{SystemTime, UNIX_EPOCH};
 
-use control_plane::{ControlPlane, Protection, Record};
+use control_plane::{ControlPlane, Protection};
 use counterpart_clients::console::{Failure, ImportFlags, UnknownEffects, YesFlag};
 use counterpart_clients::journal::{Existing, Export};
+use counterpart_clients::private_directory;
 use serde_json::json;
 
 use super::arguments::StateCommand;
 use super::{Output, failure, inform};
 use crate::text;
-
-const BACKUPS: &str = ".counterpart";
 
 pub(super) async fn import(
     control: &ControlPlane,
@@ -23,7 +22,8 @@ pub(super) async fn import(
     output: Output,
 ) -> Result<(), Failure> {
     let _lock = control.lock().await?;
-    let record = control.import(name, known_as).await.map_err(failure)?;
+    let mut record = control.import(name, known_as).await.map_err(failure)?;
+    control.conceal(&mut record);
     output.show(&record, |record| {
         format!("imported {}; run `apply` to update it and fetch its outputs\n", record.key)
     })
@@ -46,7 +46,7 @@ pub(super) async fn forget(
         return Err(Failure::work("nothing was changed"));
     }
     control.forget(&records).await.map_err(failure)?;
-    records.iter_mut().for_each(Record::conceal);
+    records.iter_mut().for_each(|record| control.conceal(record));
     output.show(&records, |records| {
         let lines = records.iter().map(|it| {
             format!("forgot {}; it still exists in the provisioner as {}\n", it.key, it.known_as)
@@ -144,8 +144,9 @@ async fn roll_back(
 
 fn back_up(export: &Export) -> Result<PathBuf, Failure> {
     let now = SystemTime::now().duration_since(UNIX_EPOCH).unwrap_or_default();
-    let file = Path::new(BACKUPS).join(format!("replaced-{}.json", now.as_millis()));
-    let saved = fs::create_dir_all(BACKUPS).and_then(|()| export.save(&file));
+    let directory = Path::new(private_directory::NAME);
+    let file = directory.join(format!("replaced-{}.json", now.as_millis()));
+    let saved = private_directory::create(directory).and_then(|()| export.save(&file));
     saved.map_err(|error| {
         Failure::work(format!("failed to save the current state to `{}`: {error}", file.display()))
     })?;

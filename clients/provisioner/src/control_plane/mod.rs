@@ -1,5 +1,6 @@
 //! The control plane of one application, which connects its files, state and provisioners.
 
+mod conceal;
 mod propose;
 mod unchanged_outputs;
 
@@ -37,6 +38,7 @@ pub struct ControlPlane {
     /// Identifies the state in saved plans.
     pub(crate) state_name: String,
     provisioners: BTreeMap<Pair, Arc<Provisioner>>,
+    secrets: Arc<Secrets>,
     pub(crate) state: Arc<Mutex<State>>,
 }
 
@@ -89,6 +91,7 @@ impl ControlPlane {
             files_digest: digest,
             state_name,
             provisioners,
+            secrets,
             state,
         };
         // Sealing a value makes it known for inspections and for redaction.

@@ -13,6 +13,7 @@ pub(crate) use self::catalogue::Updates;
 pub use self::catalogue::{Catalogue, ResourceType};
 pub use self::document::InvalidFiles;
 pub(crate) use self::sensitive::SensitiveSettings;
+pub(crate) use self::token::is_loopback_url;
 
 use std::path::{Path, PathBuf};
 

@@ -1,9 +1,11 @@
-//! Finds the settings that a JSON schema marks with `x-sensitive`, or that come from `!env` and
-//! `!file`.
+//! Finds the settings that a JSON schema marks with `x-sensitive`, that come from `!env` and
+//! `!file`, or whose names suggest a secret.
 
 use std::collections::{BTreeMap, BTreeSet};
 
 use counterpart_clients::marks::{Part, Search, composed_schemas, expand};
+use counterpart_formats::json_pointer;
+use counterpart_secret_names::is_secret_name;
 use serde_json::Value;
 
 use crate::resource::ResourceKey;
@@ -11,6 +13,7 @@ use crate::resource::ResourceKey;
 /// A setting is sensitive as a whole if any part of its schema is marked.
 #[derive(Debug, Default)]
 pub(crate) struct SensitiveSettings {
+    schema: Value,
     marked: BTreeSet<String>,
     listed: BTreeSet<String>,
     /// Whether the settings are sensitive that no `properties` lists.
@@ -24,7 +27,7 @@ impl SensitiveSettings {
         let Some(search) = Search::new(schema, |schema| schema["x-sensitive"] == true) else {
             return Self { includes_unlisted: true, ..Self::default() };
         };
-        let mut found = Self::default();
+        let mut found = Self { schema: schema.clone(), ..Self::default() };
         for part in expand(vec![search.root()], |part| {
             [guesses(&search, part), search.neighbours(part)].concat()
         }) {
@@ -51,6 +54,34 @@ impl SensitiveSettings {
 
     pub(crate) fn contains(&self, key: &ResourceKey, name: &str) -> bool {
         self.is_marked(name) || self.external.get(key).is_some_and(|names| names.contains(name))
+    }
+
+    /// Returns true if the value at a JSON pointer in the settings is under a name such as
+    /// `password`, and the schema doesn't exempt it with `x-sensitive: false`.
+    ///
+    /// An exemption doesn't cover secret names further down.
+    pub(crate) fn has_secret_name(&self, pointer: &str) -> bool {
+        let names: Vec<_> = pointer.split('/').skip(1).map(json_pointer::unescape).collect();
+        let Some(secret_depth) = names.iter().rposition(|name| is_secret_name(name)) else {
+            return false;
+        };
+        let Some(search) = Search::new(&self.schema, |schema| schema["x-sensitive"] == false)
+        else {
+            return true;
+        };
+
+        let mut parts = expand(vec![search.root()], |part| search.neighbours(part));
+        for (depth, name) in names.iter().enumerate() {
+            let mut inner = search.property(&parts, name);
+            if let Ok(index) = name.parse() {
+                inner.extend(search.item(&parts, index));
+            }
+            parts = expand(inner, |part| search.neighbours(part));
+            if depth >= secret_depth && parts.iter().any(|part| search.is_marked(part)) {
+                return false;
+            }
+        }
+        true
     }
 
     fn is_marked(&self, name: &str) -> bool {
@@ -98,6 +129,29 @@ fn guesses<'s>(search: &Search<'s>, part: &Part<'_>) -> Vec<Part<'s>> {
 mod tests {
     use super::SensitiveSettings;
     use serde_json::json;
+
+    #[test]
+    fn an_exemption_only_covers_its_own_place() {
+        let public = json!({"x-sensitive": false});
+        let sensitive = SensitiveSettings::new(&json!({
+            "properties": {
+                "secret_name": {"$ref": "#/$defs/public"},
+                "credentials": {"properties": {"user": public}},
+                "mounts": {"items": {"properties": {"secret": public}}},
+                "tokens": public,
+            },
+            "$defs": {"public": public},
+        }));
+
+        let hidden = ["/password", "/db/secret_name", "/credentials/pin", "/tokens/0/password"];
+        for pointer in hidden {
+            assert!(sensitive.has_secret_name(pointer), "{pointer}");
+        }
+        let shown = ["/size", "/secret_name", "/credentials/user", "/mounts/1/secret", "/tokens/0"];
+        for pointer in shown {
+            assert!(!sensitive.has_secret_name(pointer), "{pointer}");
+        }
+    }
 
     #[test]
     fn marks_are_found_at_any_depth() {

@@ -1,8 +1,8 @@
 //! The token with which the control plane authenticates to a provisioner.
 
 use std::fmt;
-use std::net::IpAddr;
 
+use counterpart_formats::ip_address::is_loopback;
 use http::{HeaderValue, Uri};
 
 use super::document::Document;
@@ -58,14 +58,14 @@ impl fmt::Debug for Token {
     }
 }
 
+/// Returns true if a URL's host is `localhost` or a loopback address.
+pub(crate) fn is_loopback_url(address: &str) -> bool {
+    let url = address.to_ascii_lowercase().parse::<Uri>();
+    url.is_ok_and(|url| url.host().is_some_and(is_loopback))
+}
+
 fn is_exposed(address: &str) -> bool {
-    let is_loopback = |host: &str| {
-        host.eq_ignore_ascii_case("localhost")
-            || host.trim_matches(['[', ']']).parse::<IpAddr>().is_ok_and(|ip| ip.is_loopback())
-    };
-    address
-        .parse::<Uri>()
-        .is_ok_and(|uri| uri.scheme_str() == Some("http") && !uri.host().is_some_and(is_loopback))
+    address.starts_with("http://") && !is_loopback_url(address)
 }
 
 #[cfg(test)]

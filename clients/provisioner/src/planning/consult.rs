@@ -98,7 +98,8 @@ impl Provisioner {
         }
     }
 
-    /// Hides the values that this plan or an earlier one marked as sensitive.
+    /// Hides the values that this plan or an earlier one marked as sensitive, and those with a
+    /// secret's name.
     fn hide_sensitive(&self, change: &mut PlannedChange, sensitive: &Sensitive) {
         change.sensitive.extend(sensitive.names.iter().cloned());
         for Difference { setting, from, to, drifted_from } in &mut change.differences {
@@ -108,6 +109,8 @@ impl Provisioner {
                     *value = self.secrets.seal_value(value);
                 } else if sensitive.is_incomplete {
                     withhold(value);
+                } else {
+                    self.secrets.seal_named(&self.known.sensitive, setting, value);
                 }
             }
         }

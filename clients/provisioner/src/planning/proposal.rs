@@ -176,6 +176,14 @@ impl Proposal {
         questions.into_iter().flatten().collect()
     }
 
+    /// Returns true if unknown effects are the only reason for [`questions`](Self::questions).
+    pub fn only_asks_about_unknown_effects(&self) -> bool {
+        let is_asked = |change: &PlannedChange| {
+            change.agreement == Agreement::Required && change.effect == Effect::Unknown
+        };
+        self.sent().any(is_asked) && self.questions().len() == 1
+    }
+
     /// Lists the resources that exist without a record. A general agreement does not cover them,
     /// since their protection may be in another state.
     pub fn take_overs(&self) -> Option<String> {

@@ -18,7 +18,7 @@ use super::plan::{Knowledge, PlannedChange, drift};
 use super::proposal::{Proposal, Scope};
 use crate::error::ControlError;
 use crate::protocol::inspect::Inspection;
-use crate::resource::{Resource, digest};
+use crate::resource::{MASK, Resource, digest};
 use crate::secrets::mask_secrets;
 use crate::state::{Record, Records};
 
@@ -198,7 +198,9 @@ impl SavedPlan {
             ),
         ];
         let stale = |cause: &str| format!("the saved plan is stale: {cause}; plan again");
-        let is_same = substance(self.plan.clone(), &ignored) == substance(plan, &ignored);
+        let mut saved = self.plan.clone();
+        copy_masks(&plan, &mut saved);
+        let is_same = substance(saved, &ignored) == substance(plan, &ignored);
         let refused = proposal
             .plan
             .changes
@@ -238,6 +240,25 @@ fn real_path(path: &Path) -> PathBuf {
         .ancestors()
         .find_map(|known| Some(known.canonicalize().ok()?.join(path.strip_prefix(known).ok()?)));
     real.as_ref().unwrap_or(&path).components().collect()
+}
+
+/// Masks the strings in a saved plan that the current plan masks, since the release that saved it
+/// may have shown them. The basis still covers their values.
+fn copy_masks(current: &Value, saved: &mut Value) {
+    match (current, saved) {
+        (Value::String(mask), Value::String(text)) if mask == MASK => text.clone_from(mask),
+        (Value::Array(current), Value::Array(saved)) => {
+            current.iter().zip(saved).for_each(|(current, saved)| copy_masks(current, saved));
+        }
+        (Value::Object(current), Value::Object(saved)) => {
+            for (name, saved) in saved {
+                if let Some(current) = current.get(name) {
+                    copy_masks(current, saved);
+                }
+            }
+        }
+        _ => {}
+    }
 }
 
 /// A plan without its notes, and without these properties of its changes.

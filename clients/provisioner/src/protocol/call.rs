@@ -41,7 +41,8 @@ pub struct Polling {
 /// What a poll without a valid response means.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum OnFailure {
-    /// The operation has failed.
+    /// The operation has failed, unless the error is transient. Those are tolerated until 30 polls
+    /// in a row have failed.
     Fail,
     /// The provisioner may come back, so polling goes on until the time is up.
     Continue,
@@ -56,6 +57,10 @@ impl Default for Polling {
         }
     }
 }
+
+/// How many consecutive polls must fail with a transient error before the operation does. At the
+/// default interval, that's about five minutes.
+const MAX_FAILED_POLLS: u32 = 30;
 
 /// The longest time for a response to `plan` and `apply`. Longer work is meant to be an operation.
 const RESPONSE_TIMEOUT: Duration = Duration::from_mins(5);
@@ -170,10 +175,19 @@ pub(crate) async fn wait(
     polling: Polling,
     show: &(dyn Fn(&str) + Sync),
 ) -> Result<Outcome, String> {
+    // The next poll is the retry.
+    let client = client.clone().without_repetition();
     let started = Instant::now();
+    let mut failed_polls = 0;
     loop {
         sleep(polling.interval).await;
-        let progress = match client.get_operation(operation_id).await {
+        let response = client.get_operation(operation_id).await;
+        let may_recover = response.as_ref().is_err_and(is_transient);
+        failed_polls = if may_recover { failed_polls + 1 } else { 0 };
+        let tolerates_failure = polling.on_failure == OnFailure::Continue
+            || may_recover && failed_polls < MAX_FAILED_POLLS;
+
+        let progress = match response {
             Ok(outcome) => Ok(outcome.into()),
             Err(error) if error.problem() == Some(&GetOperationError::NotFound) => {
                 return Err(
@@ -186,7 +200,7 @@ pub(crate) async fn wait(
         match progress {
             Ok(Progress::Finished(outcome)) => return Ok(outcome),
             Ok(Progress::Running(description)) => show(&description),
-            Err(reason) if polling.on_failure == OnFailure::Fail => {
+            Err(reason) if !tolerates_failure => {
                 return Err(format!(
                     "{reason}; the provisioner had already accepted the operation, so it may still \
                      be running, or resume after a restart"
@@ -198,6 +212,13 @@ pub(crate) async fn wait(
             let limit = humantime::format_duration(polling.limit);
             return Err(format!("the operation didn't finish within {limit}"));
         }
+    }
+}
+
+fn is_transient(error: &Error<GetOperationError>) -> bool {
+    match error.status() {
+        Some(status) if status == StatusCode::TOO_MANY_REQUESTS || status.is_server_error() => true,
+        _ => matches!(error.kind(), ErrorKind::Transport | ErrorKind::TimedOut),
     }
 }
 

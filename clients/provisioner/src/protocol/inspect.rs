@@ -151,6 +151,8 @@ impl Provisioner {
                         // Digests can only be compared exactly.
                         let sent = subject.settings.get(name).filter(|sent| is_same(sent, value));
                         *value = self.secrets.seal_value(sent.unwrap_or(&*value));
+                    } else {
+                        self.secrets.learn_named(&self.known.sensitive, name, value);
                     }
                 }
                 if let Some(damage) = damage {

@@ -11,7 +11,7 @@ use provisioner::types::{ApplicationId, Description, OperationId};
 use provisioner::version::V0_2_0;
 
 use super::call::{self, LONGEST_TEXT, Outcome, Polling};
-use crate::files::ResourceType;
+use crate::files::{ResourceType, is_loopback_url};
 use crate::resource::{Pair, ResourceKey, Settings};
 use crate::secrets::Secrets;
 
@@ -25,7 +25,7 @@ pub struct Options {
 
 impl Default for Options {
     fn default() -> Self {
-        let connect = |address: &str| Client::new(ReqwestTransport::new(address), V0_2_0);
+        let connect = |address: &str| Client::new(transport(address), V0_2_0);
         Self {
             polling: Polling::default(),
             progress: Progress::silent(),
@@ -114,4 +114,21 @@ impl Provisioner {
     fn line(&self) -> &Line {
         self.line.get_or_init(|| self.progress.line(&self.pair.to_string()))
     }
+}
+
+/// Bypasses `HTTP_PROXY` for loopback addresses. A proxy would see the token, and would connect to
+/// its own machine.
+fn transport(address: &str) -> ReqwestTransport {
+    if !is_loopback_url(address) {
+        return ReqwestTransport::new(address);
+    }
+
+    let mut builder = reqwest::Client::builder().no_proxy();
+    if address.starts_with("http://") {
+        // Loading the system's certificates is slow, and many containers have none.
+        builder = builder.tls_certs_only([]);
+    }
+    // Only missing certificates can fail this. The default transport reports that on each call.
+    ReqwestTransport::with_builder(builder, address)
+        .unwrap_or_else(|_| ReqwestTransport::new(address))
 }

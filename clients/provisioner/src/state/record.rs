@@ -10,7 +10,7 @@ use serde::{Deserialize, Serialize};
 use serde_json::json;
 
 use crate::protection::Protection;
-use crate::resource::{MASK, Pair, ResourceKey, Settings};
+use crate::resource::{Pair, ResourceKey, Settings};
 
 /// The stored progress of a resource that was imported, and not applied since.
 const IMPORTED: &str = "imported";
@@ -86,16 +86,6 @@ impl Record {
             return Some(&self.settings);
         }
         self.earlier.as_ref().map(|earlier| &earlier.settings)
-    }
-
-    /// Hides the settings that only the provisioner has called sensitive, before the record is
-    /// printed.
-    pub fn conceal(&mut self) {
-        for (name, value) in &mut self.settings {
-            if self.sensitive.contains(name) {
-                *value = MASK.into();
-            }
-        }
     }
 
     /// Whether the resource has existed, and nobody has asked for its removal.

@@ -33,6 +33,15 @@ async fn c_10_any_other_status_fails_the_call() {
 }
 
 #[tokio::test(start_paused = true)]
+async fn an_apply_that_times_out_is_not_sent_again() {
+    let scene = Scene::new(DATABASE);
+    let _arrival = scene.hang_once("/apply");
+    let reason = scene.failure().await;
+    assert!(reason.contains("with an unknown outcome"), "{reason}");
+    assert_eq!(scene.requests_to("/apply").len(), 1);
+}
+
+#[tokio::test(start_paused = true)]
 async fn c_11_a_malformed_response_fails_the_call() {
     let good = |request: &Request| outcome("succeeded", &results(request)).to_string();
     let malform: [fn(String) -> String; 6] = [

@@ -91,8 +91,8 @@ async fn c_25_results_of_a_running_operation_are_ignored_and_reported() {
 }
 
 #[tokio::test(start_paused = true)]
-async fn c_26_any_other_response_to_a_poll_fails_the_operation() {
-    for status in [202, 400, 500, 503] {
+async fn c_26_an_invalid_response_to_a_poll_fails_the_operation() {
+    for status in [202, 400, 403] {
         let scene = Scene::new(DATABASE);
         scene.respond(on_poll(move |_| reply(status, &finished())));
         let reason = scene.failure().await;
@@ -103,12 +103,46 @@ async fn c_26_any_other_response_to_a_poll_fails_the_operation() {
 }
 
 #[tokio::test(start_paused = true)]
-async fn c_26_polling_can_go_on_after_a_failure() {
-    let mut scene = Scene::new(DATABASE);
-    scene.polling.on_failure = OnFailure::Continue;
-    scene.respond(on_poll(|count| {
-        if count < 4 { reply(503, &json!({})) } else { reply(200, &finished()) }
+async fn c_26_transient_errors_fail_the_operation_after_thirty_in_a_row() {
+    for status in [429, 500, 503] {
+        let scene = Scene::new(DATABASE);
+        scene.respond(on_poll(move |_| reply(status, &json!({}))));
+        let reason = scene.failure().await;
+        assert!(reason.contains("had already accepted the operation"), "{reason}");
+        assert_eq!((polls(&scene).len(), polls(&scene).last()), (30, Some(&300)), "{status}");
+    }
+}
+
+#[tokio::test(start_paused = true)]
+async fn c_26_a_valid_response_resets_the_count_of_transient_errors() {
+    let scene = Scene::new(DATABASE);
+    scene.respond(on_poll(|count| match count {
+        30 => reply(200, &running()),
+        60 => reply(200, &finished()),
+        _ => reply(503, &json!({})),
     }));
     assert_eq!(scene.apply().await["test/db"], ChangeOutcome::Succeeded);
-    assert_eq!(polls(&scene), [10, 20, 30, 40]);
+    assert_eq!(polls(&scene).len(), 60);
+}
+
+#[tokio::test(start_paused = true)]
+async fn c_26_polling_goes_on_after_a_timeout() {
+    let scene = Scene::new(DATABASE);
+    scene.respond(on_poll(|_| reply(200, &finished())));
+    let _arrival = scene.hang_once("/operations/");
+    assert_eq!(scene.apply().await["test/db"], ChangeOutcome::Succeeded);
+    assert_eq!(polls(&scene), [10, 50]);
+}
+
+#[tokio::test(start_paused = true)]
+async fn c_26_polling_can_go_on_after_any_number_of_failures() {
+    for status in [400, 503] {
+        let mut scene = Scene::new(DATABASE);
+        scene.polling.on_failure = OnFailure::Continue;
+        scene.respond(on_poll(move |count| {
+            if count < 40 { reply(status, &json!({})) } else { reply(200, &finished()) }
+        }));
+        assert_eq!(scene.apply().await["test/db"], ChangeOutcome::Succeeded);
+        assert_eq!(polls(&scene).len(), 40);
+    }
 }

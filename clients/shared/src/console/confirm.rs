@@ -13,6 +13,9 @@ pub struct YesFlag {
 }
 
 impl YesFlag {
+    /// What [`confirm`](Self::confirm) advises if there's no terminal.
+    pub const ADVICE: &str = "pass `--yes` to confirm in advance";
+
     /// Asks a question on the terminal. Everything except `y` and `yes` means no.
     ///
     /// On Unix, what was typed before the question is discarded: it cannot be an agreement to what
@@ -22,6 +25,12 @@ impl YesFlag {
     ///
     /// If there is no terminal to ask on.
     pub fn confirm(self, question: &str) -> Result<bool, Failure> {
+        self.confirm_with_advice(question, Self::ADVICE)
+    }
+
+    /// Like [`confirm`](Self::confirm), but the error recommends `advice` instead of `--yes`, which
+    /// would approve more than this question.
+    pub fn confirm_with_advice(self, question: &str, advice: &str) -> Result<bool, Failure> {
         let input = std::io::stdin();
         let mut output = std::io::stderr();
         if self.yes {
@@ -29,7 +38,7 @@ impl YesFlag {
         }
         if !has_terminal() {
             return Err(Failure::usage(format!(
-                "{question} Cannot prompt without a terminal; pass `--yes` to confirm in advance"
+                "{question} Cannot prompt without a terminal; {advice}"
             )));
         }
         #[cfg(unix)]

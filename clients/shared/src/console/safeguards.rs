@@ -33,8 +33,8 @@ pub enum Agreement {
 /// protected.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq)]
 pub enum UnknownEffects {
-    #[default]
     Warn,
+    #[default]
     Stop,
 }
 
@@ -58,7 +58,7 @@ pub struct RiskFlags {
 ///
 /// | risk | without protection | with protection |
 /// |---|---|---|
-/// | [`Risk::Unknown`] | a terminal asks; with [`UnknownEffects::Stop`], agreement | `--allow-unknown-effect` |
+/// | [`Risk::Unknown`] | agreement; with [`UnknownEffects::Warn`], only a terminal asks | `--allow-unknown-effect` |
 /// | [`Risk::Suspected`] | agreement | `--allow-unknown-effect`, and agreement |
 /// | [`Risk::Loss`] | agreement | refused |
 /// | [`Risk::Missing`] | agreement | `--allow-missing` |

@@ -1,14 +1,15 @@
 //! Opens the database, and creates the tables that it lacks.
 
-use std::fs::{self, DirBuilder};
-use std::io;
+use std::fs;
 use std::path::{Path, PathBuf};
 use std::time::Duration;
 
 use counterpart_database::{FileLock, OpenError, Schema, connect_options, with_suffix};
+use counterpart_files::{directory, sync_directory};
 use sqlx::{Connection, SqliteConnection};
 
 use crate::journal::{Journal, JournalError, entry};
+use crate::private_directory;
 
 /// The size of the smallest page of SQLite, in bytes.
 const SMALLEST_PAGE: u64 = 512;
@@ -21,7 +22,8 @@ impl Journal {
     /// database, in this order. Later versions of the program change tables by adding scripts.
     pub async fn open(path: &Path, tables: &[&'static str]) -> Result<Self, JournalError> {
         let path = &follow_link(path)?;
-        create_folder(path).map_err(|error| OpenError::from_io(path, &error))?;
+        private_directory::create(directory(path))
+            .map_err(|error| OpenError::from_io(path, &error))?;
         // SQLite does not wait for other processes when it enables the write-ahead log.
         let _opening = FileLock::wait(path, "-lock")?;
         if !path.exists() {
@@ -77,15 +79,6 @@ async fn create(path: &Path, tables: &[&'static str]) -> Result<(), JournalError
         let _ = fs::remove_file(with_suffix(path, suffix));
     }
     connect(&new, tables).await?.close().await?;
-    Ok(fs::rename(&new, path).map_err(|error| OpenError::from_io(path, &error))?)
-}
-
-fn create_folder(path: &Path) -> io::Result<()> {
-    let mut builder = DirBuilder::new();
-    builder.recursive(true);
-    #[cfg(unix)]
-    std::os::unix::fs::DirBuilderExt::mode(&mut builder, 0o700);
-    path.parent()
-        .filter(|folder| !folder.as_os_str().is_empty())
-        .map_or(Ok(()), |folder| builder.create(folder))
+    let renamed = fs::rename(&new, path).and_then(|()| sync_directory(path));
+    Ok(renamed.map_err(|error| OpenError::from_io(path, &error))?)
 }

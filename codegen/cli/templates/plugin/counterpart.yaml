@@ -1,5 +1,4 @@
 project: example
-unknown_effects: stop
 environments:
   staging: {}
 target:

@@ -131,8 +131,9 @@ fn a_loss_in_a_truncated_preview_needs_agreement() {
 fn without_a_preview_the_effect_is_unknown() {
     let mut world = World::cloud();
     world.set("CLOUD_NO_PREVIEW", "1");
-    world.succeed(APPLY);
-    let again = world.run(APPLY);
+    world.refuse(APPLY, 2, &["no way to tell what `apply` will do"]);
+    world.succeed(APPLY_YES);
+    let again = world.run(APPLY_YES);
     assert!(
         again.code == Some(0) && again.stderr.contains("no way to tell what `apply` will do"),
         "{again:?}"
@@ -147,7 +148,7 @@ fn without_a_preview_the_effect_is_unknown() {
 }
 
 #[test]
-fn an_unknown_effect_is_a_question_on_a_terminal_and_with_the_setting() {
+fn an_unknown_effect_is_a_question_unless_a_script_opts_out() {
     let mut world = World::live_cloud();
     world.set("CLOUD_NO_PREVIEW", "1");
     world.declare("region: eu", "db: disk");
@@ -159,9 +160,11 @@ fn an_unknown_effect_is_a_question_on_a_terminal_and_with_the_setting() {
     let file = fs::read_to_string(world.path("counterpart.yaml")).unwrap();
     world.configure(&format!("{file}unknown_effects: halt\n"));
     world.refuse(APPLY, 2, &["`unknown_effects` must be `warn` or `stop`"]);
-    world.configure(&format!("{file}unknown_effects: stop\n"));
-    world.refuse(APPLY, 2, &["may delete data", "`--yes`"]);
+    world.configure(&file);
+    world.refuse(APPLY, 2, &["may delete data", "set `unknown_effects: warn`"]);
     world.succeed(APPLY_YES);
+    world.configure(&format!("{file}unknown_effects: warn\n"));
+    world.succeed(APPLY);
 }
 
 #[test]

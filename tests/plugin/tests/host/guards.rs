@@ -152,9 +152,7 @@ fn an_older_export_names_what_it_undoes_and_ends_no_protection_unasked() {
     world.succeed(&["state", "export", "older.json"]);
     world.declare("region: eu, protected: true", "db: ssd");
     world.succeed(APPLY);
-    world.configure(
-        "project: shop\nunknown_effects: stop\nenvironments: {staging: {}}\ntarget: {cloud: {}}\n",
-    );
+    world.configure("project: shop\nenvironments: {staging: {}}\ntarget: {cloud: {}}\n");
     world.refuse(&[IMPORT, &["--yes"]].concat(), 1, &["warning", "apply", "`--end-protection`"]);
     world.refuse(
         &["state", "rollback", "staging", "1"],

@@ -59,9 +59,8 @@ impl Project {
 
     fn configure(&self, environment: &str, settings: &Value) {
         let environments = format!("environments:\n  staging: {environment}");
-        self.world.configure(&format!(
-            "project: shop\nunknown_effects: stop\n{environments}\ntarget:\n  tofu: {settings}\n"
-        ));
+        self.world
+            .configure(&format!("project: shop\n{environments}\ntarget:\n  tofu: {settings}\n"));
     }
 
     /// The next command has only the host's state, like that of a colleague.

@@ -216,6 +216,8 @@ impl Site {
 
     /// Writes the application file. A disk is its ID with further properties, as in
     /// `db, protected: true`.
+    ///
+    /// This cloud usually declares no effects, so `unknown-effects` is `warn` unless `rest` sets it.
     pub(crate) fn declare(&self, disks: &[&str], rest: &str) {
         let disks: Vec<String> = disks
             .iter()
@@ -223,8 +225,10 @@ impl Site {
             .collect();
         let environments =
             if rest.contains("environments:") { "" } else { "environments: [prod]\n" };
+        let effects =
+            if rest.contains("unknown-effects:") { "" } else { "unknown-effects: warn\n" };
         let text = format!(
-            "id: {APPLICATION}\n{environments}resources: [{}]\n{rest}\n",
+            "id: {APPLICATION}\n{environments}resources: [{}]\n{rest}\n{effects}",
             disks.join(",\n  ")
         );
         self.world.write("application.yaml", &text);

@@ -153,7 +153,29 @@ fn under_protection_an_unknown_effect_needs_its_flag_whatever_the_words() {
 }
 
 #[test]
-fn without_protection_a_script_goes_on_with_a_warning_unless_the_file_says_stop() {
+fn by_default_a_script_stops_at_an_unknown_effect() {
+    let site = Site::applied(&["db", "old"]);
+    let declare = |disks: &[&str]| {
+        site.declare(disks, "");
+        site.edit("application.yaml", "unknown-effects: warn", "");
+    };
+    site.cloud().text = Some("The instance is terminated, and an empty one is launched.");
+    declare(&["db, settings: {engine: b}", "old"]);
+    let printed = site.expect(2, "apply", "set `updates: keep-data` in the catalog");
+    assert!(printed.contains("`unknown-effects: warn`") && !printed.contains("--yes"), "{printed}");
+
+    // Neither setting would be enough for a removal.
+    declare(&["db, settings: {engine: b}"]);
+    site.expect(2, "apply", "pass `--yes`");
+    assert_eq!(site.data(), [1, 2]);
+
+    declare(&["db, settings: {size: 2}", "old"]);
+    site.edit("catalogue.yaml", "  type: disk\n", "  type: disk\n  updates: keep-data\n");
+    site.expect(0, "apply", "prod/db: succeeded");
+}
+
+#[test]
+fn without_protection_the_file_decides_whether_a_script_goes_on_with_a_warning() {
     let site = Site::applied(&["db"]);
     site.declare(&["db, settings: {size: 1}"], "");
     site.expect(0, "plan", "which may delete data (effect unknown)");

@@ -1,9 +1,9 @@
-//! `!env` and `!file`, in settings and as the token of a provisioner.
+//! Secrets in settings, and the token of a provisioner.
 
 use counterpart_test_http::{HttpMessage, Origin};
 use serde_json::json;
 
-use crate::cloud::Site;
+use crate::cloud::{Fault, Site};
 use crate::settings::traces;
 
 const COMMANDS: [&str; 6] =
@@ -152,4 +152,96 @@ fn a_token_in_the_catalogue_is_an_error_and_one_without_encryption_a_warning() {
     // `status` calls no provisioner.
     site.edit("catalogue.yaml", "127.0.0.1", "provisioner.invalid");
     site.expect(0, "status", "warning: the token will be sent unencrypted");
+}
+
+#[test]
+fn the_token_for_a_loopback_address_bypasses_the_proxy() {
+    let site = Site::new();
+    let proxy = Origin::always(HttpMessage::response(502));
+    add_token(&site, "!file token");
+    site.world.write("token", "hunter2");
+    site.cloud().authorization = Some("Bearer hunter2");
+    site.declare(&["db"], "");
+
+    let mut apply = site.world.control(&["apply"]);
+    apply.env("HTTP_PROXY", format!("http://{}", proxy.address()));
+    let output = apply.env_remove("NO_PROXY").env_remove("no_proxy").output().unwrap();
+    assert!(output.status.success(), "{output:?}");
+    assert!(proxy.requests().is_empty());
+}
+
+#[test]
+fn git_ignores_the_default_state_and_no_other() {
+    let site = Site::applied(&["db"]);
+    assert_eq!(site.world.read(".counterpart/.gitignore"), "*\n");
+    site.world.write(".counterpart/.gitignore", "*.json\n");
+    site.expect(0, "apply", "no changes");
+    assert_eq!(site.world.read(".counterpart/.gitignore"), "*.json\n");
+
+    let other = Site::new();
+    other.declare(&["db"], "");
+    other.expect(0, "apply --state states/prod.db", "prod/db: succeeded");
+    for name in [".counterpart", ".gitignore", "states/.gitignore"] {
+        assert!(!other.world.file(name).exists(), "{name}");
+    }
+}
+
+#[test]
+fn strings_with_the_name_of_a_secret_are_stored_but_never_printed() {
+    let disk = |word: &str| {
+        format!(
+            "db, settings: {{api_key: hunter {word}, admin: {{user: ada, passwd: {word}-hunter}}}}"
+        )
+    };
+    let site = Site::new();
+    let mut printed = String::new();
+    let mut run = |commands: &[&str]| {
+        for command in commands {
+            let (_, output, errors) = site.world.run(&command.split(' ').collect::<Vec<_>>());
+            printed += &(output + &errors);
+        }
+    };
+
+    site.declare(&[&disk("one")], "");
+    run(&["plan", "plan --json", "apply"]);
+    site.tamper("api_key", &json!("hunter two"));
+    run(&["drift", "drift --json", "plan"]);
+
+    // The provisioner repeats the settings in its plans and in its errors.
+    site.declare(&[&disk("three")], "");
+    site.cloud().fault = Some(Fault::Failure("/apply", "updated"));
+    run(&["plan --out next.plan", "apply --json", "drift", "history", "status --json"]);
+    site.cloud().fault = None;
+    run(&["apply", "forget prod/db --yes --json", "import prod/db --json"]);
+
+    printed += &site.world.read("next.plan");
+    assert!(!printed.contains("hunter") && !printed.contains("sha256"), "{printed}");
+    for part in ["api_key: (sensitive) → (sensitive)", r#""user":"ada""#, "cannot use"] {
+        assert!(printed.contains(part), "{part}: {printed}");
+    }
+    site.expect(0, "state export", "hunter three");
+}
+
+#[test]
+fn references_numbers_and_exempt_settings_are_printed_despite_their_names() {
+    let site = Site::new();
+    site.edit(
+        "catalogue.yaml",
+        "password: {x-sensitive: true}",
+        "secret_name: {x-sensitive: false}",
+    );
+    let web = "web, settings: {secret_name: tls, token_ttl: 60, token: '${{ db.host }}'}";
+    site.declare(&["db", web], "");
+    for line in [r#"secret_name: "tls""#, "token_ttl: 60", r#"token: "${{ db.host }}""#] {
+        site.expect(0, "plan", line);
+    }
+}
+
+#[test]
+fn a_saved_plan_that_shows_such_a_string_is_applied() {
+    let site = Site::new();
+    site.declare(&["db, settings: {token: hunter2}"], "");
+    site.expect(0, "plan --out next.plan", "token: (sensitive)");
+    site.edit("next.plan", "(sensitive)", "hunter2");
+    site.expect(0, "apply next.plan", "prod/db: succeeded");
 }

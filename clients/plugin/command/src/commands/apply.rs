@@ -1,6 +1,6 @@
 //! `apply`.
 
-use counterpart_clients::console::Failure;
+use counterpart_clients::console::{Agreement, Failure, Risk, YesFlag};
 use plugin::method::{APPLY, PLAN, VALIDATE_CONFIG};
 use plugin::types::StackResult;
 
@@ -110,12 +110,14 @@ async fn approve(
     }
     // To apply a saved plan is to agree to it.
     if saved.is_none() && agreement.needs_question() {
-        consent::require_agreement(
-            session,
-            arguments.yes,
-            &format!("Apply these changes to `{name}`?"),
-        )
-        .await?;
+        let advice = if risks == [Risk::Unknown] && for_names != Agreement::Required {
+            "to apply changes with unknown effects anyway, set `unknown_effects: warn` in the \
+             config file"
+        } else {
+            YesFlag::ADVICE
+        };
+        let question = format!("Apply these changes to `{name}`?");
+        consent::require_agreement_with_advice(session, arguments.yes, &question, advice).await?;
     }
     Ok(preview)
 }

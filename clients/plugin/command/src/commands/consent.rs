@@ -119,10 +119,20 @@ pub(super) async fn require_agreement(
     yes: YesFlag,
     question: &str,
 ) -> Result<(), Failure> {
+    require_agreement_with_advice(session, yes, question, YesFlag::ADVICE).await
+}
+
+/// Like [`require_agreement`], with other advice for scripts than `--yes`.
+pub(super) async fn require_agreement_with_advice(
+    session: &Session<'_>,
+    yes: YesFlag,
+    question: &str,
+    advice: &'static str,
+) -> Result<(), Failure> {
     let question = printable(question, usize::MAX);
     let (sender, answer) = oneshot::channel();
     // Not a task: the program would wait for a read that never ends.
-    std::thread::spawn(move || drop(sender.send(yes.confirm(&question))));
+    std::thread::spawn(move || drop(sender.send(yes.confirm_with_advice(&question, advice))));
     let agrees = tokio::select! {
         biased;
         () = session.interrupt.raised() => false,

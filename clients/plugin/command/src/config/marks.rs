@@ -6,7 +6,7 @@
 use counterpart_clients::marks::{Part, Search, expand};
 use counterpart_secret_names::is_secret_name;
 use counterpart_yaml::{Node, Value as Yaml};
-use serde_json::{Value as Json, json};
+use serde_json::Value as Json;
 
 use crate::secrets::Secrets;
 
@@ -28,10 +28,7 @@ fn collect<'s>(search: &'s Search<'s>, node: &Node, parts: Vec<Part<'s>>, secret
         Yaml::Text(text) if text.contains("PRIVATE KEY-----") => secrets.add(text),
         Yaml::List(items) => {
             for (index, item) in items.iter().enumerate() {
-                let inner = parts
-                    .iter()
-                    .flat_map(|part| search.children(part, item_schemas(part.schema, index)));
-                collect(search, item, inner.collect(), secrets);
+                collect(search, item, search.item(&parts, index), secrets);
             }
         }
         Yaml::Map(entries) => {
@@ -40,41 +37,11 @@ fn collect<'s>(search: &'s Search<'s>, node: &Node, parts: Vec<Part<'s>>, secret
                     add_all(&entry.node, secrets);
                     continue;
                 }
-                let is_declared =
-                    parts.iter().any(|part| part.schema["properties"].get(&entry.name).is_some());
-                let inner = parts.iter().flat_map(|part| {
-                    let rest = part.schema.get("unevaluatedProperties").filter(|_| !is_declared);
-                    search.children(
-                        part,
-                        property_schemas(part.schema, &entry.name).into_iter().chain(rest),
-                    )
-                });
-                collect(search, &entry.node, inner.collect(), secrets);
+                collect(search, &entry.node, search.property(&parts, &entry.name), secrets);
             }
         }
         _ => {}
     }
-}
-
-fn property_schemas<'s>(schema: &'s Json, name: &str) -> Vec<&'s Json> {
-    let matches = |pattern: &str| {
-        jsonschema::validator_for(&json!({"pattern": pattern}))
-            .map_or(true, |found| found.is_valid(&json!(name)))
-    };
-    let patterns = schema["patternProperties"].as_object().into_iter().flatten();
-    let matching = patterns.filter(|(pattern, _)| matches(pattern)).map(|(_, schema)| schema);
-    let named: Vec<&Json> = matching.chain(schema["properties"].get(name)).collect();
-    if named.is_empty() { schema.get("additionalProperties").into_iter().collect() } else { named }
-}
-
-/// Before the draft 2020-12, `items` could be a list, and `additionalItems` described the rest.
-fn item_schemas(schema: &Json, index: usize) -> Vec<&Json> {
-    let positional = schema["prefixItems"].get(index).or_else(|| schema["items"].get(index));
-    let rest = ["items", "additionalItems", "unevaluatedItems"]
-        .into_iter()
-        .filter_map(|keyword| schema.get(keyword));
-    let own = positional.or_else(|| rest.into_iter().find(|schema| !schema.is_array()));
-    own.into_iter().chain(schema.get("contains")).collect()
 }
 
 fn add_all(node: &Node, secrets: &mut Secrets) {
@@ -89,6 +56,8 @@ fn add_all(node: &Node, secrets: &mut Secrets) {
 
 #[cfg(test)]
 mod tests {
+    use serde_json::json;
+
     use super::*;
 
     /// What remains of the words `hidden` and `shown`.

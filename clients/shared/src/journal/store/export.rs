@@ -7,7 +7,7 @@ use std::path::Path;
 
 use base64::Engine as _;
 use base64::engine::general_purpose::STANDARD;
-use counterpart_database::{directory, private_file};
+use counterpart_database::private_file;
 use serde::{Deserialize, Serialize};
 
 use super::{Open, Program, Store};
@@ -81,7 +81,7 @@ impl Export {
             return Err(error);
         }
         // Makes the name durable too. Not every file system can do that.
-        let _ = fs::File::open(directory(path)).and_then(|folder| folder.sync_all());
+        let _ = counterpart_files::sync_directory(path);
         Ok(())
     }
 }

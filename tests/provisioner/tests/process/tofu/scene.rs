@@ -121,7 +121,8 @@ impl Scene {
     }
 
     pub(super) fn declare(&self, resources: &[Value]) {
-        let application = json!({ "id": APPLICATION, "unknown-effects": "stop", "environments": ["test"], "resources": resources });
+        let application =
+            json!({ "id": APPLICATION, "environments": ["test"], "resources": resources });
         self.world.write("application.yaml", &application.to_string());
     }
 

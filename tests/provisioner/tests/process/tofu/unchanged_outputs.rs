@@ -113,7 +113,8 @@ output "computed" { value = startswith(var.note, "read") ? file("FILE") : "" }
     scene.expect(&["apply"], 0, "");
 
     declare(2);
-    scene.expect(&["apply", "--yes"], 0, "warning: `test/user` is stale");
+    let text = scene.expect(&["apply", "--yes"], 1, "warning: `test/user` is stale");
+    assert!(text.contains("error: 1 resource(s) still use outdated outputs"), "{text}");
     let text = scene.expect(&["apply", "--yes"], 0, "1 to update");
     assert!(!text.contains("is stale"), "{text}");
 }

@@ -113,6 +113,11 @@ x-counterpart:
         title: Claim not declared
         means: The request accepts a permission claim that the provider does not declare.
         effect: none
+      claims_changed:
+        status: 409
+        title: Claims changed
+        means: The provider's claims or the workspace's decisions differ from those that `X-Kedge-Reviewed` names.
+        effect: none
       provider_has_no_export:
         status: 409
         title: Nothing to enable
@@ -279,6 +284,7 @@ x-counterpart:
       organization: not_a_member
       X-Kedge-Org: tenant_mismatch
       X-Kedge-Workspace: tenant_mismatch
+      X-Kedge-Reviewed: claims_changed
     media-type: unsupported_media_type
     too-large: body_too_large
     unreadable: invalid_body
@@ -422,6 +428,14 @@ paths:
         Claims that are not accepted are rejected; the API is added nevertheless, but the provider may not work completely.
         If the provider is enabled already, its permissions are changed.
         A request without a body accepts no new claim, and keeps earlier decisions.
+      parameters:
+        - name: X-Kedge-Reviewed
+          in: header
+          description: >-
+            What the user saw when deciding: the provider's `claimsDigest` and, if the workspace had enabled the provider,
+            a dot and its `decisionsDigest`. If either is out of date, the request changes nothing and fails with
+            `claims_changed`. A retry succeeds as long as the claims are the same and its decisions are in force.
+          schema: { type: string }
       requestBody:
         content: { application/json: { schema: { $ref: '#/components/schemas/EnableRequest' } } }
       responses:
@@ -438,6 +452,7 @@ paths:
           - tenant_mismatch
           - invalid_body
           - claim_not_declared
+          - claims_changed
           - unauthenticated
           - not_a_member
           - provider_not_found
@@ -876,6 +891,7 @@ components:
           description: The permissions that the provider asks for in each workspace.
           type: array
           items: { $ref: '#/components/schemas/PermissionClaim' }
+        claimsDigest: { description: 'Changes with `permissionClaims`. For `X-Kedge-Reviewed`.', type: string }
     ProviderPage:
       description: A page of a provider.
       type: object
@@ -937,6 +953,14 @@ components:
           description: The providers whose pages, backends and tools the caller may use here. One with an API must be enabled.
           type: array
           items: { $ref: '#/components/schemas/ProviderName' }
+        changeable:
+          description: The providers in `items` whose permissions the caller may change.
+          type: array
+          items: { $ref: '#/components/schemas/ProviderName' }
+        removable:
+          description: The providers in `items` that the caller may disable.
+          type: array
+          items: { $ref: '#/components/schemas/ProviderName' }
     EnabledProvider:
       description: A provider in a workspace.
       type: object
@@ -958,6 +982,7 @@ components:
           description: Permissions without a decision, such as those that the provider has added or widened since.
           type: array
           items: { $ref: '#/components/schemas/PermissionClaim' }
+        decisionsDigest: { description: 'Changes with the three lists of claims. For `X-Kedge-Reviewed`.', type: string }
     EnablementState:
       description: >-
         `enabled`: the API can be used. `enabling`: it soon can. `disabling`: its objects are being deleted.

@@ -19,6 +19,9 @@ pub enum DocumentedError {
     /// `400 claim_not_declared`: The request accepts a permission claim that the provider does not
     /// declare.
     ClaimNotDeclared(crate::problem::ClaimNotDeclared),
+    /// `409 claims_changed`: The provider's claims or the workspace's decisions differ from those
+    /// that `X-Kedge-Reviewed` names.
+    ClaimsChanged(crate::problem::ClaimsChanged),
     /// `503 control_plane_unavailable`: The control plane does not respond. The request may have
     /// had an effect; repeat it to complete it.
     ControlPlaneUnavailable(crate::problem::ControlPlaneUnavailable),
@@ -101,6 +104,7 @@ counterpart::documented_errors! {
         BindingNameTaken(crate::problem::BindingNameTaken),
         BodyTooLarge(crate::problem::BodyTooLarge),
         ClaimNotDeclared(crate::problem::ClaimNotDeclared),
+        ClaimsChanged(crate::problem::ClaimsChanged),
         ControlPlaneUnavailable(crate::problem::ControlPlaneUnavailable),
         DependenciesMissing(crate::problem::DependenciesMissing),
         DisableInProgress(crate::problem::DisableInProgress),

@@ -309,6 +309,28 @@ impl ClaimNotDeclared {
 }
 
 problem! {
+    /// `409 claims_changed`: The provider's claims or the workspace's decisions differ from those
+    /// that `X-Kedge-Reviewed` names.
+    pub struct ClaimsChanged: 409 "claims_changed" "application/problem+json" says detail, effect None {
+        pin "type" = "https://errors.example.com/claims-changed",
+        pin "title" = "Claims changed",
+        pin "status" = 409,
+        /// An explanation of this occurrence.
+        pub detail: String = required "detail" string,
+        instance "instance",
+        code "code",
+    }
+}
+
+impl ClaimsChanged {
+    /// Creates the problem with an explanation for the caller.
+    #[must_use]
+    pub fn because(detail: impl Into<String>) -> Self {
+        Self { detail: detail.into() }
+    }
+}
+
+problem! {
     /// `409 provider_has_no_export`: The provider has no API that a workspace could use.
     pub struct ProviderHasNoExport: 409 "provider_has_no_export" "application/problem+json" says detail, effect None {
         pin "type" = "https://errors.example.com/provider-has-no-export",
@@ -872,6 +894,7 @@ counterpart::serialize_problems! {
     ProviderNotFound,
     NotThisProvider,
     ClaimNotDeclared,
+    ClaimsChanged,
     ProviderHasNoExport,
     DependenciesMissing,
     ProviderNotProvisioned,
@@ -914,6 +937,7 @@ counterpart::deserialize_problems! {
     ProviderNotFound,
     NotThisProvider,
     ClaimNotDeclared,
+    ClaimsChanged,
     ProviderHasNoExport,
     DependenciesMissing,
     ProviderNotProvisioned,

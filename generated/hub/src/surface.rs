@@ -82,6 +82,20 @@ indexed! {
             ],
             headers: &[],
         },
+        CLAIMS_CHANGED = PreparedResponse {
+            status: 409,
+            code: Some("claims_changed"),
+            media_type: Some("application/problem+json"),
+            members: &[
+                ("type", Source::Literal(r#""https://errors.example.com/claims-changed""#)),
+                ("title", Source::Literal(r#""Claims changed""#)),
+                ("status", Source::Literal("409")),
+                ("detail", Source::Violations(Form::Joined)),
+                ("instance", Source::Instance),
+                ("code", Source::Literal(r#""claims_changed""#)),
+            ],
+            headers: &[],
+        },
         HEADERS_TOO_LARGE = PreparedResponse {
             status: 431,
             code: Some("headers_too_large"),

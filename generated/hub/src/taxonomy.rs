@@ -49,6 +49,7 @@ pub static TAXONOMY: &[(&str, u16, &str)] = &[
     ("EnableProvider", 401, "unauthenticated"),
     ("EnableProvider", 403, "not_a_member"),
     ("EnableProvider", 404, "provider_not_found"),
+    ("EnableProvider", 409, "claims_changed"),
     ("EnableProvider", 409, "provider_has_no_export"),
     ("EnableProvider", 409, "dependencies_missing"),
     ("EnableProvider", 409, "provider_not_provisioned"),

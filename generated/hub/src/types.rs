@@ -190,6 +190,8 @@ object! {
         /// The permissions that the provider asks for in each workspace.
         pub permission_claims: Vec<PermissionClaim> =
             required "permissionClaims" items(0, usize::MAX),
+        /// Changes with `permissionClaims`. For `X-Kedge-Reviewed`.
+        pub claims_digest: Option<String> = optional "claimsDigest" string_if,
     }
     new(
         dependencies: Vec<ProviderName>,
@@ -209,6 +211,8 @@ object! {
         with_category(category: String),
         /// Further pages that the portal links to.
         with_children(children: Vec<ProviderPage>),
+        /// Changes with `permissionClaims`. For `X-Kedge-Reviewed`.
+        with_claims_digest(claims_digest: String),
         with_description(description: String),
         with_icon_url(icon_url: String),
         /// Why it is not ready.
@@ -319,6 +323,14 @@ object! {
         ///
         /// Each item: from 1 to 63 characters; matches `^[a-z0-9]([-a-z0-9]*[a-z0-9])?$`.
         pub usable: Vec<ProviderName> = required "usable" items(0, usize::MAX),
+        /// The providers in `items` whose permissions the caller may change.
+        ///
+        /// Each item: from 1 to 63 characters; matches `^[a-z0-9]([-a-z0-9]*[a-z0-9])?$`.
+        pub changeable: Option<Vec<ProviderName>> = optional "changeable" items_if(0, usize::MAX),
+        /// The providers in `items` that the caller may disable.
+        ///
+        /// Each item: from 1 to 63 characters; matches `^[a-z0-9]([-a-z0-9]*[a-z0-9])?$`.
+        pub removable: Option<Vec<ProviderName>> = optional "removable" items_if(0, usize::MAX),
     }
     new(
         items: Vec<EnabledProvider>,
@@ -326,6 +338,16 @@ object! {
         may_enable: bool,
         usable: Vec<ProviderName>,
     ) into EnabledProviderListFields;
+    setters {
+        /// The providers in `items` whose permissions the caller may change.
+        ///
+        /// Each item: from 1 to 63 characters; matches `^[a-z0-9]([-a-z0-9]*[a-z0-9])?$`.
+        with_changeable(changeable: Vec<ProviderName>),
+        /// The providers in `items` that the caller may disable.
+        ///
+        /// Each item: from 1 to 63 characters; matches `^[a-z0-9]([-a-z0-9]*[a-z0-9])?$`.
+        with_removable(removable: Vec<ProviderName>),
+    }
 }
 
 object! {
@@ -351,6 +373,8 @@ object! {
         /// since.
         pub undecided_claims: Vec<PermissionClaim> =
             required "undecidedClaims" items(0, usize::MAX),
+        /// Changes with the three lists of claims. For `X-Kedge-Reviewed`.
+        pub decisions_digest: Option<String> = optional "decisionsDigest" string_if,
     }
     new(
         accepted_claims: Vec<PermissionClaim>,
@@ -361,6 +385,8 @@ object! {
         undecided_claims: Vec<PermissionClaim>,
     ) into EnabledProviderFields;
     setters {
+        /// Changes with the three lists of claims. For `X-Kedge-Reviewed`.
+        with_decisions_digest(decisions_digest: String),
         /// What is being waited for, or what is wrong.
         with_message(message: String),
     }

@@ -75,6 +75,7 @@ impl Client {
             name,
             x_kedge_org: None,
             x_kedge_workspace: None,
+            x_kedge_reviewed: None,
             body: None,
         })
     }
@@ -136,6 +137,11 @@ call! {
         x_kedge_org(x_kedge_org: String),
         /// The workspace again. If it is sent, it must equal the name in the path.
         x_kedge_workspace(x_kedge_workspace: String),
+        /// What the user saw when deciding: the provider's `claimsDigest` and, if the workspace had
+        /// enabled the provider, a dot and its `decisionsDigest`. If either is out of date, the
+        /// request changes nothing and fails with `claims_changed`. A retry succeeds as long as the
+        /// claims are the same and its decisions are in force.
+        x_kedge_reviewed(x_kedge_reviewed: String),
         /// The permissions that the provider gets.
         body(body: types::EnableRequest),
     }

@@ -93,6 +93,11 @@ request! {
         ///
         /// From 1 to 63 characters. Matches `^[a-z0-9]([-a-z0-9]*[a-z0-9])?$`.
         pub name: types::ProviderName = path("name") => required value,
+        /// What the user saw when deciding: the provider's `claimsDigest` and, if the workspace had
+        /// enabled the provider, a dot and its `decisionsDigest`. If either is out of date, the
+        /// request changes nothing and fails with `claims_changed`. A retry succeeds as long as the
+        /// claims are the same and its decisions are in force.
+        pub x_kedge_reviewed: Option<String> = header("X-Kedge-Reviewed") => optional string,
         /// The permissions that the provider gets.
         pub body: Option<types::EnableRequest> = json("application/json") => optional value,
     }
@@ -136,6 +141,9 @@ pub enum EnableProviderError {
     NotAMember(problem::NotAMember),
     /// `404 provider_not_found`: The catalogue has no provider with this name.
     ProviderNotFound(problem::ProviderNotFound),
+    /// `409 claims_changed`: The provider's claims or the workspace's decisions differ from those
+    /// that `X-Kedge-Reviewed` names.
+    ClaimsChanged(problem::ClaimsChanged),
     /// `409 provider_has_no_export`: The provider has no API that a workspace could use.
     ProviderHasNoExport(problem::ProviderHasNoExport),
     /// `409 dependencies_missing`: The provider requires others that are not enabled in the
@@ -174,6 +182,7 @@ problems! {
         401 "unauthenticated" Unauthenticated(problem::Unauthenticated),
         403 "not_a_member" NotAMember(problem::NotAMember),
         404 "provider_not_found" ProviderNotFound(problem::ProviderNotFound),
+        409 "claims_changed" ClaimsChanged(problem::ClaimsChanged),
         409 "provider_has_no_export" ProviderHasNoExport(problem::ProviderHasNoExport),
         409 "dependencies_missing" DependenciesMissing(problem::DependenciesMissing),
         409 "provider_not_provisioned" ProviderNotProvisioned(problem::ProviderNotProvisioned),

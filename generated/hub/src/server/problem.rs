@@ -56,6 +56,9 @@ problems! {
         /// `409 binding_name_taken`: The workspace has an API binding with the provider's name that
         /// refers to another API.
         409 "binding_name_taken" BindingNameTaken(problem::BindingNameTaken),
+        /// `409 claims_changed`: The provider's claims or the workspace's decisions differ from
+        /// those that `X-Kedge-Reviewed` names.
+        409 "claims_changed" ClaimsChanged(problem::ClaimsChanged),
         /// `409 dependencies_missing`: The provider requires others that are not enabled in the
         /// workspace.
         409 "dependencies_missing" DependenciesMissing(problem::DependenciesMissing),

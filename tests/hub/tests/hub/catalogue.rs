@@ -29,6 +29,8 @@ async fn a_provider_is_listed_with_everything_that_tenants_need() {
         "dependencies": ["code"],
         "apiExport": "quickstart.example.com",
         "permissionClaims": [{ "group": "", "resource": "configmaps", "verbs": ["get", "list"] }],
+        // During a rolling upgrade, replicas of two releases must compute the same digest.
+        "claimsDigest": "DWbcUqmtLSzTG594QaRpRH9V06Yryd0txK0ThsVFOYE",
     });
     assert_eq!(world.listed("quickstart").await, expected);
 }

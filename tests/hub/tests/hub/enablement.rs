@@ -50,6 +50,29 @@ impl Shop {
         .await
     }
 
+    /// Accepts claims of `quickstart` with `X-Kedge-Reviewed`, and retries like [`Self::enable`].
+    async fn enable_reviewed(&self, reviewed: &str, resources: &[&str]) -> Reply {
+        eventually("the control plane has decided", async || {
+            let request =
+                Request::post("/api/orgs/acme/workspaces/shop/providers/quickstart/enable")
+                    .header("authorization", format!("Bearer {}", token("ada")))
+                    .header("content-type", "application/json")
+                    .header("x-kedge-reviewed", reviewed);
+            let reply =
+                self.world.send(request.body(accepting(resources).to_string()).unwrap()).await;
+            (!reply.headers.contains_key("retry-after")).then_some(reply)
+        })
+        .await
+    }
+
+    /// The value of `X-Kedge-Reviewed` for the current state of `quickstart`.
+    async fn review(&self) -> String {
+        let (provider, item) =
+            (self.world.listed("quickstart").await, self.item("quickstart").await);
+        let digests = [&provider["claimsDigest"], &item["decisionsDigest"]];
+        digests.into_iter().filter_map(Value::as_str).collect::<Vec<_>>().join(".")
+    }
+
     async fn disable(&self, provider: &str) {
         let path = format!("{provider}/disable");
         eventually("it is disabled", async || {
@@ -140,6 +163,7 @@ async fn a_tenant_creates_objects_until_the_provider_is_disabled() {
         "acceptedClaims": [{ "group": "", "resource": "configmaps", "verbs": ["get", "list"] }],
         "rejectedClaims": [],
         "undecidedClaims": [],
+        "decisionsDigest": "pCmSaiTTx3C010LcNXXlROsHcz7EQ23RhlYejkWwSV0",
     });
     let enable = || shop.enable("quickstart", Some(accepting(&["configmaps"])));
     for reply in futures::future::join_all([enable(), enable(), enable(), enable()]).await {
@@ -207,6 +231,43 @@ async fn the_generated_client_works(world: &World) {
         response == DisableProviderResponse::NoContent
     })
     .await;
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn a_request_with_an_outdated_review_changes_nothing_but_a_retry_passes() {
+    let shop = Shop::open().await;
+    let is_refused = async |reviewed: &str, resources: &[&str]| {
+        let before = shop.item("quickstart").await;
+        let reply = shop.enable_reviewed(reviewed, resources).await;
+        assert_eq!((reply.status, reply.code().as_str()), (409, "claims_changed"), "{reply:?}");
+        assert_eq!(shop.item("quickstart").await["acceptedClaims"], before["acceptedClaims"]);
+    };
+
+    // The second request finds the binding of the first, as a retry after a 202 does.
+    let not_enabled = shop.review().await;
+    for _ in 0..2 {
+        assert_eq!(shop.enable_reviewed(&not_enabled, &["configmaps"]).await.status, 200);
+    }
+    is_refused(&not_enabled, &[]).await;
+
+    let granted = shop.review().await;
+    for _ in 0..2 {
+        assert_eq!(shop.enable_reviewed(&granted, &[]).await.json()["acceptedClaims"], json!([]));
+    }
+    is_refused(&granted, &["configmaps"]).await;
+
+    let revoked = shop.review().await;
+    shop.disable("quickstart").await;
+    is_refused(&revoked, &[]).await;
+
+    // The provider widens its claim, and then withdraws it.
+    for claims in [json!([{ "resource": "configmaps", "verbs": ["get", "delete"] }]), json!([])] {
+        let reviewed = shop.review().await;
+        let entry = json!({ "spec": { "apiExport": { "permissionClaims": claims } } });
+        shop.provider.account.patch(&format!("{ENTRIES}/quickstart"), &entry).await;
+        eventually("the hub lists the new claims", async || shop.review().await != reviewed).await;
+        is_refused(&reviewed, &["configmaps"]).await;
+    }
 }
 
 fn accepting(resources: &[&str]) -> Value {

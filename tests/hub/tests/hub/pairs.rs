@@ -381,6 +381,7 @@ async fn enabling(world: &World, backend: &Backend) {
     let draft = |provider: &str| Draft::new("EnableProvider", provider);
     let claim = json!({ "acceptedClaims": [{ "resource": "secrets" }] }).to_string();
     draft("quickstart").body(claim).fails("claim_not_declared", world).await;
+    draft("quickstart").with("x-kedge-reviewed", "outdated").fails("claims_changed", world).await;
     let bare =
         json!({ "displayName": "bare", "ui": { "url": backend.url, "indexPath": "/never" } });
     world.add_provider("bare", bare).await;

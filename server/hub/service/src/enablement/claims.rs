@@ -4,15 +4,33 @@
 //! the identity of each kind, and the binding records the decisions.
 
 use crate::catalogue::Listing;
+use base64::prelude::{BASE64_URL_SAFE_NO_PAD, Engine};
 use counterpart_hub_protocol::kinds::{BindingClaim, ClaimState, ExportedClaim, qualified_name};
 use hub::types::{AcceptedClaim, PermissionClaim};
 use hub_crds::catalog_entry::PermissionClaim as DeclaredClaim;
+use ring::digest::{SHA256, digest};
 use serde_json::json;
 
 /// The permission claims that a provider declares in the catalogue.
 pub(crate) fn declared_claims(listing: &Listing) -> &[DeclaredClaim] {
     let export = listing.entry.spec.api_export.as_ref();
     export.and_then(|export| export.permission_claims.as_deref()).unwrap_or_default()
+}
+
+/// The [declared claims](declared_claims), as responses list them.
+pub(crate) fn listed_claims(listing: &Listing) -> Vec<PermissionClaim> {
+    let claims = declared_claims(listing).iter();
+    claims.map(|claim| shown(&claim.group_or_default(), &claim.resource, &claim.verbs)).collect()
+}
+
+/// Identifies lists of claims in `X-Kedge-Reviewed`. The lists themselves could exceed the limit
+/// for headers.
+pub(crate) fn claims_digest(lists: &[&[PermissionClaim]]) -> String {
+    let rows = |list: &&[PermissionClaim]| -> Vec<_> {
+        list.iter().map(|claim| json!([claim.group, claim.resource, claim.verbs])).collect()
+    };
+    let text = json!(lists.iter().map(rows).collect::<Vec<_>>()).to_string();
+    BASE64_URL_SAFE_NO_PAD.encode(digest(&SHA256, text.as_bytes()))
 }
 
 /// The claims of a provider in one workspace.

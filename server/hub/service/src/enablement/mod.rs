@@ -6,7 +6,9 @@ mod claims;
 pub(crate) use self::binding::{
     Binding, BindingExt, Content, bindings_of, count_objects, find_content, new_binding,
 };
-pub(crate) use self::claims::{Claims, Unacceptable, declared_claims};
+pub(crate) use self::claims::{
+    Claims, Unacceptable, claims_digest, declared_claims, listed_claims,
+};
 
 use crate::catalogue::{Catalogue, Listing, Loading};
 use crate::platform::PROVIDERS;
@@ -151,6 +153,7 @@ impl Enabled {
             .chain(problem)
             .filter(|text| !text.is_empty())
             .collect();
+        let digest = claims_digest(&[&claims.accepted, &claims.rejected, &claims.undecided]);
         Some(EnabledProvider {
             provider: ProviderName::new(self.provider.as_str()).ok()?,
             binding_name: self.binding.name_any(),
@@ -159,6 +162,7 @@ impl Enabled {
             accepted_claims: claims.accepted,
             rejected_claims: claims.rejected,
             undecided_claims: claims.undecided,
+            decisions_digest: Some(digest),
         })
     }
 }

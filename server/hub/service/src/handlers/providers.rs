@@ -3,15 +3,12 @@
 use super::authenticator::ProviderToken;
 use super::{Handlers, failure, loading, provider_not_found};
 use crate::catalogue::Listing;
-use crate::enablement::declared_claims;
+use crate::enablement::{claims_digest, listed_claims};
 use crate::provider_tokens::Access;
 use counterpart_hub_protocol::error_text;
 use hub::prelude::*;
 use hub::problem::{ControlPlaneUnavailable, NotThisProvider, Unauthenticated};
-use hub::types::{
-    Heartbeat, HeartbeatReceipt, PermissionClaim, Provider, ProviderList, ProviderName,
-    ProviderPage,
-};
+use hub::types::{Heartbeat, HeartbeatReceipt, Provider, ProviderList, ProviderName, ProviderPage};
 use hub_crds::CatalogEntry;
 use k8s_openapi::jiff::Timestamp;
 use kube::api::{Patch, PatchParams};
@@ -101,11 +98,7 @@ impl Handlers {
             page.collect()
         });
         let dependencies = spec.dependencies.iter().flatten();
-        let claims = declared_claims(listing).iter().map(|claim| PermissionClaim {
-            group: claim.group_or_default(),
-            resource: claim.resource.clone(),
-            verbs: claim.verbs.clone(),
-        });
+        let claims = listed_claims(listing);
         let default_icon =
             spec.ui.as_ref().map(|_| format!("/ui/providers/{}/icon.svg", listing.name));
         Some(Provider {
@@ -126,7 +119,8 @@ impl Handlers {
                 .filter_map(|other| ProviderName::new(other.name.as_str()).ok())
                 .collect(),
             api_export: spec.api_export.as_ref().map(|export| export.name.clone()),
-            permission_claims: claims.collect(),
+            claims_digest: Some(claims_digest(&[&claims])),
+            permission_claims: claims,
         })
     }
 }

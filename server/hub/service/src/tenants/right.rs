@@ -16,6 +16,7 @@ pub(crate) enum Right<'a> {
     ChangeClaims {
         binding: &'a str,
     },
+    ChangeAllClaims,
     Disable {
         binding: &'a str,
     },
@@ -62,6 +63,7 @@ impl<'a> Right<'a> {
             Self::ChangeClaims { binding } => {
                 OnBindings { verbs: &["update", "patch"], name: Some(binding) }
             }
+            Self::ChangeAllClaims => OnBindings { verbs: &["update", "patch"], name: None },
             Self::Disable { binding } => OnBindings { verbs: &["delete"], name: Some(binding) },
             Self::DisableAll => OnBindings { verbs: &["delete"], name: None },
             Self::Use { provider } => OnBindings { verbs: &["use"], name: Some(provider) },

@@ -5,7 +5,7 @@ use super::change_record::{Change, ChangeRecord};
 use crate::catalogue::Listing;
 use crate::enablement::{
     Binding, BindingExt, Bindings, Claims, Content, Enabled, Unacceptable, bindings_of,
-    declared_claims, find_content, new_binding,
+    claims_digest, declared_claims, find_content, listed_claims, new_binding,
 };
 use crate::handlers::{Handlers, failure};
 use crate::tenants::Right;
@@ -17,8 +17,8 @@ use counterpart_hub_protocol::token::Tenant;
 use counterpart_hub_protocol::{if_found, is_unavailable};
 use hub::operations::EnableProviderError;
 use hub::problem::{
-    BindingNameTaken, ClaimNotDeclared, DependenciesMissing, DisableInProgress, Internal,
-    NamingConflict, ProviderBeingDeleted, ProviderHasNoExport, ProviderNotProvisioned,
+    BindingNameTaken, ClaimNotDeclared, ClaimsChanged, DependenciesMissing, DisableInProgress,
+    Internal, NamingConflict, ProviderBeingDeleted, ProviderHasNoExport, ProviderNotProvisioned,
 };
 use hub::types::{AcceptedClaim, EnabledProvider};
 use kube::ResourceExt;
@@ -36,6 +36,8 @@ pub(super) struct Enabling<'a> {
     pub(super) provider: Listing,
     /// `None` for a request without a body, which decides nothing.
     pub(super) accepted: Option<Vec<AcceptedClaim>>,
+    /// The `X-Kedge-Reviewed` header.
+    pub(super) reviewed: Option<String>,
     /// The end of the wait for the control plane.
     pub(super) end: Instant,
 }
@@ -54,8 +56,8 @@ impl Enabling<'_> {
 
     async fn attempt(&self) -> Result<Option<EnabledProvider>, EnableFailure> {
         let bindings = self.hub.bindings(&self.tenant).await?;
-        let present = bindings.of_provider(&self.provider.name).filter(|own| own.listing.is_some());
-        let present = present.map(|own| &own.binding);
+        let own = bindings.of_provider(&self.provider.name).filter(|own| own.listing.is_some());
+        let present = own.map(|own| &own.binding);
         if present.is_none() {
             self.hub.require(self.call, &self.tenant, Right::Enable).await?;
             if self.provider.is_being_deleted() {
@@ -66,7 +68,9 @@ impl Enabling<'_> {
             }
         }
         let export = self.read_export().await?;
-        let claims = self.decide(&export, present)?;
+        let claims = self.decide(&export, present);
+        self.check_review(own, claims.as_deref().ok())?;
+        let claims = claims?;
         self.check_neighbours(&bindings, present)?;
         let written = match present {
             Some(binding) => self.change(binding, claims).await?,
@@ -119,6 +123,36 @@ impl Enabling<'_> {
                 Err(ProviderNotProvisioned::because(detail).into())
             }
         }
+    }
+
+    /// Fails if the user decided about other claims or earlier decisions than the current ones.
+    /// `wanted` is the result of the request, if it's valid.
+    ///
+    /// The write that follows is conditional on the same binding, so nothing can change in between.
+    fn check_review(
+        &self,
+        own: Option<&Enabled>,
+        wanted: Option<&[BindingClaim]>,
+    ) -> Result<(), ClaimsChanged> {
+        let Some(reviewed) = &self.reviewed else { return Ok(()) };
+        let (claims, decisions) = reviewed.split_once('.').unwrap_or((reviewed, ""));
+        if claims != claims_digest(&[&listed_claims(&self.provider)]) {
+            return Err(ClaimsChanged::because(
+                "the provider has changed its requested permissions",
+            ));
+        }
+
+        // A retry finds the decisions that its first attempt has made.
+        let is_retry =
+            own.is_some_and(|own| wanted == Some(own.binding.spec.permission_claims.as_slice()));
+        let current = own.and_then(Enabled::to_response).and_then(|own| own.decisions_digest);
+        if is_retry || decisions == current.unwrap_or_default() {
+            return Ok(());
+        }
+        Err(ClaimsChanged::because(
+            "the provider was enabled or disabled, or its permissions were changed, after you \
+             reviewed them",
+        ))
     }
 
     /// Checks the other bindings of the workspace.

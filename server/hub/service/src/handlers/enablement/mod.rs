@@ -7,7 +7,7 @@ use self::change_record::{Change, ChangeRecord};
 use self::enable::Enabling;
 use super::{Handlers, failure, loading, provider_not_found};
 use crate::enablement::{Binding, Enabled, bindings_of};
-use crate::tenants::Right;
+use crate::tenants::{Right, keep_allowed};
 use counterpart_hub_protocol::token::Tenant;
 use hub::prelude::*;
 use hub::problem::{Internal, NotAProviderBinding, RequiredByOthers};
@@ -33,18 +33,39 @@ impl Enablement for Handlers {
         let tenant = self.tenant(&call, headers, (&request.org, &request.ws), Right::Enter).await?;
         let bindings = self.bindings(&tenant).await?;
         let usable = self.usable_with(&call, &tenant, &bindings).await?;
+        let items: Vec<_> = bindings.enabled.iter().filter_map(Enabled::to_response).collect();
+
+        let allows = |right| self.tenants.allows(call.caller(), &tenant, right);
+        let may_enable = allows(Right::Enable).await.map_err(failure)?;
+        let may_change = allows(Right::ChangeAllClaims).await.map_err(failure)?;
+        let may_disable = allows(Right::DisableAll).await.map_err(failure)?;
+
+        // A role can be limited to some bindings, so a right that isn't general is checked for each.
+        let names: Vec<_> = items.iter().map(|item| item.provider.clone()).collect();
+        let binding_names: Vec<_> = items.iter().map(|item| item.binding_name.as_str()).collect();
+        let changeable = if may_change {
+            names.clone()
+        } else {
+            let answers: Vec<_> = binding_names
+                .iter()
+                .map(|binding| allows(Right::ChangeClaims { binding }))
+                .collect();
+            keep_allowed(&names, answers).await.map_err(failure)?
+        };
+        let removable = if may_disable {
+            names
+        } else {
+            let answers: Vec<_> =
+                binding_names.iter().map(|binding| allows(Right::Disable { binding })).collect();
+            keep_allowed(&names, answers).await.map_err(failure)?
+        };
+
         Ok(EnabledProviderList {
-            items: bindings.enabled.iter().filter_map(Enabled::to_response).collect(),
-            may_enable: self
-                .tenants
-                .allows(call.caller(), &tenant, Right::Enable)
-                .await
-                .map_err(failure)?,
-            may_disable: self
-                .tenants
-                .allows(call.caller(), &tenant, Right::DisableAll)
-                .await
-                .map_err(failure)?,
+            items,
+            may_enable,
+            may_disable,
+            changeable: Some(changeable),
+            removable: Some(removable),
             usable: usable
                 .into_iter()
                 .filter_map(|provider| ProviderName::new(provider.name).ok())
@@ -71,6 +92,7 @@ impl Enablement for Handlers {
             tenant,
             provider,
             accepted,
+            reviewed: request.x_kedge_reviewed,
             end: Instant::now() + PATIENCE,
         };
         let body = Box::pin(enabling.run()).await?;

@@ -21,6 +21,10 @@ fn five_minutes() {
 /// The README uses `init`, but its program doesn't depend on that.
 #[test]
 fn generate_and_a_build_script_give_the_same_api() {
+    if !slow_tests() {
+        return;
+    }
+
     let readme = blocks(&std::fs::read_to_string(root().join("README.md")).unwrap());
     let block = |head: &str| &readme.iter().find(|block| block.head == head).unwrap().text;
     let reader = Sandbox::with_counterpart();
@@ -37,13 +41,17 @@ fn generate_and_a_build_script_give_the_same_api() {
     run("guestbook = { path = 'guestbook', features = ['reqwest', 'serve'] }", program);
 
     // Compiling the generator for a real build script takes minutes.
-    let script = format!("std::process::Command::new({:?})", env!("CARGO_BIN_EXE_build-script"));
-    reader.write(
-        "build.rs",
-        &format!("fn main() {{ assert!({script}.status().unwrap().success()) }}"),
+    let compiled = env!("CARGO_BIN_EXE_build-script-with-inputs");
+    let script = format!(
+        r#"fn main() {{
+            let mut script = std::process::Command::new({compiled:?});
+            assert!(script.args(["guestbook", "openapi.yaml"]).status().unwrap().success());
+        }}"#
     );
+    reader.write("build.rs", &script);
+
     let version = env!("CARGO_PKG_VERSION");
-    let module = r#"mod guestbook { include!(concat!(env!("OUT_DIR"), "/openapi/mod.rs")); }"#;
+    let module = r#"mod guestbook { include!(concat!(env!("OUT_DIR"), "/guestbook/mod.rs")); }"#;
     run(
         &format!("counterpart = {{ version = '{version}', features = ['reqwest', 'serve'] }}"),
         &format!("{program}{module}"),

@@ -3,6 +3,7 @@
 use base64::prelude::{BASE64_STANDARD, Engine};
 use counterpart_hub_tests::eventually;
 use counterpart_test_support::components::component;
+use counterpart_test_support::wait::PATIENCE;
 use serde_json::{Value, json};
 use std::cell::RefCell;
 use std::os::unix::fs::MetadataExt;
@@ -10,6 +11,9 @@ use std::os::unix::process::CommandExt;
 use std::path::{Path, PathBuf};
 use std::process::{Child, Command, Stdio};
 use tempfile::TempDir;
+
+/// A host name for 127.0.0.1. Going there and back moves the tab to another process.
+pub(crate) const OTHER_SITE: &str = "other.test";
 
 pub(crate) struct Browser {
     driver: Child,
@@ -62,14 +66,14 @@ impl Browser {
             "--disable-quic",
             "--disable-lcd-text",
         ]);
-        args.extend([
-            "--no-proxy-server",
-            "--host-resolver-rules=MAP * ~NOTFOUND, EXCLUDE 127.0.0.1",
-        ]);
+        let hosts = format!(
+            "--host-resolver-rules=MAP {OTHER_SITE} 127.0.0.1, MAP * ~NOTFOUND, EXCLUDE 127.0.0.1"
+        );
+        args.extend(["--no-proxy-server", &hosts]);
         let is_root = browser.folder.path().metadata().unwrap().uid() == 0;
         args.extend(is_root.then_some("--no-sandbox"));
         // The issuer of the tests has a private authority.
-        let options = json!({ "acceptInsecureCerts": true, "goog:chromeOptions": { "binary": chromium, "args": args } });
+        let options = json!({ "acceptInsecureCerts": true, "timeouts": { "script": PATIENCE.as_secs() * 1000 }, "goog:chromeOptions": { "binary": chromium, "args": args } });
         let session = browser
             .post("session", json!({ "capabilities": { "alwaysMatch": options } }))
             .await
@@ -86,6 +90,10 @@ impl Browser {
         self.post("refresh", json!({})).await.unwrap();
     }
 
+    pub(crate) async fn back(&self) {
+        self.post("back", json!({})).await.unwrap();
+    }
+
     /// Sets the size of the viewport, which is smaller than the window.
     pub(crate) async fn resize(&self, width: u32, height: u32) {
         let metrics =
@@ -98,6 +106,23 @@ impl Browser {
     pub(crate) async fn click(&self, selector: &str) {
         // The driver reports success for a click on a disabled button.
         self.on_element(&format!("{selector}:not(:disabled)"), "click", json!({})).await;
+    }
+
+    /// Touches the screen at an element's center, whether or not the element can receive that.
+    pub(crate) async fn tap(&self, selector: &str) {
+        self.sees(selector, "").await;
+        let center = format!(
+            "(box => [box.x + box.width / 2, box.y + box.height / 2].map(Math.round))\
+             (document.querySelector({selector:?}).getBoundingClientRect())"
+        );
+        let center = self.value(&center).await;
+        let steps = json!([
+            { "type": "pointerMove", "x": center[0], "y": center[1] },
+            { "type": "pointerDown", "button": 0 },
+            { "type": "pointerUp", "button": 0 },
+        ]);
+        let finger = json!({ "type": "pointer", "id": "finger", "parameters": { "pointerType": "touch" }, "actions": steps });
+        self.post("actions", json!({ "actions": [finger] })).await.unwrap();
     }
 
     /// Clicks on an element, and returns the content of the file that this saves.

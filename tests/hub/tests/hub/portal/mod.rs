@@ -1,7 +1,11 @@
 //! The portal in a real browser.
 
+mod dialogs;
 mod issuer;
 mod login;
+mod navigation;
+mod pages;
+mod shop;
 
 use crate::browser::Browser;
 use crate::sdk::{SHOP, start_quickstart};
@@ -171,8 +175,7 @@ async fn decide_about_new_claims(browser: &Browser, reports: &ProviderAccess) {
     declare_claims(reports, &["get", "list", "delete"]).await;
     browser.sees("#provider-reports", "new access to configmaps").await;
     browser.click("#confirm").await;
-    browser.sees("#error", "review them again").await;
-    browser.click("#provider-reports .permissions").await;
+    browser.sees("#notice", "Please review it again").await;
     browser.sees("dialog", "Currently granted: get, list.").await;
     assert_eq!(browser.value(TICKED).await, json!([]));
     browser.click("#cancel").await;

@@ -52,8 +52,8 @@ enum Command {
     /// `cargo test -p` compiles dependencies again for each package. It doesn't build the
     /// integration tests of other parts.
     ///
-    /// The part `toolkit` builds no system. It skips the frozen programs of the releases, since
-    /// they need the systems; `--all` includes them. Its dependencies have fewer features than in
+    /// The part `toolkit` builds no system. It skips the releases' stored data, which
+    /// needs the systems; `--all` includes it. Its dependencies have fewer features than in
     /// the whole workspace. So if you also run all tests, cargo compiles many crates a second time.
     ///
     /// The output of each test program is in `target/test-logs`, and the build time of each crate

@@ -68,7 +68,7 @@ pub(crate) fn run(arguments: &Arguments) -> Outcome {
 }
 
 /// Generates the crates that have a `counterpart.toml`, as the `xtask` of a user does. The
-/// workspace's manifest excludes the frozen ones in `tests/`.
+/// workspace's manifest excludes the stored samples in `tests/`.
 fn update_examples(check: bool, differences: &mut Vec<String>) -> Outcome {
     let workspace =
         counterpart_build::generate_workspace(root()).map_err(|error| error.to_string())?;

@@ -23,7 +23,7 @@ pub(super) struct Selection {
 impl Selection {
     /// The toolkit needs no system, so its tests build none. A system needs most of the toolkit, so
     /// a selection of its own would cost more in features than it saves. With `--all`, every part
-    /// runs the frozen programs of the releases, which need all systems.
+    /// opens the releases' stored data, which needs all systems.
     pub(super) fn of_run(arguments: &Arguments) -> Outcome<Self> {
         if arguments.part != Some(Part::Toolkit) || arguments.all {
             return Ok(Self::default());

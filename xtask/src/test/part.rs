@@ -41,7 +41,7 @@ impl Part {
     }
 }
 
-/// Whether a file belongs to the frozen programs and data of the releases.
+/// Whether a file belongs to the tests of the releases' stored data.
 pub(super) fn is_compatibility(path: &Path) -> bool {
     path.starts_with(root().join("tests/compatibility"))
 }

@@ -111,7 +111,7 @@ fn between_systems(from: Part<'_>, to: Part<'_>) -> Option<&'static str> {
         (Part::Client(system), Part::Generated(contract)) if !is_contract_of(system, contract) => {
             Some("a client calls the contracts of its own system")
         }
-        (_, Part::Compatibility) => Some("frozen programs are only for their own tests"),
+        (_, Part::Compatibility) => Some("stored samples are only for their own tests"),
         (
             Part::Shared | Part::SharedClient,
             Part::System(_) | Part::Client(_) | Part::Generated(_),

@@ -1,15 +1,9 @@
-//! The generator reads the `counterpart.toml`, the published versions and the accepted changes that
-//! each release wrote.
+//! The generator reads the `counterpart.toml` and the published versions that each release wrote.
 
-use std::collections::BTreeSet;
 use std::fs;
 
 use counterpart_build::diagnostic::render::{self, Style};
-use counterpart_build::{
-    Product, Project, ProjectKind, Publication, Settings, generate, generate_proto, projects,
-    publish,
-};
-use serde_json::json;
+use counterpart_build::{Build, Product, Project, Publication, projects, publish};
 
 use crate::sample::Sample;
 
@@ -24,9 +18,18 @@ fn generator_sample(release: &str) -> Sample {
     sample
 }
 
-fn replace(sample: &Sample, file: &str, old: &str, new: &str) {
-    assert!(sample.read(file).contains(old), "{file}");
-    fs::write(sample.path(file), sample.read(file).replace(old, new)).unwrap();
+/// Applies the changelog's upgrade steps to a crate's `counterpart.toml`, and generates the crate.
+fn upgrade(sample: &Sample, directory: &str) {
+    let file = format!("{directory}/counterpart.toml");
+    let stored = sample.read(&file);
+    let is_outdated = |line: &&str| {
+        line.starts_with("runtime = \"^0.1")
+            || (line.starts_with("interface = ") && !line.contains("v4"))
+    };
+    let kept: Vec<&str> = stored.lines().filter(|line| !is_outdated(line)).collect();
+    fs::write(sample.path(&file), kept.join("\n")).unwrap();
+
+    sample.run(&format!("counterpart generate --output {directory}"));
 }
 
 #[test]
@@ -44,25 +47,25 @@ fn stored_options_apply() {
             sample.path("api/src/client.rs").exists() && !sample.path("api/src/server.rs").exists()
         );
         assert_eq!(sample.read("api/counterpart.toml"), stored);
-        sample.run("counterpart generate --output api --check --interface v1 --runtime runtime");
+        sample.run("counterpart generate --output api --check --runtime runtime");
     }
 }
 
 #[test]
 fn stored_options_for_enums_and_progenitor_apply() {
     let sample = generator_sample("f3c8d93");
-    replace(&sample, "openapi.yaml", "1.1.0", "2.0.0");
-    replace(&sample, "words.yaml", "maxLength: 200", "enum: [good, bad]");
+    sample.replace("openapi.yaml", "1.1.0", "2.0.0");
+    sample.replace("words.yaml", "maxLength: 200", "enum: [good, bad]");
     sample.run("counterpart generate --output api");
     assert!(sample.read("api/src/types.rs").contains("open_string_enum!"));
-    sample.run("counterpart generate --output progenitor");
+    upgrade(&sample, "progenitor");
     assert!(sample.read("progenitor/src/lib.rs").contains("pub mod builder"));
 }
 
 #[test]
 fn stored_settings_of_progenitor_apply() {
     let sample = Sample::open("29a69570", "generator");
-    sample.run("counterpart generate --output progenitor");
+    upgrade(&sample, "progenitor");
 
     let code = sample.read("progenitor/src/lib.rs");
     for expected in ["struct Plant", "from_secs(42", "mod cli", "mod mock", "mod extra"] {
@@ -74,39 +77,41 @@ fn stored_settings_of_progenitor_apply() {
 #[test]
 fn a_stored_option_leaves_the_version_of_kubernetes_to_the_program() {
     let sample = Sample::open("29a69570", "generator");
-    sample.run("counterpart generate --output backups");
+    upgrade(&sample, "backups");
 
     let manifest = sample.read("backups/Cargo.toml");
     assert!(manifest.contains("counterpart-kube-any-version"), "{manifest}");
 }
 
 #[test]
-fn a_new_crate_keeps_its_interface() {
-    let sample = generator_sample("58d03e5");
-    for (name, flag, error) in
-        [("v2", "", "Failure<SignError>"), ("legacy", " --interface legacy", "SignError")]
-    {
-        sample.run(&format!("counterpart generate openapi.yaml --output {name}{flag}"));
-        assert!(
-            sample
-                .read(&format!("{name}/counterpart.toml"))
-                .contains(&format!("interface = \"{name}\""))
-        );
-        assert!(
-            sample
-                .read(&format!("{name}/src/server.rs"))
-                .contains(&format!("Result<SignResponse, {error}>"))
-        );
-        sample.run(&format!("counterpart generate --output {name} --check"));
+fn stored_settings_for_pages_prost_and_shared_types_apply() {
+    let sample = Sample::open("29a69570", "settings");
+    // The pagers of an SDK used to guess the first page's number.
+    let numbered = "parameter = \"page\"";
+    sample.replace("crates/orchard/counterpart.toml", numbered, &format!("{numbered}\nfirst = 1"));
+
+    for (name, file, expected) in [
+        ("library", "src/client.rs", "\"/pages\""),
+        ("orchard", "Cargo.toml", "version = \"0.3.0\""),
+        ("notes", "src/types/notes/v1.rs", "pub seal: ::prost::bytes::Bytes"),
+        ("shop_types", "src/types.rs", "pub struct Money"),
+        ("orders", "src/types.rs", "pub use ::shop_types::types::Money"),
+        ("billing", "src/types.rs", "pub use ::shop_types::types::Money"),
+    ] {
+        upgrade(&sample, &format!("crates/{name}"));
+        let text = sample.read(&format!("crates/{name}/{file}"));
+        assert!(text.contains(expected), "{name}: {text}");
     }
-    let refused = sample
-        .command("counterpart generate --output legacy --client progenitor")
-        .output()
-        .unwrap();
-    assert_eq!(refused.status.code(), Some(2));
-    assert!(
-        String::from_utf8_lossy(&refused.stderr).contains("`--interface legacy` has no effect")
-    );
+}
+
+#[test]
+fn settings_with_the_interface_and_recursive_types_keys_need_no_edit() {
+    let sample = Sample::open("38fd8646", "settings");
+    sample.run("counterpart generate --output crates/fines");
+    sample.run("counterpart generate --output crates/library");
+
+    assert!(sample.read("crates/fines/src/lib.rs").contains("library.v1.Till"));
+    assert!(sample.read("crates/library/src/types.rs").contains("pub struct ShelfParent"));
 }
 
 #[test]
@@ -117,7 +122,7 @@ fn versions_that_the_command_published_are_compared() {
     for expected in ["struct V1_0_0", "struct V1_1_0", "from 280 to 200"] {
         assert!(versions.contains(expected), "{versions}");
     }
-    replace(&sample, "words.yaml", "200", "100");
+    sample.replace("words.yaml", "200", "100");
     let refused = sample.command("counterpart check openapi.yaml").output().unwrap();
     assert_eq!(refused.status.code(), Some(1));
     assert!(String::from_utf8_lossy(&refused.stderr).contains("from 200 to 100"));
@@ -127,13 +132,12 @@ fn versions_that_the_command_published_are_compared() {
 #[test]
 fn a_split_snapshot_is_compared_with_merged_files() {
     let sample = Sample::open("5ef1a01e", "generator");
-    let generate = "counterpart generate --output service/shelter";
-    sample.run(generate);
+    upgrade(&sample, "service/shelter");
     let types = sample.read("service/shelter/src/types.rs");
     assert!(types.contains(r#"enum Animal by "kind""#), "{types}");
 
-    replace(&sample, "common/Size.yaml", "small, large", "small");
-    let refused = sample.command(generate).output().unwrap();
+    sample.replace("common/Size.yaml", "small, large", "small");
+    let refused = sample.command("counterpart generate --output service/shelter").output().unwrap();
     let text = String::from_utf8_lossy(&refused.stderr);
     assert_eq!(refused.status.code(), Some(1), "{text}");
     assert!(text.contains("CP3001") && text.contains(r#""large" was removed"#), "{text}");
@@ -147,7 +151,7 @@ fn a_snapshot_is_compared_in_a_renamed_checkout() {
     let generate = "counterpart generate --output fix/api";
     sample.run(generate);
 
-    replace(&sample, "common/Name.yaml", "9", "3");
+    sample.replace("common/Name.yaml", "9", "3");
     let refused = sample.command(generate).output().unwrap();
     let text = String::from_utf8_lossy(&refused.stderr);
     assert_eq!(refused.status.code(), Some(1), "{text}");
@@ -166,10 +170,7 @@ fn stored_exclusions_and_query_method_select_the_same_operations() {
 }
 
 fn product(project: &Project) -> Product {
-    match &project.kind {
-        ProjectKind::OpenApi { document } => generate(&Settings::new(document), &mut |_| ()),
-        ProjectKind::Proto { .. } => generate_proto(project, "test"),
-    }
+    Build::from(project).generate(&mut |_| ()).unwrap().into_product()
 }
 
 /// `58d03e5` published `vault.yaml` into `published/`, where later releases use `published/vault/`.
@@ -182,56 +183,10 @@ fn versions_of_contract_folders_are_compared() {
         let publication = publish(project, &mut product(project)).unwrap();
         assert_eq!(publication, Publication::Unchanged(project.published[0].clone()));
     }
-    replace(&sample, "http/vault.yaml", "maximum: 200", "maximum: 100");
-    replace(&sample, "grpc/vault.proto", "int32 layers", "int64 layers");
+    sample.replace("http/vault.yaml", "maximum: 200", "maximum: 100");
+    sample.replace("grpc/vault.proto", "int32 layers", "int64 layers");
     for product in projects.iter().map(product) {
         let text = render::text(&product.diagnostics, &product.sources, Style::Plain);
         assert!(text.contains("CP3001"), "{text}");
     }
-}
-
-/// `diff --format accepted` wrote the ids in each file, which still have to name the same changes.
-#[test]
-fn accepted_changes_stay_accepted() {
-    for release in ["50d1d47", "29a69570"] {
-        let sample = Sample::open(release, "diff");
-        for file in ["openapi.yaml", "orders.proto", "crd.yaml"] {
-            let diff = format!("counterpart diff old/{file} new/{file} --format json");
-            let refused = sample.command(&diff).output().unwrap();
-            assert_eq!(refused.status.code(), Some(1), "{release}: {file}");
-
-            let report = sample.run_json(&format!("{diff} --accept {file}.accepted"));
-            assert_eq!(report["unused_entries"], json!([]), "{release}: {file}");
-        }
-    }
-}
-
-/// These IDs contain hashes of the keywords' values.
-#[test]
-fn changes_to_unenforced_keywords_keep_their_ids() {
-    let sample = Sample::open("5ef1a01e", "diff");
-    let diff = "counterpart diff old/openapi.yaml new/openapi.yaml --format accepted";
-    let printed = sample.command(diff).output().unwrap().stdout;
-
-    let entries = |text: &str| -> Vec<String> {
-        text.lines().filter(|line| !line.starts_with('#')).map(str::to_owned).collect()
-    };
-    let stored = entries(&sample.read("openapi.yaml.accepted"));
-    assert_eq!(stored.len(), 4);
-    assert_eq!(entries(&String::from_utf8(printed).unwrap()), stored);
-}
-
-/// `conform --format accepted` wrote the file for a mock of another document.
-#[test]
-fn accepted_differences_of_a_server_stay_accepted() {
-    let sample = Sample::open("29a69570", "conform");
-    let mock = sample.serve("counterpart mock served.yaml --listen 127.0.0.1:0", "");
-    let conform = format!("counterpart conform {} documented.yaml --format json", mock.url);
-    assert_eq!(sample.command(&conform).output().unwrap().status.code(), Some(1));
-
-    let report = sample.run_json(&format!("{conform} --accept accepted.txt"));
-    let accepted = report["accepted"].as_array().unwrap();
-    let operations: BTreeSet<&str> =
-        accepted.iter().map(|difference| difference["operation"].as_str().unwrap()).collect();
-    assert_eq!(operations, BTreeSet::from(["GET /health", "GET /owner", "GET /pets"]));
 }

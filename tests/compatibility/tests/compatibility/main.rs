@@ -1,14 +1,8 @@
-//! Programs, command lines and data of earlier releases keep working. See the README of this
-//! package.
+//! Opens the data that earlier releases stored. See this package's README.
 
-mod command_lines;
+mod accept_files;
 mod contracts;
 mod frozen_strings;
-mod hidden;
-mod interfaces;
-mod older_runtimes;
 mod opentofu;
-mod paths;
-mod programs;
 mod sample;
 mod stored_data;

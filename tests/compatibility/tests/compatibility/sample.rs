@@ -90,13 +90,17 @@ impl Sample {
         fs::read_to_string(self.path(file)).unwrap()
     }
 
+    /// Replaces a text that the file must contain.
+    pub fn replace(&self, file: &str, old: &str, new: &str) {
+        let text = self.read(file);
+        assert!(text.contains(old), "{file}");
+        fs::write(self.path(file), text.replace(old, new)).unwrap();
+    }
+
     /// A command in the folder of the copy. No argument contains a space.
     pub fn command(&self, line: &str) -> Command {
         let mut words = line.split(' ');
-        let mut command = Command::new(match words.next().unwrap() {
-            "frozen-provider" => env!("CARGO_BIN_EXE_frozen-provider").into(),
-            name => program(name),
-        });
+        let mut command = Command::new(program(words.next().unwrap()));
         command.args(words).current_dir(&self.folder).env_clear().env("HOME", self.folder.path());
         command.envs(self.variables.iter().cloned());
         command

@@ -336,10 +336,10 @@ async fn continue_hub(sample: &Sample) {
         .serve(&format!("counterpart-plane --listen {address} --token admin {files}"), "admin");
     sample.check_responses("plane.tsv", &plane).await;
 
-    // The frozen provider uses the credentials that the released hub issued, and finds a greeting
+    // The provider uses the credentials that the released hub issued, and finds a greeting
     // without a message.
     let provider = sample.serve(
-        "frozen-provider --kubeconfig provider.kubeconfig serve --address 127.0.0.1 --port 0",
+        "quickstart --kubeconfig provider.kubeconfig serve --address 127.0.0.1 --port 0",
         "",
     );
     plane
@@ -348,10 +348,7 @@ async fn continue_hub(sample: &Sample) {
             &json!({ "status": { "message": "Hello, Linus!" } }),
         )
         .await;
-    sample.run(&format!(
-        "frozen-provider --kubeconfig provider.kubeconfig init --url {}",
-        provider.url
-    ));
+    sample.run(&format!("quickstart --kubeconfig provider.kubeconfig init --url {}", provider.url));
 
     let mut hub =
         sample.serve(&format!("{HUB} serve"), &sample.run(&format!("{HUB} token --subject ada")));

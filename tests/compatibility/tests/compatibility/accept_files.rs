@@ -1,0 +1,53 @@
+//! The IDs in the accept files that each release wrote still name the same changes.
+
+use std::collections::BTreeSet;
+
+use serde_json::json;
+
+use crate::sample::Sample;
+
+/// `diff --format accepted` wrote each file.
+#[test]
+fn accepted_changes_stay_accepted() {
+    for release in ["50d1d47", "29a69570"] {
+        let sample = Sample::open(release, "diff");
+        for file in ["openapi.yaml", "orders.proto", "crd.yaml"] {
+            let diff = format!("counterpart diff old/{file} new/{file} --format json");
+            let refused = sample.command(&diff).output().unwrap();
+            assert_eq!(refused.status.code(), Some(1), "{release}: {file}");
+
+            let report = sample.run_json(&format!("{diff} --accept {file}.accepted"));
+            assert_eq!(report["unused_entries"], json!([]), "{release}: {file}");
+        }
+    }
+}
+
+/// These IDs contain hashes of the keywords' values.
+#[test]
+fn changes_to_unenforced_keywords_keep_their_ids() {
+    let sample = Sample::open("5ef1a01e", "diff");
+    let diff = "counterpart diff old/openapi.yaml new/openapi.yaml --format accepted";
+    let printed = sample.command(diff).output().unwrap().stdout;
+
+    let entries = |text: &str| -> Vec<String> {
+        text.lines().filter(|line| !line.starts_with('#')).map(str::to_owned).collect()
+    };
+    let stored = entries(&sample.read("openapi.yaml.accepted"));
+    assert_eq!(stored.len(), 4);
+    assert_eq!(entries(&String::from_utf8(printed).unwrap()), stored);
+}
+
+/// `conform --format accepted` wrote the file for a mock of another document.
+#[test]
+fn accepted_differences_of_a_server_stay_accepted() {
+    let sample = Sample::open("29a69570", "conform");
+    let mock = sample.serve("counterpart mock served.yaml --listen 127.0.0.1:0", "");
+    let conform = format!("counterpart conform {} documented.yaml --format json", mock.url);
+    assert_eq!(sample.command(&conform).output().unwrap().status.code(), Some(1));
+
+    let report = sample.run_json(&format!("{conform} --accept accepted.txt"));
+    let accepted = report["accepted"].as_array().unwrap();
+    let operations: BTreeSet<&str> =
+        accepted.iter().map(|difference| difference["operation"].as_str().unwrap()).collect();
+    assert_eq!(operations, BTreeSet::from(["GET /health", "GET /owner", "GET /pets"]));
+}

@@ -6,10 +6,10 @@
 use std::sync::{Arc, Mutex};
 use std::time::Duration;
 
-use counterpart_conform::http::{Calls, Document, Options, Plan};
+use counterpart_conform::http::{Calls, Options, Plan};
 use serde_json::{Map, Value, json};
 
-use crate::support::{Received, Reply, all, complaints, listen, run};
+use crate::support::{Received, Reply, all, complaints, listen, parse, run};
 
 /// A server for one kind of resource. Its ids start at 1, and some existing resources have numbers
 /// as their names.
@@ -318,7 +318,7 @@ fn a_post_that_may_overwrite_leaves_nothing_behind() {
         ("DELETE /teams/{name}", &["/name"]),
     ];
     for api in [Api { created: 200, ..TEAMS }, Api { routes, ..TEAMS }] {
-        let document = Document::parse(&api.document()).unwrap();
+        let document = parse(&api.document());
         let creator =
             document.contract.operations.iter().find(|one| one.method.as_str() == "POST").unwrap();
         check_with(api, Plan::new(all()).overwrite(creator));

@@ -152,7 +152,7 @@ fn check_mock(path: &Path, mode: Mode) -> Report {
     command.args(["mock", "--listen=0"]).arg(path).stdout(Stdio::piped()).stderr(log);
     command.args((mode == Mode::Stateful).then_some("--stateful"));
     let mut mock = Program::start(&mut command);
-    let (document, hints) = Document::read_with_hints(path).unwrap();
+    let (document, hints) = Document::open(path).unwrap();
     let Credentials { headers, query } = Credentials::new(&document.contract);
     let requests = if mode == Mode::Stateful { all().requests } else { REQUESTS };
     let options = Options { requests, values: query, time: Duration::from_hours(1), ..all() };

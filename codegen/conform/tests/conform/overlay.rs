@@ -6,7 +6,7 @@ use std::fs;
 use std::path::{Path, PathBuf};
 use std::time::Duration;
 
-use counterpart_build::{Build, Interface, Sides};
+use counterpart_build::{Build, DocumentInput, Sides};
 use counterpart_conform::http::{Client, Document, Format, Overlay, Plan, Report, WrittenOverlay};
 use serde_json::{Value, json};
 
@@ -118,7 +118,7 @@ impl Project {
     fn try_run(&self, overlays: &[&str], output: &str) -> Result<Run, String> {
         let path = self.folder.join(DOCUMENT);
         let overlays: Vec<PathBuf> = overlays.iter().map(|file| self.folder.join(file)).collect();
-        let (document, hints) = Document::read_with_overlays(&path, &overlays)?;
+        let (document, hints) = Document::open(DocumentInput::new(&path).overlays(&overlays))?;
         assert_eq!(document.skipped, [""; 0]);
         let overlay = Overlay::open(&self.folder.join(output), &hints, &overlays)?;
         let headers = vec![("Authorization".to_owned(), format!("Bearer {TOKEN}"))];
@@ -192,12 +192,7 @@ fn a_document_of_each_version_is_corrected_and_gives_a_client_with_typed_errors(
         let project = Project::new(name, &document, pets);
         project.round_trip();
         let build = Build::new(project.folder.join(DOCUMENT)).overlay(project.folder.join(OUTPUT));
-        let product = build
-            .interface(Interface::V3)
-            .sides(Sides::Client)
-            .generate(&mut |_| ())
-            .unwrap()
-            .into_product();
+        let product = build.sides(Sides::Client).generate(&mut |_| ()).unwrap().into_product();
         let code: String = product.files.iter().map(|file| file.text.as_str()).collect();
         for expected in ["409 Conflict(types::ObservedConflict)", "pub message: Option<String>"] {
             assert!(code.contains(expected), "{name}: {code}");

@@ -2,7 +2,7 @@
 
 #![expect(clippy::unwrap_used, reason = "a test fails by a panic")]
 
-use counterpart_build::{Build, Interface, Sides};
+use counterpart_build::{Build, Sides};
 use serde_json::Value;
 
 use crate::overlay::{DOCUMENT, OUTPUT, Project};
@@ -79,7 +79,7 @@ fn assert_repaired(project: &Project, code: &str) {
     assert!(!project.read(OUTPUT).contains("secret"), "{context}");
 
     let build = Build::new(project.folder.join(DOCUMENT)).overlay(project.folder.join(OUTPUT));
-    let build = build.interface(Interface::V4).sides(Sides::Client).tolerant();
+    let build = build.sides(Sides::Client).tolerant();
     let product = build.generate(&mut |_| ()).unwrap().into_product();
     let generated: String = product.files.iter().map(|file| file.text.as_str()).collect();
     assert!(generated.contains(code), "{code}\n{context}");

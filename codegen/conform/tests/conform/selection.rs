@@ -7,7 +7,7 @@ use std::sync::mpsc::channel;
 use counterpart_conform::http::{Document, Plan, Selection};
 use serde_json::json;
 
-use crate::support::{Reply, all, listen, run};
+use crate::support::{Reply, all, listen, parse, run};
 
 const PETS: &str = "openapi: 3.1.0
 info: { title: Pets, version: 1.0.0 }
@@ -38,7 +38,7 @@ fn select(only: &[&str], skip: &[&str]) -> Result<Selection, String> {
 
 fn selected(only: &[&str], skip: &[&str]) -> String {
     let selection = select(only, skip).unwrap();
-    let contract = Document::parse(PETS).unwrap().contract;
+    let contract = parse(PETS).contract;
     let operations = contract.operations.iter().filter(|operation| selection.contains(operation));
     let mut names: Vec<&str> = operations.map(|operation| operation.names.wire.as_str()).collect();
     names.sort_unstable();

@@ -6,12 +6,10 @@ use std::io::{BufRead, BufReader, Write};
 use std::net::TcpListener;
 use std::time::Duration;
 
-use counterpart_conform::http::{
-    Calls, Client, Document, Format, Options, Report, Request, check_server,
-};
+use counterpart_conform::http::{Calls, Client, Format, Options, Plan, Report, Request};
 use serde_json::{Value, json};
 
-use crate::support::{Reply, all, listen};
+use crate::support::{Reply, all, listen, parse};
 
 const DOCUMENT: &str = r"
 openapi: 3.1.0
@@ -100,7 +98,7 @@ fn findings(respond: Handler, calls: Calls) -> String {
     let client = Client::new(&url, credentials, Duration::from_mins(1)).unwrap();
     let mut report = Report::new(Format::Json);
     let options = Options { calls, ..all() };
-    check_server(&client, &Document::parse(DOCUMENT).unwrap(), &options, &mut report).unwrap();
+    Plan::new(options).check_server(&client, &parse(DOCUMENT), &mut report).unwrap();
     for one in report.differences() {
         let line = format!("{} {}\n", one.id, one.operation);
         assert!(include_str!("server_ids.txt").contains(&line), "new or changed ID: {line}");
@@ -226,8 +224,7 @@ fn only_check(method: &str, operation: &Value) -> String {
         Client::new(&serve(|_, _, _| (204, None)), Vec::new(), Duration::from_mins(1)).unwrap();
     let mut report = Report::new(Format::Json);
     let options = all();
-    check_server(&client, &Document::parse(&document.to_string()).unwrap(), &options, &mut report)
-        .unwrap();
+    Plan::new(options).check_server(&client, &parse(&document.to_string()), &mut report).unwrap();
     let id = format!("{} /pets", method.to_uppercase());
     report.checks().iter().find(|check| check.id == id).unwrap().message.clone()
 }
@@ -265,14 +262,14 @@ fn requests_that_a_pass_through_operation_takes_are_not_judged() {
       responses: { '200': { description: Any. } }
       x-counterpart: { pass-through: { rest: path, methods: any } }
 ";
-    let document = Document::parse(&DOCUMENT.replacen("paths:\n", passing, 1)).unwrap();
+    let document = parse(&DOCUMENT.replacen("paths:\n", passing, 1));
     let url = serve(|method, target, body| match respond(method, target, body) {
         own @ (..405, _) if target.starts_with("/pets") => own,
         _ => (200, None),
     });
     let client = Client::new(&url, Vec::new(), Duration::from_mins(1)).unwrap();
     let mut report = Report::new(Format::Json);
-    check_server(&client, &document, &all(), &mut report).unwrap();
+    Plan::new(all()).check_server(&client, &document, &mut report).unwrap();
     let others = report.checks().iter().filter(|check| check.outcome.as_str() != "pass");
     let others: Vec<_> = others.map(|check| (check.outcome.as_str(), check.id.as_str())).collect();
     assert_eq!(others, [("skip", "GET /{path}")]);

@@ -6,10 +6,10 @@
 use std::collections::BTreeMap;
 use std::sync::{Arc, Mutex};
 
-use counterpart_conform::http::{Calls, Document, Options, Plan, Report, Topic};
+use counterpart_conform::http::{Calls, Options, Plan, Report, Topic};
 use serde_json::{Value, json};
 
-use crate::support::{Received, Reply, all, complaints, listen, run};
+use crate::support::{Received, Reply, all, complaints, listen, parse, run};
 
 const DOCUMENT: &str = include_str!("shop.yaml");
 const TOKEN: &[(&str, &str)] = &[("Authorization", "Bearer hunter2")];
@@ -194,7 +194,7 @@ fn a_reading_run_sends_only_safe_methods() {
 
 #[test]
 fn the_user_can_allow_an_operation_to_overwrite_data() {
-    let contract = Document::parse(DOCUMENT).unwrap().contract;
+    let contract = parse(DOCUMENT).contract;
     let plan = Plan::new(all()).overwrite(contract.operations.last().unwrap());
     assert_eq!(complaints(&visit("", TOKEN, plan).0), "");
 }

@@ -180,3 +180,7 @@ pub(crate) fn item(parameter: &str, ty: &str) -> Value {
     let id = json!({ "name": parameter, "in": "path", "required": true, "schema": { "type": ty } });
     json!({ "parameters": [id], "get": operation(200), "delete": operation(200) })
 }
+
+pub(crate) fn parse(text: &str) -> Document {
+    Document::parse_with_hints(text).unwrap().0
+}

@@ -7,6 +7,8 @@ use counterpart_conform::{Sampler, Side, Validator, Violation, cases};
 use counterpart_model::{Type, TypeId};
 use serde_json::{Value, json};
 
+use crate::support::parse;
+
 const DOCUMENT: &str = r"
 openapi: 3.1.0
 info: { title: Pets, version: 1.0.0 }
@@ -42,7 +44,7 @@ fn pet(document: &Document) -> Type {
 }
 
 fn explain(value: &Value) -> String {
-    let document = Document::parse(DOCUMENT).unwrap();
+    let document = parse(DOCUMENT);
     let validator = Validator::new(&document.contract.types, Side::Request);
     validator
         .check(&pet(&document), value)
@@ -79,8 +81,7 @@ fn messages_name_the_place_and_the_rule() {
 
 #[test]
 fn required_read_only_properties_are_only_required_in_responses() {
-    let document =
-        Document::parse(&DOCUMENT.replace("required: [name,", "required: [id, name,")).unwrap();
+    let document = parse(&DOCUMENT.replace("required: [name,", "required: [id, name,"));
     let value = json!({ "name": "Rex", "kind": "dog", "tags": [] });
     let request = &document.contract.operations[0].body;
     let response = &document.contract.operations[0].responses[0];
@@ -96,7 +97,7 @@ fn required_read_only_properties_are_only_required_in_responses() {
 
 #[test]
 fn generated_values_are_valid_and_the_same_for_each_run() {
-    let document = Document::parse(DOCUMENT).unwrap();
+    let document = parse(DOCUMENT);
     let ty = pet(&document);
     let values = |seed| {
         let mut sampler = Sampler::new(&document.contract.types, seed);
@@ -114,7 +115,7 @@ fn generated_values_are_valid_and_the_same_for_each_run() {
 
 #[test]
 fn cases_have_one_fault_each_and_include_the_limits() {
-    let document = Document::parse(DOCUMENT).unwrap();
+    let document = parse(DOCUMENT);
     let validator = Validator::new(&document.contract.types, Side::Request);
     let valid = json!({ "name": "Rex", "kind": "dog", "age": 3, "tags": ["a"] });
     let cases = cases(&validator, &pet(&document), &valid);
@@ -139,7 +140,7 @@ fn a_schema_that_refers_to_itself_without_end_is_checked_in_finite_time() {
         union("Left", "Right"),
         union("Right", "Left")
     );
-    let document = Document::parse(&text).unwrap();
+    let document = parse(&text);
     let validator = Validator::new(&document.contract.types, Side::Request);
     let deep = (0..100).fold(json!({ "end": "no integer" }), |inner, _| json!({ "next": inner }));
     let violation = validator.check(&Type::Named(TypeId(0)), &deep).unwrap_err();
@@ -155,9 +156,7 @@ fn verdicts<const N: usize>(schemas: &str, values: [Value; N]) -> [Result<(), Vi
         format!("{text}{{ $ref: '#/components/schemas/{name}' }}{rest}")
     });
     let head = "openapi: 3.1.0, info: { title: Trees, version: 1.0.0 }, paths: {}";
-    let document =
-        Document::parse(&format!("{{ {head}, components: {{ schemas: {{ {schemas} }} }} }}"))
-            .unwrap();
+    let document = parse(&format!("{{ {head}, components: {{ schemas: {{ {schemas} }} }} }}"));
     let types = &document.contract.types;
     let (id, _) = types.iter().find(|(_, definition)| definition.name.wire == "T").unwrap();
     let validator = Validator::new(types, Side::Request);

@@ -67,7 +67,8 @@ fn references_of_the_corpus_have_targets() {
         let mut sources = Sources::default();
         let mut diagnostics = Diagnostics::default();
         let workspace =
-            Workspace::load(path, &Disk, &mut sources, &mut diagnostics).expect("it is read");
+            Workspace::load_with_overlays(path, &[], &Disk, &mut sources, &mut diagnostics)
+                .expect("it is read");
         let version = Version::of(workspace.root(), &mut diagnostics).expect("3.0 or 3.1");
         let resolver = Resolver::new(&workspace, version);
         let nodes = workspace.documents().flat_map(Document::nodes);

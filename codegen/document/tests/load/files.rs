@@ -9,7 +9,13 @@ use std::path::Path;
 fn load(files: &dyn Files) -> (usize, Vec<&'static str>) {
     let mut sources = Sources::default();
     let mut diagnostics = Diagnostics::default();
-    let workspace = Workspace::load(Path::new("0.yaml"), files, &mut sources, &mut diagnostics);
+    let workspace = Workspace::load_with_overlays(
+        Path::new("0.yaml"),
+        &[],
+        files,
+        &mut sources,
+        &mut diagnostics,
+    );
     let codes = diagnostics.iter().map(|diagnostic| diagnostic.code.id).collect();
     (workspace.map_or(0, |workspace| workspace.files().count()), codes)
 }
@@ -22,8 +28,14 @@ fn files_on_disk() {
     std::fs::write(folder.join("inner/b.yaml"), "type: object\n").unwrap();
     let mut sources = Sources::default();
     let mut diagnostics = Diagnostics::default();
-    let workspace =
-        Workspace::load(&folder.join("a.yaml"), &Disk, &mut sources, &mut diagnostics).unwrap();
+    let workspace = Workspace::load_with_overlays(
+        &folder.join("a.yaml"),
+        &[],
+        &Disk,
+        &mut sources,
+        &mut diagnostics,
+    )
+    .unwrap();
     assert_eq!(workspace.files().count(), 2);
     assert_eq!(Disk.read(&folder.join("a.yaml"), 10).unwrap_err().kind(), ErrorKind::FileTooLarge);
     assert_eq!(Disk.read(&folder, 10).unwrap_err().kind(), ErrorKind::IsADirectory);

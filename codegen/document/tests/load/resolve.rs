@@ -24,8 +24,9 @@ impl Contract {
         let mut sources = Sources::default();
         let mut diagnostics = Diagnostics::default();
         let root = Path::new(files[0].0);
-        let workspace = Workspace::load(root, &content, &mut sources, &mut diagnostics)
-            .expect("the root is whole");
+        let workspace =
+            Workspace::load_with_overlays(root, &[], &content, &mut sources, &mut diagnostics)
+                .expect("the root is whole");
         let version =
             Version::of(workspace.root(), &mut diagnostics).expect("a version that is read");
         Self { sources, diagnostics, workspace, version }

@@ -108,7 +108,7 @@ async fn invalid_requests_are_rejected_whatever_they_prefer() {
 
 #[tokio::test]
 async fn every_problem_of_a_contract_with_a_list_of_codes_can_be_selected() {
-    let mock = Mock::read(
+    let mock = Mock::open(
         &counterpart_test_support::root().join("contracts/provider-bundles/openapi.yaml"),
     )
     .unwrap();

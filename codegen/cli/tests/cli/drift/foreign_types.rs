@@ -3,7 +3,6 @@
 use std::fs;
 use std::path::Path;
 
-use counterpart_build::config::saved_crates;
 use counterpart_test_support::drift::write_if_changed;
 
 use super::{edit, notes, project};
@@ -49,13 +48,6 @@ dependencies.upstream.path = '../upstream'";
     edit(&root.join("upstream.yaml"), "[], properties: {", "[margin], properties: { margin: {},");
     edit(&root.join("portal.yaml"), "cause:", "hint: {}, cause:");
     run(&root.join("upstream"), "generate", 0);
-
-    // The superseded method has to find the borrowed types again.
-    let api = saved_crates(&root).unwrap().remove(0);
-    let build = api.build().unwrap();
-    let generation = build.generate(&mut |_| ()).unwrap();
-    let superseded = build.changes_since_generated(&api.folder, generation.product());
-    assert!(superseded.contains("now forward `discount`"), "{superseded}");
 
     let notes = notes(&root, &[]);
     for expected in [

@@ -27,7 +27,7 @@ fn options() -> Options {
 /// `name` is that of the test's own file.
 fn checks(name: &str, url: &str, (document, rule): (&str, &str), options: Options) -> Vec<Check> {
     let file = Path::new(env!("CARGO_TARGET_TMPDIR")).join(format!("pages-{name}.toml"));
-    std::fs::write(&file, format!("interface = 'v4'\n[[pages]]\n{rule}")).unwrap();
+    std::fs::write(&file, format!("[[pages]]\n{rule}")).unwrap();
     let files = |_: &Path| Ok(document.as_bytes().to_vec());
     let mut loaded = LoadedDocument::open("openapi.yaml", &files).unwrap();
     SavedPages::new(&Owner::read_file(&file).unwrap()).unwrap().apply(&mut loaded).unwrap();

@@ -73,7 +73,7 @@ fn responses_satisfy_the_original_documents() {
 }
 
 async fn visit_document(path: &Path, tally: &mut Tally) {
-    let mock = Mock::read(path).unwrap();
+    let mock = Mock::open(path).unwrap();
     let contract = contract(path);
     let mut oracle = Oracle::read(path);
     let gaps = mock.gaps().to_vec();
@@ -193,7 +193,8 @@ impl Caller {
 fn contract(path: &Path) -> Contract {
     let mut sources = Sources::default();
     let mut diagnostics = Diagnostics::default();
-    let workspace = Workspace::load(path, &Disk, &mut sources, &mut diagnostics).unwrap();
+    let workspace =
+        Workspace::load_with_overlays(path, &[], &Disk, &mut sources, &mut diagnostics).unwrap();
     let resolver =
         Resolver::new(&workspace, Version::of(workspace.root(), &mut diagnostics).unwrap());
     let mut options = counterpart_openapi::Options::default();

@@ -6,7 +6,7 @@
 use std::collections::BTreeMap;
 use std::path::{Path, PathBuf};
 
-use counterpart_build::{DocumentInput, Interface, LoadedDocument};
+use counterpart_build::LoadedDocument;
 use counterpart_check::lint::undocumented_refusals;
 use counterpart_document::load::Disk;
 use counterpart_model::{
@@ -67,8 +67,7 @@ fn camara() -> Vec<PathBuf> {
 }
 
 fn visit_document(path: &Path, tally: &mut Tally) {
-    let input = DocumentInput::new(path).interface(Interface::V4);
-    let mut contract = LoadedDocument::open(input, &Disk).unwrap().contract;
+    let mut contract = LoadedDocument::open(path, &Disk).unwrap().contract;
     let mut oracle = Oracle::read(path);
     let declared = oracle.operations();
 

@@ -59,8 +59,13 @@ fn most_narrowing_edits_of_public_documents_get_an_example() {
 }
 
 fn read(path: &Path) -> Option<Value> {
-    let workspace =
-        Workspace::load(path, &Disk, &mut Sources::default(), &mut Diagnostics::default())?;
+    let workspace = Workspace::load_with_overlays(
+        path,
+        &[],
+        &Disk,
+        &mut Sources::default(),
+        &mut Diagnostics::default(),
+    )?;
     Some(to_value(workspace.root()))
 }
 

@@ -4,8 +4,13 @@ paths:
   /things:
     post:
       operationId: postThings
+      responses: { '202': { description: Begun. } }
+webhooks:
+  begun:
+    post:
+      operationId: begun
       callbacks:
         done:
           '{$request.query.url}':
             post: { operationId: done, responses: { '204': { description: Taken. } } }
-      responses: { '202': { description: Begun. } }
+      responses: { '204': { description: Taken. } }

@@ -4,5 +4,10 @@ paths:
   /things:
     get:
       operationId: getThings
-      servers: [{ url: https://things.example.com }]
       responses: { '204': { description: Done. } }
+webhooks:
+  changed:
+    post:
+      operationId: changed
+      servers: [{ url: https://things.example.com }]
+      responses: { '204': { description: Taken. } }

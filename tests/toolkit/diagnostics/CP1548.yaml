@@ -8,6 +8,7 @@ paths:
         '200':
           description: The thing.
           content:
-            text/event-stream:
-              itemSchema:
-                properties: { data: { oneOf: [{ type: object }, { type: array }] } }
+            application/json:
+              schema:
+                title: Stream result of Note
+                properties: { result: { type: string } }

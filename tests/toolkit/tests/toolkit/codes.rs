@@ -1,5 +1,5 @@
-//! Every diagnostic code has a page for `counterpart explain`, and a document that causes this
-//! diagnostic and no other.
+//! Every diagnostic code has a page for `counterpart explain`. Unless the code is retired, it also
+//! has a document that causes this diagnostic and no other.
 //!
 //! The documents are in `tests/toolkit/diagnostics`: a file such as `CP1102.yaml`, a folder if
 //! there are several files, or a folder with `contract.toml` if versions are compared or published.
@@ -13,12 +13,19 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::path::{Path, PathBuf};
 
 use counterpart_build::{
-    Build, Interface, Membership, Package, PageRule, Product, Project, ProjectKind, Runtime,
-    Settings, Sides, generate, generate_proto, publish,
+    Build, InterfaceStyle, PageRule, Product, Project, ProjectKind, Sides, publish,
 };
-use counterpart_diagnostic::{Diagnostic, codes, render};
-use counterpart_progenitor::{GenerationSettings, InterfaceStyle, TagStyle};
+use counterpart_diagnostic::{Code, Diagnostic, codes, render};
+use counterpart_progenitor::{GenerationSettings, TagStyle};
 use counterpart_test_support::root;
+
+/// The codes about what only a progenitor-style client can't do.
+const ONLY_FOR_PROGENITOR: [&Code; 4] = [
+    codes::lower::ROUNDED_DECIMAL,
+    codes::lower::LOST_VALUE,
+    codes::operation::WEBHOOKS,
+    codes::operation::STREAM_TYPE,
+];
 
 /// A document and the code that it must cause.
 struct Fixture {
@@ -47,6 +54,7 @@ fn every_code_has_a_page_and_a_fixture() {
     let fired: BTreeSet<String> = fixtures().into_iter().map(|fixture| fixture.code).collect();
     // The CLI reports and tests the codes about the user's Rust code.
     let known = codes::all().filter(|code| !("CP5080"..="CP5082").contains(&code.id));
+    let known = known.filter(|code| codes::RETIRED.iter().all(|retired| retired.id != code.id));
     let known: BTreeSet<String> = known.map(|code| code.id.to_owned()).collect();
     assert_eq!(fired, known, "fixtures on the left, codes on the right");
     let bare: Vec<&str> = codes::all()
@@ -137,18 +145,14 @@ fn place(diagnostic: &Diagnostic, product: &Product) -> Option<String> {
 
 /// Runs all stages that can report something about the fixture.
 fn run(fixture: &Fixture) -> Product {
-    if fixture.code == codes::proto::RULE_EXPRESSION.id {
-        let build = Build::new(&fixture.path).interface(Interface::V4);
-        return build.generate(&mut |_| ()).unwrap().into_product();
-    }
     if fixture.path.extension().is_some_and(|extension| extension == "proto") {
-        return generate_proto(&proto(&fixture.path), "cargo test");
+        return generate(&Build::from(&proto(&fixture.path)));
     }
     if codes::crd::ALL.iter().any(|code| code.id == fixture.code) {
-        return of_resource_definition(&fixture.path);
+        return generate(&Build::new(&fixture.path).name("fixture"));
     }
     if let Some(build) = with_options(fixture) {
-        return build.generate(&mut |_| ()).unwrap().into_product();
+        return generate(&build);
     }
     if !fixture.path.is_dir() {
         return of_document(&fixture.code, &fixture.path, Vec::new());
@@ -161,17 +165,13 @@ fn run(fixture: &Fixture) -> Product {
     }
     if folder.join("overlay.yaml").exists() {
         let build = Build::new(folder.join("openapi.yaml")).overlay(folder.join("overlay.yaml"));
-        return build.generate(&mut |_| ()).unwrap().into_product();
+        return generate(&build);
     }
     if [codes::evolution::STEP_TOO_SMALL, codes::evolution::VERSION_LOWER]
         .iter()
         .any(|code| code.id == fixture.code)
     {
-        return Build::new(folder.join("openapi.yaml"))
-            .judged()
-            .generate(&mut |_| ())
-            .unwrap()
-            .into_product();
+        return generate(&Build::new(folder.join("openapi.yaml")).judged());
     }
     let projects = counterpart_build::projects(folder.parent().unwrap()).unwrap();
     let Some(project) = projects.iter().find(|project| project.folder == folder) else {
@@ -181,7 +181,7 @@ fn run(fixture: &Fixture) -> Product {
         ProjectKind::OpenApi { document } => {
             of_document(&fixture.code, document, project.published.clone())
         }
-        ProjectKind::Proto { .. } => generate_proto(project, "cargo test"),
+        ProjectKind::Proto { .. } => generate(&Build::from(project)),
     };
     publish(project, &mut product).unwrap();
     product
@@ -194,11 +194,9 @@ fn with_options(fixture: &Fixture) -> Option<Build> {
         Some(build.sides(Sides::Client).pages(PageRule::page_number("page")))
     } else if fixture.code == codes::operation::UNCERTAIN_ITEMS.id {
         Some(build.sides(Sides::Client).pages(PageRule::cursor("cursor", "/next")))
-    } else if fixture.code == codes::lint::NULL_NOT_SENT.id {
-        Some(build.interface(Interface::V3))
-    } else if [codes::lint::TOLERANCE_LIMIT.id, codes::lower::ODATA_TYPE.id]
-        .contains(&&*fixture.code)
-    {
+    } else if ONLY_FOR_PROGENITOR.iter().any(|code| code.id == fixture.code) {
+        Some(build.progenitor(InterfaceStyle::Positional))
+    } else if fixture.code == codes::lower::ODATA_TYPE.id {
         Some(build.sides(Sides::Client).tolerant())
     } else if fixture.code == codes::lint::NULLABLE_OBJECT.id {
         Some(build.sides(Sides::Client).tolerant().advise(codes::lint::NULLABLE_OBJECT))
@@ -218,25 +216,8 @@ fn with_options(fixture: &Fixture) -> Option<Build> {
     }
 }
 
-fn of_resource_definition(path: &Path) -> Product {
-    let package = Package {
-        name: "fixture".to_owned(),
-        runtime: Runtime::Workspace,
-        membership: Membership::Inheriting,
-    };
-    let definitions = vec![path.to_owned()];
-    let command = "cargo test".to_owned();
-    let request = counterpart_crd::Request {
-        name: "fixture".to_owned(),
-        definitions,
-        package,
-        shown: "crds".to_owned(),
-        command,
-    };
-    let mut product = Product::default();
-    product.files =
-        counterpart_crd::generate(&request, &mut product.sources, &mut product.diagnostics);
-    product
+fn generate(build: &Build) -> Product {
+    build.generate(&mut |_| ()).unwrap().into_product()
 }
 
 fn of_document(code: &str, document: &Path, published: Vec<PathBuf>) -> Product {
@@ -244,15 +225,12 @@ fn of_document(code: &str, document: &Path, published: Vec<PathBuf>) -> Product 
     let is_about_servers = [
         codes::policy::FAULT_UNANSWERED.id,
         codes::policy::FAULT_UNUSABLE.id,
-        codes::lint::UNCHECKED_SCOPES.id,
         codes::operation::UNQUOTED_EVENTS.id,
     ]
     .contains(&code);
     let sides = if is_about_servers { Sides::Both } else { Sides::Client };
-    let name = "fixture".to_owned();
-    let command = "cargo test".to_owned();
-    let settings = Settings { name, published, command, sides, ..Settings::new(document) };
-    let mut product = generate(&settings, &mut |_| ());
+    let build = Build::new(document).name("fixture").published(published).sides(sides);
+    let mut product = generate(&build);
     let for_progenitor = codes::progenitor::ALL.iter().any(|own| own.id == code);
     if let Some(contract) = product.contract.as_ref().filter(|_| for_progenitor) {
         let client = counterpart_progenitor::adapted_client(contract, &progenitor_settings(code));

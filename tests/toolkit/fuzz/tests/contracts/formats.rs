@@ -9,7 +9,7 @@ use counterpart_diagnostic::{Diagnostics, Sources};
 use counterpart_document::load::{Version, Workspace};
 use counterpart_document::resolve::Resolver;
 use counterpart_model::{Presence, Shape};
-use counterpart_openapi::lower::{Settings, lower};
+use counterpart_openapi::lower::{Options, Settings, lower_with_options};
 use serde_json::json;
 
 /// Strings of every format, and of none.
@@ -170,11 +170,17 @@ fn accepted_defaults(format: &str) -> Vec<bool> {
         BTreeMap::from([(PathBuf::from("formats.json"), document.to_string().into_bytes())]);
     let mut sources = Sources::default();
     let mut diagnostics = Diagnostics::default();
-    let workspace =
-        Workspace::load(Path::new("formats.json"), &files, &mut sources, &mut diagnostics);
+    let workspace = Workspace::load_with_overlays(
+        Path::new("formats.json"),
+        &[],
+        &files,
+        &mut sources,
+        &mut diagnostics,
+    );
     let workspace = workspace.expect("the document is JSON");
     let resolver = Resolver::new(&workspace, Version::V3_1);
-    let (lowered, _) = lower(&resolver, &Settings { name: "formats".to_owned(), version: None });
+    let settings = Settings { name: "formats".to_owned(), version: None };
+    let (lowered, _) = lower_with_options(&resolver, &settings, &Options::default());
     let contract = lowered.expect("the document has a model").contract;
     let shapes = contract.types.iter().map(|(_, definition)| &definition.shape);
     let mut objects = shapes

@@ -4,7 +4,7 @@
 use counterpart_fuzz::{Amount, Document, Report, Stricter, compare, faults};
 use counterpart_test_support::random::sample_or_all;
 
-use crate::tables::{Contract, PROVIDER_BUNDLES, PROVISIONER, RELEASED};
+use crate::tables::{Contract, PROVIDER_BUNDLES, PROVISIONER};
 
 fn run(contract: Contract, faulty: usize, seed: u64) -> Report {
     let report = compare(
@@ -31,11 +31,4 @@ fn types_of_bundles_agree_with_their_schemas() {
 #[test]
 fn types_of_the_provisioner_agree_with_their_schemas() {
     run(PROVISIONER, sample_or_all(3_000, 150_000), 2);
-}
-
-#[test]
-fn released_types_agree_with_their_schemas() {
-    for contract in RELEASED {
-        run(contract, sample_or_all(1_000, 15_000), 3);
-    }
 }

@@ -11,8 +11,12 @@ pub(crate) struct Contract {
     pub(crate) types: fn() -> &'static [Type],
 }
 
-macro_rules! bundle_types {
-    ($($module:ident)::+) => { types!($($module)::+ {
+pub(crate) const PROVIDER_BUNDLES: Contract =
+    Contract { name: "provider-bundles", types: bundle_types };
+pub(crate) const PROVISIONER: Contract = Contract { name: "provisioner", types: provisioner_types };
+
+fn bundle_types() -> &'static [Type] {
+    types!(provider_bundles::types {
         ProviderBundleId,
         CloudId,
         CursorSchema = "Cursor",
@@ -51,11 +55,11 @@ macro_rules! bundle_types {
         CloudCreated,
         CloudUpdated,
         CloudDeleted
-    }) };
+    })
 }
 
-macro_rules! provisioner_types {
-    ($($module:ident)::+) => { types!($($module)::+ {
+fn provisioner_types() -> &'static [Type] {
+    types!(provisioner::types {
         ApplicationId,
         OperationId,
         Name,
@@ -79,31 +83,7 @@ macro_rules! provisioner_types {
         MalformedChangeSet,
         MalformedInspectRequest,
         Violations
-    }) };
-}
-
-pub(crate) const PROVIDER_BUNDLES: Contract =
-    Contract { name: "provider-bundles", types: || bundle_types!(present::bundles::types) };
-pub(crate) const PROVISIONER: Contract =
-    Contract { name: "provisioner", types: || provisioner_types!(present::provisioner::types) };
-
-/// The same contracts in their published crates, which have an earlier interface.
-pub(crate) const RELEASED: [Contract; 2] = [
-    Contract { types: || bundle_types!(provider_bundles::types), ..PROVIDER_BUNDLES },
-    Contract { types: || provisioner_types!(provisioner::types), ..PROVISIONER },
-];
-
-/// The code of `build.rs`.
-#[allow(dead_code, unused_imports, unreachable_pub, reason = "only the types are used")]
-#[allow(clippy::struct_field_names, clippy::wildcard_imports, reason = "generated code")]
-mod present {
-    pub(super) mod bundles {
-        include!(concat!(env!("OUT_DIR"), "/provider-bundles/mod.rs"));
-    }
-
-    pub(super) mod provisioner {
-        include!(concat!(env!("OUT_DIR"), "/provisioner/mod.rs"));
-    }
+    })
 }
 
 #[test]

@@ -8,7 +8,7 @@ use std::error::Error;
 use std::fs;
 use std::path::{Path, PathBuf};
 
-use counterpart_build::{Build, Interface, Sides};
+use counterpart_build::{Build, Sides};
 use counterpart_model::Type;
 use counterpart_progenitor::{GenerationSettings, adapted_client};
 use counterpart_values::Sampler;
@@ -74,7 +74,7 @@ impl Subject {
     fn generate(&self, corpus: &Path, out: &Path) -> Outcome<String> {
         let Self { name, body, .. } = self;
         let build = Build::new(corpus.join(self.document)).name(*name).operation(self.operation);
-        let build = build.interface(Interface::V4).sides(Sides::Server);
+        let build = build.sides(Sides::Server);
         let product = build.generate(&mut |_| ())?.into_product();
         counterpart_build::write::write(&out.join(name), &product.files)?;
 

@@ -1,14 +1,14 @@
 //! Generates the protos twice: with Counterpart, and with tonic and pbjson.
 
-use counterpart_build::{Build, Interface, Sides};
+use counterpart_build::{Build, Sides};
 
 pub(crate) fn generate() -> Result<(), Box<dyn std::error::Error>> {
     for proto in ["contracts/shapes.proto", "contracts/shop.proto"] {
         let ours = Build::new(proto).include("contracts").include("../protos");
-        ours.interface(Interface::V4).sides(Sides::Server).compile();
+        ours.sides(Sides::Server).compile();
     }
 
-    Build::new("contracts/echo.proto").include("contracts").interface(Interface::V4).compile();
+    Build::new("contracts/echo.proto").include("contracts").compile();
     tonic_prost_build::configure().compile_fds(protox::compile(["echo.proto"], ["contracts"])?)?;
 
     let descriptors = protox::compile(["shapes.proto", "shop.proto"], ["contracts", "../protos"])?;

@@ -3,7 +3,7 @@
 
 use std::path::{Path, PathBuf};
 
-use counterpart_build::{Build, Interface, Sides};
+use counterpart_build::{Build, Sides};
 
 const SEED: u64 = 7;
 const VERSIONS: usize = 4;
@@ -62,10 +62,10 @@ pub(crate) fn generate() {
 /// `init --only client` gives a tolerant client, but the document must suffice for any.
 fn generate_client(folder: &Path, version: usize) {
     let protos = Build::new(folder.join("store.proto")).include(folder);
-    let document = protos.interface(Interface::V4).rest_document().expect("the proto is valid");
+    let document = protos.rest_document().expect("the proto is valid");
     write(&folder.join("store.json"), &document);
 
-    let build = Build::new(folder.join("store.json")).interface(Interface::V4).sides(Sides::Client);
+    let build = Build::new(folder.join("store.json")).sides(Sides::Client);
     let build = if version.is_multiple_of(2) { build } else { build.tolerant() };
     let product = build.generate(&mut |_| ()).expect("the options are valid").into_product();
     assert!(!product.has_errors(), "{:?}", product.diagnostics);

@@ -3,7 +3,7 @@
 mod evolution;
 mod progenitor;
 
-use counterpart_build::{Build, Interface, Prost, Sides};
+use counterpart_build::{Build, Prost, Sides};
 
 fn main() {
     billing();
@@ -19,20 +19,12 @@ fn main() {
 
 /// The second service of the example `portal`.
 fn billing() {
-    Build::new("../../../examples/portal/contracts/billing.yaml")
-        .interface(Interface::V4)
-        .sides(Sides::Server)
-        .compile();
+    Build::new("../../../examples/portal/contracts/billing.yaml").sides(Sides::Server).compile();
 }
 
 /// A tolerant client from the document of `service.py`.
 fn fastapi() {
-    Build::new("../fastapi/openapi.json")
-        .name("kilns")
-        .interface(Interface::V4)
-        .sides(Sides::Client)
-        .tolerant()
-        .compile();
+    Build::new("../fastapi/openapi.json").name("kilns").sides(Sides::Client).tolerant().compile();
 }
 
 /// The services that the tests call.
@@ -41,17 +33,11 @@ fn grpc() {
         .include("../grpc/rest")
         .include("../protos")
         .name("library")
-        .interface(Interface::V4)
         .compile();
-    Build::new("../grpc/rest/archive.proto")
-        .include("../grpc/rest")
-        .include("../protos")
-        .interface(Interface::V4)
-        .compile();
+    Build::new("../grpc/rest/archive.proto").include("../grpc/rest").include("../protos").compile();
     Build::new("../grpc/connect/chat.proto")
         .include("../grpc/connect")
         .include("../protos")
-        .interface(Interface::V4)
         .compile();
 }
 
@@ -62,12 +48,9 @@ fn library_client() {
     let protos =
         Build::new("../grpc/rest/library.proto").include("../grpc/rest").include("../protos");
     let document = out.join("library.json");
-    std::fs::write(
-        &document,
-        protos.interface(Interface::V4).rest_document().expect("the protos are valid"),
-    )
-    .expect("the folder exists");
-    let build = Build::new(document).interface(Interface::V4).sides(Sides::Client);
+    std::fs::write(&document, protos.rest_document().expect("the protos are valid"))
+        .expect("the folder exists");
+    let build = Build::new(document).sides(Sides::Client);
     let product = build.generate(&mut |_| ()).expect("the options are valid").into_product();
     assert!(!product.has_errors(), "{:?}", product.diagnostics);
     counterpart_build::write::write(&out.join("library-client"), &product.files)
@@ -80,17 +63,14 @@ fn validation() {
         .input("../validation/protos/old.proto")
         .include("../validation/protos")
         .include("../protos")
-        .interface(Interface::V4)
         .compile();
     Build::new("../validation/protos/front.proto")
-        .interface(Interface::V4)
         .include("../validation/protos")
         .include("../protos")
         .extern_package("rules", "::counterpart_interop_tests::validation::rules::types::rules")
         .extern_package("configured", "crate::extern_messages::configured")
         .compile();
     Build::new("../validation/protos/booking.proto")
-        .interface(Interface::V4)
         .include("../validation/protos")
         .include("../protos")
         .extern_package("configured", "crate::extern_messages::configured")
@@ -120,7 +100,7 @@ fn tuned() {
     let build = Build::new("../validation/protos/tuned.proto")
         .include("../validation/protos")
         .include("../protos");
-    build.interface(Interface::V4).prost(prost).compile();
+    build.prost(prost).compile();
 }
 
 /// A resource for partial updates.
@@ -128,6 +108,5 @@ fn profiles() {
     Build::new("../validation/protos/profiles.proto")
         .include("../validation/protos")
         .include("../protos")
-        .interface(Interface::V4)
         .compile();
 }

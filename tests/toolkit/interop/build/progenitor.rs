@@ -4,7 +4,7 @@
 use std::path::{Path, PathBuf};
 use std::{env, fs};
 
-use counterpart_build::{Settings, generate_progenitor_client, write};
+use counterpart_build::{Build, write};
 use counterpart_model::Contract;
 use counterpart_progenitor::{GenerationSettings, InterfaceStyle, adapted_client};
 
@@ -28,11 +28,10 @@ fn documents(folder: &Path) {
         for (suffix, style) in
             [("positional", InterfaceStyle::Positional), ("builder", InterfaceStyle::Builder)]
         {
-            let settings = Settings::new(
-                Path::new("../progenitor/documents").join(name).with_extension("yaml"),
-            );
-            println!("cargo::rerun-if-changed={}", settings.document.display());
-            let product = generate_progenitor_client(&settings, style, &mut |_| ());
+            let path = Path::new("../progenitor/documents").join(name).with_extension("yaml");
+            println!("cargo::rerun-if-changed={}", path.display());
+            let generation = Build::new(path).progenitor(style).generate(&mut |_| ());
+            let product = generation.expect("the options are valid").into_product();
             assert!(!product.has_errors(), "{:?}", support::lines(&product.diagnostics));
             write::write(&folder.join(format!("{name}_{suffix}")), &product.files)
                 .expect("the client is written");

@@ -1,4 +1,4 @@
-//! `tests/toolkit/grpc/connect/chat.proto`, as a build script generates it for the interface `v4`.
+//! `tests/toolkit/grpc/connect/chat.proto`, as a build script generates it.
 
 include!(concat!(env!("OUT_DIR"), "/chat/mod.rs"));
 include!(concat!(env!("OUT_DIR"), "/chat/proto-json.rs"));

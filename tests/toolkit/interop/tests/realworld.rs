@@ -8,7 +8,7 @@ use std::path::Path;
 use std::process::Command;
 
 use conduit::App;
-use counterpart_build::{Layout, Membership, Package, Runtime, Settings, generate};
+use counterpart_build::{Build, Layout, Membership, Package, Runtime};
 use counterpart_test_support::components::component;
 use counterpart_test_support::root;
 use serde_json::Value;
@@ -67,8 +67,8 @@ fn operations(document: &Path) -> BTreeMap<String, Value> {
         runtime: Runtime::Workspace,
         membership: Membership::Plain,
     };
-    let settings = Settings { layout: Layout::Crate(package), ..Settings::new(document) };
-    let product = generate(&settings, &mut |_| ());
+    let build = Build::new(document).layout(Layout::Crate(package));
+    let product = build.generate(&mut |_| ()).unwrap().into_product();
     let json = product.files.iter().find(|file| file.path == "openapi.json").unwrap();
     let document: Value = serde_json::from_str(&json.text).unwrap();
     let mut operations = BTreeMap::new();

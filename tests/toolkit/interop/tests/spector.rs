@@ -1,12 +1,10 @@
 //! Runs the scenarios of Spector and compares the score with `tests/toolkit/corpus/spector.tsv`.
 //!
-//! Each run takes a seeded sample of the specs in one OpenAPI version, and a few specs with the
-//! interface `v1`. `cargo xtask soak` takes all specs in both versions, and only the present
-//! interface. So does `COUNTERPART_WRITE=1`, which writes the new score to that file.
+//! Each run takes a seeded sample of the specs in one OpenAPI version. `cargo xtask soak` takes all
+//! specs in both versions. So does `COUNTERPART_WRITE=1`, which writes the new score to that file.
 
 use std::path::{Path, PathBuf};
 
-use counterpart_build::Interface;
 use counterpart_interop_tests::spector::documents::{Document, SETS, entries, of_spec};
 use counterpart_interop_tests::spector::score::{difference, rows, table};
 use counterpart_interop_tests::spector::tools::Spector;
@@ -15,12 +13,7 @@ use counterpart_test_support::components::component;
 use counterpart_test_support::random::{is_soak_run, sample_within};
 use counterpart_test_support::root;
 
-const SAMPLED_SPECS: u64 = 12;
-
-/// The specs with which a sample tests the interface `v1`. Their score is the same as with the
-/// present one.
-const WITH_V1: [&str; 4] =
-    ["authentication_api-key", "encode_datetime", "parameters_spread", "type_dictionary"];
+const SAMPLED_SPECS: u64 = 16;
 
 #[test]
 fn the_score_matches_the_table() {
@@ -60,18 +53,14 @@ fn the_score_matches_the_table() {
 }
 
 fn all_documents(specs: &[PathBuf]) -> Vec<Document> {
-    let of_set = |set| specs.iter().flat_map(move |spec| of_spec(spec, set, Interface::V4));
+    let of_set = |set| specs.iter().flat_map(move |spec| of_spec(spec, set));
     SETS.iter().copied().flat_map(of_set).collect()
 }
 
 fn sampled_documents(specs: Vec<PathBuf>) -> Vec<Document> {
     let set = sample_within(SETS.to_vec(), 1, |_| 1)[0];
-    let (earlier, present): (Vec<_>, Vec<_>) =
-        specs.into_iter().partition(|spec| WITH_V1.iter().any(|name| spec.ends_with(name)));
-    let present = sample_within(present, SAMPLED_SPECS, |_| 1);
-
-    let earlier = earlier.iter().flat_map(|spec| of_spec(spec, set, Interface::V1));
-    earlier.chain(present.iter().flat_map(|spec| of_spec(spec, set, Interface::V4))).collect()
+    let sample = sample_within(specs, SAMPLED_SPECS, |_| 1);
+    sample.iter().flat_map(|spec| of_spec(spec, set)).collect()
 }
 
 /// The table for these documents, with the reasons of the `expected` one.

@@ -11,7 +11,7 @@ use std::net::SocketAddr;
 use std::path::Path;
 use std::process::Command;
 
-use counterpart_build::{Build, Interface};
+use counterpart_build::Build;
 use counterpart_interop_tests::spector::documents::Document;
 use counterpart_interop_tests::spector::tools::{reached, start};
 use counterpart_interop_tests::spector::workspace::build;
@@ -68,7 +68,7 @@ impl Relay {
         let program = build(
             &folder.join("relay"),
             &format!("{name}-relay"),
-            &[Document::generate("stripe", name, Interface::V4, document)],
+            &[Document::generate("stripe", name, document)],
         );
         let [address, behind] = [reserve_address(), reserve_address()];
         let mut command = Command::new(mock.join("stripe-mock"));

@@ -14,7 +14,7 @@ use std::collections::BTreeMap;
 use std::path::{Path, PathBuf};
 use std::process::{Command, ExitCode};
 
-use counterpart_build::{Build, Interface};
+use counterpart_build::Build;
 use counterpart_interop_tests::validation::program;
 use counterpart_test_support::cargo::shared_target;
 use prost::Message;
@@ -85,7 +85,6 @@ fn main() -> ExitCode {
     let source = download(MODULE).join("proto");
     let cases = Cases::prepare(&source, &folder.join("cases"));
     let build = Build::new(folder.join("cases"))
-        .interface(Interface::V4)
         .include(folder.join("cases"))
         .include(source.join("protovalidate"));
     let executor = program::build("conformance-executor", &cases.executor(), &[("cases", build)]);

@@ -3,7 +3,7 @@
 use std::path::{Path, PathBuf};
 
 use counterpart_build::write::File;
-use counterpart_build::{Build, Interface, Layout, Membership, Package, Runtime};
+use counterpart_build::{Build, Layout, Membership, Package, Runtime};
 use counterpart_model::Contract;
 use counterpart_test_support::root;
 
@@ -16,7 +16,6 @@ pub struct Document {
     pub set: &'static str,
     /// The name of the crate, such as `encode-bytes`.
     pub name: String,
-    pub interface: Interface,
     pub contract: Contract,
     pub files: Vec<File>,
 }
@@ -27,16 +26,12 @@ pub struct Document {
 ///
 /// If the folder cannot be read, or if nothing is generated from a document.
 #[must_use]
-pub fn of_spec(
-    spec: &Path,
-    (set, version): (&'static str, &str),
-    interface: Interface,
-) -> Vec<Document> {
+pub fn of_spec(spec: &Path, (set, version): (&'static str, &str)) -> Vec<Document> {
     let name = spec.file_name().expect("a spec has a name").to_string_lossy();
     let generate = |path: &PathBuf| {
         let stem = path.file_stem().expect("a document has a name").to_string_lossy();
         let name = format!("{name}{}", stem.trim_start_matches("openapi"));
-        Document::generate(set, &name, interface, Build::new(path))
+        Document::generate(set, &name, Build::new(path))
     };
     entries(&spec.join(version)).iter().map(generate).collect()
 }
@@ -64,18 +59,17 @@ impl Document {
     ///
     /// If nothing is generated from the document.
     #[must_use]
-    pub fn generate(set: &'static str, name: &str, interface: Interface, build: Build) -> Self {
+    pub fn generate(set: &'static str, name: &str, build: Build) -> Self {
         let name = crate_name(name);
         let package =
             Package { name: name.clone(), runtime: runtime(), membership: Membership::Plain };
         let build =
             build.name(&name).shown("openapi.json").published(Vec::new()).command("cargo test");
-        let generation =
-            build.interface(interface).layout(Layout::Crate(package)).generate(&mut |_| ());
+        let generation = build.layout(Layout::Crate(package)).generate(&mut |_| ());
         let product = generation.expect("the options are valid").into_product();
         assert!(!product.files.is_empty(), "nothing is generated for {name}");
         let contract = product.contract.expect("what is generated has a model");
-        Self { set, name, interface, contract, files: product.files }
+        Self { set, name, contract, files: product.files }
     }
 }
 

@@ -1,6 +1,5 @@
 //! Generates the relay of a document: handlers that call the generated client.
 
-use counterpart_model::interface::Difference;
 use counterpart_model::{Contract, Operation, Scheme, SchemeKind, Service, Status};
 
 use crate::spector::documents::Document;
@@ -11,18 +10,11 @@ pub fn text(document: &Document) -> String {
     let contract = &document.contract;
     let authenticates =
         document.files.iter().any(|file| file.text.contains("pub trait Authenticator"));
-    let has_calls = document.interface.has(Difference::OwnedCalls);
-    let method = if has_calls { method } else { legacy_method };
-    let with_accept = if has_calls {
-        "with_header(\"accept\", accept)"
-    } else {
-        "with_options(counterpart_spector_relay::legacy::options(accept))"
-    };
     let services = contract
         .services
         .iter()
         .enumerate()
-        .map(|(index, service)| handlers(contract, index, service, method));
+        .map(|(index, service)| handlers(contract, index, service));
     let services: String = services.collect();
     let mut fields: Vec<&str> =
         contract.services.iter().map(|service| service.field.as_str()).collect();
@@ -51,7 +43,7 @@ pub fn service(base: &str) -> Service {{
 impl Relay {{
     fn client(&self, call: &Call) -> crate::client::Client {{
         let client = match counterpart_spector_relay::accept(call) {{
-            Some(accept) => self.0.clone().{with_accept},
+            Some(accept) => self.0.clone().with_header(\"accept\", accept),
             None => self.0.clone(),
         }};
 {credentials}        client
@@ -62,12 +54,7 @@ impl Relay {{
     )
 }
 
-fn handlers(
-    contract: &Contract,
-    index: usize,
-    service: &Service,
-    method: fn(&Operation) -> String,
-) -> String {
+fn handlers(contract: &Contract, index: usize, service: &Service) -> String {
     let own = contract.operations.iter().filter(|operation| operation.service.0 as usize == index);
     let own = own.filter(|operation| operation.is_served());
     let methods: String = own.map(method).collect();
@@ -106,24 +93,6 @@ fn method(operation: &Operation) -> String {
 fn returns_body(operation: &Operation) -> bool {
     let [response] = operation.responses.as_slice() else { return false };
     matches!(response.status, Status::Exact(_)) && response.headers.is_empty()
-}
-
-fn legacy_method(operation: &Operation) -> String {
-    let names = &operation.names;
-    let method = &names.method;
-    let request = &names.request;
-    let response = &names.response;
-    let error = &names.error;
-    format!(
-        "    async fn {method}(
-        &self,
-        call: Call,
-        request: crate::operations::{request},
-    ) -> Result<crate::operations::{response}, counterpart::server::Failure<crate::operations::{error}>> {{
-        counterpart_spector_relay::legacy::hand_on(self.client(&call).{method}(&request).await)
-    }}
-"
-    )
 }
 
 /// The schemes with a token, which relays pass on. No mock server needs a user name and a password.

@@ -54,7 +54,7 @@ fn the_code_of_the_pages_works() {
     let mut generate = Command::new(program("counterpart"));
     // Other tests have packages named `api` in the same build folder.
     // The test writes the manifest itself, so it only needs the crate that `init` generates.
-    generate.args(["generate", "--interface", "v4", "--output", "api"]);
+    generate.args(["generate", "--output", "api"]);
     generate.args(arguments.split(' ')).args(["--name", "grpc-guide-api", "--runtime"]);
     let output = generate.arg(codegen.join("runtime")).current_dir(&project).output().unwrap();
     assert!(output.status.success(), "{}", String::from_utf8_lossy(&output.stderr));

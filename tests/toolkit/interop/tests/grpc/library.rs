@@ -6,7 +6,7 @@
 
 use std::net::SocketAddr;
 
-use counterpart_grpc::{RestBindings, rest_bindings};
+use counterpart_grpc::RestBindings;
 use counterpart_interop_tests::library::grpc::{
     self, Call, Failure, Receiver, Sender, Status, StatusError,
 };
@@ -18,32 +18,37 @@ use counterpart_interop_tests::library::types::library::v1::{
     Book, BookName, Count, CreateBookRequest, FilePath, Fine, ListBooksRequest, ListBooksResponse,
     Loan, Page, TagBookRequest, Update, UpdateBookRequest, WatchBooksRequest, WriteFileRequest,
 };
-use counterpart_interop_tests::library::{FILE_DESCRIPTOR_SET, REST_BINDINGS, problem};
+use counterpart_interop_tests::library::{REST_BINDINGS, problem};
 use tonic::transport::server::TcpIncoming;
 
 pub(crate) struct Library;
-
-/// The routes with the defaults of grpc-gateway, as the interfaces before `v4` have them.
-pub(crate) const GATEWAY_BINDINGS: RestBindings =
-    RestBindings { bindings: REST_BINDINGS.bindings, ..rest_bindings! { FILE_DESCRIPTOR_SET; } };
 
 /// Serves [`Library`] on loopback, until the runtime of the test ends.
 pub(crate) fn serve() -> SocketAddr {
     serve_service(REST_BINDINGS, library::service(Library))
 }
 
-pub(crate) fn serve_like_the_gateway() -> SocketAddr {
-    serve_service(GATEWAY_BINDINGS, library::service(Library))
+/// Like [`serve`], but ignores unknown input, as grpc-gateway does.
+pub(crate) fn serve_leniently() -> SocketAddr {
+    let (incoming, address) = listen();
+    let mut server = grpc::rest::server(REST_BINDINGS).lenient();
+    tokio::spawn(server.add_service(library::service(Library)).serve_with_incoming(incoming));
+    address
 }
 
 pub(crate) fn serve_service(
     bindings: RestBindings,
     service: grpc::Server<library::Routes<Library>>,
 ) -> SocketAddr {
-    let incoming = TcpIncoming::bind(([127, 0, 0, 1], 0).into()).unwrap().with_nodelay(Some(true));
-    let address = incoming.local_addr().unwrap();
+    let (incoming, address) = listen();
     tokio::spawn(grpc::rest::server(bindings).add_service(service).serve_with_incoming(incoming));
     address
+}
+
+fn listen() -> (TcpIncoming, SocketAddr) {
+    let incoming = TcpIncoming::bind(([127, 0, 0, 1], 0).into()).unwrap().with_nodelay(Some(true));
+    let address = incoming.local_addr().unwrap();
+    (incoming, address)
 }
 
 fn last_segment(name: &str) -> &str {

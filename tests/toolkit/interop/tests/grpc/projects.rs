@@ -3,7 +3,7 @@
 use std::path::{Path, PathBuf};
 
 use counterpart_build::diagnostic::render;
-use counterpart_build::{Build, Interface, Layout, Membership, Package, Product, Runtime};
+use counterpart_build::{Build, Layout, Membership, Package, Product, Runtime};
 use counterpart_test_support::dependencies::{manifest_table, reusing_cargo};
 use counterpart_test_support::drift::write_if_changed;
 use counterpart_test_support::{cargo, root};
@@ -25,7 +25,7 @@ pub(crate) fn runtime_folder() -> String {
 
 pub(crate) fn as_crate(build: Build, name: &str) -> Build {
     let runtime = Runtime::Path(root().join("codegen/runtime").display().to_string());
-    build.interface(Interface::V4).layout(Layout::Crate(Package {
+    build.layout(Layout::Crate(Package {
         name: name.to_owned(),
         runtime,
         membership: Membership::Plain,

@@ -1,12 +1,11 @@
 //! The OpenAPI document of the REST interface: its schemas, a client that is generated from it, and
 //! `conform`.
 
-use std::path::PathBuf;
 use std::process::Command;
 use std::time::Duration;
 
 use counterpart::client::ReqwestTransport;
-use counterpart_build::{Build, Interface, LoadedDocument, Severity};
+use counterpart_build::{Build, DocumentInput, LoadedDocument, Severity};
 use counterpart_conform::http::{
     self as conform, Calls, Document, Format, Options, Outcome, Plan, Report, Selection, Topic,
 };
@@ -18,7 +17,7 @@ use counterpart_test_support::components::component;
 use counterpart_test_support::random::{sample_or_all, seed};
 use serde_json::{Value, json};
 
-use crate::library::{serve, serve_like_the_gateway};
+use crate::library::{serve, serve_leniently};
 use crate::projects::{folder, write_files};
 use crate::public::apis;
 
@@ -28,7 +27,7 @@ const INCLUDES: [&str; 2] = ["../grpc/rest", "../protos"];
 
 fn library_document() -> Value {
     let build = INCLUDES.iter().fold(Build::new(LIBRARY), Build::include);
-    serde_json::from_str(&build.interface(Interface::V4).rest_document().unwrap()).unwrap()
+    serde_json::from_str(&build.rest_document().unwrap()).unwrap()
 }
 
 #[test]
@@ -72,12 +71,9 @@ fn the_details_of_errors_have_examples_for_mocks() {
 
 #[test]
 fn an_output_only_field_is_read_only_and_no_field_of_a_response_is_required() {
-    let document = |interface| -> Value {
-        let build = INCLUDES.iter().fold(Build::new(ARCHIVE), Build::include);
-        serde_json::from_str(&build.interface(interface).rest_document().unwrap()).unwrap()
-    };
-    let present = document(Interface::V4);
-    let schemas = &present["components"]["schemas"];
+    let build = INCLUDES.iter().fold(Build::new(ARCHIVE), Build::include);
+    let document: Value = serde_json::from_str(&build.rest_document().unwrap()).unwrap();
+    let schemas = &document["components"]["schemas"];
     let book = &schemas["Book"]["properties"];
     assert_eq!(book["createTime"]["readOnly"], true);
     assert_eq!(book["title"], json!({ "type": "string", "default": "" }));
@@ -85,15 +81,11 @@ fn an_output_only_field_is_read_only_and_no_field_of_a_response_is_required() {
     assert_eq!(schemas["Book"]["required"], Value::Null);
     assert_eq!(schemas["Book-Input"]["required"], json!(["title"]));
 
-    let patch = &present["paths"]["/v1/books/{booksId}"]["patch"];
+    let patch = &document["paths"]["/v1/books/{booksId}"]["patch"];
     let body = &patch["requestBody"]["content"]["application/json"]["schema"];
     for request in [&schemas["Book-Input"]["properties"], &body["properties"]] {
         assert!(request.get("title").is_some() && request.get("createTime").is_none(), "{request}");
     }
-
-    let earlier = &document(Interface::V3)["components"]["schemas"];
-    assert_eq!(earlier["Book-Input"]["properties"]["createTime"]["format"], "date-time");
-    assert_eq!(earlier["Book"]["required"][0], "name");
 }
 
 #[test]
@@ -121,7 +113,7 @@ fn descriptions_name_what_a_route_excludes_or_requires() {
     let folder = folder("routes");
     write_files(&folder, [("depot.proto", proto)]);
     let build = Build::new(folder.join("depot.proto")).include("../protos");
-    let text = build.interface(Interface::V4).rest_document().unwrap();
+    let text = build.rest_document().unwrap();
     let document: Value = serde_json::from_str(&text).unwrap();
 
     let operation = |id: &str| {
@@ -167,7 +159,7 @@ async fn a_generated_client_receives_each_declared_error_as_its_own_variant() {
 #[test]
 fn conform_finds_no_difference_between_the_proto_and_a_lenient_server() {
     let runtime = tokio::runtime::Runtime::new().unwrap();
-    let url = format!("http://{}", runtime.block_on(async { serve_like_the_gateway() }));
+    let url = format!("http://{}", runtime.block_on(async { serve_leniently() }));
     check_conformance(LIBRARY, &url, &[]);
 }
 
@@ -184,8 +176,7 @@ fn conform_finds_no_difference_between_the_proto_and_a_strict_server() {
 
 /// Returns the report.
 fn check_conformance(proto: &str, url: &str, skipped: &[String]) -> Value {
-    let (document, hints) =
-        Document::read_with_includes(proto.as_ref(), &INCLUDES.map(PathBuf::from), &[]).unwrap();
+    let (document, hints) = Document::open(DocumentInput::new(proto).includes(INCLUDES)).unwrap();
     assert_eq!(document.skipped, [""; 0]);
     let client = conform::Client::new(url, Vec::new(), Duration::from_secs(30)).unwrap();
     let options = Options {
@@ -222,14 +213,14 @@ fn the_documents_of_public_apis_are_valid_and_have_only_supported_operations() {
     let chosen = |name: &str| sample_or_all(name == "etcd", true);
     for api in apis(&protos).iter().filter(|api| chosen(&api.name)) {
         let folder = folder("documents").join(&api.name);
-        let text = api.build.clone().interface(Interface::V4).rest_document().unwrap();
+        let text = api.build.rest_document().unwrap();
         write_files(&folder, [("openapi.json", text.as_str())]);
         let path = folder.join("openapi.json");
         let output = Command::new(&validator).arg(&path).output().unwrap();
         let text = [output.stdout, output.stderr].concat();
         assert!(output.status.success(), "{}: {}", api.name, String::from_utf8_lossy(&text));
 
-        let loaded = LoadedDocument::read(&path, &[], &Disk).unwrap();
+        let loaded = LoadedDocument::open(&path, &Disk).unwrap();
         let mut found = loaded.diagnostics.iter();
         let lost =
             found.find(|found| matches!(found.severity, Severity::Error | Severity::Skipped));

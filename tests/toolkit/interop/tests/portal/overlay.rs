@@ -6,7 +6,7 @@ use std::path::{Path, PathBuf};
 use std::process::Command;
 use std::time::Duration;
 
-use counterpart_build::{Build, Interface, Sides};
+use counterpart_build::{Build, DocumentInput, Sides};
 use counterpart_conform::http::{
     Calls, Client, Document, Format, Options, Overlay, Plan, Report, Request, Selection,
 };
@@ -85,7 +85,7 @@ fn conform(
     overlays: &[PathBuf],
     output: &Path,
 ) -> (Vec<String>, usize) {
-    let (document, hints) = Document::read_with_overlays(path, overlays).unwrap();
+    let (document, hints) = Document::open(DocumentInput::new(path).overlays(overlays)).unwrap();
     let selection = Selection::new(&document, &hints, &OPERATIONS.map(String::from), &[]).unwrap();
     let overlay = Overlay::open(output, &hints, overlays).unwrap();
     let options = Options {
@@ -116,7 +116,7 @@ fn conform(
 fn compile_client(document: &Path, overlay: &Path) -> PathBuf {
     let project = Path::new(env!("CARGO_TARGET_TMPDIR")).join(PROGRAM);
     let generated = project.join("generated");
-    let build = Build::new(document).overlay(overlay).interface(Interface::V4).sides(Sides::Client);
+    let build = Build::new(document).overlay(overlay).sides(Sides::Client);
     OPERATIONS.into_iter().fold(build, Build::operation).compile_into(&generated).unwrap();
     let instruction = format!("cargo::rustc-env=OUT_DIR={}", generated.display());
     write_if_changed(

@@ -1,6 +1,6 @@
 //! Rules in CEL, from their diagnostics to the response over gRPC and REST.
 
-use counterpart_build::{Build, Interface, Layout, Membership, Package, Runtime};
+use counterpart_build::{Build, Layout, Membership, Package, Runtime};
 use counterpart_check::evolution::{Versioned, sentences};
 use counterpart_diagnostic::{Diagnostics, Sources};
 use counterpart_grpc::standard::rest::RestLayer;
@@ -184,21 +184,20 @@ async fn a_stream_lets_other_tasks_run_after_an_expensive_message() {
 }
 
 #[test]
-fn only_a_crate_of_v4_with_such_rules_has_the_feature() {
-    let has_feature = |file: &str, interface| {
+fn only_a_crate_with_such_rules_has_the_feature() {
+    let has_feature = |file: &str| {
         let protos = root().join("tests/toolkit/validation/protos");
-        let runtime = Runtime::Version("0.1".to_owned());
+        let runtime = Runtime::Version("0.2".to_owned());
         let package = Package { name: "api".to_owned(), runtime, membership: Membership::Plain };
-        let build = Build::new(protos.join(file)).include(protos).interface(interface);
+        let build = Build::new(protos.join(file)).include(protos);
         let build =
             build.include(root().join("tests/toolkit/protos")).layout(Layout::Crate(package));
         let files = build.generate(&mut |_| ()).unwrap().into_product().files;
         let manifest = files.iter().find(|file| file.path == "Cargo.toml").unwrap();
         manifest.text.contains(r#"counterpart-grpc = { version = "0.2", features = ["cel"] }"#)
     };
-    assert!(has_feature("booking.proto", Interface::V4));
-    assert!(!has_feature("booking.proto", Interface::V3));
-    assert!(!has_feature("old.proto", Interface::V4));
+    assert!(has_feature("booking.proto"));
+    assert!(!has_feature("old.proto"));
 }
 
 #[test]

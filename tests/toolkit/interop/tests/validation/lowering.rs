@@ -62,9 +62,8 @@ fn rules_that_are_not_enforced_are_reported_once_for_each_kind() {
         extend buf.validate.Int32Rules { optional bool even = 1000; }
         service S { rpc Pull(stream A) returns (A); }
         message A {
-          option (buf.validate.message).cel = { expression: "true" };
-          string a = 1 [(buf.validate.field).cel = { expression: "true" }, (validate.rules) = true];
-          repeated string b = 2 [(buf.validate.field).repeated.items.cel = { expression: "true" }, (validate.rules) = true];
+          string a = 1 [(validate.rules) = true];
+          repeated string b = 2 [(validate.rules) = true];
           bool c = 3 [(google.api.field_behavior) = REQUIRED];
           oneof kind { string d = 4 [(google.api.field_behavior) = REQUIRED]; string e = 5; }
           // Must be set in the first
@@ -77,12 +76,11 @@ fn rules_that_are_not_enforced_are_reported_once_for_each_kind() {
     let (contract, lines) = load(documents(declarations, &validate));
     assert_eq!(with_rules(&contract.unwrap()), [""; 0]);
     assert_snapshot!(lines.join("\n"), @r"
-    unsupported CP5063: CEL rules are not enforced by interfaces earlier than `v4` (the first of 3 uses)
     unsupported CP5063: protoc-gen-validate rules are not enforced (the first of 2 uses)
     unsupported CP5064: `REQUIRED` is not enforced on numbers, booleans and enums for which zero is a valid value (used here)
     unsupported CP5064: `REQUIRED` is not enforced on fields of a `oneof` that also has other fields (used here)
     unsupported CP5064: `REQUIRED` is not enforced on fields whose comment limits them to the first message of a stream (used here)
-    unsupported CP5063: predefined rules are not enforced by interfaces earlier than `v4` (used here)
+    unsupported CP5063: the unknown rule `buf.validate.even` is not enforced (used here)
     ");
 }
 
@@ -90,7 +88,7 @@ fn rules_that_are_not_enforced_are_reported_once_for_each_kind() {
 fn rules_of_extern_messages_that_cannot_be_enforced_are_reported() {
     let declarations = r#"
         service S { rpc Put(Outer) returns (Unused); rpc Fail(Wrong) returns (Unused); }
-        message Outer { validate.Other other = 1; string a = 2 [(buf.validate.field).cel = { expression: "true" }]; }
+        message Outer { validate.Other other = 1; string a = 2 [(validate.rules) = true]; }
         message Wrong { int64 a = 1 [(buf.validate.field).int32.gt = 0]; }
         message Unused { string a = 1 [(buf.validate.field).required = true, (validate.rules) = true]; }"#;
     let shop = || documents(declarations, VALIDATE).with_extern_package("shop", "::shop");
@@ -98,7 +96,7 @@ fn rules_of_extern_messages_that_cannot_be_enforced_are_reported() {
     assert!(contract.unwrap().rules.messages.is_empty());
     assert_snapshot!(lines.join("\n"), @r"
     unsupported CP5063: rules nested in an extern message's field are not enforced (used here)
-    unsupported CP5063: CEL rules are not enforced by interfaces earlier than `v4` (used here)
+    unsupported CP5063: protoc-gen-validate rules are not enforced (used here)
     unsupported CP5063: an extern message has an invalid rule, so its rules are not enforced (used here)
     ");
 

@@ -3,7 +3,7 @@
 use std::path::Path;
 use std::process::Command;
 
-use counterpart_build::{Build, Interface};
+use counterpart_build::Build;
 use counterpart_diagnostic::{Diagnostics, Sources};
 use counterpart_interop_tests::validation::program;
 use counterpart_model::rpc::Contract;
@@ -86,11 +86,9 @@ fn checks_of_public_apis_and_of_every_rule_compile_and_run() {
     assert_eq!((count_model(&loaded.contract), gaps.as_str()), (165, ""));
 
     let build = |folder: &Path| {
-        IMPORTS
-            .iter()
-            .fold(Build::new(folder).include(folder).interface(Interface::V4), |build, name| {
-                build.include(protos.join("imports").join(name))
-            })
+        IMPORTS.iter().fold(Build::new(folder).include(folder), |build, name| {
+            build.include(protos.join("imports").join(name))
+        })
     };
     let modules = [
         ("authzed", build(&protos.join("authzed"))),

@@ -2,7 +2,6 @@
 
 mod hand_on;
 mod layout;
-pub mod legacy;
 mod serve;
 
 pub use hand_on::{accept, caller, credential, hand_on, transport};

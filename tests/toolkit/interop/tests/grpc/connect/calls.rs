@@ -9,7 +9,7 @@ use serde_json::json;
 use tonic::service::Routes;
 
 use super::{JSON, PROTO, full, get, gzip, layer, post, send, send_to, service, text, unmarked};
-use crate::library::{GATEWAY_BINDINGS, Library};
+use crate::library::Library;
 
 #[tokio::test]
 async fn both_codecs_reach_methods_with_and_without_a_route() {
@@ -118,24 +118,22 @@ async fn json_follows_strict_and_lenient() {
 
 #[tokio::test]
 async fn closed_errors_and_violations_keep_their_details() {
-    for bindings in [library::REST_BINDINGS, GATEWAY_BINDINGS] {
-        let lend = async |loan: &'static str| {
-            let request = post("", JSON).uri("/library.v1.Library/LendBook");
-            let routes = Routes::new(library::library::service(Library));
-            let layer = layer().with_bindings(bindings);
-            send_to(&layer, routes, request, full(loan)).await.json()
-        };
+    let lend = async |loan: &'static str| {
+        let request = post("", JSON).uri("/library.v1.Library/LendBook");
+        let routes = Routes::new(library::library::service(Library));
+        let layer = layer().with_bindings(library::REST_BINDINGS);
+        send_to(&layer, routes, request, full(loan)).await.json()
+    };
 
-        let error = lend(r#"{"name":"overdue","reader":"Ada"}"#).await;
-        assert_eq!(error["message"], "pay the fine first");
-        let fine = STANDARD_NO_PAD.encode(Fine { cents: 250 }.encode_to_vec());
-        let fine = json!({ "type": "library.v1.Fine", "value": fine });
-        assert!(error["details"].as_array().unwrap().contains(&fine), "{error}");
+    let error = lend(r#"{"name":"overdue","reader":"Ada"}"#).await;
+    assert_eq!(error["message"], "pay the fine first");
+    let fine = STANDARD_NO_PAD.encode(Fine { cents: 250 }.encode_to_vec());
+    let fine = json!({ "type": "library.v1.Fine", "value": fine });
+    assert!(error["details"].as_array().unwrap().contains(&fine), "{error}");
 
-        let error = lend("{}").await;
-        assert_eq!(error["code"], "invalid_argument");
-        assert!(error["details"].to_string().contains("google.rpc.BadRequest"), "{error}");
-    }
+    let error = lend("{}").await;
+    assert_eq!(error["code"], "invalid_argument");
+    assert!(error["details"].to_string().contains("google.rpc.BadRequest"), "{error}");
 }
 
 #[tokio::test(start_paused = true)]

@@ -11,7 +11,7 @@ use tonic::service::{InterceptorLayer, Routes};
 
 use super::http_client;
 use crate::archive::listen;
-use crate::library::{Library, serve, serve_like_the_gateway};
+use crate::library::{Library, serve};
 
 /// The path of a method without a route of its own.
 const COUNT_BOOKS: &str = "/library.v1.Library/CountBooks";
@@ -76,18 +76,17 @@ async fn a_unary_call_in_json_is_served_as_rest() {
 
 #[tokio::test]
 async fn other_unary_calls_are_refused() {
-    for address in [serve(), serve_like_the_gateway()] {
-        let count = url(address, COUNT_BOOKS);
-        for (request, expected) in [
-            (call(&count, "application/proto").body(""), 415),
-            (call(&count, "application/json").header("content-encoding", "gzip"), 415),
-            (http_client().get(format!("{count}?connect=v1&encoding=json&message=%7B%7D")), 501),
-            (call(&url(address, "/library.v1.Library/GetBook"), "application/json"), 404),
-        ] {
-            let (status, error) = outcome(request).await;
-            assert_eq!(status, expected);
-            assert_names_grpc_web(&error);
-        }
+    let address = serve();
+    let count = url(address, COUNT_BOOKS);
+    for (request, expected) in [
+        (call(&count, "application/proto").body(""), 415),
+        (call(&count, "application/json").header("content-encoding", "gzip"), 415),
+        (http_client().get(format!("{count}?connect=v1&encoding=json&message=%7B%7D")), 501),
+        (call(&url(address, "/library.v1.Library/GetBook"), "application/json"), 404),
+    ] {
+        let (status, error) = outcome(request).await;
+        assert_eq!(status, expected);
+        assert_names_grpc_web(&error);
     }
 }
 

@@ -24,7 +24,7 @@ use tower::load_shed::LoadShedLayer;
 use tower_layer::Layer as _;
 
 use super::http_client;
-use crate::library::{GATEWAY_BINDINGS, Library, serve_service};
+use crate::library::{Library, serve_service};
 
 type Server = grpc::Server<library::Routes<Library>>;
 
@@ -134,11 +134,12 @@ async fn the_limit_of_messages_holds_for_a_body_before_it_is_complete() {
 #[tokio::test]
 async fn ignored_parameters_count_for_each_message_of_a_stream() {
     let bindings = counterpart_grpc::rest_bindings! {
-        FILE_DESCRIPTOR_SET;
+        FILE_DESCRIPTOR_SET, Strict;
         "POST" "/authors" => "/library.v1.Library/ImportBooks" body "author",
     };
-    let mut server =
-        RestLayer::new(bindings).layer(library::service(Library).max_decoding_message_size(100));
+    let mut server = RestLayer::new(bindings)
+        .lenient()
+        .layer(library::service(Library).max_decoding_message_size(100));
     let path = format!("/authors?{}", "a&".repeat(30));
     for (messages, status) in [("{}{}", 200), ("{}{}{}", 400)] {
         assert_eq!(
@@ -221,16 +222,16 @@ async fn a_misspelled_value_does_not_erase_a_field() {
     let refusal = (400, "invalid request body: genre: `Genre` has no value `NOVEL`".to_owned());
     assert_eq!(patch(r#"{"genre":"NOVEL"}"#).await, refusal);
 
-    // Earlier interfaces drop such a value elsewhere, but not from a partial update.
-    let mut earlier = RestLayer::new(GATEWAY_BINDINGS).layer(library::service(Library));
+    // A lenient server drops such a value elsewhere, but not from a partial update.
+    let mut lenient = RestLayer::new(REST_BINDINGS).lenient().layer(library::service(Library));
     let misspelled = request("PATCH", "/v1/shelves/1/books/2", text(r#"{"genre":"NOVEL"}"#));
-    assert_eq!(earlier.call(misspelled).await.unwrap().status(), 400);
+    assert_eq!(lenient.call(misspelled).await.unwrap().status(), 400);
 }
 
 #[tokio::test]
 async fn the_path_replaces_the_body_and_shares_its_oneofs() {
     let bindings = counterpart_grpc::rest_bindings! {
-        FILE_DESCRIPTOR_SET;
+        FILE_DESCRIPTOR_SET, Strict;
         "POST" "/born/{author.born}" => "/library.v1.Library/ListBooks" body "*" response "request",
         "POST" "/up/{ascending}" => "/library.v1.Library/ListBooks" body "*",
         "POST" "/down" => "/library.v1.Library/ListBooks" body "descending",
@@ -272,10 +273,11 @@ async fn rest_over_http_1_passes_the_layer_for_grpc_web() {
 }
 
 #[tokio::test]
-async fn metadata_of_a_handler_gets_a_prefix_before_v4() {
+async fn metadata_of_a_handler_can_get_a_prefix() {
     let mut get = request("GET", "/v1/books/2", Body::empty());
     get.headers_mut().insert("te", "trailers".parse().unwrap());
-    let mut server = RestLayer::new(GATEWAY_BINDINGS).layer(library::service(Library));
+    let mut server =
+        RestLayer::new(REST_BINDINGS).prefix_metadata().layer(library::service(Library));
     let (head, body) = server.call(get).await.unwrap().into_parts();
     assert_eq!(head.headers["grpc-metadata-shelf"], "first");
     assert_eq!(head.headers["trailer"], "grpc-trailer-copies");

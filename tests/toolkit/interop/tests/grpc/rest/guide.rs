@@ -50,7 +50,7 @@ fn the_code_of_the_page_works() {
     let arguments = page.lines().find_map(|line| line.strip_prefix("counterpart init ")).unwrap();
     let mut generate = Command::new(program("counterpart"));
     // The test writes the manifest itself, so it only needs the crate that `init` generates.
-    generate.args(["generate", "--interface", "v4", "--output", "api"]);
+    generate.args(["generate", "--output", "api"]);
     generate.args(arguments.split(' ')).args(["--name", "rest-guide-api", "--runtime"]);
     let output = generate.arg(codegen.join("runtime")).current_dir(&project).output().unwrap();
     assert!(output.status.success(), "{}", String::from_utf8_lossy(&output.stderr));

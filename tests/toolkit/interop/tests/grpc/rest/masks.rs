@@ -64,9 +64,9 @@ message NotesRequest {
 "#;
 
 macro_rules! bindings {
-    ($descriptors:ident, $defaults:ident) => {
+    ($descriptors:ident) => {
         counterpart_grpc::rest_bindings! {
-            $descriptors, $defaults;
+            $descriptors, Strict;
             "GET" "/book" => "/Shop/Get",
             "GET" "/books" => "/Shop/List",
             "PATCH" "/book" => "/Shop/Update" body "book",
@@ -158,9 +158,8 @@ async fn only_the_names_of_fields_are_converted() {
         PATCH /notes | {"":1} | ``
     "#;
     let descriptors = descriptors();
-    check(bindings!(descriptors, Strict), |layer| layer, rows).await;
-    check(bindings!(descriptors, Strict), RestLayer::lenient, rows).await;
-    check(bindings!(descriptors, Gateway), RestLayer::strict, rows).await;
+    check(bindings!(descriptors), |layer| layer, rows).await;
+    check(bindings!(descriptors), RestLayer::lenient, rows).await;
 }
 
 #[tokio::test]
@@ -187,21 +186,10 @@ async fn a_path_that_no_value_has_is_refused() {
         POST /batch | {"requests":[{"updateMask":"titel"}]} | 400 requests.0.updateMask: `Book` has no
     "#;
     let descriptors = descriptors();
-    check(bindings!(descriptors, Strict), |layer| layer, rows).await;
+    check(bindings!(descriptors), |layer| layer, rows).await;
 
     let rows = "GET /book?readMask=noField,name | {} | no_field + name";
-    check(bindings!(descriptors, Strict), RestLayer::lenient, rows).await;
-}
-
-#[tokio::test]
-async fn an_earlier_interface_converts_each_letter() {
-    let rows = r#"
-        PATCH /book?updateMask=userLabels.myKey,noField | {} | user_labels.my_key + no_field
-        POST /whole | {"updateMask":"userLabels.myKey"} | user_labels.my_key
-        PATCH /book | {"notes":{"a.b":1}} | notes.a.b
-    "#;
-    let descriptors = descriptors();
-    check(bindings!(descriptors, Gateway), |layer| layer, rows).await;
+    check(bindings!(descriptors), RestLayer::lenient, rows).await;
 }
 
 /// The status and the body of a response whose book has a mask with these paths.
@@ -227,13 +215,10 @@ async fn a_response_has_the_paths_that_proto_json_cannot_write() {
     let paths = ["page_count", "user_labels.myKey", "ISBN", "notes.`a_1,b`", "authors.given_name"];
     let descriptors = descriptors();
 
-    let (status, book) = returned(bindings!(descriptors, Strict), &paths).await;
+    let (status, book) = returned(bindings!(descriptors), &paths).await;
     assert_eq!(status, 200, "{book}");
     let expected = "pageCount,user_labels.myKey,ISBN,notes.`a_1,b`,authors.givenName";
     assert_eq!(book["updateMask"], expected);
-
-    // As in grpc-gateway.
-    assert_eq!(returned(bindings!(descriptors, Gateway), &paths).await.0, 500);
 }
 
 #[tokio::test]
@@ -246,5 +231,5 @@ async fn a_key_in_the_query_is_given_once() {
         GET /book?notes=%7B%22a%22:1,%22a%22:2%7D | {} | 400 `notes`: a: it is given more than once
     ";
     let descriptors = descriptors();
-    check(bindings!(descriptors, Strict), |layer| layer, rows).await;
+    check(bindings!(descriptors), |layer| layer, rows).await;
 }

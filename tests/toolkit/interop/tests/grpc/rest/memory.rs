@@ -17,11 +17,12 @@ use tonic::service::Routes;
 use tower_layer::Layer as _;
 
 use crate::archive::Archive;
-use crate::library::{GATEWAY_BINDINGS, Library};
+use crate::library::Library;
 
 /// The factor in `docs/reference/limits.md`.
 const FACTOR: usize = 8;
 
+/// Routes of a lenient server.
 const CREATE: &str = "POST /v1/shelves/1/books?bookId=emma";
 const UPDATE: &str = "PATCH /v1/shelves/1/books/2";
 const IMPORT: &str = "POST /v1/books:import";
@@ -53,8 +54,11 @@ fn check(route: &str, body: &str, status: u16, messages: usize) {
     };
     let routes = Routes::new(library::service(Library).max_decoding_message_size(limit()))
         .add_service(service(Archive).max_decoding_message_size(limit()));
-    // The library drops unknown names, and the archive refuses them.
-    let layer = RestLayer::new(GATEWAY_BINDINGS).with_bindings(archive::REST_BINDINGS);
+    let layer = if [PACK, DELETE].contains(&route) {
+        RestLayer::new(archive::REST_BINDINGS)
+    } else {
+        RestLayer::new(counterpart_interop_tests::library::REST_BINDINGS).lenient()
+    };
     let mut server = layer.layer(routes);
     let runtime = tokio::runtime::Builder::new_current_thread().enable_all().build().unwrap();
 

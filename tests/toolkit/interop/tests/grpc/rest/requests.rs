@@ -7,7 +7,7 @@ use counterpart_test_support::programs::Program;
 use serde_json::Value;
 
 use super::http_client;
-use crate::library::serve_like_the_gateway;
+use crate::library::serve_leniently;
 
 struct Row {
     request: &'static str,
@@ -64,7 +64,7 @@ fn comparable(response: &Response, row: &Row) -> (u16, Vec<Value>) {
 #[tokio::test]
 async fn each_request_has_its_response() {
     let client = http_client();
-    let address = serve_like_the_gateway().to_string();
+    let address = serve_leniently().to_string();
     for row in rows() {
         let Response { status, body, .. } = send(&client, &address, &row).await;
         assert!(
@@ -80,7 +80,7 @@ async fn each_request_has_its_response() {
 async fn grpc_gateway_differs_only_where_the_table_gives_a_reason() {
     let Some(program) = component("COUNTERPART_GRPC_GATEWAY") else { return };
     let client = http_client();
-    let address = serve_like_the_gateway().to_string();
+    let address = serve_leniently().to_string();
     let mut gateway = Program::start(Command::new(program).arg(&address).stdout(Stdio::piped()));
     let gateway_address = gateway.read_address().unwrap();
     for row in rows() {

@@ -1,7 +1,6 @@
-//! The defaults of the interface `v4` for requests and responses, and the options that change them.
+//! The defaults for requests and responses, and the options that change them.
 
 use bytes::Bytes;
-use counterpart_build::{Build, Interface};
 use counterpart_interop_tests::archive::grpc::rest::RestLayer;
 use counterpart_interop_tests::archive::{REST_BINDINGS, archive};
 use counterpart_interop_tests::library;
@@ -13,7 +12,7 @@ use tonic::codegen::Service as _;
 use tower_layer::Layer as _;
 
 use crate::archive::Archive;
-use crate::library::{GATEWAY_BINDINGS, Library};
+use crate::library::Library;
 
 fn layer() -> RestLayer {
     RestLayer::new(REST_BINDINGS)
@@ -65,29 +64,15 @@ async fn a_named_parameter_is_ignored() {
     assert_eq!(call(&layer, "POST /v1/books/1:lend?alt=json", "{}").await.status(), 400);
 }
 
-#[test]
-fn only_v4_generates_strict_bindings() {
-    let is_strict = |interface| {
-        let build = Build::new("../grpc/rest/archive.proto").include("../grpc/rest");
-        let generation = build.include("../protos").interface(interface).generate(&mut |_| ());
-        generation.unwrap().product().files.iter().any(|file| file.text.contains(", Strict;"))
-    };
-    assert_eq!([Interface::V3, Interface::V4].map(is_strict), [false, true]);
-}
-
 #[tokio::test]
-async fn an_earlier_interface_keeps_its_defaults_unless_it_chooses_strictness() {
-    let status = async |layer: RestLayer, line| {
+async fn the_options_of_a_layer_apply_to_each_of_its_contracts() {
+    let status = async |layer: RestLayer| {
+        let layer = layer.with_bindings(library::REST_BINDINGS);
         let mut server = layer.layer(library::library::service(Library));
-        server.call(request(line, "")).await.unwrap().status()
+        server.call(request("GET /v1/shelves/1/books?pagesize=1", "")).await.unwrap().status()
     };
-    let misspelled = "GET /v1/shelves/1/books?pagesize=1";
-    let earlier = || RestLayer::new(GATEWAY_BINDINGS);
-    assert_eq!(status(earlier(), misspelled).await, 200);
-    assert_eq!(status(layer().with_bindings(GATEWAY_BINDINGS), misspelled).await, 200);
-    assert_eq!(status(earlier().strict(), misspelled).await, 400);
-    assert_eq!(status(earlier(), "GET /v1/shelves/1/books/2:lend").await, 200);
-    assert_eq!(status(earlier().strict(), "PUT /v1/books/2").await, 501);
+    assert_eq!(status(layer()).await, 400);
+    assert_eq!(status(layer().lenient()).await, 200);
 }
 
 #[tokio::test]

@@ -1,10 +1,12 @@
 //! The IDs in the accept files that each release wrote still name the same changes.
 
 use std::collections::BTreeSet;
+use std::fs;
+use std::process::Command;
 
 use serde_json::json;
 
-use crate::sample::Sample;
+use crate::sample::{Sample, output};
 
 /// `diff --format accepted` wrote each file.
 #[test]
@@ -20,6 +22,37 @@ fn accepted_changes_stay_accepted() {
             assert_eq!(report["unused_entries"], json!([]), "{release}: {file}");
         }
     }
+}
+
+/// Without a crate, the release read these integers as unsigned, which gave them a maximum.
+#[test]
+fn changes_to_nonnegative_integers_stay_accepted() {
+    let sample = Sample::open("769c0acf", "diff");
+    let diff = "counterpart diff old/openapi.yaml new/openapi.yaml --format json";
+    assert_eq!(sample.command(diff).output().unwrap().status.code(), Some(1));
+
+    let report = sample.run_json(&format!("{diff} --accept openapi.yaml.accepted"));
+    assert_eq!(report["unused_entries"], json!([]));
+}
+
+/// The base revision has the `counterpart.toml` that the release's `init` wrote.
+#[test]
+fn the_pull_request_check_reads_a_crates_accept_file() {
+    let path = std::env::var("PATH").unwrap();
+    let sample = Sample::open("769c0acf", "generator").with_variable("PATH", &path);
+    fs::write(sample.path("Cargo.toml"), "[workspace]\n").unwrap();
+    for arguments in
+        ["init", "add .", "-c user.name=ada -c user.email=ada@example.com commit -m base"]
+    {
+        output(Command::new("git").args(arguments.split(' ')).current_dir(sample.path("")));
+    }
+    let check = "counterpart diff --workspace HEAD: --fail-on handlers";
+
+    fs::copy(sample.path("changed.yaml"), sample.path("openapi.yaml")).unwrap();
+    sample.run(check);
+
+    sample.replace("openapi.yaml", "maxLength: 20", "maxLength: 10");
+    assert_eq!(sample.command(check).output().unwrap().status.code(), Some(1));
 }
 
 /// These IDs contain hashes of the keywords' values.

@@ -115,6 +115,16 @@ fn settings_with_the_interface_and_recursive_types_keys_need_no_edit() {
 }
 
 #[test]
+fn settings_with_the_portable_openapi_key_give_the_same_document() {
+    let sample = Sample::open("769c0acf", "generator");
+    let stored = sample.read("api/openapi.json");
+    fs::remove_file(sample.path("api/openapi.json")).unwrap();
+
+    upgrade(&sample, "api");
+    assert_eq!(sample.read("api/openapi.json"), stored);
+}
+
+#[test]
 fn versions_that_the_command_published_are_compared() {
     let sample = generator_sample("f3c8d93");
     sample.run("counterpart generate --output api");

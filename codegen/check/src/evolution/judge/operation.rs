@@ -18,7 +18,12 @@ impl Case<'_> {
             (Topic::Method | Topic::Path | Topic::FixedQuery, _) => &rules::ROUTE_CHANGED,
             (Topic::OperationId, _) => return Some(self.renaming(&rules::OPERATION_RENAMED)),
             (Topic::Server, Verb::Added) if self.keeps_base_url() => &rules::SERVER_ADDED,
-            (Topic::Server, _) => &rules::SERVER_CHANGED,
+            (Topic::Server, verb) => {
+                // The client has a constant for each server of an operation.
+                let loses_constant = self.old.role != Role::Document && verb != Verb::Added;
+                let ruling = Ruling::new(&rules::SERVER_CHANGED);
+                return Some(ruling.also(Breaks::RUST_NAMES, loses_constant));
+            }
             (Topic::Callback, Verb::Added) => &rules::WEBHOOK_ADDED,
             (Topic::Callback, Verb::Removed) => &rules::WEBHOOK_REMOVED,
             (Topic::Callback, Verb::Changed) => &rules::WEBHOOK_URL_CHANGED,

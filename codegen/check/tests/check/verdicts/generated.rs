@@ -60,10 +60,7 @@ fn code_that_is_not_reported_keeps_its_declarations() {
         for ((before, old), (after, new)) in [(&one, &other), (&other, &one)] {
             let changes = new.changes_since(old).changes;
             let lines: Vec<String> = changes.iter().map(line).collect();
-            let mut lost: Vec<&String> = before.difference(after).collect();
-            // A known gap: the client loses this method with the last server of an operation, and
-            // that change is only reported as breaking callers.
-            lost.retain(|declaration| !declaration.contains("fn with_server("));
+            let lost: Vec<&String> = before.difference(after).collect();
             // A new field or variant breaks literals and matches, and a new method the
             // implementations of its trait.
             let extends = |added: &&String| {

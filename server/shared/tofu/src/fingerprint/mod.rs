@@ -15,7 +15,7 @@ mod files;
 mod flow;
 mod mentions;
 mod moved_paths;
-mod outline;
+pub(crate) mod outline;
 mod sources;
 mod tokens;
 mod values;

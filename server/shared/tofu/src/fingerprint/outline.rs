@@ -61,13 +61,55 @@ pub(super) enum Usage {
     Transformed,
 }
 
+/// An argument at any depth, as [`assignments`] finds it.
+#[derive(PartialEq, Eq, PartialOrd, Ord)]
+pub(crate) struct Assignment {
+    /// The type and labels of the top-level block. In JSON, all keys that lead to the argument.
+    block: Vec<String>,
+    /// The first line of the expression, without whitespace.
+    pub(crate) value: String,
+}
+
 pub(super) fn arguments(file_name: &str, text: &str) -> Result<Vec<Argument>, TooDeep> {
-    if file_name.rsplit('.').next() != Some("json") {
+    if !is_json(file_name) {
         return Ok(native_arguments(&tokens::of_code(text)?));
     }
     let mut arguments = Vec::new();
     add_json(&[], &serde_json::from_str(text).unwrap_or_default(), &mut arguments)?;
     Ok(arguments)
+}
+
+/// Finds every argument with this name, except in comments and strings.
+pub(crate) fn assignments(file_name: &str, text: &str, name: &str) -> Vec<Assignment> {
+    let mut found = Vec::new();
+    if is_json(file_name) {
+        add_json_assignments(
+            &[],
+            &serde_json::from_str(text).unwrap_or_default(),
+            name,
+            &mut found,
+        );
+        return found;
+    }
+
+    for block in lines(&tokens::of_code(text).unwrap_or_default()) {
+        for token in block {
+            let Token::Name(identifier) = *token else { continue };
+            if identifier != name {
+                continue;
+            }
+
+            // Tokens omit operators and numbers, so the value is read from the text.
+            let end = identifier.as_bytes().as_ptr_range().end.addr() - text.as_ptr().addr();
+            let rest = text.get(end..).and_then(|rest| rest.lines().next()).unwrap_or_default();
+            let value: String = rest.split_whitespace().collect();
+            found.push(Assignment {
+                block: header(block),
+                value: value.trim_start_matches('=').trim_end_matches('}').to_owned(),
+            });
+        }
+    }
+    found
 }
 
 pub(super) fn template(text: &str) -> Result<Template, TooDeep> {
@@ -77,10 +119,18 @@ pub(super) fn template(text: &str) -> Result<Template, TooDeep> {
     Ok(Template { calls, transforms_variables })
 }
 
+fn is_json(file_name: &str) -> bool {
+    file_name.rsplit('.').next() == Some("json")
+}
+
+fn header(block: &[Token<'_>]) -> Vec<String> {
+    block.iter().map_while(word).map(str::to_owned).collect()
+}
+
 fn native_arguments(tokens: &[Token<'_>]) -> Vec<Argument> {
     let mut arguments = Vec::new();
     for block in lines(tokens) {
-        let header: Vec<String> = block.iter().map_while(word).map(str::to_owned).collect();
+        let header = header(block);
         let body = block.get(header.len() + 1..block.len().saturating_sub(1)).unwrap_or_default();
         for line in lines(body) {
             // `dynamic "rule"` makes blocks with the name `rule`.
@@ -139,6 +189,19 @@ fn add_json(
         }
     }
     Ok(())
+}
+
+fn add_json_assignments(keys: &[String], value: &Value, name: &str, found: &mut Vec<Assignment>) {
+    for item in value.as_array().into_iter().flatten() {
+        add_json_assignments(keys, item, name, found);
+    }
+    for (key, inner) in value.as_object().into_iter().flatten() {
+        if key == name {
+            found.push(Assignment { block: keys.to_vec(), value: inner.to_string() });
+        } else {
+            add_json_assignments(&[keys, std::slice::from_ref(key)].concat(), inner, name, found);
+        }
+    }
 }
 
 /// The tokens of all keys and strings. Each value is in brackets, which limit a `for_each`.

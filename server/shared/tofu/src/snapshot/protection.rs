@@ -6,18 +6,9 @@
 use std::collections::BTreeSet;
 use std::path::{Path, PathBuf};
 
-use super::listing::{Links, Listing, code_lines};
+use super::listing::{Links, Listing};
+use crate::fingerprint::outline::{Assignment, assignments};
 use crate::workspace::Workspace;
-
-/// A line that may protect a resource. Whitespace is removed, so reformatting isn't an edit.
-#[derive(PartialEq, Eq, PartialOrd, Ord)]
-struct Protection {
-    /// The module's directory, relative to the root module.
-    module: PathBuf,
-    /// The first line of the `resource` block.
-    resource: String,
-    line: String,
-}
 
 impl Workspace {
     /// Returns true if the module in `edited`, or a local module that it calls, has a
@@ -31,30 +22,18 @@ impl Workspace {
     }
 }
 
-fn protections(root: &Path) -> BTreeSet<Protection> {
+/// Returns each `prevent_destroy` that isn't `false`, with its module's directory relative to `root`.
+fn protections(root: &Path) -> BTreeSet<(PathBuf, Assignment)> {
     let mut found = BTreeSet::new();
     let listing = Listing::new(root, Links::FollowUsable).and_then(Listing::with_called_modules);
     let Ok(listing) = listing else { return found };
 
     for module in &listing.modules {
-        for (_, text) in listing.configuration(module) {
-            let mut resource = String::new();
-            for line in code_lines(&text) {
-                let line: String = line.split_whitespace().collect();
-                if line.starts_with("resource") && line.contains('{') {
-                    resource.clone_from(&line);
-                }
-                if may_protect(&line) {
-                    let resource = resource.clone();
-                    found.insert(Protection { module: module.clone(), resource, line });
-                }
-            }
+        for (name, text) in listing.configuration(module) {
+            let lines = assignments(&name.to_string_lossy(), &text, "prevent_destroy");
+            let enabled = lines.into_iter().filter(|line| !line.value.starts_with("false"));
+            found.extend(enabled.map(|line| (module.clone(), line)));
         }
     }
     found
-}
-
-fn may_protect(line: &str) -> bool {
-    let mut values = line.split("prevent_destroy").skip(1);
-    values.any(|value| !value.starts_with("=false") && !value.starts_with("\":false"))
 }

@@ -239,6 +239,36 @@ async fn only_an_added_or_changed_line_counts_as_a_new_protection() {
 }
 
 #[tokio::test]
+async fn a_protection_belongs_to_its_resource_and_comments_hide_it() {
+    const LIFECYCLE: &str = "lifecycle {\nprevent_destroy = true\n}";
+    let native = |name: &str, lifecycle: &str| {
+        format!(
+            "resource terraform_data {name} {{\ninput = {{\nresources = {{}}\n}}\n{lifecycle}\n}}\n"
+        )
+    };
+    let in_json = |names: &[&str]| {
+        let body = json!({ "lifecycle": { "prevent_destroy": true } });
+        let blocks: Vec<_> = names.iter().map(|name| json!({ *name: body })).collect();
+        format!("{:#}", json!({ "resource": { "terraform_data": blocks } }))
+    };
+    let commented = native("b", &format!("/*\n{LIFECYCLE}\n*/"));
+    let Some(fixture) = Fixture::new(&(native("a", LIFECYCLE) + &commented)) else { return };
+    fixture.write("module/more.tf.json", &in_json(&["c"]));
+    let workspace = fixture.open().await;
+
+    for (code, json, is_new) in [
+        (native("a", "lifecycle { prevent_destroy = true }") + &commented, in_json(&["c"]), false),
+        (native("b", LIFECYCLE), in_json(&[]), true),
+        (native("a", LIFECYCLE) + &native("d", LIFECYCLE), in_json(&[]), true),
+        (String::new(), in_json(&["c", "d"]), true),
+    ] {
+        fixture.write("edited/main.tf", &code);
+        fixture.write("edited/more.tf.json", &json);
+        assert_eq!(workspace.lacks_protection_in(&fixture.path("edited")), is_new, "{code}{json}");
+    }
+}
+
+#[tokio::test]
 async fn a_write_removes_what_a_killed_write_left() {
     let Some(fixture) = Fixture::new("variable token { ephemeral = true }") else { return };
     let partial = "instance/.variables.tfvars.json.a1b2c3.partial";

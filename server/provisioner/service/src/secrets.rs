@@ -104,14 +104,19 @@ impl Secrets {
         tried.await.map_err(|error| Failure::in_file(&self.folder, &error))
     }
 
+    /// Removes a secret, and any copy that a killed [`write`](Self::write) left.
     pub(crate) async fn remove(&self, name: &str) -> Result<(), Failure> {
         let path = self.folder.join(name);
-        match fs::remove_file(&path).await {
-            Err(error) if error.kind() != ErrorKind::NotFound => {
-                Err(Failure::in_file(&path, &error))
+        let remove = move || {
+            let removed = remove_partial_files(&path).and_then(|()| std::fs::remove_file(&path));
+            match removed {
+                Err(error) if error.kind() != ErrorKind::NotFound => {
+                    Err(Failure::in_file(&path, &error))
+                }
+                _ => Ok(()),
             }
-            _ => Ok(()),
-        }
+        };
+        spawn_blocking(remove).await?
     }
 
     pub(crate) async fn write(&self, name: &str, secret: &str) -> io::Result<()> {
@@ -166,4 +171,21 @@ fn random<const LENGTH: usize>() -> Result<[u8; LENGTH], Failure> {
         .fill(&mut bytes)
         .map_err(|_| Failure::new("the system provides no random bytes"))?;
     Ok(bytes)
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_removal_includes_what_a_killed_write_left() {
+        let directory = tempfile::tempdir().unwrap();
+        let url = SecretUrl::new("https://vault.example.com").unwrap();
+        let secrets = Secrets::open(directory.path().to_owned(), url).unwrap();
+        std::fs::write(directory.path().join(".db.a1b2c3.partial"), "hunter2").unwrap();
+
+        let runtime = tokio::runtime::Builder::new_current_thread().build().unwrap();
+        runtime.block_on(secrets.remove("db")).unwrap();
+        assert_eq!(directory.path().read_dir().unwrap().count(), 0);
+    }
 }

@@ -123,7 +123,8 @@ fn transport(address: &str) -> ReqwestTransport {
         return ReqwestTransport::new(address);
     }
 
-    let mut builder = reqwest::Client::builder().no_proxy();
+    let agent = concat!("counterpart/", env!("CARGO_PKG_VERSION"));
+    let mut builder = reqwest::Client::builder().user_agent(agent).no_proxy();
     if address.starts_with("http://") {
         // Loading the system's certificates is slow, and many containers have none.
         builder = builder.tls_certs_only([]);

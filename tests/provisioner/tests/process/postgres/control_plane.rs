@@ -110,7 +110,7 @@ fn a_protected_database_is_updated_without_a_flag_but_not_made_anew() {
         declare(&scene, "shop-db", &scene.version, limit);
         let application =
             world.read("application.yaml").replace("settings:", "protected: true, settings:");
-        world.write("application.yaml", &format!("{application}unknown-effects: stop\n"));
+        world.write("application.yaml", &application);
         assert_eq!(world.json(&["apply"])["changes"][0]["effect"], "keep-data");
     }
     let status = world.json(&["status"]);

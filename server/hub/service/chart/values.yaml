@@ -72,7 +72,7 @@ providers:
   # Requests that may wait for one provider at the same time, and that one token may have open at kcp.
   requests: null
 
-# How long a connection without a request stays open. It must exceed your load balancer's idle timeout.
+# How long an idle connection stays open. The default of 120s outlasts most load balancers.
 idleTimeout: ""
 # The size of a request's header section, up to 65536. Raise it if tokens with many groups get status 431.
 headerBytes: null

@@ -10,6 +10,7 @@ use std::path::{Path, PathBuf};
 
 pub(super) const RELEASE_0_1_6: &str = "73bfd134";
 pub(super) const RELEASE_0_1_7: &str = "38fd8646";
+/// The releases up to 0.1.12 have the same charts.
 pub(super) const RELEASE_0_1_8: &str = "7e8d2eb9";
 
 pub(super) fn bundles(changes: &Value) -> Installation {

@@ -1,10 +1,11 @@
 //! Installs, upgrades and rolls back all three charts against a real Kubernetes API server.
 
 use super::composition::{
-    RELEASE_0_1_6, all_charts, bundles, containers, override_all, parent_chart, released_chart,
+    RELEASE_0_1_6, RELEASE_0_1_8, all_charts, bundles, containers, override_all, parent_chart,
+    released_chart,
 };
 use super::kubernetes::Kubernetes;
-use counterpart_test_support::charts::helm::{Helm, Installation};
+use counterpart_test_support::charts::helm::{Helm, Installation, items};
 use counterpart_test_support::wait::eventually_blocking;
 use serde_json::{Value, json};
 
@@ -12,7 +13,9 @@ use serde_json::{Value, json};
 fn the_charts_install_upgrade_and_roll_back() {
     let Some(cluster) = Kubernetes::start(&["counterpart", "kedge"]) else { return };
     for (name, current) in all_charts() {
-        upgrade_from_release(&cluster, name, &current);
+        for release in [RELEASE_0_1_6, RELEASE_0_1_8] {
+            upgrade_from_release(&cluster, release, name, &current);
+        }
     }
     move_to_spicedb_and_back(&cluster);
     move_back_from_released_chart(&cluster);
@@ -21,17 +24,21 @@ fn the_charts_install_upgrade_and_roll_back() {
 
 /// Goes from the released chart to the current one, overrides its variables, and rolls back to
 /// each revision.
-fn upgrade_from_release(cluster: &Kubernetes, name: &str, current: &Installation) {
-    cluster.deploy(
-        "install",
-        &Installation { chart: released_chart(RELEASE_0_1_6, name), ..current.clone() },
-    );
+fn upgrade_from_release(cluster: &Kubernetes, release: &str, name: &str, current: &Installation) {
+    let chart = released_chart(release, name);
+    cluster.deploy("install", &Installation { chart, ..current.clone() });
     let released = cluster.finish_rollout(current);
 
     // `--reuse-values` also reuses the old chart's defaults, so new values are missing.
     change_values(cluster, current, json!({ "image": "next" }));
     let upgraded = cluster.finish_rollout(current);
     assert_eq!(upgraded[0]["template"]["spec"]["containers"][0]["image"], "next");
+    if name == "hub" {
+        // The reused values have `closedBackends: false`.
+        let variables = &upgraded[0]["template"]["spec"]["containers"][0]["env"];
+        let closed = json!({ "name": "COUNTERPART_CLOSED_BACKENDS", "value": "true" });
+        assert!(items(variables).contains(&closed), "{variables}");
+    }
 
     let overrides = override_all(&Helm::find().unwrap().render(current).unwrap());
     let mut with_overrides = current.clone();
@@ -46,6 +53,7 @@ fn upgrade_from_release(cluster: &Kubernetes, name: &str, current: &Installation
         cluster.roll_back(current, revision);
         assert_eq!(cluster.finish_rollout(current), expected, "revision {revision} of {name}");
     }
+    cluster.uninstall(current);
 }
 
 fn move_to_spicedb_and_back(cluster: &Kubernetes) {

@@ -31,7 +31,7 @@ pub(crate) fn serve() -> SocketAddr {
 /// Like [`serve`], but ignores unknown input, as grpc-gateway does.
 pub(crate) fn serve_leniently() -> SocketAddr {
     let (incoming, address) = listen();
-    let mut server = grpc::rest::server(REST_BINDINGS).lenient();
+    let server = grpc::rest::server(REST_BINDINGS).lenient();
     tokio::spawn(server.add_service(library::service(Library)).serve_with_incoming(incoming));
     address
 }

@@ -21,13 +21,18 @@ const PACKAGES: &str = r#"[{"source":"xpkg.example.com/acme/provider-aws","versi
 
 fn clients() -> (Ours, Theirs, Comparison) {
     let keeper = Keeper::default();
-    let ours = Ours::new(keeper.clone(), version::V1_0_0);
+    let ours = Ours::new(keeper.clone(), version::V1_0_0).without_repetition();
     (ours, Theirs::new("http://bundles.test").expect("a client"), Comparison::new(keeper))
 }
 
 /// The first page, a page with a limit, and a page with a limit and a cursor.
-fn pages() -> [(Option<u32>, Option<&'static str>); 3] {
+fn pages() -> [(Option<i32>, Option<&'static str>); 3] {
     [(None, None), (Some(200), None), (Some(1), Some("a/b+c= d&e"))]
+}
+
+/// progenitor has an unsigned type for a positive integer.
+fn their_limit(limit: Option<i32>) -> Option<NonZeroU32> {
+    NonZeroU32::new(limit?.try_into().expect("the limit is positive"))
 }
 
 /// progenitor generates a separate cursor type for each parameter.
@@ -50,25 +55,21 @@ async fn bundles(ours: &Ours, theirs: &Theirs, comparison: &mut Comparison) {
             "provider_config_api_version":"aws.example.com/v1beta1"}}"#
     );
     let (body, their_body) = both(&whole);
-    let _ = ours.create_provider_bundle(&CreateProviderBundleRequest { body }).await;
+    let _ = ours.call(CreateProviderBundleRequest { body }).await;
     let _ = theirs.create_provider_bundle(&their_body).await;
     comparison.asked("CreateProviderBundle");
 
     for (limit, cursor) in pages() {
         let _ = ours
-            .list_provider_bundles(&ListProviderBundlesRequest {
-                limit,
-                cursor: cursor.map(Cursor::from_text),
-            })
+            .call(ListProviderBundlesRequest { limit, cursor: cursor.map(Cursor::from_text) })
             .await;
-        let _ = theirs
-            .list_provider_bundles(their_cursor(cursor).as_ref(), limit.and_then(NonZeroU32::new))
-            .await;
+        let _ =
+            theirs.list_provider_bundles(their_cursor(cursor).as_ref(), their_limit(limit)).await;
         comparison.asked("ListProviderBundles");
     }
 
     let (id, their_id) = both(ID);
-    let _ = ours.get_provider_bundle(&GetProviderBundleRequest { id }).await;
+    let _ = ours.call(GetProviderBundleRequest { id }).await;
     let _ = theirs.get_provider_bundle(&their_id).await;
     comparison.asked("GetProviderBundle");
 
@@ -77,13 +78,12 @@ async fn bundles(ours: &Ours, theirs: &Theirs, comparison: &mut Comparison) {
     {
         let (body, their_body) =
             both::<provider_bundles::types::ProviderBundlePatchRequest, _>(patch);
-        let _ =
-            ours.patch_provider_bundle(&PatchProviderBundleRequest { id, body: body.into() }).await;
+        let _ = ours.call(PatchProviderBundleRequest { id, body: body.into() }).await;
         let _ = theirs.patch_provider_bundle(&their_id, &their_body).await;
         comparison.asked("PatchProviderBundle");
     }
 
-    let _ = ours.delete_provider_bundle(&DeleteProviderBundleRequest { id }).await;
+    let _ = ours.call(DeleteProviderBundleRequest { id }).await;
     let _ = theirs.delete_provider_bundle(&their_id).await;
     comparison.asked("DeleteProviderBundle");
 }
@@ -91,17 +91,17 @@ async fn bundles(ours: &Ours, theirs: &Theirs, comparison: &mut Comparison) {
 async fn rosters(ours: &Ours, theirs: &Theirs, comparison: &mut Comparison) {
     let (id, their_id) = both(ID);
     for (limit, cursor) in pages() {
-        let their_limit = limit.and_then(NonZeroU32::new);
+        let their_limit = their_limit(limit);
         let request =
             ListProviderBundleCloudsRequest { id, limit, cursor: cursor.map(Cursor::from_text) };
-        let _ = ours.list_provider_bundle_clouds(&request).await;
+        let _ = ours.call(request).await;
         let _ = theirs
             .list_provider_bundle_clouds(&their_id, their_cursor(cursor).as_ref(), their_limit)
             .await;
         comparison.asked("ListProviderBundleClouds");
         let request =
             ListProviderBundleVersionsRequest { id, limit, cursor: cursor.map(Cursor::from_text) };
-        let _ = ours.list_provider_bundle_versions(&request).await;
+        let _ = ours.call(request).await;
         let _ = theirs
             .list_provider_bundle_versions(&their_id, their_cursor(cursor).as_ref(), their_limit)
             .await;
@@ -119,30 +119,26 @@ async fn clouds(ours: &Ours, theirs: &Theirs, comparison: &mut Comparison) {
     );
     for whole in [of_bundle, of_its_own] {
         let (body, their_body) = both(&whole);
-        let _ = ours.create_cloud(&CreateCloudRequest { body }).await;
+        let _ = ours.call(CreateCloudRequest { body }).await;
         let _ = theirs.create_cloud(&their_body).await;
         comparison.asked("CreateCloud");
     }
     for (limit, cursor) in pages() {
-        let _ = ours
-            .list_clouds(&ListCloudsRequest { limit, cursor: cursor.map(Cursor::from_text) })
-            .await;
-        let _ = theirs
-            .list_clouds(their_cursor(cursor).as_ref(), limit.and_then(NonZeroU32::new))
-            .await;
+        let _ = ours.call(ListCloudsRequest { limit, cursor: cursor.map(Cursor::from_text) }).await;
+        let _ = theirs.list_clouds(their_cursor(cursor).as_ref(), their_limit(limit)).await;
         comparison.asked("ListClouds");
     }
     let (id, their_id) = both(ID);
-    let _ = ours.get_cloud(&GetCloudRequest { id }).await;
+    let _ = ours.call(GetCloudRequest { id }).await;
     let _ = theirs.get_cloud(&their_id).await;
     comparison.asked("GetCloud");
     for patch in ["{}", r#"{"display_name":"Production"}"#, r#"{"provider_bundle_version":8}"#] {
         let (body, their_body) = both::<provider_bundles::types::CloudPatchRequest, _>(patch);
-        let _ = ours.patch_cloud(&PatchCloudRequest { id, body: body.into() }).await;
+        let _ = ours.call(PatchCloudRequest { id, body: body.into() }).await;
         let _ = theirs.patch_cloud(&their_id, &their_body).await;
         comparison.asked("PatchCloud");
     }
-    let _ = ours.delete_cloud(&DeleteCloudRequest { id }).await;
+    let _ = ours.call(DeleteCloudRequest { id }).await;
     let _ = theirs.delete_cloud(&their_id).await;
     comparison.asked("DeleteCloud");
 }

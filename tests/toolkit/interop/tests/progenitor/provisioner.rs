@@ -12,12 +12,12 @@ const ID: &str = "9b1e6f0a-3c58-4d27-8f41-6a0d2be7c913";
 #[tokio::test]
 async fn the_same_is_sent() {
     let keeper = Keeper::default();
-    let ours = Ours::new(keeper.clone(), version::V0_2_0);
+    let ours = Ours::new(keeper.clone(), version::V0_2_0).without_repetition();
     let theirs = Theirs::new("http://provisioner.test").expect("a client");
     let mut comparison = Comparison::new(keeper);
 
     let (operation_id, their_id) = both(&format!(r#""{ID}""#));
-    let _ = ours.get_operation(&GetOperationRequest { operation_id }).await;
+    let _ = ours.call(GetOperationRequest { operation_id }).await;
     let _ = theirs.get_operation(&their_id).await;
     comparison.asked("GetOperation");
 
@@ -25,7 +25,7 @@ async fn the_same_is_sent() {
     let resources =
         format!(r#"{{"applicationId":"{ID}","environment":"staging","resources":[{resource}]}}"#);
     let (body, their_body) = both(&resources);
-    let _ = ours.inspect(&InspectRequest { body }).await;
+    let _ = ours.call(InspectRequest { body }).await;
     let _ = theirs.inspect(&their_body).await;
     comparison.asked("Inspect");
 

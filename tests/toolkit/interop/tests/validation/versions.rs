@@ -39,8 +39,8 @@ fn each_kind_of_rule_is_compared() {
             "string a = 1 [$.required = true];",
         ),
         (
-            "string a = 1 [$.cel = { expression: 'a' }];",
-            "string a = 1 [$.cel = { expression: 'b' }];",
+            "string a = 1 [$.cel = { expression: 'size(this) > 1' }];",
+            "string a = 1 [$.cel = { expression: 'size(this) > 2' }];",
         ),
         (
             "oneof o { bool a = 1; }",
@@ -61,7 +61,7 @@ fn each_kind_of_rule_is_compared() {
     Get: request field `A.a`: rule `ignore` was added
     Get: request field `A.a` is now required
     Get: request field `A.a`: presence in partial updates changed from optional to required
-    Get: request field `A.a`: CEL rule changed from `a` to `b`
+    Get: request field `A.a`: CEL rule changed from `size(this) > 1` to `size(this) > 2`
     Get: request message `A`: required oneof was added: `o`
     Get: request message `A`: rule "exactly one of `a`" was added
     Get: request field `A.a`: rule `ignore = IGNORE_ALWAYS` was added

@@ -237,7 +237,8 @@ async fn the_path_replaces_the_body_and_shares_its_oneofs() {
         "POST" "/down" => "/library.v1.Library/ListBooks" body "descending",
     };
     let post = async |path, body| {
-        let mut server = RestLayer::new(bindings).layer(library::service(Library));
+        // By default, a body that contradicts the path is refused.
+        let mut server = RestLayer::new(bindings).lenient().layer(library::service(Library));
         let response = server.call(request("POST", path, text(body))).await.unwrap();
         let bytes = response.into_body().collect().await.unwrap().to_bytes();
         serde_json::from_slice::<Value>(&bytes).unwrap()

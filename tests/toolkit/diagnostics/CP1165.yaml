@@ -1,3 +1,4 @@
+# also: CP4532
 openapi: 3.1.0
 info: { title: Names, version: 1.0.0 }
 paths:

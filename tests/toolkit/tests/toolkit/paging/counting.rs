@@ -6,7 +6,7 @@ use super::script::{Prepared, ok};
 use super::strict::operations::{ByNumberRequest, ByStartIndexRequest};
 use super::{ids, serve, stop, texts};
 
-fn responses(bodies: &[&'static str]) -> Vec<Prepared> {
+pub(super) fn responses(bodies: &[&'static str]) -> Vec<Prepared> {
     bodies.iter().copied().map(ok).collect()
 }
 

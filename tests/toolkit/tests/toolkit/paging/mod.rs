@@ -2,6 +2,7 @@
 
 #![expect(clippy::panic, clippy::unwrap_used, reason = "a test fails by a panic")]
 
+mod assumed_start;
 mod counting;
 mod headers;
 mod model;

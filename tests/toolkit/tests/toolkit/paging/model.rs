@@ -224,12 +224,14 @@ impl Server {
             Style::PageNumber => Paging::pages_from(POSITION, first),
             Style::Offset => Paging::offsets_from(POSITION, first),
         };
-        let rule = match self.end {
+        self.with_signs(match self.end {
             End::NoCursor => rule,
             End::EmptyPage => rule.ends_with_empty_page(),
             End::RepeatedCursor => rule.ends_with_repeated_cursor(),
-        };
+        })
+    }
 
+    fn with_signs(&self, rule: Paging) -> Paging {
         let rule = rule.items(&["items"]);
         let rule = if self.signs.more { rule.more(&["more"]) } else { rule };
         let rule = if self.signs.total { rule.total(&["total"]) } else { rule };
@@ -308,17 +310,24 @@ async fn a_count_reveals_a_wrong_first() {
     }
 }
 
+/// This includes rules that state no `first`, whatever the server counts from.
 #[tokio::test]
 async fn a_list_begins_where_the_caller_starts() {
     let numbered = cases().filter(|(server, _)| server.is_numbered());
     for ((server, size), skipped) in numbered.zip([0, 1, 0, 2, 0, 7, 0].into_iter().cycle()) {
         let server = Arc::new(Server { empty_page: None, failure: None, ..server });
         let is_paged = server.style == Style::PageNumber;
+        let assumed =
+            if is_paged { Paging::page_number(POSITION, 1) } else { Paging::offset(POSITION) };
+        let mut rules = vec![server.rule(server.first)];
+        rules.extend((skipped == 0).then(|| server.with_signs(assumed)));
+
         let step = if is_paged { size.unwrap_or(3).min(server.size_cap) } else { 1 };
         let expected: Vec<usize> = server.items().into_iter().skip(skipped * step).collect();
-
-        let rule = server.rule(server.first);
-        let outcome = list(&server, rule, Some(server.first + skipped), size).await;
-        assert_eq!(outcome, Ok(expected), "{server:?} with the size {size:?} after {skipped}");
+        for rule in rules {
+            let case = format!("{server:?} with the size {size:?} after {skipped}, by {rule:?}");
+            let outcome = list(&server, rule, Some(server.first + skipped), size).await;
+            assert_eq!(outcome.as_ref(), Ok(&expected), "{case}");
+        }
     }
 }

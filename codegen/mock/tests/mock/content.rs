@@ -52,19 +52,21 @@ async fn each_kind_of_content_is_written_in_its_media_type() {
 #[tokio::test]
 async fn accept_selects_the_media_type() {
     let ok = format!(
-        "200: {{ description: '', content: {{ application/xml: {{ schema: {PET} }}, \
-         application/json: {{ schema: {PET} }} }} }}"
+        "200: {{ description: '', content: {{ text/csv: {{ schema: {{ type: string }} }}, \
+         application/xml: {{ schema: {PET} }}, application/json: {{ schema: {PET} }} }} }}"
     );
     let mock = responding(&ok);
-    for (accept, expected) in [
-        ("*/*", "json"),
-        ("application/xml", "xml"),
-        ("application/json;q=0.1, */*", "xml"),
-        ("text/html", "json"),
+    for (accept, expected, has_note) in [
+        ("*/*", "application/json", false),
+        ("text/csv", "text/csv", false),
+        ("application/json;q=0.1, */*", "text/csv", false),
+        ("text/html", "application/json", true),
+        // Like a generated server, the mock omits XML that only repeats the JSON.
+        ("application/xml", "application/json", true),
     ] {
         let reply = send(&mock, &format!("GET /\nAccept: {accept}")).await;
-        assert_eq!(reply.header("content-type"), format!("application/{expected}"), "{accept}");
-        assert_eq!(reply.header("mock-note").contains("`Accept`"), accept == "text/html");
+        assert!(reply.header("content-type").starts_with(expected), "{accept}");
+        assert_eq!(reply.header("mock-note").contains("`Accept`"), has_note, "{accept}");
         assert_eq!(reply.header("vary"), "Accept");
     }
     let strict = responding(&format!("{ok}, 406: {{ description: '' }}"));

@@ -7,9 +7,8 @@ mod request;
 
 use std::path::Path;
 
-use counterpart_diagnostic::{Diagnostics, Sources};
-use counterpart_document::load::{Disk, Version, Workspace};
-use counterpart_document::resolve::Resolver;
+use counterpart_build::LoadedDocument;
+use counterpart_document::load::Disk;
 use counterpart_mock::{Gap, Mock, Server};
 use counterpart_model::Contract;
 use counterpart_test_support::corpus::documents;
@@ -74,7 +73,7 @@ fn responses_satisfy_the_original_documents() {
 
 async fn visit_document(path: &Path, tally: &mut Tally) {
     let mock = Mock::open(path).unwrap();
-    let contract = contract(path);
+    let contract = LoadedDocument::open(path, &Disk).unwrap().contract;
     let mut oracle = Oracle::read(path);
     let gaps = mock.gaps().to_vec();
     let caller = Caller {
@@ -187,18 +186,4 @@ impl Caller {
         }
         Err(Failure::Rejected(reason))
     }
-}
-
-/// The model, from which requests are derived.
-fn contract(path: &Path) -> Contract {
-    let mut sources = Sources::default();
-    let mut diagnostics = Diagnostics::default();
-    let workspace =
-        Workspace::load_with_overlays(path, &[], &Disk, &mut sources, &mut diagnostics).unwrap();
-    let resolver =
-        Resolver::new(&workspace, Version::of(workspace.root(), &mut diagnostics).unwrap());
-    let mut options = counterpart_openapi::Options::default();
-    options.knows_frameworks = true;
-    let settings = counterpart_openapi::Settings { name: "api".to_owned(), version: None };
-    counterpart_openapi::lower_with_options(&resolver, &settings, &options).0.unwrap().contract
 }

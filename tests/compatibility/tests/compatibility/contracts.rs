@@ -86,9 +86,17 @@ fn a_stored_option_leaves_the_version_of_kubernetes_to_the_program() {
 #[test]
 fn stored_settings_for_pages_prost_and_shared_types_apply() {
     let sample = Sample::open("29a69570", "settings");
-    // The pagers of an SDK used to guess the first page's number.
-    let numbered = "parameter = \"page\"";
-    sample.replace("crates/orchard/counterpart.toml", numbered, &format!("{numbered}\nfirst = 1"));
+    // The release guessed where these lists start.
+    sample.replace(
+        "crates/library/counterpart.toml",
+        "\"offset\", parameter",
+        "\"offset\", first = 0, parameter",
+    );
+    sample.replace(
+        "crates/orchard/counterpart.toml",
+        "\"page-number\"",
+        "\"page-number\"\nfirst = 1",
+    );
 
     for (name, file, expected) in [
         ("library", "src/client.rs", "\"/pages\""),
@@ -110,7 +118,7 @@ fn settings_with_the_interface_and_recursive_types_keys_need_no_edit() {
     sample.run("counterpart generate --output crates/fines");
     sample.run("counterpart generate --output crates/library");
 
-    assert!(sample.read("crates/fines/src/lib.rs").contains("library.v1.Till"));
+    assert!(sample.read("crates/fines/src/lib.rs").contains("pub mod till"));
     assert!(sample.read("crates/library/src/types.rs").contains("pub struct ShelfParent"));
 }
 

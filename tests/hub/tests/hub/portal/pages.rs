@@ -92,7 +92,7 @@ async fn an_unreachable_page_is_explained_and_opens_when_its_provider_is_back() 
     browser.screenshot("unreachable").await;
 
     let listener = TcpListener::bind(address).await.unwrap();
-    let (stop, stopped) = oneshot::channel::<()>();
+    let (running, stopped) = oneshot::channel::<()>();
     let routes = Router::new().fallback(async || Html("<a href='next.html'>Next</a>"));
     let server = axum::serve(listener, routes).with_graceful_shutdown(async {
         let _ = stopped.await;
@@ -101,7 +101,7 @@ async fn an_unreachable_page_is_explained_and_opens_when_its_provider_is_back() 
     browser.select_frame(Some(0)).await;
     browser.sees("a", "Next").await;
 
-    drop(stop);
+    drop(running);
     server.await.unwrap().unwrap();
     browser.value("void setTimeout(() => document.querySelector('a').click())").await;
     browser.select_frame(None).await;

@@ -170,7 +170,7 @@ pub(crate) fn product(project: &Project) -> Outcome<(Vec<File>, String)> {
 }
 
 /// Returns the document of a types-only contract, which is named `schemas.yaml` by convention.
-fn schema_file(project: &Project) -> Option<&Path> {
+pub(crate) fn schema_file(project: &Project) -> Option<&Path> {
     let ProjectKind::OpenApi { document } = &project.kind else { return None };
     document.ends_with("schemas.yaml").then_some(document.as_path())
 }

@@ -20,8 +20,8 @@ const BOTH_SIDES: &str = "client,server";
 
 impl Generated {
     /// The generated crate of one of this repository's contracts.
-    pub(super) fn contract(name: &str) -> Self {
-        Self { package: name.to_owned(), folder: root(), empty: None }
+    pub(super) fn contract(package: &str) -> Self {
+        Self { package: package.to_owned(), folder: root(), empty: None }
     }
 
     /// The crate that `bench-step` has written for a document.

@@ -5,13 +5,16 @@ use std::path::{Path, PathBuf};
 use super::Arguments;
 use super::compile::Generated;
 use super::step::step;
+use crate::corpus::crate_name;
 use crate::cost::Cost;
+use crate::regenerate::schema_file;
 use crate::tidy::build_script;
 use crate::workspace::{Outcome, root};
 
 /// A document, and the most that `cargo check` of its crate should take.
 struct Subject {
     name: String,
+    package: String,
     /// `None` for a contract of this repository, whose crate is in `generated/`.
     document: Option<PathBuf>,
     seconds: f64,
@@ -65,7 +68,10 @@ pub(super) fn run(arguments: &Arguments) -> Outcome {
 /// The contracts of this repository, and the large documents that are available.
 fn subjects(arguments: &Arguments) -> Outcome<Vec<Subject>> {
     let contracts = counterpart_build::projects(&root().join("contracts"))?.into_iter();
+    // A crate with only types has neither a client nor a server to measure.
+    let contracts = contracts.filter(|project| schema_file(project).is_none());
     let own = contracts.map(|project| Subject {
+        package: project.generated_package().name,
         name: project.name,
         document: None,
         seconds: OWN,
@@ -79,6 +85,7 @@ fn subjects(arguments: &Arguments) -> Outcome<Vec<Subject>> {
         if document.is_some() {
             subjects.push(Subject {
                 name: name.to_owned(),
+                package: crate_name(name),
                 document,
                 seconds,
                 megabytes: Some(megabytes),
@@ -98,7 +105,7 @@ fn one(arguments: &Arguments, subject: &Subject) -> Outcome<bool> {
     };
     now("generating");
     let (found, generated) = match &subject.document {
-        None => (step(&["contract", &subject.name])?, Generated::contract(&subject.name)),
+        None => (step(&["contract", &subject.name])?, Generated::contract(&subject.package)),
         Some(path) => {
             (step(&["document", &path.display().to_string()])?, Generated::document(&subject.name)?)
         }

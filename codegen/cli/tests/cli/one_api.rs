@@ -1,7 +1,5 @@
 //! Every way to generate or read a contract follows the same rules.
 
-#![expect(clippy::unwrap_used, reason = "a test fails by a panic")]
-
 use std::fs;
 use std::path::{Path, PathBuf};
 use std::process::{Command, Stdio};

@@ -109,7 +109,7 @@ async fn invalid_requests_are_rejected_whatever_they_prefer() {
 #[tokio::test]
 async fn every_problem_of_a_contract_with_a_list_of_codes_can_be_selected() {
     let mock = Mock::open(
-        &counterpart_test_support::root().join("contracts/provider-bundles/openapi.yaml"),
+        counterpart_test_support::root().join("contracts/provider-bundles/openapi.yaml"),
     )
     .unwrap();
     let path = "/v1/provider-bundles/0190a8b8-a0c0-7a0a-8a0a-a0a0a0a0a0a0";

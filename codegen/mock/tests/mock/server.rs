@@ -123,7 +123,7 @@ async fn changed_files_are_reloaded_unless_they_are_broken() {
     save("openapi.yaml", &root("a.yaml"));
     save("a.yaml", &response("one"));
     let (server, log) =
-        logging(Server::new(Mock::open(&folder.join("openapi.yaml")).unwrap().without_checks()));
+        logging(Server::new(Mock::open(folder.join("openapi.yaml")).unwrap().without_checks()));
     let url = format!("http://{}/", serve(server).await);
     let client = client();
     let responds =

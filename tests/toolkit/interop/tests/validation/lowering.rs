@@ -58,7 +58,7 @@ fn the_definition_of_a_predefined_rule_causes_no_diagnostic() {
 
 #[test]
 fn rules_that_are_not_enforced_are_reported_once_for_each_kind() {
-    let declarations = r#"
+    let declarations = r"
         extend buf.validate.Int32Rules { optional bool even = 1000; }
         service S { rpc Pull(stream A) returns (A); }
         message A {
@@ -70,7 +70,7 @@ fn rules_that_are_not_enforced_are_reported_once_for_each_kind() {
           // request only.
           string f = 6 [(google.api.field_behavior) = REQUIRED];
           int32 h = 8 [(buf.validate.field).int32 = { [buf.validate.even]: true, example: 2 }];
-        }"#;
+        }";
     let (extension, declarations) = declarations.trim().split_once('\n').unwrap();
     let validate = format!("{VALIDATE}{extension}");
     let (contract, lines) = load(documents(declarations, &validate));
@@ -86,11 +86,11 @@ fn rules_that_are_not_enforced_are_reported_once_for_each_kind() {
 
 #[test]
 fn rules_of_extern_messages_that_cannot_be_enforced_are_reported() {
-    let declarations = r#"
+    let declarations = r"
         service S { rpc Put(Outer) returns (Unused); rpc Fail(Wrong) returns (Unused); }
         message Outer { validate.Other other = 1; string a = 2 [(validate.rules) = true]; }
         message Wrong { int64 a = 1 [(buf.validate.field).int32.gt = 0]; }
-        message Unused { string a = 1 [(buf.validate.field).required = true, (validate.rules) = true]; }"#;
+        message Unused { string a = 1 [(buf.validate.field).required = true, (validate.rules) = true]; }";
     let shop = || documents(declarations, VALIDATE).with_extern_package("shop", "::shop");
     let (contract, lines) = load(shop());
     assert!(contract.unwrap().rules.messages.is_empty());

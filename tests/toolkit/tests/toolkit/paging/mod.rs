@@ -1,6 +1,6 @@
 //! The pagers of `constructs/paging.yaml`, against a server.
 
-#![expect(clippy::panic, clippy::unwrap_used, reason = "a test fails by a panic")]
+#![expect(clippy::unwrap_used, reason = "a test fails by a panic")]
 
 mod assumed_start;
 mod counting;

@@ -99,7 +99,7 @@ fn stored_settings_for_pages_prost_and_shared_types_apply() {
     );
 
     for (name, file, expected) in [
-        ("library", "src/client.rs", "\"/pages\""),
+        ("library", "src/client.rs", ".page_count(&[\"pages\"])"),
         ("orchard", "Cargo.toml", "version = \"0.3.0\""),
         ("notes", "src/types/notes/v1.rs", "pub seal: ::prost::bytes::Bytes"),
         ("shop_types", "src/types.rs", "pub struct Money"),

@@ -165,5 +165,9 @@ fn an_older_export_names_what_it_undoes_and_ends_no_protection_unasked() {
 
     world.declare("region: eu", "db: ssd");
     world.succeed(APPLY);
+    world.refuse(IMPORT, 2, &["warning", "apply", "`--yes`"]);
+    world.configure(
+        "project: shop\nunknown_effects: warn\nenvironments: {staging: {}}\ntarget: {cloud: {}}\n",
+    );
     world.refuse(IMPORT, 0, &["warning", "apply"]);
 }

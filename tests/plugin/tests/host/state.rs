@@ -110,7 +110,7 @@ fn a_state_moves_to_a_server_and_back() {
     check_status(&world, 0, &["serial 6"]);
     let operations = ["state import", "apply", "state import", "backup", "apply", "apply"];
     assert_eq!(world.column(HISTORY, "operation"), operations);
-    world.succeed(&["state", "import", replaced.split('`').nth(1).unwrap(), "--replace"]);
+    world.succeed(&["state", "import", replaced.split('`').nth(1).unwrap(), "--replace", "--yes"]);
     check_status(&world, 0, &["serial 4"]);
 }
 
@@ -137,7 +137,7 @@ fn a_result_survives_the_loss_of_the_server() {
     // The state may protect the stack.
     world.refuse(&["teardown", "staging", "--without-destroy", "--yes"], 1, &["cannot be used"]);
     postgres.restart();
-    world.succeed(&["state", "import", &file, "--replace"]);
+    world.succeed(&["state", "import", &file, "--replace", "--yes"]);
     check_status(&world, 0, &["serial 2"]);
 }
 
@@ -179,7 +179,7 @@ fn a_result_survives_a_full_disk() {
 
     check_status(&world, 1, &["serial 3", &file]);
     world.refuse(APPLY, 1, &[&file, "nothing was changed"]);
-    world.succeed(&["state", "import", &file, "--replace"]);
+    world.succeed(&["state", "import", &file, "--replace", "--yes"]);
     check_status(&world, 0, &["serial 4"]);
     world.succeed(APPLY);
 }

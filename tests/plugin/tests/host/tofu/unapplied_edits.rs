@@ -42,7 +42,11 @@ fn a_protection_holds_before_it_is_applied() {
     project.write("main.tf", DATA);
     check(&project, APPLY, 0, None);
     project.write("main.tf", &protected);
-    project.world.refuse(DESTROY, 1, &[NEW_PROTECTION, "cannot be destroyed", "NOTHING_CHANGED"]);
+    project.world.refuse(
+        DESTROY,
+        1,
+        &[NEW_PROTECTION, "cannot be destroyed", "nothing was changed"],
+    );
     check(&project, PREVIEW, 0, warning);
 
     // This one protects nothing that exists.

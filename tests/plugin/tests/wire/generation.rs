@@ -8,8 +8,9 @@ use std::process::Command;
 
 use counterpart_diagnostic::{Diagnostics, Sources};
 use counterpart_emit::{
-    Enums, Evolution, Layout, Membership, Options, Package, Runtime, Sides, rpc,
+    Enums, Evolution, Interface, Layout, Membership, Options, Package, Runtime, Sides, rpc,
 };
+use counterpart_model::rpc::PathSetting;
 use counterpart_proto::{Documents, Loaded, Request};
 
 fn root() -> PathBuf {
@@ -24,7 +25,12 @@ fn load(name: &str, roots: &str, documents: Documents) -> Loaded {
     let mut diagnostics = Diagnostics::default();
     let request = Request { name, version: "1.0.0", roots: &[roots.to_owned()], documents };
     let loaded = counterpart_proto::load(&request, &mut sources, &mut diagnostics);
-    loaded.unwrap_or_else(|| panic!("{diagnostics:#?}"))
+    let mut loaded = loaded.unwrap_or_else(|| panic!("{diagnostics:#?}"));
+    // As in a build with default options.
+    loaded.contract.prost.has_type_names = true;
+    loaded.contract.prost.type_name_domains =
+        vec![PathSetting { path: ".".to_owned(), value: "type.googleapis.com".to_owned() }];
+    loaded
 }
 
 fn plugin() -> Loaded {
@@ -65,7 +71,7 @@ fn generate(loaded: &Loaded) -> BTreeMap<String, String> {
         options: &options,
     };
     let mut diagnostics = Diagnostics::default();
-    let files = rpc::emit(input, &mut diagnostics);
+    let files = rpc::emit_with_interface(input, Interface::V4, &mut diagnostics);
     assert!(diagnostics.is_empty(), "{diagnostics:#?}");
     files.into_iter().map(|file| (file.path, file.text)).collect()
 }

@@ -74,8 +74,7 @@
 // - `product.rs` holds the result. `drift/` lists what has changed since the previous run.
 // - `output/` completes `Cargo.toml` and writes the files.
 //
-// `coverage/` is separate: it finds the declared errors that no test triggers. `legacy.rs` keeps
-// the superseded API working.
+// `coverage/` is separate: it finds the declared errors that no test triggers.
 
 mod build;
 mod build_script;
@@ -86,7 +85,6 @@ mod document;
 mod drift;
 mod extern_schemas;
 mod language;
-mod legacy;
 mod options;
 mod output;
 mod pipeline;
@@ -129,6 +127,3 @@ pub use versions::directory::published_versions;
 pub use versions::publish::{Publication, publish};
 pub use versions::version_step::{Fit, VersionStep};
 pub use workspace::{GeneratedWorkspace, WorkspaceError, generate_workspace};
-
-#[doc(hidden)]
-pub use legacy::*;

@@ -45,7 +45,6 @@ mod gaps;
 mod handler;
 mod hints;
 mod invalid_examples;
-mod legacy;
 mod mock;
 mod pages;
 mod prefer;

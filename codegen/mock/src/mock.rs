@@ -88,8 +88,7 @@ impl Mock {
     /// Reads a document with the files that it refers to, or protos, whose REST interface is
     /// served. The error explains what is wrong with them.
     ///
-    /// Unlike the command, this does not look for your crate, and reads the document as the
-    /// interface `v2` does. `DocumentInput::interface` chooses another one.
+    /// Unlike the command, this does not look for your crate or its overlays.
     pub fn open(input: impl Into<DocumentInput>) -> Result<Self, String> {
         Self::read_watched(&input.into()).0
     }

@@ -43,11 +43,7 @@ impl Build {
     #[doc(hidden)]
     pub fn drift_note(&self, folder: &Path, generation: &Generation) -> String {
         let Generation { product, settings, .. } = generation;
-        self.drift_note_for(&Crate { folder, product, settings: settings.as_ref() })
-    }
-
-    pub(crate) fn drift_note_for(&self, generated: &Crate<'_>) -> String {
-        let Crate { folder, product, .. } = generated;
+        let generated = &Crate { folder, product, settings: settings.as_ref() };
         let since = format!("since `{}` was last generated", folder.display());
         let changes = match product.contract {
             _ if self.is_for_progenitor() => Ok(Vec::new()),

@@ -6,7 +6,7 @@
 use counterpart_emit::File;
 
 /// No module has a hyphen in its name, so the folder is always free.
-pub(crate) const SUFFIX: &str = "-module";
+const SUFFIX: &str = "-module";
 
 /// Whether Windows reserves a file name, with any extension.
 #[doc(hidden)]

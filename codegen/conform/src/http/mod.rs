@@ -44,7 +44,7 @@
 // corrects the document. `pages/` checks pagination rules, without a campaign.
 //
 // `operation_index.rs` is the key for a run's data about each operation, and `listing.rs` formats
-// lists in messages. `legacy.rs` keeps the old entry points working.
+// lists in messages.
 //
 // Validating a JSON value, deriving invalid values and finding a contract's resources are in
 // `counterpart-values`. The command's flags are in `codegen/cli/src/conform.rs`.
@@ -61,7 +61,6 @@ mod excerpt;
 mod hints;
 mod id;
 mod leftovers;
-mod legacy;
 mod listing;
 mod names;
 mod operation_index;
@@ -92,6 +91,3 @@ pub use report::{Check, Format, Level, Outcome, Report};
 pub use response::{Mismatch, check_response};
 pub use results::Difference;
 pub use selection::Selection;
-
-#[doc(hidden)]
-pub use legacy::check_server;

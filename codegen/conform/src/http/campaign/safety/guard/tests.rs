@@ -80,7 +80,7 @@ fn with_knowledge(values: &[(&str, &str)], test: impl FnOnce(&mut Knowledge<'_>)
     let values = values.iter().map(|(name, value)| ((*name).to_owned(), (*value).to_owned()));
     let options = Options { calls: Calls::All, values: values.collect(), ..Options::default() };
     let plan = Plan::new(options);
-    let contract = Document::parse(DOCUMENT).unwrap().contract;
+    let contract = Document::parse_with_hints(DOCUMENT).unwrap().0.contract;
 
     let mut known = Knowledge::new(&plan, &contract);
     for path in ["/notes/1", "/tags/urgent", "/users/2"] {

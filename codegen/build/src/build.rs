@@ -5,7 +5,7 @@ use std::path::{Component, Path, PathBuf};
 
 use counterpart_diagnostic::Diagnostics;
 use counterpart_document::resolve::Resolver;
-use counterpart_emit::{Enums, Evolution, Layout, Options, Settings, Sides};
+use counterpart_emit::{Enums, Evolution, Layout, Options, Sides};
 use counterpart_model::Contract;
 use counterpart_openapi::{Naming, PageOptions, Selection};
 use counterpart_proto::Include;
@@ -444,8 +444,8 @@ impl Build {
         self.client != Client::Counterpart
     }
 
-    pub(crate) fn settings(&self) -> Settings {
-        let mut settings = Settings::default();
+    pub(crate) fn settings(&self) -> Options {
+        let mut settings = self.options(None);
         settings.is_schema_crate = self.only_types;
         settings.is_sdk = self.is_sdk;
         settings.merges_files = self.merges_files;
@@ -471,6 +471,7 @@ impl Build {
             command: self.command.clone(),
             source: self.shown.clone().unwrap_or(input),
             evolution,
+            ..Options::default()
         }
     }
 }

@@ -9,7 +9,7 @@ use counterpart_diagnostic::render::{self, Style};
 use counterpart_diagnostic::{Diagnostic, Diagnostics, Severity, Sources, Span, codes};
 use counterpart_emit::crate_root::RootAttributes;
 use counterpart_emit::outline::Outline;
-use counterpart_emit::{File, Runtime, Settings};
+use counterpart_emit::{File, Options, Runtime};
 use counterpart_model::{Contract, Version};
 use counterpart_openapi::PageReport;
 
@@ -28,7 +28,7 @@ pub struct Generation {
     pub(crate) merge_advice: merging::Advice,
     /// The emitter's settings, with the types that come from other crates. It's kept because
     /// finding those types regenerates their crates. `None` unless an OpenAPI document was emitted.
-    pub(crate) settings: Option<Settings>,
+    pub(crate) settings: Option<Options>,
     pub(crate) language: Language,
     pub(crate) runtime_source: Option<Runtime>,
     pub(crate) summary: Option<String>,

@@ -11,8 +11,7 @@
 //! #     let (mut sources, mut diagnostics) = Default::default();
 //! #     let workspace = Workspace::load_with_overlays("openapi.yaml".as_ref(), &[], &files, &mut sources, &mut diagnostics).unwrap();
 //! #     let resolver = Resolver::new(&workspace, Version::of(workspace.root(), &mut diagnostics).unwrap());
-//! #     let settings = counterpart_openapi::Settings { name: "pets".to_owned(), version: None };
-//! #     counterpart_openapi::lower_with_options(&resolver, &settings, &Default::default()).0.unwrap().contract
+//! #     counterpart_openapi::lower(&resolver, &Default::default()).0.unwrap().contract
 //! # };
 //! let document = "
 //! openapi: 3.1.0

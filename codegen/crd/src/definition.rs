@@ -59,8 +59,6 @@ pub(crate) struct Release {
 #[derive(Debug)]
 pub(crate) struct KindVersion {
     pub name: String,
-    /// The index in `spec.versions`.
-    pub index: usize,
     pub is_served: bool,
     pub is_stored: bool,
     /// The warning, if the version is deprecated.
@@ -263,7 +261,6 @@ impl Reader<'_> {
             let subresources = node.get("subresources").into_iter().flat_map(Node::members);
             versions.push(KindVersion {
                 name,
-                index,
                 is_served,
                 is_stored,
                 deprecation: (flag(node, "deprecated") == Some(true)).then(|| warning.to_owned()),

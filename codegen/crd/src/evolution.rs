@@ -72,7 +72,6 @@ fn version(version: &KindVersion) -> Outline {
         subresources,
         schema,
         name: _,
-        index: _,
         deprecation: _,
         place: _,
         features: _,

@@ -2,12 +2,10 @@
 
 use std::collections::BTreeSet;
 
-use counterpart_diagnostic::Diagnostics;
-use counterpart_emit::{File, Interface, Layout, Manifest, Options, Package, header};
-use counterpart_model::interface::Difference;
+use counterpart_emit::{File, Layout, Manifest, Options, Package, header};
 
 use crate::definition::{Definition, KindVersion};
-use crate::{KubernetesVersion, Model, v1, v2};
+use crate::{KubernetesVersion, Model, kinds};
 
 /// A definition, and the place of its copy.
 #[derive(Debug)]
@@ -36,40 +34,21 @@ pub fn emit_for_version(
     options: &Options,
     kubernetes: KubernetesVersion,
 ) -> Vec<File> {
-    emit_with_interface(model, options, Interface::V4, kubernetes, &mut Diagnostics::default())
-}
-
-pub(crate) fn emit_with_interface(
-    model: &Model,
-    options: &Options,
-    interface: Interface,
-    kubernetes: KubernetesVersion,
-    diagnostics: &mut Diagnostics,
-) -> Vec<File> {
     let package = if let Layout::Crate(package) = &options.layout { Some(package) } else { None };
     let header = header(&options.command, &options.source);
     let copies = copies(model, options);
-    let has_v1 = package.is_some() && !interface.has(Difference::WholeResources);
-    let earlier = if has_v1 { v1::kinds(&copies, diagnostics) } else { Vec::new() };
-    let mut resources: Vec<Resource<'_>> = copies.iter().flat_map(resources).collect();
-    resources.retain(|resource| {
-        !earlier.iter().any(|kind| std::ptr::eq(kind.resource.version, resource.version))
-    });
-    let taken: Vec<&str> = earlier.iter().map(|kind| kind.module.as_str()).collect();
-    let tree = v2::Tree::new(&resources, &copies, &taken);
+    let resources: Vec<Resource<'_>> = copies.iter().flat_map(resources).collect();
+    let tree = kinds::Tree::new(&resources, &copies);
 
-    let mut files = tree.files(&header, model.runtime);
-    files.extend(earlier.iter().flat_map(v1::Kind::files));
+    let mut files = tree.files(&header);
     let definitions = if resources.is_empty() { String::new() } else { definitions(&copies) };
     if let Some(package) = package {
         files.push(File {
             path: "lib.rs".to_owned(),
-            text: crate_root(&header, &earlier, &tree) + &definitions,
+            text: crate_root(&header, &tree) + &definitions,
         });
         files.iter_mut().for_each(|file| file.path.insert_str(0, "src/"));
-        let needs =
-            Needs { has_v1: !earlier.is_empty(), has_v2: !resources.is_empty(), kubernetes };
-        let text = manifest(model, package, &header, needs);
+        let text = manifest(model, package, &header, kubernetes);
         files.push(File { path: "Cargo.toml".to_owned(), text });
     } else {
         // An included file can have neither documentation nor attributes of its own.
@@ -123,14 +102,11 @@ fn copies<'m>(model: &'m Model, options: &Options) -> Vec<Copied<'m>> {
     model.definitions.iter().map(copy).collect()
 }
 
-fn crate_root(header: &str, earlier: &[v1::Kind<'_>], tree: &v2::Tree<'_>) -> String {
+fn crate_root(header: &str, tree: &kinds::Tree<'_>) -> String {
     let mut text = format!("//! Kubernetes objects and their types.\n//!\n//! {header}\n\n");
     text.push_str("#![cfg_attr(rustfmt, rustfmt_skip)]\n\n");
-    text.extend(earlier.iter().map(|kind| format!("pub mod {};\n", kind.module)));
     text.extend(tree.root_items().map(|item| item + "\n"));
-    text.push_str(if earlier.is_empty() { "\n" } else { "\npub use counterpart;\n" });
-    text.push_str("pub use counterpart_kube;\n");
-    text.extend(earlier.iter().map(v1::Kind::declaration));
+    text.push_str("\npub use counterpart_kube;\n");
     text
 }
 
@@ -144,30 +120,15 @@ fn definitions(copies: &[Copied<'_>]) -> String {
     )
 }
 
-/// The interfaces whose shapes the kinds of a crate have, and its version of Kubernetes.
-#[derive(Clone, Copy)]
-struct Needs {
-    has_v1: bool,
-    has_v2: bool,
+fn manifest(
+    model: &Model,
+    package: &Package,
+    header: &str,
     kubernetes: KubernetesVersion,
-}
-
-fn manifest(model: &Model, package: &Package, header: &str, needs: Needs) -> String {
-    let runtime = needs.kubernetes.package();
-    let dependencies = vec![needs.kubernetes.source(&package.runtime).dependency(runtime, &[])];
-    let mut manifest =
-        Manifest { package, header, contract: &model.name, features: Vec::new(), dependencies };
-    if needs.has_v1 {
-        // The feature has no effect, but manifests may name it.
-        manifest.features = vec!["default = [\"serde\"]".to_owned(), "serde = []".to_owned()];
-        manifest
-            .dependencies
-            .insert(0, package.runtime.dependency("counterpart", &["pattern", "serde"]));
-    }
-    if needs.has_v2 {
-        manifest
-            .features
-            .extend(["cel", "schemars"].map(|name| format!("{name} = [\"{runtime}/{name}\"]")));
-    }
-    manifest.text()
+) -> String {
+    let runtime = kubernetes.package();
+    let dependencies = vec![kubernetes.source(&package.runtime).dependency(runtime, &[])];
+    let features = ["cel", "schemars"].map(|name| format!("{name} = [\"{runtime}/{name}\"]"));
+    let features = features.into();
+    Manifest { package, header, contract: &model.name, features, dependencies }.text()
 }

@@ -8,20 +8,13 @@
 //! ```
 //! use counterpart_crd::{Settings, definitions_at, emit_for_version, load};
 //! use counterpart_diagnostic::{Diagnostics, Sources};
-//! use counterpart_emit::{Enums, Layout, Options, Sides};
+//! use counterpart_emit::Options;
 //!
 //! let (mut sources, mut diagnostics) = (Sources::default(), Diagnostics::default());
 //! let files = definitions_at("tests/fixtures/greetings.yaml".as_ref())?;
 //! let settings = Settings { name: "greetings".into(), version: None };
 //! let model = load(&files, &settings, &mut sources, &mut diagnostics).unwrap();
-//! let options = Options {
-//!     layout: Layout::Modules,
-//!     sides: Sides::Both,
-//!     enums: Enums::Closed,
-//!     command: "cargo build".into(),
-//!     source: "greetings.yaml".into(),
-//!     evolution: None,
-//! };
+//! let options = Options { command: "cargo build".into(), ..Options::default() };
 //! let kubernetes = counterpart_crd::KubernetesVersion::default();
 //! let files = emit_for_version(&model, &options, kubernetes);
 //! assert!(files.iter().any(|file| file.text.contains("pub struct Greeting")));
@@ -36,20 +29,15 @@ mod diff;
 mod evolution;
 mod findings;
 mod input;
+mod kinds;
 mod kubernetes_version;
 mod layout;
-mod legacy;
 mod model;
 mod pattern;
 mod schema;
-mod v1;
-mod v2;
 
 pub use diff::{RULES, judge, object_contract};
 pub use input::{definitions_at, definitions_in, holds_definitions};
 pub use kubernetes_version::KubernetesVersion;
 pub use layout::emit_for_version;
 pub use model::{Model, Settings, load};
-
-#[doc(hidden)]
-pub use legacy::{Request, emit, generate};

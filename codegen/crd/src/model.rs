@@ -6,7 +6,6 @@ use std::path::{Path, PathBuf};
 use counterpart_diagnostic::{Diagnostic, Diagnostics, Sources, Span, codes};
 use counterpart_document::load::{Disk, Node, read_source};
 use counterpart_model::Version;
-use counterpart_model::runtime::TargetRuntime;
 use counterpart_openapi::{identifiers, literal};
 
 use crate::definition::{self, Definition, Text};
@@ -31,8 +30,6 @@ pub struct Model {
     /// Never empty.
     pub(crate) definitions: Vec<Definition>,
     place: Span,
-    /// The runtime that the generated code must compile against.
-    pub runtime: TargetRuntime,
 }
 
 impl Model {
@@ -90,7 +87,6 @@ pub fn load(
         version: identifiers::version(version),
         place: label.map_or(first.place, |label| label.place),
         definitions,
-        runtime: TargetRuntime::Current,
     })
 }
 

@@ -27,7 +27,6 @@ mod code;
 pub mod codes;
 mod diagnostic;
 mod hidden;
-mod legacy;
 mod loss;
 pub mod render;
 mod source;

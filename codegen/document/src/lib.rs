@@ -24,6 +24,5 @@
 //! This crate is a part of Counterpart's code generator. To generate code, use the command
 //! `counterpart` or the library `counterpart-build`.
 
-mod legacy;
 pub mod load;
 pub mod resolve;

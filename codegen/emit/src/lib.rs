@@ -1,6 +1,6 @@
 //! Generates Rust from the model.
 //!
-//! [`emit_with_settings`] turns a contract into the files of a crate, [`page`] into a page of
+//! [`emit`] turns a contract into the files of a crate, [`page`] into a page of
 //! documentation. Generated code declares what the contract specifies, in macros of the runtime.
 //! The runtime decodes values, routes requests and sends responses.
 //!
@@ -11,8 +11,8 @@
 //! #     let (mut sources, mut diagnostics) = Default::default();
 //! #     let workspace = Workspace::load_with_overlays("openapi.yaml".as_ref(), &[], &files, &mut sources, &mut diagnostics).unwrap();
 //! #     let resolver = Resolver::new(&workspace, Version::of(workspace.root(), &mut diagnostics).unwrap());
-//! #     let settings = counterpart_openapi::Settings { name: "pets".to_owned(), version: None };
-//! #     counterpart_openapi::lower_with_options(&resolver, &settings, &Default::default()).0.unwrap().contract
+//! #     let options = counterpart_openapi::Options::default();
+//! #     counterpart_openapi::lower(&resolver, &options).0.unwrap().contract
 //! # };
 //! let document = "
 //! openapi: 3.1.0
@@ -29,7 +29,7 @@
 
 // How the files fit together, in the order in which a contract passes through them:
 //
-// - `options.rs` holds the caller's choices, and `interface.rs` the differences between interfaces.
+// - `options.rs` holds the caller's choices.
 // - `driver.rs` runs the following steps for an OpenAPI contract.
 // - `extern_types/` finds the types that come from other generated crates (`[extern-schemas]`).
 // - `custom_types/` applies the user's own types and derives (`[formats]` and `[schemas]`).
@@ -43,8 +43,7 @@
 // All of them write through `print/`, which knows Rust syntax, doc comments and line breaks.
 //
 // `rpc/` generates everything for protos, with a driver of its own. `inspect/` reports on a
-// contract instead of generating code. `legacy/` keeps the first interface and the old entry points
-// working. `testing/` has the contracts that the snapshot tests use.
+// contract instead of generating code. `testing/` has the contracts that the snapshot tests use.
 
 mod arrange;
 mod client;
@@ -53,8 +52,6 @@ mod custom_types;
 mod driver;
 mod extern_types;
 mod inspect;
-mod interface;
-mod legacy;
 mod operations;
 mod options;
 mod package;
@@ -69,18 +66,16 @@ mod types;
 mod webhooks;
 
 pub use arrange::{keep_types, skipped_operations_change_types};
-pub use client::example::{example_call, example_request};
+pub use client::example::example_call;
 pub use client::unknown_idempotent_operations;
 pub use custom_types::{refused_choices, secret_aliases, unknown_choices};
-pub use driver::emit_with_settings;
+pub use driver::emit;
 pub use extern_types::{Lender, SchemaCrate, SharedTypes, borrow_types, shared_types};
-pub use inspect::losses::lost_data;
 pub use inspect::page::page;
-pub use interface::Interface;
 pub use operations::errors::missing_conversions;
 pub use options::{
     Acceptance, EarlierVersion, Enums, Evolution, File, Layout, Membership, Options, Package,
-    Runtime, Settings, Sides, header,
+    Runtime, Sides, header,
 };
 pub use package::manifest::Manifest;
 pub use package::sdk::HANDWRITTEN_MODULE;
@@ -91,9 +86,7 @@ pub use {
     arrange::{arranged, former_names::keeps_items},
     client::example::example_credentials,
     context::outline,
-    driver::{emit_resource_types, emit_with_outline},
-    inspect::{required_runtime, signatures::signatures},
-    legacy::entry_points::{emit, emit_types},
+    inspect::signatures::signatures,
     package::crate_root,
     print::identifier::identifier,
     server::{RouterOutline, router_outline},

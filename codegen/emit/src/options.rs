@@ -3,11 +3,7 @@
 use std::collections::BTreeMap;
 
 use counterpart_check::evolution::{Versioned, evolution};
-use counterpart_model::interface::Difference;
-use counterpart_model::runtime::TargetRuntime;
 use counterpart_model::{OwnType, Version};
-
-use crate::interface::Interface;
 
 use crate::extern_types::SharedTypes;
 
@@ -20,11 +16,12 @@ pub struct File {
 }
 
 /// How the generated modules are packaged.
-#[derive(Debug, Clone, PartialEq, Eq)]
+#[derive(Debug, Clone, PartialEq, Eq, Default)]
 pub enum Layout {
     /// A crate with `Cargo.toml` and `src/lib.rs`.
     Crate(Package),
     /// A `mod.rs` file, for a crate that generates code in its build script and then includes it.
+    #[default]
     Modules,
 }
 
@@ -94,13 +91,19 @@ pub enum Enums {
     Open,
 }
 
-/// Choices of [`emit_with_settings`](crate::emit_with_settings). Unlike [`Options`], this struct
-/// can gain fields.
+/// The options of [`emit`](crate::emit). Protos and CRDs only use those up to `evolution`.
 #[derive(Debug, Clone, PartialEq, Eq, Default)]
-#[non_exhaustive]
 #[expect(clippy::struct_excessive_bools, reason = "they are independent options")]
-pub struct Settings {
-    pub interface: Interface,
+pub struct Options {
+    pub layout: Layout,
+    pub sides: Sides,
+    pub enums: Enums,
+    /// The command that generates the files again, for their headers: `cargo xtask regenerate`.
+    pub command: String,
+    /// The path of the document, for the headers: `contracts/provider-bundles/openapi.yaml`.
+    pub source: String,
+    /// Published versions. Before the first one, generated code takes no version as an argument.
+    pub evolution: Option<Evolution>,
     /// A crate also gets a README, which is its documentation, and a module for handwritten code.
     pub is_sdk: bool,
     /// New clients accept responses that depart from the contract, as far as their types can hold
@@ -127,33 +130,9 @@ pub struct Settings {
     pub merges_files: bool,
     /// The current name for each name that a type only has unless files are merged.
     pub former_names: BTreeMap<String, String>,
-    /// The document is Swagger 2.0. This changes only warnings, and no code.
-    pub is_swagger: bool,
-    /// The runtime that the generated code must compile against.
-    pub runtime: TargetRuntime,
-}
-
-/// Options of [`emit_with_settings`](crate::emit_with_settings).
-#[derive(Debug, Clone, PartialEq, Eq)]
-pub struct Options {
-    pub layout: Layout,
-    pub sides: Sides,
-    pub enums: Enums,
-    /// The command that generates the files again, for their headers: `cargo xtask regenerate`.
-    pub command: String,
-    /// The path of the document, for the headers: `contracts/provider-bundles/openapi.yaml`.
-    pub source: String,
-    /// Published versions. Before the first one, generated code takes no version as an argument.
-    pub evolution: Option<Evolution>,
 }
 
 impl Options {
-    /// The legacy interface has the module `version` even if no version is published.
-    pub(crate) fn for_interface(&self, interface: Interface) -> Self {
-        let unpublished = (!interface.has(Difference::OptionalVersions)).then(Evolution::default);
-        Self { evolution: self.evolution.clone().or(unpublished), ..self.clone() }
-    }
-
     /// The sentence about the origin of each generated file.
     pub fn header(&self) -> String {
         header(&self.command, &self.source)
@@ -168,7 +147,7 @@ pub fn header(command: &str, source: &str) -> String {
 /// Changes since published versions, which handlers and callers acknowledge by naming a version.
 #[derive(Debug, Clone, PartialEq, Eq, Default)]
 pub struct Evolution {
-    /// Published versions other than the present one, oldest first. Each becomes a type in the
+    /// Published versions other than the current one, oldest first. Each becomes a type in the
     /// module `version`.
     pub versions: Vec<EarlierVersion>,
     /// One entry per trait, in the order of the contract's services.

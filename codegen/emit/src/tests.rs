@@ -2,13 +2,13 @@
 
 use counterpart_model::Contract;
 
-use crate::options::{Acceptance, EarlierVersion, Evolution, File, Options, Settings, Sides};
+use crate::options::{Acceptance, EarlierVersion, Evolution, File, Options, Sides};
 use crate::testing::alike::alike;
 use crate::testing::bundles::bundles;
 use crate::testing::options;
 
 fn emit(contract: &Contract, options: &Options) -> Vec<File> {
-    crate::emit_with_settings(contract, options, &Settings::default())
+    crate::emit(contract, options).0
 }
 
 fn file(path: &str) -> String {

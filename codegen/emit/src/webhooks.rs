@@ -4,7 +4,6 @@
 //! servers print them. They find `types` and `problem` in their parent module, which imports those
 //! of the crate.
 
-use counterpart_model::interface::Difference;
 use counterpart_model::{Contract, Operation, SchemeId, Webhooks};
 
 use crate::arrange::served::served;
@@ -19,7 +18,8 @@ use crate::server::{self, ServerModule, surface};
 
 /// `webhooks.rs` and the files below it. `api` has the modules of the contract's operations, and
 /// `siblings` its files.
-pub(crate) fn webhook_files(api: &Modules<'_>, options: &Options, siblings: &[File]) -> Vec<File> {
+pub(crate) fn webhook_files(api: &Modules<'_>, siblings: &[File]) -> Vec<File> {
+    let options = api.options;
     if api.contract.webhooks.operations.is_empty() {
         return Vec::new();
     }
@@ -39,7 +39,7 @@ pub(crate) fn webhook_files(api: &Modules<'_>, options: &Options, siblings: &[Fi
                    calls them."
                     .to_owned(),
             next_to: options.sides.server().then_some(api),
-            leniency: leniency(api, options.enums),
+            leniency: leniency(options),
         };
         // The command writes no handlers for a receiver, so its outline is not kept.
         files.extend(server::module_files(received, &modules, &module, &mut Outline::default()));
@@ -52,7 +52,7 @@ pub(crate) fn webhook_files(api: &Modules<'_>, options: &Options, siblings: &[Fi
 
 /// Returns true if the crate receives any webhook.
 pub(crate) fn has_receiver(api: &Modules<'_>) -> bool {
-    api.sides.client() && api.contract.webhooks.operations.iter().any(Operation::is_served)
+    api.options.sides.client() && api.contract.webhooks.operations.iter().any(Operation::is_served)
 }
 
 /// The contract whose operations are the webhooks that a receiver handles.
@@ -61,12 +61,9 @@ pub(crate) fn received(api: &Contract) -> Contract {
 }
 
 /// A receiver belongs to a caller of the API, so it accepts what the client of the same crate does.
-fn leniency(api: &Modules<'_>, enums: Enums) -> &'static str {
-    if !api.interface.has(Difference::TolerantReceivers) {
-        return "";
-    }
-    match enums {
-        _ if api.is_tolerant => ".read_as_tolerant_client()",
+fn leniency(options: &Options) -> &'static str {
+    match options.enums {
+        _ if options.is_tolerant => ".read_as_tolerant_client()",
         Enums::Open => ".read_as_client()",
         Enums::Closed => "",
     }

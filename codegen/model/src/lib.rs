@@ -12,8 +12,7 @@
 //! #     let (mut sources, mut diagnostics) = Default::default();
 //! #     let workspace = Workspace::load_with_overlays("openapi.yaml".as_ref(), &[], &files, &mut sources, &mut diagnostics).unwrap();
 //! #     let resolver = Resolver::new(&workspace, Version::of(workspace.root(), &mut diagnostics).unwrap());
-//! #     let settings = counterpart_openapi::Settings { name: "pets".to_owned(), version: None };
-//! #     counterpart_openapi::lower_with_options(&resolver, &settings, &Default::default()).0.unwrap().contract
+//! #     counterpart_openapi::lower(&resolver, &Default::default()).0.unwrap().contract
 //! # };
 //! let document = "
 //! openapi: 3.1.0
@@ -38,7 +37,6 @@ mod fault;
 mod forms;
 #[doc(hidden)]
 pub mod graph;
-pub mod interface;
 mod literal;
 mod name;
 mod operation;
@@ -55,7 +53,6 @@ pub mod references;
 mod remainder;
 mod request_types;
 pub mod rpc;
-pub mod runtime;
 mod security;
 mod types;
 mod visit;

@@ -85,7 +85,7 @@ pub struct Operation {
     pub deprecated: bool,
     pub method: Method,
     pub path: PathTemplate,
-    /// The `servers` of the operation, or else of its path. Only the interface `v3` reads them.
+    /// The `servers` of the operation, or else of its path.
     pub servers: Vec<crate::Server>,
     pub served: Served,
     pub service: ServiceId,

@@ -1,13 +1,13 @@
 //! Converts OpenAPI 3.0 to 3.2 documents to the model of a contract.
 //!
-//! [`lower_with_options`] reads schemas, parameters, responses and the rest into types that can be
+//! [`lower()`] reads schemas, parameters, responses and the rest into types that can be
 //! generated. A keyword that is not supported is reported, and never ignored silently.
 //!
 //! ```
 //! use counterpart_diagnostic::{Diagnostics, Sources};
 //! use counterpart_document::load::{Version, Workspace};
 //! use counterpart_document::resolve::Resolver;
-//! use counterpart_openapi::{Options, Settings, lower_with_options};
+//! use counterpart_openapi::{Options,  lower};
 //!
 //! let document = "
 //! openapi: 3.1.0
@@ -21,9 +21,9 @@
 //! let workspace = Workspace::load_with_overlays(path, &[], &files, &mut sources, &mut diagnostics);
 //! let workspace = workspace.unwrap();
 //! let version = Version::of(workspace.root(), &mut diagnostics).unwrap();
-//! let settings = Settings { name: "pets".to_owned(), version: None };
+//! let options = Options { name: "pets".to_owned(), ..Options::default() };
 //! let resolver = Resolver::new(&workspace, version);
-//! let (lowered, _) = lower_with_options(&resolver, &settings, &Options::default());
+//! let (lowered, _) = lower(&resolver, &options);
 //! assert_eq!(lowered.unwrap().contract.operations[0].names.method, "remove_pets");
 //! ```
 //!
@@ -33,7 +33,6 @@
 mod expand;
 mod files;
 pub mod identifiers;
-mod legacy;
 pub mod lower;
 mod remainder;
 
@@ -42,15 +41,13 @@ pub use lower::names::Naming;
 pub use lower::names::keep::keep_names;
 pub use lower::paging::{PageOptions, PageReport, PageRule, PageSuggestion, Suggestions};
 pub use lower::schema::literal;
-pub use lower::{Lowered, Options, QueryMethod, Selection, Settings, lower_with_options};
+pub use lower::{Lowered, Options, QueryMethod, Selection, lower};
 pub use remainder::{add_written_values, remainder};
 
 #[doc(hidden)]
 pub use {
     expand::expand_for_progenitor,
     files::{DiscriminatorValues, MergeEffect},
-    legacy::{load, lower, resolve},
-    lower::lower_with_patterns,
     lower::names::keep::renamed_types,
     lower::overlay::{member_step, node_at, quoted as path_string},
     lower::paging::{

@@ -30,7 +30,6 @@ mod client;
 mod defects;
 mod dependencies;
 mod document;
-mod legacy;
 mod options;
 mod output;
 mod panics;
@@ -45,6 +44,3 @@ pub use progenitor::{
     CrateVers, GenerationSettings, HooksMode, InterfaceStyle, TagStyle, TypeImpl, TypePatch,
 };
 pub use progenitor_impl::UnknownPolicy;
-
-#[doc(hidden)]
-pub use legacy::*;

@@ -120,7 +120,6 @@ mod salvage;
 mod schema;
 mod unrecognized;
 mod update;
-mod v1;
 mod violation;
 
 pub use k8s_openapi::{self, ClusterResourceScope, NamespaceResourceScope};
@@ -130,11 +129,9 @@ pub use patch::merge_patch;
 pub use serde_json::Value;
 pub use unrecognized::Unrecognized;
 pub use update::validate_update;
-#[doc(hidden)]
-pub use v1::{Incoming, Outgoing};
 pub use violation::{Violation, Violations};
 
-/// Only for generated code. What a release has generated keeps compiling with all of 0.1.
+/// Only for generated code.
 #[doc(hidden)]
 pub mod __private {
     pub use crate::cel::Rules;

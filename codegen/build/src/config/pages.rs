@@ -1,7 +1,6 @@
 //! The rules for pages of a saved crate, for `counterpart conform`.
 
-use counterpart_model::interface::Difference;
-use counterpart_openapi::{Settings, lower_with_options};
+use counterpart_openapi::lower;
 
 use super::{Owner, Purpose};
 use crate::document::{errors, lowering_options};
@@ -32,13 +31,12 @@ impl SavedPages {
     /// A rule may lack `first`, since a server can show that number.
     pub fn apply(&self, document: &mut LoadedDocument) -> Result<(), String> {
         let mut options = lowering_options(&self.build);
-        options.differences.remove(&Difference::RequiredFirstPage);
         options.pages.clone_from(&self.build.pages);
-        let settings = Settings { name: self.build.contract_name(), version: None };
+        options.pages.assumes_first_page = true;
 
         let contract = {
             let resolver = document.resolver();
-            let (lowered, diagnostics) = lower_with_options(&resolver, &settings, &options);
+            let (lowered, diagnostics) = lower(&resolver, &options);
             let lowered = lowered.ok_or_else(|| errors(&diagnostics, &document.sources))?;
             let faults = [lowered.unknown_selections, lowered.pages.errors].concat();
             if !faults.is_empty() {

@@ -14,7 +14,7 @@ use counterpart_document::load::{Files, Version, Workspace};
 use counterpart_document::resolve::Resolver;
 use counterpart_emit::Sides;
 use counterpart_model::Contract;
-use counterpart_openapi::{Lowered, Options, QueryMethod, Settings};
+use counterpart_openapi::{Lowered, Options, QueryMethod};
 use counterpart_proto::openapi::{Forms, MARKER};
 
 use crate::build::Build;
@@ -222,7 +222,7 @@ impl LoadedDocument {
 
 /// The options with which the document of a build is lowered.
 pub(crate) fn lowering_options(build: &Build) -> Options {
-    let mut options = Options::default();
+    let mut options = Options { name: build.contract_name(), ..Options::default() };
     options.selection = build.selection.clone();
     options.format_types = build.own.format_types();
     options.naming = build.naming.clone();
@@ -284,11 +284,7 @@ fn lower_for_tools<'w>(
     options.is_for_progenitor = false;
     // Webhooks are neither served nor called, so their faults must not be reported.
     options.omits_webhooks = true;
-    counterpart_openapi::lower_with_options(
-        resolver,
-        &Settings { name: build_for_tools().contract_name(), version: None },
-        &options,
-    )
+    counterpart_openapi::lower(resolver, &options)
 }
 
 /// Adds [`REST_DOCUMENT`] to other files, such as overlays.

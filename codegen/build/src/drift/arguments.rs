@@ -12,8 +12,7 @@ use crate::build::Build;
 
 /// Returns one change for all functions that have the same first difference.
 pub(super) fn changes(build: &Build, old: &Contract, new: &Contract) -> Vec<Change> {
-    let [old, new] =
-        [old, new].map(|contract| signatures(contract, &build.settings(), build.sides));
+    let [old, new] = [old, new].map(|contract| signatures(contract, &build.settings()));
     let mut functions = BTreeMap::<String, Vec<String>>::new();
     for (function, after) in &new {
         if let Some(before) = old.get(function).filter(|before| before.len() == after.len())

@@ -41,7 +41,7 @@ fn borrowed_properties(
 ) -> Option<HashSet<Span>> {
     let contract = generated.product.contract.as_ref()?;
     let settings = generated.settings.filter(|_| !build.extern_schemas.is_empty())?;
-    let arranged = counterpart_emit::arranged(contract, settings, build.sides);
+    let arranged = counterpart_emit::arranged(contract, settings);
     let imported = definitions(&arranged).filter(|one| one.choices.import.is_some());
     let imported: HashSet<Span> = imported.map(|one| one.origin.span).collect();
 

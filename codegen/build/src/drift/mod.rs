@@ -24,7 +24,7 @@ use std::path::{Path, PathBuf};
 
 use counterpart_check::verdict::Change;
 use counterpart_diagnostic::render::escape;
-use counterpart_emit::{File, Settings, Sides};
+use counterpart_emit::{File, Options, Sides};
 
 use self::advice::{Outcome, RUN_DIFF};
 use crate::build::Build;
@@ -134,7 +134,7 @@ pub(crate) struct Crate<'c> {
     pub(crate) folder: &'c Path,
     pub(crate) product: &'c Product,
     /// The settings that the product was emitted with.
-    pub(crate) settings: Option<&'c Settings>,
+    pub(crate) settings: Option<&'c Options>,
 }
 
 /// A file of the old crate that's missing, or can't be read back.

@@ -7,7 +7,7 @@ use std::collections::BTreeMap;
 use std::fs;
 use std::path::Path;
 
-use counterpart_emit::{File, Settings, Sides};
+use counterpart_emit::{File, Options, Sides};
 use counterpart_model::{Contract, Shape, TypeId};
 
 use super::{
@@ -26,7 +26,7 @@ pub(super) struct Lender<'b> {
     module: &'b str,
     build: Build,
     contract: Contract,
-    settings: Settings,
+    settings: Options,
     dialect: Dialect,
     schemas: BTreeMap<Place, TypeId>,
 }
@@ -84,7 +84,7 @@ impl<'b> Lender<'b> {
         borrower: &Build,
         (contract, dialect): (&Contract, Dialect),
         places: &[(&Place, TypeId)],
-        settings: &mut Settings,
+        settings: &mut Options,
     ) -> Result<Option<String>, String> {
         let module = self.module;
         // Conversion moves the lender's `definitions`, but not ours. Matching them up would remove
@@ -108,11 +108,10 @@ impl<'b> Lender<'b> {
         let lender = counterpart_emit::Lender {
             module,
             contract: &self.contract,
-            settings: &self.settings,
-            sides: self.build.sides,
+            options: &self.settings,
             schemas,
         };
-        let declared = counterpart_emit::borrow_types(contract, borrower.sides, settings, &lender);
+        let declared = counterpart_emit::borrow_types(contract, settings, &lender);
         local.extend(
             declared.map_err(|messages| messages.join("\n") + &self.help(borrower, dialect))?,
         );

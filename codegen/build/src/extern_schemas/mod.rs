@@ -12,7 +12,7 @@ use std::path::{Path, PathBuf};
 
 use counterpart_diagnostic::{SourceId, Sources};
 use counterpart_document::load::Workspace;
-use counterpart_emit::{SchemaCrate, Settings};
+use counterpart_emit::{Options, SchemaCrate};
 use counterpart_model::{Contract, Definition, TypeId};
 
 use self::contract_crate::Lender;
@@ -40,7 +40,7 @@ pub(crate) fn find(
     build: &Build,
     (contract, dialect): (&Contract, Dialect),
     product: &Product,
-) -> Result<(Settings, Vec<String>), String> {
+) -> Result<(Options, Vec<String>), String> {
     let mut settings = build.settings();
     let mut notes = Vec::new();
     if build.extern_schemas.is_empty() {
@@ -85,16 +85,14 @@ pub(crate) fn find(
         notes.extend(note_on_local_types(&local, &unfit(file.module)));
         crates.push(SchemaCrate { module: file.module, contract: &file.contract, schemas });
     }
-    let enums = build.options(None).enums;
-    settings.shared = counterpart_emit::shared_types(contract, &crates, &settings, enums).map_err(
-        |mut messages| {
+    settings.shared =
+        counterpart_emit::shared_types(contract, &crates, &settings).map_err(|mut messages| {
             messages.extend(files.iter().filter_map(|file| file.advice_on_dialect(dialect)));
             let differing =
                 files.iter().filter(|file| file.build.merges_files != build.merges_files);
             messages.extend(differing.map(|file| advice_on_merging(file.module)));
             messages.join("\n")
-        },
-    )?;
+        })?;
 
     places.retain(|_, id| !crates.iter().any(|one| one.schemas.contains_key(id)));
     for (path, lender) in &lenders {

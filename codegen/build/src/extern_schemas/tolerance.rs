@@ -62,7 +62,7 @@ pub(super) fn note_on_enums(
 ) -> Option<String> {
     let lender = borrower.extern_options(module)?;
     let (own, other) = (borrower.options(None).enums, lender.options(None).enums);
-    if own == other || !shared.depends_on_enums(contract, module, counterpart_emit::Interface::V4) {
+    if own == other || !shared.depends_on_enums(contract, module) {
         return None;
     }
 

@@ -98,8 +98,7 @@ impl Advice {
         if !self.renamed.is_empty() && !build.only_types {
             let mut settings = build.settings();
             settings.former_names.clone_from(&self.renamed);
-            self.keeps_items =
-                counterpart_emit::keeps_items(merged, unmerged, &settings, build.sides);
+            self.keeps_items = counterpart_emit::keeps_items(merged, unmerged, &settings);
         }
 
         // An alias is a root entry's own name, so it's no sign that a move has renamed a type.

@@ -114,11 +114,7 @@ impl Stages for Protos {
         let contract = self.0.contract();
         let descriptors = self.0.descriptors();
         let input = rpc::Input { contract, descriptors, options: &with_grpc_runtime(options) };
-        let (files, outline) = rpc::emit_with_outline(
-            input,
-            counterpart_emit::Interface::V4,
-            &mut product.diagnostics,
-        );
+        let (files, outline) = rpc::emit(input, &mut product.diagnostics);
         product.files = files;
         if let Layout::Crate(_) = options.layout {
             let document = openapi::document(&self.0, build.document_forms(), &options.header());

@@ -40,9 +40,7 @@ impl Build {
         let old = without.and_then(|old| old.product.contract.as_ref());
         is_useful
             && !with.product.diagnostics.iter().any(is_fault)
-            && old.is_none_or(|old| {
-                counterpart_emit::keeps_items(new, old, &self.settings(), self.sides)
-            })
+            && old.is_none_or(|old| counterpart_emit::keeps_items(new, old, &self.settings()))
     }
 }
 

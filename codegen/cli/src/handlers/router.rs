@@ -5,7 +5,7 @@ use counterpart_model::Contract;
 
 /// An expression for the router of the generated crate, in which `app` handles everything.
 pub(crate) fn router(contract: &Contract, api: &str, app: &str) -> String {
-    let router = router_outline(contract, counterpart_emit::Interface::V4);
+    let router = router_outline(contract);
     let path = format!("{api}::server::{}", router.name);
     let keys = format!("{api}::counterpart::server::CursorKeys");
     let cursor_keys = format!(

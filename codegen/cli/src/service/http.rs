@@ -149,7 +149,7 @@ fn credential_parts(
     credentials: &str,
 ) -> [(&'static str, String); 5] {
     let api = project.library();
-    let names = router_outline(contract, counterpart_emit::Interface::V4);
+    let names = router_outline(contract);
     let router = handlers::router(contract, &api, "App::default()");
     [
         ("Client::new(url)", format!("Client::new(url){credentials}")),

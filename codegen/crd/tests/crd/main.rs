@@ -52,6 +52,7 @@ fn of_folder(files: &[(&str, &[u8])]) -> Output {
         command: "cargo test".to_owned(),
         source: "crds".to_owned(),
         evolution: None,
+        ..Options::default()
     };
     let files = model
         .as_ref()

@@ -32,13 +32,6 @@ pub fn loss_report(diagnostics: &Diagnostics, sources: Option<&Sources>, style: 
     entries.iter().map(|((kind, ..), losses)| entry(*kind, losses, sources, style)).collect()
 }
 
-/// Superseded by [`loss_report`].
-#[doc(hidden)]
-#[must_use]
-pub fn losses(diagnostics: &Diagnostics, style: Style) -> String {
-    loss_report(diagnostics, None, style)
-}
-
 /// Returns the diagnostics that [`loss_report`] doesn't cover.
 #[must_use]
 pub fn without_losses(diagnostics: &Diagnostics) -> Vec<&Diagnostic> {

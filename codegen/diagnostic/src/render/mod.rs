@@ -9,7 +9,7 @@ mod losses;
 mod text;
 
 pub use json::{json, json_line, json_object};
-pub use losses::{loss_report, losses, missing_operations, without_losses};
+pub use losses::{loss_report, missing_operations, without_losses};
 pub use text::{summary, text, text_of};
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Default)]

@@ -2,21 +2,18 @@
 
 use std::collections::BTreeMap;
 
-use counterpart_model::interface::Difference;
 use counterpart_model::references::{in_definition, in_media, in_type};
 use counterpart_model::{
     Additional, Assertion, Contract, Definition, Direction, Member, OneWay, Presence, Shape,
     TypeId, Types,
 };
 
-use crate::interface::Interface;
-
 const REQUEST: Direction = Direction { request: true, response: false };
 const RESPONSE: Direction = Direction { request: false, response: true };
 
 /// Gives requests a type of their own where a property is only sent or only required in one
 /// direction. Returns whether there is one.
-pub(super) fn split(contract: &mut Contract, interface: Interface) -> bool {
+pub(super) fn split(contract: &mut Contract) -> bool {
     let requests = add_request_types(&mut contract.types);
     let mut use_requests = |id: &mut TypeId| *id = requests.get(id).copied().unwrap_or(*id);
     for id in requests.values() {
@@ -30,22 +27,10 @@ pub(super) fn split(contract: &mut Contract, interface: Interface) -> bool {
         in_media(operation.body.iter_mut().flat_map(|body| &mut body.media), &mut use_requests);
     }
     let ids: Vec<TypeId> = contract.types.iter().map(|(id, _)| id).collect();
-    // Without this difference, a type that only requests have contains the response types of its
-    // parts.
-    let is_replaced = |id: &TypeId| {
-        interface.has(Difference::NestedRequestTypes) || contract.types.get(*id).choices.is_shared
-    };
-    let parts: BTreeMap<TypeId, TypeId> = requests
-        .iter()
-        .filter(|(id, _)| is_replaced(id))
-        .map(|(id, request)| (*id, *request))
-        .collect();
     for id in ids {
         let definition = contract.types.get_mut(id);
         if definition.direction == REQUEST {
-            in_definition(definition, &mut |part| {
-                *part = parts.get(part).copied().unwrap_or(*part);
-            });
+            in_definition(definition, &mut use_requests);
         }
         fit(definition);
     }

@@ -17,12 +17,10 @@
 //! - Its unions have different discriminators, such as `kind` and `type`.
 //! - It's shared with other contracts, which may use it outside a union.
 //!
-//! The model calls the discriminator a *tag*. Interfaces without [`Difference::RequestTypes`]
-//! always keep the field.
+//! The model calls the discriminator a *tag*.
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use counterpart_model::interface::Difference;
 use counterpart_model::references::{in_assertions, in_contract, in_shape, in_type};
 use counterpart_model::{
     Contract, Literal, Member, Operation, Presence, Shape, TaggedUnion, Type, TypeId, Types,
@@ -30,7 +28,6 @@ use counterpart_model::{
 };
 
 use super::directions;
-use crate::interface::Interface;
 
 /// Whether a discriminator field that a struct has kept can contradict its variant.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -62,10 +59,8 @@ pub(super) fn remove(contract: &mut Contract) -> bool {
 ///
 /// For example, if only such an operation returns a `Cat` outside its `Pet` union, then generating
 /// that operation for the client adds a field to the `Cat` that handlers use.
-pub fn skipped_operations_change_types(contract: &Contract, interface: Interface) -> bool {
-    if !interface.has(Difference::RequestTypes)
-        || !contract.all_operations().any(Operation::is_skipped)
-    {
+pub fn skipped_operations_change_types(contract: &Contract) -> bool {
+    if !contract.all_operations().any(Operation::is_skipped) {
         return false;
     }
 
@@ -75,7 +70,7 @@ pub fn skipped_operations_change_types(contract: &Contract, interface: Interface
     handled.prune();
 
     let [with, without] = [contract.clone(), handled].map(|mut contract| {
-        directions::split(&mut contract, interface);
+        directions::split(&mut contract);
         let ids = only_variants(&mut contract).into_keys();
         ids.map(|id| contract.types.get(id).name.rust.clone()).collect::<BTreeSet<_>>()
     });

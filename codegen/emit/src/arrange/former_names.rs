@@ -7,7 +7,6 @@
 
 use std::collections::BTreeMap;
 
-use counterpart_model::interface::Difference;
 use counterpart_model::references::in_type;
 use counterpart_model::{
     Contract, Definition, Shape, TaggedUnion, Type, TypeId, Types, UntaggedUnion,
@@ -15,20 +14,15 @@ use counterpart_model::{
 
 use super::arranged;
 use crate::context::scope::Scope;
-use crate::options::{Settings, Sides};
+use crate::options::Options;
 use crate::print::Sheet;
 use crate::types::arguments_struct;
 
 /// Returns true if the code for `merged` has every type, field and variant of the code for
 /// `unmerged`. `settings` has the former names.
-pub fn keeps_items(
-    merged: &Contract,
-    unmerged: &Contract,
-    settings: &Settings,
-    sides: Sides,
-) -> bool {
-    let new = arranged(merged, settings, sides).types;
-    let old = arranged(unmerged, settings, sides).types;
+pub fn keeps_items(merged: &Contract, unmerged: &Contract, options: &Options) -> bool {
+    let new = arranged(merged, options).types;
+    let old = arranged(unmerged, options).types;
 
     let mut by_name = BTreeMap::new();
     for (id, Definition { name, choices, .. }) in new.iter() {
@@ -70,8 +64,8 @@ pub(super) fn items(
 
 /// Records the former names in `arranged`, including those of request types, which are derived from
 /// `lowered`.
-pub(crate) fn add(arranged: &mut Types, lowered: &Types, settings: &Settings) {
-    if settings.former_names.is_empty() {
+pub(crate) fn add(arranged: &mut Types, lowered: &Types, options: &Options) {
+    if options.former_names.is_empty() {
         return;
     }
 
@@ -80,8 +74,8 @@ pub(crate) fn add(arranged: &mut Types, lowered: &Types, settings: &Settings) {
     let requests: BTreeMap<&String, String> = (lowered.request_types().into_iter())
         .map(|(id, request)| (&lowered.get(id).name.rust, request))
         .collect();
-    let mut names = settings.former_names.clone();
-    for (former, name) in &settings.former_names {
+    let mut names = options.former_names.clone();
+    for (former, name) in &options.former_names {
         if let Some(request) = requests.get(name) {
             names.entry(format!("{former}Request")).or_insert_with(|| request.clone());
         }
@@ -101,7 +95,6 @@ pub(crate) fn print(definition: &Definition, scope: &Scope<'_>, sheet: &mut Shee
         let mut aliases = vec![format!("{} as {former}", name.rust)];
         if let Shape::Object(object) = &definition.shape
             && choices.import.is_none()
-            && scope.interface.has(Difference::Setters)
             && let Some(fields) = arguments_struct(&name.rust, object, scope)
             && let Some(former) = arguments_struct(former, object, scope)
         {

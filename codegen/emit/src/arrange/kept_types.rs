@@ -11,7 +11,7 @@ use counterpart_model::{Contract, Definition, Presence, Shape, TypeId, Types};
 
 use super::arranged;
 use super::former_names::items;
-use crate::options::{Enums, Options, Settings};
+use crate::options::{Enums, Options};
 
 /// Adds each type of `earlier` that `contract` is missing, or has in another shape. The operations
 /// then use a type with a new name. Returns both names for each of those.
@@ -19,9 +19,8 @@ pub fn keep_types(
     contract: &mut Contract,
     earlier: &Contract,
     options: &Options,
-    settings: &Settings,
 ) -> Vec<[String; 2]> {
-    let [old, new] = [earlier, contract].map(|one| arranged(one, settings, options.sides).types);
+    let [old, new] = [earlier, contract].map(|one| arranged(one, options).types);
     let (in_old, in_new) = (by_name(&old), by_name(&new));
     let is_kept = |name: &String| {
         let Some(before) = in_old.get(name) else { return true };

@@ -35,69 +35,44 @@ pub use kept_types::keep_types;
 pub(crate) use listed_strings::lists_strings;
 
 use counterpart_model::Contract;
-use counterpart_model::interface::Difference;
-use counterpart_model::runtime::Capability;
 
 use crate::custom_types;
 use crate::extern_types::shared;
-use crate::interface::Interface;
-use crate::options::{Settings, Sides};
+use crate::options::{Options, Sides};
 
 /// Returns the contract with the types that its generated code has.
 #[doc(hidden)]
-pub fn arranged(contract: &Contract, settings: &Settings, sides: Sides) -> Contract {
-    let interface = settings.interface;
-    let shared = shared::with_shared(contract, settings);
-    let mut chosen = custom_types::with_choices(&shared, settings);
-    if settings.keeps_undeclared {
+pub fn arranged(contract: &Contract, options: &Options) -> Contract {
+    let shared = shared::with_shared(contract, options);
+    let mut chosen = custom_types::with_choices(&shared, options);
+    if options.keeps_undeclared {
         // This comes first, because the arrangement opens closed types that lose a property.
         undeclared::keep(chosen.to_mut());
     }
 
-    let mut contract = arrange_for(&chosen, interface, sides);
-    if interface.has(Difference::LooseObjects) && settings.is_tolerant && !sides.server() {
+    let mut contract = arrange_for(&chosen, options.sides);
+    if options.is_tolerant && !options.sides.server() {
         loose_objects::loosen(&mut contract);
     }
-    if settings.is_tolerant && settings.runtime.has(Capability::OmittedLists) {
+    if options.is_tolerant {
         omitted_lists::allow(&mut contract.types);
     }
-    former_names::add(&mut contract.types, &chosen.types, settings);
-    shared::with_imports(contract, &settings.shared)
+    former_names::add(&mut contract.types, &chosen.types, options);
+    shared::with_imports(contract, &options.shared)
 }
 
-/// Returns the contract with the types that generated code of an interface has.
-pub(crate) fn arrange_for(contract: &Contract, interface: Interface, sides: Sides) -> Contract {
-    if !interface.has(Difference::RequestTypes) {
-        return arrange_legacy(contract);
-    }
+/// Runs the steps that don't depend on the user's choices.
+pub(crate) fn arrange_for(contract: &Contract, sides: Sides) -> Contract {
     let mut contract = contract.clone();
-    let is_split = directions::split(&mut contract, interface);
+    let is_split = directions::split(&mut contract);
     if discriminators::remove(&mut contract) || is_split {
         contract.prune();
     }
-    if interface.has(Difference::ParametersWithoutNull) {
-        nulls::remove(&mut contract);
-    }
-    if interface.has(Difference::ListedStrings) {
-        listed_strings::flatten(&mut contract);
-    }
-    let sends_null = interface.has(Difference::NullFromServers) && sides.server();
-    if interface.has(Difference::ResponsesWithoutNull) && !sends_null {
+    nulls::remove(&mut contract);
+    listed_strings::flatten(&mut contract);
+    if !sides.server() {
         response_nulls::read_as_absent(&mut contract);
     }
-    if interface.has(Difference::DocumentedLimits) {
-        descriptions::complete(&mut contract);
-    }
-    contract
-}
-
-/// The types of the legacy interface keep their discriminators, and serve both directions unless
-/// that could send a `writeOnly` property back.
-fn arrange_legacy(contract: &Contract) -> Contract {
-    let mut contract = contract.clone();
-    crate::legacy::restore_fields(&mut contract);
-    if directions::split(&mut contract, Interface::Legacy) {
-        contract.prune();
-    }
+    descriptions::complete(&mut contract);
     contract
 }

@@ -1,9 +1,8 @@
 //! Optional properties that allow `null`, in types that only responses have.
 //!
 //! In a request, `null` can clear a value that a missing property leaves alone. In a response both
-//! mean that there is no value, so one `Option` is enough for a client. Servers of the interface
-//! `v3` have that form too, and write `None` by omitting the property, which must not make a
-//! response invalid.
+//! mean that there is no value, so one `Option` is enough for a client. A server keeps both, so
+//! that a handler can send `null`.
 
 use std::collections::BTreeSet;
 

@@ -98,7 +98,7 @@ fn print_method(
         }}
         ",
         docs => sheet.docs(&method_docs(operation, inputs, scope)),
-        deprecated => deprecation::print_for_method(operation, scope, sheet),
+        deprecated => deprecation::print_for_method(operation, sheet),
         allow_many_arguments => if has_many_parameters {
             sheet.line("#[allow(clippy::too_many_arguments, reason = \"all are required\")]");
         },

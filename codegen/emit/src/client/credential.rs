@@ -2,7 +2,6 @@
 
 use std::collections::BTreeSet;
 
-use counterpart_model::interface::Difference;
 use counterpart_model::{ApiKeyPlace, Contract, Operation, Scheme, SchemeKind};
 
 use super::names::credential_setter_name;
@@ -35,7 +34,7 @@ pub(super) fn print_credential_setters(selection: &str, scope: &mut Scope<'_>, s
 }
 
 fn print_plain_setter(scheme: &Scheme, scope: &mut Scope<'_>, sheet: &mut Sheet) {
-    let with_scheme = credential_setter_name(scheme, scope.contract, scope.interface);
+    let with_scheme = credential_setter_name(scheme, scope.contract);
     let scheme_name = string(&scheme.name.wire);
     let credential = scope.import("counterpart::client::Credential");
     let (parameters, constructor) = parameters_and_constructor(&scheme.kind, scope);
@@ -80,38 +79,25 @@ fn parameters_and_constructor(kind: &SchemeKind, scope: &mut Scope<'_>) -> (Stri
 }
 
 fn print_oauth2_setter(scheme: &Scheme, scope: &mut Scope<'_>, sheet: &mut Sheet) {
-    let with_scheme = credential_setter_name(scheme, scope.contract, scope.interface);
+    let with_scheme = credential_setter_name(scheme, scope.contract);
     let scheme_name = string(&scheme.name.wire);
     let credential = scope.import("counterpart::client::Credential");
     let token_source = scope.import(TOKEN_SOURCE);
     let flows = flows_expression(scheme, scope);
 
-    if scope.interface.has(Difference::ScopesOfCalls) {
-        let scopes = scopes_table(scheme, scope.contract);
-        template!(
-            sheet,
-            "
-            #[must_use]
-            pub fn {with_scheme}(self, token: impl Into<{token_source}>) -> Self {{
-                let flows = {flows};
-                let scopes: &[(&str, &[&str])] = {scopes};
-                let credential = {credential}::oauth2(token, flows).with_scopes_by_request(scopes);
-                Self(self.0.with_credential({scheme_name}, credential))
-            }}
-            "
-        );
-    } else {
-        template!(
-            sheet,
-            "
-            #[must_use]
-            pub fn {with_scheme}(self, token: impl Into<{token_source}>) -> Self {{
-                let flows = {flows};
-                Self(self.0.with_credential({scheme_name}, {credential}::oauth2(token, flows)))
-            }}
-            "
-        );
-    }
+    let scopes = scopes_table(scheme, scope.contract);
+    template!(
+        sheet,
+        "
+        #[must_use]
+        pub fn {with_scheme}(self, token: impl Into<{token_source}>) -> Self {{
+            let flows = {flows};
+            let scopes: &[(&str, &[&str])] = {scopes};
+            let credential = {credential}::oauth2(token, flows).with_scopes_by_request(scopes);
+            Self(self.0.with_credential({scheme_name}, credential))
+        }}
+        "
+    );
 }
 
 fn flows_expression(scheme: &Scheme, scope: &mut Scope<'_>) -> String {

@@ -8,7 +8,6 @@ use counterpart_model::{
 
 use super::{credential_setter_name, method_name};
 use crate::context::scope::Scope;
-use crate::interface::Interface;
 use crate::operations::{argument_order, request_fields};
 use crate::print::literal::joined;
 
@@ -18,21 +17,8 @@ pub fn example_call(contract: &Contract, operation: &Operation) -> Option<String
     if request_fields(operation, &Scope::beside_types(contract, BTreeSet::new())).is_some() {
         return None;
     }
-    let arguments = arguments(contract, operation, "\"example\"")?;
+    let arguments = example_arguments(contract, operation)?;
     Some(format!("{}({})", method_name(operation, contract), joined(arguments)))
-}
-
-/// Like [`example_call`], for the interfaces before `v4`: `GetPetRequest::new(1)`.
-#[doc(hidden)]
-pub fn example_request(contract: &Contract, operation: &Operation) -> Option<String> {
-    if operation.parameters.iter().any(|parameter| parameter.name.rust == "new") {
-        return None;
-    }
-    let arguments = arguments(contract, operation, "\"example\".to_owned()")?;
-
-    // Constructors stay the same when an operation gets optional parameters.
-    let constructor = if arguments.is_empty() { "default" } else { "new" };
-    Some(format!("{}::{constructor}({})", operation.names.request, joined(arguments)))
 }
 
 /// Returns the client setters that an [`example_call`] needs to reach its handler in-process, such
@@ -81,7 +67,7 @@ fn placeholders(alternative: &Alternative, contract: &Contract) -> Option<String
             kind => authorization.push(kind),
         }
         let user = if scheme.kind == SchemeKind::Basic { "\"user\", " } else { "" };
-        let setter = credential_setter_name(scheme, contract, Interface::V4);
+        let setter = credential_setter_name(scheme, contract);
         setters.push(format!(".{setter}({user}\"placeholder\")"));
     }
     // A request only has one `Authorization` header.
@@ -90,7 +76,7 @@ fn placeholders(alternative: &Alternative, contract: &Contract) -> Option<String
 }
 
 /// A value for each required input. `text` is the one for strings.
-fn arguments(contract: &Contract, operation: &Operation, text: &str) -> Option<Vec<String>> {
+pub(crate) fn example_arguments(contract: &Contract, operation: &Operation) -> Option<Vec<String>> {
     if operation.body.as_ref().is_some_and(|body| body.required) {
         return None;
     }
@@ -102,7 +88,10 @@ fn arguments(contract: &Contract, operation: &Operation, text: &str) -> Option<V
     required.sort_by_key(|&parameter| argument_order(operation, &parameter.name.rust));
 
     let scope = Scope::beside_types(contract, BTreeSet::new());
-    required.iter().map(|parameter| example_value(scope.resolved(&parameter.ty), text)).collect()
+    required
+        .iter()
+        .map(|parameter| example_value(scope.resolved(&parameter.ty), r#""example""#))
+        .collect()
 }
 
 /// `text` is the value for a string.

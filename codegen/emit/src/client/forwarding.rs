@@ -4,7 +4,6 @@
 //! They're generated rather than provided by the runtimes' macros, so that an operation with the
 //! same name keeps it.
 
-use counterpart_model::runtime::{Capability, TargetRuntime};
 use counterpart_model::{ApiKeyPlace, Scheme, SchemeKind};
 
 use crate::print::free_name::with_suffix;
@@ -69,24 +68,16 @@ pub(crate) fn print_forwarding_methods(
 
 /// Prints the forwarding methods that come from traits. An inherent method would collide with one
 /// that the crate's owner has added under the same name.
-pub(crate) fn print_forwarding_traits(
-    protocol: Protocol<'_>,
-    runtime: TargetRuntime,
-    sheet: &mut Sheet,
-) {
+pub(crate) fn print_forwarding_traits(protocol: Protocol<'_>, sheet: &mut Sheet) {
     let (generics, module, client) = match protocol {
         Protocol::Http { .. } => ("", "counterpart::client", "Client"),
         Protocol::Grpc { .. } => ("<T: grpc::Transport>", "grpc::upstream", "Client<T>"),
     };
     let mut traits = Vec::new();
-    if matches!(protocol, Protocol::Grpc { has_response_streams: true })
-        && runtime.has(Capability::OpeningDeadlines)
-    {
+    if matches!(protocol, Protocol::Grpc { has_response_streams: true }) {
         traits.push(("ForwardOpeningDeadline", "with_opening_deadline_from"));
     }
-    if runtime.has(Capability::RequestIdForwarding) {
-        traits.push(("ForwardRequestId", "with_request_id_from"));
-    }
+    traits.push(("ForwardRequestId", "with_request_id_from"));
 
     for (name, method) in traits {
         sheet.blank();

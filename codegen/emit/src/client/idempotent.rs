@@ -3,12 +3,12 @@
 use counterpart_diagnostic::nearest_name;
 use counterpart_model::{Contract, Operation, wildcard};
 
-use crate::options::Settings;
+use crate::options::Options;
 
-/// Returns a message for each entry of [`Settings::idempotent`] that matches no operation.
-pub fn unknown_idempotent_operations(contract: &Contract, settings: &Settings) -> Vec<String> {
+/// Returns a message for each entry of [`Options::idempotent`] that matches no operation.
+pub fn unknown_idempotent_operations(contract: &Contract, options: &Options) -> Vec<String> {
     let mut messages = Vec::new();
-    for pattern in &settings.idempotent {
+    for pattern in &options.idempotent {
         if contract.operations.iter().any(|operation| is_match(pattern, operation)) {
             continue;
         }

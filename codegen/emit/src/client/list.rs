@@ -1,6 +1,5 @@
 //! The `items` and `pages` methods of a paginated operation's call.
 
-use counterpart_model::runtime::Capability;
 use counterpart_model::{
     ListEnd, Operation, OperationNames, Page, PageInput, Paging, PagingStyle, Place, Presence, Type,
 };
@@ -88,7 +87,7 @@ impl<'c> PagedList<'c> {
         // Another scope compares the types, since this one would import what it has seen.
         let mut spelling = scope.for_another_file();
         let is_output = output(self.operation, &mut spelling).ty == spelling.ty(ty);
-        if !is_output || !scope.runtime.has(Capability::DecodedItems) {
+        if !is_output {
             return None;
         }
 

@@ -12,7 +12,6 @@
 //! | `forwarding.rs` | Methods that forward a handler's deadline and token, also for gRPC |
 //! | `example.rs` | Example calls for the docs and for `init` |
 //! | `disabled.rs` | Placeholders for operations whose feature is off |
-//! | `legacy/` | `Client` and `Sender` in the interfaces before `v4` |
 //!
 //! `names.rs` keeps names from the document from colliding with built-in methods.
 
@@ -23,7 +22,6 @@ mod disabled;
 pub(crate) mod example;
 pub(crate) mod forwarding;
 mod idempotent;
-mod legacy;
 mod list;
 mod method_docs;
 mod names;
@@ -36,19 +34,15 @@ pub(crate) use names::{credential_setter_name, method_name};
 
 use std::collections::BTreeSet;
 
-use counterpart_model::interface::Difference;
-use counterpart_model::runtime::Capability;
 use counterpart_model::{Contract, Docs};
 
-use self::constructor::Constructor;
+use self::constructor::print_constructor;
 use self::credential::print_credential_setters;
 use self::forwarding::{Protocol, print_forwarding_methods, print_forwarding_traits, schemes_call};
-use self::servers::ServerConstant;
 use crate::context::layout::{Modules, Part};
 use crate::context::scope::Scope;
 use crate::options::File;
 use crate::print::docs::{Paragraphs, one_line};
-use crate::print::literal::string;
 use crate::print::{Sheet, template};
 
 const CREDENTIAL_SELECTION: &str = "Each request includes every credential listed in its \
@@ -60,16 +54,11 @@ pub(crate) fn client_files(contract: &Contract, modules: &Modules<'_>) -> Vec<Fi
     let docs =
         Paragraphs::sentence(format!("The client for the `{}` contract.", contract.name.wire))
             .and_line(modules.header);
-    let has_calls = modules.interface.has(Difference::OwnedCalls);
     let mut scope = client_scope("Client", modules);
     let mut sheet = Sheet::default();
     let mut files = Vec::new();
     if modules.is_split() {
-        if has_calls {
-            modules.print_parts(|_| Vec::new(), &mut sheet);
-        } else {
-            modules.print_modules(&mut sheet);
-        }
+        modules.print_parts(|_| Vec::new(), &mut sheet);
         files = modules.part_files("client", &docs, |part, root| {
             part_text(part, root, scope.for_another_file())
         });
@@ -81,11 +70,7 @@ pub(crate) fn client_files(contract: &Contract, modules: &Modules<'_>) -> Vec<Fi
         files.push(disabled::disabled_file(modules));
     }
 
-    if has_calls {
-        print_client(modules, &mut scope, &mut sheet);
-    } else {
-        legacy::print_client(modules, &mut scope, &mut sheet);
-    }
+    print_client(modules, &mut scope, &mut sheet);
     let root = File { path: "client.rs".to_owned(), text: scope.file_text(&docs, sheet) };
     std::iter::once(root).chain(files).collect()
 }
@@ -96,11 +81,7 @@ pub(crate) fn sender_file(modules: &Modules<'_>) -> File {
     let mut scope = client_scope("Sender", modules);
     let mut sheet = Sheet::default();
     scope.glob("super::operations");
-    if modules.interface.has(Difference::OwnedCalls) {
-        print_sender(contract, &mut scope, &mut sheet);
-    } else {
-        legacy::print_sender(contract, &mut scope, &mut sheet);
-    }
+    print_sender(contract, &mut scope, &mut sheet);
     let docs = Paragraphs::sentence("A client that sends webhooks and callbacks.")
         .and_line(modules.header);
     File { path: "sender.rs".to_owned(), text: scope.file_text(&docs, sheet) }
@@ -112,27 +93,13 @@ fn client_scope<'c>(client: &'c str, modules: &Modules<'c>) -> Scope<'c> {
     declared.extend(
         names.flat_map(|names| [&names.request, &names.response, &names.error]).map(String::as_str),
     );
-    let mut scope = Scope::beside_types(modules.contract, declared);
-    scope.runtime = modules.runtime;
-    scope.with_interface(modules.interface)
+    Scope::beside_types(modules.contract, declared)
 }
 
 fn part_text(part: &Part<'_, '_>, root: &str, mut scope: Scope<'_>) -> String {
     let mut sheet = Sheet::default();
     scope.module("super", "Client");
-    if scope.interface.has(Difference::OwnedCalls) {
-        print_part(part, root, &mut scope, &mut sheet);
-    } else {
-        template!(
-            sheet,
-            "
-            impl Client {{
-                {methods}
-            }}
-            ",
-            methods => legacy::print_methods(part, root, &mut scope, &mut sheet),
-        );
-    }
+    print_part(part, root, &mut scope, &mut sheet);
     scope.file_text(&part.docs, sheet)
 }
 
@@ -158,13 +125,9 @@ fn print_part(part: &Part<'_, '_>, root: &str, scope: &mut Scope<'_>, sheet: &mu
 fn print_client(modules: &Modules<'_>, scope: &mut Scope<'_>, sheet: &mut Sheet) {
     let contract = modules.contract;
     let servers = servers::server_constants(contract);
-    let has_forwarding = modules.interface.has(Difference::UpstreamCalls)
-        && modules.runtime.has(Capability::UpstreamCalls);
-    let forwarding_schemes = if modules.runtime.has(Capability::ForwardingSchemes) {
-        schemes_call(&contract.schemes)
-    } else {
-        String::new()
-    };
+    let forwarding_schemes = schemes_call(&contract.schemes);
+    let protocol = Protocol::Http { schemes: &forwarding_schemes };
+    let is_taken = |name: &str| names::is_from_document(name, contract);
 
     sheet.blank();
     template!(
@@ -191,55 +154,19 @@ fn print_client(modules: &Modules<'_>, scope: &mut Scope<'_>, sheet: &mut Sheet)
         allow_unused => if !modules.has_features() {
             sheet.line(r#"#[allow(unused_imports, reason = "may be unused")]"#);
         },
-        new => client_constructor(modules, &servers, scope).print(modules, scope, sheet),
+        new => print_constructor(modules, &servers, scope, sheet),
         credential_setters => print_credential_setters(CREDENTIAL_SELECTION, scope, sheet),
         with_server => if !servers.is_empty() {
             servers::print_server_setter("with_server", scope, sheet);
         },
-        forwarding_methods => if has_forwarding {
-            print_forwarding_methods(
-                Protocol::Http { schemes: &forwarding_schemes },
-                |name| names::is_from_document(name, contract, modules.interface),
-                sheet,
-            );
-        },
-        forwarding_traits => if has_forwarding {
-            let protocol = Protocol::Http { schemes: &forwarding_schemes };
-            print_forwarding_traits(protocol, modules.runtime, sheet);
-        },
+        forwarding_methods => print_forwarding_methods(protocol, is_taken, sheet),
+        forwarding_traits => print_forwarding_traits(protocol, sheet),
         server_constants => servers::print_constants(&servers, scope, sheet),
         operations => if !modules.is_split() {
             modules.whole(|part, root| print_part(part, root, scope, sheet));
         },
         docs => sheet.docs(&client_docs(contract)),
     );
-}
-
-fn client_constructor(
-    modules: &Modules<'_>,
-    servers: &[ServerConstant],
-    scope: &mut Scope<'_>,
-) -> Constructor {
-    let client = if modules.is_tolerant { "tolerant client" } else { "client" };
-    let mut docs = Paragraphs::sentence(format!(
-        "Creates a {client}. `server` is either a base URL or a transport, such as an in-process \
-         service."
-    ));
-    if !servers.is_empty() {
-        let rules = servers::selection_docs("server", modules.contract);
-        docs = docs.and(format!(
-            "If you pass a URL, the client also uses operation-specific servers. {rules}"
-        ));
-    }
-
-    let into_transport = scope.import("counterpart::client::IntoTransport");
-    let main_url = string(&modules.contract.main_url());
-    let servers = servers::server_list(servers);
-    Constructor {
-        docs,
-        parameter: format!("server: impl {into_transport}"),
-        runtime_call: format!("for_server(server, {main_url}, {servers})"),
-    }
 }
 
 /// Prints the contents of `sender.rs`, in the same order as [`print_client`].

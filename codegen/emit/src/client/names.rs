@@ -3,10 +3,8 @@
 //! Clients and calls have built-in methods, which mean the same in every crate. A name from the
 //! document that collides with one gets a trailing underscore.
 
-use counterpart_model::interface::Difference;
 use counterpart_model::{Contract, Operation, Scheme};
 
-use crate::interface::Interface;
 use crate::print::free_name::with_suffix;
 
 /// The methods from the runtime's `generated_client!` macro, plus `with_server` and `clone`.
@@ -46,14 +44,10 @@ pub(crate) fn method_name(operation: &Operation, contract: &Contract) -> String 
 }
 
 /// Returns `with_token` for a security scheme named `token`.
-pub(crate) fn credential_setter_name(
-    scheme: &Scheme,
-    contract: &Contract,
-    interface: Interface,
-) -> String {
+pub(crate) fn credential_setter_name(scheme: &Scheme, contract: &Contract) -> String {
     let name = default_setter_name(scheme);
-    let needs_suffix = interface.has(Difference::OwnedCalls)
-        && (CLIENT_METHODS.contains(&name.as_str()) || is_operation_method(&name, contract));
+    let needs_suffix =
+        CLIENT_METHODS.contains(&name.as_str()) || is_operation_method(&name, contract);
     if !needs_suffix {
         return name;
     }
@@ -73,12 +67,9 @@ pub(super) fn setter_name(field: &str, operation: &Operation) -> String {
 }
 
 /// Returns true if an operation or a security scheme gives the client a method with this name.
-pub(super) fn is_from_document(name: &str, contract: &Contract, interface: Interface) -> bool {
+pub(super) fn is_from_document(name: &str, contract: &Contract) -> bool {
     has_operation(name, contract)
-        || contract
-            .schemes
-            .iter()
-            .any(|one| credential_setter_name(one, contract, interface) == name)
+        || contract.schemes.iter().any(|one| credential_setter_name(one, contract) == name)
 }
 
 fn default_setter_name(scheme: &Scheme) -> String {
@@ -98,7 +89,6 @@ fn has_operation(name: &str, contract: &Contract) -> bool {
 }
 
 /// Returns true if the server skips an operation, and the client has another method with its name.
-/// Released crates omit such an operation, so their programs call the other method.
 fn yields_its_name(operation: &Operation, contract: &Contract) -> bool {
     let name = operation.names.method.as_str();
     let is_pager = || {

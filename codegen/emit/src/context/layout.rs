@@ -2,12 +2,10 @@
 
 use std::collections::BTreeSet;
 
-use counterpart_model::runtime::TargetRuntime;
 use counterpart_model::{Contract, Operation};
 
 use super::features::{Condition, Features, Group, Grouping, print_groups};
 use super::module_names::{ModuleNames, file_stem};
-use crate::interface::Interface;
 use crate::options::{File, Layout, Options, Sides};
 use crate::print::Sheet;
 use crate::print::docs::Paragraphs;
@@ -17,9 +15,9 @@ const MOST_OPERATIONS: usize = 40;
 
 /// The operations of a contract, in parts: one for each service, or several for a large one.
 #[derive(Debug)]
-#[expect(clippy::struct_excessive_bools, reason = "they are independent options of the crate")]
 pub(crate) struct Modules<'a> {
     pub contract: &'a Contract,
+    pub options: &'a Options,
     /// The sentence about the origin of the files.
     pub header: &'a str,
     /// Set after the first version is published. Handlers and callers then name the version that
@@ -27,13 +25,6 @@ pub(crate) struct Modules<'a> {
     pub is_published: bool,
     /// The types of the earlier versions, such as `V1_0_0`.
     earlier_versions: Vec<String>,
-    pub interface: Interface,
-    pub runtime: TargetRuntime,
-    pub sides: Sides,
-    pub is_sdk: bool,
-    pub is_tolerant: bool,
-    /// The patterns for the names of idempotent operations.
-    pub idempotent: &'a [String],
     /// Set if traits with handlers are generated for the operations.
     pub has_handlers: bool,
     /// Set if the crate has a feature for each tag.
@@ -56,20 +47,11 @@ pub(crate) struct Part<'p, 'a> {
     pub condition: Option<&'a Condition>,
 }
 
-/// The path of the generated modules from a module that is `depth` levels below them: `crate`, or
-/// `super::super`.
-pub(crate) fn root_path(options: &Options, depth: usize) -> String {
-    match options.layout {
-        Layout::Crate(_) => "crate".to_owned(),
-        Layout::Modules => vec!["super"; depth].join("::"),
-    }
-}
-
 /// The features that a module needs.
 pub(crate) fn condition(module: &str, modules: &Modules<'_>) -> Option<&'static str> {
     let client = "feature = \"client\"";
     let server = "feature = \"server\"";
-    match (module, modules.sides) {
+    match (module, modules.options.sides) {
         ("webhooks", _) if modules.features.is_some() => Some("feature = \"webhooks\""),
         ("client" | "documented_error" | "extra", _)
         | ("operations" | "problem" | "webhooks", Sides::Client) => Some(client),
@@ -83,7 +65,7 @@ pub(crate) fn condition(module: &str, modules: &Modules<'_>) -> Option<&'static 
 }
 
 impl<'a> Modules<'a> {
-    pub(crate) fn new(contract: &'a Contract, options: &Options, header: &'a str) -> Self {
+    pub(crate) fn new(contract: &'a Contract, options: &'a Options, header: &'a str) -> Self {
         let parts = parts(contract);
         let rooted = matches!(options.layout, Layout::Crate(_));
         let versions = options.evolution.iter().flat_map(|evolution| &evolution.versions);
@@ -92,26 +74,13 @@ impl<'a> Modules<'a> {
             header,
             is_published: options.evolution.is_some(),
             earlier_versions: versions.map(|version| version.rust.clone()).collect(),
-            interface: Interface::default(),
-            runtime: TargetRuntime::Current,
-            sides: options.sides,
-            is_sdk: false,
-            is_tolerant: false,
-            idempotent: &[],
+            options,
             has_handlers: options.sides.server(),
             features: None,
             groups: Vec::new(),
             rooted,
             parts,
         }
-    }
-
-    pub(crate) fn with_interface(self, interface: Interface) -> Self {
-        Self { interface, ..self }
-    }
-
-    pub(crate) fn with_runtime(self, runtime: TargetRuntime) -> Self {
-        Self { runtime, ..self }
     }
 
     pub(crate) fn with_features(self, features: Option<&'a Features>) -> Self {
@@ -132,7 +101,7 @@ impl<'a> Modules<'a> {
     /// The modules of a contract that has a module of its own among these. Its code names no
     /// version, and its sides are exchanged.
     pub(crate) fn nested(&self, contract: &'a Contract) -> Self {
-        let has_handlers = self.sides.client();
+        let has_handlers = self.options.sides.client();
         let parts = parts(contract);
         Self {
             contract,
@@ -238,7 +207,8 @@ impl<'a> Modules<'a> {
         self.parts.iter().map(file).collect()
     }
 
-    /// See [`root_path`].
+    /// The path of the generated modules from a module that is `depth` levels below them: `crate`,
+    /// or `super::super`.
     pub(crate) fn root(&self, depth: usize) -> String {
         if self.rooted { "crate".to_owned() } else { vec!["super"; depth].join("::") }
     }

@@ -4,15 +4,12 @@
 use std::collections::BTreeSet;
 use std::rc::Rc;
 
-use counterpart_model::interface::Difference;
-use counterpart_model::runtime::TargetRuntime;
 use counterpart_model::{
     Contract, Definition, Format, IntegerRepr, Map, Pattern, Shape, Text, Tuple, Type, TypeId,
 };
 
 use super::patterns::Patterns;
 use crate::custom_types::Own;
-use crate::interface::Interface;
 use crate::options::Sides;
 use crate::print::Sheet;
 use crate::print::docs::Paragraphs;
@@ -31,11 +28,7 @@ const PRELUDE: &[(&str, &str)] = &[
 #[derive(Debug)]
 pub(crate) struct Scope<'a> {
     pub contract: &'a Contract,
-    pub interface: Interface,
     pub sides: Sides,
-    /// Only set in the `client`, `operations`, `problem`, `server` and `types` modules. Elsewhere,
-    /// ask `Modules`.
-    pub runtime: TargetRuntime,
     pub is_sdk: bool,
     /// The path of definitions: `types::`, or nothing inside that module.
     prefix: &'static str,
@@ -66,16 +59,14 @@ impl<'a> Scope<'a> {
     /// would take quadratic time.
     pub(crate) fn for_another_file(&self) -> Self {
         let scope = Self::new(self.contract, self.prefix, Rc::clone(&self.declared));
-        let Self { interface, sides, runtime, is_sdk, .. } = *self;
-        Self { interface, sides, runtime, is_sdk, ..scope }
+        let Self { sides, is_sdk, .. } = *self;
+        Self { sides, is_sdk, ..scope }
     }
 
     fn new(contract: &'a Contract, prefix: &'static str, declared: Rc<BTreeSet<&'a str>>) -> Self {
         Self {
             contract,
-            interface: Interface::default(),
             sides: Sides::default(),
-            runtime: TargetRuntime::Current,
             is_sdk: false,
             prefix,
             declared,
@@ -85,15 +76,10 @@ impl<'a> Scope<'a> {
         }
     }
 
-    pub(crate) fn with_interface(self, interface: Interface) -> Self {
-        Self { interface, ..self }
-    }
-
     /// The attribute that lets a minor release of an SDK add a field or a variant. In other crates,
     /// code that does not know of such an addition must fail to compile.
     pub(crate) fn non_exhaustive(&self) -> Option<String> {
-        let applies = self.is_sdk && self.interface.has(Difference::NonExhaustiveSdks);
-        applies.then(|| "#[non_exhaustive]".to_owned())
+        self.is_sdk.then(|| "#[non_exhaustive]".to_owned())
     }
 
     /// Imports a name of another crate and returns it, or returns its path if the file declares

@@ -8,10 +8,10 @@ use counterpart_model::{
 
 use super::schemas::{annotated, deriving, named};
 use super::{Own, needs_view, with_choices};
-use crate::options::Settings;
+use crate::options::Options;
 
 /// A message for each of the user's types and derives whose schema the contract lacks.
-pub fn unknown_choices(contract: &Contract, settings: &Settings) -> Vec<String> {
+pub fn unknown_choices(contract: &Contract, options: &Options) -> Vec<String> {
     let types = &contract.types;
     let schemas = types.iter().filter(|(_, definition)| definition.has_name());
     let schemas: Vec<&str> = schemas.map(|(_, definition)| definition.name.wire.as_str()).collect();
@@ -21,28 +21,28 @@ pub fn unknown_choices(contract: &Contract, settings: &Settings) -> Vec<String> 
         format!("the generated code has no schema `{name}`{hint}")
     };
 
-    let chosen = with_choices(contract, settings);
-    let replaced = settings.schema_types.keys().filter(|name| named(types, name).is_empty());
+    let chosen = with_choices(contract, options);
+    let replaced = options.schema_types.keys().filter(|name| named(types, name).is_empty());
     let derived =
-        annotated(settings).into_iter().filter(|name| deriving(&chosen.types, name).is_empty());
+        annotated(options).into_iter().filter(|name| deriving(&chosen.types, name).is_empty());
     replaced.chain(derived).map(|name| unknown(name)).collect()
 }
 
 /// A message for each of the user's types and derives that the contract has no place for. If there
-/// is one, the files of [`emit_with_settings`](crate::emit_with_settings) lack a choice or do not
+/// is one, the files of [`emit`](crate::emit) lack a choice or do not
 /// compile.
-pub fn refused_choices(contract: &Contract, settings: &Settings) -> Vec<String> {
+pub fn refused_choices(contract: &Contract, options: &Options) -> Vec<String> {
     let types = &contract.types;
-    let chosen = with_choices(contract, settings);
-    let mut messages = unknown_choices(contract, settings);
-    for name in settings.schema_types.keys() {
+    let chosen = with_choices(contract, options);
+    let mut messages = unknown_choices(contract, options);
+    for name in options.schema_types.keys() {
         let ids = named(types, name);
         let reason = ids.iter().find_map(|id| irreplaceable(types, *id));
         messages.extend(
             reason.map(|reason| format!("the `{name}` schema cannot use a custom type: {reason}")),
         );
     }
-    for name in annotated(settings) {
+    for name in annotated(options) {
         let ids = deriving(&chosen.types, name);
         if ids.iter().any(|id| !is_declared(&chosen.types, *id)) {
             messages.push(format!(

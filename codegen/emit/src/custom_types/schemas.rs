@@ -5,15 +5,15 @@ use std::collections::BTreeSet;
 
 use counterpart_model::{Choices, Contract, Definition, Docs, OwnType, Shape, Type, TypeId, Types};
 
-use crate::options::Settings;
+use crate::options::Options;
 use crate::print::free_name::with_suffix;
 
 /// Returns the contract with the choices of the settings.
 /// [`refused_choices`](super::refused_choices) reports those that are passed over.
-pub(crate) fn with_choices<'c>(contract: &'c Contract, settings: &Settings) -> Cow<'c, Contract> {
-    if settings.schema_types.is_empty()
-        && annotated(settings).is_empty()
-        && settings.derives.is_empty()
+pub(crate) fn with_choices<'c>(contract: &'c Contract, options: &Options) -> Cow<'c, Contract> {
+    if options.schema_types.is_empty()
+        && annotated(options).is_empty()
+        && options.derives.is_empty()
     {
         return Cow::Borrowed(contract);
     }
@@ -21,19 +21,19 @@ pub(crate) fn with_choices<'c>(contract: &'c Contract, settings: &Settings) -> C
     let types = &mut contract.types;
     let ids: Vec<TypeId> = types.iter().map(|(id, _)| id).collect();
     for id in ids {
-        types.get_mut(id).choices.derives.clone_from(&settings.derives);
+        types.get_mut(id).choices.derives.clone_from(&options.derives);
     }
-    for (name, derives) in &settings.schema_derives {
+    for (name, derives) in &options.schema_derives {
         for id in deriving(types, name) {
             types.get_mut(id).choices.derives.extend_from_slice(derives);
         }
     }
-    for (name, attributes) in &settings.schema_attributes {
+    for (name, attributes) in &options.schema_attributes {
         for id in deriving(types, name) {
             types.get_mut(id).choices.attributes.extend_from_slice(attributes);
         }
     }
-    let replaced = settings.schema_types.iter().map(|(name, own)| (named(types, name), own));
+    let replaced = options.schema_types.iter().map(|(name, own)| (named(types, name), own));
     for (ids, own) in replaced.collect::<Vec<_>>() {
         for id in &ids {
             // A component that only refers to a file of the same name.
@@ -47,8 +47,8 @@ pub(crate) fn with_choices<'c>(contract: &'c Contract, settings: &Settings) -> C
 }
 
 /// The names of the schemas that have their own derives or attributes.
-pub(crate) fn annotated(settings: &Settings) -> BTreeSet<&String> {
-    settings.schema_derives.keys().chain(settings.schema_attributes.keys()).collect()
+pub(crate) fn annotated(options: &Options) -> BTreeSet<&String> {
+    options.schema_derives.keys().chain(options.schema_attributes.keys()).collect()
 }
 
 /// The definitions of the schemas with a name, in any file.

@@ -7,7 +7,7 @@ use counterpart_diagnostic::{Diagnostic, Diagnostics, codes};
 use counterpart_model::{Additional, Contract, Definition, Shape, Type, Types};
 
 use super::with_choices;
-use crate::options::Settings;
+use crate::options::Options;
 use crate::types::is_alias;
 
 /// Returns true if the `Debug` output of a Rust type can show a secret.
@@ -50,8 +50,8 @@ pub(crate) fn shows_secret(types: &Types, ty: &Type) -> bool {
 /// A warning for each schema with a secret that a type of the user has made an alias.
 ///
 /// A type for a format causes none, since a named schema with a secret string is a newtype.
-pub fn secret_aliases(contract: &Contract, settings: &Settings) -> Diagnostics {
-    let types = &with_choices(contract, settings).types;
+pub fn secret_aliases(contract: &Contract, options: &Options) -> Diagnostics {
+    let types = &with_choices(contract, options).types;
     let has_own_type = |definition: &Definition| match &definition.shape {
         Shape::Alias(target) => definition.choices.own.is_some() || target.own().is_some(),
         _ => false,

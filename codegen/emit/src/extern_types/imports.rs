@@ -14,7 +14,7 @@ use counterpart_model::{
 use super::shared::{Fingerprints, SharedTypes, share, share_all};
 use crate::arrange::arrange_for;
 use crate::custom_types::{annotated, deriving, named};
-use crate::options::{Enums, Settings, Sides};
+use crate::options::{Options, Sides};
 
 /// A crate that is generated from a file of schemas.
 #[derive(Debug)]
@@ -28,7 +28,7 @@ pub struct SchemaCrate<'c> {
     pub schemas: BTreeMap<TypeId, TypeId>,
 }
 
-/// Finds the types that a contract takes from other crates, for [`Settings::shared`].
+/// Finds the types that a contract takes from other crates, for [`Options::shared`].
 ///
 /// # Errors
 ///
@@ -36,21 +36,20 @@ pub struct SchemaCrate<'c> {
 pub fn shared_types(
     contract: &Contract,
     crates: &[SchemaCrate<'_>],
-    settings: &Settings,
-    enums: Enums,
+    options: &Options,
 ) -> Result<SharedTypes, Vec<String>> {
     let schemas: BTreeSet<TypeId> =
         crates.iter().flat_map(|one| one.schemas.keys().copied()).collect();
     let ours = share(contract, schemas.iter().copied().collect());
-    let mut messages = refused_choices(&ours.types, settings);
+    let mut messages = refused_choices(&ours.types, options);
     // Shared types are the same for all sides.
-    let arranged = arrange_for(&ours, settings.interface, Sides::Both);
+    let arranged = arrange_for(&ours, Sides::Both);
     let mut imports = BTreeMap::new();
     for one in crates {
         let theirs = share_all(one.contract);
         let names = paired_names(&ours.types, &theirs.types, &one.schemas);
-        let theirs = arrange_for(&theirs, settings.interface, Sides::Both);
-        let mut fingerprints = Fingerprints::new(&theirs, settings.interface, enums);
+        let theirs = arrange_for(&theirs, Sides::Both);
+        let mut fingerprints = Fingerprints::new(&theirs, options.enums);
         for Pair { own, other, is_same } in pairs(&arranged.types, &theirs.types, &names) {
             if !is_same {
                 messages.push(format!(
@@ -99,9 +98,9 @@ fn cause(own: &Shape, other: &Shape) -> String {
 }
 
 /// The user's types and derives for a shared schema would not reach the crate that declares it.
-pub(super) fn refused_choices(types: &Types, settings: &Settings) -> Vec<String> {
-    let replaced = settings.schema_types.keys().map(|name| (name, named(types, name)));
-    let derived = annotated(settings).into_iter().map(|name| (name, deriving(types, name)));
+pub(super) fn refused_choices(types: &Types, options: &Options) -> Vec<String> {
+    let replaced = options.schema_types.keys().map(|name| (name, named(types, name)));
+    let derived = annotated(options).into_iter().map(|name| (name, deriving(types, name)));
     let shared = replaced
         .chain(derived)
         .filter(|(_, ids)| ids.iter().any(|id| types.get(*id).choices.is_shared));

@@ -12,18 +12,17 @@
 use std::borrow::Cow;
 use std::collections::{BTreeMap, BTreeSet};
 
-use counterpart_model::interface::Difference;
 use counterpart_model::references::in_definition;
 use counterpart_model::{Contract, Definition, Direction, Import, OneWay, Presence, Shape, TypeId};
 
 use crate::arrange::arrange_for;
+use crate::context::layout::Modules;
 use crate::context::scope::Scope;
-use crate::interface::Interface;
-use crate::options::{Enums, File, Settings, Sides};
+use crate::options::{Enums, File, Options, Sides};
 use crate::print::Sheet;
 use crate::print::docs::Paragraphs;
 use crate::print::literal::{integer, string};
-use crate::types::{Around, declare};
+use crate::types::declare;
 
 /// The types that a contract takes from other crates. [`shared_types`](super::shared_types) finds
 /// them.
@@ -41,16 +40,11 @@ pub struct SharedTypes {
 
 impl SharedTypes {
     /// Returns true if `enums` changes the declaration of a type that comes from this module.
-    pub fn depends_on_enums(
-        &self,
-        contract: &Contract,
-        module: &str,
-        interface: Interface,
-    ) -> bool {
+    pub fn depends_on_enums(&self, contract: &Contract, module: &str) -> bool {
         let shared = share(contract, self.schemas.iter().copied().collect());
-        let arranged = arrange_for(&shared, interface, Sides::Both);
-        let mut open = Fingerprints::new(&arranged, interface, Enums::Open);
-        let mut closed = Fingerprints::new(&arranged, interface, Enums::Closed);
+        let arranged = arrange_for(&shared, Sides::Both);
+        let mut open = Fingerprints::new(&arranged, Enums::Open);
+        let mut closed = Fingerprints::new(&arranged, Enums::Closed);
         arranged.types.iter().any(|(_, definition)| {
             self.imports.get(&definition.name.rust).is_some_and(|one| one.module == module)
                 && open.of(definition) != closed.of(definition)
@@ -59,15 +53,15 @@ impl SharedTypes {
 }
 
 /// Returns the contract in which the types that it offers or takes are marked as shared.
-pub(crate) fn with_shared<'c>(contract: &'c Contract, settings: &Settings) -> Cow<'c, Contract> {
-    let mut contract = if settings.is_schema_crate {
+pub(crate) fn with_shared<'c>(contract: &'c Contract, options: &Options) -> Cow<'c, Contract> {
+    let mut contract = if options.is_schema_crate {
         Cow::Owned(share_all(contract))
-    } else if settings.shared.schemas.is_empty() {
+    } else if options.shared.schemas.is_empty() {
         Cow::Borrowed(contract)
     } else {
-        Cow::Owned(share(contract, settings.shared.schemas.iter().copied().collect()))
+        Cow::Owned(share(contract, options.shared.schemas.iter().copied().collect()))
     };
-    for id in &settings.shared.borrowed {
+    for id in &options.shared.borrowed {
         contract.to_mut().types.get_mut(*id).choices.is_shared = true;
     }
     contract
@@ -118,13 +112,13 @@ pub(crate) fn with_imports(mut contract: Contract, shared: &SharedTypes) -> Cont
 pub(crate) fn print_import(
     import: &Import,
     local_name: &str,
-    around: Around<'_>,
+    modules: &Modules<'_>,
     sheet: &mut Sheet,
 ) {
     let Import { module, name, fingerprint, is_borrowed } = import;
     let renaming = if name == local_name { String::new() } else { format!(" as {local_name}") };
     // Without the key, that crate may not have the constant. The compiler then only shows its line.
-    let (key, comment) = if around.merges_files {
+    let (key, comment) = if modules.options.merges_files {
         ("`merge-files`, ", " // Both crates must set `merge-files`.")
     } else {
         ("", "")
@@ -147,19 +141,15 @@ pub(crate) fn print_import(
 }
 
 /// `fingerprints.rs` of a crate that is generated from a file of schemas.
-pub(crate) fn fingerprints_file(contract: &Contract, around: Around<'_>) -> File {
+pub(crate) fn fingerprints_file(contract: &Contract, modules: &Modules<'_>) -> File {
     let lead = "Fingerprints that let dependent crates check that these types match what they \
                 expect.";
     let mut sheet = Sheet::default();
-    sheet.file_docs(&Paragraphs::sentence(lead).and_line(around.header));
+    sheet.file_docs(&Paragraphs::sentence(lead).and_line(modules.header));
     sheet.line("#![doc(hidden)]");
-    // Where the root allows unused code, clippy would report the repetition.
-    let dead_code = if around.interface.has(Difference::UnusedCode) { "" } else { "dead_code, " };
-    sheet.line(format!(
-        "#![allow({dead_code}non_upper_case_globals, reason = \"constants are named after types\")]"
-    ));
+    sheet.line("#![allow(non_upper_case_globals, reason = \"constants are named after types\")]");
     sheet.blank();
-    let mut fingerprints = Fingerprints::new(contract, around.interface, around.enums);
+    let mut fingerprints = Fingerprints::new(contract, modules.options.enums);
     for (_, definition) in contract.types.iter() {
         if let Some(fingerprint) = fingerprints.of(definition) {
             sheet.line(format!(
@@ -180,8 +170,8 @@ pub(super) struct Fingerprints<'c> {
 }
 
 impl<'c> Fingerprints<'c> {
-    pub(super) fn new(arranged: &'c Contract, interface: Interface, enums: Enums) -> Self {
-        Self { scope: Scope::within_types(arranged).with_interface(interface), enums }
+    pub(super) fn new(arranged: &'c Contract, enums: Enums) -> Self {
+        Self { scope: Scope::within_types(arranged), enums }
     }
 
     /// Returns `None` for an alias, which each crate declares by itself.
@@ -189,8 +179,7 @@ impl<'c> Fingerprints<'c> {
         self.scope.name_patterns_after(&definition.name.rust);
         let declaration = declare(definition, self.enums, &mut self.scope)?;
         // A type with these traits needs them of its parts too.
-        let traits =
-            if self.scope.interface.has(Difference::StandardTraits) { "Eq, Hash" } else { "" };
+        let traits = "Eq, Hash";
         let entries = declaration.entries.iter().flatten();
         // The names of patterns depend on the other types of the file, so the checks of values are
         // not a part of it.

@@ -2,30 +2,21 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use counterpart_model::interface::Difference;
 use counterpart_model::{Contract, Shape};
 
 use crate::arrange::arranged;
 use crate::context::scope::Scope;
 use crate::operations::bodies::declare_body_types;
 use crate::operations::{inputs, request_fields};
-use crate::options::{Enums, Settings, Sides};
+use crate::options::{Enums, Options};
 use crate::types::declare;
 
 /// Returns the argument names of each client method and constructor, such as `get_pet` or
 /// `Pet::new`. Functions that take a struct of named arguments are left out.
-pub fn signatures(
-    contract: &Contract,
-    settings: &Settings,
-    sides: Sides,
-) -> BTreeMap<String, Vec<String>> {
+pub fn signatures(contract: &Contract, options: &Options) -> BTreeMap<String, Vec<String>> {
     let mut all = BTreeMap::new();
-    if !settings.interface.has(Difference::Setters) {
-        return all;
-    }
-    let contract = &arranged(contract, settings, sides);
-    let scope =
-        &mut Scope::beside_types(contract, BTreeSet::new()).with_interface(settings.interface);
+    let contract = &arranged(contract, options);
+    let scope = &mut Scope::beside_types(contract, BTreeSet::new());
 
     for operation in &contract.operations {
         if request_fields(operation, scope).is_none() {

@@ -1,7 +1,6 @@
 //! Types of bodies that one operation has: enums over several media types, and structs of multipart
 //! bodies.
 
-use counterpart_model::interface::Difference;
 use counterpart_model::{Content, Docs, Media, Part, Presence};
 
 use super::{content, parameter, traits};
@@ -29,7 +28,7 @@ pub(crate) fn declare_body_types(
             let mut declaration =
                 declare_multipart(&multipart_name(media, choice, stem, one), parts, scope);
             declaration.head.push_str(if one.refuses_other_parts { ", closed" } else { "" });
-            let mut attributes = traits::derives("Clone, PartialEq", [one], scope);
+            let mut attributes = traits::derives("Clone, PartialEq", [one]);
             attributes.extend(scope.non_exhaustive());
             declarations.push(Declaration { attributes, ..declaration });
         }
@@ -69,7 +68,7 @@ fn declare_choice(
     Declaration {
         keyword: "bodies",
         docs: Paragraphs::sentence("A body that can use one of several media types."),
-        attributes: traits::derives("Clone, PartialEq", media, scope),
+        attributes: traits::derives("Clone, PartialEq", media),
         head: format!("pub enum {choice}"),
         entries: Some(entries),
         ..Declaration::default()
@@ -85,19 +84,17 @@ fn declare_multipart(name: &str, parts: &[Part], scope: &mut Scope<'_>) -> Decla
         ..Declaration::default()
     };
 
-    if scope.interface.has(Difference::Setters) {
-        let optional = parts.iter().zip(&entries).filter(|(_, entry)| !entry.required);
-        let fields = optional.filter_map(|(part, entry)| {
-            let docs = part_docs(&abridged(&part.docs), part, scope);
-            Some(Settable { docs, ..settable(part, entry, scope)? })
-        });
-        declaration.setters = building::setters(fields.collect(), &entries);
+    let optional = parts.iter().zip(&entries).filter(|(_, entry)| !entry.required);
+    let fields = optional.filter_map(|(part, entry)| {
+        let docs = part_docs(&abridged(&part.docs), part, scope);
+        Some(Settable { docs, ..settable(part, entry, scope)? })
+    });
+    declaration.setters = building::setters(fields.collect(), &entries);
 
-        let required = parts.iter().filter(|part| part.presence == Presence::Required);
-        let fields = fields_struct(name, required.map(|part| kind(part, scope)), scope);
-        declaration.signature = fields.is_none().then(|| building::signature(name, &entries));
-        declaration.clauses.extend(building::constructor(&entries, fields, |_| (), scope));
-    }
+    let required = parts.iter().filter(|part| part.presence == Presence::Required);
+    let fields = fields_struct(name, required.map(|part| kind(part, scope)), scope);
+    declaration.signature = fields.is_none().then(|| building::signature(name, &entries));
+    declaration.clauses.push(building::constructor(&entries, fields, |_| ()));
     Declaration { entries: Some(entries), ..declaration }
 }
 

@@ -1,6 +1,5 @@
 //! Contents of bodies: the Rust type of a media type, and its declaration.
 
-use counterpart_model::runtime::Capability;
 use counterpart_model::{Content, Definition, Field, Kind, Media, RequestBody, Shape, Type, Types};
 
 use super::parameter;
@@ -133,8 +132,8 @@ fn framing(media: &Media, ty: &Type, scope: &Scope<'_>) -> String {
     let is_named =
         matches!(types.behind(ty), Type::Named(id) if is_of_events(&types.get(*id).shape));
     let is_text = matches!(types.behind(ty), Type::Text(_));
-    let is_quoted = is_text && media.has_quoted_strings && has_item_calls(scope);
-    let is_wrapper = describes_whole_events(types.behind(ty), types) && has_item_calls(scope);
+    let is_quoted = is_text && media.has_quoted_strings && scope.sides.client();
+    let is_wrapper = describes_whole_events(types.behind(ty), types) && scope.sides.client();
     let calls = [
         (".plain()", is_text),
         (".quoted()", is_quoted),
@@ -146,17 +145,12 @@ fn framing(media: &Media, ty: &Type, scope: &Scope<'_>) -> String {
     calls.into_iter().filter(|(_, applies)| *applies).map(|(call, _)| call).collect()
 }
 
-/// Returns true if the calls that only affect a client's items are needed and available.
-fn has_item_calls(scope: &Scope<'_>) -> bool {
-    scope.sides.client() && scope.runtime.has(Capability::StreamItems)
-}
-
 /// The call that lets a tolerant client read one item as a list of type `ty`, if that's a list.
 fn list_call(ty: &Type, scope: &Scope<'_>) -> &'static str {
     let types = &scope.contract.types;
     let Type::Array(array) = types.behind(ty) else { return "" };
     match types.behind(&array.items) {
-        _ if !has_item_calls(scope) => "",
+        _ if !scope.sides.client() => "",
         Type::Text(_) => ".list_of_strings()",
         Type::Array(_) => ".list_of_lists()",
         items if describes_whole_events(items, types) => "",
@@ -191,8 +185,7 @@ pub(super) fn text_kind(ty: &Type, scope: &Scope<'_>) -> &'static str {
 /// Returns the call that makes a server decode forms as a request's JSON, if it should: a clause
 /// for an enum, or else the whole content.
 pub(super) fn json_form(body: &RequestBody, scope: &mut Scope<'_>) -> Option<String> {
-    let is_supported = scope.sides.server() && scope.runtime.has(Capability::JsonForms);
-    let form = body.json_form.as_ref().filter(|_| is_supported)?;
+    let form = body.json_form.as_ref().filter(|_| scope.sides.server())?;
     let json = body.media.get(usize::from(form.variant))?;
     let Content::Json(ty) = &json.content else { return None };
 

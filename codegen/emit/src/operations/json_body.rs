@@ -3,7 +3,6 @@
 //!
 //! It isn't a `From` implementation, which would conflict with one that a user has already written.
 
-use counterpart_model::interface::Difference;
 use counterpart_model::{
     Additional, Content, Media, Member, Object, Operation, Part, Presence, Shape, Type,
 };
@@ -15,7 +14,6 @@ use crate::print::literal::joined;
 
 pub(super) fn print_conversion(operation: &Operation, scope: &mut Scope<'_>, sheet: &mut Sheet) {
     if scope.sides.server()
-        && scope.interface.has(Difference::Setters)
         && let Some(body) = &operation.body
         && let Some(choice) = &body.choice
         && body.media.iter().any(|media| matches!(media.content, Content::Multipart(_)))

@@ -51,10 +51,9 @@ pub(crate) fn operation_files(contract: &Contract, modules: &Modules<'_>) -> Vec
     let mut files = modules.files("operations", lead, main_types, |part, root| {
         let declared: BTreeSet<&str> =
             part.operations.iter().flat_map(|operation| main_types(operation)).collect();
-        let mut scope = Scope::beside_types(contract, declared).with_interface(modules.interface);
-        scope.sides = modules.sides;
-        scope.runtime = modules.runtime;
-        scope.is_sdk = modules.is_sdk;
+        let mut scope = Scope::beside_types(contract, declared);
+        scope.sides = modules.options.sides;
+        scope.is_sdk = modules.options.is_sdk;
         let mut sheet = Sheet::default();
         for operation in part.operations {
             for declaration in declarations(&rivals, operation, &mut scope) {
@@ -71,8 +70,7 @@ pub(crate) fn operation_files(contract: &Contract, modules: &Modules<'_>) -> Vec
     });
 
     // The first file is the module itself, which has the enums of all parts in scope.
-    let mut scope =
-        Scope::beside_types(contract, BTreeSet::new()).with_interface(modules.interface);
+    let mut scope = Scope::beside_types(contract, BTreeSet::new());
     let conversions = errors::conversions_text(modules.features, &mut scope);
     if let Some((module, conversions)) = files.first_mut().zip(conversions) {
         module.text.push('\n');

@@ -1,6 +1,5 @@
 //! Values outside of a JSON body: parameters, header fields and fields of forms.
 
-use counterpart_model::runtime::Capability;
 use counterpart_model::{
     HeaderField, Kind, Operation, Parameter, ParameterStyle, Place, Presence, Type,
 };
@@ -51,11 +50,11 @@ pub(super) fn parameter(
     };
     let mut right = format!("{source} => {} {decoding}", presence(&parameter.presence));
     if let Presence::Defaulted(value) = &parameter.presence
-        && types::building::has_accessor(&parameter.name.rust, scope)
+        && types::building::has_accessor(&parameter.name.rust)
     {
         let (ty, value) = types::typed_value(value, &parameter.ty, scope);
         right = format!("{right} default {ty} = {value}");
-        if let Some(value) = default_value(&parameter.presence, scope) {
+        if let Some(value) = default_value(&parameter.presence) {
             right = format!("{right} => {}", string(&value));
         }
     }
@@ -139,7 +138,7 @@ pub(super) fn form_field(
 /// The builder call that tells a server the kind of the value in a parameter, field or part with
 /// JSON.
 pub(super) fn json_kind(kind: Option<&Kind>, scope: &mut Scope<'_>) -> String {
-    match kind.filter(|_| scope.runtime.has(Capability::JsonKinds)) {
+    match kind {
         Some(kind) if scope.sides.server() && *kind != Kind::Guess => {
             format!(".json_kind(&{})", kind_value(kind, scope))
         }
@@ -207,10 +206,6 @@ pub(super) fn kind_value(kind: &Kind, scope: &mut Scope<'_>) -> String {
         }
         Kind::Boolean => format!("{name}::Boolean"),
         Kind::Number => format!("{name}::Number"),
-        Kind::Commaless if !scope.runtime.has(Capability::CommalessKind) => format!("{name}::Text"),
-        Kind::Enclosing(_) if !scope.runtime.has(Capability::EnclosingKind) => {
-            format!("{name}::Guess")
-        }
         Kind::Commaless => format!("{name}::Commaless"),
         Kind::Enclosing(level) => format!("{name}::Enclosing({level})"),
         Kind::Words(words) => {

@@ -31,10 +31,10 @@ pub(super) fn declare_request(
         .collect();
     entries.extend(operation.body.as_ref().map(|body| self::body(operation, body, scope)));
     let media = operation.body.iter().flat_map(|body| &body.media);
-    let mut attributes = traits::derives("Clone", media, scope);
+    let mut attributes = traits::derives("Clone", media);
     attributes.extend(scope.non_exhaustive());
     let order = |field: &str| place_in_request(operation, field);
-    let constructor = constructor(&entries, request_fields(operation, scope), order, scope);
+    let constructor = constructor(&entries, request_fields(operation, scope), order);
     Declaration {
         keyword: "request",
         docs: Paragraphs::sentence(format!("The request type for `{}`.", names.wire)),
@@ -44,7 +44,7 @@ pub(super) fn declare_request(
             names.request,
             operation.method.as_str()
         ),
-        clauses: constructor.into_iter().collect(),
+        clauses: vec![constructor],
         entries: Some(entries),
         ..Declaration::default()
     }

@@ -1,6 +1,5 @@
 //! Responses.
 
-use counterpart_model::interface::Difference;
 use counterpart_model::{Docs, HeaderField, Media, Operation, Response, Status};
 
 use super::{content, parameter, status, traits};
@@ -43,7 +42,6 @@ pub(super) fn declare_responses(operation: &Operation, scope: &mut Scope<'_>) ->
         attributes: traits::derives(
             "Clone, PartialEq",
             operation.responses.iter().flat_map(|one| &one.media),
-            scope,
         ),
         head: format!("pub enum {}", names.response),
         entries: Some(entries),
@@ -56,16 +54,6 @@ pub(super) fn declare_responses(operation: &Operation, scope: &mut Scope<'_>) ->
 /// compile when a response gains a header.
 fn inner_clause(operation: &Operation, scope: &mut Scope<'_>) -> Option<String> {
     let (first, others) = operation.responses.split_first()?;
-    // A crate that includes generated modules may have written the method itself where its
-    // interface lacked it.
-    let difference = if others.is_empty() {
-        Difference::BodyOfOneSuccess
-    } else {
-        Difference::BodyOfSeveralSuccesses
-    };
-    if !scope.interface.has(difference) {
-        return None;
-    }
     let mut body_type = |response: &Response| {
         let stem = format!("{}{}", operation.names.stem, response.rust);
         Some(content::body(&response.media, response.choice.as_ref(), &stem, scope)?.ty?.ty)

@@ -1,12 +1,10 @@
 //! What the handler of an operation returns.
 
-use counterpart_model::interface::Difference;
 use counterpart_model::{Operation, Response};
 
 use super::{content, has_named_fields, is_recorded, status};
 use crate::context::layout::Modules;
 use crate::context::scope::Scope;
-use crate::interface::Interface;
 use crate::print::Sheet;
 use crate::print::docs::Paragraphs;
 
@@ -17,12 +15,12 @@ pub(crate) fn result_name(operation: &Operation) -> String {
 
 /// The only successful response, if the handler returns just its body, because there is nothing
 /// else to choose.
-pub(crate) fn plain_success(operation: &Operation, interface: Interface) -> Option<&Response> {
+pub(crate) fn plain_success(operation: &Operation) -> Option<&Response> {
     let [response] = operation.responses.as_slice() else { return None };
     let is_plain = !has_named_fields(response);
     // The types of the audit record and the event belong to the response enum.
     let needs_enum = is_recorded(operation) || operation.policy.pass_through.is_some();
-    (is_plain && !needs_enum && interface.has(Difference::HandlerResults)).then_some(response)
+    (is_plain && !needs_enum).then_some(response)
 }
 
 /// Prints the alias for the result of the handler, if the operation has one.
@@ -32,15 +30,14 @@ pub(super) fn print_result(
     scope: &mut Scope<'_>,
     sheet: &mut Sheet,
 ) {
-    let has_handler = modules.has_handlers && operation.is_served();
-    if !has_handler || !scope.interface.has(Difference::HandlerResults) {
+    if !modules.has_handlers || !operation.is_served() {
         return;
     }
 
     let names = &operation.names;
     let mut docs =
         Paragraphs::sentence(format!("The return type of the `{}` handler.", names.wire));
-    let success = if let Some(response) = plain_success(operation, scope.interface) {
+    let success = if let Some(response) = plain_success(operation) {
         docs = docs.and(format!(
             "Returning `Ok` sends a `{}` response.",
             status::sentence(response.status)

@@ -1,22 +1,11 @@
 //! The usual traits of requests, responses and errors.
 
-use counterpart_model::interface::Difference;
 use counterpart_model::{Content, Media, Part};
-
-use crate::context::scope::Scope;
 
 /// The attributes of a type with these bodies. Files and streams can be read only once, so they
 /// rule out all traits.
-///
-/// Earlier interfaces have none, since a crate that includes generated modules may have implemented
-/// them.
-pub(super) fn derives<'m>(
-    traits: &str,
-    media: impl IntoIterator<Item = &'m Media>,
-    scope: &Scope<'_>,
-) -> Vec<String> {
-    let has_them = scope.interface.has(Difference::StandardTraits)
-        && media.into_iter().all(|media| is_in_memory(&media.content));
+pub(super) fn derives<'m>(traits: &str, media: impl IntoIterator<Item = &'m Media>) -> Vec<String> {
+    let has_them = media.into_iter().all(|media| is_in_memory(&media.content));
     has_them.then(|| format!("#[derive({traits})]")).into_iter().collect()
 }
 

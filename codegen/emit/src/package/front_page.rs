@@ -1,26 +1,19 @@
 //! The part of a generated crate's front page that says where to start.
 
-use counterpart_model::interface::Difference;
 use counterpart_model::{Contract, Operation};
 
 use super::prelude::exported_trait;
 use super::sdk::{call_or_outline, example_operation, library_name};
 use crate::arrange::served::served;
-use crate::interface::Interface;
 use crate::operations::result_name;
 use crate::options::{Layout, Options};
 use crate::server::{Needs, own_name};
 
-/// Lines of Markdown, which begin with an empty one; none for a crate without a prelude.
-pub(crate) fn getting_started(
-    contract: &Contract,
-    options: &Options,
-    interface: Interface,
-) -> Vec<String> {
+/// Lines of Markdown, which begin with an empty one; none if there is no operation to show.
+pub(crate) fn getting_started(contract: &Contract, options: &Options) -> Vec<String> {
     let Layout::Crate(package) = &options.layout else { return Vec::new() };
     let served = served(contract);
-    let Some(operation) = example_operation(&served).filter(|_| interface.has(Difference::Prelude))
-    else {
+    let Some(operation) = example_operation(&served) else {
         return Vec::new();
     };
 

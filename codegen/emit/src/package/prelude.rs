@@ -5,7 +5,6 @@
 //! collides with Rust's prelude.
 
 use counterpart_model::Contract;
-use counterpart_model::interface::Difference;
 
 use crate::context::layout::{Modules, condition};
 use crate::context::outline::Outline;
@@ -47,12 +46,12 @@ pub(crate) fn prelude_file(
     let contract = modules.contract;
     let has_operations = !contract.operations.is_empty();
     let has_webhooks = !contract.webhooks.operations.is_empty();
-    if !modules.interface.has(Difference::Prelude) || !(has_operations || has_webhooks) {
+    if !has_operations && !has_webhooks {
         return None;
     }
 
-    let has_client = modules.sides.client() && has_operations;
-    let has_server = modules.sides.server() && !served.operations.is_empty();
+    let has_client = modules.options.sides.client() && has_operations;
+    let has_server = modules.options.sides.server() && !served.operations.is_empty();
     let has_receiver = crate::webhooks::has_receiver(modules);
     // These are exported as modules, because their contents would clash with each other.
     let whole_modules = [

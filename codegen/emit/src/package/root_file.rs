@@ -1,13 +1,12 @@
 //! The root of the generated code, which declares its modules and allows lints for them.
 
-use counterpart_model::interface::Difference;
 use counterpart_model::{Contract, Node, Type};
 
 use super::{front_page, sdk, version};
 use crate::context::deprecation;
 use crate::context::layout::{Modules, condition};
 use crate::extern_types::borrowed;
-use crate::options::{File, Layout, Options, Settings};
+use crate::options::{File, Layout};
 use crate::print::docs::Paragraphs;
 use crate::print::{Sheet, literal};
 
@@ -31,21 +30,17 @@ const REEXPORTS: [(&str, &str); 3] =
     [("documented_error", "*"), ("operation_selectors", "*"), ("taxonomy", "TAXONOMY")];
 
 /// `lib.rs` of a crate, or `mod.rs` for a crate that includes it.
-pub(crate) fn root_file(
-    contract: &Contract,
-    (options, settings): (&Options, &Settings),
-    modules: &Modules<'_>,
-    files: &[File],
-) -> File {
+pub(crate) fn root_file(contract: &Contract, modules: &Modules<'_>, files: &[File]) -> File {
+    let options = modules.options;
     let header = options.header();
     let mut sheet = Sheet::default();
     let is_crate = matches!(options.layout, Layout::Crate(_));
     let lead = format!("{}, version {}.", contract.title.trim(), contract.version.text);
-    if is_crate && modules.is_sdk {
+    if is_crate && modules.options.is_sdk {
         sdk::print_crate_docs(modules, &mut sheet);
     } else if is_crate {
         let docs = Paragraphs::titled(&lead, &contract.docs).and_line(header);
-        let example = front_page::getting_started(contract, options, modules.interface);
+        let example = front_page::getting_started(contract, options);
         sheet.file_docs_with_markdown(&docs, &example);
         sheet.line(format!("#![{CLIPPY_ALLOWANCE}]"));
         sheet.blank();
@@ -56,8 +51,7 @@ pub(crate) fn root_file(
     }
     let mut files: Vec<&File> = files.iter().collect();
     files.sort_by(|one, other| one.path.cmp(&other.path));
-    let allows_deprecated = deprecation::needs_allowance(contract, modules.interface);
-    let allows_unused = !is_crate && modules.interface.has(Difference::UnusedCode);
+    let allows_deprecated = deprecation::needs_allowance(contract);
     let allows_constants = !is_crate && may_approximate_constant(contract);
     for file in files.iter().copied() {
         let Some(module) = file.path.strip_suffix(".rs").filter(|module| !module.contains('/'))
@@ -73,7 +67,7 @@ pub(crate) fn root_file(
         // These crates also contain handwritten code, which clippy should still check.
         if !is_crate {
             sheet.line(INCLUDED_CLIPPY_ALLOWANCE);
-        } else if modules.is_sdk && module != "extra" {
+        } else if modules.options.is_sdk && module != "extra" {
             sheet.line(format!("#[{CLIPPY_ALLOWANCE}]"));
         }
         if allows_constants {
@@ -82,7 +76,7 @@ pub(crate) fn root_file(
         if allows_deprecated && module != "extra" {
             sheet.line(deprecation::ALLOWANCE);
         }
-        if allows_unused {
+        if !is_crate {
             sheet.line(UNUSED_ALLOWANCE);
         }
         sheet.line(format!("{}mod {module};", if is_private { "" } else { "pub " }));
@@ -95,7 +89,7 @@ pub(crate) fn root_file(
         if let Some(condition) = condition(module, modules).filter(|_| is_crate) {
             sheet.line(format!("#[cfg({condition})]"));
         }
-        if allows_unused {
+        if !is_crate {
             sheet.line(UNUSED_ALLOWANCE);
         }
         sheet.line(format!("pub use self::{module}::{items};"));
@@ -108,8 +102,8 @@ pub(crate) fn root_file(
     }
     sheet.blank();
     sheet.line(version::runtime_check("counterpart", options));
-    borrowed::print_undeclared_guard(settings, options.sides, &mut sheet);
-    servers(contract, allows_unused.then_some(UNUSED_ALLOWANCE), &mut sheet);
+    borrowed::print_undeclared_guard(options, &mut sheet);
+    servers(contract, (!is_crate).then_some(UNUSED_ALLOWANCE), &mut sheet);
     let path = if is_crate { "lib.rs" } else { "mod.rs" };
     File { path: path.to_owned(), text: sheet.finish() }
 }

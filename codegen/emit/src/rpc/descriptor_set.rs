@@ -1,25 +1,16 @@
 //! The `FILE_DESCRIPTOR_SET` constant, laid out so that git can merge changes to it.
 
-use counterpart_model::runtime::Capability;
 use prost::encoding::{WireType, decode_key};
 use prost::{Message, decode_length_delimiter};
 use prost_types::{FileDescriptorProto, FileDescriptorSet};
 
-use super::Input;
 use crate::print::{Sheet, template};
 
 /// The field numbers of `FileDescriptorSet.file` and `FileDescriptorProto.service`.
 const SPLIT_FIELDS: [u32; 2] = [1, 6];
-/// Bytes per line in the literal for older runtimes. Each takes up to four columns.
-const BYTES_PER_LINE: usize = 64;
 
 /// Prints `FILE_DESCRIPTOR_SET`. `keywords` is `const` or `pub const`.
-pub(super) fn print_descriptor_set(
-    input: Input<'_>,
-    keywords: &str,
-    mut set: FileDescriptorSet,
-    sheet: &mut Sheet,
-) {
+pub(super) fn print_descriptor_set(keywords: &str, mut set: FileDescriptorSet, sheet: &mut Sheet) {
     // Comments and positions are most of the bytes, and would change the file with every edit.
     set.file.iter_mut().for_each(|file| file.source_code_info = None);
     // Give files such as `timestamp.proto` a fixed position, whichever proto imports them first.
@@ -28,44 +19,20 @@ pub(super) fn print_descriptor_set(
     files.sort_by(|one, other| one.name.cmp(&other.name));
     files.append(&mut set.file);
 
-    if input.contract.runtime.has(Capability::DescriptorParts) {
-        let encoded = FileDescriptorSet { file: files }.encode_to_vec();
-        template!(
-            sheet,
-            "
-            {keywords} FILE_DESCRIPTOR_SET: &[u8] = counterpart_grpc::descriptor_set! {{
-                {parts}
-            }};
-            ",
-            parts => print_parts(&encoded, &SPLIT_FIELDS, sheet),
-        );
-    } else {
-        template!(
-            sheet,
-            r#"
-            {keywords} FILE_DESCRIPTOR_SET: &[u8] = b"\
-            {bytes}
-            ";
-            "#,
-            bytes => for file in files.drain(..) {
-                print_escaped_bytes(file, sheet);
-            },
-        );
-    }
+    let encoded = FileDescriptorSet { file: files }.encode_to_vec();
+    template!(
+        sheet,
+        "
+        {keywords} FILE_DESCRIPTOR_SET: &[u8] = counterpart_grpc::descriptor_set! {{
+            {parts}
+        }};
+        ",
+        parts => print_parts(&encoded, &SPLIT_FIELDS, sheet),
+    );
 }
 
 fn is_standalone_import(file: &FileDescriptorProto) -> bool {
     file.dependency.is_empty() && file.name().starts_with("google/")
-}
-
-/// Prints an encoded file as lines of a byte string literal, each ending in a backslash.
-fn print_escaped_bytes(file: FileDescriptorProto, sheet: &mut Sheet) {
-    let encoded = FileDescriptorSet { file: vec![file] }.encode_to_vec();
-    for bytes in encoded.chunks(BYTES_PER_LINE) {
-        // Rust would skip spaces at the start of a line.
-        let escaped = bytes.escape_ascii().to_string().replace(' ', "\\x20");
-        sheet.line(format!("{escaped}\\"));
-    }
 }
 
 /// Prints each field of an encoded message on its own line, descending into the `split` path.

@@ -1,6 +1,5 @@
 //! The `descriptors` module: the compiled protos for server reflection, and the REST routes.
 
-use counterpart_model::interface::Difference;
 use counterpart_model::rpc::{HttpBinding, StandardService};
 use prost_types::FileDescriptorSet;
 
@@ -8,41 +7,31 @@ use super::Input;
 use super::descriptor_set::print_descriptor_set;
 use super::folder::{file, sheet};
 use super::standard::path_literal;
-use crate::interface::Interface;
 use crate::options::{File, Layout};
 use crate::print::docs::Paragraphs;
 use crate::print::literal::string;
 use crate::print::{Sheet, template};
 
 /// The path to `MESSAGE_SIZES` from a service's client or server module.
-const MESSAGE_SIZES: &str = "super::super::descriptors::MESSAGE_SIZES";
+pub(super) const MESSAGE_SIZES: &str = "super::super::descriptors::MESSAGE_SIZES";
 
-pub(super) fn descriptors_file(
-    input: Input<'_>,
-    set: FileDescriptorSet,
-    interface: Interface,
-) -> File {
+pub(super) fn descriptors_file(input: Input<'_>, set: FileDescriptorSet) -> File {
     let mut sheet = sheet(input, "The compiled protos.");
     sheet.docs(&Paragraphs::sentence(
         "The protos and their imports, encoded as a `google.protobuf.FileDescriptorSet` for server \
          reflection.",
     ));
-    print_descriptor_set(input, "pub const", set, &mut sheet);
+    print_descriptor_set("pub const", set, &mut sheet);
     if serves_rest(input) {
-        print_bindings(input, interface, &mut sheet);
+        print_bindings(input, &mut sheet);
     }
     if lists_services(input) {
         print_services(input, &mut sheet);
     }
-    if message_sizes(interface).is_some() && !input.contract.standard_services.is_empty() {
+    if !input.contract.standard_services.is_empty() {
         print_message_sizes(&mut sheet);
     }
     file(input, "descriptors.rs", sheet)
-}
-
-/// Returns the path to `MESSAGE_SIZES`, if this interface limits the size of decoded messages.
-pub(super) fn message_sizes(interface: Interface) -> Option<&'static str> {
-    interface.has(Difference::DecodedMessageLimit).then_some(MESSAGE_SIZES)
 }
 
 fn print_message_sizes(sheet: &mut Sheet) {
@@ -95,9 +84,7 @@ fn print_services(input: Input<'_>, sheet: &mut Sheet) {
 
 /// Prints `REST_BINDINGS`. The runtime can't read the routes from the descriptors, because
 /// `prost-types` drops custom options.
-fn print_bindings(input: Input<'_>, interface: Interface, sheet: &mut Sheet) {
-    let strict = if interface.has(Difference::StrictRest) { ", Strict" } else { "" };
-
+fn print_bindings(input: Input<'_>, sheet: &mut Sheet) {
     sheet.blank();
     template!(
         sheet,
@@ -105,7 +92,7 @@ fn print_bindings(input: Input<'_>, interface: Interface, sheet: &mut Sheet) {
         /// The services' REST routes, based on their `google.api.http` options.
         pub const REST_BINDINGS: counterpart_grpc::RestBindings = \
             counterpart_grpc::rest_bindings! {{
-            FILE_DESCRIPTOR_SET{strict};
+            FILE_DESCRIPTOR_SET, Strict;
             {routes}
         }};
         ",

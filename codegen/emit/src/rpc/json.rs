@@ -22,7 +22,7 @@ pub(super) fn json_file(input: Input<'_>, set: &FileDescriptorSet) -> File {
     if has_only_strict_services(input.contract) {
         // These contracts have no `descriptors` module.
         sheet.line("#[rustfmt::skip]");
-        print_descriptor_set(input, "const", set.clone(), &mut sheet);
+        print_descriptor_set("const", set.clone(), &mut sheet);
         sheet.blank();
     }
     template!(

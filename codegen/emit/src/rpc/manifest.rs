@@ -1,7 +1,6 @@
 //! A generated crate's `Cargo.toml`.
 
 use counterpart_model::rpc::Rules;
-use counterpart_model::runtime::Capability;
 
 use super::Input;
 use super::descriptors::serves_rest;
@@ -32,7 +31,7 @@ fn features(input: Input<'_>) -> Vec<String> {
         .into_iter()
         .chain(["gzip", "serde", "tls"])
         .map(|name| format!("{name} = [\"counterpart-grpc/{name}\"]"));
-    let metrics = (serves_rest(input) && input.contract.runtime.has(Capability::GrpcMetrics))
+    let metrics = serves_rest(input)
         .then(|| "metrics = [\"server\", \"counterpart-grpc/metrics\"]".to_owned());
     let rest = serves_rest(input)
         .then(|| "rest = [\"serde\", \"server\", \"counterpart-grpc/rest\"]".to_owned());

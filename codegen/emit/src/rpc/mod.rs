@@ -41,17 +41,13 @@ use prost_types::FileDescriptorSet;
 
 use self::folder::ServiceFolder;
 use crate::context::outline::Outline;
-use crate::interface::Interface;
 use crate::options::{Evolution, File, Options};
 use crate::package::version::{self, Versioned};
 
 pub use page::page;
 pub use settings::{malformed_settings, unfitting_settings};
 
-#[doc(hidden)]
-pub use crate::legacy::entry_points::emit_rpc as emit;
-
-/// The input of [`emit_with_interface`].
+/// The input of [`emit`].
 #[derive(Debug, Clone, Copy)]
 pub struct Input<'a> {
     pub contract: &'a Contract,
@@ -60,24 +56,10 @@ pub struct Input<'a> {
     pub options: &'a Options,
 }
 
-/// All generated files of a contract, sorted by path. Files that cannot be generated are reported.
-pub fn emit_with_interface(
-    input: Input<'_>,
-    interface: Interface,
-    diagnostics: &mut Diagnostics,
-) -> Vec<File> {
-    emit_with_outline(input, interface, diagnostics).0
-}
-
-/// Like [`emit_with_interface`], and also returns the traits in those files.
-#[doc(hidden)]
-pub fn emit_with_outline(
-    input: Input<'_>,
-    interface: Interface,
-    diagnostics: &mut Diagnostics,
-) -> (Vec<File>, Outline) {
+/// Returns all generated files of a contract, sorted by path, and the traits in them. Files that
+/// cannot be generated are reported.
+pub fn emit(input: Input<'_>, diagnostics: &mut Diagnostics) -> (Vec<File>, Outline) {
     let mut outline = Outline::default();
-    let input = Input { options: &input.options.for_interface(interface), ..input };
     let Ok(set) = FileDescriptorSet::decode(input.descriptors) else {
         diagnostics.push(Diagnostic::error(
             codes::proto::MESSAGES,
@@ -88,7 +70,7 @@ pub fn emit_with_outline(
     let mut files = Vec::new();
     files.extend(
         (!folder::has_only_strict_services(input.contract))
-            .then(|| descriptors::descriptors_file(input, set.clone(), interface)),
+            .then(|| descriptors::descriptors_file(input, set.clone())),
     );
     files.push(json::json_file(input, &set));
     files.extend(validation::validation_file(input, &set));
@@ -98,9 +80,9 @@ pub fn emit_with_outline(
         (!input.contract.services.is_empty())
             .then(|| transport::transport_file(input, diagnostics)),
     );
-    files.extend(standard::problem_file(input, interface));
+    files.extend(standard::problem_file(input));
     for service in &input.contract.standard_services {
-        files.extend(standard::service_files(input, service, interface, &mut outline));
+        files.extend(standard::service_files(input, service, &mut outline));
     }
     files.extend(input.options.evolution.as_ref().map(|evolution| version_file(input, evolution)));
     for service in &input.contract.services {
@@ -110,7 +92,7 @@ pub fn emit_with_outline(
             &mut outline,
         ));
     }
-    files.extend(root::root_files(input, interface));
+    files.extend(root::root_files(input));
     files.extend(manifest::manifest_file(input));
     files.sort_by(|left, right| left.path.cmp(&right.path));
     (files, outline)

@@ -1,13 +1,11 @@
 //! The root module, which declares the others.
 
-use counterpart_model::interface::Difference;
 use counterpart_model::rpc::Contract;
 
 use super::folder::{
     ServiceFolder, has_only_strict_services, included_sheet, path, print_feature_gate, sheet,
 };
 use super::{Input, descriptors, redacted, standard};
-use crate::interface::Interface;
 use crate::options::{File, Layout};
 use crate::package::version::runtime_check;
 use crate::print::{Sheet, template};
@@ -16,7 +14,7 @@ use crate::print::{Sheet, template};
 type Module<'a> = (&'a str, Option<&'a str>);
 
 /// Returns `lib.rs` or `mod.rs`, plus a `mod.rs` for each strict service with its own directory.
-pub(super) fn root_files(input: Input<'_>, interface: Interface) -> Vec<File> {
+pub(super) fn root_files(input: Input<'_>) -> Vec<File> {
     let contract = input.contract;
     let mut modules = shared_modules(input);
     let mut files = Vec::new();
@@ -35,8 +33,8 @@ pub(super) fn root_files(input: Input<'_>, interface: Interface) -> Vec<File> {
     modules.sort_unstable();
     let mut sheet = root_sheet(input);
     print_modules(input, &modules, &mut sheet);
-    print_exports(input, interface, &mut sheet);
-    files.extend(standard::documented_error_file(input, interface, &mut sheet));
+    print_exports(input, &mut sheet);
+    files.extend(standard::documented_error_file(input, &mut sheet));
     super::json::print_include(input, &mut sheet);
     sheet.blank();
     sheet.line(runtime_check("counterpart-grpc", input.options));
@@ -60,7 +58,7 @@ fn root_sheet(input: Input<'_>) -> Sheet {
     sheet(input, &format!("Generated code for the `{}` contract{version}.", contract.name.wire))
 }
 
-fn print_exports(input: Input<'_>, interface: Interface, sheet: &mut Sheet) {
+fn print_exports(input: Input<'_>, sheet: &mut Sheet) {
     if !has_only_strict_services(input.contract) {
         let docs = "The compiled protos, for server reflection.";
         print_export(input, docs, "self::descriptors::FILE_DESCRIPTOR_SET", sheet);
@@ -78,15 +76,6 @@ fn print_exports(input: Input<'_>, interface: Interface, sheet: &mut Sheet) {
 
     let docs = "The runtime crate, re-exported for use in handlers and client code.";
     print_export(input, docs, "counterpart_grpc", sheet);
-    if !interface.has(Difference::GrpcRuntime) {
-        template!(
-            sheet,
-            "
-            #[doc(hidden)]
-            pub mod counterpart {{ pub use counterpart_grpc::legacy as rpc; }}
-            "
-        );
-    }
 }
 
 fn print_export(input: Input<'_>, docs: &str, path: &str, sheet: &mut Sheet) {

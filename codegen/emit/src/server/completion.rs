@@ -30,7 +30,7 @@ pub(super) fn print_completion(
     let method = &operation.names.method;
     let page = page_pattern(operation, scope);
     let binding = if page.is_some() { "mut response" } else { "response" };
-    let plain_response = plain_success(operation, scope.interface);
+    let plain_response = plain_success(operation);
     let (handler_output, variant_fields) = match plain_response {
         Some(response) if response.media.is_empty() => ("()", ""),
         Some(_) => ("body", "(body)"),
@@ -67,7 +67,7 @@ pub(super) fn print_completion(
 ///
 /// The page is the first JSON response that has the `items` property of the operation's `page` or
 /// `rows` policy.
-pub(crate) fn page_pattern(operation: &Operation, scope: &Scope<'_>) -> Option<(String, TypeId)> {
+fn page_pattern(operation: &Operation, scope: &Scope<'_>) -> Option<(String, TypeId)> {
     let items = match &operation.policy.page {
         Some(page) => &page.items,
         None => &operation.policy.rows.as_ref()?.items,

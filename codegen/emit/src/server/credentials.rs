@@ -1,9 +1,7 @@
 //! Authentication: the `Credentials` struct, and the `Authenticator` trait that checks it.
 
-use counterpart_model::interface::Difference;
 use counterpart_model::{Scheme, SchemeKind};
 
-use super::failure::{handler_call, handler_error};
 use super::fields::field_name;
 use super::{has_scopes, own_name};
 use crate::context::scope::Scope;
@@ -39,7 +37,8 @@ pub(super) fn print_authenticator_trait(scope: &mut Scope<'_>, sheet: &mut Sheet
     let credentials = own_name("Credentials", scope.contract);
     let requirement = scope.server_item("SecurityRequirement");
     let caller = scope.server_item("Caller");
-    let error = handler_error(&scope.server_item("Unauthenticated"), scope);
+    let unauthenticated = scope.server_item("Unauthenticated");
+    let error = format!("{}<{unauthenticated}>", scope.server_item("Failure"));
 
     sheet.blank();
     sheet.record_trait(&authenticator);
@@ -68,10 +67,8 @@ pub(super) fn print_authenticate(scope: &mut Scope<'_>, sheet: &mut Sheet) {
     let credentials = own_name("Credentials", scope.contract);
     let fields = joined(scope.contract.schemes.iter().map(field_initializer));
     let authenticator = field_name("authenticator", scope.contract);
-    let authenticate = handler_call(
-        format!("self.{authenticator}.authenticate(credentials, presented.requirement())"),
-        scope,
-    );
+    let authenticate =
+        format!("self.{authenticator}.authenticate(credentials, presented.requirement())");
 
     sheet.blank();
     template!(
@@ -92,14 +89,10 @@ fn authenticate_docs(scope: &Scope<'_>) -> Paragraphs {
     if !has_scopes(scope.contract) {
         return docs;
     }
-    docs.and(if scope.interface.has(Difference::RequiredScopes) {
+    docs.and(
         "Use `Caller::with_scopes` to list the scopes that they grant. If a required scope is \
-         missing, the server responds with 403."
-    } else {
-        "Use `Caller::with_scopes` to list the scopes that they grant. If a scope in `requirement` \
-         is missing, the server responds with 403. **Scopes aren't checked if you omit \
-         `with_scopes`**, unless you call `Service::require_scopes`."
-    })
+         missing, the server responds with 403.",
+    )
 }
 
 /// Returns a `Credentials` field initializer, such as `api_key: presented.token("apiKey")`.

@@ -3,13 +3,10 @@
 //! In a single-file server, the router's `call` method matches on the operation. Otherwise it
 //! matches on the service, and a *dispatcher* trait in that service's file does the rest.
 
-use counterpart_model::interface::Difference;
-use counterpart_model::runtime::Capability;
 use counterpart_model::{Contract, Operation, Service};
 
 use super::audit::{has_context_method, writes_audit};
 use super::completion::print_completion;
-use super::failure::handler_call;
 use super::fields::field_name;
 use super::service::{handler_types, operations};
 use super::{free_name, own_name};
@@ -157,7 +154,7 @@ fn print_operation_arm(
     sheet: &mut Sheet,
 ) {
     let id = string(&operation.names.wire);
-    let handler = handler_closure(operation, targets.handlers, scope);
+    let handler = handler_closure(operation, targets.handlers);
     let policy = &operation.policy;
 
     if policy.pass_through.is_some() {
@@ -180,15 +177,14 @@ fn print_operation_arm(
 }
 
 /// Returns a closure such as `|call, request| self.get_pet(call, request)`.
-fn handler_closure(operation: &Operation, handlers: &str, scope: &mut Scope<'_>) -> String {
+fn handler_closure(operation: &Operation, handlers: &str) -> String {
     let method = &operation.names.method;
     let arguments = if operation.policy.pass_through.is_some() {
         "call, request, original"
     } else {
         "call, request"
     };
-    let call = handler_call(format!("{handlers}.{method}({arguments})"), scope);
-    format!("|{arguments}| {call}")
+    format!("|{arguments}| {handlers}.{method}({arguments})")
 }
 
 /// Returns the `Exchange` method call for an operation whose response needs no completion.
@@ -198,19 +194,13 @@ fn handler_closure(operation: &Operation, handlers: &str, scope: &mut Scope<'_>)
 /// ```
 fn respond_call(operation: &Operation, handler: &str, root: &str, scope: &mut Scope<'_>) -> String {
     // If the handler returns just the body, an extra argument wraps it in the response enum.
-    let plain_response = plain_success(operation, scope.interface);
+    let plain_response = plain_success(operation);
     let wrap = plain_response.map_or_else(String::new, |response| {
         let variant = response_variant(operation, response);
         if response.media.is_empty() { format!(", |()| {variant}") } else { format!(", {variant}") }
     });
 
-    if scope.interface.has(Difference::HandlerResults) && scope.runtime.has(Capability::Adapters) {
-        scope.import_macro("adapter");
-        let (request, result) = handler_types(operation, root, scope);
-        format!("respond_by(adapter!({request}, {result}{wrap}), {handler})")
-    } else if plain_response.is_some() {
-        format!("respond_with({handler}{wrap})")
-    } else {
-        format!("respond({handler})")
-    }
+    scope.import_macro("adapter");
+    let (request, result) = handler_types(operation, root, scope);
+    format!("respond_by(adapter!({request}, {result}{wrap}), {handler})")
 }

@@ -7,7 +7,6 @@ use counterpart_model::{Contract, Fault, Name, PreparedAnswer, PreparedId, Probl
 use crate::context::layout::Modules;
 use crate::context::outline::Outline;
 use crate::context::scope::Scope;
-use crate::legacy;
 use crate::options::File;
 use crate::print::declaration::{Declaration, Entry};
 use crate::print::docs::Paragraphs;
@@ -47,13 +46,11 @@ pub(crate) fn gate_file(
     if !checks.any() {
         return None;
     }
-    let mut scope = Scope::beside_types(contract, ["Gate", "Refusal"].into_iter().collect())
-        .with_interface(modules.interface);
+    let mut scope = Scope::beside_types(contract, ["Gate", "Refusal"].into_iter().collect());
     let mut sheet = Sheet::default();
     print_permissions(contract, &mut scope, &mut sheet);
     if checks.calls {
-        let mut refusal = declare_refusal(&modules.root(1), &mut scope);
-        refusal.clauses.extend(legacy::problem_clause(&scope));
+        let refusal = declare_refusal(&modules.root(1), &mut scope);
         scope.import_macro(refusal.keyword);
         refusal.print(&mut sheet);
         sheet.record_name("self", "Refusal");

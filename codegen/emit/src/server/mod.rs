@@ -16,7 +16,6 @@ mod audit;
 mod completion;
 mod credentials;
 mod dispatch;
-mod failure;
 mod fields;
 pub(crate) mod gate;
 mod handler_impl;
@@ -28,7 +27,6 @@ pub(crate) mod surface;
 #[cfg(test)]
 mod tests;
 
-pub(crate) use completion::page_pattern;
 pub(crate) use problem::problem_name;
 pub use router::{RouterOutline, router_outline};
 pub(crate) use selectors::selectors_file;
@@ -137,12 +135,11 @@ pub(crate) fn module_files(
     outline: &mut Outline,
 ) -> Vec<File> {
     let docs = Paragraphs::sentence(&module.lead).and_line(modules.header);
-    let mut scope = server_scope(contract).with_interface(modules.interface);
-    scope.runtime = modules.runtime;
+    let mut scope = server_scope(contract);
     let root = &modules.root(1);
     let mut sheet = Sheet::default();
 
-    let mut files = Vec::from_iter(problem::problem_file(modules, &docs, &mut sheet));
+    let mut files = vec![problem::problem_file(modules, &docs, &mut sheet)];
     if modules.is_split() {
         let services = ModuleNames::default().claim_services(contract);
         let names = BTreeSet::from_iter(&services);
@@ -191,8 +188,7 @@ fn print_policy_traits(root: &str, scope: &mut Scope<'_>, sheet: &mut Sheet) {
 
 /// Returns a service's own file, which holds its trait and its dispatcher.
 fn service_sheet(modules: &Modules<'_>, index: usize, docs: &Paragraphs) -> Sheet {
-    let mut scope = server_scope(modules.contract).with_interface(modules.interface);
-    scope.runtime = modules.runtime;
+    let mut scope = server_scope(modules.contract);
     let root = &modules.root(2);
     let mut sheet = Sheet::default();
 

@@ -2,7 +2,6 @@
 
 use std::collections::BTreeSet;
 
-use counterpart_model::interface::Difference;
 use counterpart_model::{Contract, TypeId};
 
 use super::own_name;
@@ -22,14 +21,7 @@ pub(crate) fn problem_name(contract: &Contract) -> String {
 ///
 /// A separate file keeps service traits from shadowing the types that the enum refers to. A
 /// service's module is never named `problem`.
-pub(super) fn problem_file(
-    modules: &Modules<'_>,
-    docs: &Paragraphs,
-    parent: &mut Sheet,
-) -> Option<File> {
-    if !modules.interface.has(Difference::HandlerResults) {
-        return None;
-    }
+pub(super) fn problem_file(modules: &Modules<'_>, docs: &Paragraphs, parent: &mut Sheet) -> File {
     let contract = modules.contract;
     let name = problem_name(contract);
     template!(
@@ -43,7 +35,7 @@ pub(super) fn problem_file(
     parent.blank();
 
     let root = modules.root(2);
-    let mut scope = Scope::beside_types(contract, [].into()).with_interface(modules.interface);
+    let mut scope = Scope::beside_types(contract, [].into());
     let mut sheet = Sheet::default();
     let declaration = declare_any_problem(&name, &root, &mut scope);
     scope.import_macro(declaration.keyword);
@@ -51,7 +43,7 @@ pub(super) fn problem_file(
     if scope.names().next().is_some() {
         scope.module(&root, "types");
     }
-    Some(File { path: "problem.rs".to_owned(), text: scope.file_text(docs, sheet) })
+    File { path: "problem.rs".to_owned(), text: scope.file_text(docs, sheet) }
 }
 
 /// Prints a `problem_bodies!` call with the types that handlers can return as a problem.
@@ -90,9 +82,7 @@ fn body_types(contract: &Contract, scope: &Scope<'_>) -> BTreeSet<TypeId> {
 /// Returns true if the server can implement a runtime trait for this type.
 ///
 /// The orphan rule forbids that for a shared type from another crate. For one from the same crate,
-/// two servers' implementations would conflict, so only earlier interfaces still generate them.
+/// two servers' implementations would conflict.
 fn can_implement_for(id: TypeId, scope: &Scope<'_>) -> bool {
-    let Some(import) = &scope.contract.types.get(id).choices.import else { return true };
-    let is_in_same_crate = matches!(import.module.split("::").next(), Some("crate"));
-    is_in_same_crate && !scope.interface.has(Difference::HandlerResults)
+    scope.contract.types.get(id).choices.import.is_none()
 }

@@ -1,6 +1,5 @@
 //! The `Router` struct, which holds the user's trait implementations, and its inherent methods.
 
-use counterpart_model::interface::Difference;
 use counterpart_model::{Contract, Service};
 
 use super::fields::{
@@ -12,7 +11,6 @@ use super::{
 use crate::arrange::served::served;
 use crate::context::layout::Modules;
 use crate::context::scope::Scope;
-use crate::interface::Interface;
 use crate::print::docs::Paragraphs;
 use crate::print::literal::joined;
 use crate::print::{NO_WRAP, Sheet, template};
@@ -35,14 +33,14 @@ pub struct RouterOutline {
 }
 
 /// Describes the router that is generated for a contract.
-pub fn router_outline(contract: &Contract, interface: Interface) -> RouterOutline {
+pub fn router_outline(contract: &Contract) -> RouterOutline {
     let contract = &served(contract);
     let fields = router_fields(|service| service.rust.clone(), &mut server_scope(contract));
     RouterOutline {
         name: own_name("Router", contract),
         implementations: generic_fields(&fields).map(|field| field.name.clone()).collect(),
         cursor_keys: Needs::new(contract).cursors.then(|| field_name("cursors", contract)),
-        has_shared: has_shared(&fields, interface),
+        has_shared: has_shared(&fields),
         authenticator: own_name("Authenticator", contract),
         credentials: own_name("Credentials", contract),
     }
@@ -82,12 +80,10 @@ pub(super) fn print_router(
         },
         inherent_impl => print_impl(&router, &fields, sheet, |sheet| {
             print_into_service(modules, leniency, scope, sheet);
-            if modules.interface.has(Difference::HandlerResults) {
-                print_map_error(scope, sheet);
-                print_with_authenticator(&fields, contract, sheet);
-            }
+            print_map_error(scope, sheet);
+            print_with_authenticator(&fields, contract, sheet);
         }),
-        shared_impl => if has_shared(&fields, modules.interface) {
+        shared_impl => if has_shared(&fields) {
             print_shared(&fields, contract, sheet);
         },
         handler_impl => print_impl(&format!("{handler} for {router}"), &fields, sheet, |sheet| {
@@ -115,13 +111,10 @@ fn print_into_service(
     scope.module(&format!("{}::surface", modules.root(1)), "SURFACE");
     let service = scope.server_item("Service");
     let mut options = String::new();
-    // Authenticators that were written for earlier interfaces check scopes themselves, if at all.
-    if has_scopes(modules.contract) && modules.interface.has(Difference::RequiredScopes) {
+    if has_scopes(modules.contract) {
         options += ".require_scopes()";
     }
-    if modules.interface.has(Difference::DecodedRequestLimit) {
-        options += ".limit_decoded_size()";
-    }
+    options += ".limit_decoded_size()";
 
     template!(
         sheet,
@@ -186,10 +179,9 @@ fn print_with_authenticator(fields: &[Field], contract: &Contract, sheet: &mut S
     );
 }
 
-fn has_shared(fields: &[Field], interface: Interface) -> bool {
+fn has_shared(fields: &[Field]) -> bool {
     // A single trait is enough, so that a program still compiles when the contract gains a tag.
-    let minimum = if interface.has(Difference::HandlerResults) { 1 } else { 2 };
-    generic_fields(fields).count() >= minimum
+    generic_fields(fields).next().is_some()
 }
 
 /// Prints the `shared` constructor, which returns, for example,

@@ -5,7 +5,6 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use counterpart_model::interface::Difference;
 use counterpart_model::{Contract, Operation, Service};
 
 use crate::context::layout::Modules;
@@ -19,9 +18,9 @@ use crate::webhooks;
 
 /// Returns `operation_selectors.rs`, if the crate has a server or a webhook receiver.
 pub(crate) fn selectors_file(served: &Contract, modules: &Modules<'_>) -> Option<File> {
-    let has_server = modules.sides.server() && !served.operations.is_empty();
+    let has_server = modules.options.sides.server() && !served.operations.is_empty();
     let has_receiver = webhooks::has_receiver(modules);
-    if !modules.interface.has(Difference::HandlerResults) || !(has_server || has_receiver) {
+    if !has_server && !has_receiver {
         return None;
     }
 

@@ -1,10 +1,8 @@
 //! Service traits: one per tag, with a handler method for each operation.
 
-use counterpart_model::interface::Difference;
 use counterpart_model::{Contract, Operation, Served};
 
 use super::audit::print_record_impl;
-use super::failure::handler_result;
 use crate::context::layout::Modules;
 use crate::context::scope::Scope;
 use crate::operations::{is_recorded, result_name};
@@ -124,9 +122,6 @@ pub(super) fn handler_types(
     scope: &mut Scope<'_>,
 ) -> (String, String) {
     let request = &operation.names.request;
-    if !scope.interface.has(Difference::HandlerResults) {
-        return (request.clone(), handler_result(operation, scope));
-    }
     (
         operation_type(request, operation, root, scope.contract),
         operation_type(&result_name(operation), operation, root, scope.contract),

@@ -177,5 +177,6 @@ pub(crate) fn options() -> Options {
         command: "test".to_owned(),
         source: "openapi.yaml".to_owned(),
         evolution: Some(Evolution::default()),
+        ..Options::default()
     }
 }

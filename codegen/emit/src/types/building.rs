@@ -10,7 +10,6 @@
 
 use std::collections::BTreeSet;
 
-use counterpart_model::interface::Difference;
 use counterpart_model::{Member, Type};
 
 use super::limits::with_limits;
@@ -87,16 +86,12 @@ pub(crate) fn constructor<K: Ord>(
     entries: &[Entry],
     fields_struct: Option<String>,
     order: impl Fn(&str) -> K,
-    scope: &Scope<'_>,
-) -> Option<String> {
+) -> String {
     let required = arguments(entries, order);
-    if !scope.interface.has(Difference::Setters) {
-        return exact_constructor(entries, &required);
-    }
 
     if let Some(fields_struct) = fields_struct {
         let fields = required.iter().map(|(name, ty)| format!("{name}: {ty}"));
-        return Some(format!("new({}) into {fields_struct};", joined(fields)));
+        return format!("new({}) into {fields_struct};", joined(fields));
     }
 
     let is_converted = |ty: &str| ty == "String" || ty.starts_with("Box<");
@@ -105,7 +100,7 @@ pub(crate) fn constructor<K: Ord>(
     });
     let converted = required.iter().filter(|(_, ty)| is_converted(ty));
     let converted = joined(converted.map(|(name, _)| (*name).to_owned()));
-    Some(format!("new({}) into({converted});", joined(arguments)))
+    format!("new({}) into({converted});", joined(arguments))
 }
 
 /// Returns the path and the argument names of a [`constructor`] that has no special order.
@@ -125,19 +120,10 @@ fn arguments<K: Ord>(entries: &[Entry], order: impl Fn(&str) -> K) -> Vec<(&str,
     required
 }
 
-/// The constructor of earlier interfaces. There is none if a field is called `new`, since its
-/// accessor may be, too.
-fn exact_constructor(entries: &[Entry], required: &[(&str, &str)]) -> Option<String> {
-    if entries.iter().filter_map(Entry::field).any(|(name, _)| name == "new") {
-        return None;
-    }
-    Some(format!("new({});", joined(required.iter().map(|(name, ty)| format!("{name}: {ty}")))))
-}
-
 /// Returns true if a field with a default value gets a method of its name that applies it. The name
 /// `new` belongs to the constructor.
-pub(crate) fn has_accessor(field: &str, scope: &Scope<'_>) -> bool {
-    field != "new" || !scope.interface.has(Difference::Setters)
+pub(crate) fn has_accessor(field: &str) -> bool {
+    field != "new"
 }
 
 /// The setters of a struct with these entries.

@@ -1,6 +1,5 @@
 //! Decoding of values: which method of the runtime's `Value` decodes a type, and with which limits.
 
-use counterpart_model::runtime::Capability;
 use counterpart_model::{
     Array, Bound, Format, Integer, IntegerRepr, Map, Member, Number, Presence, Text, Type,
 };
@@ -185,11 +184,7 @@ fn decode_own(own: Own<'_>, scope: &mut Scope<'_>) -> Decoding {
     let mut checked = own.checked.clone();
     checked.own_mut().map(Option::take);
     let check = match &checked {
-        Type::Number(number)
-            if !is_float
-                && number.has_long_limit()
-                && scope.runtime.has(Capability::ExactBounds) =>
-        {
+        Type::Number(number) if !is_float && number.has_long_limit() => {
             let others = Number { minimum: None, maximum: None, ..number.clone() };
             let (minimum, maximum) =
                 (exact_bound(number.minimum.as_ref()), exact_bound(number.maximum.as_ref()));

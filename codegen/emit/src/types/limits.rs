@@ -1,6 +1,5 @@
 //! The limits, the format and the default of a value, as sentences for its documentation.
 
-use counterpart_model::interface::Difference;
 use counterpart_model::{Bound, Integer, Number, Presence, Text, Type, Types};
 
 use super::code;
@@ -17,9 +16,6 @@ pub(crate) fn with_limits(
     presence: &Presence,
     scope: &Scope<'_>,
 ) -> Paragraphs {
-    if !scope.interface.has(Difference::DocumentedLimits) {
-        return docs;
-    }
     let types = &scope.contract.types;
     let mut sentences: Vec<String> =
         rules(ty, types).iter().map(|rule| format!("{}.", capitalized(rule))).collect();
@@ -32,16 +28,16 @@ pub(crate) fn with_limits(
     if let Some((part, rules)) = parts.filter(|(_, rules)| !rules.is_empty()) {
         sentences.push(format!("Each {part}: {}.", rules.join("; ")));
     }
-    sentences.extend(default_value(presence, scope).map(|value| format!("Default: {value}.")));
+    sentences.extend(default_value(presence).map(|value| format!("Default: {value}.")));
 
     // A line that is wrapped could end within a pattern.
     if sentences.is_empty() { docs } else { docs.and_line(sentences.join(" ")) }
 }
 
 /// The default as Markdown code.
-pub(crate) fn default_value(presence: &Presence, scope: &Scope<'_>) -> Option<String> {
+pub(crate) fn default_value(presence: &Presence) -> Option<String> {
     let Presence::Defaulted(value) = presence else { return None };
-    quoted(&value.to_json()).filter(|_| scope.interface.has(Difference::DocumentedLimits))
+    quoted(&value.to_json())
 }
 
 fn rules(ty: &Type, types: &Types) -> Vec<String> {

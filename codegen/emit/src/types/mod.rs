@@ -28,17 +28,15 @@ mod tests;
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use counterpart_model::interface::Difference;
-use counterpart_model::runtime::TargetRuntime;
 use counterpart_model::{
     Contract, Definition, Docs, Literal, Name, Presence, Shape, Type, UnionVariant,
 };
 
 use crate::arrange::lists_strings;
 use crate::context::features::{Features, Grouping, print_groups};
+use crate::context::layout::Modules;
 use crate::context::scope::Scope;
-use crate::interface::Interface;
-use crate::options::{Enums, File, Sides};
+use crate::options::{Enums, File};
 use crate::print::Sheet;
 use crate::print::declaration::Declaration;
 use crate::print::docs::Paragraphs;
@@ -54,36 +52,9 @@ pub(crate) use traits::always_has_serde;
 /// slow in editors and in reviews.
 const MOST_ENTRIES: usize = 1_000;
 
-/// When generated types have the traits of serde.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Default)]
-pub(crate) enum Serde {
-    /// Only those types that ask for them, since modules have no features of their own.
-    #[default]
-    Never,
-    /// With the feature `serde` of the crate.
-    Feature,
-    Always,
-}
-
-/// Properties of type files that are the same for all of them.
-#[derive(Debug, Clone, Copy, Default)]
-pub(crate) struct Around<'a> {
-    /// The sentence about the origin of the file.
-    pub header: &'a str,
-    pub serde: Serde,
-    pub enums: Enums,
-    pub interface: Interface,
-    pub sides: Sides,
-    pub runtime: TargetRuntime,
-    pub is_sdk: bool,
-    pub merges_files: bool,
-    /// Set if the crate has a feature for each tag.
-    pub features: Option<&'a Features>,
-}
-
 /// `types.rs`, and the files below it if there are many types. There are none if the contract names
 /// no type.
-pub(crate) fn type_files(contract: &Contract, around: Around<'_>) -> Vec<File> {
+pub(crate) fn type_files(contract: &Contract, modules: &Modules<'_>) -> Vec<File> {
     let definitions: Vec<&Definition> =
         contract.types.iter().map(|(_, definition)| definition).collect();
     if definitions.is_empty() {
@@ -91,13 +62,13 @@ pub(crate) fn type_files(contract: &Contract, around: Around<'_>) -> Vec<File> {
     }
 
     let scope = Scope::within_types(contract);
-    if let Some(features) = around.features {
-        return grouped_files(&scope, around, features);
+    if let Some(features) = modules.features {
+        return grouped_files(&scope, modules, features);
     }
     if definitions.iter().map(|definition| entries(definition)).sum::<usize>() > MOST_ENTRIES {
-        return split_files(&scope, around, &definitions);
+        return split_files(&scope, modules, &definitions);
     }
-    vec![File { path: "types.rs".to_owned(), text: file_text(&scope, around, &definitions) }]
+    vec![File { path: "types.rs".to_owned(), text: file_text(&scope, modules, &definitions) }]
 }
 
 /// The length of a declaration: one for the type, and one for each property or variant.
@@ -111,26 +82,24 @@ fn entries(definition: &Definition) -> usize {
     }
 }
 
-fn file_docs(contract: &Contract, around: Around<'_>) -> Paragraphs {
+fn file_docs(contract: &Contract, modules: &Modules<'_>) -> Paragraphs {
     Paragraphs::sentence(format!("Types for the `{}` contract's schemas.", contract.name.wire))
-        .and_line(around.header)
+        .and_line(modules.header)
 }
 
-fn file_text(module: &Scope<'_>, around: Around<'_>, definitions: &[&Definition]) -> String {
+fn file_text(module: &Scope<'_>, modules: &Modules<'_>, definitions: &[&Definition]) -> String {
     let mut scope = module.for_another_file();
-    scope.interface = around.interface;
-    scope.sides = around.sides;
-    scope.runtime = around.runtime;
-    scope.is_sdk = around.is_sdk;
+    scope.sides = modules.options.sides;
+    scope.is_sdk = modules.options.is_sdk;
     let mut sheet = Sheet::default();
     let (clashing, others) = partition_clashing_newtypes(definitions);
-    print_definitions(&others, around, &mut scope, &mut sheet);
+    print_definitions(&others, modules, &mut scope, &mut sheet);
     if !clashing.is_empty() {
         sheet.blank();
         sheet.line("pub use self::newtypes::*;");
         sheet.open("mod newtypes {");
         sheet.line("use super::*;");
-        print_definitions(&clashing, around, &mut scope, &mut sheet);
+        print_definitions(&clashing, modules, &mut scope, &mut sheet);
         sheet.close("}");
     }
 
@@ -139,7 +108,7 @@ fn file_text(module: &Scope<'_>, around: Around<'_>, definitions: &[&Definition]
     if scope.names().any(|name| !own.contains(name)) {
         scope.glob("super");
     }
-    scope.file_text(&file_docs(module.contract, around), sheet)
+    scope.file_text(&file_docs(module.contract, modules), sheet)
 }
 
 /// Separates the newtypes that have the same name as a field from the other definitions.
@@ -167,18 +136,23 @@ fn partition_clashing_newtypes<'d>(
 
 fn print_definitions(
     definitions: &[&Definition],
-    around: Around<'_>,
+    modules: &Modules<'_>,
     scope: &mut Scope<'_>,
     sheet: &mut Sheet,
 ) {
     let mut implementations = Implementations::default();
     for definition in definitions {
         if let Some(import) = &definition.choices.import {
-            crate::extern_types::shared::print_import(import, &definition.name.rust, around, sheet);
+            crate::extern_types::shared::print_import(
+                import,
+                &definition.name.rust,
+                modules,
+                sheet,
+            );
             continue;
         }
         scope.name_patterns_after(&definition.name.rust);
-        let Some(mut declaration) = declare(definition, around.enums, scope) else {
+        let Some(mut declaration) = declare(definition, modules.options.enums, scope) else {
             newtype::print_alias(definition, scope, sheet);
             continue;
         };
@@ -190,7 +164,10 @@ fn print_definitions(
         crate::arrange::former_names::print(definition, scope, sheet);
     }
     implementations.print(sheet);
-    implementations.print_serde(around.serde, sheet);
+    // Included modules have no features, so there a type only has serde if it derives it.
+    if modules.has_features() {
+        implementations.print_serde(sheet);
+    }
 }
 
 /// Returns true if a definition becomes a type alias. One with assertions needs a type of its own,
@@ -202,8 +179,8 @@ pub(crate) fn is_alias(definition: &Definition) -> bool {
 
 /// A file for each first letter, or several if there are many types. Within a file types are in the
 /// order of the contract, so that a new type moves few others.
-fn split_files(scope: &Scope<'_>, around: Around<'_>, definitions: &[&Definition]) -> Vec<File> {
-    let mut modules: BTreeMap<String, Vec<&Definition>> = BTreeMap::new();
+fn split_files(scope: &Scope<'_>, modules: &Modules<'_>, definitions: &[&Definition]) -> Vec<File> {
+    let mut parts: BTreeMap<String, Vec<&Definition>> = BTreeMap::new();
     // The last module of each letter: its number, and the entries in it.
     let mut filled: BTreeMap<String, (usize, usize)> = BTreeMap::new();
     for definition in definitions {
@@ -214,23 +191,23 @@ fn split_files(scope: &Scope<'_>, around: Around<'_>, definitions: &[&Definition
         }
         *held += entries(definition);
         let module = if *part == 1 { letter } else { format!("{letter}_{part}") };
-        modules.entry(module).or_default().push(definition);
+        parts.entry(module).or_default().push(definition);
     }
     let mut sheet = Sheet::default();
-    sheet.file_docs(&file_docs(scope.contract, around));
-    modules.keys().for_each(|module| sheet.line(format!("mod {module};")));
+    sheet.file_docs(&file_docs(scope.contract, modules));
+    parts.keys().for_each(|module| sheet.line(format!("mod {module};")));
     sheet.blank();
-    modules.keys().for_each(|module| sheet.line(format!("pub use self::{module}::*;")));
+    parts.keys().for_each(|module| sheet.line(format!("pub use self::{module}::*;")));
     let root = File { path: "types.rs".to_owned(), text: sheet.finish() };
-    let files = modules.iter().map(|(module, definitions)| File {
+    let files = parts.iter().map(|(module, definitions)| File {
         path: format!("types/{module}.rs"),
-        text: file_text(scope, around, definitions),
+        text: file_text(scope, modules, definitions),
     });
     std::iter::once(root).chain(files).collect()
 }
 
 /// A file for the types that the same features enable, or several if there are many.
-fn grouped_files(scope: &Scope<'_>, around: Around<'_>, features: &Features) -> Vec<File> {
+fn grouped_files(scope: &Scope<'_>, modules: &Modules<'_>, features: &Features) -> Vec<File> {
     let contract = scope.contract;
     let grouping: Grouping<&Definition> =
         Grouping { most: MOST_ENTRIES, size: |one| entries(one), name: |one| &one.name.rust };
@@ -238,13 +215,13 @@ fn grouped_files(scope: &Scope<'_>, around: Around<'_>, features: &Features) -> 
         grouping.groups(contract.types.iter().map(|(id, one)| (features.of_type(id), one)));
 
     let mut sheet = Sheet::default();
-    sheet.file_docs(&file_docs(contract, around));
+    sheet.file_docs(&file_docs(contract, modules));
     print_groups(&groups, |definition| vec![&definition.name.rust], &mut sheet);
     let root = File { path: "types.rs".to_owned(), text: sheet.finish() };
 
     let files = groups.iter().map(|group| File {
         path: format!("types/{}.rs", group.module),
-        text: file_text(scope, around, &group.items),
+        text: file_text(scope, modules, &group.items),
     });
     std::iter::once(root).chain(files).collect()
 }
@@ -278,8 +255,7 @@ pub(crate) fn declare(
 
 fn definition_docs(definition: &Definition, scope: &Scope<'_>) -> Paragraphs {
     // A variant of a union has no name in the document, and that of an inline schema is a keyword.
-    let is_unnamed = definition.name.wire.is_empty()
-        || !definition.has_name() && scope.interface.has(Difference::DocumentedLimits);
+    let is_unnamed = definition.name.wire.is_empty() || !definition.has_name();
     let docs = if is_unnamed {
         Paragraphs::of(&definition.docs)
     } else {

@@ -1,6 +1,5 @@
 //! Named types with one value: newtypes, tuples and aliases.
 
-use counterpart_model::interface::Difference;
 use counterpart_model::{Assertion, Definition, Format, OwnType, Shape, Tuple, Type};
 
 use super::decoding::{decode_rest, decode_value};
@@ -33,7 +32,7 @@ pub(crate) fn declare_newtype(
     };
     let attributes = if keyword == "newtype" { derives(&resolved) } else { Vec::new() };
     let mut clauses = Vec::new();
-    if keyword == "newtype" && scope.interface.has(Difference::NewtypeConversions) {
+    if keyword == "newtype" {
         clauses.push(format!("deref {};", scope.ty(ty)));
     }
 

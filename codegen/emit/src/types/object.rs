@@ -1,6 +1,5 @@
 //! Objects, which become structs.
 
-use counterpart_model::interface::Difference;
 use counterpart_model::{Additional, Assertion, Definition, Member, Object, Presence};
 
 use super::asserted::asserted;
@@ -50,26 +49,24 @@ pub(crate) fn declare_object(
         let is_avoidable = !(entry.required && definition.direction.request);
         entry.deprecated =
             member.deprecated && is_avoidable && crate::context::deprecation::marks_fields(scope);
-        if let Some(value) = default_value(&member.presence, scope)
-            && building::has_accessor(&member.name.rust, scope)
+        if let Some(value) = default_value(&member.presence)
+            && building::has_accessor(&member.name.rust)
         {
             entry.right = format!("{} => {}", entry.right, string(&value));
         }
     }
     entries.extend(additional_properties(object, scope));
 
-    let has_constructor = definition.direction.request || scope.interface.has(Difference::Setters);
     let fields = arguments_struct(&definition.name.rust, object, scope);
     let signature = fields.is_none().then(|| building::signature(&definition.name.rust, &entries));
-    let constructor =
-        building::constructor(&entries, fields, |_| (), scope).filter(|_| has_constructor);
+    let constructor = building::constructor(&entries, fields, |_| ());
     Declaration {
         keyword: "object",
         docs: definition_docs(definition, scope),
         attributes: scope.non_exhaustive().into_iter().collect(),
         head,
         rules,
-        clauses: constructor.into_iter().collect(),
+        clauses: vec![constructor],
         setters: setters(definition, object, &entries, scope),
         signature,
         entries: Some(entries),
@@ -85,7 +82,7 @@ fn setters(
     scope: &mut Scope<'_>,
 ) -> Vec<Entry> {
     let is_built = definition.direction.request || scope.sides.server();
-    if !is_built || !scope.interface.has(Difference::Setters) {
+    if !is_built {
         return Vec::new();
     }
 
@@ -145,7 +142,7 @@ fn property_with(
     let decoding = decode(member, scope);
     let mut right = format!("{} {} {decoding}", presence(member, scope), string(&member.name.wire));
     if let Presence::Defaulted(value) = &member.presence
-        && building::has_accessor(&member.name.rust, scope)
+        && building::has_accessor(&member.name.rust)
     {
         let (ty, value) = typed_value(value, &member.ty, scope);
         right = format!("{right} default {ty} = {value}");

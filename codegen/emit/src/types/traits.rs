@@ -1,12 +1,9 @@
-//! Traits of types besides those of the runtime's macros: the usual ones of the interface `v2`, and
-//! the user's derives.
+//! Traits of types besides those of the runtime's macros: the usual ones, and the user's derives.
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use counterpart_model::interface::Difference;
 use counterpart_model::{Contract, Definition, OwnType, Shape, Type, Types};
 
-use super::Serde;
 use crate::context::scope::Scope;
 use crate::custom_types::Own;
 use crate::print::Sheet;
@@ -37,11 +34,7 @@ impl<'a> Implementations<'a> {
     ) {
         let name = definition.name.rust.as_str();
         let leaf = leaf(&scope.contract.types, definition);
-        let usual = if scope.interface.has(Difference::StandardTraits) {
-            usual(declaration.keyword, leaf)
-        } else {
-            &[]
-        };
+        let usual = usual(declaration.keyword, leaf);
         let chosen = definition.choices.derives.iter().map(|path| short_name(path));
         let mut derives: Vec<&str> = Vec::new();
         for wanted in
@@ -76,12 +69,10 @@ impl<'a> Implementations<'a> {
     }
 
     /// Prints the traits that the feature `serde` adds.
-    pub(super) fn print_serde(&self, serde: Serde, sheet: &mut Sheet) {
-        if serde != Serde::Never && !self.without_serde.is_empty() {
+    pub(super) fn print_serde(&self, sheet: &mut Sheet) {
+        if !self.without_serde.is_empty() {
             sheet.blank();
-            if serde == Serde::Feature {
-                sheet.line("#[cfg(feature = \"serde\")]");
-            }
+            sheet.line("#[cfg(feature = \"serde\")]");
             sheet.list("counterpart::serde_bridge! {", &self.without_serde, "}");
         }
     }
@@ -90,9 +81,6 @@ impl<'a> Implementations<'a> {
 /// The macro that converts a newtype from or to text.
 fn conversions(definition: &Definition, keyword: &str, scope: &Scope<'_>) -> Option<&'static str> {
     let (Shape::Newtype(ty) | Shape::Alias(ty)) = &definition.shape else { return None };
-    if !scope.interface.has(Difference::NewtypeConversions) {
-        return None;
-    }
 
     let is_decimal = scope.resolved(ty).own() == Some(&OwnType::decimal());
     match keyword {

@@ -1,6 +1,5 @@
 //! Unions, with or without a discriminator.
 
-use counterpart_model::interface::Difference;
 use counterpart_model::{
     Definition, Selector, TaggedUnion, UnionRule, UnionVariant, UntaggedUnion,
 };
@@ -10,7 +9,6 @@ use super::{assertion, definition_docs, variant_docs};
 use crate::arrange::{Discriminator, discriminator_of};
 use crate::context::scope::Scope;
 use crate::custom_types::Declared;
-use crate::interface::Interface;
 use crate::options::Enums;
 use crate::print::declaration::{Declaration, Entry};
 use crate::print::free_name::with_suffix;
@@ -24,7 +22,7 @@ pub(crate) fn declare_tagged_union(
     scope: &mut Scope<'_>,
 ) -> Declaration {
     let rules = assertion::rules(&definition.assertions, scope);
-    let open = open_clause(definition, &union.variants, enums, scope.interface);
+    let open = open_clause(definition, &union.variants, enums);
     let entries = union.variants.iter().map(|variant| {
         let tags: Vec<String> = variant.tags.iter().map(|tag| string(tag)).collect();
         let left = format!("{}({})", variant.rust, scope.ty(&variant.ty));
@@ -61,14 +59,12 @@ pub(crate) fn declare_untagged_union(
     };
     let clause = match &union.selector {
         Some(selector) => format!(" by({})", selector_literal(selector, union)),
-        None if scope.interface.has(Difference::OverlappingVariants)
-            && scope.contract.types.has_overlapping_variants(union) =>
-        {
+        None if scope.contract.types.has_overlapping_variants(union) => {
             format!(" or {}", free_name("Several", "Schemas", &union.variants))
         }
         None => String::new(),
     };
-    let open = open_clause(definition, &union.variants, enums, scope.interface);
+    let open = open_clause(definition, &union.variants, enums);
     let entries = union.variants.iter().map(|variant| {
         let left = format!("{}({})", variant.rust, Declared::hiding(&variant.ty, scope));
         Entry::new(variant_docs(variant), left, decode_value(&variant.ty, scope).declared())
@@ -93,15 +89,8 @@ fn selector_literal(selector: &Selector, union: &UntaggedUnion) -> String {
 }
 
 /// ` else Unrecognized`, if the union keeps values of variants that are not listed.
-fn open_clause(
-    definition: &Definition,
-    variants: &[UnionVariant],
-    enums: Enums,
-    interface: Interface,
-) -> String {
-    let is_open = interface.has(Difference::OpenUnions)
-        && enums == Enums::Open
-        && definition.direction.response;
+fn open_clause(definition: &Definition, variants: &[UnionVariant], enums: Enums) -> String {
+    let is_open = enums == Enums::Open && definition.direction.response;
     if is_open {
         format!(" else {}", free_name("Unrecognized", "Value", variants))
     } else {

@@ -21,7 +21,6 @@ pub use standard::{DeclaredError, HttpBinding, StandardMethod, StandardService, 
 
 use counterpart_diagnostic::Span;
 
-use crate::runtime::TargetRuntime;
 use crate::{ContractName, Version};
 
 /// The services of a contract, with all types that it declares.
@@ -39,8 +38,6 @@ pub struct Contract {
     /// ones.
     pub extern_types: Vec<TypeName>,
     pub prost: ProstSettings,
-    /// The runtime that the generated code must compile against.
-    pub runtime: TargetRuntime,
     /// Services with the option `counterpart.v1.service`, whose errors have a message of the
     /// contract.
     pub services: Vec<Service>,

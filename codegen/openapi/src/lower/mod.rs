@@ -91,43 +91,30 @@ use context::{Lowering, docs, origin};
 use counterpart_diagnostic::{Code, Diagnostic, Diagnostics, SourceId, codes};
 use counterpart_document::load::Identity;
 use counterpart_document::resolve::Resolver;
-use counterpart_model::interface::Difference;
 use counterpart_model::{
     Contract, Method, Operation, Shape, Type, TypeId, Types, Webhooks, references,
 };
 use operation::{Draft, Site};
 use paging::{PageOptions, PageReport};
 pub use path_item::QueryMethod;
-pub use pattern::Dialect;
 use pattern::Patterns;
 pub use selection::Selection;
 use service::Untagged;
 use std::collections::{HashMap, HashSet};
 
-#[doc(hidden)]
-pub use crate::legacy::lower;
-
-/// Properties of a contract that its documents do not contain.
-#[derive(Debug, Clone, PartialEq, Eq)]
-pub struct Settings {
-    /// The name in kebab case, such as `provider-bundles`.
-    pub name: String,
-    /// Replaces `info.version`.
-    pub version: Option<String>,
-}
-
 /// Choices about how a document is lowered.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
-#[non_exhaustive]
 #[expect(
     clippy::struct_excessive_bools,
     reason = "each is a choice of its own, which callers set by name"
 )]
 pub struct Options {
+    /// The contract's name in kebab case, such as `provider-bundles`.
+    pub name: String,
+    /// Replaces `info.version`.
+    pub version: Option<String>,
     /// The operations to lower. Unless it is empty, the contract only has the types that they use.
     pub selection: Selection,
-    /// The rules that apply.
-    pub differences: Differences,
     /// The Rust types of strings and numbers, by their `format`.
     pub format_types: std::collections::BTreeMap<String, counterpart_model::OwnType>,
     /// The choices about names in Rust.
@@ -171,27 +158,6 @@ pub struct Options {
     pub is_for_progenitor: bool,
 }
 
-/// The rules of lowering that a caller can turn off. All of them apply by default.
-#[derive(Debug, Clone, PartialEq, Eq)]
-pub struct Differences(Vec<Difference>);
-
-impl Default for Differences {
-    fn default() -> Self {
-        Self(vec![Difference::RequiredFirstPage])
-    }
-}
-
-impl Differences {
-    /// Turns a rule off.
-    pub fn remove(&mut self, difference: &Difference) {
-        self.0.retain(|own| own != difference);
-    }
-
-    fn has(&self, difference: Difference) -> bool {
-        self.0.contains(&difference)
-    }
-}
-
 /// A contract, together with the parts of its documents that [`expand`](crate::expand()) needs.
 #[derive(Debug)]
 pub struct Lowered<'w> {
@@ -222,38 +188,20 @@ pub struct Lowered<'w> {
 
 /// Lowers a document to the model. What cannot be lowered is reported and skipped. There is no
 /// result only if the root document is not an object.
-pub fn lower_with_options<'w>(
+pub fn lower<'w>(
     resolver: &'w Resolver<'w>,
-    settings: &Settings,
     options: &Options,
 ) -> (Option<Lowered<'w>>, Diagnostics) {
     let _whole_words = names::WholeWords::keep(&options.naming.words);
-    lower_document(Lowering::new(resolver, Patterns::new(options), options.clone()), settings)
+    lower_document(Lowering::new(resolver, Patterns::new(options), options.clone()))
 }
 
-/// Lowers the schemas of CRDs for the interface `v1`, whose patterns have the syntax of Go.
-#[doc(hidden)]
-pub fn lower_with_patterns<'w>(
-    resolver: &'w Resolver<'w>,
-    settings: &Settings,
-    dialect: Dialect,
-) -> (Option<Lowered<'w>>, Diagnostics) {
-    let lowering = Lowering::new(resolver, Patterns::of_dialect(dialect), Options::default());
-    let (lowered, mut diagnostics) = lower_document(lowering, settings);
-    // In a CRD, a string with this format is only a string.
-    diagnostics.remove_codes(&[codes::lower::INT_OR_STRING]);
-    (lowered, diagnostics)
-}
-
-fn lower_document<'w>(
-    mut lowering: Lowering<'w>,
-    settings: &Settings,
-) -> (Option<Lowered<'w>>, Diagnostics) {
+fn lower_document<'w>(mut lowering: Lowering<'w>) -> (Option<Lowered<'w>>, Diagnostics) {
     if lowering.object(lowering.root).is_none() {
         return (None, lowering.diagnostics);
     }
     if lowering.options.only_schemas {
-        let (lowered, diagnostics) = schema_file::lower(lowering, settings);
+        let (lowered, diagnostics) = schema_file::lower(lowering);
         return (Some(lowered), diagnostics);
     }
 
@@ -273,7 +221,7 @@ fn lower_document<'w>(
     misdescribed::check(&mut lowering, &drafts, &sites);
 
     let options = lowering.options.clone();
-    let (mut lowered, mut diagnostics) = contract(lowering, drafts, settings);
+    let (mut lowered, mut diagnostics) = contract(lowering, drafts);
 
     // These two steps need the finished types.
     let workspace = lowered.resolver.workspace();
@@ -370,19 +318,15 @@ fn long_running<'a>(lowering: &mut Lowering<'a>, drafts: &mut [Draft<'a>]) {
 }
 
 /// Assembles the contract. The caller fills in what the selection and the pagination rules add.
-fn contract<'a>(
-    mut lowering: Lowering<'a>,
-    drafts: Vec<Draft<'a>>,
-    settings: &Settings,
-) -> (Lowered<'a>, Diagnostics) {
+fn contract<'a>(mut lowering: Lowering<'a>, drafts: Vec<Draft<'a>>) -> (Lowered<'a>, Diagnostics) {
     let root = lowering.root;
     let resolver = lowering.resolver;
     let info = root.get("info").unwrap_or(root);
-    let name = document::name(&settings.name);
+    let name = document::name(&lowering.options.name);
     let title = lowering.text(info, "title").filter(|title| !title.trim().is_empty());
-    let title = title.unwrap_or(&settings.name).to_owned();
+    let title = title.unwrap_or(&lowering.options.name).to_owned();
     let written = lowering.text(info, "version").unwrap_or_default();
-    let version = document::version(settings.version.as_deref().unwrap_or(written));
+    let version = document::version(lowering.options.version.as_deref().unwrap_or(written));
     let servers = document::servers(&mut lowering, root);
     let declared = service::declared(&mut lowering);
     let [tags, webhook_tags] = [false, true].map(|is_webhook| -> Vec<Option<&str>> {

@@ -7,7 +7,7 @@ use counterpart_model::{Contract, Docs, Webhooks};
 use super::context::{Lowering, docs, origin};
 use super::paging::PageReport;
 use super::schema::FinishedSchemas;
-use super::{Lowered, Settings, document, x_counterpart};
+use super::{Lowered, document, x_counterpart};
 use crate::remainder::Omissions;
 
 const LISTS: [&str; 3] = ["/components/schemas", "/$defs", "/definitions"];
@@ -38,7 +38,7 @@ pub(super) fn is_schema(root: Node<'_>) -> bool {
 }
 
 /// Lowers the schemas of the root document, and nothing else of it.
-pub(super) fn lower<'a>(lowering: Lowering<'a>, settings: &Settings) -> (Lowered<'a>, Diagnostics) {
+pub(super) fn lower(lowering: Lowering<'_>) -> (Lowered<'_>, Diagnostics) {
     let Lowering { resolver, root, schemas, mut diagnostics, options, .. } = lowering;
     let FinishedSchemas { types, unenforced, families } = schemas.finish(&mut diagnostics);
     if types.is_empty() {
@@ -52,8 +52,8 @@ pub(super) fn lower<'a>(lowering: Lowering<'a>, settings: &Settings) -> (Lowered
     let info = root.get("openapi").and(root.get("info"));
     let text = |key: &str| info.and_then(|info| info.get(key)).and_then(Node::scalar_text);
     let contract = Contract {
-        name: document::name(&settings.name),
-        title: text("title").unwrap_or(&settings.name).to_owned(),
+        name: document::name(&options.name),
+        title: text("title").unwrap_or(&options.name).to_owned(),
         docs: Docs { summary: None, description: info.and_then(|info| docs(info).description) },
         origin: origin(info.unwrap_or(root)),
         version: document::version(text("version").unwrap_or("0.0.0")),

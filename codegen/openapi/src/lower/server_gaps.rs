@@ -6,7 +6,6 @@ use super::media_type::{Family, essence, family};
 use super::overlay;
 use counterpart_diagnostic::Span;
 use counterpart_document::load::{Node, Workspace};
-use counterpart_model::runtime::{Capability, TargetRuntime};
 use counterpart_model::{ErrorKind, Media, Operation, Origin};
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -30,7 +29,6 @@ impl ServerGaps {
     /// descriptions.
     pub fn new(
         lowered: &Lowered<'_>,
-        runtime: TargetRuntime,
         missing: impl Fn(&Operation) -> Vec<(u16, &'static str)>,
     ) -> Self {
         let workspace = lowered.resolver.workspace();
@@ -38,7 +36,7 @@ impl ServerGaps {
         // Operations whose actions only differ in the path share one: `$.paths['/a','/b'].get`.
         let mut paths = BTreeMap::<_, BTreeSet<String>>::new();
         for operation in lowered.contract.operations.iter().filter(|one| one.is_served()) {
-            gaps.count_media_types(workspace, operation, runtime);
+            gaps.count_media_types(workspace, operation);
 
             let mut entries = Vec::new();
             for (status, description) in missing(operation) {
@@ -63,14 +61,9 @@ impl ServerGaps {
         gaps
     }
 
-    fn count_media_types(
-        &mut self,
-        workspace: &Workspace,
-        operation: &Operation,
-        runtime: TargetRuntime,
-    ) {
+    fn count_media_types(&mut self, workspace: &Workspace, operation: &Operation) {
         if let Some(body) = &operation.body {
-            let has_form = body.json_form.is_some() && runtime.has(Capability::JsonForms);
+            let has_form = body.json_form.is_some();
             let has_any_json = body.media.iter().any(|one| one.media_type == "application/*+json");
             for name in dropped(workspace, &body.origin, &body.media) {
                 match family(&name) {

@@ -27,7 +27,7 @@ use counterpart_diagnostic::{Diagnostics, Severity, Sources};
 use counterpart_document::load::{Disk, Files, Version, Workspace};
 use counterpart_document::resolve::Resolver;
 use counterpart_model::Contract;
-use counterpart_openapi::lower::{Options, Settings, lower_with_options};
+use counterpart_openapi::lower::{Options, lower};
 use std::collections::BTreeMap;
 use std::path::{Path, PathBuf};
 
@@ -77,8 +77,7 @@ fn lowered_with(path: &Path, files: &dyn Files, options: &Options) -> Lowered {
     };
     let resolver = Resolver::new(&workspace, version);
     let stem = path.file_stem().unwrap_or_default().to_string_lossy().into_owned();
-    let (lowered, found) =
-        lower_with_options(&resolver, &Settings { name: stem, version: None }, options);
+    let (lowered, found) = lower(&resolver, &Options { name: stem, ..options.clone() });
     let expanded = lowered.as_ref().map(counterpart_openapi::expand);
     diagnostics.extend(found);
     Lowered { contract: lowered.map(|lowered| lowered.contract), diagnostics, sources, expanded }
@@ -99,10 +98,7 @@ fn lowered_text(text: &str, options: &Options) -> Lowered {
 
 /// The options for a progenitor-style client.
 fn for_progenitor() -> Options {
-    let mut options = Options::default();
-    options.is_for_progenitor = true;
-    options.omits_webhooks = true;
-    options
+    Options { is_for_progenitor: true, omits_webhooks: true, ..Options::default() }
 }
 
 /// Indents all lines.

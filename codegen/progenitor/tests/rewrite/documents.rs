@@ -6,7 +6,7 @@ use counterpart_diagnostic::{Diagnostics, Sources};
 use counterpart_document::load::{Disk, Version, Workspace};
 use counterpart_document::resolve::Resolver;
 use counterpart_model::Contract;
-use counterpart_openapi::{Options, Settings, lower_with_options};
+use counterpart_openapi::Options;
 
 pub(crate) fn load(name: &str, path: &Path) -> Option<(Contract, Sources, Diagnostics)> {
     let mut sources = Sources::default();
@@ -15,11 +15,13 @@ pub(crate) fn load(name: &str, path: &Path) -> Option<(Contract, Sources, Diagno
         Workspace::load_with_overlays(path, &[], &Disk, &mut sources, &mut diagnostics)?;
     let version = Version::of(workspace.root(), &mut diagnostics)?;
     let resolver = Resolver::new(&workspace, version);
-    let settings = Settings { name: name.to_owned(), version: None };
     let mut options = Options::default();
     options.is_for_progenitor = true;
     options.omits_webhooks = true;
-    let (lowered, found) = lower_with_options(&resolver, &settings, &options);
+    let (lowered, found) = counterpart_openapi::lower(
+        &resolver,
+        &Options { name: name.to_owned(), version: None, ..options },
+    );
     diagnostics.extend(found);
     Some((lowered?.contract, sources, diagnostics))
 }

@@ -21,7 +21,6 @@ use std::collections::BTreeMap;
 
 use counterpart_diagnostic::{Diagnostic, Diagnostics, codes};
 use counterpart_model::rpc::{Contract, TypeName};
-use counterpart_model::runtime::TargetRuntime;
 use counterpart_model::{ContractName, Version};
 use heck::{ToSnakeCase, ToUpperCamelCase};
 use prost_reflect::{EnumDescriptor, FileDescriptor, MessageDescriptor, ServiceDescriptor};
@@ -102,7 +101,6 @@ pub(crate) fn lower(
         extern_packages: compiled.extern_packages.clone(),
         extern_types: types::extern_types(&lowering),
         prost: request.documents.prost.clone(),
-        runtime: TargetRuntime::Current,
         services,
         standard_services: standard,
         errors: standard::lower_errors(&lowering),

@@ -9,8 +9,7 @@ use counterpart_document::resolve::{Position, Resolver};
 use counterpart_emit::{Layout, Sides, skipped_operations_change_types};
 use counterpart_model::{Contract, Method, Operation};
 use counterpart_openapi::{
-    Constants, Lowered, QueryMethod, ServerGaps, declared_operations, expand,
-    expand_for_progenitor, lower_with_options,
+    Constants, Lowered, QueryMethod, ServerGaps, declared_operations, expand, expand_for_progenitor,
 };
 
 use super::OpenApi;
@@ -194,9 +193,9 @@ fn lower_as_configured(
     let fresh;
     let mut resolver = &Resolver::new(workspace, version);
     let version = build.version.clone().filter(|_| subject != Subject::Published);
-    let settings = counterpart_openapi::Settings { name: build.contract_name(), version };
     let mut options = options_for(subject, build, workspace);
-    let (mut lowered, mut diagnostics) = lower_with_options(resolver, &settings, &options);
+    options.version = version;
+    let (mut lowered, mut diagnostics) = counterpart_openapi::lower(resolver, &options);
     if let Some(Lowered { contract, .. }) = &lowered
         && let Some(revised) = revised_options(build, &options, contract, &diagnostics)
     {
@@ -204,13 +203,13 @@ fn lower_as_configured(
         // A resolver reports each broken reference only once.
         fresh = Resolver::new(workspace, resolver.version());
         resolver = &fresh;
-        (lowered, diagnostics) = lower_with_options(resolver, &settings, &options);
+        (lowered, diagnostics) = counterpart_openapi::lower(resolver, &options);
     }
     let needs_both = options.merges_files || subject == Subject::Present;
     let other = (needs_both && workspace.is_split() && !build.is_for_progenitor()).then(|| {
         let mut options = options.clone();
         options.merges_files = !options.merges_files;
-        lower_with_options(resolver, &settings, &options)
+        counterpart_openapi::lower(resolver, &options)
     });
     let merge_advice = match (&mut lowered, &other) {
         (Some(lowered), Some((Some(merged), found))) if !options.merges_files => {
@@ -238,9 +237,7 @@ fn lower_as_configured(
     }
     let expanded = (expands && !build.only_types).then(|| expand(&lowered));
     let server_gaps = (expands && !options.has_no_server).then(|| {
-        ServerGaps::new(&lowered, counterpart_model::runtime::TargetRuntime::Current, |operation| {
-            lint::missing_statuses(&lowered.contract, operation)
-        })
+        ServerGaps::new(&lowered, |operation| lint::missing_statuses(&lowered.contract, operation))
     });
     let unselected = lowered.unselected.len();
     let unknown_selections = std::mem::take(&mut lowered.unknown_selections);
@@ -312,8 +309,7 @@ fn revised_options(
     revised.finite_cycles |= unrolled::wants_recursive_types(build)
         && unrolled::breaks_client(contract, diagnostics, options, build.sides);
     // Keeping an operation for the client mustn't change a type that handlers use.
-    revised.omits_skipped =
-        skipped_operations_change_types(contract, counterpart_emit::Interface::V4);
+    revised.omits_skipped = skipped_operations_change_types(contract);
     (revised != *options).then_some(revised)
 }
 

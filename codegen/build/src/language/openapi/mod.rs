@@ -11,7 +11,7 @@ use counterpart_check::verdict::{NotCompared, Position, Report, Rule, Side};
 use counterpart_check::{discriminator, lint};
 use counterpart_diagnostic::Diagnostics;
 use counterpart_emit::outline::Outline;
-use counterpart_emit::{File, Options, Settings, Sides};
+use counterpart_emit::{File, Options, Sides};
 use counterpart_openapi::{PageReport, ServerGaps};
 
 use self::lowering::{Subject, count_supported, lower};
@@ -35,7 +35,7 @@ pub(super) struct OpenApi {
     dialect: Dialect,
     uses_recursive_types: bool,
     merge_advice: merging::Advice,
-    settings: Option<Settings>,
+    settings: Option<Options>,
     /// The number of operations in the code. progenitor can skip some that the model has.
     generated: usize,
     /// The words of the summary that follow this number, unless the crate has only types.
@@ -173,23 +173,20 @@ impl Stages for OpenApi {
         }
         if let Some(earlier) = self.model.unfollowed.as_ref().filter(|_| !build.omits_code) {
             let contract = &mut self.model.contract;
-            let renamed =
-                counterpart_emit::keep_types(contract, &earlier.contract, options, &settings);
+            let renamed = counterpart_emit::keep_types(
+                contract,
+                &earlier.contract,
+                &Options { evolution: options.evolution.clone(), ..settings.clone() },
+            );
             self.notes.extend(sections::renamed_types_note(&renamed));
         }
-        settings.is_swagger = self.dialect == Dialect::Swagger;
-        let lost = counterpart_emit::lost_data(&self.model.contract, options.sides, &settings);
-        product.diagnostics.extend(lost);
         product
             .diagnostics
             .extend(counterpart_emit::secret_aliases(&self.model.contract, &settings));
 
         let contract = &self.model.contract;
         if build.sides != Sides::Client {
-            self.notes.extend(counterpart_emit::missing_conversions(
-                contract,
-                counterpart_emit::Interface::V4,
-            ));
+            self.notes.extend(counterpart_emit::missing_conversions(contract));
         }
         if build.is_judged {
             self.notes.extend(discriminator::suggestion(contract));
@@ -198,7 +195,10 @@ impl Stages for OpenApi {
             return Outline::default();
         }
 
-        let (files, outline) = counterpart_emit::emit_with_outline(contract, options, &settings);
+        let (files, outline) = counterpart_emit::emit(
+            contract,
+            &Options { evolution: options.evolution.clone(), ..settings.clone() },
+        );
         product.files = files;
         if build.only_types {
             extern_schemas::remove_default_features(&mut product.files);

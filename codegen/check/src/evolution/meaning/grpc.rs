@@ -26,7 +26,6 @@ pub(in super::super) fn add<'c>(contract: &'c Contract, graph: &mut Graph) -> Me
         extern_packages: _,
         extern_types: _,
         prost: _,
-        runtime: _,
         name: _,
         version: _,
         version_span: _,

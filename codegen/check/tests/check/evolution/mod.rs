@@ -10,7 +10,7 @@ use counterpart_diagnostic::{Diagnostics, Severity, Sources};
 use counterpart_document::load::{Version, Workspace};
 use counterpart_document::resolve::Resolver;
 use counterpart_model::Contract;
-use counterpart_openapi::{Options, Settings, lower_with_options};
+use counterpart_openapi::Options;
 
 /// A small shop with one of everything that can change.
 const BASE: &str = include_str!("base.yaml");
@@ -41,8 +41,10 @@ fn contract(text: &str) -> Contract {
     .expect("a document");
     let version = Version::of(workspace.root(), &mut diagnostics).expect("a version of OpenAPI");
     let resolver = Resolver::new(&workspace, version);
-    let settings = Settings { name: "shop".to_owned(), version: None };
-    let (lowered, found) = lower_with_options(&resolver, &settings, &Options::default());
+    let (lowered, found) = counterpart_openapi::lower(
+        &resolver,
+        &Options { name: "shop".to_owned(), version: None, ..Options::default() },
+    );
     diagnostics.extend(found);
     let broken = diagnostics.iter().filter(|one| one.severity <= Severity::Skipped);
     assert_eq!(broken.map(|one| one.message.as_str()).collect::<Vec<_>>(), Vec::<&str>::new());

@@ -7,7 +7,7 @@ use counterpart_diagnostic::{Diagnostics, Severity, Sources};
 use counterpart_document::load::{Disk, Files, Kind, Node, Version, Workspace};
 use counterpart_document::resolve::Resolver;
 use counterpart_model::{Contract, Literal};
-use counterpart_openapi::{Options, Settings, lower_with_options};
+use counterpart_openapi::Options;
 use counterpart_test_support::corpus::documents_up_to;
 
 /// The largest document of others that is tested, in bytes: larger ones take long in a build
@@ -53,8 +53,10 @@ pub(crate) fn lowered(document: &Literal) -> Result<Contract, String> {
     let files = BTreeMap::from([(path.clone(), document.to_json().into_bytes())]);
     let found = with_workspace(&path, &files, |workspace, version| {
         let resolver = Resolver::new(workspace, version);
-        let settings = Settings { name: "document".to_owned(), version: None };
-        let (lowered, diagnostics) = lower_with_options(&resolver, &settings, &Options::default());
+        let (lowered, diagnostics) = counterpart_openapi::lower(
+            &resolver,
+            &Options { name: "document".to_owned(), version: None, ..Options::default() },
+        );
         let errors = diagnostics.iter().filter(|diagnostic| diagnostic.severity == Severity::Error);
         let errors: Vec<&str> = errors.map(|diagnostic| diagnostic.message.as_str()).collect();
         lowered

@@ -3,7 +3,7 @@
 use std::collections::BTreeSet;
 
 use counterpart_check::verdict::Breaks;
-use counterpart_emit::{Enums, Layout, Options, Settings, Sides, emit_with_settings};
+use counterpart_emit::{Enums, Layout, Options, Sides, emit};
 
 use super::cases::{self, Case};
 use super::{Loaded, line};
@@ -19,9 +19,10 @@ fn declarations(document: &Loaded) -> BTreeSet<String> {
         command,
         source,
         evolution: None,
+        ..Options::default()
     };
     let mut found = BTreeSet::new();
-    for file in emit_with_settings(&document.contract, &options, &Settings::default()) {
+    for file in emit(&document.contract, &options).0 {
         let mut item = "";
         for line in file.text.lines().map(str::trim) {
             let mut line =

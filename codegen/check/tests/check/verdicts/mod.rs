@@ -15,7 +15,7 @@ use counterpart_diagnostic::{Diagnostics, Sources};
 use counterpart_document::load::{Files, Version, Workspace};
 use counterpart_document::resolve::Resolver;
 use counterpart_model::{Contract, Remainder};
-use counterpart_openapi::{Options, Settings, lower_with_options, remainder};
+use counterpart_openapi::{Options, remainder};
 
 use cases::Case;
 
@@ -33,10 +33,9 @@ impl Loaded {
         let workspace =
             Workspace::load_with_overlays(path, &[], files, &mut sources, &mut diagnostics)?;
         let resolver = Resolver::new(&workspace, Version::of(workspace.root(), &mut diagnostics)?);
-        let (lowered, found) = lower_with_options(
+        let (lowered, found) = counterpart_openapi::lower(
             &resolver,
-            &Settings { name: "api".to_owned(), version: None },
-            &Options::default(),
+            &Options { name: "api".to_owned(), ..Options::default() },
         );
         let lowered = lowered.filter(|_| !diagnostics.has_errors() && !found.has_errors())?;
         Some(Self { remainder: remainder(&lowered), contract: lowered.contract, sources })

@@ -4,7 +4,6 @@
 //! problem::OutOfStock::because("only two are left").with_available(2)
 //! ```
 
-use counterpart_model::runtime::Capability;
 use counterpart_model::{FaultSource, Member, Presence, Problem, Type};
 
 use super::problem_structs::{explanation, fields_of, is_pinned};
@@ -83,7 +82,7 @@ pub(super) fn print_setters(problem: &Problem, scope: &mut Scope<'_>, sheet: &mu
     let entries: Vec<Entry> = fields_of(problem).map(entry).collect();
     let optional = fields_of(problem).filter(|one| one.presence != Presence::Required);
     let optional: Vec<_> = optional.map(|one| Settable::property(one, scope)).collect();
-    if optional.is_empty() || !scope.runtime.has(Capability::ProblemSetters) {
+    if optional.is_empty() {
         return;
     }
 

@@ -11,12 +11,10 @@
 
 use std::collections::BTreeMap;
 
-use counterpart_model::interface::Difference;
 use counterpart_model::{Content, Contract, ErrorCase, ErrorKind, Operation};
 
 use crate::context::features::{Condition, Features};
 use crate::context::scope::Scope;
-use crate::interface::Interface;
 use crate::operations::has_coded_errors;
 use crate::operations::responses::Answer;
 use crate::print::Sheet;
@@ -27,7 +25,7 @@ const MOST_CONVERTED: usize = 50;
 
 /// A note for a contract that has so many operations that conversions between their error enums are
 /// omitted.
-pub fn missing_conversions(contract: &Contract, interface: Interface) -> Option<String> {
+pub fn missing_conversions(contract: &Contract) -> Option<String> {
     let actual = Rule::new(contract, None);
     let unlimited = Rule { is_small: true, ..actual };
     let operations = &contract.operations;
@@ -40,14 +38,10 @@ pub fn missing_conversions(contract: &Contract, interface: Interface) -> Option<
         Some((from, operations.iter().find(is_missing)?))
     })?;
 
-    let remedy = if interface.has(Difference::HandlerResults) {
-        "propagate another handler's failure with `.map_err(Failure::widen)?`"
-    } else {
-        "convert them with `match`, or with the `v4` interface's `Failure::widen`"
-    };
     Some(format!(
         "more than {MOST_CONVERTED} operations have errors, so `?` does not convert some error \
-         enums, such as `{}` into `{}`; {remedy}",
+         enums, such as `{}` into `{}`; propagate another handler's failure with \
+         `.map_err(Failure::widen)?`",
         from.names.error, into.names.error
     ))
 }

@@ -6,8 +6,6 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use counterpart_model::interface::Difference;
-use counterpart_model::runtime::Capability;
 use counterpart_model::{Contract, ErrorCase, ErrorKind, Status};
 
 use super::problem_structs::status_and_code;
@@ -31,13 +29,7 @@ struct Variant {
 /// The variants by name. Sorting them keeps unrelated additions apart in a diff.
 type Variants = BTreeMap<String, Variant>;
 
-pub(crate) fn documented_error_file(modules: &Modules<'_>) -> Option<File> {
-    if !modules.interface.has(Difference::OwnedCalls)
-        || !modules.runtime.has(Capability::DocumentedErrors)
-    {
-        return None;
-    }
-
+pub(crate) fn documented_error_file(modules: &Modules<'_>) -> File {
     let contract = modules.contract;
     let name = with_suffix("DocumentedError", "Enum", |name| declares(contract, name));
     let mut variants = coded_variants(modules);
@@ -48,7 +40,7 @@ pub(crate) fn documented_error_file(modules: &Modules<'_>) -> Option<File> {
     sheet.file_docs(&Paragraphs::sentence(&lead).and_line(modules.header));
     sheet.docs(&Paragraphs::sentence(lead).and("Use `from_error` to get it from a failed call."));
     sheet.line("#[derive(Debug, Clone, PartialEq)]");
-    if modules.is_sdk && modules.interface.has(Difference::NonExhaustiveSdks) {
+    if modules.options.is_sdk {
         sheet.line("#[non_exhaustive]");
     }
     sheet.open(format!("pub enum {name} {{"));
@@ -66,7 +58,7 @@ pub(crate) fn documented_error_file(modules: &Modules<'_>) -> Option<File> {
     }
     sheet.close("}");
     sheet.close("}");
-    Some(File { path: "documented_error.rs".to_owned(), text: sheet.finish() })
+    File { path: "documented_error.rs".to_owned(), text: sheet.finish() }
 }
 
 impl Variant {

@@ -1,13 +1,11 @@
 //! Errors of an operation.
 
-use counterpart_model::interface::Difference;
 use counterpart_model::{
     Content, ErrorCase, ErrorKind, Operation, Problem, ProblemId, Shape, Status, Type, TypeId,
 };
 
 use super::problem_structs::status_and_code;
 use crate::context::scope::Scope;
-use crate::legacy;
 use crate::operations::responses::Answer;
 use crate::operations::{content, status, traits};
 use crate::print::declaration::{Declaration, Entry};
@@ -26,19 +24,14 @@ pub(crate) fn declare_errors(operation: &Operation, scope: &mut Scope<'_>) -> Ve
     let mut clauses: Vec<String> =
         bodies.map(|(rust, id)| format!("body {rust}({});", scope.named(id))).collect();
     clauses.extend(status_clause(operation, scope));
-    clauses.extend(legacy::errors_clause(operation, scope));
     let media = operation.errors.iter().flat_map(|case| match &case.kind {
         ErrorKind::Codeless { media, .. } => media.as_slice(),
         ErrorKind::Coded(_) | ErrorKind::Bare { .. } => &[],
     });
-    let mut attributes = traits::derives("Clone, PartialEq", media, scope);
+    let mut attributes = traits::derives("Clone, PartialEq", media);
     attributes.extend(scope.non_exhaustive());
     let docs = Paragraphs::sentence(format!("The documented errors for `{}`.", names.wire));
     let call = Declaration { keyword: "problems", clauses, ..Declaration::default() };
-    if !scope.interface.has(Difference::PlainErrorEnums) {
-        let head = format!("pub enum {}{by}", names.error);
-        return vec![Declaration { attributes, docs, head, entries: Some(entries), ..call }];
-    }
 
     if entries.len() > 1 {
         attributes.push(VARIANTS_ALLOWANCE.to_owned());
@@ -118,9 +111,6 @@ fn coded(case: &ErrorCase, id: ProblemId, scope: &mut Scope<'_>) -> Entry {
 /// `status NotFound, Conflict(types::Reason);`, for the variants that convert from the runtime's
 /// type for their status.
 fn status_clause(operation: &Operation, scope: &mut Scope<'_>) -> Option<String> {
-    if !scope.interface.has(Difference::HandlerResults) {
-        return None;
-    }
     let mut variants = Vec::new();
     for case in &operation.errors {
         if status::runtime_type(case.status).as_ref() != Some(&case.rust) {

@@ -43,7 +43,7 @@ pub(crate) fn declare_any_problem(name: &str, root: &str, scope: &mut Scope<'_>)
         ErrorKind::Codeless { media, .. } => media.as_slice(),
         ErrorKind::Coded(_) | ErrorKind::Bare { .. } => &[],
     });
-    let mut attributes = traits::derives("Clone, PartialEq", media, scope);
+    let mut attributes = traits::derives("Clone, PartialEq", media);
     attributes.push("#[non_exhaustive]".to_owned());
 
     let docs = Paragraphs::sentence(

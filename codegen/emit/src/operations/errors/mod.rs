@@ -24,5 +24,5 @@ pub(crate) use documented_error::documented_error_file;
 pub(super) use error_enums::declare_errors;
 pub(crate) use error_enums::problem_bodies;
 pub(crate) use map_error_enum::declare_any_problem;
-pub(crate) use problem_structs::{detail_member, fields_of, problem_files};
+pub(crate) use problem_structs::{fields_of, problem_files};
 pub(crate) use taxonomy::taxonomy_file;

@@ -1,6 +1,5 @@
 //! The module `problem`: a type for each coded problem.
 
-use counterpart_model::interface::Difference;
 use counterpart_model::{
     Contract, Effect, HeaderField, Literal, Member, MemberSource, Presence, Problem, ProblemId,
     Retry, RetryWhen, Type,
@@ -8,6 +7,7 @@ use counterpart_model::{
 
 use super::constructors::{print_because, print_setters};
 use crate::context::features::{Grouping, print_groups};
+use crate::context::layout::Modules;
 use crate::context::scope::Scope;
 use crate::operations::parameter;
 use crate::options::File;
@@ -15,20 +15,20 @@ use crate::print::Sheet;
 use crate::print::declaration::{Declaration, Entry};
 use crate::print::docs::Paragraphs;
 use crate::print::literal::{integer, string};
+use crate::types;
 use crate::types::named_arguments::{Kind, fields_struct};
-use crate::types::{Around, Serde};
-use crate::{legacy, types};
 
 /// `problem.rs`, and the files below it if features select among the problems. There are none
 /// without coded problems.
-pub(crate) fn problem_files(contract: &Contract, root: &str, around: Around<'_>) -> Vec<File> {
+pub(crate) fn problem_files(contract: &Contract, modules: &Modules<'_>) -> Vec<File> {
+    let root = &modules.root(1);
     if contract.problems.is_empty() {
         return Vec::new();
     }
     let path = "problem.rs".to_owned();
-    let Some(features) = around.features else {
+    let Some(features) = modules.features else {
         let problems = Vec::from_iter(&contract.problems);
-        return vec![File { path, text: file_text(contract, &problems, root, around) }];
+        return vec![File { path, text: file_text(contract, &problems, root, modules) }];
     };
 
     let grouping: Grouping<&Problem> =
@@ -36,46 +36,48 @@ pub(crate) fn problem_files(contract: &Contract, root: &str, around: Around<'_>)
     let conditions = (0..).map(|index| features.of_problem(ProblemId(index)));
     let groups = grouping.groups(conditions.zip(&contract.problems));
     let mut sheet = Sheet::default();
-    sheet.file_docs(&file_docs(contract, around));
+    sheet.file_docs(&file_docs(contract, modules));
     print_groups(&groups, |problem| vec![&problem.rust], &mut sheet);
 
     // Only a crate has features, so `root` is the same at every depth.
     let files = groups.iter().map(|group| File {
         path: format!("problem/{}.rs", group.module),
-        text: file_text(contract, &group.items, root, around),
+        text: file_text(contract, &group.items, root, modules),
     });
     files.chain([File { path, text: sheet.finish() }]).collect()
 }
 
-fn file_docs(contract: &Contract, around: Around<'_>) -> Paragraphs {
+fn file_docs(contract: &Contract, modules: &Modules<'_>) -> Paragraphs {
     let lead =
         format!("One problem type for each error code in the `{}` contract.", contract.name.wire);
-    Paragraphs::sentence(lead).and_line(around.header)
+    Paragraphs::sentence(lead).and_line(modules.header)
 }
 
-fn file_text(contract: &Contract, problems: &[&Problem], root: &str, around: Around<'_>) -> String {
+fn file_text(
+    contract: &Contract,
+    problems: &[&Problem],
+    root: &str,
+    modules: &Modules<'_>,
+) -> String {
     let declared = contract.problems.iter().map(|problem| problem.rust.as_str()).collect();
-    let mut scope = Scope::beside_types(contract, declared).with_interface(around.interface);
-    scope.is_sdk = around.is_sdk;
-    scope.runtime = around.runtime;
+    let mut scope = Scope::beside_types(contract, declared);
+    scope.is_sdk = modules.options.is_sdk;
     scope.import_macro("problem");
     let mut sheet = Sheet::default();
     for problem in problems {
         scope.name_patterns_after(&problem.rust);
         declare_problem(problem, &mut scope).print(&mut sheet);
-        if scope.interface.has(Difference::Setters) {
-            print_constructor(problem, &mut scope, &mut sheet);
-            print_because(problem, &mut scope, &mut sheet);
-            print_setters(problem, &mut scope, &mut sheet);
-        }
+        print_constructor(problem, &mut scope, &mut sheet);
+        print_because(problem, &mut scope, &mut sheet);
+        print_setters(problem, &mut scope, &mut sheet);
     }
-    if around.serde == Serde::Feature {
+    if modules.has_features() {
         print_serde(problems, &mut sheet);
     }
     if scope.names().next().is_some() {
         scope.module(root, "types");
     }
-    scope.file_text(&file_docs(contract, around), sheet)
+    scope.file_text(&file_docs(contract, modules), sheet)
 }
 
 /// The traits of serde cover the body. A problem with a required header field cannot be made from
@@ -126,19 +128,13 @@ fn declare_problem(problem: &Problem, scope: &mut Scope<'_>) -> Declaration {
     for member in &problem.members {
         entries.push(self::member(problem, &member.wire, &member.source, scope));
     }
-    let legacy = legacy::problem_clause(scope);
     Declaration {
         keyword: "problem",
         docs: Paragraphs::labelled(&status_and_code(problem), &problem.docs),
         attributes: scope.non_exhaustive().into_iter().collect(),
         head,
         entries: Some(entries),
-        clauses: problem
-            .headers
-            .iter()
-            .map(|header| self::header(header, scope))
-            .chain(legacy)
-            .collect(),
+        clauses: problem.headers.iter().map(|header| self::header(header, scope)).collect(),
         ..Declaration::default()
     }
 }
@@ -179,7 +175,7 @@ fn print_constructor(problem: &Problem, scope: &mut Scope<'_>, sheet: &mut Sheet
     sheet.blank();
     sheet.open("counterpart::constructor! {");
     sheet.code(format!("{} [{}]", problem.rust, fields.join(", ")));
-    sheet.code(types::building::constructor(&entries, named, |_| (), scope).unwrap_or_default());
+    sheet.code(types::building::constructor(&entries, named, |_| ()));
     sheet.close("}");
 }
 
@@ -256,7 +252,7 @@ pub(super) fn explanation(problem: &Problem) -> Option<&Member> {
 }
 
 /// The field for a sentence about the error, if no other one is required.
-pub(crate) fn detail_member(problem: &Problem) -> Option<&Member> {
+fn detail_member(problem: &Problem) -> Option<&Member> {
     only_required_text(problem, problem.detail.as_ref()?)
 }
 

@@ -3,13 +3,11 @@
 use std::cmp::Reverse;
 use std::collections::BTreeSet;
 
-use counterpart_model::interface::Difference;
 use counterpart_model::{Contract, Method, Operation, Presence, Scheme, SchemeKind, Server};
 
-use crate::client::example::{example_request, example_value};
+use crate::client::example::{example_arguments, example_value};
 use crate::client::{credential_setter_name, method_name};
 use crate::context::scope::Scope;
-use crate::interface::Interface;
 use crate::operations::{inputs, request_fields};
 use crate::options::{Membership, Options, Package};
 use crate::print::Sheet;
@@ -24,7 +22,6 @@ pub(super) fn example_program(
     contract: &Contract,
     package: &Package,
     options: &Options,
-    interface: Interface,
 ) -> Option<String> {
     let operation = example_operation(contract)?;
     let library = library_name(contract, package);
@@ -35,20 +32,22 @@ pub(super) fn example_program(
     let schemes = schemes_of(contract, operation, &scheme_counts(contract)).into_iter();
     let credentials: String = schemes
         .filter_map(|index| contract.schemes.get(index))
-        .map(|scheme| {
-            credential_call(scheme, &credential_setter_name(scheme, contract, interface), &library)
-        })
+        .map(|scheme| credential_call(scheme, &credential_setter_name(scheme, contract), &library))
         .collect();
-    let example = Example {
-        contract,
-        operation,
-        base_url: base_url(contract, &library),
-        after_server: format!("{}){credentials}", version.unwrap_or_default()),
-        library,
-    };
+    let base_url = base_url(contract, &library);
+    let version = version.unwrap_or_default();
 
-    let has_calls = interface.has(Difference::OwnedCalls);
-    Some(if has_calls { example.program() } else { example.legacy_program() })
+    let mut sheet = Sheet::default();
+    sheet.line(format!("use {library}::prelude::*;"));
+    sheet.blank();
+    sheet.line("#[tokio::main]");
+    sheet.open(MAIN);
+    sheet.line(format!("let client = Client::new({base_url}{version}){credentials};"));
+    sheet.code(format!("let output = client.{}.await?;", call_or_outline(contract, operation)));
+    sheet.line(r#"println!("{output:?}");"#);
+    sheet.line("Ok(())");
+    sheet.close("}");
+    Some(sheet.finish())
 }
 
 /// The operation that suits an example best.
@@ -91,62 +90,6 @@ pub(crate) fn call_or_outline(contract: &Contract, operation: &Operation) -> Str
     format!("{}({arguments})", method_name(operation, contract))
 }
 
-struct Example<'c> {
-    contract: &'c Contract,
-    operation: &'c Operation,
-    library: String,
-    base_url: String,
-    /// What follows the first argument of `Client::new`, up to the end of the expression.
-    after_server: String,
-}
-
-impl Example<'_> {
-    fn program(&self) -> String {
-        let Self { contract, operation, library, base_url, after_server } = self;
-        let mut sheet = Sheet::default();
-        sheet.line(format!("use {library}::prelude::*;"));
-        sheet.blank();
-        sheet.line("#[tokio::main]");
-        sheet.open(MAIN);
-        sheet.line(format!("let client = Client::new({base_url}{after_server};"));
-        sheet.code(format!("let output = client.{}.await?;", call_or_outline(contract, operation)));
-        sheet.line(r#"println!("{output:?}");"#);
-        sheet.line("Ok(())");
-        sheet.close("}");
-        sheet.finish()
-    }
-
-    fn legacy_program(&self) -> String {
-        let Self { contract, operation, library, base_url, after_server } = self;
-        let request_type = &operation.names.request;
-        let mut sheet = Sheet::default();
-        sheet.line(format!("use {library}::client::Client;"));
-        sheet.line(format!("use {library}::counterpart::client::ReqwestTransport;"));
-        sheet.line(format!("use {library}::operations::{request_type};"));
-        sheet.blank();
-        sheet.line("#[tokio::main]");
-        sheet.open(MAIN);
-
-        sheet.line(format!("let transport = ReqwestTransport::new({base_url});"));
-        sheet.line(format!("let client = Client::new(transport{after_server};"));
-        match example_request(contract, operation) {
-            Some(request) => sheet.code(format!("let request = {request};")),
-            None => {
-                sheet
-                    .line(format!("let request: {request_type} = todo!(\"fill in the request\");"));
-            }
-        }
-        sheet
-            .open(format!("match client.{}(&request).detailed().await {{", operation.names.method));
-        sheet.line(r#"Ok(reply) => println!("{}: {:?}", reply.status(), reply.value()),"#);
-        sheet.line(r#"Err(error) => eprintln!("{error}"),"#);
-        sheet.close("}");
-        sheet.line("Ok(())");
-        sheet.close("}");
-        sheet.finish()
-    }
-}
-
 /// The reasons against an operation as the example, the most serious first.
 #[derive(PartialEq, Eq, PartialOrd, Ord)]
 #[expect(clippy::struct_excessive_bools, reason = "they are independent keys of an order")]
@@ -156,7 +99,7 @@ struct Drawbacks {
     may_change_data: bool,
     deletes: bool,
     is_deprecated: bool,
-    lacks_request: bool,
+    lacks_arguments: bool,
     /// The server is unlikely to know a value that the example makes up.
     needs_values: bool,
     /// The reader's next call should work with the credentials of the example.
@@ -176,7 +119,7 @@ impl Drawbacks {
             may_change_data: operation.method != Method::Get,
             deletes: operation.method == Method::Delete,
             is_deprecated: operation.deprecated,
-            lacks_request: example_request(contract, operation).is_none(),
+            lacks_arguments: example_arguments(contract, operation).is_none(),
             needs_values: required > 0,
             rarity_of_credentials: rarity(&schemes_of(contract, operation, counts), counts),
             required_parameters: required,

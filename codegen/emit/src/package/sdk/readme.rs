@@ -1,14 +1,12 @@
 //! The README of an SDK.
 
 use counterpart_model::Contract;
-use counterpart_model::interface::Difference;
 
 use super::program::{example_operation, example_program};
 use crate::client::credential_setter_name;
 use crate::context::features::{FULL, Features, OTHER_TYPES, WEBHOOKS};
 use crate::context::layout::Modules;
-use crate::interface::Interface;
-use crate::options::{File, Options, Package};
+use crate::options::{File, Package};
 use crate::print::docs::one_line;
 
 const CALLS: &str = "\
@@ -21,12 +19,6 @@ Use the setters on the returned call for optional inputs. Schema types are in th
 ";
 
 const LISTS: &str = "- For paginated operations, `.items()` streams the items from every page.\n";
-
-const LEGACY_CALLS: &str = "\
-`client::Client` has a method for each operation.
-Request, response and error types are in the `operations` module, and schema types are in `types`.
-Use `.detailed()` to include the response's status, headers and body in a reply or an error.
-";
 
 const FEATURES: &str = "\
 ## Features
@@ -41,8 +33,8 @@ const FEATURES: &str = "\
 | `serde` | no | `Serialize` and `Deserialize` for schema types |
 ";
 
-pub(crate) fn readme_file(modules: &Modules<'_>, package: &Package, options: &Options) -> File {
-    let Modules { contract, interface, features, .. } = *modules;
+pub(crate) fn readme_file(modules: &Modules<'_>, package: &Package) -> File {
+    let Modules { contract, options, features, .. } = *modules;
     // The name of the document must not end the comment.
     let header = options.header().replace('>', "&gt;");
     let version = match literal_text(&contract.version.text) {
@@ -54,7 +46,7 @@ pub(crate) fn readme_file(modules: &Modules<'_>, package: &Package, options: &Op
         format!("# {}\n", literal_text(&package.name)),
         format!("Rust client for {}{version}.\n", literal_text(&contract.title)),
     ];
-    if let Some(program) = example_program(contract, package, options, interface) {
+    if let Some(program) = example_program(contract, package, options) {
         let name = one_line(&package.name);
         sections.extend([
             "## Example\n".to_owned(),
@@ -62,30 +54,27 @@ pub(crate) fn readme_file(modules: &Modules<'_>, package: &Package, options: &Op
                 "```sh\ncargo add {name}\ncargo add tokio --features macros,rt-multi-thread\n```\n"
             ),
             format!("```rust,no_run\n{program}```\n"),
-            about_calls(contract, interface),
+            about_calls(contract),
         ]);
     }
     if !contract.schemes.is_empty() {
-        sections.push(credentials_section(contract, interface));
+        sections.push(credentials_section(contract));
     }
     sections.push(FEATURES.to_owned());
     sections.extend(features.map(|features| parts_section(features, contract, &package.name)));
     File { path: "README.md".to_owned(), text: sections.join("\n") }
 }
 
-fn about_calls(contract: &Contract, interface: Interface) -> String {
-    if !interface.has(Difference::OwnedCalls) {
-        return LEGACY_CALLS.to_owned();
-    }
+fn about_calls(contract: &Contract) -> String {
     let mut policies = contract.operations.iter().map(|operation| &operation.policy);
     let has_lists = policies.any(|policy| policy.page.is_some() || policy.paging.is_some());
     format!("{CALLS}{}", if has_lists { LISTS } else { "" })
 }
 
-fn credentials_section(contract: &Contract, interface: Interface) -> String {
+fn credentials_section(contract: &Contract) -> String {
     let head = "## Credentials\n\n| Client method | Security scheme |\n|---|---|\n";
     let rows = contract.schemes.iter().map(|scheme| {
-        let setter = credential_setter_name(scheme, contract, interface);
+        let setter = credential_setter_name(scheme, contract);
         format!("| `{setter}` | {} |\n", literal_text(&scheme.name.wire).replace('|', "\\|"))
     });
     std::iter::once(head.to_owned()).chain(rows).collect()

@@ -4,28 +4,21 @@ use counterpart_model::rpc::{Input as Sent, Output, StandardMethod, StandardServ
 
 use super::paging::print_pagers;
 use super::retries::{print_method_names, print_with_retries};
-use super::{Input, call_kind, has_upstream_calls, method_docs, rust_type, shared_uses, sheet};
+use super::{Input, call_kind, method_docs, rust_type, shared_uses, sheet};
 use crate::client::forwarding::{Protocol, print_forwarding_methods, print_forwarding_traits};
-use crate::interface::Interface;
 use crate::print::docs::Paragraphs;
 use crate::print::free_name::with_suffix;
 use crate::print::literal::string;
 use crate::print::{NO_WRAP, Sheet, template};
-use crate::rpc::descriptors::message_sizes;
+use crate::rpc::descriptors::MESSAGE_SIZES;
 
-pub(super) fn client_sheet(
-    input: Input<'_>,
-    service: &StandardService,
-    interface: Interface,
-) -> Sheet {
+pub(super) fn client_sheet(input: Input<'_>, service: &StandardService) -> Sheet {
     let mut sheet = sheet(input, &format!("The client for the `{}` service.", service.name.wire));
     shared_uses(input, service).print(&mut sheet);
-    print_client(input, service, interface, &mut sheet);
-    if has_upstream_calls(input, interface) {
-        print_pagers(input.contract, service, &mut sheet);
-        print_upstream_methods(input, service, &mut sheet);
-        print_method_names(service, &mut sheet);
-    }
+    print_client(input, service, &mut sheet);
+    print_pagers(input.contract, service, &mut sheet);
+    print_upstream_methods(service, &mut sheet);
+    print_method_names(service, &mut sheet);
     sheet
 }
 
@@ -59,25 +52,17 @@ fn has_method(service: &StandardService, name: &str) -> bool {
     service.methods.iter().any(|method| method.client_function == name)
 }
 
-fn print_client(
-    input: Input<'_>,
-    service: &StandardService,
-    interface: Interface,
-    sheet: &mut Sheet,
-) {
+fn print_client(input: Input<'_>, service: &StandardService, sheet: &mut Sheet) {
     let summary = format!("A client for the `{}` service.", service.name.wire);
     let for_version = if input.options.evolution.is_some() { " for version::Current" } else { "" };
     let limit_method = free_name(service, "with_decoded_limit");
-    let decoded_limit = message_sizes(interface)
-        .map(|sizes| format!(", {limit_method} by {sizes}"))
-        .unwrap_or_default();
 
     template!(
         sheet,
         "
         counterpart_grpc::standard_client! {{
             {docs}
-            Client{for_version}{decoded_limit}
+            Client{for_version}, {limit_method} by {MESSAGE_SIZES}
         }}
 
         impl<T: grpc::Transport> Client<T> {{
@@ -131,7 +116,7 @@ fn print_method(service: &StandardService, method: &StandardMethod, sheet: &mut 
 }
 
 /// Prints the forwarding methods and `with_retries`.
-fn print_upstream_methods(input: Input<'_>, service: &StandardService, sheet: &mut Sheet) {
+fn print_upstream_methods(service: &StandardService, sheet: &mut Sheet) {
     let has_response_streams =
         service.methods.iter().any(|method| !matches!(method.output, Output::One(_)));
     let protocol = Protocol::Grpc { has_response_streams };
@@ -150,5 +135,5 @@ fn print_upstream_methods(input: Input<'_>, service: &StandardService, sheet: &m
         forwarding_methods => print_forwarding_methods(protocol, is_taken, sheet),
         with_retries => print_with_retries(service, sheet),
     );
-    print_forwarding_traits(protocol, input.contract.runtime, sheet);
+    print_forwarding_traits(protocol, sheet);
 }

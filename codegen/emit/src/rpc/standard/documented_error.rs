@@ -5,20 +5,15 @@ use std::collections::BTreeSet;
 use counterpart_model::rpc::{Contract, DeclaredError};
 
 use super::problem::error_docs;
-use super::{Input, file, has_upstream_calls, sheet};
-use crate::interface::Interface;
+use super::{Input, file, sheet};
 use crate::options::File;
 use crate::print::free_name::with_suffix;
 use crate::print::{Sheet, template};
 
 /// Returns the enum's file and exports it from `root`, if a client has declared errors.
-pub(in crate::rpc) fn documented_error_file(
-    input: Input<'_>,
-    interface: Interface,
-    root: &mut Sheet,
-) -> Option<File> {
+pub(in crate::rpc) fn documented_error_file(input: Input<'_>, root: &mut Sheet) -> Option<File> {
     let errors = method_errors(input.contract);
-    if errors.is_empty() || !input.options.sides.client() || !has_upstream_calls(input, interface) {
+    if errors.is_empty() || !input.options.sides.client() {
         return None;
     }
 

@@ -11,9 +11,7 @@ mod problem;
 mod retries;
 mod server;
 
-use counterpart_model::interface::Difference;
 use counterpart_model::rpc::{Input as Sent, Output, StandardMethod, StandardService};
-use counterpart_model::runtime::Capability;
 
 pub(super) use self::client::path_literal;
 pub(super) use self::documented_error::documented_error_file;
@@ -21,7 +19,6 @@ pub(super) use self::problem::problem_file;
 use super::folder::{file, file_stem, print_feature_gate, sheet};
 use super::{Input, rust_type};
 use crate::context::outline::Outline;
-use crate::interface::Interface;
 use crate::options::File;
 use crate::print::docs::{Paragraphs, one_line};
 use crate::print::uses::Uses;
@@ -30,19 +27,18 @@ use crate::print::{NO_WRAP, Sheet, template};
 pub(super) fn service_files(
     input: Input<'_>,
     service: &StandardService,
-    interface: Interface,
     outline: &mut Outline,
 ) -> Vec<File> {
     let sides = input.options.sides;
     let folder = file_stem(&service.name.rust);
-    let mut server = sides.server().then(|| server::server_sheet(input, service, interface));
+    let mut server = sides.server().then(|| server::server_sheet(input, service));
     if let Some(sheet) = &mut server {
         outline.add(&format!("{folder}/server"), sheet);
     }
 
     let sheets = [
         ("mod.rs", Some(root_sheet(input, service))),
-        ("client.rs", sides.client().then(|| client::client_sheet(input, service, interface))),
+        ("client.rs", sides.client().then(|| client::client_sheet(input, service))),
         ("server.rs", server),
     ];
     sheets
@@ -105,12 +101,6 @@ fn print_error(input: Input<'_>, method: &StandardMethod, sheet: &mut Sheet) {
             "
         );
     }
-}
-
-/// Returns true if the crate gets retries, pagers, forwarding and a contract-wide error enum.
-fn has_upstream_calls(input: Input<'_>, interface: Interface) -> bool {
-    interface.has(Difference::UpstreamCalls)
-        && input.contract.runtime.has(Capability::UpstreamCalls)
 }
 
 /// Returns the imports that both the client and the server need.

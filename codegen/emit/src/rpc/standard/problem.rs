@@ -2,15 +2,14 @@
 
 use counterpart_model::rpc::DeclaredError;
 
-use super::{Input, file, has_upstream_calls, rust_type, sheet};
-use crate::interface::Interface;
+use super::{Input, file, rust_type, sheet};
 use crate::options::File;
 use crate::print::docs::Paragraphs;
 use crate::print::literal::string;
 use crate::print::{NO_WRAP, Sheet, template};
 
 /// Returns `None` if the contract doesn't declare any errors.
-pub(in crate::rpc) fn problem_file(input: Input<'_>, interface: Interface) -> Option<File> {
+pub(in crate::rpc) fn problem_file(input: Input<'_>) -> Option<File> {
     if input.contract.errors.is_empty() {
         return None;
     }
@@ -18,7 +17,7 @@ pub(in crate::rpc) fn problem_file(input: Input<'_>, interface: Interface) -> Op
         sheet(input, "The declared errors. Use `?` to return one from any method that lists it.");
     for error in &input.contract.errors {
         print_error(error, &mut sheet);
-        if error.message.is_none() && has_upstream_calls(input, interface) {
+        if error.message.is_none() {
             print_because(error, &mut sheet);
         }
     }

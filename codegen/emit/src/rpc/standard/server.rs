@@ -1,14 +1,12 @@
 //! A standard service's handler traits, and the routes that call them.
 
-use counterpart_model::interface::Difference;
 use counterpart_model::rpc::{Input as Sent, Output, StandardMethod, StandardService};
 
 use super::{Input, call_kind, method_docs, rust_type, shared_uses, sheet};
-use crate::interface::Interface;
 use crate::print::docs::Paragraphs;
 use crate::print::literal::string;
 use crate::print::{NO_WRAP, Sheet, template};
-use crate::rpc::descriptors::message_sizes;
+use crate::rpc::descriptors::MESSAGE_SIZES;
 use crate::rpc::validation::RequestCheck;
 
 /// An `impl<H: bound> Handlers for ty` whose methods call the same method on `H`.
@@ -27,23 +25,15 @@ impl Delegation {
     const ARC: Self = Self { bound: "Handlers", ty: "::std::sync::Arc<H>", receiver: "&**self" };
 }
 
-pub(super) fn server_sheet(
-    input: Input<'_>,
-    service: &StandardService,
-    interface: Interface,
-) -> Sheet {
+pub(super) fn server_sheet(input: Input<'_>, service: &StandardService) -> Sheet {
     let mut sheet = sheet(input, &format!("The server for the `{}` service.", service.name.wire));
     print_uses(input, service, &mut sheet);
     print_handlers(input, service, &mut sheet);
     print_partial_handlers(input, service, &mut sheet);
     print_delegation(input, service, Delegation::PARTIAL, &mut sheet);
     print_delegation(input, service, Delegation::SHARED, &mut sheet);
-    // A released program may have this implementation itself, or call its own method of the same
-    // name through an `Arc`.
-    if interface.has(Difference::HandlersInArc) {
-        print_delegation(input, service, Delegation::ARC, &mut sheet);
-    }
-    print_routes(input, service, interface, &mut sheet);
+    print_delegation(input, service, Delegation::ARC, &mut sheet);
+    print_routes(input, service, &mut sheet);
     sheet
 }
 
@@ -203,12 +193,7 @@ fn handler_arguments(method: &StandardMethod) -> &'static str {
     }
 }
 
-fn print_routes(
-    input: Input<'_>,
-    service: &StandardService,
-    interface: Interface,
-    sheet: &mut Sheet,
-) {
+fn print_routes(input: Input<'_>, service: &StandardService, sheet: &mut Sheet) {
     let service_name = string(&service.name.wire);
 
     sheet.blank();
@@ -219,8 +204,8 @@ fn print_routes(
         /// client in tests.
         pub fn service<H: Handlers>(handlers: H) -> grpc::Server<Routes<H>> {{
             grpc::Server::new(Routes(handlers))
-                {mask_statuses}
-                {limit_sizes}
+                .mask_backend_statuses()
+                .with_message_sizes(&{MESSAGE_SIZES})
         }}
 
         counterpart_grpc::routes! {{
@@ -229,12 +214,6 @@ fn print_routes(
             }}
         }}
         ",
-        mask_statuses => if interface.has(Difference::MaskedStatuses) {
-            sheet.line(".mask_backend_statuses()");
-        },
-        limit_sizes => if let Some(sizes) = message_sizes(interface) {
-            sheet.line(format!(".with_message_sizes(&{sizes})"));
-        },
         routes => for method in &service.methods {
             print_route(input, method, sheet);
         },

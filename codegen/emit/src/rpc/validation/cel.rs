@@ -21,7 +21,7 @@ pub(super) fn print_protos(input: Input<'_>, set: &FileDescriptorSet, sheet: &mu
     sheet.blank();
     if has_only_strict_services(input.contract) {
         // These contracts have no `descriptors` module.
-        print_descriptor_set(input, "const", set.clone(), sheet);
+        print_descriptor_set("const", set.clone(), sheet);
     } else {
         sheet.line("use super::descriptors::FILE_DESCRIPTOR_SET;");
     }

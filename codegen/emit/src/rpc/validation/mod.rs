@@ -21,7 +21,6 @@ mod rule;
 use counterpart_model::rpc::{
     Contract, ExclusiveFields, Field, Message, MessageRules, Requirement, TypeName, Validation,
 };
-use counterpart_model::runtime::{Capability, TargetRuntime};
 use prost_types::FileDescriptorSet;
 
 use self::field::FieldPrinter;
@@ -82,7 +81,7 @@ pub(super) fn validation_file(input: Input<'_>, set: &FileDescriptorSet) -> Opti
     let mut patterns = Patterns::default();
     for message in input.contract.messages.iter().chain(externs) {
         if let Some(rules) = all.get(&message.name.wire) {
-            print_message(message, rules, input.contract.runtime, &mut patterns, &mut sheet);
+            print_message(message, rules, &mut patterns, &mut sheet);
         }
     }
     sheet.blank();
@@ -93,7 +92,6 @@ pub(super) fn validation_file(input: Input<'_>, set: &FileDescriptorSet) -> Opti
 fn print_message(
     message: &Message,
     rules: &MessageRules,
-    runtime: TargetRuntime,
     patterns: &mut Patterns,
     sheet: &mut Sheet,
 ) {
@@ -123,7 +121,7 @@ fn print_message(
         exclusive_fields => for rule in &rules.exclusive {
             print_exclusive(message, rule, sheet);
         },
-        required_oneofs => print_required_oneofs(message, rules, runtime, sheet),
+        required_oneofs => print_required_oneofs(message, rules, sheet),
         fields => for (index, rules) in &rules.fields {
             let Some(field) = message.fields.get(*index) else { continue };
             patterns.begin(&format!("{}.{}", message.name.wire, field.name.wire));
@@ -142,12 +140,7 @@ fn print_exclusive(message: &Message, rule: &ExclusiveFields, sheet: &mut Sheet)
 }
 
 /// Prints checks such as `if self.kind.is_none() { at.missing_one_among("kind", "a, b"); }`.
-fn print_required_oneofs(
-    message: &Message,
-    rules: &MessageRules,
-    runtime: TargetRuntime,
-    sheet: &mut Sheet,
-) {
+fn print_required_oneofs(message: &Message, rules: &MessageRules, sheet: &mut Sheet) {
     for (index, requirement) in &rules.required_oneofs {
         let Some(oneof) = message.oneofs.get(*index) else { continue };
         let place = field::place(message, &oneof.name.rust);
@@ -155,11 +148,7 @@ fn print_required_oneofs(
         let name = literal::string(&oneof.name.wire);
         let fields = names_literal(message.fields.iter().filter(|one| one.oneof == Some(*index)));
 
-        if runtime.has(Capability::OneofFieldNames) {
-            sheet.line(format!("if {is_missing} {{ at.missing_one_among({name}, {fields}); }}"));
-        } else {
-            sheet.line(format!("if {is_missing} {{ at.missing_oneof({name}); }}"));
-        }
+        sheet.line(format!("if {is_missing} {{ at.missing_one_among({name}, {fields}); }}"));
     }
 }
 

@@ -35,7 +35,6 @@ use super::Options;
 use super::operation::Site;
 use super::selection::Selection;
 use counterpart_diagnostic::Diagnostics;
-use counterpart_model::interface::Difference;
 use counterpart_model::{Contract, Operation};
 use fit::{Misfit, Trial};
 use std::cmp::Reverse;
@@ -66,6 +65,8 @@ pub struct PageOptions {
     pub suggestions: Suggestions,
     /// Limits suggestions and warnings to the operations that a crate has, if more are lowered.
     pub generated: Selection,
+    /// True if a rule for numbered pages may omit `first`, even if the document doesn't show it.
+    pub assumes_first_page: bool,
 }
 
 /// The results of applying [`PageOptions`], apart from those in the model.
@@ -90,7 +91,7 @@ pub(super) fn apply(
     contract: &mut Contract,
     diagnostics: &mut Diagnostics,
 ) -> PageReport {
-    let requires_first = options.differences.has(Difference::RequiredFirstPage);
+    let requires_first = !options.pages.assumes_first_page;
     let options = &options.pages;
     let sites = Sites {
         all: sites,

@@ -60,8 +60,6 @@ struct Compiled {
 /// Translates each pattern once.
 #[derive(Default)]
 pub(crate) struct Patterns {
-    /// Replaces the translation from ECMA-262.
-    dialect: Option<Dialect>,
     large: LargePatterns,
     known: HashMap<String, Result<Compiled, Failure>>,
 }
@@ -76,10 +74,6 @@ enum LargePatterns {
     Enforced,
 }
 
-/// Translates a pattern of another syntax than ECMA-262 for the crate `regex`, or tells why it is
-/// invalid.
-pub type Dialect = fn(&str) -> Result<String, String>;
-
 impl Patterns {
     pub(super) fn new(options: &Options) -> Self {
         let large = if options.is_for_progenitor {
@@ -88,10 +82,6 @@ impl Patterns {
             LargePatterns::Enforced
         };
         Self { large, ..Self::default() }
-    }
-
-    pub(super) fn of_dialect(dialect: Dialect) -> Self {
-        Self { dialect: Some(dialect), ..Self::default() }
     }
 
     pub(super) fn translate(&mut self, ecma: &str) -> Result<Translated, Failure> {
@@ -116,10 +106,7 @@ impl Patterns {
     }
 
     fn get(&mut self, ecma: &str) -> &Result<Compiled, Failure> {
-        self.known.entry(ecma.to_owned()).or_insert_with(|| match self.dialect {
-            Some(dialect) => compile_dialect(ecma, dialect),
-            None => compile(ecma, self.large),
-        })
+        self.known.entry(ecma.to_owned()).or_insert_with(|| compile(ecma, self.large))
     }
 }
 
@@ -143,13 +130,6 @@ fn compile(ecma: &str, large: LargePatterns) -> Result<Compiled, Failure> {
         regexes.push(regex);
     }
     Ok(compiled)
-}
-
-fn compile_dialect(written: &str, dialect: Dialect) -> Result<Compiled, Failure> {
-    let (pattern, regex) =
-        build(written, dialect(written).map_err(|reason| Failure::syntax(0, &reason))?)?;
-    let translated = Translated { matching: vec![pattern], excluded: Vec::new() };
-    Ok(Compiled { translated, matching: vec![regex], excluded: Vec::new() })
 }
 
 fn compile_one(ecma: &str, large: LargePatterns) -> Result<(Pattern, Regex), Failure> {

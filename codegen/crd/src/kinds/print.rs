@@ -3,7 +3,6 @@
 use std::collections::{BTreeSet, HashMap};
 
 use counterpart_emit::doc_comment;
-use counterpart_model::runtime::{Capability, TargetRuntime};
 use counterpart_openapi::identifiers;
 
 use super::types::{Declared, Field, Presence, Shape, Type, Types, nullable_defaults};
@@ -22,16 +21,12 @@ pub(super) fn file_head(title: &str, header: &str) -> String {
 }
 
 /// The text of the file. `name` is the struct of the kind.
-pub(super) fn module(resource: Resource<'_>, name: &str, runtime: TargetRuntime) -> String {
+pub(super) fn module(resource: Resource<'_>, name: &str) -> String {
     let Definition { group, kind, .. } = resource.copied.definition;
     let types = Types::new(&resource.version.schema, name);
     let names = names::of_types(&types.declared, name);
-    let mut printer = Printer {
-        names: &names,
-        runtime,
-        imports: BTreeSet::from(["k8s", "kind"]),
-        text: String::new(),
-    };
+    let mut printer =
+        Printer { names: &names, imports: BTreeSet::from(["k8s", "kind"]), text: String::new() };
     printer.kind(resource, name, &types.fields);
     printer.null_accessors(name, &types.fields, &nullable_defaults(&resource.version.schema));
     // Outer types come first. Of those with the same shape, the one nearest to the root is the
@@ -75,7 +70,6 @@ pub(super) fn module(resource: Resource<'_>, name: &str, runtime: TargetRuntime)
 struct Printer<'n> {
     /// Of the declared types.
     names: &'n [String],
-    runtime: TargetRuntime,
     imports: BTreeSet<&'static str>,
     text: String,
 }
@@ -135,11 +129,9 @@ impl Printer<'_> {
                 for (variant, value) in
                     identifiers::variants(&values, &["Unrecognized"]).iter().zip(values)
                 {
-                    if self.runtime.has(Capability::KubeVariantDocs) {
-                        // A backtick would end the code in Markdown.
-                        let shown = format!("{value:?}").replace('`', r"\x60");
-                        self.text.push_str(&doc_comment(&format!("`{shown}`"), 2));
-                    }
+                    // A backtick would end the code in Markdown.
+                    let shown = format!("{value:?}").replace('`', r"\x60");
+                    self.text.push_str(&doc_comment(&format!("`{shown}`"), 2));
                     self.text.push_str(&format!("        {variant} = {value:?},\n"));
                 }
             }

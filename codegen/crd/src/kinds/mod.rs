@@ -1,4 +1,4 @@
-//! The shapes of the interface `V2`: a module for each group, version and kind, as in
+//! Generates a module for each group, version and kind, as in
 //! `example_com::v1::greeting`.
 //!
 //! `types` decides the Rust type of each schema, `known` recognises those of k8s-openapi, `names`
@@ -14,7 +14,6 @@ mod types;
 use std::collections::{BTreeMap, BTreeSet};
 
 use counterpart_emit::File;
-use counterpart_model::runtime::TargetRuntime;
 use counterpart_openapi::identifiers::{self, Candidates};
 
 use crate::definition::Definition;
@@ -43,24 +42,22 @@ struct Leaf<'m> {
 }
 
 impl<'m> Tree<'m> {
-    /// `copies` are all definitions of the contract, and `taken` the other modules at the root.
-    pub(crate) fn new(resources: &[Resource<'m>], copies: &[Copied<'_>], taken: &[&str]) -> Self {
-        let groups = modules(
-            resources.iter().map(|resource| resource.copied.definition.group.as_str()),
-            taken,
-        );
+    /// `copies` are all definitions of the contract.
+    pub(crate) fn new(resources: &[Resource<'m>], copies: &[Copied<'_>]) -> Self {
+        let groups =
+            modules(resources.iter().map(|resource| resource.copied.definition.group.as_str()));
         let mut leaves = Vec::new();
         for (group, group_module) in &groups {
             let of_group =
                 || resources.iter().filter(|resource| resource.copied.definition.group == *group);
             for (version, version_module) in
-                modules(of_group().map(|resource| resource.version.name.as_str()), &[])
+                modules(of_group().map(|resource| resource.version.name.as_str()))
             {
                 let own: Vec<Resource<'m>> =
                     of_group().filter(|one| one.version.name == version).copied().collect();
                 let kinds: Vec<&str> =
                     own.iter().map(|resource| resource.copied.definition.kind.as_str()).collect();
-                let kind_modules = modules(kinds.iter().copied(), &[]);
+                let kind_modules = modules(kinds.iter().copied());
                 for ((resource, kind), name) in own.iter().zip(&kinds).zip(names::of_kinds(&kinds))
                 {
                     let module = kind_modules.get(kind).cloned().unwrap_or_default();
@@ -77,8 +74,7 @@ impl<'m> Tree<'m> {
                 }
             }
         }
-        let mut taken: BTreeSet<String> =
-            taken.iter().map(ToString::to_string).chain(groups.into_values()).collect();
+        let mut taken: BTreeSet<String> = groups.into_values().collect();
         taken.insert("DEFINITIONS".to_owned());
         for leaf in leaves.iter_mut().filter(|leaf| is_main(leaf.resource, copies)) {
             leaf.is_at_root = taken.insert(leaf.module.clone()) && taken.insert(leaf.name.clone());
@@ -98,7 +94,7 @@ impl<'m> Tree<'m> {
     }
 
     /// All files below the root module.
-    pub(crate) fn files(&self, header: &str, runtime: TargetRuntime) -> Vec<File> {
+    pub(crate) fn files(&self, header: &str) -> Vec<File> {
         let mut files = Vec::new();
         for of_group in self.leaves.chunk_by(|one, other| one.group == other.group) {
             let mut versions = String::new();
@@ -131,7 +127,7 @@ impl<'m> Tree<'m> {
         files.extend(self.leaves.iter().map(
             |Leaf { resource, group, version, module, name, .. }| File {
                 path: format!("{group}/{version}/{module}.rs"),
-                text: print::module(*resource, name, runtime),
+                text: print::module(*resource, name),
             },
         ));
         files
@@ -154,7 +150,7 @@ fn is_main(Resource { copied, version }: Resource<'_>, copies: &[Copied<'_>]) ->
 }
 
 /// A module for each name. Keywords get an underscore, since a file for `r#mod` could not exist.
-fn modules<'n>(names: impl Iterator<Item = &'n str>, taken: &[&str]) -> BTreeMap<&'n str, String> {
+fn modules<'n>(names: impl Iterator<Item = &'n str>) -> BTreeMap<&'n str, String> {
     let names: BTreeSet<&str> = names.collect();
     let candidates = |name: &&str| {
         let snake = identifiers::snake(name);
@@ -165,6 +161,6 @@ fn modules<'n>(names: impl Iterator<Item = &'n str>, taken: &[&str]) -> BTreeMap
             has_priority: false,
         }
     };
-    let modules = identifiers::choose(&names.iter().map(candidates).collect::<Vec<_>>(), taken);
+    let modules = identifiers::choose(&names.iter().map(candidates).collect::<Vec<_>>(), &[]);
     names.into_iter().zip(modules).collect()
 }

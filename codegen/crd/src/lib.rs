@@ -24,6 +24,17 @@
 //! This crate is a part of Counterpart's code generator. To generate code, use the command
 //! `counterpart` or the library `counterpart-build`.
 
+// How the files fit together, in the order in which a definition passes through them:
+//
+// - `input.rs` finds the definitions in files, and `model.rs` collects them.
+// - `definition.rs` and `schema.rs` read one definition, and `pattern.rs` translates its regular
+//   expressions. `findings.rs` reports what isn't supported.
+// - `kinds/` generates a module for each group, version and kind.
+// - `layout.rs` adds the root module, the copies of the definitions, and the manifest, whose
+//   runtime package `kubernetes_version.rs` selects.
+//
+// `diff/` compares two versions for `counterpart diff`, and `evolution.rs` for `publish`.
+
 mod definition;
 mod diff;
 mod evolution;

@@ -65,7 +65,7 @@ mod tests;
 mod types;
 mod webhooks;
 
-pub use arrange::{keep_types, skipped_operations_change_types};
+pub use arrange::skipped_operations_change_types;
 pub use client::example::example_call;
 pub use client::unknown_idempotent_operations;
 pub use custom_types::{refused_choices, secret_aliases, unknown_choices};
@@ -83,7 +83,7 @@ pub use print::doc_comment;
 
 #[doc(hidden)]
 pub use {
-    arrange::{arranged, former_names::keeps_items},
+    arrange::arranged,
     client::example::example_credentials,
     context::outline,
     inspect::signatures::signatures,

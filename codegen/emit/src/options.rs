@@ -126,10 +126,6 @@ pub struct Options {
     pub is_schema_crate: bool,
     /// The types that come from such crates.
     pub shared: SharedTypes,
-    /// The document's files are merged. This only changes the advice on a shared type that differs.
-    pub merges_files: bool,
-    /// The current name for each name that a type only has unless files are merged.
-    pub former_names: BTreeMap<String, String>,
 }
 
 impl Options {

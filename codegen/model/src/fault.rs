@@ -49,8 +49,6 @@ pub struct FaultAnswer {
     /// For [`Fault::Parameter`], the name of the parameter. `None` covers all others.
     pub parameter: Option<String>,
     pub answer: PreparedId,
-    /// True if the response was inferred although it says little, because no other one fits.
-    pub is_last_resort: bool,
 }
 
 /// An index into [`Contract::answers`](crate::Contract::answers).

@@ -39,8 +39,6 @@ pub struct Choices {
     pub is_shared: bool,
     /// Set if another crate declares the type.
     pub import: Option<Import>,
-    /// The names that the type has unless files are merged. They become hidden aliases.
-    pub former_names: Vec<String>,
     /// True if a tolerant client reads the object's required lists and maps as empty if they're
     /// missing.
     pub may_omit_lists: bool,

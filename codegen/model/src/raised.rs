@@ -17,7 +17,7 @@ pub struct Raised {
 
 impl Raised {
     pub fn answer(self, answer: PreparedId) -> FaultAnswer {
-        FaultAnswer { fault: self.fault, parameter: self.parameter, answer, is_last_resort: false }
+        FaultAnswer { fault: self.fault, parameter: self.parameter, answer }
     }
 }
 

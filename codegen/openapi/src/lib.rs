@@ -7,7 +7,7 @@
 //! use counterpart_diagnostic::{Diagnostics, Sources};
 //! use counterpart_document::load::{Version, Workspace};
 //! use counterpart_document::resolve::Resolver;
-//! use counterpart_openapi::{Options,  lower};
+//! use counterpart_openapi::{Options, lower};
 //!
 //! let document = "
 //! openapi: 3.1.0
@@ -30,25 +30,32 @@
 //! This crate is a part of Counterpart's code generator. To generate code, use the command
 //! `counterpart` or the library `counterpart-build`.
 
+// How the files fit together:
+//
+// - `lower/` turns a document into a contract, as `Options` says. Its `mod.rs` lists the steps.
+// - `expand/` writes the `openapi.json` of a generated crate: one file, without our extension's
+//   short forms.
+// - `remainder/` records what the contract leaves out, so that `diff` notices changes there too.
+// - `files/` has the rules for contracts that are split into several files.
+// - `identifiers.rs` exposes the naming rules to the readers of other languages.
+
 mod expand;
 mod files;
 pub mod identifiers;
 pub mod lower;
 mod remainder;
 
-pub use expand::{Constants, expand};
+pub use expand::expand;
 pub use lower::names::Naming;
 pub use lower::names::keep::keep_names;
 pub use lower::paging::{PageOptions, PageReport, PageRule, PageSuggestion, Suggestions};
 pub use lower::schema::literal;
-pub use lower::{Lowered, Options, QueryMethod, Selection, lower};
+pub use lower::{Lowered, Options, Selection, lower};
 pub use remainder::{add_written_values, remainder};
 
 #[doc(hidden)]
 pub use {
     expand::expand_for_progenitor,
-    files::{DiscriminatorValues, MergeEffect},
-    lower::names::keep::renamed_types,
     lower::overlay::{member_step, node_at, quoted as path_string},
     lower::paging::{
         CURSOR_PARAMETERS, LAST_ITEM_PARAMETERS, OFFSET_PARAMETERS, PAGE_PARAMETERS, is_remark,

@@ -48,8 +48,6 @@ pub struct VendorDirectory {
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 #[non_exhaustive]
 pub enum CelRules {
-    /// They are reported as not enforced.
-    Reported,
     /// They are compiled, and are in the model. This default needs the `cel` feature.
     Enforced,
     /// They are in the model without being compiled, for a contract that yields no code.

@@ -18,6 +18,18 @@
 //! assert_eq!(diagnostics.iter().next().map(|first| first.code.id), Some("CP5004"));
 //! ```
 
+// How the files fit together, in the order in which a contract passes through them:
+//
+// - `input/` finds the files and their imports, and `documents.rs` holds their text. `library/` has
+//   the built-in imports.
+// - `compile.rs` parses and links them, after `editions/` has rewritten those with an edition.
+// - `options.rs` reads Counterpart's options, `declarations/` the TOML file next to the protos,
+//   and `http.rs` the REST routes.
+// - `lower/` builds the contract, which `counterpart-emit` generates code from.
+//
+// `model.rs` keeps a contract with its descriptors. From that, `diff/` compares two versions, and
+// `openapi/` describes the REST routes.
+
 mod compile;
 mod declarations;
 mod diff;

@@ -55,7 +55,7 @@ impl Model {
     /// invalid.
     pub fn of_descriptor_set(encoded: Vec<u8>, sources: &mut Sources) -> Option<Self> {
         let set = descriptor_set::decode("descriptors".as_ref(), encoded, sources).ok()?;
-        let documents = Documents::parsed(set.files).with_cel_rules(crate::CelRules::Reported);
+        let documents = Documents::parsed(set.files).with_cel_rules(crate::CelRules::Uncompiled);
         let request = Request { name: "api", version: "0.0.0", roots: &set.roots, documents };
         Self::load(&request, Purpose::Comparison, sources, &mut Diagnostics::default())
     }

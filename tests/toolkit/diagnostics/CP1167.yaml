@@ -11,7 +11,7 @@ paths:
             application/json:
               schema:
                 type: object
-                properties: { kind: { type: string } }
+                properties: { kind: { type: string }, tricks: { type: integer } }
                 discriminator: { propertyName: kind, mapping: { cat: Cat } }
 components:
   schemas:

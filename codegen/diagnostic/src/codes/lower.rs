@@ -521,7 +521,9 @@ crate::code::codes! {
     /// discriminator: { propertyName: kind }
     /// ```
     ///
-    /// A schema in a file of its own needs a `mapping`, unless `merge-files` is set.
+    /// Without a `mapping`, a schema's value is its name in the root document, or else its key or
+    /// its file's name. Schemas in different files can have the same name, and then need a
+    /// `mapping`. For a progenitor-style client, so does every schema in a file of its own.
     DISCRIMINATOR = "CP1162" "discriminator cannot be used";
     /// `mapping` names a schema that is not part of the union, or a value that the schema itself
     /// excludes.
@@ -579,32 +581,19 @@ crate::code::codes! {
     /// This also happens if two `oneOf` schemas list the same `enum` value, and another keyword
     /// rules it out in one of them. Remove the value from that schema.
     LOST_VALUE = "CP1165" "Rust type cannot represent a valid value";
-    /// Discriminator values and XML elements are named after schemas, and a parent's variants are
-    /// the schemas that extend it. By default, a schema in another file doesn't count as the entry
-    /// that lists it, so moving it there can change what's accepted and sent.
-    ///
-    /// ```yaml
-    /// # models.yaml: `Pet` becomes a struct without the properties of `Cat`
-    /// Pet: { type: object, discriminator: { propertyName: kind } }
-    /// Cat: { allOf: [{ $ref: '#/Pet' }, { properties: { lives: { type: integer } } }] }
-    /// ```
-    ///
-    /// Set `merge-files = true` in `counterpart.toml`, or call `Build::merge_files` in a build
-    /// script. This changes what callers may send. Published versions are read with the same
-    /// setting, so comparing with them won't show that. Alternatively, add a `mapping`:
-    ///
-    /// ```yaml
-    /// discriminator: { propertyName: kind, mapping: { Cat: '#/Cat' } }
-    /// ```
+    /// This code is retired, because moving a schema to another file doesn't change its meaning.
+    /// You can remove it from `accept`.
     UNMERGED = "CP1166" "schema means something else in another file";
-    /// A `mapping` only takes effect next to a union of several schemas, or in a parent schema that
-    /// has a name. An inline parent becomes a struct, and its children's properties are dropped.
-    /// Tools that dereference a document produce such copies.
+    /// A `mapping` takes effect next to a union of several schemas, and in a parent schema. An
+    /// inline schema only counts as a parent outside `allOf`, and only if each mapped schema has
+    /// all of its properties, requires those that it requires, and has a value that it allows.
+    /// Otherwise, it may be a copy of one child, as tools that dereference a document write. It
+    /// becomes a struct, and the other children's properties are dropped.
     ///
     /// ```yaml
     /// schema:
-    ///   type: object
-    ///   discriminator: { propertyName: kind, mapping: { cat: '#/components/schemas/Cat' } }
+    ///   properties: { kind: { type: string }, lives: { type: integer } } # `Dog` has no `lives`
+    ///   discriminator: { propertyName: kind, mapping: { cat: Cat, dog: Dog } }
     /// ```
     ///
     /// Refer to the parent instead:
@@ -613,9 +602,9 @@ crate::code::codes! {
     /// schema: { $ref: '#/components/schemas/Pet' }
     /// ```
     UNUSED_MAPPING = "CP1167" "discriminator `mapping` has no effect";
-    /// A parent's children must be listed in the root document or in its `mapping`. With
-    /// `merge-files`, they can also be in the parent's own file. Any other child isn't a variant of
-    /// the parent's type, so its values are rejected or lose their properties.
+    /// A parent's children must be listed in the root document or in its `mapping`, or be in the
+    /// parent's own file. Any other child isn't a variant of the parent's type, so its values
+    /// are rejected or lose their properties.
     ///
     /// ```yaml
     /// # Pet.yaml, which Cat.yaml extends

@@ -53,8 +53,7 @@ crate::code::codes! {
     ///
     /// Extensions, which start with `x-`, aren't reported.
     UNKNOWN_MEMBER = "CP1503" "unknown property";
-    /// `QUERY` operations are only generated with `query-method = true` in `counterpart.toml`, or
-    /// `Build::query_method`, and never for progenitor-style clients.
+    /// Progenitor-style clients don't support `QUERY` operations.
     ///
     /// These OpenAPI 3.2 features aren't supported: other methods in `additionalOperations`,
     /// `itemEncoding`, `prefixEncoding`, `in: querystring` parameters, and `itemSchema` for media
@@ -579,7 +578,7 @@ crate::code::codes! {
     /// ```
     VOCABULARY = "CP1555" "problem codes are not assigned to a status";
     /// An event's `data` is described as a JSON string, so it should be sent as `"Hello"`. A
-    /// generated server and `mock` send `Hello`, which the clients of earlier releases expect.
+    /// generated server and `mock` send `Hello`, without the quotes.
     /// Generated clients read both forms, but other clients may fail to parse the text.
     ///
     /// ```yaml

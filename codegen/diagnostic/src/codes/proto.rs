@@ -501,6 +501,3 @@ crate::code::codes! {
     /// `cargo update tonic-build --precise VERSION`.
     MESSAGES = "CP5090" "messages cannot be generated";
 }
-
-/// The name of [`EDITION`] in earlier releases, which refused proto2 as well.
-pub const VERSION: &crate::Code = EDITION;

@@ -42,7 +42,6 @@ pub use hidden::has_document_extension;
 pub use node::{Items, Kind, Member, Members, Node};
 #[doc(hidden)]
 pub use reference::{normalize, with_base};
-pub use sections::FollowedSections;
 pub use stream::yaml_documents;
 pub use version::Version;
 pub(crate) use workspace::Lookup;

@@ -24,17 +24,6 @@ const MAX_ROUNDS: usize = 12;
 /// The bytes that all rounds can add, since references to one another multiply with each round.
 const BUDGET: usize = 32 << 20;
 
-/// A contract whose `paths` is only a reference, with all references to sections followed.
-#[derive(Debug, Clone)]
-#[non_exhaustive]
-pub struct FollowedSections {
-    pub workspace: Workspace,
-    /// The additional problems in converting it from Swagger 2.0.
-    pub diagnostics: Diagnostics,
-    /// True if all of the root's schemas come from such a reference.
-    pub supplies_all_schemas: bool,
-}
-
 impl Workspace {
     /// Returns the objects that refer to a whole section. Schemas aren't searched.
     pub fn section_references(&self) -> Vec<Node<'_>> {
@@ -44,7 +33,7 @@ impl Workspace {
 }
 
 /// Rewrites a copy of a workspace, if its `paths` is only a reference that can be followed.
-pub(super) fn follow(written: &Workspace) -> Option<FollowedSections> {
+pub(super) fn follow(written: &Workspace) -> Option<Workspace> {
     let paths = written.root().get("paths").filter(|paths| reference(*paths).is_some())?;
     if paths.members().any(|member| member.name != "$ref" && !member.name.starts_with("x-")) {
         return None;
@@ -69,15 +58,8 @@ pub(super) fn follow(written: &Workspace) -> Option<FollowedSections> {
         }
     }
 
-    let supplies_all_schemas = !has_schemas(written) && has_schemas(&workspace);
     let is_followed = workspace.root().get("paths").and_then(reference).is_none();
-    let diagnostics = Diagnostics::default();
-    is_followed.then_some(FollowedSections { workspace, diagnostics, supplies_all_schemas })
-}
-
-fn has_schemas(workspace: &Workspace) -> bool {
-    let sections = ["/components/schemas", "/definitions"].map(|at| workspace.root().at(at));
-    sections.into_iter().flatten().flat_map(Node::members).any(|entry| entry.name != "$ref")
+    is_followed.then_some(workspace)
 }
 
 /// Finds the references in places where OpenAPI allows none.

@@ -4,7 +4,7 @@ use super::document::Document;
 use super::files::Files;
 use super::node::Node;
 use super::reference::{Base, Reference, decoded_path, is_reference, join, normalize};
-use super::sections::{self, FollowedSections};
+use super::sections;
 use super::swagger::{self, Targets};
 use super::{Format, MAX_NODES, descriptions, hidden, overlay, parse};
 use counterpart_diagnostic::{
@@ -36,8 +36,6 @@ pub struct Workspace {
     targets: Targets,
     /// The documents before that conversion.
     swagger: Option<Box<Self>>,
-    /// See [`take_followed`](Self::take_followed).
-    followed: Option<Box<FollowedSections>>,
     /// The positions of the sections whose references were followed.
     pub(super) followed_sections: HashSet<Span>,
 }
@@ -90,14 +88,7 @@ impl Workspace {
     ) -> Option<Self> {
         let mut workspace = Self::load_unconverted(path, overlays, files, sources, diagnostics)?;
         workspace.name_minified_parts(sources);
-        let followed = sections::follow(&workspace);
-        workspace = workspace.converted(diagnostics)?;
-        workspace.followed = followed.and_then(|mut followed| {
-            followed.workspace = followed.workspace.converted(&mut followed.diagnostics)?;
-            followed.diagnostics.retain(|found| diagnostics.iter().all(|known| known != found));
-            Some(Box::new(followed))
-        });
-        Some(workspace)
+        sections::follow(&workspace).unwrap_or(workspace).converted(diagnostics)
     }
 
     /// Converts the documents if they're Swagger 2.0.
@@ -112,12 +103,6 @@ impl Workspace {
         }
         workspace.swagger = Some(Box::new(self));
         Some(workspace)
-    }
-
-    /// Takes the other way to read a contract whose `paths` is only a reference. This workspace
-    /// leaves references to whole sections as they are.
-    pub fn take_followed(&mut self) -> Option<FollowedSections> {
-        self.followed.take().map(|followed| *followed)
     }
 
     /// Returns true if a value is part of a section that the files only have a reference to.
@@ -145,7 +130,6 @@ impl Workspace {
                 by_source: HashMap::new(),
                 targets: Targets::new(),
                 swagger: None,
-                followed: None,
                 followed_sections: HashSet::new(),
             },
             applied: Vec::new(),

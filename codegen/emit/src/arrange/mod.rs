@@ -17,8 +17,6 @@
 mod descriptions;
 mod directions;
 mod discriminators;
-pub(crate) mod former_names;
-mod kept_types;
 mod listed_strings;
 pub(crate) mod loose_objects;
 mod nulls;
@@ -31,7 +29,6 @@ mod undeclared;
 
 pub use discriminators::skipped_operations_change_types;
 pub(crate) use discriminators::{Discriminator, discriminator_of};
-pub use kept_types::keep_types;
 pub(crate) use listed_strings::lists_strings;
 
 use counterpart_model::Contract;
@@ -57,7 +54,6 @@ pub fn arranged(contract: &Contract, options: &Options) -> Contract {
     if options.is_tolerant {
         omitted_lists::allow(&mut contract.types);
     }
-    former_names::add(&mut contract.types, &chosen.types, options);
     shared::with_imports(contract, &options.shared)
 }
 

@@ -147,7 +147,7 @@ fn paging_for_extension(
     Some(format!("{paging}::cursor({page_input}::{place}({name}), &[{next}]).items(&[{items}])"))
 }
 
-/// Returns an expression like `Paging::offset(PageInput::Query("skip")).items(&["data"])`.
+/// Returns an expression like `Paging::offsets_from(PageInput::Query("skip"), 0).items(&["data"])`.
 fn paging_for_rule(rule: &Paging, accept: Option<&str>, scope: &mut Scope<'_>) -> String {
     let paging = scope.import("counterpart::client::Paging");
     let constructor = paging_constructor(&rule.style, scope);
@@ -176,7 +176,7 @@ fn paging_for_rule(rule: &Paging, accept: Option<&str>, scope: &mut Scope<'_>) -
     format!("{paging}::{constructor}{calls}")
 }
 
-/// Returns a call like `offset(PageInput::Query("skip"))`.
+/// Returns a call like `offsets_from(PageInput::Query("skip"), 0)`.
 fn paging_constructor(style: &PagingStyle, scope: &mut Scope<'_>) -> String {
     let (constructor, arguments) = match style {
         PagingStyle::Cursor { input, next } => {
@@ -186,14 +186,13 @@ fn paging_constructor(style: &PagingStyle, scope: &mut Scope<'_>) -> String {
             ("header_cursor", vec![page_input(input, scope), string(header)])
         }
         PagingStyle::LastItem { input } => ("last_item", vec![page_input(input, scope)]),
-        PagingStyle::PageNumber { input, first, is_stated } => {
-            let constructor = if *is_stated { "pages_from" } else { "page_number" };
-            (constructor, vec![page_input(input, scope), integer((*first).into())])
+        // Lowering refuses a rule whose first page or offset is unknown.
+        PagingStyle::PageNumber { input, first, .. } => {
+            ("pages_from", vec![page_input(input, scope), integer((*first).into())])
         }
-        PagingStyle::Offset { input, first: Some(first) } => {
-            ("offsets_from", vec![page_input(input, scope), integer((*first).into())])
+        PagingStyle::Offset { input, first } => {
+            ("offsets_from", vec![page_input(input, scope), integer(first.unwrap_or(0).into())])
         }
-        PagingStyle::Offset { input, first: None } => ("offset", vec![page_input(input, scope)]),
         PagingStyle::Link => ("link", Vec::new()),
         PagingStyle::NextUrl { next } => ("next_url", vec![string_list(next)]),
         PagingStyle::HeaderUrl { header } => ("header_url", vec![string(header)]),

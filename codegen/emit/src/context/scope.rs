@@ -43,10 +43,7 @@ pub(crate) struct Scope<'a> {
 impl<'a> Scope<'a> {
     /// The scope of a file in the module `types`.
     pub(crate) fn within_types(contract: &'a Contract) -> Self {
-        let names = contract.types.iter().flat_map(|(_, definition)| {
-            definition.choices.former_names.iter().chain([&definition.name.rust])
-        });
-        let declared = names.map(String::as_str).collect();
+        let declared = contract.types.iter().map(|(_, one)| one.name.rust.as_str()).collect();
         Self::new(contract, "", Rc::new(declared))
     }
 

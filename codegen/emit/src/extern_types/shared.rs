@@ -109,23 +109,12 @@ pub(crate) fn with_imports(mut contract: Contract, shared: &SharedTypes) -> Cont
     contract
 }
 
-pub(crate) fn print_import(
-    import: &Import,
-    local_name: &str,
-    modules: &Modules<'_>,
-    sheet: &mut Sheet,
-) {
+pub(crate) fn print_import(import: &Import, local_name: &str, sheet: &mut Sheet) {
     let Import { module, name, fingerprint, is_borrowed } = import;
     let renaming = if name == local_name { String::new() } else { format!(" as {local_name}") };
-    // Without the key, that crate may not have the constant. The compiler then only shows its line.
-    let (key, comment) = if modules.options.merges_files {
-        ("`merge-files`, ", " // Both crates must set `merge-files`.")
-    } else {
-        ("", "")
-    };
     let message = format!(
         "`{name}` is different in `{module}`; generate both from the same schemas, with the same \
-         {key}`enums` and `formats`"
+         `enums` and `formats`"
     );
     sheet.blank();
     sheet.line("#[allow(unused_imports, reason = \"some types may be unused\")]");
@@ -135,7 +124,7 @@ pub(crate) fn print_import(
     }
     sheet.line("const _: () = assert!(");
     let fingerprint = integer((*fingerprint).into());
-    sheet.line(format!("    {module}::fingerprints::{name} == {fingerprint},{comment}"));
+    sheet.line(format!("    {module}::fingerprints::{name} == {fingerprint},"));
     sheet.line(format!("    {}", string(&message)));
     sheet.line(");");
 }

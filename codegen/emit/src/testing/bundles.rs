@@ -290,7 +290,7 @@ fn coded(problems: &[(u32, u16, &str)]) -> Vec<ErrorCase> {
 }
 
 fn fault(fault: Fault, answer: u32) -> FaultAnswer {
-    FaultAnswer { fault, parameter: None, answer: PreparedId(answer), is_last_resort: false }
+    FaultAnswer { fault, parameter: None, answer: PreparedId(answer) }
 }
 
 fn secured(operation: &mut Operation) {
@@ -322,7 +322,6 @@ fn list(types: &Types) -> Operation {
         fault: Fault::Parameter,
         parameter: Some("limit".to_owned()),
         answer: PreparedId(3),
-        is_last_resort: false,
     });
     list.policy.rows = Some(Rows {
         items: name("items"),

@@ -143,12 +143,7 @@ fn print_definitions(
     let mut implementations = Implementations::default();
     for definition in definitions {
         if let Some(import) = &definition.choices.import {
-            crate::extern_types::shared::print_import(
-                import,
-                &definition.name.rust,
-                modules,
-                sheet,
-            );
+            crate::extern_types::shared::print_import(import, &definition.name.rust, sheet);
             continue;
         }
         scope.name_patterns_after(&definition.name.rust);
@@ -159,9 +154,6 @@ fn print_definitions(
         implementations.add(definition, &mut declaration, scope);
         scope.import_macro(declaration.keyword);
         declaration.print(sheet);
-    }
-    for definition in definitions {
-        crate::arrange::former_names::print(definition, scope, sheet);
     }
     implementations.print(sheet);
     // Included modules have no features, so there a type only has serde if it derives it.

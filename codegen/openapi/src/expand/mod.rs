@@ -15,7 +15,6 @@ mod problems;
 mod tags;
 mod webhooks;
 
-pub use problems::Constants;
 pub(crate) use webhooks::Exclusion;
 
 use crate::lower::Lowered;
@@ -66,7 +65,7 @@ fn copy<'w>(
             registry,
             contract: &lowered.contract,
             version: lowered.resolver.version(),
-            constants: lowered.constants,
+            is_for_progenitor: lowered.is_for_progenitor,
         };
         problems::write(&source, bundle, &mut document);
     }

@@ -11,22 +11,12 @@ use counterpart_model::{
     Contract, ErrorKind, Literal, MemberSource, Method, Operation, Presence, Problem,
 };
 
-/// The schema for a property that has the same value in every problem with a code.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Default)]
-pub enum Constants {
-    /// `{ const: lent }`, or `{ enum: [lent] }` in OpenAPI 3.0.
-    #[default]
-    Untyped,
-    /// `{ type: string, enum: [lent] }`. Given a `const`, openapi-python-client omits the response,
-    /// and openapi-generator can't tell two codes apart.
-    TypedEnum,
-}
-
 pub(super) struct Source<'s, 'a> {
     pub(super) registry: &'s Registry<'a>,
     pub(super) contract: &'s Contract,
     pub(super) version: Version,
-    pub(super) constants: Constants,
+    /// See [`Options::is_for_progenitor`](crate::Options::is_for_progenitor).
+    pub(super) is_for_progenitor: bool,
 }
 
 /// Adds the responses for problem codes to each operation.
@@ -77,7 +67,7 @@ pub(super) fn operations_of<'c>(contract: &'c Contract, path: &str) -> Vec<&'c O
         };
         parsed.patterns.iter().all(|(name, pattern)| pattern_of(name) == Some(pattern))
     };
-    // Earlier interfaces take `{path=**}` for the name of a parameter.
+    // A progenitor-style client takes `{path=**}` for the name of a parameter.
     let literal = path::parse(path).ok().map(|parsed| parsed.template);
     let is_at_path = |operation: &&Operation| {
         literal.as_ref() == Some(&operation.path)
@@ -173,6 +163,8 @@ fn pinned<'a>(
     ])
 }
 
+/// Returns the schema of a constant, such as `{ type: string, enum: [lent] }`. Given a `const`,
+/// openapi-python-client omits the response, and openapi-generator can't tell two codes apart.
 fn constant(source: &Source<'_, '_>, value: &Literal) -> Literal {
     let values = ("enum", Literal::Array(vec![value.clone()]));
     let type_name = match value {
@@ -181,10 +173,10 @@ fn constant(source: &Source<'_, '_>, value: &Literal) -> Literal {
         Literal::Boolean(_) => Some("boolean"),
         _ => None,
     };
-    match (source.constants, type_name, source.version) {
-        (Constants::TypedEnum, Some(name), _) => object([("type", string(name)), values]),
-        (_, _, Version::V3_0) => object([values]),
-        (_, _, Version::V3_1) => object([("const", value.clone())]),
+    match (type_name.filter(|_| !source.is_for_progenitor), source.version) {
+        (Some(name), _) => object([("type", string(name)), values]),
+        (None, Version::V3_0) => object([values]),
+        (None, Version::V3_1) => object([("const", value.clone())]),
     }
 }
 

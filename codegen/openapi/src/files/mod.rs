@@ -1,16 +1,14 @@
 //! Contracts that are split into several files.
 //!
-//! With [`Options::merges_files`](crate::Options::merges_files), a root entry that only refers to a
-//! whole file, or to a schema of the same name in another file, *is* that schema. [`Entries`]
-//! implements this rule, and the functions here refer to values across files. `effect` compares the
-//! two readings of a document.
+//! A root entry that only refers to a whole file, or to a schema of the same name in another file,
+//! *is* that schema. [`Entries`] implements this rule, which is called *merging*, and the functions
+//! here refer to values across files.
 
-mod effect;
 mod entries;
+mod family;
 
-pub use effect::{DiscriminatorValues, MergeEffect};
-pub(crate) use effect::{Family, FamilyMember, MERGE_HELP, MERGE_NOTE};
 pub(crate) use entries::Entries;
+pub(crate) use family::{Family, FamilyMember};
 
 use std::path::Component;
 

@@ -84,7 +84,7 @@ mod skipped;
 mod status;
 pub(crate) mod x_counterpart;
 
-use crate::expand::{Constants, Exclusion};
+use crate::expand::Exclusion;
 use crate::files::Family;
 use crate::remainder::Omissions;
 use context::{Lowering, docs, origin};
@@ -96,7 +96,6 @@ use counterpart_model::{
 };
 use operation::{Draft, Site};
 use paging::{PageOptions, PageReport};
-pub use path_item::QueryMethod;
 use pattern::Patterns;
 pub use selection::Selection;
 use service::Untagged;
@@ -127,15 +126,12 @@ pub struct Options {
     /// The files whose types come from other crates. The subtypes of a schema are also looked for
     /// in them.
     pub schema_files: Vec<SourceId>,
-    /// True if an inline schema that contains itself gets a recursive type instead of being
-    /// unrolled.
-    pub finite_cycles: bool,
-    /// True if a root entry that only refers to a whole file, or to a schema of the same name in
-    /// another file, is that schema.
-    pub merges_files: bool,
-    /// Whether `QUERY` operations are lowered.
-    pub query_method: QueryMethod,
-    /// The warnings to report that are off by default.
+    /// True if a root entry that refers to another file is an alias of that schema, and not the
+    /// schema itself. `diff` uses this to recognize the IDs in stored accept files.
+    pub keeps_files_apart: bool,
+    /// True if `QUERY` operations are reported instead of lowered. `diff` uses this likewise.
+    pub skips_query: bool,
+    /// The warnings about valid documents to report, such as those that only `init` shows.
     pub advice: Vec<&'static Code>,
     /// True if no server is generated from the model.
     pub has_no_server: bool,
@@ -154,8 +150,15 @@ pub struct Options {
     ///
     /// Nonnegative integers are unsigned, and decimals are `f64`. Conventions aren't interpreted,
     /// such as those of FastAPI, ASP.NET, `AutoRest` and grpc-gateway, and likely mistakes aren't
-    /// corrected. Types aren't simplified, and a few can't represent every valid value.
+    /// corrected. Types aren't simplified, and a few can't represent every valid value. Files are
+    /// kept apart, `QUERY` operations are skipped, and recursive inline schemas are unrolled.
     pub is_for_progenitor: bool,
+}
+
+impl Options {
+    fn merges_files(&self) -> bool {
+        !self.keeps_files_apart && !self.is_for_progenitor
+    }
 }
 
 /// A contract, together with the parts of its documents that [`expand`](crate::expand()) needs.
@@ -169,12 +172,8 @@ pub struct Lowered<'w> {
     pub unselected: Vec<(&'w str, Method)>,
     /// The number of selected webhooks and callbacks, including those that are skipped.
     pub selected_webhooks: usize,
-    /// True if the document has a `QUERY` operation, even if the contract doesn't.
-    pub declares_query: bool,
     /// Errors in the rules for pages, and suggested ones.
     pub pages: PageReport,
-    /// How the expanded document will spell a problem's constants.
-    pub constants: Constants,
     /// `None` unless the selection has an exclusion.
     pub(crate) exclusion: Option<Exclusion>,
     pub(crate) omissions: Omissions,
@@ -183,7 +182,7 @@ pub struct Lowered<'w> {
     /// Empty unless the document has several files.
     pub(crate) families: Vec<Family<'w>>,
     pub(crate) is_merged: bool,
-    pub(crate) is_schema_file: bool,
+    pub(crate) is_for_progenitor: bool,
 }
 
 /// Lowers a document to the model. What cannot be lowered is reported and skipped. There is no
@@ -344,8 +343,8 @@ fn contract<'a>(mut lowering: Lowering<'a>, drafts: Vec<Draft<'a>>) -> (Lowered<
     };
     let schemes = std::mem::take(&mut lowering.schemes.all);
     let is_whole = lowering.options.selection.is_empty();
-    let is_merged = lowering.options.merges_files;
-    let declares_query = lowering.skipped.declares_query;
+    let is_merged = lowering.options.merges_files();
+    let is_for_progenitor = lowering.options.is_for_progenitor;
     let (problems, finished) = finish(lowering, drafts);
     let Finished {
         types,
@@ -395,16 +394,14 @@ fn contract<'a>(mut lowering: Lowering<'a>, drafts: Vec<Draft<'a>>) -> (Lowered<
         unknown_selections: Vec::new(),
         unselected: Vec::new(),
         selected_webhooks: 0,
-        declares_query,
         pages: PageReport::default(),
-        constants: Constants::default(),
+        is_for_progenitor,
         exclusion: None,
         omissions: Omissions::new(unenforced, &diagnostics, is_whole),
         resolver,
         registry,
         families,
         is_merged,
-        is_schema_file: false,
     };
     (lowered, diagnostics)
 }

@@ -75,16 +75,14 @@ pub(super) fn lower(lowering: Lowering<'_>) -> (Lowered<'_>, Diagnostics) {
         unknown_selections: Vec::new(),
         unselected: Vec::new(),
         selected_webhooks: 0,
-        declares_query: false,
         pages: PageReport::default(),
-        constants: crate::Constants::default(),
+        is_for_progenitor: options.is_for_progenitor,
         exclusion: None,
         omissions: Omissions::new(unenforced, &diagnostics, false),
         resolver,
         registry: None,
         families,
-        is_merged: options.merges_files,
-        is_schema_file: true,
+        is_merged: options.merges_files(),
     };
     (lowered, diagnostics)
 }

@@ -210,7 +210,7 @@ fn skip_handler(
         (has_server, has_client, "servers skip the operations with this requirement")
     } else {
         // A webhook inherits no requirement, so an empty value overrides nothing. Crates with both
-        // sides still skip it, since a new handler wouldn't compile in released programs.
+        // sides skip it all the same.
         let has_handler = has_client && (has_server || !is_blank(list));
         (has_handler, has_server, "the receiver skips this webhook")
     };

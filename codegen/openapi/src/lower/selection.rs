@@ -2,7 +2,6 @@
 
 use super::context::Lowering;
 use super::operation::{Site, unknown_preferred_path};
-use super::path_item::QUERY_HELP;
 use crate::expand::Exclusion;
 use counterpart_diagnostic::nearest_name;
 use counterpart_document::load::Node;
@@ -45,9 +44,6 @@ pub(super) fn apply<'s, 'a>(
 ) -> Selected<'s, 'a> {
     let selection = &lowering.options.selection;
     let mut errors = selection.unknown(&operations, webhooks);
-    if !errors.is_empty() && lowering.skipped.has_optional_query {
-        errors.push(format!("  note: `QUERY` operations only match if you {QUERY_HELP}"));
-    }
     errors.extend(unknown_preferred_path(&lowering.options, &operations));
 
     let exclusion = selection.exclusion(webhooks);

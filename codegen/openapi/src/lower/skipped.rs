@@ -23,10 +23,6 @@ pub(super) struct Skipped {
     pub(super) authorization: Option<Diagnostic>,
     /// Repairs for the diagnostics at these positions.
     pub(super) repairs: HashMap<Span, Repair>,
-    /// True if a `QUERY` operation was only skipped because its setting is off.
-    pub(super) has_optional_query: bool,
-    /// True if a `QUERY` operation was found, whether or not it's skipped.
-    pub(super) declares_query: bool,
     parts: Vec<(LossKind, String, Vec<Span>)>,
 }
 

@@ -1,10 +1,11 @@
-//! Inheritance across files.
+//! Inheritance across files, and from inline parents.
 
 use counterpart_model::Shape;
+use counterpart_openapi::Options;
 use std::collections::BTreeMap;
 use std::path::{Path, PathBuf};
 
-use crate::lowered_from;
+use crate::{Lowered, for_progenitor, lowered_from, lowered_with};
 
 const ROOT: &str = "openapi: 3.0.3
 info: { title: Pets, version: 1.0.0 }
@@ -39,4 +40,134 @@ fn a_mapped_subtype_that_adds_nothing_is_no_alias_of_its_base() {
         objects.map(|(_, definition)| definition.name.rust.as_str()).collect();
     names.sort_unstable();
     assert_eq!(names, ["Cat", "Dog", "Eel", "PetBase"], "{}", lowered.text());
+}
+
+const KIND: &str = "type: object, required: [kind], properties: { kind: { type: string } }";
+
+/// Lowers a document whose only response has `schema`.
+fn with_response(
+    schema: &str,
+    schemas: &str,
+    others: &[(&str, &str)],
+    options: &Options,
+) -> Lowered {
+    let root = format!(
+        "openapi: 3.1.0
+info: {{ title: Pets, version: 1.0.0 }}
+paths:
+  /pet:
+    get:
+      operationId: getPet
+      responses:
+        '200': {{ description: Found., content: {{ application/json: {{ schema: {schema} }} }} }}
+components: {{ schemas: {{ {schemas} }} }}"
+    );
+    let files = others.iter().copied().chain([("api.yaml", root.as_str())]);
+    let files: BTreeMap<PathBuf, Vec<u8>> =
+        files.map(|(name, text)| (name.into(), text.into())).collect();
+    lowered_with(Path::new("api.yaml"), &files, options)
+}
+
+/// Returns the discriminator values of all tagged unions.
+fn values(lowered: &Lowered) -> Vec<&str> {
+    let types = &lowered.contract.as_ref().expect("a contract").types;
+    let unions = types.iter().filter_map(|(_, definition)| match &definition.shape {
+        Shape::Tagged(union) => Some(&union.variants),
+        _ => None,
+    });
+    unions.flatten().flat_map(|variant| &variant.tags).map(String::as_str).collect()
+}
+
+fn child(parent: &str, property: &str) -> String {
+    format!(
+        "{{ allOf: [{{ $ref: '{parent}' }}, {{ properties: {{ {property}: {{ type: integer }} }} }}] }}"
+    )
+}
+
+fn models() -> String {
+    format!(
+        "Pet: {{ {KIND}, discriminator: {{ propertyName: kind }} }}\nCat: {}",
+        child("#/Pet", "lives")
+    )
+}
+
+#[test]
+fn a_family_in_another_file_is_an_enum_except_for_progenitor() {
+    let lower = |options: &Options| {
+        with_response("{ $ref: 'models.yaml#/Pet' }", "", &[("models.yaml", &models())], options)
+    };
+    assert_eq!(values(&lower(&Options::default())), ["Cat"]);
+    assert_eq!(values(&lower(&for_progenitor())), [""; 0]);
+}
+
+#[test]
+fn namesakes_that_disable_a_parent_are_reported() {
+    let schemas =
+        format!("Dog: {}, Cat: {{ $ref: cat.yaml }}", child("models.yaml#/Pet", "tricks"));
+    let files = [("models.yaml", &*models()), ("cat.yaml", &*child("models.yaml#/Pet", "claws"))];
+    let lower = |options: &Options| {
+        with_response("{ $ref: 'models.yaml#/Pet' }", &schemas, &files, options)
+    };
+
+    let apart = lower(&Options { keeps_files_apart: true, ..Options::default() });
+    assert_eq!(values(&apart), ["Dog"]);
+    let merged = lower(&Options::default());
+    assert_eq!(values(&merged), [""; 0]);
+    assert!(merged.text().contains("two schemas have the value `Cat`"), "{}", merged.text());
+}
+
+#[test]
+fn namesakes_that_disable_an_inherited_discriminator_are_reported() {
+    let parent = format!("{{ {KIND}, discriminator: {{ propertyName: kind }} }}");
+    let [wild, tame] = ["claws", "lives"].map(|property| child("../pet.yaml", property));
+    let files = [("pet.yaml", &*parent), ("wild/Cat.yaml", &*wild), ("tame/Cat.yaml", &*tame)];
+    let union = "{ oneOf: [{ $ref: wild/Cat.yaml }, { $ref: tame/Cat.yaml }] }";
+
+    let text = with_response(union, "", &files, &Options::default()).text();
+    assert!(text.contains("two schemas have the value `Cat`"), "{text}");
+}
+
+/// Lowers an inline schema in which `MAPPING` stands for a discriminator of `Cat` and `Dog`.
+fn inline(schema: &str, options: &Options) -> Lowered {
+    let mapping = "discriminator: { propertyName: kind, mapping: { cat: Cat, dog: Dog } }";
+    let animal = |property| {
+        format!("{{ allOf: [{{ {KIND} }}, {{ properties: {{ age: {{}}, {property}: {{}} }} }}] }}")
+    };
+    let schemas = format!("Cat: {}, Dog: {}", animal("lives"), animal("tricks"));
+    with_response(&schema.replace("MAPPING", mapping), &schemas, &[], options)
+}
+
+#[test]
+fn an_inline_parent_is_an_enum_of_its_mapping() {
+    let parent = format!("{{ {KIND}, MAPPING }}");
+    for schema in [&parent, &format!("{{ type: array, items: {parent} }}")] {
+        let lowered = inline(schema, &Options::default());
+        assert_eq!(values(&lowered), ["cat", "dog"], "{}", lowered.text());
+        assert!(lowered.diagnostics.is_empty(), "{}", lowered.text());
+    }
+
+    let progenitor = inline(&parent, &for_progenitor());
+    assert_eq!(values(&progenitor), [""; 0]);
+    assert!(progenitor.text().contains("CP1167"), "{}", progenitor.text());
+}
+
+#[test]
+fn an_inline_parent_can_be_null() {
+    let lowered = inline("{ type: [object, 'null'], MAPPING }", &Options::default());
+    assert_eq!(values(&lowered), ["cat", "dog"]);
+    assert!(lowered.text().contains("or null"), "{}", lowered.text());
+}
+
+#[test]
+fn an_inline_schema_that_a_mapped_one_does_not_fit_stays_a_struct() {
+    for schema in [
+        "{ properties: { kind: { type: string }, lives: {} }, MAPPING }",
+        "{ properties: { kind: { const: cat } }, MAPPING }",
+        "{ required: [age], properties: { kind: { type: string }, age: {} }, MAPPING }",
+        "{ allOf: [{ properties: { kind: { type: string } }, MAPPING }, { required: [age] }] }",
+    ] {
+        let lowered = inline(schema, &Options::default());
+        assert_eq!(values(&lowered), [""; 0], "{schema}");
+        assert!(lowered.text().contains("CP1167"), "{}", lowered.text());
+    }
 }

@@ -30,8 +30,7 @@ impl Entries {
         let services_of_roots =
             own.iter().filter(|file| is_root(file)).flat_map(FileDescriptor::services);
         let standard: Vec<_> = services_of_roots.filter(|service| !is_strict(service)).collect();
-        // Programs of earlier releases rely on the imports of a contract that has only strict
-        // services.
+        // A contract that only has strict services also gets the types of its own imports.
         let has_whole_imports = standard.is_empty()
             && own.iter().flat_map(FileDescriptor::services).any(|one| is_strict(&one));
         let is_entry = |file: &FileDescriptor| {

@@ -23,25 +23,15 @@ use crate::http::{self, Binding};
 /// The property at the root of each document by which later runs recognize it.
 pub const MARKER: &str = "x-generated-from-protos";
 
-/// The JSON that the schemas of requests allow.
+/// The JSON that the document's schemas describe.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Forms {
-    /// One form for each value, which gives clients plain types.
-    Canonical,
-    /// Also the other forms that servers accept: `null` for an unset field, and numbers for enums
-    /// and 64-bit integers.
-    Accepted,
-    /// Like `Canonical`, but a response may also come from a compatible version of the protos, and
-    /// requests lack the `OUTPUT_ONLY` fields.
-    Evolving,
-    /// The same JSON as `Evolving`, in the spelling that other languages' generators can read.
+    /// One form for each value, spelled so that other languages' generators can read it. A response
+    /// may come from a compatible version of the protos, and requests have no `OUTPUT_ONLY` fields.
     Portable,
-}
-
-impl Forms {
-    fn is_evolving(self) -> bool {
-        matches!(self, Self::Evolving | Self::Portable)
-    }
+    /// Every form that servers accept, such as `null` for an unset field, and numbers for enums and
+    /// 64-bit integers.
+    Accepted,
 }
 
 /// Returns the document as JSON, or `None` if no method is served as REST. `origin` becomes the

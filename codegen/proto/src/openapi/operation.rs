@@ -101,7 +101,7 @@ impl Operation<'_, '_> {
             };
             let mut masks: Vec<_> =
                 request.fields().filter(|field| is_mask(field.kind())).collect();
-            if self.schemas.forms.is_evolving() {
+            if self.schemas.forms == Forms::Portable {
                 masks.retain(|mask| !mask.name().split('_').any(|word| word == "read"));
             }
             if let [mask] = masks.as_slice()

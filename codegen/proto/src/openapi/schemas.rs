@@ -162,19 +162,19 @@ impl<'a> Schemas<'a> {
             };
             let schema = described(schema, exclusion(&field, omitted).as_deref());
             let is_required = below.is_empty() && self.is_required(&field, usage);
-            let is_evolving = self.forms.is_evolving() && usage == Use::Response;
+            let is_evolving = self.forms == Forms::Portable && usage == Use::Response;
             let is_nullable = match usage {
                 Use::Response => (is_required || is_evolving) && field.supports_presence(),
                 _ => !is_required && self.forms == Forms::Accepted,
             };
             let mut schema = if is_nullable { nullable(schema) } else { schema };
             if let Some(default) = evolving::default(&field).filter(|_| is_evolving) {
-                if self.forms == Forms::Portable && evolving::is_union(&field) {
+                if evolving::is_union(&field) {
                     schema = json!({ "anyOf": [schema] });
                 }
                 schema["default"] = default;
             }
-            if self.forms != Forms::Canonical && is_output_only(&field) {
+            if is_output_only(&field) {
                 schema["readOnly"] = true.into();
             }
             properties.insert(field.json_name().to_owned(), self.annotated(schema, &field));
@@ -249,7 +249,7 @@ impl<'a> Schemas<'a> {
 
     pub(super) fn is_required(&self, field: &FieldDescriptor, usage: Use) -> bool {
         if usage == Use::Response {
-            return !self.forms.is_evolving() && field.containing_oneof().is_none();
+            return self.forms == Forms::Accepted && field.containing_oneof().is_none();
         }
         // The rules of an unset field without presence apply to its zero.
         let value = self.rules(field, usage).value;
@@ -259,7 +259,7 @@ impl<'a> Schemas<'a> {
 
     /// Returns true for a field that servers accept, but that clients have no reason to set.
     pub(super) fn is_never_sent(&self, field: &FieldDescriptor, usage: Use) -> bool {
-        self.forms.is_evolving() && usage != Use::Response && is_output_only(field)
+        self.forms == Forms::Portable && usage != Use::Response && is_output_only(field)
     }
 
     /// The use of the message in a field.
@@ -291,14 +291,12 @@ impl<'a> Schemas<'a> {
             }
             (_, Some(range)) => {
                 let allowed = range.allowed_by(rules);
-                if self.forms.is_evolving()
+                if self.forms == Forms::Portable
                     && let Some(schema) = evolving::long_integer(&range, &allowed)
                 {
                     return schema;
                 }
-                let is_brief = self.forms == Forms::Canonical && allowed == range;
-                let brief = if range.contains(-1) { "-?[0-9]+" } else { "[0-9]+" };
-                let pattern = if is_brief { brief.to_owned() } else { allowed.pattern() };
+                let pattern = allowed.pattern();
                 let text = json!({ "type": "string", "pattern": format!("^{pattern}$") });
                 return if is_lenient { any_of(vec![text, allowed.number_schema()]) } else { text };
             }
@@ -306,7 +304,9 @@ impl<'a> Schemas<'a> {
                 let allowed = Integers::between(i32::MIN, i32::MAX).allowed_by(rules);
                 return any_of(vec![self.enumeration(enumeration, rules), allowed.number_schema()]);
             }
-            (Kind::Enum(enumeration), _) if self.forms.is_evolving() && usage == Use::Response => {
+            (Kind::Enum(enumeration), _)
+                if self.forms == Forms::Portable && usage == Use::Response =>
+            {
                 return self.open_enumeration(enumeration);
             }
             (Kind::Enum(enumeration), _)

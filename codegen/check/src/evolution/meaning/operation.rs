@@ -80,7 +80,7 @@ impl<'c> Builder<'c, '_> {
     /// Adds what generated code responds when a request cannot be handled.
     fn faults(&mut self, node: &mut Node, faults: &[FaultAnswer]) {
         let mut answers: Vec<PreparedId> = Vec::new();
-        for FaultAnswer { fault, parameter, answer, is_last_resort: _ } in faults {
+        for FaultAnswer { fault, parameter, answer } in faults {
             let topic = Topic::Refusal(match parameter {
                 Some(parameter) => format!("an invalid parameter `{parameter}`"),
                 None => fault_words(*fault).to_owned(),

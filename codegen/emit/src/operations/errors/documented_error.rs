@@ -82,7 +82,7 @@ fn declares(contract: &Contract, name: &str) -> bool {
 }
 
 /// The errors that get a variant. Those of operations that the crate's server skips are left out,
-/// because released programs match the enum exhaustively without them.
+/// because that server never sends them.
 fn error_cases(contract: &Contract) -> impl Iterator<Item = &ErrorCase> {
     let operations = contract.operations.iter().filter(|one| !one.is_skipped());
     operations.flat_map(|operation| &operation.errors)

@@ -7,8 +7,8 @@
 //!   data: { type: string, contentMediaType: application/json, contentSchema: { $ref: '#/components/schemas/Tick' } }
 //! ```
 //!
-//! Except for progenitor, a union of events with different names becomes an enum, and `[DONE]` is
-//! no value but the end of the stream.
+//! Except for progenitor-style clients, a union of events with different names becomes an enum, and
+//! `[DONE]` is no value but the end of the stream.
 
 use super::super::context::Lowering;
 use super::super::media_type::{Family, essence, family};
@@ -151,8 +151,8 @@ pub(super) fn has_quoted_strings<'a>(
     true
 }
 
-/// The variants among which `[DONE]` is looked for. For progenitor, it is a value like any
-/// other.
+/// The variants among which `[DONE]` is looked for. For a progenitor-style client, it is a value
+/// like any other.
 fn candidates_for_done<'a>(lowering: &mut Lowering<'a>, schema: Node<'a>) -> Vec<Node<'a>> {
     let union = if lowering.options.is_for_progenitor { None } else { union(lowering, schema) };
     union.into_iter().flat_map(Node::items).collect()

@@ -79,8 +79,7 @@ fn inferred(
     let filled = infer(known, source, operation, raised.fault)
         .or_else(|| infer_with_numbers(known, source, operation, raised.fault));
     if let Some(filled) = filled {
-        let is_last_resort = filled.is_last_resort;
-        return Some(FaultAnswer { is_last_resort, ..raised.answer(prepared.take(filled)) });
+        return Some(raised.answer(prepared.take(filled)));
     }
 
     let key = (operation.names.wire.clone(), raised.fault);
@@ -109,7 +108,6 @@ fn wrong_signature(
     Some(FaultAnswer {
         fault: Fault::Unauthenticated,
         parameter: None,
-        is_last_resort: filled.is_last_resort,
         answer: prepared.take(filled),
     })
 }

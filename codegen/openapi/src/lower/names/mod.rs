@@ -203,7 +203,7 @@ fn can_begin(first: char) -> bool {
 }
 
 /// Renames the error enum of an operation without a handler if it's `DocumentedError`. The crate's
-/// own enum only yields that name to items that released crates have.
+/// own enum only yields that name to items that handlers use.
 pub(super) fn avoid_documented_error(operation: &mut counterpart_model::Operation) {
     if operation.is_skipped() && operation.names.error == "DocumentedError" {
         operation.names.error.push_str("Case");

@@ -23,7 +23,8 @@ pub(super) fn apply_patterns(site: &Site<'_>, parameters: &mut [Parameter]) {
 
 /// Returns true if the name contains a pattern that isn't recognized as one.
 ///
-/// For a progenitor-style client, `{parent=projects/*}` is a parameter with the name `parent=projects/*`.
+/// For a progenitor-style client, `{parent=projects/*}` is a parameter with the name
+/// `parent=projects/*`.
 pub(super) fn is_unread_pattern(lowering: &Lowering<'_>, name: &str) -> bool {
     name.contains('=') && lowering.options.is_for_progenitor
 }

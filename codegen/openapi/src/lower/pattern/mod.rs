@@ -69,8 +69,8 @@ pub(crate) struct Patterns {
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq)]
 enum LargePatterns {
     /// For progenitor-style clients, where enforcing one would turn an alias into a newtype.
-    #[default]
     Reported,
+    #[default]
     Enforced,
 }
 

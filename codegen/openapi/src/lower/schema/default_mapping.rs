@@ -1,8 +1,8 @@
 //! OpenAPI 3.2's `defaultMapping`, which names the variant for a missing or unmapped discriminator
 //! value.
 //!
-//! Supporting it would change released types, so it's reported with an overlay that says the same
-//! without a discriminator.
+//! It isn't supported, so it's reported with an overlay that says the same without
+//! a discriminator.
 
 use super::SchemaReader;
 use crate::lower::overlay;

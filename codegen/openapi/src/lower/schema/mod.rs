@@ -247,9 +247,9 @@ impl<'a> Schemas<'a> {
         self.reader.checked_default(&vec![schema], &facts)
     }
 
-    /// Returns the name that the target of a reference has if files are merged.
+    /// Returns the name of a schema in another file, unless files are kept apart.
     pub(crate) fn merged_name(&self, target: Node<'a>) -> Option<&'a str> {
-        let entries = &self.reader.entries;
+        let entries = self.reader.merges_files.then_some(&self.reader.entries)?;
         let target = entries.target(target);
         let is_named = target.source() != self.reader.root.source() && is_named(target);
         entries.name(target).filter(|_| is_named || entries.entry(target).is_some())

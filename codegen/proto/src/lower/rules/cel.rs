@@ -55,10 +55,6 @@ impl CelReader<'_> {
     ) -> Vec<Expression> {
         let mut all = Vec::new();
         for (extension, value) in rules.extensions() {
-            if self.lowering.cel == CelRules::Reported {
-                self.findings.gap(Gap::Predefined, self.span);
-                continue;
-            }
             let name = extension.full_name();
             let Some(definition) = option(&extension.options(), "buf.validate.predefined") else {
                 self.findings.gap(Gap::Unknown(name.to_owned()), self.span);
@@ -86,7 +82,6 @@ impl CelReader<'_> {
     /// Reports the reason if it is not.
     fn is_enforced(&mut self, expression: &Expression, predefined: Option<Predefined<'_>>) -> bool {
         let fault = match self.lowering.cel {
-            CelRules::Reported => Fault::Gap(Gap::Cel),
             CelRules::Uncompiled => return true,
             CelRules::Enforced => match compile(&expression.source, self.subject, predefined) {
                 Ok(()) => return true,
@@ -103,7 +98,6 @@ impl CelReader<'_> {
         };
         let span = self.lowering.places(&file).span_of_string(path, &expression.source);
         match fault {
-            Fault::Gap(Gap::Cel) => self.findings.gap(Gap::Cel, self.span),
             Fault::Gap(gap) => self.findings.gap(gap, span),
             Fault::Invalid(reason) => {
                 let owner = predefined.map_or(self.subject.name(), |(rule, _)| rule.full_name());

@@ -9,9 +9,6 @@ use prost_reflect::{DynamicMessage, Value};
 /// Why a rule is not enforced.
 #[derive(PartialEq, Eq, PartialOrd, Ord)]
 pub(super) enum Gap {
-    /// The interface enforces no rules in CEL.
-    Cel,
-    Predefined,
     /// With the part of CEL that the runtime lacks.
     #[cfg_attr(not(feature = "cel"), expect(dead_code, reason = "nothing is compiled"))]
     CelWith(&'static str),
@@ -126,7 +123,6 @@ impl Gap {
         };
         let in_handler = "check the condition in the handler";
         match self {
-            Self::Cel => rule("CEL rules are").help(in_handler),
             Self::CelWith(what) => Diagnostic::unsupported(
                 codes::proto::RULE_EXPRESSION,
                 format!("CEL rules with {what} are not enforced"),
@@ -137,9 +133,6 @@ impl Gap {
                 "CEL rules require the `cel` feature of `counterpart-build`",
             )
             .help("in `Cargo.toml`, enable `cel` for `counterpart-build` and `counterpart-grpc`"),
-            Self::Predefined => {
-                rule("predefined rules are").note("they are written in CEL").help(in_handler)
-            }
             Self::Legacy => rule("protoc-gen-validate rules are")
                 .note("`buf.validate` rules on the same fields are enforced")
                 .help("convert them to protovalidate: https://protovalidate.com/migration-guides/"),

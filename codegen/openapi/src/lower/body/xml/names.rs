@@ -1,7 +1,6 @@
 //! Names of XML elements and attributes.
 
 use super::{Walk, Why};
-use crate::files::{MERGE_HELP, MERGE_NOTE};
 use crate::lower::overlay;
 use counterpart_diagnostic::{Diagnostic, codes};
 use counterpart_document::load::Node;
@@ -98,9 +97,9 @@ impl<'a> Walk<'_, 'a> {
             &mut self.lowering.diagnostics,
         )?;
         let target = resolved.direct_target();
-        let own = component_name(target);
         let merged = self.lowering.schemas.merged_name(target).filter(|_| resolved.is_reference());
-        let Some(merged) = merged.filter(|merged| Some(*merged) != own) else { return own };
+        merged.or_else(|| component_name(target))
+    };
         if self.lowering.options.merges_files {
             return Some(merged);
         }

@@ -45,29 +45,6 @@ pub fn keep_names(contract: &mut Contract, earlier: &Contract) {
     policy::refresh(contract);
 }
 
-/// Compares two readings of one document. For each type name that only `unmerged` has, returns the
-/// name of the same type in `merged`.
-pub fn renamed_types(merged: &Contract, unmerged: &Contract) -> BTreeMap<String, String> {
-    let mut paired: BTreeMap<TypeId, TypeId> = BTreeMap::new();
-    for (id, before) in Pairs::new(merged, unmerged).names {
-        paired.entry(before).or_insert(merged.types.original(id));
-    }
-    let mut by_origin = HashMap::new();
-    for (id, definition) in merged.types.iter() {
-        by_origin.entry((definition.origin.span, &definition.origin.pointer)).or_insert(id);
-    }
-
-    let names: BTreeSet<&String> = merged.types.iter().map(|(_, one)| &one.name.rust).collect();
-    let lost = unmerged.types.iter().filter(|(_, before)| !names.contains(&before.name.rust));
-    let renamed = lost.filter_map(|(id, before)| {
-        let same = by_origin.get(&(before.origin.span, &before.origin.pointer));
-        // Several types can have one origin, so their uses tell more.
-        let now = paired.get(&id).or(same)?;
-        Some((before.name.rust.clone(), merged.types.get(*now).name.rust.clone()))
-    });
-    renamed.collect()
-}
-
 /// One name of a scope.
 struct Entry<'n> {
     name: &'n mut String,

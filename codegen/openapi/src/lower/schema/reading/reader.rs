@@ -29,7 +29,7 @@ pub(crate) struct SchemaReader<'a> {
     /// The entries of both lists that refer to other files. They only stand for their targets if
     /// `merges_files` is set.
     pub(crate) entries: Entries<'a>,
-    /// See [`Options::merges_files`](crate::Options::merges_files).
+    /// See [`files`](crate::files).
     pub(crate) merges_files: bool,
     /// The discriminators in use, if the document has several files.
     pub(crate) families: Vec<Family<'a>>,
@@ -100,7 +100,7 @@ impl<'a> SchemaReader<'a> {
             components,
             shared,
             entries,
-            merges_files: options.merges_files,
+            merges_files: options.merges_files(),
             families: Vec::new(),
             part_discriminators: Vec::new(),
             used_discriminators: HashSet::new(),

@@ -6,9 +6,9 @@
 //!     parent: { allOf: [{ $ref: '#/components/schemas/Category' }, { required: [code] }] }
 //! ```
 //!
-//! `parent` inherits all of `Category`'s properties, including `parent` itself. With
-//! [`Options::finite_cycles`], it gets one recursive definition, as if it were a component.
-//! Otherwise it's unrolled until a limit is reached, because existing crates expose those types.
+//! `parent` inherits all of `Category`'s properties, including `parent` itself. It gets one
+//! recursive definition, as if it were a component. For a progenitor-style client, it's unrolled
+//! until a limit is reached.
 
 use super::shape::DEEPEST;
 use crate::lower::schema::reading::facts::{All, Facts};
@@ -47,7 +47,7 @@ struct Inline<'a> {
 impl<'a> Cycles<'a> {
     pub(crate) fn new(options: &Options) -> Self {
         Self {
-            is_finite: options.finite_cycles,
+            is_finite: !options.is_for_progenitor,
             only_schemas: options.only_schemas,
             ..Self::default()
         }

@@ -68,6 +68,9 @@ impl<'a> Schemas<'a> {
             return self.lower_all(&vec![narrowed], hint);
         }
         let facts = self.reader.facts_of_all(all);
+        if let Some(union) = self.inline_parent(all, &facts, hint) {
+            return union;
+        }
         self.report_inline_parent(&facts);
         for schema in all {
             self.record_inline_parts(*schema, &facts);

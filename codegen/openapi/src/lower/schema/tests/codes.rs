@@ -57,7 +57,7 @@ const DOCUMENTS: &[(&str, &str)] = &[
     ),
     ("CP1164", "A: { oneOf: [{ type: string }, { enum: [a] }] }"),
     ("CP1165", "A: { type: [string, 'null'], anyOf: [{ minLength: 3 }, { maxLength: 0 }] }"),
-    ("CP1167", "A: { items: { discriminator: { propertyName: kind, mapping: { a: A } } } }"),
+    ("CP1167", "A: { items: { required: [b], discriminator: { propertyName: kind, mapping: { a: A } } } }"),
     ("CP1170", "A: { properties: { a: {} }, dependentRequired: { a: [b] } }"),
     ("CP1171", "A: { properties: { a: { anyOf: [{ type: string, writeOnly: true }] } } }"),
     ("CP1172", "A: { type: string, format: int-or-string }"),

@@ -10,7 +10,7 @@ use counterpart_document::load::Node;
 use counterpart_model::UnionVariant;
 
 impl<'a> Schemas<'a> {
-    /// Reports the `mapping` of a parent without a name, which never becomes an enum.
+    /// Reports the `mapping` of an inline schema that doesn't count as a parent.
     pub(in crate::lower::schema) fn report_inline_parent(&mut self, facts: &Facts<'a>) {
         let is_inline = |base: &Node<'a>| !is_named(*base) && self.reader.entry(*base).is_none();
         let inline = facts.base.filter(is_inline).and_then(|base| base.get("discriminator"));
@@ -50,9 +50,7 @@ impl<'a> SchemaReader<'a> {
         let mut members = Vec::new();
         for (variant, values) in variants.iter().zip(values) {
             let Some(pointed) = variant.pointed else { continue };
-            let reference = union.discriminator.and_then(|_| variant.node.get("$ref")?.as_str());
-            members
-                .extend(values.iter().map(|value| self.member(value, pointed.target, reference)));
+            members.extend(values.iter().map(|value| self.member(value, pointed.target)));
         }
         self.add_family(union.variants.parent().unwrap_or(union.variants), discriminator, members);
     }
@@ -67,18 +65,13 @@ impl<'a> SchemaReader<'a> {
     ) {
         let mut members = Vec::new();
         for (schema, variant) in schemas.iter().zip(variants) {
-            members.extend(variant.tags.iter().map(|value| self.member(value, *schema, None)));
+            members.extend(variant.tags.iter().map(|value| self.member(value, *schema)));
         }
         self.add_family(parent, discriminator, members);
     }
 
-    fn member(
-        &self,
-        value: &str,
-        schema: Node<'a>,
-        reference: Option<&'a str>,
-    ) -> FamilyMember<'a> {
-        FamilyMember { value: value.to_owned(), schema, name: self.entries.name(schema), reference }
+    fn member(&self, value: &str, schema: Node<'a>) -> FamilyMember<'a> {
+        FamilyMember { value: value.to_owned(), schema, name: self.entries.name(schema) }
     }
 
     fn add_family(
@@ -96,6 +89,25 @@ impl<'a> SchemaReader<'a> {
         {
             self.families.push(Family { owner, discriminator, members });
         }
+    }
+
+    /// Reports a value that two schemas of a split contract share, which disables a discriminator.
+    /// Returns false for any other contract.
+    pub(super) fn report_namesakes(&mut self, discriminator: Node<'a>, value: &str) -> bool {
+        if !self.merges_files || !self.resolver.workspace().is_split() {
+            return false;
+        }
+
+        let property = discriminator.get("propertyName").and_then(Node::as_str).unwrap_or_default();
+        let message = format!(
+            "discriminator `{property}` cannot be used: two schemas have the value `{value}`"
+        );
+        let warning = Diagnostic::warning(codes::DISCRIMINATOR, message)
+            .at(discriminator.place(), "selects no schema, so values may lose properties")
+            .note("by default, a schema's value is its name, even in another file")
+            .help("rename one of the schemas, or give each a different value in `mapping`");
+        self.report.push_once(discriminator, warning);
+        true
     }
 
     /// Reports each `mapping` in an inline `allOf` part that no union has used.

@@ -14,12 +14,14 @@
 // - `subtypes.rs` turns a base schema with a discriminator into an enum, and `children.rs` finds
 //   the schemas that extend it with `allOf`.
 // - `unmapped.rs` warns about a missing `mapping` if no required property tells the variants apart.
+//   `inline_parent.rs` decides whether an inline schema with a `mapping` is a parent.
 //   `families.rs` records each discriminator's values, and warns about an unused `mapping`.
 // - `events.rs` builds the unions that `body/events.rs` needs for server-sent events.
 
 mod children;
 mod events;
 mod families;
+mod inline_parent;
 mod joined;
 mod order;
 mod overlap;

@@ -113,10 +113,13 @@ impl<'a> SchemaReader<'a> {
             }
         }
         let mut seen = HashSet::new();
-        let are_distinct = values.iter().flatten().all(|value| seen.insert(value));
         let selector = Selector { property: name.to_owned(), is_closed };
         let discriminator = *discriminators.first()?;
-        (are_distinct && !seen.is_empty()).then_some(Selection { discriminator, selector, values })
+        if let Some(shared) = values.iter().flatten().find(|value| !seen.insert(*value)) {
+            self.report_namesakes(discriminator, shared);
+            return None;
+        }
+        (!seen.is_empty()).then_some(Selection { discriminator, selector, values })
     }
 
     /// The values of `mapping` for each variant. One for a schema outside the union belongs to its

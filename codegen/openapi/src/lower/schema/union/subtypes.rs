@@ -61,13 +61,12 @@ impl<'a> Schemas<'a> {
             });
         }
         let mut seen = HashSet::new();
-        if !variants
-            .iter()
-            .flat_map(|variant| &variant.tags)
-            .all(|value| seen.insert(value.as_str()))
-        {
-            self.reader
-                .report_no_tag(discriminator, "two schemas have the same value for the property");
+        let mut values = variants.iter().flat_map(|variant| &variant.tags);
+        if let Some(shared) = values.find(|value| !seen.insert(value.as_str())) {
+            if !self.reader.report_namesakes(discriminator, shared) {
+                let why = "two schemas have the same value for the property";
+                self.reader.report_no_tag(discriminator, why);
+            }
             return None;
         }
         self.reader.add_parent(node, discriminator, &schemas, &variants);
@@ -193,7 +192,7 @@ impl<'a> SchemaReader<'a> {
         let is_in_root = |schema: Node<'a>| schema.source() == self.root.source();
         for subtype in &descendants {
             let name = self.name(*subtype);
-            // Merging files doesn't take a value away from the schema that has it otherwise.
+            // A `mapping` and the root's schemas take precedence over a namesake in another file.
             let is_taken = self.merges_files
                 && !is_in_root(*subtype)
                 && (subtypes.iter().flat_map(|(_, values)| values).any(|one| Some(&**one) == name)

@@ -172,7 +172,7 @@ impl<'a> SchemaReader<'a> {
         Some(self.facts_of_all(&found.all))
     }
 
-    fn requires(facts: &Facts<'a>, name: &str) -> bool {
+    pub(super) fn requires(facts: &Facts<'a>, name: &str) -> bool {
         facts.object.required.iter().any(|required| required.as_str() == Some(name))
     }
 

@@ -86,7 +86,7 @@ impl Workspace {
         sources: &mut Sources,
         diagnostics: &mut Diagnostics,
     ) -> Option<Self> {
-        let mut workspace = Self::load_unconverted(path, overlays, files, sources, diagnostics)?;
+        let workspace = Self::load_unconverted(path, overlays, files, sources, diagnostics)?;
         workspace.name_minified_parts(sources);
         sections::follow(&workspace).unwrap_or(workspace).converted(diagnostics)
     }

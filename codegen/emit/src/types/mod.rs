@@ -45,7 +45,7 @@ use crate::print::literal::joined;
 use traits::Implementations;
 
 pub(crate) use default::{owned_value, pinned_value, typed_value};
-pub(crate) use object::{arguments_struct, property};
+pub(crate) use object::property;
 pub(crate) use traits::always_has_serde;
 
 /// Types, properties and variants in a file. With more of them the module is split: long files are

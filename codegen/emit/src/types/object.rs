@@ -16,7 +16,7 @@ use crate::print::docs::Paragraphs;
 use crate::print::literal::{joined, string};
 
 /// Returns the name of the struct that `new` takes, if the object `name` needs one.
-pub(crate) fn arguments_struct(name: &str, object: &Object, scope: &Scope<'_>) -> Option<String> {
+fn arguments_struct(name: &str, object: &Object, scope: &Scope<'_>) -> Option<String> {
     let required = object.members.iter().filter(|member| member.presence == Presence::Required);
     fields_struct(name, required.map(|member| Kind::of(&member.ty, scope)), scope)
 }

@@ -99,25 +99,6 @@ impl<'a> Walk<'_, 'a> {
         let target = resolved.direct_target();
         let merged = self.lowering.schemas.merged_name(target).filter(|_| resolved.is_reference());
         merged.or_else(|| component_name(target))
-    };
-        if self.lowering.options.merges_files {
-            return Some(merged);
-        }
-
-        if self.xml(schema).is_none_or(|xml| xml.get("name").is_none()) {
-            let message = format!(
-                "XML element isn't named `{merged}`, because its schema is in another file"
-            );
-            let help = format!("{MERGE_HELP}; alternatively, add `xml: {{ name: {merged} }}`");
-            let warning = Diagnostic::warning(codes::lower::UNMERGED, message)
-                .at(target.place(), "this schema's name isn't used")
-                .note(MERGE_NOTE)
-                .help(help);
-            if self.lowering.diagnostics.iter().all(|known| *known != warning) {
-                self.lowering.diagnostics.push(warning);
-            }
-        }
-        own
     }
 }
 

@@ -8,8 +8,8 @@ use counterpart_diagnostic::codes;
 use counterpart_diagnostic::render;
 
 use crate::build::Build;
-use crate::language::Language;
 use crate::product::{Generation, Product};
+use crate::read::Language;
 use crate::versions::directory::{published_folder, snapshot_folder};
 use crate::write;
 
@@ -59,7 +59,7 @@ impl Build {
         }
         let generation = generation?;
         let product = generation.product();
-        let input = self.first_input().display();
+        let input = self.settings.first_input().display();
         if product.has_errors() {
             let text = product.diagnostics_text();
             return Err(format!("{input} has errors\n{text}"));
@@ -69,14 +69,14 @@ impl Build {
         for warning in self.warnings(product).into_iter().chain(note) {
             println!("cargo::warning={}", render::escape(&warning));
         }
-        let written = write::write(&folder.join(self.contract_name()), &product.files);
+        let written = write::write(&folder.join(self.settings.contract_name()), &product.files);
         written.map(drop).map_err(|error| format!("{}: {error}", folder.display()))
     }
 
     /// The lines that cargo shows. The other diagnostics would be too many, and are left to
     /// `counterpart check`.
     fn warnings(&self, product: &Product) -> Vec<String> {
-        let input = self.first_input().display();
+        let input = self.settings.first_input().display();
         let mut warnings = Vec::new();
         let skipped = product.count(Severity::Skipped);
         if skipped > 0 {
@@ -117,16 +117,18 @@ impl Build {
     fn watched(&self, generation: Option<&Generation>, output: &Path) -> BTreeSet<PathBuf> {
         let inputs = self.inputs();
         let mut paths = BTreeSet::from_iter(inputs.clone());
-        paths.extend(self.overlays.iter().cloned());
+        paths.extend(self.settings.overlays.iter().cloned());
         if let Some(generation) = generation {
-            paths.extend(generation.product.documents.iter().chain(&generation.folders).cloned());
+            paths.extend(
+                generation.product.documents.iter().chain(&generation.facts.folders).cloned(),
+            );
             let published = match generation.language {
-                Language::OpenApi => published_folder(self.first_input()),
+                Language::OpenApi => published_folder(self.settings.first_input()),
                 Language::Proto | Language::Crd => snapshot_folder(&inputs),
             };
             // Cargo runs the script in every build if a path does not exist.
             paths.extend(Some(published).filter(|folder| folder.exists()));
-            paths.extend(self.published.iter().flatten().cloned());
+            paths.extend(self.settings.published.iter().flatten().cloned());
         }
         // Cargo watches everything below a folder, and build output and git's own files change all
         // the time.

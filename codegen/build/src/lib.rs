@@ -56,25 +56,21 @@
 
 #![warn(missing_docs)]
 
-// How the files fit together, in the order in which a contract passes through them:
+// A contract passes through three steps, which `Build::generate` in `build.rs` calls in order. All
+// of them take the one `Settings` in `settings/`, which `Build`'s methods fill in. So does
+// `counterpart.toml`, through `config/keys.rs`, which also says which commands follow each key.
 //
-// - A run starts in `build_script.rs` (`Build::compile`), in `workspace.rs` (every crate in a
-//   workspace) or in the CLI. `config/` reads `counterpart.toml`, and `project.rs` `contract.toml`.
-//   `config/keys.rs` decides which commands follow each key.
-// - `runtime_pin/` finds out which runtime release the generated crate will use.
-// - `build.rs` holds the resulting options, and the simplest builder methods. `options/` has a file
-//   for each feature, with its methods and the checks that refuse it. `options/checks.rs` only
-//   lists those checks. `options/applicability.rs` refuses options that don't suit the language.
-// - `run.rs` is the driver. It runs those checks and `pipeline.rs`, whose steps `language/`
-//   implements for OpenAPI, protos and CRDs.
-// - `document/` decides how an OpenAPI document is read, also for `mock` and `conform`.
-// - `versions/` compares the contract with its published versions, and publishes new ones.
-// - `extern_schemas/` finds the types that come from other crates, before `counterpart-emit`
-//   generates the rest. `progenitor/` generates a progenitor-style client instead.
-// - `product.rs` holds the result. `drift/` lists what has changed since the previous run.
-// - `output/` completes `Cargo.toml` and writes the files.
+// 1. `read/` loads the files and lowers them to a model, with one file per language. Then
+//    `versions/history.rs` reads the published versions in the same way, and compares them with it.
+// 2. `generate/` lints the model, calls its emitter, and completes `Cargo.toml`. `product.rs` hands
+//    the result to the caller.
+// 3. `write/` puts the files on disk. `build_script.rs` calls it for modules in `OUT_DIR`, and
+//    `workspace.rs` or the CLI for crates. Before that, `runtime_pin/` checks the crate's runtime,
+//    and `drift/` lists what has changed since the previous run.
 //
-// `coverage/` is separate: it finds the declared errors that no test triggers.
+// The other commands share the first step. `versions/diff.rs` reads two versions for `diff`,
+// `document/` reads one for `mock` and `conform`, and `coverage/` finds the declared errors that no
+// test triggers. `project.rs` reads the `contract.toml` of this repository's own contracts.
 
 mod build;
 mod build_script;
@@ -83,21 +79,17 @@ pub mod config;
 pub mod coverage;
 mod document;
 mod drift;
-mod extern_schemas;
-mod language;
-mod options;
-mod output;
-mod pipeline;
+mod generate;
 mod product;
-#[cfg(feature = "progenitor")]
-mod progenitor;
 mod project;
-mod run;
+mod read;
 // Its public items are only for the CLI, which reaches them through `config`.
 #[doc(hidden)]
 mod runtime_pin;
+mod settings;
 mod versions;
 mod workspace;
+pub mod write;
 
 pub use build::{Build, Interface};
 pub use counterpart_check::verdict;
@@ -114,16 +106,20 @@ pub use counterpart_proto::{Include, Role};
 #[doc(hidden)]
 pub use document::operations::{DeclaredOperation, UnreadOperation};
 pub use document::{DocumentInput, LoadedDocument};
-pub use language::Language;
-pub use options::UsageError;
-pub use options::custom_types::RustType;
-pub use options::prost::Prost;
-pub use output::reserved_names::is_reserved_file_name;
-pub use output::write;
 pub use product::{Changes, ContractFile, Generation, Product, Stage, triples};
 pub use project::{Project, ProjectKind, projects};
+pub use read::Language;
+pub use settings::UsageError;
+pub use settings::custom_types::RustType;
+pub use settings::prost::Prost;
 pub use versions::diff::{Compared, Diff, Verdict};
 pub use versions::directory::published_versions;
 pub use versions::publish::{Publication, publish};
 pub use versions::version_step::{Fit, VersionStep};
 pub use workspace::{GeneratedWorkspace, WorkspaceError, generate_workspace};
+pub use write::reserved_names::is_reserved_file_name;
+
+/// Formats a number with its noun: `1 service`, `2 services`.
+fn count(number: usize, noun: &str) -> String {
+    format!("{number} {noun}{}", if number == 1 { "" } else { "s" })
+}

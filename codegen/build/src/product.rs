@@ -1,64 +1,37 @@
 //! The results of a run: files to write, diagnostics, and what is needed to publish or to watch the
 //! contract.
 
-use std::collections::{BTreeSet, HashSet};
 use std::io;
 use std::path::PathBuf;
 
+use counterpart_check::evolution::Versioned as _;
 use counterpart_diagnostic::render::{self, Style};
-use counterpart_diagnostic::{Diagnostic, Diagnostics, Severity, Sources, Span, codes};
+use counterpart_diagnostic::{Diagnostic, Diagnostics, Severity, Sources, codes};
 use counterpart_emit::crate_root::RootAttributes;
 use counterpart_emit::outline::Outline;
-use counterpart_emit::{File, Options, Runtime};
+use counterpart_emit::{File, Runtime};
 use counterpart_model::{Contract, Version};
-use counterpart_openapi::PageReport;
 
-use crate::language::{Language, merging};
-use crate::options::UsageError;
+use crate::generate::{Details, Output};
+use crate::read::dialect::Dialect;
+use crate::read::{Facts, Language, Model, Reading};
+use crate::settings::Settings;
 use crate::versions::diff::Verdict;
-use crate::versions::publish::{Publication, Publisher};
+use crate::versions::history::History;
+use crate::versions::publish::Publication;
 
 /// The result of [`Build::generate`](crate::Build::generate).
 #[derive(Debug)]
 pub struct Generation {
     pub(crate) product: Product,
-    pub(crate) outline: Outline,
-    pub(crate) root_attributes: RootAttributes,
-    pub(crate) uses_recursive_types: bool,
-    pub(crate) merge_advice: merging::Advice,
-    /// The emitter's settings, with the types that come from other crates. It's kept because
-    /// finding those types regenerates their crates. `None` unless an OpenAPI document was emitted.
-    pub(crate) settings: Option<Options>,
     pub(crate) language: Language,
-    pub(crate) runtime_source: Option<Runtime>,
-    pub(crate) summary: Option<String>,
-    pub(crate) version: Option<Version>,
-    /// The version of OpenAPI in which the document was read.
-    pub(crate) dialect: Option<crate::document::dialect::Dialect>,
-    /// The place where the contract declares its version.
-    pub(crate) version_place: Option<Span>,
     /// The files or directories that the build was given.
     pub(crate) inputs: Vec<PathBuf>,
-    pub(crate) published_versions: Vec<PathBuf>,
-    /// True if one of those has the current version.
-    pub(crate) is_published: bool,
-    pub(crate) verdict: Option<Verdict>,
-    pub(crate) publisher: Option<Publisher>,
-    /// The protos or definitions, for a copy of the contract.
-    pub(crate) copy: Vec<ContractFile>,
-    /// Folders in which a new file can change the result.
-    pub(crate) folders: Vec<PathBuf>,
-    /// The packages of the protos and their imports.
-    pub(crate) packages: BTreeSet<String>,
-    /// A message for each `--tag` and `--operation` that selects nothing.
-    pub(crate) unknown_selections: Vec<String>,
-    /// An option that turned out to be wrong while code was generated.
-    pub(crate) refusal: Option<UsageError>,
-    pub(crate) pages: PageReport,
-    pub(crate) server_gaps: Option<counterpart_openapi::ServerGaps>,
-    pub(crate) grpc: Option<counterpart_model::rpc::Contract>,
-    pub(crate) publishing_notes: Vec<String>,
-    pub(crate) notes: Vec<String>,
+    pub(crate) version: Option<Version>,
+    grpc: Option<counterpart_model::rpc::Contract>,
+    pub(crate) facts: Facts,
+    pub(crate) history: History,
+    pub(crate) details: Details,
 }
 
 /// A file in a copy of a contract.
@@ -74,36 +47,39 @@ pub struct ContractFile {
 }
 
 impl Generation {
-    pub(crate) fn new(language: Language) -> Self {
-        Self {
-            product: Product::default(),
-            outline: Outline::default(),
-            root_attributes: RootAttributes::default(),
-            uses_recursive_types: false,
-            merge_advice: merging::Advice::default(),
-            settings: None,
-            language,
-            runtime_source: None,
-            summary: None,
-            version: None,
-            dialect: None,
-            version_place: None,
-            inputs: Vec::new(),
-            published_versions: Vec::new(),
-            is_published: false,
-            verdict: None,
-            publisher: None,
-            copy: Vec::new(),
-            folders: Vec::new(),
-            packages: BTreeSet::new(),
-            unknown_selections: Vec::new(),
-            refusal: None,
-            pages: PageReport::default(),
-            server_gaps: None,
-            grpc: None,
-            publishing_notes: Vec::new(),
-            notes: Vec::new(),
-        }
+    /// Collects the results of the steps.
+    pub(crate) fn new(
+        settings: &Settings,
+        reading: Reading,
+        mut history: History,
+        output: Output,
+    ) -> Self {
+        let Reading { language, model, sources, documents, facts, .. } = reading;
+        let version = model.as_ref().map(|model| model.version().clone());
+        let (contract, grpc) = match model {
+            Some(Model::OpenApi(document)) => (Some(document.contract), None),
+            Some(Model::Proto(protos)) => (None, Some(protos.into_loaded().contract)),
+            Some(Model::Crd(_)) | None => (None, None),
+        };
+        history.last = None;
+
+        let Output { files, page, diagnostics, details } = output;
+        let product = Product {
+            sources,
+            diagnostics,
+            contract,
+            files,
+            page,
+            documents,
+            published: std::mem::take(&mut history.documents),
+            changes: history.changes.take(),
+            declared: facts.declared,
+        };
+        let inputs = settings.inputs.clone();
+        let mut generation =
+            Self { product, language, inputs, version, grpc, facts, history, details };
+        generation.offer_replacement();
+        generation
     }
 
     /// Returns the generated files and diagnostics.
@@ -114,7 +90,7 @@ impl Generation {
     /// Returns the runtime's source in the generated manifest, if there is a manifest.
     #[doc(hidden)]
     pub fn runtime_source(&self) -> Option<&Runtime> {
-        self.runtime_source.as_ref()
+        self.details.runtime_source.as_ref()
     }
 
     /// Like [`product`](Self::product), but takes ownership.
@@ -131,31 +107,25 @@ impl Generation {
     /// The traits in the files of the product, for the command.
     #[doc(hidden)]
     pub fn outline(&self) -> &Outline {
-        &self.outline
+        &self.details.outline
     }
 
     /// The attributes that the CLI adds to each target of a new project.
     #[doc(hidden)]
     pub fn root_attributes(&self) -> RootAttributes {
-        self.root_attributes
+        self.details.root_attributes
     }
 
     /// Returns the undeclared errors and dropped media types of a crate with an HTTP server.
     #[doc(hidden)]
     pub fn server_gaps(&self) -> Option<&counterpart_openapi::ServerGaps> {
-        self.server_gaps.as_ref()
-    }
-
-    /// Returns true if a self-refining schema got a recursive type instead of being unrolled.
-    #[doc(hidden)]
-    pub fn uses_recursive_types(&self) -> bool {
-        self.uses_recursive_types
+        self.facts.server_gaps.as_ref()
     }
 
     /// Returns true if the contract is a Swagger 2.0 document.
     #[doc(hidden)]
     pub fn is_swagger(&self) -> bool {
-        matches!(self.dialect, Some(crate::document::dialect::Dialect::Swagger))
+        self.facts.dialect == Some(Dialect::Swagger)
     }
 
     /// A note with the `recursion_limit` line that users of the generated code should add.
@@ -164,7 +134,7 @@ impl Generation {
     /// package directories already have it.
     #[doc(hidden)]
     pub fn recursion_limit_note(&self, packages: &[PathBuf]) -> Option<String> {
-        let limit = self.root_attributes.recursion_limit?;
+        let limit = self.details.root_attributes.recursion_limit?;
         let roots = packages
             .iter()
             .flat_map(|package| ["src/lib.rs", "src/main.rs"].map(|root| package.join(root)));
@@ -186,13 +156,13 @@ impl Generation {
     /// Summarizes the contract's size, such as `2 services with 14 methods`. Returns `None` if the
     /// contract couldn't be read.
     pub fn summary(&self) -> Option<&str> {
-        self.summary.as_deref()
+        self.details.summary.as_deref()
     }
 
     /// Returns advice about the error enums. These notes aren't diagnostics, since nothing is
     /// wrong. Only a [`judged`](crate::Build::judged) build suggests changes to the document.
     pub fn notes(&self) -> &[String] {
-        &self.notes
+        &self.details.notes
     }
 
     /// The note about error codes without variants, for `init`. A judged build has it among its
@@ -210,25 +180,25 @@ impl Generation {
     /// Returns false for protos and CRDs whose [`version`](Self::version) is only a default.
     #[doc(hidden)]
     pub fn declares_version(&self) -> bool {
-        self.version_place.is_some()
+        self.facts.version_place.is_some()
     }
 
     /// Returns the published versions that the contract was compared with, oldest first.
     pub fn published_versions(&self) -> &[PathBuf] {
-        &self.published_versions
+        &self.history.published_versions
     }
 
     /// Returns the verdict on the changes since the last published version. This requires a
     /// published version and a [`judged`](crate::Build::judged) build.
     pub fn verdict(&self) -> Option<&Verdict> {
-        self.verdict.as_ref()
+        self.history.verdict.as_ref()
     }
 
     /// Returns a self-contained copy of a proto or CRD contract. For OpenAPI this is empty, so pass
     /// [`Product::documents`] to [`with_relative_paths`](crate::write::with_relative_paths)
     /// instead.
     pub fn contract_files(&self) -> &[ContractFile] {
-        &self.copy
+        &self.facts.copy
     }
 
     /// Returns the model of a proto contract. For OpenAPI, use [`Product::contract`].
@@ -244,7 +214,7 @@ impl Generation {
     ///
     /// Fails if a file or directory can't be read or written.
     pub fn publish(&mut self) -> io::Result<Publication> {
-        match self.publisher.clone() {
+        match self.facts.publisher.clone() {
             Some(publisher) if !self.product.has_errors() => publisher.publish(self),
             _ => Ok(Publication::Rejected),
         }
@@ -339,14 +309,6 @@ pub(crate) fn is_fault(found: &Diagnostic) -> bool {
     let mut reading = codes::load::ALL.iter().chain(codes::resolve::ALL);
     found.severity == Severity::Error
         || (found.severity == Severity::Skipped && reading.any(|code| *code == found.code))
-}
-
-/// Returns a test for the faults that aren't among `known`, which is from another reading of the
-/// same document.
-pub(crate) fn is_new_fault(known: &Diagnostics) -> impl Fn(&Diagnostic) -> bool {
-    let key = |one: &Diagnostic| (one.code.id, one.labels.first().map(|label| label.span));
-    let known: HashSet<_> = known.iter().filter(|one| is_fault(one)).map(key).collect();
-    move |one| is_fault(one) && !known.contains(&key(one))
 }
 
 /// Counts the combinations of operation, status and problem code in a contract.

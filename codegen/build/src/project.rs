@@ -100,8 +100,10 @@ impl From<&Project> for Build {
             }
         };
         let build = build.name(&project.name).layout(Layout::Crate(project.generated_package()));
-        let build = build.published(project.published.clone());
-        Self { version: project.version.clone(), project: Some(project.clone()), ..build }
+        let mut build = build.published(project.published.clone());
+        build.settings.version.clone_from(&project.version);
+        build.settings.project = Some(project.clone());
+        build
     }
 }
 

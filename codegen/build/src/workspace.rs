@@ -53,7 +53,7 @@ pub fn generate_workspace(folder: impl AsRef<Path>) -> Result<GeneratedWorkspace
     for saved in found {
         let build = saved.build();
         if let Ok(Some(options)) = Config::read(&saved.folder) {
-            workspace.warnings.extend(options.upgrade_warning(&saved.folder));
+            workspace.warnings.extend(options.upgrade_warnings(&saved.folder));
         }
         if let Ok(build) = &build {
             workspace.warnings.extend(runtime_warning(build, &saved.folder, &generator));

@@ -167,9 +167,6 @@ pub(crate) struct Conform {
     pub(crate) overwrite: Vec<String>,
     /// Call only the operations that match an `operationId`, a tag, or a path with an optional
     /// method, such as `GET /pets/*`. Can be repeated.
-    ///
-    /// Unless the document's crate sets `query-method`, a `QUERY` operation is only called if a
-    /// pattern matches it and no other method, as its `operationId` or `QUERY /*` does.
     #[arg(long, value_name = "PATTERN")]
     pub(crate) only: Vec<String>,
     /// Never call these operations, or disable the `security`, `life-cycle` or `acceptance` check.

@@ -72,12 +72,10 @@ pub(crate) fn generate_crate(
     let Some(generation) = target.generate(arguments.format)? else {
         return Ok(ExitStatus::Failure);
     };
-    let upgrade_warning = target.config.upgrade_warning(&target.folder);
+    let upgrade_warnings = target.config.upgrade_warnings(&target.folder);
     let pin_change = PinChange::find(&target.folder, &generation.product().files);
     // Writing replaces the crate's copy of the old contract.
     let changes = target.build.drift_note(&target.folder, &generation);
-    let moved_schema = generation.moved_schema_note(&target.folder);
-    let merge_change = generation.merge_change_note(&target.folder);
     let unpublished = generation.unpublished_note(&target.folder).unwrap_or_default();
     // A search from before the crate existed doesn't know its manifest.
     if !target.folder.join("Cargo.toml").exists() {
@@ -86,13 +84,10 @@ pub(crate) fn generate_crate(
     let is_current = update(target, &generation, arguments)
         .map_err(|error| format!("`{}`: {error}", target.folder.display()))?;
     eprint!("{changes}{unpublished}");
-    for note in moved_schema.iter().chain(&merge_change) {
-        eprintln!("note: {}", counterpart_diagnostic::render::escape(note));
-    }
     if let Some(change) = pin_change {
         eprintln!("note: {}", change.message(&installation::generator()));
     }
-    if let Some(warning) = upgrade_warning {
+    for warning in upgrade_warnings {
         eprintln!("warning: {warning}");
     }
     if target.is_new && !arguments.check && !arguments.dry_run {

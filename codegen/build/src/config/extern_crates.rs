@@ -7,7 +7,7 @@ use std::path::{Path, PathBuf};
 use super::git::parse_our_side;
 use super::search::root_around;
 use super::{Config, Contract, Inputs, Owner, Side};
-use crate::Build;
+use crate::settings::Settings;
 
 /// Returns the directory of each crate that's a path dependency, by its Rust path.
 pub(super) fn directories(saved: &Config, folder: &Path) -> BTreeMap<String, PathBuf> {
@@ -32,9 +32,9 @@ fn inherited_path(folder: &Path, key: &str) -> Option<PathBuf> {
     Some(root.join(entry.get("path")?.as_str()?))
 }
 
-/// Returns a build that generates the same types as the crate in `folder`. Returns `None` for a
+/// Returns settings that generate the same types as the crate in `folder`. Returns `None` for a
 /// types-only crate, and for a directory that doesn't name a contract.
-pub(crate) fn build_in(folder: &Path) -> Result<Option<Build>, String> {
+pub(crate) fn settings_in(folder: &Path) -> Result<Option<Settings>, String> {
     let saved = Config::read(folder)?.filter(|saved| saved.only != Some(Side::Types));
     // `--only types` can override the saved options.
     if folder.join("src/fingerprints.rs").exists() {
@@ -46,5 +46,5 @@ pub(crate) fn build_in(folder: &Path) -> Result<Option<Build>, String> {
 
     let build =
         Owner { folder: folder.to_owned(), options: saved }.for_generation(contract.build())?;
-    Ok(Some(build))
+    Ok(Some(build.settings))
 }

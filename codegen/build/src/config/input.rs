@@ -9,7 +9,7 @@ use counterpart_proto::VendorDirectory;
 use super::path::with_stored_names;
 use super::{Config, FILE, IMPORTS, Owner, extern_crates, is_boundary};
 use crate::Build;
-use crate::options::extern_schemas::ExternCrate;
+use crate::settings::extern_schemas::ExternCrate;
 
 /// Paths from the command line. Each list that is not empty replaces the saved one.
 #[derive(Debug, Default, Clone, Copy)]
@@ -88,9 +88,12 @@ impl Contract {
             .iter()
             .fold(build, |build, (file, module)| build.extern_schemas(file, module));
         for (module, directory) in &self.extern_directories {
-            build.extern_crates.insert(module.clone(), ExternCrate::Directory(directory.clone()));
+            build
+                .settings
+                .extern_crates
+                .insert(module.clone(), ExternCrate::Directory(directory.clone()));
         }
-        build.vendor_directory.clone_from(&self.vendor_directory);
+        build.settings.vendor_directory.clone_from(&self.vendor_directory);
         self.includes.iter().fold(build, Build::include)
     }
 }

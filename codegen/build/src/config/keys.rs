@@ -1,16 +1,12 @@
 //! What each command does with each key of `counterpart.toml`.
 
-use counterpart_diagnostic::codes;
-
 use super::{ClientInterface, Config, Side, custom_types};
 use crate::{Build, Enums};
 
 /// The reason for reading a contract. Each purpose follows more keys than the one before it.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Purpose {
-    /// `mock` and `conform`, which only need to know what the document means.
-    Read,
-    /// `diff`, which also needs the crate's names. `conform --only` looks up names this way too.
+    /// `diff`, which needs the crate's names. `conform --only` looks up names this way too.
     Compare,
     /// Like `Inspect`, for a document that's read without its crate's overlays.
     InspectUnpatched,
@@ -24,9 +20,7 @@ impl Config {
     /// Applies the keys that `purpose` follows. Most of them replace the value in `build`, so add
     /// flags such as `--accept` afterwards.
     ///
-    /// This reads from top to bottom, and each purpose returns once it has all of its keys. Moving
-    /// a released key up changes a command's results, and can make it reject files that it accepts.
-    #[expect(clippy::too_many_lines, reason = "one function has to see every key")]
+    /// This reads from top to bottom, and each purpose returns once it has all of its keys.
     pub fn apply(&self, mut build: Build, purpose: Purpose) -> Result<Build, String> {
         // There's no `..`, so that a new key doesn't compile until it has a place below.
         let Self {
@@ -38,8 +32,12 @@ impl Config {
             // These two make up the `Package` that `for_crate` takes.
             name: _,
             runtime: _,
-            // This has no effect; see `interface_key.rs`.
+            // These have no effect; see `retired_keys.rs`.
             interface: _,
+            merge_files: _,
+            portable_openapi: _,
+            query_method: _,
+            recursive_types: _,
             accept,
             client,
             dependencies,
@@ -51,16 +49,12 @@ impl Config {
             keep_repeated_ids,
             keep_undeclared_properties,
             kubernetes_version,
-            merge_files,
             only,
             operation,
             package,
             pages,
-            portable_openapi,
             progenitor,
             prost,
-            query_method,
-            recursive_types,
             schemas,
             sdk,
             tag,
@@ -68,42 +62,34 @@ impl Config {
             words,
         } = self;
 
-        // Every command follows the keys that change what a document means.
-        build.merges_files |= merge_files;
-        build.has_query_method |= query_method;
-        if purpose == Purpose::Read {
-            return Ok(build);
-        }
-
         // `diff`, `check`, `publish` and `generate` follow the keys that choose names.
-        build.naming.words.clone_from(&words.0);
-        build.naming.keep_repeated_ids.clone_from(keep_repeated_ids);
-        build.recursive_types = *recursive_types;
+        build.settings.naming.words.clone_from(&words.0);
+        build.settings.naming.keep_repeated_ids.clone_from(keep_repeated_ids);
         if purpose == Purpose::Compare {
             return Ok(build);
         }
 
         // `check`, `publish` and `generate` follow the keys that shape types and diagnostics.
-        build.sides = self.sides();
-        build.only_types = *only == Some(Side::Types);
-        build.keeps_undeclared = *keep_undeclared_properties;
-        build.accepted.clone_from(&accept.0);
+        build.settings.sides = self.sides();
+        build.settings.only_types = *only == Some(Side::Types);
+        build.settings.keeps_undeclared = *keep_undeclared_properties;
+        build.settings.accepted.clone_from(&accept.0);
         build = derive.0.iter().fold(build, Build::derive);
         if purpose == Purpose::InspectUnpatched {
             // What these keys refer to may only exist after the overlays.
-            build.ignored_keys.extend(set_keys([
+            build.settings.ignored_keys.extend(set_keys([
                 ("formats", !formats.is_empty()),
                 ("pages", !pages.is_empty()),
                 ("schemas", !schemas.is_empty()),
             ]));
         } else {
             build = custom_types::apply(build, formats, schemas)?;
-            build.pages.rules.clone_from(pages);
+            build.settings.pages.rules.clone_from(pages);
         }
         if purpose != Purpose::Generate {
             // List each key below this block that can change the diagnostics or the summary.
             // `check` only compares its report with `generate`'s if one of these keys is set.
-            build.ignored_keys.extend(set_keys([
+            build.settings.ignored_keys.extend(set_keys([
                 ("client", !self.has_own_client()),
                 ("enums", enums.is_some()),
                 ("extern-package", !extern_package.is_empty()),
@@ -117,17 +103,13 @@ impl Config {
         }
 
         // Only `generate` follows the rest.
-        build.is_sdk = *sdk;
-        build.has_portable_openapi = *portable_openapi;
-        build.is_tolerant = *tolerant || *sdk;
-        if self.is_tolerant_client() {
-            build = build.advise(codes::lint::UNDESCRIBED_BODY);
-        }
-        build.enums = enums.map(Enums::from);
-        build.selection.tags.clone_from(&tag.0);
-        build.selection.operations.clone_from(&operation.0);
-        build.idempotent.clone_from(&idempotent.0);
-        build.kubernetes_version = *kubernetes_version;
+        build.settings.is_sdk = *sdk;
+        build.settings.is_tolerant = *tolerant || *sdk;
+        build.settings.enums = enums.map(Enums::from);
+        build.settings.selection.tags.clone_from(&tag.0);
+        build.settings.selection.operations.clone_from(&operation.0);
+        build.settings.idempotent.clone_from(&idempotent.0);
+        build.settings.kubernetes_version = *kubernetes_version;
         build = prost.iter().cloned().fold(build, Build::prost);
         build = extern_package.iter().fold(build, |all, (name, to)| all.extern_package(name, to));
         build = package.iter().fold(build, |all, (key, to)| all.package_key(key, to.to_string()));
@@ -140,10 +122,10 @@ impl Config {
     /// Gives `check` and `publish` the side effects of the keys that they don't follow.
     fn with_partial_keys(&self, mut build: Build) -> Build {
         // The whole document is checked, but a rule has to fit an operation that the crate has.
-        build.pages.generated.tags.clone_from(&self.tag.0);
-        build.pages.generated.operations.clone_from(&self.operation.0);
+        build.settings.pages.generated.tags.clone_from(&self.tag.0);
+        build.settings.pages.generated.operations.clone_from(&self.operation.0);
         // The rest of tolerance would hide the document's mistakes and changes.
-        build.reconciles_properties = self.is_tolerant_client();
+        build.settings.reconciles_properties = self.is_tolerant_client();
         // Progenitor-style clients have no pagers.
         if self.has_own_client() { build.suggest_pages() } else { build }
     }
@@ -152,7 +134,7 @@ impl Config {
 /// Returns the keys that are set and can affect a report, but that `check` doesn't follow in this
 /// build.
 pub fn ignored_keys(build: &Build) -> &[&'static str] {
-    &build.ignored_keys
+    &build.settings.ignored_keys
 }
 
 fn set_keys<const N: usize>(keys: [(&'static str, bool); N]) -> impl Iterator<Item = &'static str> {
@@ -172,7 +154,7 @@ fn with_client(
         Some(ClientInterface::ProgenitorBuilder) => crate::InterfaceStyle::Builder,
     };
     // These clients are not closed either, so the library's default is no choice here.
-    if build.enums.is_some() {
+    if build.settings.enums.is_some() {
         return Err("`--enums` has no effect on progenitor-style clients; remove it".to_owned());
     }
     Ok(build.progenitor(style))

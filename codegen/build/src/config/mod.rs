@@ -9,12 +9,12 @@ mod custom_types;
 mod extern_crates;
 mod git;
 mod input;
-mod interface_key;
 mod keys;
 mod owner;
 mod package;
 mod pages;
 mod path;
+mod retired_keys;
 mod saved_crate;
 mod search;
 mod unreadable;
@@ -28,17 +28,17 @@ use toml::de::DeTable;
 
 pub use self::choices::{ClientInterface, EnumKind, Side};
 use self::custom_types::Choice;
-pub(crate) use self::extern_crates::build_in;
+pub(crate) use self::extern_crates::settings_in;
 pub use self::git::git_command;
 pub(crate) use self::git::{our_lines, read_toml};
 pub use self::input::{Contract, Inputs};
-pub use self::interface_key::InterfaceName;
 pub use self::keys::{Purpose, ignored_keys};
 pub use self::owner::{Owner, owners, owners_in_workspace};
 pub use self::package::{for_crate, package_name};
 pub use self::pages::SavedPages;
 pub use self::path::{is_same_file, relative, shell_word};
 pub(crate) use self::path::{resolve, with_stored_name};
+pub use self::retired_keys::InterfaceName;
 pub use self::saved_crate::{SavedCrate, check_upgraded};
 pub use self::search::{Workspace, is_boundary, root_around, saved_crates, search_crates};
 pub use self::unreadable::Unreadable;
@@ -54,7 +54,6 @@ pub const IMPORTS: &str = "imports";
 /// it. [`apply`](Self::apply) decides which commands follow a key.
 #[derive(Debug, Default, Clone, Serialize, Deserialize)]
 #[serde(deny_unknown_fields, rename_all = "kebab-case")]
-#[expect(clippy::struct_excessive_bools, reason = "each is a key of the file")]
 pub struct Config {
     #[serde(default, skip_serializing_if = "Paths::is_empty")]
     pub document: Paths,
@@ -81,18 +80,15 @@ pub struct Config {
     pub(crate) keep_repeated_ids: Option<String>,
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub(crate) keep_undeclared_properties: bool,
-    pub recursive_types: Option<bool>,
-    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
-    pub merge_files: bool,
-    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
-    pub query_method: bool,
-    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
-    pub portable_openapi: bool,
     /// Codes of diagnostics.
     #[serde(default, skip_serializing_if = "Paths::is_empty")]
     pub(crate) accept: Paths,
-    /// Only read by [`check_interface`](Self::check_interface) and its warning.
-    pub(crate) interface: Option<InterfaceName>,
+    // Only `retired_keys.rs` reads these five.
+    interface: Option<InterfaceName>,
+    merge_files: Option<bool>,
+    portable_openapi: Option<bool>,
+    query_method: Option<bool>,
+    recursive_types: Option<bool>,
     pub runtime: Option<RuntimeSource>,
     pub(crate) kubernetes_version: Option<KubernetesVersion>,
     #[serde(default, skip_serializing_if = "Paths::is_empty")]

@@ -1,15 +1,16 @@
 //! The rules for pages of a saved crate, for `counterpart conform`.
 
-use counterpart_openapi::lower;
-
 use super::{Owner, Purpose};
-use crate::document::{errors, lowering_options};
+use crate::document::errors;
+use crate::read::Subject;
+use crate::read::openapi::lowering_options;
+use crate::settings::Settings;
 use crate::{Build, LoadedDocument};
 
 /// The options of a crate that has rules for pages.
 #[derive(Debug)]
 pub struct SavedPages {
-    build: Build,
+    settings: Settings,
 }
 
 impl SavedPages {
@@ -19,24 +20,23 @@ impl SavedPages {
                 "no `[[pages]]` rules found; run `counterpart check` for suggestions".to_owned()
             );
         }
-        Ok(Self { build: owner.options.apply(Build::new("api"), Purpose::Generate)? })
+        Ok(Self { settings: owner.options.apply(Build::new("api"), Purpose::Generate)?.settings })
     }
 
     /// Returns true if the crate's client is tolerant.
     pub fn is_tolerant(&self) -> bool {
-        self.build.is_tolerant
+        self.settings.is_tolerant
     }
 
     /// Replaces the model of a document with that of the crate, whose operations have their rules.
     /// A rule may lack `first`, since a server can show that number.
     pub fn apply(&self, document: &mut LoadedDocument) -> Result<(), String> {
-        let mut options = lowering_options(&self.build);
-        options.pages.clone_from(&self.build.pages);
+        let mut options = lowering_options(&self.settings, Subject::Current);
         options.pages.assumes_first_page = true;
 
         let contract = {
             let resolver = document.resolver();
-            let (lowered, diagnostics) = lower(&resolver, &options);
+            let (lowered, diagnostics) = counterpart_openapi::lower(&resolver, &options);
             let lowered = lowered.ok_or_else(|| errors(&diagnostics, &document.sources))?;
             let faults = [lowered.unknown_selections, lowered.pages.errors].concat();
             if !faults.is_empty() {

@@ -39,7 +39,7 @@ impl SavedCrate {
         let contract = Contract::new(Inputs::default(), &saved, folder);
         let mut build =
             contract.ok_or_else(|| format!("`{FILE}` is missing the `document` key"))?.build();
-        build.regenerated_workspace = super::search::root_around(folder);
+        build.settings.regenerated_workspace = super::search::root_around(folder);
 
         let language = build.language()?;
         let runtime = match saved.runtime.clone() {

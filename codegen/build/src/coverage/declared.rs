@@ -4,8 +4,8 @@ use counterpart_emit::Sides;
 use counterpart_model::{Contract, ErrorCase, ErrorKind, FaultAnswer, rpc};
 
 use crate::build::Build;
-use crate::language::Language;
-use crate::options::UsageError;
+use crate::read::{Language, Subject, read};
+use crate::settings::UsageError;
 
 #[derive(Debug, Clone)]
 pub(super) struct Declared {
@@ -28,30 +28,30 @@ pub(super) struct Operation {
 impl Declared {
     /// Returns `None` if the build generates no server.
     pub(super) fn load(build: &Build) -> Result<Option<Self>, UsageError> {
-        if build.sides == Sides::Client || build.only_types || build.is_for_progenitor() {
+        let settings = &build.settings.located();
+        if settings.sides == Sides::Client || settings.only_types || settings.is_for_progenitor() {
             return Ok(None);
         }
         let language = build.language()?;
         if language == Language::Crd {
             return Ok(None);
         }
-        let generation = language.load(&Build { inputs: build.inputs(), ..build.clone() });
-        let name = build.contract_name();
-        let product = &generation.product;
-        if product.has_errors() {
-            let text = product.diagnostics_text();
+        let reading = read(settings, language, Subject::Current, &mut |_| ());
+        let name = settings.contract_name();
+        if reading.has_errors() {
+            let text = reading.diagnostics_text();
             return Err(UsageError(format!(
                 "the `{name}` contract has errors\n{}",
                 text.trim_end()
             )));
         }
-        Ok(match &product.contract {
+        Ok(match reading.http_contract() {
             Some(contract) => Some(Self {
                 name,
                 recorded_name: contract.name.wire.clone(),
                 operations: http_operations(contract),
             }),
-            None => generation.grpc_contract().map(|contract| Self {
+            None => reading.grpc_contract().map(|contract| Self {
                 name,
                 recorded_name: String::new(),
                 operations: grpc_operations(contract),

@@ -30,7 +30,7 @@ use self::declared::{Declared, Operation};
 use self::handlers::Handlers;
 pub use self::report::{ContractReport, Pair, Report, State};
 use crate::build::Build;
-use crate::options::UsageError;
+use crate::settings::UsageError;
 
 /// The contracts whose errors must be triggered by tests, along with any exemptions.
 #[derive(Debug, Clone, Default)]

@@ -1,8 +1,6 @@
-//! Decides how an OpenAPI document is read: for generated code, for comparisons, and for tools that
-//! generate nothing.
+//! An OpenAPI document for tools that generate nothing, such as `mock` and `conform`. For protos,
+//! it's the document of their REST API.
 
-pub(crate) mod dialect;
-mod from_protos;
 pub(crate) mod operations;
 
 use std::io;
@@ -12,14 +10,14 @@ use counterpart_diagnostic::render::{self, Style};
 use counterpart_diagnostic::{Diagnostics, Severity, Sources};
 use counterpart_document::load::{Files, Version, Workspace};
 use counterpart_document::resolve::Resolver;
-use counterpart_emit::Sides;
 use counterpart_model::Contract;
-use counterpart_openapi::{Lowered, Options, QueryMethod};
-use counterpart_proto::openapi::{Forms, MARKER};
+use counterpart_proto::openapi::{self as rest, Forms, MARKER};
 
 use crate::build::Build;
 use crate::config::{Config, Purpose};
-use crate::options::query_method::QueryFallback;
+use crate::read::openapi::{self, Document};
+use crate::read::{Language, Model, Reading, Subject, read};
+use crate::settings::{Settings, applicability};
 
 /// The name that diagnostics give to the document of protos, which is in no file.
 const REST_DOCUMENT: &str = "openapi-of-protos.json";
@@ -33,34 +31,26 @@ const REST_DOCUMENT: &str = "openapi-of-protos.json";
 /// ```
 #[derive(Debug, Clone)]
 pub struct DocumentInput {
-    path: PathBuf,
-    includes: Vec<PathBuf>,
-    overlays: Vec<PathBuf>,
-    lowering: Options,
+    settings: Settings,
 }
 
 impl DocumentInput {
     /// Creates an input from a root document, a proto or a directory of protos.
     pub fn new(path: impl AsRef<Path>) -> Self {
-        Self {
-            path: path.as_ref().to_owned(),
-            includes: Vec::new(),
-            overlays: Vec::new(),
-            lowering: lowering_options(&build_for_tools()),
-        }
+        Self { settings: Settings::new(path.as_ref()) }
     }
 
     /// Adds directories to search for proto imports.
     #[must_use]
     pub fn includes(mut self, folders: impl IntoIterator<Item: AsRef<Path>>) -> Self {
-        self.includes.extend(folders.into_iter().map(|folder| folder.as_ref().to_owned()));
+        self.settings.includes.extend(folders.into_iter().map(|one| one.as_ref().to_owned()));
         self
     }
 
     /// Adds OpenAPI Overlay files, which are applied in order.
     #[must_use]
     pub fn overlays(mut self, files: impl IntoIterator<Item: AsRef<Path>>) -> Self {
-        self.overlays.extend(files.into_iter().map(|file| file.as_ref().to_owned()));
+        self.settings.overlays.extend(files.into_iter().map(|file| file.as_ref().to_owned()));
         self
     }
 
@@ -71,18 +61,18 @@ impl DocumentInput {
         self
     }
 
-    /// Interprets the document the way the generator does with [`Build::merge_files`].
+    /// Does nothing, like [`Build::merge_files`].
+    #[doc(hidden)]
     #[must_use]
-    pub fn merge_files(mut self) -> Self {
-        self.lowering.merges_files = true;
+    pub fn merge_files(self) -> Self {
         self
     }
 
-    /// Interprets the document with a crate's options, for the CLI.
+    /// Names the operations as a crate with these options does, for the CLI.
     #[doc(hidden)]
-    pub fn with_config(mut self, config: &Config, purpose: Purpose) -> Result<Self, String> {
-        self.lowering = lowering_options(&config.apply(build_for_tools(), purpose)?);
-        Ok(self)
+    pub fn with_names_of(self, config: &Config) -> Result<Self, String> {
+        let build = config.apply(Build { settings: self.settings }, Purpose::Compare)?;
+        Ok(Self { settings: build.settings })
     }
 }
 
@@ -98,7 +88,7 @@ impl<P: AsRef<Path>> From<P> for DocumentInput {
 pub struct LoadedDocument {
     workspace: Workspace,
     version: Version,
-    lowering: Options,
+    settings: Settings,
     /// The model, without webhooks.
     pub contract: Contract,
     /// The source files that positions and diagnostics refer to.
@@ -117,28 +107,25 @@ impl LoadedDocument {
     ///
     /// Returns the formatted errors if no model could be built.
     pub fn open(input: impl Into<DocumentInput>, files: &dyn Files) -> Result<Self, String> {
-        let DocumentInput { path, includes, overlays, lowering } = &input.into();
+        let DocumentInput { mut settings } = input.into();
+        let path = settings.first_input();
         let is_proto = counterpart_proto::is_proto_file(path)
             || (path.is_dir() && counterpart_proto::has_protos(path));
         if !is_proto {
-            if !includes.is_empty() {
+            if !settings.includes.is_empty() {
                 return Err("`-I` has no effect on OpenAPI documents; remove it".to_owned());
             }
-            return Self::read_for(path, overlays, lowering, files);
+            return Self::read(settings, files);
         }
-        let mut protos = Vec::new();
-        let text = includes
-            .iter()
-            .fold(Build::new(path), Build::include)
-            .rest_document_with(Forms::Accepted, &mut protos);
+
+        let includes = std::mem::take(&mut settings.includes);
+        let protos = Settings { includes, ..Settings::new(settings.first_input()) };
+        let reading = read_protos(&protos)?;
         // A caller that watches the files learns of them by their being read.
-        protos.iter().for_each(|proto| drop(files.read(proto, 0)));
-        Self::read_for(
-            REST_DOCUMENT.as_ref(),
-            overlays,
-            lowering,
-            &WithRestDocument { text: text?, others: files },
-        )
+        reading.documents.iter().for_each(|proto| drop(files.read(proto, 0)));
+        let text = rest_document(&protos, &reading, Forms::Accepted)?;
+        settings.inputs = vec![REST_DOCUMENT.into()];
+        Self::read(settings, &WithRestDocument { text, others: files })
     }
 
     /// Like [`open`](Self::open), but always treats the path as an OpenAPI document, so all reads
@@ -152,35 +139,19 @@ impl LoadedDocument {
         overlays: &[PathBuf],
         files: &dyn Files,
     ) -> Result<Self, String> {
-        Self::read_for(path, overlays, &lowering_options(&build_for_tools()), files)
+        Self::read(DocumentInput::new(path).overlays(overlays).settings, files)
     }
 
-    fn read_for(
-        path: &Path,
-        overlays: &[PathBuf],
-        lowering: &Options,
-        files: &dyn Files,
-    ) -> Result<Self, String> {
-        let mut sources = Sources::default();
-        let mut diagnostics = Diagnostics::default();
-        let mut workspace =
-            Workspace::load_with_overlays(path, overlays, files, &mut sources, &mut diagnostics);
-        let mut lowering = lowering.clone();
-        if let Some(followed) = workspace.as_mut().and_then(Workspace::take_followed) {
-            diagnostics.extend(followed.diagnostics);
-            lowering.merges_files |= followed.supplies_all_schemas;
-            workspace = Some(followed.workspace);
-        }
-        let version = workspace
-            .as_ref()
-            .and_then(|workspace| Version::of(workspace.root(), &mut diagnostics));
-        let Some((workspace, version)) = workspace.zip(version) else {
+    fn read(settings: Settings, files: &dyn Files) -> Result<Self, String> {
+        // A tool's names mustn't depend on the file's name.
+        let settings = Settings { name: Some("api".to_owned()), ..settings };
+        let mut reading = Reading::new(Language::OpenApi);
+        let document = openapi::read(&settings, Subject::Tool, files, &mut reading, &mut |_| ());
+        let Reading { sources, diagnostics, .. } = reading;
+        let Some(Document { contract, parsed: Some((workspace, version)), .. }) = document else {
             return Err(errors(&diagnostics, &sources));
         };
-        let (contract, found) = lower_with_valid_queries(&workspace, version, &mut lowering);
-        diagnostics.extend(found);
-        let contract = contract.ok_or_else(|| errors(&diagnostics, &sources))?;
-        Ok(Self { workspace, version, lowering, contract, sources, diagnostics })
+        Ok(Self { workspace, version, settings, contract, sources, diagnostics })
     }
 
     /// Returns the formatted error diagnostics, if there are any.
@@ -210,81 +181,40 @@ impl LoadedDocument {
     #[doc(alias = "bundle")]
     pub fn expanded(&self) -> Option<String> {
         let resolver = self.resolver();
-        let mut lowered = lower_for_tools(&resolver, self.lowering.clone()).0?;
-        if self.workspace.is_split() && !self.lowering.merges_files {
-            let mut merged = self.lowering.clone();
-            merged.merges_files = true;
-            lowered.compare_with_merged(&lower_for_tools(&resolver, merged).0?);
-        }
-        Some(counterpart_openapi::expand(&lowered))
+        let options = openapi::lowering_options(&self.settings, Subject::Tool);
+        let (lowered, _) = counterpart_openapi::lower(&resolver, &options);
+        Some(counterpart_openapi::expand(&lowered?))
     }
 }
 
-/// The options with which the document of a build is lowered.
-pub(crate) fn lowering_options(build: &Build) -> Options {
-    let mut options = Options { name: build.contract_name(), ..Options::default() };
-    options.selection = build.selection.clone();
-    options.format_types = build.own.format_types();
-    options.naming = build.naming.clone();
-    // progenitor derives its types from the unmerged bundle.
-    options.merges_files = build.merges_files && !build.is_for_progenitor();
-    if build.is_for_progenitor() {
-        options.query_method = QueryMethod::Unsupported;
-    } else if build.has_query_method {
-        options.query_method = QueryMethod::Lowered;
+impl Build {
+    /// Returns the OpenAPI document for the protos' REST API. Generated crates include it as
+    /// `openapi.json`.
+    ///
+    /// # Errors
+    ///
+    /// Fails if the input isn't a proto, contains errors, or has no methods that are served over
+    /// REST.
+    pub fn rest_document(&self) -> Result<String, String> {
+        rest_document(&self.settings, &read_protos(&self.settings)?, Forms::Portable)
     }
-    options.advice.clone_from(&build.advice);
-    options.has_no_server = build.sides == Sides::Client || build.is_for_progenitor();
-    options.has_no_client = build.sides == Sides::Server;
-    options.is_tolerant_client = build.is_tolerant && build.sides == Sides::Client;
-    options.reconciles_properties = build.reconciles_properties;
-    options.is_for_progenitor = build.is_for_progenitor();
-    options.omits_webhooks = build.is_for_progenitor();
-    options
 }
 
-/// Returns the options with which tools read a document that has no known crate.
-fn build_for_tools() -> Build {
-    Build::new("api")
+fn read_protos(settings: &Settings) -> Result<Reading, String> {
+    let language = settings.language()?;
+    if language != Language::Proto {
+        return Err(format!("a REST document can only be generated from protos, not {language}"));
+    }
+    applicability::check_options(settings, language)?;
+    Ok(read(&settings.located(), language, Subject::Tool, &mut |_| ()))
 }
 
-/// Lowers a document for tools, with its `QUERY` operations unless the crate skips them and they add
-/// a fault. Records that choice in `options`.
-fn lower_with_valid_queries(
-    workspace: &Workspace,
-    version: Version,
-    options: &mut Options,
-) -> (Option<Contract>, Diagnostics) {
-    let lower = |options: &Options| {
-        // A resolver reports each broken reference only once.
-        let resolver = Resolver::new(workspace, version);
-        let (lowered, found) = lower_for_tools(&resolver, options.clone());
-        let declares_query = lowered.as_ref().is_some_and(|lowered| lowered.declares_query);
-        ((lowered.map(|lowered| lowered.contract), found), declares_query)
+fn rest_document(settings: &Settings, reading: &Reading, forms: Forms) -> Result<String, String> {
+    let Some(Model::Proto(protos)) = &reading.model else {
+        return Err(errors(&reading.diagnostics, &reading.sources));
     };
-    let of_crate = options.clone();
-    options.query_method = QueryMethod::Lowered;
-    let ((contract, found), declares_query) = lower(options);
-
-    if of_crate.query_method != QueryMethod::Lowered
-        && let Some(fallback) = QueryFallback::find(declares_query, &found, || lower(&of_crate).0)
-    {
-        *options = of_crate;
-        return (Some(fallback.reading), fallback.diagnostics);
-    }
-    (contract, found)
-}
-
-fn lower_for_tools<'w>(
-    resolver: &'w Resolver<'w>,
-    mut options: Options,
-) -> (Option<Lowered<'w>>, Diagnostics) {
-    options.has_no_server = true;
-    options.has_no_client = true;
-    options.is_for_progenitor = false;
-    // Webhooks are neither served nor called, so their faults must not be reported.
-    options.omits_webhooks = true;
-    counterpart_openapi::lower(resolver, &options)
+    rest::document(protos, forms, &settings.emit_options().header())
+        .ok_or_else(|| "none of the methods in these protos is served over REST".to_owned())
 }
 
 /// Adds [`REST_DOCUMENT`] to other files, such as overlays.

@@ -8,11 +8,11 @@ use counterpart_model::Contract;
 
 use super::advice::ARGUMENTS_CHANGED;
 use super::first_few;
-use crate::build::Build;
+use crate::settings::Settings;
 
 /// Returns one change for all functions that have the same first difference.
-pub(super) fn changes(build: &Build, old: &Contract, new: &Contract) -> Vec<Change> {
-    let [old, new] = [old, new].map(|contract| signatures(contract, &build.settings()));
+pub(super) fn changes(settings: &Settings, old: &Contract, new: &Contract) -> Vec<Change> {
+    let [old, new] = [old, new].map(|contract| signatures(contract, &settings.emit_options()));
     let mut functions = BTreeMap::<String, Vec<String>>::new();
     for (function, after) in &new {
         if let Some(before) = old.get(function).filter(|before| before.len() == after.len())

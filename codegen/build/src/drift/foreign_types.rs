@@ -11,16 +11,17 @@ use counterpart_model::{Contract, Definition};
 
 use super::Crate;
 use super::advice::{BORROWED_INPUT_ADDED, BORROWED_OUTPUT_ADDED, CUSTOM_TYPE_CHANGED};
-use crate::build::Build;
+use crate::settings::Settings;
 
 pub(super) fn refine(
     changes: &mut [Change],
-    build: &Build,
+    settings: &Settings,
     generated: &Crate<'_>,
     copies @ [_, new]: [&Contract; 2],
 ) {
-    let borrowed = borrowed_properties(build, generated, new).unwrap_or_default();
-    let custom: HashSet<Span> = copies.iter().flat_map(|copy| custom_parts(build, copy)).collect();
+    let borrowed = borrowed_properties(settings, generated, new).unwrap_or_default();
+    let custom: HashSet<Span> =
+        copies.iter().flat_map(|copy| custom_parts(settings, copy)).collect();
     for change in changes {
         let Some(span) = change.position.map(|position| position.span) else { continue };
         let id = change.rule.id;
@@ -35,13 +36,13 @@ pub(super) fn refine(
 
 /// Returns the positions in `copy` of the properties whose structs come from other crates.
 fn borrowed_properties(
-    build: &Build,
+    settings: &Settings,
     generated: &Crate<'_>,
     copy: &Contract,
 ) -> Option<HashSet<Span>> {
     let contract = generated.product.contract.as_ref()?;
-    let settings = generated.settings.filter(|_| !build.extern_schemas.is_empty())?;
-    let arranged = counterpart_emit::arranged(contract, settings);
+    let options = generated.options.filter(|_| !settings.extern_schemas.is_empty())?;
+    let arranged = counterpart_emit::arranged(contract, options);
     let imported = definitions(&arranged).filter(|one| one.choices.import.is_some());
     let imported: HashSet<Span> = imported.map(|one| one.origin.span).collect();
 
@@ -55,8 +56,8 @@ fn borrowed_properties(
 }
 
 /// Returns the positions of the schemas that custom types replace, and of everything inside them.
-fn custom_parts(build: &Build, copy: &Contract) -> Vec<Span> {
-    let custom = &build.own.schemas;
+fn custom_parts(settings: &Settings, copy: &Contract) -> Vec<Span> {
+    let custom = &settings.own.schemas;
     let mut spans = Vec::new();
     for schema in definitions(copy).filter(|one| custom.contains_key(&one.name.wire)) {
         let inside = format!("{}/", schema.origin.pointer);

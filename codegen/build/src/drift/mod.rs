@@ -28,10 +28,11 @@ use counterpart_emit::{File, Options, Sides};
 
 use self::advice::{Outcome, RUN_DIFF};
 use crate::build::Build;
-use crate::language::count;
-use crate::output::generated_files::had_copy;
+use crate::count;
 use crate::product::{Generation, Product};
+use crate::settings::Settings;
 use crate::write;
+use crate::write::generated_files::had_copy;
 
 /// The number of operations, functions or fields that a line names.
 const MAX_NAMES: usize = 3;
@@ -42,13 +43,13 @@ impl Build {
     /// of its contract.
     #[doc(hidden)]
     pub fn drift_note(&self, folder: &Path, generation: &Generation) -> String {
-        let Generation { product, settings, .. } = generation;
-        let generated = &Crate { folder, product, settings: settings.as_ref() };
+        let (settings, product) = (&self.settings, &generation.product);
+        let generated = &Crate { folder, product, options: generation.details.options.as_ref() };
         let since = format!("since `{}` was last generated", folder.display());
         let changes = match product.contract {
-            _ if self.is_for_progenitor() => Ok(Vec::new()),
-            Some(_) => openapi::changes(self, generated),
-            None => proto::changes(self, generated),
+            _ if settings.is_for_progenitor() => Ok(Vec::new()),
+            Some(_) => openapi::changes(settings, generated),
+            None => proto::changes(settings, generated),
         };
         let changes = match changes {
             Ok(changes) => changes,
@@ -65,7 +66,7 @@ impl Build {
                 );
             }
         };
-        let (mut lines, counted) = lines(changes, self, product);
+        let (mut lines, counted) = lines(changes, settings, product);
 
         let subject = count(counted, "change");
         // A published version has its own list of all changes.
@@ -87,7 +88,8 @@ impl Generation {
     /// has lapsed.
     #[doc(hidden)]
     pub fn unpublished_note(&self, folder: &Path) -> Option<String> {
-        let is_unpublished = !self.published_versions.is_empty() && !self.is_published;
+        let is_unpublished =
+            !self.history.published_versions.is_empty() && !self.history.is_published;
         let version = self.version().filter(|_| is_unpublished && !self.product.has_errors())?;
         let mut files = self.product.files.clone();
         write::spare_inputs(folder, &mut files, &self.product.documents);
@@ -133,8 +135,8 @@ pub(crate) fn first_few(names: &[String]) -> String {
 pub(crate) struct Crate<'c> {
     pub(crate) folder: &'c Path,
     pub(crate) product: &'c Product,
-    /// The settings that the product was emitted with.
-    pub(crate) settings: Option<&'c Options>,
+    /// The options that the product was emitted with.
+    pub(crate) options: Option<&'c Options>,
 }
 
 /// A file of the old crate that's missing, or can't be read back.
@@ -164,7 +166,7 @@ impl Crate<'_> {
 
 /// Returns a line for each change that may still compile, most important first, and the number of
 /// other changes. The same edit in several places is one change.
-fn lines(changes: Vec<Change>, build: &Build, product: &Product) -> (Vec<String>, usize) {
+fn lines(changes: Vec<Change>, settings: &Settings, product: &Product) -> (Vec<String>, usize) {
     let webhooks = product.contract.iter().flat_map(|contract| &contract.webhooks.operations);
     let webhooks: Vec<&String> = webhooks.map(|webhook| &webhook.names.wire).collect();
 
@@ -173,7 +175,7 @@ fn lines(changes: Vec<Change>, build: &Build, product: &Product) -> (Vec<String>
     for change in changes {
         // The client's side of an API handles its webhooks, and the server's side calls them.
         let is_webhook = change.operations.first().is_some_and(|name| webhooks.contains(&name));
-        let sides = match build.sides {
+        let sides = match settings.sides {
             Sides::Client if is_webhook => Sides::Server,
             Sides::Server if is_webhook => Sides::Client,
             sides => sides,

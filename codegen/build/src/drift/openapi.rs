@@ -10,9 +10,9 @@ use counterpart_model::{Content, Contract, ErrorKind, MemberSource, Operation, T
 
 use super::advice::{ERROR_PROPERTY_ADDED, NOT_COMPARED, SECRECY_CHANGED, STATUS_MISSING};
 use super::{Crate, Damaged, arguments, credentials, foreign_types, reassigned, respelled};
-use crate::build::Build;
-use crate::language::DocumentModel;
-use crate::product::Product;
+use crate::read::openapi::Document;
+use crate::read::{Language, Model, Reading, Subject, read};
+use crate::settings::Settings;
 
 const COPY: &str = "openapi.json";
 
@@ -27,13 +27,13 @@ const SUMMARIES: [(&str, &str); 5] = [
 
 /// The two versions of a crate's `openapi.json`.
 pub(super) struct Copies {
-    pub(super) old: DocumentModel,
-    pub(super) new: DocumentModel,
+    pub(super) old: Document,
+    pub(super) new: Document,
     old_diagnostics: Diagnostics,
 }
 
-pub(super) fn changes(build: &Build, generated: &Crate<'_>) -> Result<Vec<Change>, Damaged> {
-    let Some(copies) = load(build, generated)? else { return Ok(Vec::new()) };
+pub(super) fn changes(settings: &Settings, generated: &Crate<'_>) -> Result<Vec<Change>, Damaged> {
+    let Some(copies) = load(settings, generated)? else { return Ok(Vec::new()) };
     let Report { mut changes, not_compared, .. } = copies.new.judge_since(&copies.old);
     let (old, new) = (&copies.old.contract, &copies.new.contract);
     remove_multipart_duplicates(&mut changes);
@@ -63,17 +63,17 @@ pub(super) fn changes(build: &Build, generated: &Crate<'_>) -> Result<Vec<Change
         }
     }
 
-    foreign_types::refine(&mut changes, build, generated, [old, new]);
+    foreign_types::refine(&mut changes, settings, generated, [old, new]);
     changes.extend(reassigned::changes(old, new));
-    changes.extend(arguments::changes(build, old, new));
-    if build.sides != Sides::Client {
+    changes.extend(arguments::changes(settings, old, new));
+    if settings.sides != Sides::Client {
         changes.extend(new_gaps(old, new));
     }
     Ok(changes)
 }
 
 /// Lowers the old and the new `openapi.json`, unless one is missing or they're identical.
-pub(super) fn load(build: &Build, generated: &Crate<'_>) -> Result<Option<Copies>, Damaged> {
+pub(super) fn load(settings: &Settings, generated: &Crate<'_>) -> Result<Option<Copies>, Damaged> {
     let Some(file) = generated.new_file(COPY) else { return Ok(None) };
     // The contract itself may be stored there, and is never replaced.
     let path = generated.folder.join(COPY).canonicalize().ok();
@@ -84,13 +84,18 @@ pub(super) fn load(build: &Build, generated: &Crate<'_>) -> Result<Option<Copies
         return Ok(None);
     };
 
-    let mut product = Product::default();
-    let old = DocumentModel::of_copy(build, &old, &mut product);
-    let old_diagnostics = std::mem::take(&mut product.diagnostics);
-    let Some(new) = DocumentModel::of_copy(build, &file.text, &mut product) else {
-        return Ok(None);
-    };
-    Ok(Some(Copies { old: old.ok_or_else(|| generated.damaged(COPY))?, new, old_diagnostics }))
+    let mut old = read(settings, Language::OpenApi, Subject::Copy(&old), &mut |_| ());
+    let mut new = old.read_another(settings, Subject::Copy(&file.text));
+    let Some(new) = take_document(&mut new) else { return Ok(None) };
+    let document = take_document(&mut old).ok_or_else(|| generated.damaged(COPY))?;
+    Ok(Some(Copies { old: document, new, old_diagnostics: old.diagnostics }))
+}
+
+/// Returns a valid copy's model, with only the operations that the crate has code for.
+fn take_document(reading: &mut Reading) -> Option<Document> {
+    let Some(Model::OpenApi(mut document)) = reading.model.take() else { return None };
+    document.remainder.skipped.clear();
+    (!reading.has_errors()).then_some(*document)
 }
 
 /// Removes the changes to multipart bodies that another media type of the same operations has too.

@@ -14,11 +14,11 @@ use counterpart_proto::Model;
 
 use super::advice::{BORROWED_FIELD_ADDED, RESPELLED, proto_rule};
 use super::{Crate, Damaged, descriptors, openapi, respelled, validation};
-use crate::build::Build;
+use crate::settings::Settings;
 
 const VALIDATION: &str = "src/validation.rs";
 
-pub(super) fn changes(build: &Build, generated: &Crate<'_>) -> Result<Vec<Change>, Damaged> {
+pub(super) fn changes(settings: &Settings, generated: &Crate<'_>) -> Result<Vec<Change>, Damaged> {
     let files = generated.product.files.iter();
     let files: Vec<_> = files.filter(|file| file.text.contains("counterpart_grpc::")).collect();
     if files.is_empty() || !generated.folder.join("src/lib.rs").is_file() {
@@ -31,10 +31,10 @@ pub(super) fn changes(build: &Build, generated: &Crate<'_>) -> Result<Vec<Change
     let contracts = models.as_ref().map(|both| both.each_ref().map(Model::contract));
     let mut changes = validation::changes([&old_rules, new_rules], contracts);
     if let Some([old, new]) = &models {
-        changes.extend(descriptor_changes(build, generated, old, new));
+        changes.extend(descriptor_changes(settings, generated, old, new));
     }
 
-    let rest = Build::new("api");
+    let rest = Settings::new("api".as_ref());
     if let Some(copies) = openapi::load(&rest, generated)? {
         let all = copies.new.judge_since(&copies.old).changes.into_iter();
         changes.extend(all.filter(|change| change.rule.id == "operation-route-changed"));
@@ -70,7 +70,7 @@ fn load_descriptors(
 }
 
 fn descriptor_changes(
-    build: &Build,
+    settings: &Settings,
     generated: &Crate<'_>,
     old: &Model,
     new: &Model,
@@ -100,7 +100,7 @@ fn descriptor_changes(
     let mut changes = respelled::merge(changes);
     for change in changes.iter_mut().filter(|change| change.rule.id == "field-added") {
         let message = format!("{}.", change.context.parent);
-        if build.extern_paths().any(|(name, _)| message.starts_with(&format!("{name}."))) {
+        if settings.extern_paths().any(|(name, _)| message.starts_with(&format!("{name}."))) {
             change.rule = &BORROWED_FIELD_ADDED;
         }
     }

@@ -55,9 +55,9 @@ pub(crate) fn is_held_back(folder: &Path, language: Language, caps: &VersionCaps
 
 impl OlderRuntime {
     pub(super) fn find(build: &Build, folder: &Path, caps: &VersionCaps) -> Option<Self> {
-        let Layout::Crate(package) = &build.layout else { return None };
+        let Layout::Crate(package) = &build.settings.layout else { return None };
         let source = match &package.runtime {
-            _ if build.is_for_progenitor() => return None,
+            _ if build.settings.is_for_progenitor() => return None,
             Runtime::Workspace => return None,
             Runtime::Version(requirement) if requirement == OWN_VERSION => return None,
             Runtime::Version(requirement) => RuntimeSource::Version(requirement.parse().ok()?),

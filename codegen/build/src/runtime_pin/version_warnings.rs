@@ -18,8 +18,8 @@ const UPDATE: &str = "run `cargo update` and regenerate";
 /// The warning for a crate in `folder`, with its help in a second line. `generator` is the source
 /// of the program that generates the crate.
 pub fn runtime_warning(build: &Build, folder: &Path, generator: &RuntimeSource) -> Option<String> {
-    let Layout::Crate(package) = &build.layout else { return None };
-    if build.is_for_progenitor() {
+    let Layout::Crate(package) = &build.settings.layout else { return None };
+    if build.settings.is_for_progenitor() {
         return None;
     }
 
@@ -134,8 +134,8 @@ impl OlderRuntime {
 
 /// Returns true if the crate of a build takes its runtime from the registry.
 pub fn names_version(build: &Build) -> bool {
-    let Layout::Crate(package) = &build.layout else { return false };
-    matches!(package.runtime, Runtime::Version(_)) && !build.is_for_progenitor()
+    let Layout::Crate(package) = &build.settings.layout else { return false };
+    matches!(package.runtime, Runtime::Version(_)) && !build.settings.is_for_progenitor()
 }
 
 /// The source of this library, for the workspace around a folder.

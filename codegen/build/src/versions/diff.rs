@@ -9,10 +9,9 @@ use counterpart_model::Contract;
 
 use super::version_step::{Fit, VersionStep};
 use crate::build::Build;
-use crate::language::Language;
-use crate::options::{UsageError, applicability};
-use crate::pipeline::Stages;
-use crate::product::{Generation, is_fault};
+use crate::product::is_fault;
+use crate::read::{FormerRules, Language, Model, Reading, Subject, read};
+use crate::settings::{Settings, UsageError, applicability};
 
 /// The result of [`Build::diff`].
 #[derive(Debug)]
@@ -85,9 +84,6 @@ pub struct Compared {
     pub faults: Diagnostics,
     /// The OpenAPI document's model, or the CRD schemas in the same form.
     pub contract: Option<Contract>,
-    /// How `merge-files` changes the accepted values, if it's set and does.
-    #[doc(hidden)]
-    pub merge_effect: Option<String>,
 }
 
 impl Build {
@@ -100,50 +96,129 @@ impl Build {
     /// an option doesn't apply to the language. Errors in a contract are returned as diagnostics
     /// instead.
     pub fn diff(&self, old: &Self) -> Result<Diff, UsageError> {
+        self.diff_with_ids(old, &[])
+    }
+
+    /// Like [`diff`](Self::diff), for a caller that looks up these stored IDs. One that only an
+    /// earlier release printed is matched with its changes too.
+    #[doc(hidden)]
+    pub fn diff_with_ids(&self, old: &Self, ids: &[&str]) -> Result<Diff, UsageError> {
         let old_language = old.language()?;
         let language = self.language()?;
         if old_language != language {
             return Err(UsageError(format!("{old_language} cannot be compared with {language}")));
         }
-        applicability::check_options(old, language)?;
-        applicability::check_options(self, language)?;
+        applicability::check_options(&old.settings, language)?;
+        applicability::check_options(&self.settings, language)?;
         // Generated names derive from the name of the contract, which must not differ just because
         // the files' names do.
-        let prepare = |build: &Self| Self {
-            inputs: build.inputs(),
-            name: Some(self.contract_name()),
-            ..build.clone()
-        };
-        Ok(language.diff(&prepare(old), &prepare(self)))
+        let name = Some(self.settings.contract_name());
+        let settings =
+            [old, self].map(|one| Settings { name: name.clone(), ..one.settings.located() });
+
+        let mut pair = Pair::read(&settings, language, FormerRules::NONE);
+        let mut report = pair.judge();
+        if let Some(report) = &mut report {
+            adopt_former_ids(report, ids, &pair, &settings);
+        }
+
+        let sources = std::mem::take(&mut pair.old.sources);
+        let unused_actions = unused_actions(&pair.old, &pair.new, &sources);
+        let [old, new] = [pair.old, pair.new].map(Compared::new);
+        let verdict = report.map(|mut report| {
+            add_broken_references(&mut report, &old, &new);
+            Verdict::new(report, old.version.as_deref(), new.version.as_deref())
+        });
+        Ok(Diff { language, sources, old, new, verdict, unused_actions })
     }
 }
 
-pub(crate) fn run<S: Stages>(language: Language, old: &Build, new: &Build) -> Diff {
-    let mut sources = Sources::default();
-    let mut old = Loaded::<S>::new(language, old, &mut sources);
-    let mut new = Loaded::<S>::new(language, new, &mut sources);
-    let report = old.contract().zip(new.contract()).map(|(old, new)| S::judge(old, new));
-    let unused_actions = unused_actions(&old.generation, &new.generation, &sources);
-    let old = old.finish();
-    let new = new.finish();
-    let verdict = report.map(|mut report| {
-        add_broken_references(&mut report, &old, &new);
-        Verdict::new(report, old.version.as_deref(), new.version.as_deref())
-    });
-    Diff { language, sources, old, new, verdict, unused_actions }
+impl Compared {
+    fn new(reading: Reading) -> Self {
+        let declared = reading.valid_model().filter(|_| reading.facts.version_place.is_some());
+        let version = declared.map(|model| model.version().text.clone());
+        let contract = match reading.model {
+            Some(Model::OpenApi(document)) => Some(document.contract),
+            Some(Model::Crd(definitions)) => counterpart_crd::object_contract(&definitions),
+            Some(Model::Proto(_)) | None => None,
+        };
+        let mut faults = Diagnostics::default();
+        reading
+            .diagnostics
+            .iter()
+            .filter(|one| is_fault(one))
+            .for_each(|one| faults.push(one.clone()));
+        Self { version, faults, contract }
+    }
+}
+
+/// Two versions that were read alike. The old one has the sources of both.
+struct Pair {
+    old: Reading,
+    new: Reading,
+}
+
+impl Pair {
+    fn read([old, new]: &[Settings; 2], language: Language, rules: FormerRules) -> Self {
+        let mut old = read(old, language, Subject::Compared(rules), &mut |_| ());
+        old.excuse_newer_errors();
+        let new = old.read_another(new, Subject::Compared(rules));
+        Self { old, new }
+    }
+
+    /// Returns `None` if either version has errors.
+    fn judge(&self) -> Option<Report> {
+        Some(self.new.valid_model()?.judge_since(self.old.valid_model()?))
+    }
+
+    /// Returns the name of each operation, and the name that it has in `earlier` if it's skipped
+    /// there.
+    fn skipped_names<'p>(&'p self, earlier: &'p Self) -> Vec<(&'p str, &'p str)> {
+        let mut names = Vec::new();
+        for versions in [[&self.old, &earlier.old], [&self.new, &earlier.new]] {
+            let [Some(Model::OpenApi(own)), Some(Model::OpenApi(earlier))] =
+                versions.map(|reading| &reading.model)
+            else {
+                continue;
+            };
+            names.extend(earlier.remainder.skipped.iter().filter_map(|skipped| {
+                let mut operations = own.contract.all_operations();
+                let operation = operations.find(|one| one.origin.span == skipped.content.span)?;
+                Some((operation.names.wire.as_str(), skipped.name.as_str()))
+            }));
+        }
+        names
+    }
+}
+
+/// Matches the stored IDs that no change answers to, by comparing the versions under the rules that
+/// may have printed them. The same files are read in the same order, so positions stay comparable.
+fn adopt_former_ids(report: &mut Report, ids: &[&str], pair: &Pair, settings: &[Settings; 2]) {
+    let relevant = [&pair.old, &pair.new].map(|reading| reading.facts.former_rules);
+    for rules in FormerRules::combinations(relevant) {
+        let unmatched: Vec<&str> = ids.iter().copied().filter(|id| !report.has_id(id)).collect();
+        if unmatched.is_empty() || report.changes.is_empty() {
+            return;
+        }
+        let earlier = Pair::read(settings, Language::OpenApi, rules);
+        if let Some(former) = earlier.judge() {
+            report.adopt_ids(&former, &unmatched);
+            report.adopt_ids_of_skipped(&former, &unmatched, &pair.skipped_names(&earlier));
+        }
+    }
 }
 
 /// An action that selects something in only one version is normal: that part was added or removed.
-fn unused_actions(old: &Generation, new: &Generation, sources: &Sources) -> Diagnostics {
+fn unused_actions(old: &Reading, new: &Reading, sources: &Sources) -> Diagnostics {
     // Each version has read the overlays by itself, so their spans differ.
     let place = |found: &Diagnostic| {
         let span = found.labels.first().filter(|_| found.code == codes::load::OVERLAY_TARGET)?.span;
         Some((sources.get(span.source).name(), span.start))
     };
-    let unused_in_old: HashSet<_> = old.product.diagnostics.iter().filter_map(place).collect();
+    let unused_in_old: HashSet<_> = old.diagnostics.iter().filter_map(place).collect();
 
     let mut unused = Diagnostics::default();
-    for found in &new.product.diagnostics {
+    for found in &new.diagnostics {
         if [codes::load::OVERLAY_COMPARISON, codes::load::OVERLAY_OTHER_FILE].contains(&found.code)
             || found.code == codes::load::HIDDEN_FILE
             || place(found).is_some_and(|place| unused_in_old.contains(&place))
@@ -165,43 +240,5 @@ fn add_broken_references(report: &mut Report, old: &Compared, new: &Compared) {
             sentence: fault.message.clone(),
             position: fault.labels.first().map(|label| Position { side, span: label.span }),
         }));
-    }
-}
-
-struct Loaded<S> {
-    stages: Option<S>,
-    generation: Generation,
-}
-
-impl<S: Stages> Loaded<S> {
-    fn new(language: Language, build: &Build, sources: &mut Sources) -> Self {
-        let mut generation = Generation::new(language);
-        generation.product.sources = std::mem::take(sources);
-        let stages = S::load_to_compare(build, &mut generation);
-        *sources = std::mem::take(&mut generation.product.sources);
-        Self { stages, generation }
-    }
-
-    fn contract(&mut self) -> Option<&S::Contract> {
-        let stages = self.stages.as_mut().filter(|_| !self.generation.product.has_errors())?;
-        Some(stages.contract())
-    }
-
-    fn finish(mut self) -> Compared {
-        let version = self.contract().map(|contract| contract.version().text.clone());
-        let Self { stages, mut generation } = self;
-        if let Some(stages) = stages {
-            stages.finish(&mut generation);
-        }
-        let mut faults = Diagnostics::default();
-        generation
-            .product
-            .diagnostics
-            .iter()
-            .filter(|found| is_fault(found))
-            .for_each(|found| faults.push(found.clone()));
-        let version = version.filter(|_| generation.version_place.is_some());
-        let merge_effect = generation.merge_advice.effect_on_values();
-        Compared { version, faults, contract: generation.product.contract, merge_effect }
     }
 }

@@ -17,8 +17,8 @@ use counterpart_document::load::normalize;
 use counterpart_model::Contract;
 
 use super::snapshot;
-use crate::build::Build;
 use crate::project::{self, is_project_document};
+use crate::settings::Settings;
 
 /// The file in a version's folder that has the relative path of its root document.
 pub(super) const ROOT_FILE: &str = "published-root.txt";
@@ -34,10 +34,10 @@ pub fn published_versions(document: &Path) -> Vec<PathBuf> {
 }
 
 /// Warns about each folder that looks like a version of a build's document, but has no root.
-pub(crate) fn ignored_snapshots(build: &Build, contract: &Contract) -> Diagnostics {
-    let document = build.first_input();
+pub(crate) fn ignored_snapshots(settings: &Settings, contract: &Contract) -> Diagnostics {
+    let document = settings.first_input();
     let mut warnings = Diagnostics::default();
-    if build.published.as_ref().is_some_and(|given| *given != published_versions(document)) {
+    if settings.published.as_ref().is_some_and(|given| *given != published_versions(document)) {
         return warnings;
     }
 

@@ -74,13 +74,13 @@ impl Publisher {
             Self::Project(project) => draft_protos(&project, product),
             Self::Snapshot { folder, without_version } => {
                 let Some((version, place)) =
-                    generation.version.as_ref().zip(generation.version_place)
+                    generation.version.as_ref().zip(generation.facts.version_place)
                 else {
                     product.diagnostics.push(*without_version);
                     return Ok(None);
                 };
                 Ok(check_file_name(&version.text, place, product).then(|| {
-                    let snapshot = Snapshot::with_manifest(&generation.copy);
+                    let snapshot = Snapshot::with_manifest(&generation.facts.copy);
                     Draft::of_directory(snapshot, folder.join(&version.text), place)
                 }))
             }

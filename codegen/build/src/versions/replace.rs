@@ -7,15 +7,15 @@
 use std::path::{Path, PathBuf};
 use std::{fs, io};
 
-use counterpart_diagnostic::Diagnostics;
+use counterpart_diagnostic::{Diagnostic, Diagnostics, codes};
 use counterpart_proto::is_proto_file;
 
 use super::directory::{ROOT_FILE, is_document, published_folder, version_of};
 use super::publish::Publication;
 use super::snapshot::{MANIFEST, Manifest};
-use crate::language::Language;
 use crate::product::{Changes, Generation};
 use crate::project::is_project_document;
+use crate::read::Language;
 use crate::{drift, write};
 
 const HELP: &str = "bump the version, or if this contract has no releases, accept the changes with \
@@ -32,7 +32,8 @@ impl Generation {
     #[doc(hidden)]
     pub fn single_snapshot_help(&self) -> Option<String> {
         let current = &self.version.as_ref()?.text;
-        let snapshots = self.published_versions.iter().filter_map(|path| self.snapshot_of(path));
+        let snapshots =
+            self.history.published_versions.iter().filter_map(|path| self.snapshot_of(path));
         let (own, others): (Vec<_>, Vec<_>) =
             snapshots.partition(|path| version_of(path) == *current);
         let others: Vec<String> =
@@ -44,6 +45,16 @@ impl Generation {
                 others.join(", ")
             )
         })
+    }
+
+    /// Adds [`replace_help`](Self::replace_help) to the error about a reused version.
+    pub(crate) fn offer_replacement(&mut self) {
+        let is_reuse = |found: &Diagnostic| found.code == codes::evolution::VERSION_REUSED;
+        if self.product.diagnostics.iter().any(is_reuse)
+            && let Some(help) = self.replace_help()
+        {
+            self.product.diagnostics.amend(|one| is_reuse(one).then(|| one.clone().help(help)));
+        }
     }
 
     /// Returns the help for an unchanged version, if [`replace`](Self::replace) would work.
@@ -60,7 +71,7 @@ impl Generation {
     /// Fails if a file can't be read or written, or may belong to another contract.
     #[doc(hidden)]
     pub fn replace(&mut self, compared: &Self) -> io::Result<Publication> {
-        let publisher = self.publisher.clone().filter(|_| !self.product.has_errors());
+        let publisher = self.facts.publisher.clone().filter(|_| !self.product.has_errors());
         let Some(draft) = publisher.map_or(Ok(None), |publisher| publisher.draft(self))? else {
             return Ok(Publication::Rejected);
         };
@@ -79,7 +90,7 @@ impl Generation {
             let removed = if old.is_dir() { fs::remove_dir_all(old) } else { fs::remove_file(old) };
             removed?;
         }
-        let changes = compared.verdict.iter().flat_map(|verdict| &verdict.report.changes);
+        let changes = compared.history.verdict.iter().flat_map(|verdict| &verdict.report.changes);
         let notes = changes.map(|one| drift::with_operations(&one.operations, &one.sentence));
         self.product.changes = Some(Changes { since, notes: notes.collect() });
         Ok(publication)
@@ -87,10 +98,10 @@ impl Generation {
 
     /// Returns the file or directory of the only snapshot, if that has the current version.
     fn sole_snapshot(&self) -> Option<&Path> {
-        let [path] = self.published_versions.as_slice() else { return None };
+        let [path] = self.history.published_versions.as_slice() else { return None };
         let snapshot = self.snapshot_of(path)?;
         // An overlay that sets the version also applies to snapshots, so the name must match too.
-        (self.is_published && version_of(snapshot) == self.version.as_ref()?.text)
+        (self.history.is_published && version_of(snapshot) == self.version.as_ref()?.text)
             .then_some(snapshot)
     }
 
@@ -140,7 +151,8 @@ impl Generation {
     /// after this contract's files and after none of theirs.
     fn is_contested(&self, snapshot: &Path) -> io::Result<bool> {
         let manifest = Manifest::read(snapshot, &mut Diagnostics::default());
-        let roots = manifest.as_ref().map_or(&self.published_versions, |found| &found.entries);
+        let roots =
+            manifest.as_ref().map_or(&self.history.published_versions, |found| &found.entries);
         let is_root = |file: &Path| {
             let mut ends = roots.iter().flat_map(|root| root.strip_prefix(snapshot));
             snapshot.is_dir() && ends.any(|end| file.ends_with(end))

@@ -15,14 +15,14 @@
 //! assert!(change.id().starts_with("request-max-length-decreased:"));
 //! ```
 
-mod unmerged;
+mod former_ids;
 
 use std::fmt;
 
 use counterpart_diagnostic::Span;
 use counterpart_model::{Place, TypeId};
 
-pub(crate) use self::unmerged::Waypoint;
+pub(crate) use self::former_ids::Waypoint;
 
 /// The result of comparing two versions of a contract.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]

@@ -24,9 +24,6 @@ pub(super) fn select_operations(
     let skip = skip_patterns(&arguments.skip, is_known)?;
     let only = only_patterns(&arguments.only, source, tested.0, is_known);
     let mut selection = Selection::across_overlays(tested, other, &only, &skip)?;
-    if source.has_query_method() {
-        selection.include_queries();
-    }
 
     if arguments.all && !source.omitted_overlays.is_empty() {
         let withheld = selection.withhold_removed_writes(tested.0, other.0);

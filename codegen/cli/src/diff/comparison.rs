@@ -23,9 +23,11 @@ pub(super) enum Obstacle {
 }
 
 impl Comparison {
-    pub(super) fn new(versions: Versions) -> Result<Self, String> {
+    pub(super) fn new(versions: Versions, accepted: Option<&Accepted>) -> Result<Self, String> {
         source::print_note(&[&versions.old, &versions.new]);
-        let diff = versions.compare().map_err(|error| versions.shown(&error))?;
+        let entries = accepted.iter().flat_map(|file| &file.entries);
+        let ids: Vec<&str> = entries.map(|entry| entry.id.as_str()).collect();
+        let diff = versions.compare(&ids).map_err(|error| versions.shown(&error))?;
         Ok(Self { versions, diff })
     }
 

@@ -160,7 +160,7 @@ impl<'a> Findings<'a> {
                 });
             }
 
-            // Merging files can turn one change into several, which all answer to its ID.
+            // A former ID can stand for several changes.
             for finding in self.changes.iter_mut().filter(|finding| is_affected(finding)) {
                 // The entry for one use of a schema does not accept the change at its other uses.
                 finding.open_uses.retain(|one| !is_named(one));

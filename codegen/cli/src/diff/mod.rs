@@ -180,7 +180,7 @@ pub(crate) fn run(arguments: &Diff) -> Result<ExitStatus, String> {
     }
 
     let accepted = arguments.accept.as_deref().map(Accepted::read).transpose()?;
-    let comparison = Comparison::new(versions(arguments)?)?;
+    let comparison = Comparison::new(versions(arguments)?, accepted.as_ref())?;
     comparison.print_diagnostics(arguments.format);
     let mut findings = comparison.findings().map_err(|obstacle| obstacle.message().to_owned())?;
     comparison.judge(&mut findings, arguments, accepted.as_ref());

@@ -17,9 +17,8 @@ pub(crate) mod server_gaps;
 use std::path::{Path, PathBuf};
 
 use counterpart_build::config::{self, ClientInterface, Config, Contract, Side};
-use counterpart_build::{Build, Generation, Language};
+use counterpart_build::{Generation, Language};
 use counterpart_diagnostic::render::escape;
-use counterpart_diagnostic::{Code, codes};
 
 use self::needs::Needs;
 use self::place::{Place, Project};
@@ -34,14 +33,6 @@ use crate::{installation, pages, report, service};
 /// The number of operations from which `init` suggests a selection.
 const MANY_OPERATIONS: usize = 400;
 
-/// The warnings whose fixes change a client's names or types, which is only cheap at the start.
-const FIRST_ADVICE: [&Code; 4] = [
-    codes::lint::HASHED_OPERATION_ID,
-    codes::lint::ARRAY_STREAM,
-    codes::lint::UNTYPED_NUMBER,
-    codes::lint::NULLABLE_OBJECT,
-];
-
 pub(crate) fn run(arguments: &Init) -> Result<ExitStatus, String> {
     let input = arguments.options.input.paths();
     let contract = Contract::new(input, &Config::default(), Path::new(""));
@@ -54,14 +45,7 @@ pub(crate) fn run(arguments: &Init) -> Result<ExitStatus, String> {
     options.name = Some(place.name.clone());
     let mut target = Target::new(&options)?;
     if target.config.has_own_client() {
-        target.build = FIRST_ADVICE.into_iter().fold(target.build.suggest_pages(), Build::advise);
-    }
-    if language == Language::OpenApi {
-        target.build = target.build.recursive_types();
-    }
-    if target.build.should_write_portable_openapi(language) {
-        target.config.portable_openapi = true;
-        target.build = target.build.portable_openapi();
+        target.build = target.build.suggest_pages();
     }
     let is_new = !matches!(place.project, Project::Existing(_));
     let is_copied = is_new && is_any_outside(&contract.inputs());
@@ -69,27 +53,13 @@ pub(crate) fn run(arguments: &Init) -> Result<ExitStatus, String> {
         // The project has its own history. Only the present version of the contract is copied.
         target.build = target.build.published(Vec::new());
     }
-    let mut generation = report::with_progress(&target.build);
-    // It can have failed because `--tag` or `--operation` names a `QUERY` operation.
-    if target.build.should_add_query_method(generation.as_ref().ok()) {
-        target.config.query_method = true;
-        target.build = target.build.query_method();
-        generation = report::with_progress(&target.build);
-    }
-    let mut generation = generation?;
-    if generation.should_merge_files() {
-        target.config.merge_files = true;
-        target.build = target.build.merge_files();
-        generation = report::with_progress(&target.build)?;
-    }
+    let mut generation = report::with_progress(&target.build)?;
     if arguments.format == Format::Text && !arguments.dry_run {
         server_gaps::remove_repeated_warnings(&mut generation);
     }
     let Some(generation) = target.report(generation, arguments.format)? else {
         return Ok(ExitStatus::Failure);
     };
-    // Few contracts need the key, so it's only saved if it had an effect.
-    target.config.recursive_types = generation.uses_recursive_types().then_some(true);
 
     let mut changes = Changes::default();
     let import_notes = if is_copied {

@@ -174,7 +174,7 @@ impl Source {
                 return Err("`-I` has no effect when the document is a URL; remove it".to_owned());
             }
             Some(download) => download.load(overlays),
-            None => LoadedDocument::open(self.input_with(overlays, Purpose::Read)?, &Disk),
+            None => LoadedDocument::open(self.input_with(overlays)?, &Disk),
         };
         loaded.map_err(|errors| self.refusal(&errors))
     }
@@ -182,28 +182,25 @@ impl Source {
     /// Loads the contract with its crate's overlays and operation names. Returns `None` for a
     /// download, without a crate, or if the contract is invalid.
     pub(crate) fn load_with_crate_names(&self) -> Option<LoadedDocument> {
-        self.options().filter(|_| self.download.is_none())?;
+        let options = self.options().filter(|_| self.download.is_none())?;
         let omitted = &self.omitted_overlays;
         let overlays = if omitted.is_empty() { &self.files.overlays } else { omitted };
-        LoadedDocument::open(self.input_with(overlays, Purpose::Compare).ok()?, &Disk).ok()
+        let input = self.input_with(overlays).ok()?.with_names_of(options).ok()?;
+        LoadedDocument::open(input, &Disk).ok()
     }
 
     /// What [`load`](Self::load) reads, for a caller that reads it again after a change. It does
     /// not suit a [`download`](Self::download), whose references must not reach the disk.
     pub(crate) fn input(&self) -> Result<DocumentInput, String> {
-        self.input_with(&self.files.overlays, Purpose::Read)
+        self.input_with(&self.files.overlays)
     }
 
-    fn input_with(&self, overlays: &[PathBuf], purpose: Purpose) -> Result<DocumentInput, String> {
+    fn input_with(&self, overlays: &[PathBuf]) -> Result<DocumentInput, String> {
         let Contract { first, others, includes, .. } = &self.files;
         if !others.is_empty() {
             return Err(project::several_documents(std::iter::once(first).chain(others)));
         }
-        let input = DocumentInput::new(first).includes(includes).overlays(overlays);
-        match self.options() {
-            Some(options) => input.with_config(options, purpose),
-            None => Ok(input),
-        }
+        Ok(DocumentInput::new(first).includes(includes).overlays(overlays))
     }
 
     pub(crate) fn download(&self) -> Option<&Download> {
@@ -303,11 +300,6 @@ impl Source {
 
         let copy = TemporaryCopy { folder: export.folder, prefix: format!("{revision}:") };
         Ok(Self { copy: Some(copy), ..self.with_overlays_decided() })
-    }
-
-    /// Returns true if the contract's crate has its `QUERY` operations.
-    pub(crate) fn has_query_method(&self) -> bool {
-        self.owner.as_ref().is_some_and(|owner| owner.options.query_method)
     }
 
     /// The options with which the contract is read.

@@ -3,7 +3,6 @@
 use std::path::{Path, PathBuf};
 
 use counterpart_build::config::{Contract, Owner, Purpose};
-use counterpart_build::verdict::NotCompared;
 use counterpart_build::{Build, Diff, Include};
 
 use super::overlay_rules::{Decision, Role, Situation, decide};
@@ -42,23 +41,10 @@ impl Versions {
         Ok(Self { old, new })
     }
 
-    pub(crate) fn compare(&self) -> Result<Diff, String> {
+    /// `ids` are those in the accept file.
+    pub(crate) fn compare(&self, ids: &[&str]) -> Result<Diff, String> {
         let new = build_to_compare(&self.new, &self.old)?;
-        let mut diff = new.diff(&build_to_compare(&self.old, &self.new)?)?;
-
-        // Both versions were read with the key, which hides what setting it changes.
-        let [before, after] = [&self.old, &self.new]
-            .map(|version| version.options().map(|options| options.merge_files));
-        let effect = diff.new.merge_effect.as_ref().or(diff.old.merge_effect.as_ref());
-        if let (Some(before), Some(after), Some(effect), Some(verdict)) =
-            (before, after, effect, &mut diff.verdict)
-            && before != after
-        {
-            let sentence = format!("turning {} {effect}", if after { "on" } else { "off" });
-            verdict.report.not_compared.push(NotCompared { sentence, position: None });
-            verdict.report.has_uncompared_changes = true;
-        }
-        Ok(diff)
+        Ok(new.diff_with_ids(&build_to_compare(&self.old, &self.new)?, ids)?)
     }
 
     /// Like [`Source::shown`], for both versions.
@@ -91,11 +77,7 @@ fn build_to_compare(version: &Source, other: &Source) -> Result<Build, String> {
         files.includes.retain(|folder| contains(folder, version) || !contains(folder, other));
     }
 
-    let mut build = version.build(&files);
-    // A key that changes what a document means applies to both versions if either one sets it.
-    for options in [version, other].into_iter().filter_map(Source::options) {
-        build = options.apply(build, Purpose::Read)?;
-    }
+    let build = version.build(&files);
     match version.options().or(other.options()) {
         Some(options) => options.apply(build, Purpose::Compare),
         None => Ok(build),

@@ -12,7 +12,7 @@ use super::document::Document;
 use super::hints::Hints;
 
 /// The operations that a run may request, for [`Plan::select`](super::Plan::select). The default
-/// has all, but see [`include_queries`](Self::include_queries).
+/// has all.
 ///
 /// A pattern is an `operationId`, a tag, a path, or a method and a path: `listPets`, `pets`,
 /// `/pets/{id}`, `DELETE /pets/*`. A `*` matches any text, even with slashes. `tag:pets` only
@@ -23,9 +23,6 @@ pub struct Selection {
     excluded: BTreeSet<String>,
     /// Skipped operations that the tested document doesn't have. The server may still have them.
     absent: Vec<Entry>,
-    /// The titles of the `QUERY` operations that a pattern asks for.
-    named_queries: BTreeSet<String>,
-    has_all_queries: bool,
 }
 
 impl Selection {
@@ -56,14 +53,10 @@ impl Selection {
     ) -> Result<Self, String> {
         let views = Views { tested: entries(tested), other: entries(other) };
         let mut wanted = BTreeSet::new();
-        let mut named_queries = BTreeSet::new();
         for pattern in only {
             let [mut found, in_other] = views.matching(pattern)?;
             if found.is_empty() {
                 found.extend(in_other.iter().flat_map(|entry| views.equivalents(entry)));
-            }
-            if found.iter().all(|entry| is_query(&entry.title)) {
-                named_queries.extend(found.iter().map(|entry| entry.title.clone()));
             }
             wanted.extend(found.into_iter().map(|entry| &entry.handler));
         }
@@ -91,18 +84,7 @@ impl Selection {
 
         let excluded = views.tested.iter().filter(|entry| !is_selected(&entry.handler));
         let excluded = excluded.map(|entry| entry.title.clone()).collect();
-        Ok(Self { excluded, absent, named_queries, has_all_queries: false })
-    }
-
-    /// Calls every selected `QUERY` operation. By default, one is only called if a pattern of
-    /// `only` matches it and no other method, since a generated server may not have it.
-    pub fn include_queries(&mut self) {
-        self.has_all_queries = true;
-    }
-
-    /// Returns true for the title of a `QUERY` operation that nobody has asked for.
-    pub(super) fn withholds_query(&self, title: &str) -> bool {
-        is_query(title) && !self.has_all_queries && !self.named_queries.contains(title)
+        Ok(Self { excluded, absent })
     }
 
     /// Excludes the selected operations of `tested` that may change data and are missing from
@@ -242,10 +224,6 @@ fn entries((document, hints): (&Document, &Hints)) -> Vec<Entry> {
         names: with_tags(&operation.names, &operation.tags),
     });
     read.chain(unread).collect()
-}
-
-fn is_query(title: &str) -> bool {
-    title.starts_with("QUERY ")
 }
 
 /// A title without the names of its path parameters, which don't affect requests.

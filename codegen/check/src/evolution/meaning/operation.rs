@@ -26,7 +26,7 @@ impl<'c> Builder<'c, '_> {
             names,
             origin,
             deprecated,
-            // They are compared as a part of the remainder, which has them with every interface.
+            // They are compared as a part of the remainder.
             servers: _,
             // A new trait is reported separately.
             service: _,

@@ -87,7 +87,7 @@ impl Run<'_> {
             return Ok(());
         };
 
-        let comparison = match self.read_versions(old, section.subject) {
+        let comparison = match self.read_versions(old, section.subject, accepted.as_ref()) {
             Ok(comparison) => comparison,
             Err(message) => {
                 check_readable(section.subject, format)?;
@@ -113,9 +113,14 @@ impl Run<'_> {
         Ok(())
     }
 
-    fn read_versions(&self, old: &Crate, new: &Crate) -> Result<Comparison, String> {
+    fn read_versions(
+        &self,
+        old: &Crate,
+        new: &Crate,
+        accepted: Option<&Accepted>,
+    ) -> Result<Comparison, String> {
         let old = self.revision.contract(old.owner.as_ref()?)?;
-        Comparison::new(Versions { old, new: Source::of_crate(new.owner.as_ref()?)? })
+        Comparison::new(Versions { old, new: Source::of_crate(new.owner.as_ref()?)? }, accepted)
     }
 
     fn finish(self) -> Result<ExitStatus, String> {

@@ -183,8 +183,6 @@ impl Plan {
     pub(super) fn reason_to_skip(&self, operation: &Operation) -> Option<String> {
         let reason = if !self.selection.contains(operation) {
             "not selected"
-        } else if self.selection.withholds_query(&title(operation)) {
-            "not called: name it in `--only`, or set `query-method = true` in `counterpart.toml`"
         } else if !operation.is_served() {
             "not called: its requests are indistinguishable from another operation's"
         } else if operation.policy.pass_through.is_some() {

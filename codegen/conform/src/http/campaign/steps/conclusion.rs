@@ -198,8 +198,7 @@ impl<'s, 'c> Conclusion<'s, 'c> {
         let calls_all = self.known.plan.allows_writes();
         let broken = self.unread().filter(|one| {
             let is_reading = Method::SAFE.iter().any(|safe| one.may_have_method(safe.as_str()));
-            let is_withheld = self.known.plan.selection.withholds_query(&one.title);
-            one.is_broken_reference && (calls_all || is_reading) && !is_withheld
+            one.is_broken_reference && (calls_all || is_reading)
         });
 
         let subject = match selected.iter().filter(is_untested).count() + broken.count() {

@@ -1,0 +1,101 @@
+//! The rules that give pagers to the operations of a client.
+
+use counterpart_emit::Sides;
+use counterpart_openapi::{PageRule, PageSuggestion, Suggestions};
+
+use super::{Settings, UsageError, fail_with, without_effect};
+use crate::build::Build;
+use crate::product::Generation;
+use crate::read::{Language, Reading};
+
+impl Build {
+    /// Adds a pagination rule. The client gets a method such as `list_orders_pager` for each
+    /// matching operation that an earlier rule doesn't cover. It's an error if the rule doesn't
+    /// cover any operation.
+    ///
+    /// ```no_run
+    /// use counterpart_build::{Build, PageRule};
+    ///
+    /// Build::new("openapi.yaml")
+    ///     .pages(PageRule::cursor("after", "/meta/next").items("/data"))
+    ///     .pages(PageRule::page_number("page").first(1))
+    ///     .compile();
+    /// ```
+    ///
+    /// # Responses without items
+    ///
+    /// Some servers report failures with a 200 status, which mustn't be mistaken for the end of the
+    /// list. A response without items therefore fails with `NotAPage` if `error` or `errors` is
+    /// non-empty, `ok` or `success` is `false`, or `status` is `"error"`.
+    ///
+    /// It also fails because of a top-level `code`, `errcode`, `error_code`, `errorCode`,
+    /// `status_code`, `statusCode` or `status` when:
+    ///
+    /// - The code is negative or between 400 and 599, with or without quotes. This also
+    ///   applies to `Code`, `ErrorCode` and `StatusCode`, but not to text such as `"00501"`.
+    /// - The item array is missing or `null`, and `status` is `error`, `fail`, `failed` or
+    ///   `failure`, in any letter case.
+    /// - The code differs from the last non-empty page, unless both values are absent, 0 or between
+    ///   200 and 299. Here, `status` only counts if it's `"fail"` or at least 400.
+    ///
+    /// Repeating the previous page's code or `status` is never a failure. With page numbers,
+    /// offsets or last item IDs, the codes 400, 404, 416, 422 and `"fail"` simply end the list,
+    /// unless a flag or count indicated that the page exists. At the start of the list, only 404
+    /// and 416 do.
+    ///
+    /// If the item array is missing entirely, the response also fails with `NotAPage` when:
+    ///
+    /// - It only contains undeclared properties, as in `{"message":"try again"}`.
+    /// - It contains a non-empty, undeclared array that didn't appear alongside the item array on
+    ///   an earlier page. This doesn't apply if the response's flag ends a non-empty list, and
+    ///   `warnings`, `links` and `schemas` are ignored.
+    /// - `more`, `done`, `page-count` or `total` indicated that this page exists, but it contains
+    ///   none of the four, as in `{}`. A cursor alone doesn't indicate that a page exists.
+    #[doc(alias = "pagination")]
+    #[must_use]
+    pub fn pages(mut self, rule: PageRule) -> Self {
+        self.settings.pages.rules.push(rule);
+        self
+    }
+
+    /// Looks for paginated operations that don't have a rule yet. The results are available from
+    /// [`Generation::page_suggestions`].
+    #[must_use]
+    pub fn suggest_pages(mut self) -> Self {
+        self.settings.pages.suggestions = Suggestions::Listed;
+        self
+    }
+
+    /// Also applies the suggestions unread, in order to measure them on many documents. They can
+    /// change with any release.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn apply_suggested_pages(mut self) -> Self {
+        self.settings.pages.suggestions = Suggestions::Applied;
+        self
+    }
+}
+
+impl Generation {
+    /// Returns up to five suggested rules for operations that look paginated but have no pager, if
+    /// [suggestions are enabled](Build::suggest_pages).
+    pub fn page_suggestions(&self) -> &[PageSuggestion] {
+        &self.facts.pages.suggestions
+    }
+}
+
+pub(super) fn check_options(settings: &Settings, language: Language) -> Result<(), UsageError> {
+    let subject = match language {
+        _ if settings.pages.rules.is_empty() => return Ok(()),
+        Language::Proto | Language::Crd => language.to_string(),
+        Language::OpenApi if settings.is_for_progenitor() => "progenitor-style clients".to_owned(),
+        Language::OpenApi if settings.sides == Sides::Server => "servers".to_owned(),
+        Language::OpenApi => return Ok(()),
+    };
+    Err(without_effect("[[pages]]", &subject))
+}
+
+/// Errors in the document come first, because they can be the reason why a rule fits nothing.
+pub(super) fn check_rules(reading: &Reading) -> Result<(), UsageError> {
+    if reading.has_errors() { Ok(()) } else { fail_with(&reading.facts.pages.errors) }
+}

@@ -1,0 +1,151 @@
+//! Matches the IDs in accept files that came from another reading of the same documents.
+//!
+//! IDs depend on schema names, and a 0.1 release could name the schemas of a split document
+//! differently, or skip some operations. So the documents are also compared under those rules, and
+//! each change adopts the stored IDs of the earlier report's changes for the same edit.
+
+use std::sync::Arc;
+
+use counterpart_diagnostic::Span;
+
+use super::{Change, Report};
+
+impl Report {
+    /// Returns true if a change, or one of its [uses](Change::uses), answers to this ID.
+    #[doc(hidden)]
+    pub fn has_id(&self, id: &str) -> bool {
+        self.changes.iter().any(|change| change.covers(id))
+    }
+
+    /// Makes each change answer to those of the `stored` IDs that its edit has in an `earlier`
+    /// report. A change's own ID stays the same.
+    #[doc(hidden)]
+    pub fn adopt_ids(&mut self, earlier: &Self, stored: &[&str]) {
+        let is_matched = |other: &Change| self.changes.iter().any(|own| own.shares_trail(other));
+        let unmatched: Vec<_> = earlier.changes.iter().filter(|one| !is_matched(one)).collect();
+        for change in &mut self.changes {
+            let same = change.counterparts(&earlier.changes, &unmatched);
+            change.adopt_ids(&same, stored);
+        }
+    }
+
+    /// Like [`adopt_ids`](Self::adopt_ids), for the operations that the `earlier` report skipped.
+    /// It has a single change for all the edits to each. `names` has their current and earlier
+    /// names.
+    #[doc(hidden)]
+    pub fn adopt_ids_of_skipped(
+        &mut self,
+        earlier: &Self,
+        stored: &[&str],
+        names: &[(&str, &str)],
+    ) {
+        for change in &mut self.changes {
+            if earlier.changes.iter().any(|other| change.has_id(&other.id())) {
+                continue;
+            }
+            let own =
+                names.iter().filter(|(now, _)| change.operations.iter().any(|one| one == now));
+            let ids = own.flat_map(|(_, name)| {
+                let same = earlier.changes.iter().filter(move |other| other.operations == [*name]);
+                same.filter(|other| other.rule.id == "unsupported-part-changed").map(Change::id)
+            });
+            let ids: Vec<String> = ids.filter(|id| stored.contains(&id.as_str())).collect();
+            change.former_ids.extend(ids);
+        }
+    }
+}
+
+impl Change {
+    /// Returns the unmerged changes that report the same edit. `unmatched` lists those that share
+    /// no trail with any merged change.
+    fn counterparts<'u>(&self, unmerged: &'u [Self], unmatched: &[&'u Self]) -> Vec<&'u Self> {
+        let mut same: Vec<_> = unmerged.iter().filter(|other| self.shares_trail(other)).collect();
+
+        // A union's inline variants have the same trail, so their edits must be told apart.
+        let is_alike =
+            |other: &&Self| other.position == self.position || other.edit_key == self.edit_key;
+        if same.iter().any(is_alike) {
+            same.retain(is_alike);
+        }
+
+        // Once a parent has children, an edit to its property is reported for each of them.
+        if same.is_empty() && self.position.is_some() {
+            same.extend(unmatched.iter().copied().filter(|other| {
+                self.is_related(other)
+                    && other.position == self.position
+                    && other.edit_key == self.edit_key
+            }));
+        }
+        same
+    }
+
+    /// Returns true if an unmerged change leads to the same edit. That reading has fewer
+    /// components, so its trails can start earlier.
+    fn shares_trail(&self, unmerged: &Self) -> bool {
+        let ends_with = |trail: &[Waypoint], end: &[Waypoint]| {
+            let mut steps = end.iter().rev().zip(trail.iter().rev());
+            end.len() <= trail.len() && steps.all(|(own, other)| own.matches(other))
+        };
+        self.trails.iter().any(|own| unmerged.trails.iter().any(|other| ends_with(other, own)))
+            && self.is_related(unmerged)
+    }
+
+    /// Returns true if both changes have the same rule, and an operation in common or none at all.
+    fn is_related(&self, other: &Self) -> bool {
+        other.rule.id == self.rule.id
+            && (other.operations == self.operations
+                || other.operations.iter().any(|one| self.operations.contains(one)))
+    }
+
+    fn covers(&self, id: &str) -> bool {
+        self.has_id(id) || self.uses.iter().any(|one| one.has_id(id))
+    }
+
+    /// Adopts the `stored` IDs of `same`, which are this change's earlier counterparts.
+    fn adopt_ids(&mut self, same: &[&Self], stored: &[&str]) {
+        let matching = |change: &Self| -> Vec<String> {
+            stored.iter().filter(|id| change.has_id(id)).map(|id| (*id).to_owned()).collect()
+        };
+        // With `merge-files`, 0.1 marked an ID that another change had without that key.
+        let values = Some(format!("{}\0merged", self.values.as_deref().unwrap_or_default()));
+        self.former_ids.extend(matching(&Self { values, ..Self::new(self.rule, &self.place, "") }));
+
+        if let [only] = same {
+            self.former_ids.extend(matching(only));
+        }
+        // Accepting all of a change's uses accepts the change, so the earlier ones stand in for them.
+        let is_stored = |other: &&Self| stored.iter().any(|id| other.covers(id));
+        if self.uses.is_empty() && same.iter().any(is_stored) {
+            for &other in same {
+                let uses =
+                    if other.uses.is_empty() { std::slice::from_ref(other) } else { &other.uses };
+                self.uses.extend(uses.iter().cloned().map(|mut one| {
+                    one.former_ids.extend(matching(other));
+                    one
+                }));
+            }
+        }
+    }
+}
+
+/// A step on the way to an edit, which can be recognized whether or not files are merged.
+#[derive(Debug, Clone, Default, PartialEq, Eq)]
+pub(crate) struct Waypoint {
+    /// Shared, since a comparison copies its trail at every step.
+    pub(crate) key: Arc<str>,
+    /// The position of the schema that the step leads to.
+    pub(crate) schema: Option<Span>,
+    /// True if that schema has a name. Merging can change the name, but not the position. It's the
+    /// reverse for identical inline schemas, which share the position of one of them.
+    pub(crate) has_name: bool,
+}
+
+impl Waypoint {
+    pub(crate) fn new(key: impl Into<Arc<str>>) -> Self {
+        Self { key: key.into(), ..Self::default() }
+    }
+
+    fn matches(&self, unmerged: &Self) -> bool {
+        if self.has_name { self.schema == unmerged.schema } else { self.key == unmerged.key }
+    }
+}

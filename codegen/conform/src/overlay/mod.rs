@@ -1,0 +1,390 @@
+//! Turns what a server has done into an OpenAPI Overlay that corrects its document.
+//!
+//! This file reduces each response to its differences from the document as it arrives, and keeps no
+//! body. It ignores 5xx responses, and lists the mismatches that have no repair, such as a success
+//! whose body reports a failure. These files repair the rest:
+//!
+//! - `responses` adds undeclared statuses, and the undeclared bodies and media types of errors.
+//!   `shape` infers an error body's schema, and `error_schemas` names it, as in `ObservedNotFound`.
+//! - `unions` turns an error's schema into a union if the server also sends a different JSON type.
+//! - `envelopes` replaces the schema if a body is wrapped in another object, or is a list instead
+//!   of an object or the reverse. `layout` detects those cases.
+//! - `walk` compares a body with its schema. `schemas` then allows `null`, adds `enum` values and
+//!   relaxes `required`. `wrong_types` turns a property of the wrong type into a union, and
+//!   `undeclared` declares the extra properties in successful responses.
+//!
+//! Three files detect unsafe repairs: `usage` finds the schemas that requests also use, `page` the
+//! arrays that a pager may need, and `sent` the values that only echo the run's requests.
+//!
+//! `source` provides the document, and `keywords` interprets `$ref`, `allOf`, unions and `nullable`
+//! in each OpenAPI version. The repairs read the document and not the model, because an action
+//! needs the place of a keyword as it is written.
+//!
+//! `action` builds the actions and their JSONPath targets, `yaml` formats them, and `file` writes
+//! the overlay or appends to an existing one.
+
+mod action;
+mod envelopes;
+mod error_schemas;
+mod file;
+mod keywords;
+mod layout;
+mod page;
+mod responses;
+mod schemas;
+mod sent;
+mod shape;
+mod source;
+mod undeclared;
+mod unions;
+mod usage;
+mod walk;
+mod wrong_types;
+mod yaml;
+
+use std::collections::BTreeSet;
+use std::path::{Path, PathBuf};
+use std::sync::{Arc, Mutex, PoisonError};
+
+use counterpart::client::reports_failure;
+use counterpart_document::load::Node;
+use counterpart_model::{Contract, Operation, Status};
+use counterpart_openapi::node_at;
+use counterpart_values::fault::Rule;
+use counterpart_values::resources::title;
+use serde_json::Value;
+
+use crate::Validator;
+use crate::client::Response;
+use crate::envelope::Misfit;
+use crate::hints::Hints;
+use crate::id::Key;
+use crate::response::{Comparison, compare, find_misfit};
+use action::Actions;
+use envelopes::Envelopes;
+use error_schemas::ErrorSchemas;
+use file::OutputFile;
+use keywords::refuses_type_of;
+use layout::Layout;
+use page::PageLists;
+use responses::Cases;
+use schemas::Deviations;
+use sent::SentValues;
+pub(crate) use source::Texts;
+use source::{Original, Source};
+use unions::Unions;
+use walk::Walk;
+
+/// An overlay that adds to a document what its server does: statuses, error bodies, envelopes,
+/// `null`, values of enums, other types, undeclared properties, and required properties that are
+/// missing. Responses with a status from 500 on are ignored, as are successes that report a
+/// failure.
+///
+/// ```no_run
+/// # use counterpart_conform::http::{Client, Document, Format, Options, Overlay, Plan, Report};
+/// # let client = Client::new("http://localhost:8080", Vec::new(), std::time::Duration::from_secs(10))?;
+/// let (document, hints) = Document::open("openapi.yaml")?;
+/// let overlay = Overlay::open("observed.yaml".as_ref(), &hints, &[])?;
+/// let plan = Plan::new(Options::default()).hints(hints).record(&overlay);
+/// plan.check_server(&client, &document, &mut Report::new(Format::Text)).map_err(|error| error.to_string())?;
+/// println!("{} actions", overlay.write()?.actions);
+/// # Ok::<(), String>(())
+/// ```
+///
+/// Clones share their observations.
+#[derive(Debug, Clone)]
+pub struct Overlay {
+    file: OutputFile,
+    original: Arc<Original>,
+    observations: Arc<Mutex<Observations>>,
+}
+
+/// The result of [`Overlay::write`].
+#[derive(Debug, Clone, PartialEq, Eq)]
+#[non_exhaustive]
+pub struct WrittenOverlay {
+    /// The number of new actions.
+    pub actions: usize,
+    /// A sentence for each difference that no action can express. It may contain any text of the
+    /// document.
+    pub omissions: Vec<String>,
+}
+
+#[derive(Debug, Default)]
+struct Observations {
+    cases: Cases,
+    deviations: Deviations,
+    envelopes: Envelopes,
+    unions: Unions,
+    /// The differences for which there is no kind of action.
+    others: BTreeSet<String>,
+    /// A sentence for each success that reports a failure, and doesn't match its schema.
+    failures: BTreeSet<String>,
+    sent: SentValues,
+    /// `None` until the first body is compared.
+    page_lists: Option<PageLists>,
+}
+
+/// A response, and what a run knows about it.
+pub(crate) struct Observation<'o> {
+    pub(crate) contract: &'o Contract,
+    pub(crate) validator: &'o Validator<'o>,
+    pub(crate) operation: &'o Operation,
+    pub(crate) response: &'o Response,
+    pub(crate) comparison: &'o Comparison<'o>,
+    pub(crate) misfit: Option<&'o Misfit>,
+    /// Is false if the document need not declare the status, such as 401 for a request without
+    /// credentials.
+    pub(crate) needs_declaration: bool,
+    /// Returns true for a text that contains a secret, or that is a value of the request.
+    pub(crate) is_private: &'o dyn Fn(&str) -> bool,
+    /// Returns true for a text that any request of the run has written.
+    pub(crate) was_written: &'o dyn Fn(&str) -> bool,
+}
+
+impl Overlay {
+    /// Prepares the file at `path`, for the document of these hints and the overlays with which it
+    /// was read.
+    ///
+    /// If the file is the last of these overlays, [`write`](Self::write) adds to it. Any other file
+    /// with content is an error.
+    pub fn open(path: &Path, hints: &Hints, overlays: &[PathBuf]) -> Result<Self, String> {
+        let texts = hints
+            .texts
+            .as_ref()
+            .ok_or("overlays can only correct OpenAPI documents, not protos")?;
+        let file = OutputFile::open(path, overlays)?;
+        let original = Arc::new(Original::load(texts, overlays)?);
+        Ok(Self { file, original, observations: Arc::default() })
+    }
+
+    /// Writes the actions for all responses so far. Call it once, after the run.
+    pub fn write(&self) -> Result<WrittenOverlay, String> {
+        let observations = self.observations.lock().unwrap_or_else(PoisonError::into_inner);
+        let source = self.original.source();
+        let mut actions = Actions::default();
+        let mut schemas = ErrorSchemas::new(&source);
+        observations.cases.describe(&source, &mut schemas, &mut actions);
+        observations.deviations.describe(&source, &mut actions);
+        observations.unions.describe(&source, &observations.deviations, &mut schemas, &mut actions);
+        observations.envelopes.describe(&source, &mut actions);
+        for difference in &observations.others {
+            actions.omit(difference, "this kind of mismatch can't be fixed automatically");
+        }
+        for failure in &observations.failures {
+            actions.omit(failure, "a repair would make that a success");
+        }
+
+        // The new schemas come before the actions that refer to them.
+        let users = std::mem::take(&mut actions.list);
+        schemas.describe(&source, &mut actions);
+        actions.list.extend(users);
+
+        self.file.write(&actions.list)?;
+        Ok(WrittenOverlay {
+            actions: actions.list.len(),
+            omissions: actions.omissions.into_iter().collect(),
+        })
+    }
+
+    /// Records the value of a parameter, a part or a body that is about to be sent.
+    pub(crate) fn note_sent(&self, name: &str, value: &Value) {
+        self.observations.lock().unwrap_or_else(PoisonError::into_inner).sent.note(name, value);
+    }
+
+    pub(crate) fn observe(&self, observation: &Observation<'_>) {
+        // A server error is a fault to fix, and a status beyond 599 cannot be declared.
+        if !(200..500).contains(&observation.response.status) {
+            return;
+        }
+        let source = self.original.source();
+        // The conversion of Swagger 2.0 leaves operations in their places.
+        let Some(operation) = node_at(source.resolver.workspace(), &observation.operation.origin)
+        else {
+            return;
+        };
+        let mut observations = self.observations.lock().unwrap_or_else(PoisonError::into_inner);
+        observations.add(&source, operation, observation);
+    }
+}
+
+/// The values in a body with another layout that the declared schema describes.
+#[derive(Clone, Copy)]
+enum Values<'v> {
+    /// Each stands for a whole body, so it may be a page.
+    Bodies(&'v [Value]),
+    Items(&'v [Value]),
+}
+
+impl Observations {
+    fn add<'w>(&mut self, source: &Source<'w>, operation: Node<'w>, observation: &Observation<'_>) {
+        let Observation { response, comparison, misfit, .. } = *observation;
+        // A repair would turn this failure into a success.
+        if response.status < 300 && reports_failure(&response.body) {
+            if !comparison.mismatches.is_empty() || misfit.is_some() {
+                let (title, status) = (title(observation.operation), response.status);
+                let sentence = format!("{title} responds with {status} and reports a failure");
+                self.failures.insert(sentence);
+            }
+            return;
+        }
+        // Declaring the status now would copy the schema without its repairs.
+        if self.compare_as_declared(source, operation, observation).is_some_and(|count| count > 0) {
+            return;
+        }
+
+        self.cases.observe(operation, observation);
+        let schema = declared_schema(source, operation, observation);
+        let body = schema.zip(response.json());
+        let layout = body
+            .as_ref()
+            .and_then(|(schema, body)| Layout::find(source, observation, *schema, body));
+        if let Some(schema) = schema {
+            self.envelopes.observe(observation, schema, layout.as_ref());
+        }
+
+        // An envelope is missing the required properties, but the object inside it isn't. An
+        // unrelated object is only repaired in an error response: in a success, it may be an error
+        // message, which has to stay invalid.
+        let is_other_error = response.status >= 300 && misfit == Some(&Misfit::Unrelated);
+        if let Some(layout) = layout.filter(|_| !is_other_error) {
+            let content =
+                body.as_ref().and_then(|(schema, body)| layout.content(source, *schema, body));
+            if let Some((part, values)) = content {
+                let values = match layout {
+                    Layout::List => Values::Items(values),
+                    _ => Values::Bodies(values),
+                };
+                self.walk_references(source, observation, part, values);
+            }
+            return;
+        }
+
+        let mut deviations = 0;
+        if let Some((schema, body)) = body {
+            if observation.has_invalid_body()
+                && self.unions.observe(source, observation, schema, &body)
+            {
+                return;
+            }
+            deviations = self.walk(source, observation).run(schema, &body);
+        }
+        for mismatch in &comparison.mismatches {
+            self.others.extend(other_difference(observation, &mismatch.key, deviations));
+        }
+    }
+
+    /// Compares an undeclared 200 or 201 with the operation's only success, as which a tolerant
+    /// client reads it. Returns the number of deviations, or `None` for any other response.
+    fn compare_as_declared<'w>(
+        &mut self,
+        source: &Source<'w>,
+        node: Node<'w>,
+        observation: &Observation<'_>,
+    ) -> Option<usize> {
+        let Observation { contract, validator, operation, response, comparison, .. } = *observation;
+        let [success] = &operation.responses[..] else { return None };
+        let (Status::Exact(status @ (200 | 201)), 200 | 201, None) =
+            (success.status, response.status, comparison.status)
+        else {
+            return None;
+        };
+
+        let response = &Response { status, ..response.clone() };
+        let comparison = &compare(contract, validator, operation, response);
+        let observation = &Observation { response, comparison, ..*observation };
+        let (schema, body) = declared_schema(source, node, observation).zip(response.json())?;
+        let is_other_body = find_misfit(contract, validator, operation, response).is_some()
+            || refuses_type_of(source, schema, &body);
+        (!is_other_body).then(|| self.walk(source, observation).run(schema, &body))
+    }
+
+    /// Compares values with what a schema or its items refer to. Inline parts are skipped, since
+    /// `envelopes` copies them into the new schema without any repairs.
+    fn walk_references<'w>(
+        &mut self,
+        source: &Source<'w>,
+        observation: &Observation<'_>,
+        schema: Node<'w>,
+        values: Values<'_>,
+    ) {
+        let (values, is_item) = match values {
+            Values::Bodies(values) => (values, false),
+            Values::Items(values) => (values, true),
+        };
+        for value in values {
+            if let Some(referenced) = source.step(schema) {
+                let walk = Walk { is_valid: false, is_item, ..self.walk(source, observation) };
+                walk.run(referenced, value);
+            } else if let Some((item, items)) = schema.get("items").zip(value.as_array()) {
+                self.walk_references(source, observation, item, Values::Items(items));
+            }
+        }
+    }
+
+    fn walk<'a, 'w, 'o>(
+        &'a mut self,
+        source: &'a Source<'w>,
+        observation: &'a Observation<'o>,
+    ) -> Walk<'a, 'w, 'o> {
+        let is_valid = !observation.has_invalid_body();
+        let (sent, found) = (&self.sent, &mut self.deviations);
+        let page_lists =
+            self.page_lists.get_or_insert_with(|| PageLists::new(source, observation.contract));
+        Walk { source, observation, sent, page_lists, found, is_valid, is_item: false, count: 0 }
+    }
+}
+
+impl Observation<'_> {
+    fn has_invalid_body(&self) -> bool {
+        self.comparison.mismatches.iter().any(|one| matches!(*one.key, Key::InvalidBody(..)))
+    }
+}
+
+/// A sentence about a mismatch that the other modules leave alone. `deviations` is the number of
+/// those that `walk` has found in the body.
+fn other_difference(observation: &Observation<'_>, key: &Key, deviations: usize) -> Option<String> {
+    let status = observation.response.status;
+    let detail = match key {
+        Key::InvalidBody(_, fault) => {
+            let is_usual = matches!(
+                *fault.rule,
+                Rule::Enum(_)
+                    | Rule::Required(_)
+                    | Rule::Type { .. }
+                    | Rule::Format(_)
+                    | Rule::Boolean { .. }
+                    | Rule::Integer { .. }
+            ) || is_beyond_format(&fault.rule);
+            if is_usual && deviations > 0 {
+                return None;
+            }
+            "a body that doesn't match its schema".to_owned()
+        }
+        Key::InvalidText(_) => "text that doesn't match its schema".to_owned(),
+        Key::MissingHeader { name, .. } => format!("no `{name}` header"),
+        Key::InvalidHeader { name, .. } => {
+            format!("a `{name}` header that doesn't match its schema")
+        }
+        Key::MediaType { .. } if status < 400 => "an undeclared media type".to_owned(),
+        Key::MediaType { .. } if observation.response.body.is_empty() => "no body".to_owned(),
+        _ => return None,
+    };
+    Some(format!("{} responds with {status} and {detail}", title(observation.operation)))
+}
+
+/// Returns true if a number exceeds the range of `int32` or `uint32`.
+fn is_beyond_format(rule: &Rule) -> bool {
+    let (Rule::Minimum(excess) | Rule::Maximum(excess)) = rule else { return false };
+    let limits = [i32::MIN.into(), i32::MAX.into(), i64::from(u32::MAX)];
+    excess.limit.parse().is_ok_and(|limit: i64| limits.contains(&limit))
+}
+
+fn declared_schema<'w>(
+    source: &Source<'w>,
+    operation: Node<'w>,
+    observation: &Observation<'_>,
+) -> Option<Node<'w>> {
+    let response = source::response(operation, &observation.comparison.status?.key())?;
+    source::schema(source.follow(response)?, observation.response.header("content-type")?)
+}

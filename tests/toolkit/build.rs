@@ -54,10 +54,7 @@ fn openapi() {
     vendor.name("repaired").sides(Sides::Client).tolerant().compile();
     construct("relay", "relay").compile();
     construct("requests", "requests").compile();
-    construct("search", "search")
-        .query_method()
-        .pages(PageRule::cursor("/after", "/next"))
-        .compile();
+    construct("search", "search").pages(PageRule::cursor("/after", "/next")).compile();
     construct("studio", "studio").compile();
     construct("studio", "listener").sides(Sides::Client).tolerant().compile();
     construct("swagger", "swagger").sides(Sides::Client).compile();

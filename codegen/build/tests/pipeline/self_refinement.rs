@@ -63,18 +63,18 @@ fn a_broken_reference_is_still_reported_with_finite_types() {
 }
 
 #[test]
-fn other_crates_keep_their_types_and_name_the_cycle() {
+fn every_kind_of_crate_gets_finite_types() {
     for (build, count) in [
-        (client("server", REQUEST, PARENT).sides(Sides::Server), 100),
-        (client("both", REQUEST, PARENT).sides(Sides::Both), 100),
-        (client("sdk", REQUEST, PARENT).sdk(), 100),
-        (client("script", REQUEST, PARENT).layout(Layout::Modules), 100),
-        (client("response", RESPONSE, PARENT), 100),
-        (client("json", REQUEST, &format!("{PARENT}, {CHILDREN}")), 1),
+        (client("server", REQUEST, PARENT).sides(Sides::Server), 2),
+        (client("both", REQUEST, PARENT).sides(Sides::Both), 2),
+        (client("sdk", REQUEST, PARENT).sdk(), 2),
+        (client("script", REQUEST, PARENT).layout(Layout::Modules), 2),
+        (client("response", RESPONSE, PARENT), 2),
+        (client("two", REQUEST, &format!("{PARENT}, {CHILDREN}")), 3),
     ] {
         let (names, messages) = generate(&build);
         assert_eq!(names.len(), count);
-        assert!(messages.iter().any(|text| text.starts_with("`Category.parent`")), "{messages:?}");
+        assert!(!messages.iter().any(|text| text.contains("Category")), "{messages:?}");
     }
 }
 

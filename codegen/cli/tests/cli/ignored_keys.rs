@@ -21,18 +21,6 @@ const UPLOAD: &str = "  /files:
           multipart/form-data: { schema: { properties: { file: { type: string, format: binary } } } }
       responses: { '204': { description: A. } }
 ";
-const SELF_REFINING: &str = "  /categories:
-    post:
-      operationId: addCategory
-      requestBody: { content: { application/json: { schema: { $ref: '#/components/schemas/Category' } } } }
-      responses: { '204': { description: A. } }
-components:
-  schemas:
-    Category:
-      properties:
-        code: { type: string }
-        parent: { allOf: [{ $ref: '#/components/schemas/Category' }, { required: [code] }] }
-";
 
 /// Checks a client crate, and returns the end of the note. The note must not fail the command.
 fn note(name: &str, paths: &str, keys: &str) -> Option<String> {
@@ -50,7 +38,6 @@ fn note(name: &str, paths: &str, keys: &str) -> Option<String> {
 fn a_note_names_the_keys_that_would_change_the_report() {
     for (paths, keys, named) in [
         (UPLOAD, "client = 'progenitor'", "`client`"),
-        (SELF_REFINING, "sdk = true", "`sdk`"),
         (UPLOAD, "tag = 'ping'\noperation = 'ping'", "`operation` or `tag`"),
     ] {
         let expected = format!("{named} in `counterpart.toml`");
@@ -64,7 +51,6 @@ fn there_is_no_note_if_the_report_is_the_same() {
         (UPLOAD, ""),
         ("", "client = 'progenitor'"),
         (UPLOAD, "sdk = true"),
-        (SELF_REFINING, "sdk = true\nrecursive-types = true"),
         // `generate` refuses this, which has its own warning.
         (UPLOAD, "tag = 'pong'"),
     ] {

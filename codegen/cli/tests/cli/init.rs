@@ -127,10 +127,7 @@ fn a_package_gets_the_crate_and_what_a_program_needs() {
     assert!(read(&root, "api/Cargo.toml").contains(rust_version));
 
     let options = read(&root, "api/counterpart.toml");
-    assert!(
-        options
-            .ends_with("document = \"../openapi.yaml\"\nname = \"api\"\nportable-openapi = true\n")
-    );
+    assert!(options.ends_with("document = \"../openapi.yaml\"\nname = \"api\"\n"));
     for command in ["generate --check", "generate --check --output api", "check"] {
         run(&root, command, 0);
     }

@@ -103,7 +103,7 @@ fn an_operation_is_named_whatever_skips_it() {
   /gone: {{ $ref: '#/Gone' }}
   /elsewhere: {{ get: {{ $ref: '#/x-operation' }}, put: {{ $ref: '#/Gone' }} }}
   /kiln:
-    query: {{ {DONE} }}
+    additionalOperations: {{ PURGE: {{ {DONE} }} }}
     get: {{ operationId: b, security: [{{ odd: [] }}], {DONE} }}
     put: {{ operationId: c, parameters: [{{ $ref: '#/components/parameters/A' }}], {DONE} }}
     post: {{ operationId: d, parameters: [{{ $ref: '#/components/parameters/A' }}], {DONE} }}
@@ -112,7 +112,7 @@ components: {{ securitySchemes: {{ odd: {{ type: odd }} }}, parameters: {{ A: {{
     );
     let printed = run(&project("losses-operations", &document), "check openapi.yaml", 1);
     let expected = "missing operations: `a` (CP1510), `/gone` (CP1001), `PUT /elsewhere` (CP1001), \
-                    `QUERY /kiln` (CP1504), `b` (CP1561), `c` (CP1001), `d` (CP1001)\n";
+                    `PURGE /kiln` (CP1504), `b` (CP1561), `c` (CP1001), `d` (CP1001)\n";
     assert!(printed.contains(expected), "{printed}");
 }
 

@@ -1,4 +1,4 @@
-//! `QUERY` operations in each command, with and without `query-method`.
+//! `QUERY` operations in each command.
 
 #![expect(clippy::unwrap_used, reason = "a test fails by a panic")]
 
@@ -10,8 +10,6 @@ use counterpart_test_support::programs::Program;
 
 use crate::command::folder;
 use crate::workspace::run;
-
-const KEY: &str = "query-method = true";
 
 const LIST: &str = "get:
       operationId: listBooks
@@ -62,22 +60,16 @@ fn read(folder: &Path, file: &str) -> String {
 }
 
 #[test]
-fn the_key_adds_the_operation_wherever_it_is_written() {
+fn it_is_generated_wherever_it_is_written() {
     let additional = format!("x-oai-additionalOperations: {{ QUERY: {SEARCH} }}");
     for document in [books(), books().replace("3.2.0", "3.1.0"), document("3.1.0", &additional)] {
-        let api = project("query-key", &document, "");
-        let printed = run(&api, "generate", 0);
-        assert!(printed.contains(KEY) && printed.contains("`searchBooks` (CP1504)"), "{printed}");
-        assert!(!read(&api, "src/operations.rs").contains("QUERY"));
-        assert!(run(&api, "generate --operation searchBooks", 2).contains(KEY));
-
-        // A path that only has a skipped operation left isn't published.
+        // A path that has no selected operation isn't in the crate's copy.
         let with_health = document.replace("paths:", HEALTH);
         let api = project("query-key", &with_health, "operation = 'health'");
         run(&api, "generate", 0);
         assert!(!read(&api, "openapi.json").contains("/books"));
 
-        let api = project("query-key", &document, KEY);
+        let api = project("query-key", &document, "");
         let printed = run(&api, "generate", 0);
         assert!(printed.contains("2 of 2 operations") && !printed.contains("CP1504"), "{printed}");
         assert!(read(&api, "src/server.rs").contains("fn search_books("));
@@ -95,53 +87,24 @@ fn the_key_adds_the_operation_wherever_it_is_written() {
 fn other_additional_methods_and_progenitor_clients_are_still_skipped() {
     let item =
         format!("additionalOperations: {{ QUERY: {SEARCH}, PURGE: {{ responses: *books }} }}");
-    let printed = run(&project("query-others", &document("3.2.0", &item), KEY), "generate", 0);
+    let printed = run(&project("query-others", &document("3.2.0", &item), ""), "generate", 0);
     assert!(printed.contains("missing operations: `PURGE /books` (CP1504)\n"), "{printed}");
 
     let client = "client = 'progenitor'";
     let printed = run(&project("query-others", &books(), client), "generate", 0);
-    assert!(printed.contains("can't send `QUERY`") && !printed.contains(KEY), "{printed}");
-    let printed =
-        run(&project("query-others", &books(), &format!("{client}\n{KEY}")), "generate", 2);
-    assert!(printed.contains("`query-method` has no effect on progenitor"), "{printed}");
+    assert!(printed.contains("can't send `QUERY`"), "{printed}");
 }
 
 #[test]
-fn the_key_renames_no_other_operation() {
+fn it_takes_no_name_from_another_operation() {
     for [get, query] in [["find", "find"], ["find_books_get", "find_books_query"], ["Find", "find"]]
     {
         let document = books().replace("listBooks", get).replace("searchBooks", query);
-        let api = project("query-names", &document, KEY);
+        let api = project("query-names", &document, "");
         run(&api, "generate", 0);
         let operations = read(&api, "src/operations.rs");
         assert!(operations.contains(" FindRequest: GET "), "{operations}");
         assert!(operations.contains("Request: QUERY "), "{operations}");
-    }
-}
-
-#[test]
-fn init_only_sets_the_key_for_a_client_whose_types_stay() {
-    // A request has to tell `null` from a missing property, so `Book::note` would change.
-    let changing = books().replace("schemas/Filter", "schemas/Book");
-    let broken = books().replace("schemas/Filter", "schemas/Gone");
-    for (document, flags, has_key) in [
-        (books(), " --only client", true),
-        (books(), " --only client --operation searchBooks", true),
-        (books(), " --only client --operation !searchBooks", true),
-        (books(), " --only client --operation listBooks", false),
-        (books(), "", false),
-        (changing, " --only client", false),
-        (broken, " --only client", false),
-    ] {
-        let root = folder("query-init");
-        fs::write(root.join("openapi.yaml"), &document).unwrap();
-        let printed = run(&root, &format!("init openapi.yaml --output api{flags}"), 0);
-        assert_eq!(
-            read(&root, "api/counterpart.toml").contains(KEY),
-            has_key,
-            "{flags}\n{document}"
-        );
-        assert_eq!(printed.contains(KEY), !has_key, "{printed}");
     }
 }
 
@@ -171,44 +134,17 @@ fn diff_compares_it_in_detail_and_accepts_the_ids_of_0_1_10() {
     diff(document("3.2.0", ""), "operation-removed:d64dc9c74fbf@1.0.0 # agreed", 0);
 }
 
-/// Documents whose only fault is in the `QUERY` operation.
-fn faulty_books() -> [String; 2] {
-    [
-        books().replace("searchBooks,", "searchBooks, x-counterpart: 1,"),
-        books().replace("schemas/Filter", "schemas/Gone"),
-    ]
-}
-
 #[test]
-fn diff_skips_a_faulty_operation_without_the_key() {
-    for faulty in faulty_books() {
-        let api = project("query-faulty-diff", &faulty, "");
-        fs::write(api.join("../valid.yaml"), books()).unwrap();
-        run(&api, "diff ../openapi.yaml ../openapi.yaml", 0);
+fn an_error_in_it_leaves_an_old_revision_and_a_snapshot_readable() {
+    let api = project("query-faulty", &books().replace("1.0.0", "1.1.0"), "");
+    // 0.1.12 skipped the operation, and published this.
+    let faulty = books().replace("searchBooks,", "searchBooks, x-counterpart: 1,");
+    fs::create_dir(api.join("../published")).unwrap();
+    fs::write(api.join("../published/1.0.0.yaml"), faulty).unwrap();
 
-        // It's also skipped in the version where it's valid.
-        for versions in ["../valid.yaml ../openapi.yaml", "../openapi.yaml ../valid.yaml"] {
-            let printed = run(&api, &format!("diff {versions}"), 1);
-            assert!(printed.contains("unsupported-part-changed"), "{printed}");
-            assert!(!printed.contains("operation-removed"), "{printed}");
-            let fault = if faulty.contains("Gone") { "Gone" } else { "x-counterpart" };
-            let gap = printed.lines().find(|line| line.contains("skipped due to an error"));
-            assert!(gap.is_some_and(|line| line.contains(fault)), "{printed}");
-        }
-    }
-
-    let [invalid, _] = faulty_books();
-    run(&project("query-faulty-diff", &invalid, KEY), "diff ../openapi.yaml ../openapi.yaml", 2);
-}
-
-#[test]
-fn mock_and_conform_skip_a_faulty_operation_without_the_key() {
-    for faulty in faulty_books() {
-        let api = project("query-faulty-mock", &faulty, "");
-        let (_mock, url) = start_mock(&api);
-        let printed = run(&api, &format!("conform {url} ../openapi.yaml --time 600"), 0);
-        assert!(!printed.contains("not called: name it in `--only`"), "{printed}");
-    }
+    run(&api, "generate", 0);
+    run(&api, "diff ../published/1.0.0.yaml ../openapi.yaml", 0);
+    run(&api, "diff ../openapi.yaml ../published/1.0.0.yaml", 2);
 }
 
 /// Returns the running mock and its URL.
@@ -221,19 +157,13 @@ fn start_mock(api: &Path) -> (Program, String) {
 }
 
 #[test]
-fn conform_only_sends_it_to_the_mock_if_asked() {
+fn conform_sends_it_to_the_mock() {
     let document = books()
         .replace("        '200':", "        '400': { description: Invalid. }\n        '200':");
     let api = project("query-conform", &document, "");
     let (_mock, url) = start_mock(&api);
 
-    let is_called = |flags: &str| {
-        let printed = run(&api, &format!("conform {url} ../openapi.yaml --time 600{flags}"), 0);
-        !printed.contains("not called: name it in `--only`")
-    };
-    assert!(!is_called("") && !is_called(" --all") && !is_called(" --only books"));
-    assert!(is_called(" --only searchBooks --fail-on-untested"));
-
-    fs::write(api.join("counterpart.toml"), read(&api, "counterpart.toml") + KEY).unwrap();
-    assert!(is_called(" --fail-on-untested"));
+    let printed =
+        run(&api, &format!("conform {url} ../openapi.yaml --time 600 --fail-on-untested"), 0);
+    assert!(printed.contains("QUERY /books") && !printed.contains("not called"), "{printed}");
 }

@@ -20,8 +20,6 @@ fn generate(document: &Path, actions: &[&str], scratch: &Path) -> Option<Product
     let overlay = scratch.join("overlay.yaml");
     fs::write(&overlay, format!("overlay: 1.0.0\nactions: [{}]", actions.join(", "))).unwrap();
     let build = Build::new(document).name("api").overlay(overlay);
-    let build =
-        build.advise(codes::lint::UNDESCRIBED_BODY).advise(codes::lint::HASHED_OPERATION_ID);
     let generation = build.sides(Sides::Client).tolerant().generate(&mut |_| ());
     Some(generation.ok()?.into_product())
 }

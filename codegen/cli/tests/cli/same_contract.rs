@@ -290,7 +290,7 @@ fn the_document_of_a_server_is_finished_and_that_of_a_vendor_is_raw() {
     assert_eq!(number_after(&printed(&root, "check api/openapi.json"), "at most "), 50);
     assert_eq!(limit_of_mock(&root, "api/openapi.json"), Some(50));
 
-    edit(&root, "api/counterpart.toml", "portable-openapi = true", "only = 'client'");
+    edit(&root, "api/counterpart.toml", "document =", "only = 'client'\ndocument =");
     commit(&root);
     for versions in [
         &format!("{url}/raw"),

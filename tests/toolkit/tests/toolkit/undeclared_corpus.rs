@@ -91,7 +91,7 @@ fn write_project(documents: &[PathBuf], project: &Path) -> Vec<Case> {
     let mut cases = Vec::new();
     for (index, document) in documents.iter().enumerate() {
         let build = Build::new(document).sides(Sides::Client);
-        let build = build.tolerant().recursive_types().keep_undeclared_properties();
+        let build = build.tolerant().keep_undeclared_properties();
         let product = build.generate(&mut |_| ()).unwrap().into_product();
         let found = cases_of(&product, &format!("api{index}::types"));
         if found.is_empty() {

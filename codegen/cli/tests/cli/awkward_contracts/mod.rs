@@ -215,32 +215,12 @@ fn only_a_deep_model_gets_a_recursion_limit_in_every_target() {
 }
 
 #[test]
-fn only_a_new_service_gets_recursive_types() {
+fn a_self_refining_schema_gets_recursive_types() {
     let root = empty("self-refining");
     write_if_changed(&root.join("openapi.json"), &documents::self_refining().to_string());
     let is_unrolled = || read(&root, "api/src/types.rs").contains("CategoryParent99");
     for command in ["init openapi.json", "generate", "check"] {
         assert!(!run(&root, command, 0).contains("CP1152") && !is_unrolled(), "{command}");
-    }
-
-    let earlier = read(&root, "api/counterpart.toml").replace("recursive-types = true", "");
-    write_if_changed(&root.join("api/counterpart.toml"), &earlier);
-    assert!(run(&root, "generate", 0).contains("CP1152") && is_unrolled());
-}
-
-#[test]
-fn a_client_can_keep_its_unrolled_types() {
-    let root = package("self-refining-client");
-    write_if_changed(&root.join("openapi.json"), &documents::self_refining().to_string());
-    let options = "document = '../openapi.json'\nonly = 'client'\n";
-    for (line, is_unrolled) in [("", false), ("recursive-types = false", true)] {
-        write_if_changed(&root.join("api/counterpart.toml"), &format!("{options}{line}"));
-
-        run(&root, "generate --output api", 0);
-
-        assert_eq!(read(&root, "api/src/types.rs").contains("CategoryParent99"), is_unrolled);
-        assert_eq!(read(&root, "api/src/lib.rs").contains("recursion_limit"), is_unrolled);
-        assert_eq!(run(&root, "check", 0).contains("CP1152"), is_unrolled);
     }
 }
 

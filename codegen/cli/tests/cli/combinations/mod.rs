@@ -83,7 +83,7 @@ fn missing_effects(case: &Case, project: &Project, printed: &str) -> Vec<&'stati
 
     let effects = [
         ("split", types.contains("pub struct Receipt")),
-        ("merged", types.contains("pub issuer:") == (case.has("split") && case.has("merged"))),
+        ("merged", types.contains("pub issuer:") == case.has("split")),
         ("overlay", operations.contains("GetPatchedReceipt") == case.has("overlay")),
         ("server", file("src/server.rs").is_empty() == (case.has("client") || case.has("sdk"))),
         ("client", file("src/client.rs").is_empty() == case.has("server")),
@@ -96,7 +96,7 @@ fn missing_effects(case: &Case, project: &Project, printed: &str) -> Vec<&'stati
                 || printed.contains("set `enums = \"open\"` in that crate"),
         ),
         ("filtered", operations.contains("DeletePetRequest") == case.has("unfiltered")),
-        ("query", operations.contains("GetLikePetRequest") == case.has("query")),
+        ("query", operations.contains("GetLikePetRequest")),
         (
             "selected",
             operations.contains("GetOrderRequest") && operations.contains("PutPetRequest"),

@@ -26,7 +26,7 @@ const SHARED: &str = "
 const OWN: &str = "
     Receipt: { type: object, additionalProperties: false, properties: { id: { type: string } } }";
 
-/// A parent and its child, which only become an enum if their file is merged.
+/// A parent and its child, which become an enum although the root doesn't list them.
 const FAMILY: &str = "
     Payment:
       type: object
@@ -143,7 +143,6 @@ impl Project {
                 ("tolerant", "tolerant = true"),
                 ("filtered", "operation = ['get*', 'put_pet']"),
                 ("excluding", "operation = '!delete*'"),
-                ("query", "query-method = true"),
             ],
         );
         text += &common_options(case);
@@ -175,15 +174,7 @@ const KEEP: &str = "keep-undeclared-properties = true";
 fn common_options(case: &Case) -> String {
     let port = if case.has("own-types") { "" } else { "formats.port = 'u16'" };
     let address = "formats.address = 'std::net::IpAddr'";
-    options_of(
-        case,
-        &[
-            ("merged", "merge-files = true"),
-            ("keep", KEEP),
-            ("formats", address),
-            ("formats", port),
-        ],
-    )
+    options_of(case, &[("keep", KEEP), ("formats", address), ("formats", port)])
 }
 
 fn options_of(case: &Case, lines: &[(&str, &str)]) -> String {

@@ -1,4 +1,4 @@
-//! Contracts that are split into files, with and without `merge-files`.
+//! Contracts that are split into files.
 
 #![expect(clippy::unwrap_used, reason = "a test fails by a panic")]
 
@@ -11,7 +11,7 @@ use std::fs;
 use std::path::{Path, PathBuf};
 use std::process::{Command, Stdio};
 
-use counterpart_build::{DocumentInput, LoadedDocument};
+use counterpart_build::LoadedDocument;
 use counterpart_document::load::Disk;
 use counterpart_test_support::components::slow_tests;
 use counterpart_test_support::dependencies::{manifest_table, reusing_cargo};
@@ -21,8 +21,6 @@ use serde_json::{Value, json};
 
 use crate::command::{counterpart, folder, text};
 use crate::workspace::run;
-
-const KEY: &str = "merge-files = true";
 
 const PET: &str = "{ type: object, required: [kind], properties: { kind: { type: string } }";
 const FAMILY: &str = "
@@ -95,42 +93,18 @@ fn assert_has(text: &str, parts: &[&str]) {
     }
 }
 
-/// Returns the `mapping` that a message advises.
-fn advised_mapping(output: &str) -> &str {
-    output.split_once("add `").unwrap().1.split_once('`').unwrap().0
-}
-
 #[test]
-fn a_parent_finds_its_children_with_the_key_or_the_advised_mapping() {
+fn a_parent_finds_its_children() {
     let root = family("layouts-family");
-    let output = generate(&root);
-    assert_has(&output, &["CP1166", "`Cat`, `Dog`", KEY, "changes what callers may send"]);
-    assert_has(&read(&root, "api/src/types.rs"), &["pub struct ModelsPet,"]);
-    let mapping = &bundled_schemas(&root)["Pet2"]["discriminator"]["mapping"];
-    assert_eq!(*mapping, json!({ "Cat": "#/components/schemas/Cat2" }));
-
-    set_options(&root, KEY);
     assert!(!generate(&root).contains("CP11"));
     assert!(!run(&root, "check", 0).contains("CP11"));
-    let parts = ["pub enum Pet by", "Dog(Dog)", "pub use self::Pet as ModelsPet;"];
-    assert_has(&read(&root, "api/src/types.rs"), &parts);
+    let types = read(&root, "api/src/types.rs");
+    assert_has(&types, &["pub enum Pet by", "Dog(Dog)"]);
+    assert!(!types.contains("ModelsPet"), "{types}");
     let schemas = bundled_schemas(&root);
     let mut names: Vec<_> = schemas.as_object().unwrap().keys().collect();
     names.sort();
     assert_eq!(names, ["Cat", "Dog", "Pet"]);
-
-    set_options(&root, "");
-    let with_mapping = format!("propertyName: kind, {}", advised_mapping(&output));
-    edit(&root, "models.yaml", "propertyName: kind", &with_mapping);
-    assert!(!generate(&root).contains("CP11"));
-    assert_has(&read(&root, "api/src/types.rs"), &["pub enum ModelsPet by", "\"Dog\""]);
-}
-
-#[test]
-fn a_parent_that_is_never_sent_gets_no_warning() {
-    let document = document("{ $ref: '#/components/schemas/Cat' }", LISTED);
-    let root = project("layouts-unsent", &document, &[("models.yaml", FAMILY)]);
-    assert!(!generate(&root).contains("CP11"));
 }
 
 #[test]
@@ -141,21 +115,10 @@ fn a_file_is_named_by_its_entry_or_else_its_stem() {
     let files = [("Pet.yaml", union), ("cat_v1.yaml", &variant), ("Dog.yaml", &variant)];
     let listed = "Pet: { $ref: Pet.yaml }, Cat: { $ref: cat_v1.yaml }, Tom: { $ref: cat_v1.yaml }";
     let root = project("layouts-files", &document(ENTRY, listed), &files);
-    let output = generate(&root);
-    assert_has(&output, &["CP1162", "CP1166", "{ 'Cat': './cat_v1.yaml', 'Dog': 'Dog.yaml' }"]);
-    let advice: Vec<&str> = output.lines().filter(|line| line.contains("add `mapping")).collect();
-    assert!(matches!(advice[..], [first, second] if first == second), "{output}");
-
-    set_options(&root, KEY);
     // The variants are alike, so only their assumed values are still reported.
     assert!(!generate(&root).replace("CP1169", "").contains("CP11"));
     let parts = ["Cat(Cat) adds \"Cat\"", "Dog(Dog) adds \"Dog\"", "pub type Tom = Cat;"];
     assert_has(&read(&root, "api/src/types.rs"), &parts);
-
-    set_options(&root, "");
-    let with_mapping = format!("propertyName: kind, {}", advised_mapping(&output));
-    edit(&root, "Pet.yaml", "propertyName: kind", &with_mapping);
-    assert!(!generate(&root).contains("CP11"));
 }
 
 #[test]
@@ -167,9 +130,6 @@ Cat: {PET} }}
 Dog: {PET} }}"
     );
     let root = project("layouts-mapping", &document(ENTRY, LISTED), &[("models.yaml", &models)]);
-    assert_has(&generate(&root), &["CP1163", "refers to: `#/Cat`", "CP1166", "`'cat': '#/Cat'`"]);
-
-    set_options(&root, KEY);
     assert!(!generate(&root).contains("CP11"));
     assert_has(&read(&root, "api/src/types.rs"), &["Cat(Cat) adds \"cat\""]);
 }
@@ -186,24 +146,16 @@ Dog: {PET} }}"
     let listed = "Animal: { $ref: 'models.yaml#/Pet' }, Cat: { type: string }";
     let document = document("{ $ref: '#/components/schemas/Animal' }", listed);
     let root = project("layouts-clash", &document, &[("models.yaml", &models)]);
-    for options in ["", KEY] {
-        set_options(&root, options);
-        generate(&root);
-        let mapping = &bundled_schemas(&root)["Pet"]["discriminator"]["mapping"];
-        assert_eq!(*mapping, json!({ "Cat": "#/components/schemas/Cat2" }));
-        assert_has(&read(&root, "api/src/types.rs"), &["pub type Animal = Pet;"]);
-    }
+    generate(&root);
+    let mapping = &bundled_schemas(&root)["Pet"]["discriminator"]["mapping"];
+    assert_eq!(*mapping, json!({ "Cat": "#/components/schemas/Cat2" }));
+    assert_has(&read(&root, "api/src/types.rs"), &["pub type Animal = Pet;"]);
 
     let root = family("layouts-progenitor");
     edit(&root, "openapi.yaml", "3.1.0", "3.0.3");
-    let clients = ["", KEY].map(|key| {
-        let options = format!("document = '../openapi.yaml'\nclient = 'progenitor'\n{key}\n");
-        write_if_changed(&root.join("api/counterpart.toml"), &options);
-        assert!(!generate(&root).contains("CP1166"));
-        read(&root, "api/src/lib.rs")
-    });
-    assert_eq!(clients[0], clients[1]);
-    assert_has(&clients[0], &["pub struct Cat2"]);
+    set_options(&root, "client = 'progenitor'");
+    generate(&root);
+    assert_has(&read(&root, "api/src/lib.rs"), &["pub struct Cat2"]);
 }
 
 #[test]
@@ -212,11 +164,7 @@ fn an_xml_element_is_named_after_its_schema() {
     let document = document(list, "").replace("application/json", "application/xml");
     let models = format!("Cat: {PET} }}");
     let root = project("layouts-xml", &document, &[("models.yaml", &models)]);
-    assert_has(&generate(&root), &["CP1166", "`xml: { name: Cat }`"]);
-    assert!(!read(&root, "api/src/operations.rs").contains("\"Cat\""));
-
-    set_options(&root, KEY);
-    assert!(!generate(&root).contains("CP1166"));
+    generate(&root);
     assert_has(&read(&root, "api/src/operations.rs"), &["\"Cat\""]);
 }
 
@@ -228,71 +176,38 @@ paths: { /pets: { get: { responses: { 200: { description: A., schema: { $ref: 'm
 ";
     let models = FAMILY.replace("{ propertyName: kind }", "kind");
     let root = project("layouts-swagger", document, &[("models.yaml", &models)]);
-    let output = generate(&root);
-    assert!(output.contains("CP1166") && !output.contains("mapping"), "{output}");
-
-    set_options(&root, KEY);
     generate(&root);
     assert_has(&read(&root, "api/src/types.rs"), &["Cat(Cat)", "Dog(Dog)", "Pet(PetBase)"]);
 }
 
 #[test]
-fn init_writes_the_key_if_it_corrects_a_type_or_every_item_survives() {
-    let plain = format!("Pet: {PET} }}\nCat: {PET} }}");
-    let union = "{ oneOf: [{ $ref: cat_v1.yaml }, { type: string }] }";
-    let variant = format!("{PET} }}");
-    let broken = FAMILY.replace("type: integer", "$ref: '#/Missing'");
-    let cases = [
-        (document(ENTRY, LISTED), FAMILY, true),
-        (document("{ $ref: 'models.yaml#/Pet' }", ""), &broken, false),
-        (document(ENTRY, LISTED), &plain, true),
-        (document("{ $ref: 'models.yaml#/Pet' }", ""), &plain, false),
-        // The variant `CatV1` would become `Cat`.
-        (document(union, "Cat: { $ref: cat_v1.yaml }"), &plain, false),
-    ];
-    for (document, models, has_key) in cases {
-        let root = folder("layouts-init");
-        write_if_changed(&root.join("openapi.yaml"), &document);
-        write_if_changed(&root.join("models.yaml"), models);
-        write_if_changed(&root.join("cat_v1.yaml"), &variant);
-        assert_eq!(run(&root, "init openapi.yaml", 0).contains("CP1166"), models == broken);
-        assert_eq!(read(&root, "api/counterpart.toml").contains(KEY), has_key, "{document}");
-    }
-}
-
-#[test]
-fn generate_mentions_the_key_once_if_a_move_renames_a_type() {
+fn moving_a_schema_to_another_file_changes_no_type() {
     let models = format!("Pet: {PET} }}");
     let single = document(ENTRY, &models);
     let root = project("layouts-move", &single, &[("models.yaml", &models)]);
     generate(&root);
+    let types = read(&root, "api/src/types.rs");
 
     let split = document(ENTRY, "Pet: { $ref: 'models.yaml#/Pet' }");
     write_if_changed(&root.join("openapi.yaml"), &split);
-    assert_has(&generate(&root), &["`Pet` is now `ModelsPet`", KEY]);
-    assert!(!generate(&root).contains(KEY));
+    generate(&root);
+    assert_eq!(read(&root, "api/src/types.rs"), types);
 }
 
 #[test]
-fn tools_only_merge_files_if_the_project_does() {
+fn tools_and_diff_merge_files() {
     let root = family("layouts-tools");
-    let input = || DocumentInput::new(root.join("openapi.yaml"));
-    let names = |input: DocumentInput| -> Vec<String> {
-        let contract = LoadedDocument::open(input, &Disk).unwrap().contract;
-        contract.types.iter().map(|(_, definition)| definition.name.rust.clone()).collect()
-    };
-    assert_eq!(names(input().merge_files()), ["Pet", "Cat", "Dog"]);
-    assert_eq!(names(input()), ["Pet", "Cat", "ModelsPet", "ModelsCat"]);
+    let contract = LoadedDocument::open(root.join("openapi.yaml"), &Disk).unwrap().contract;
+    let names: Vec<_> = contract.types.iter().map(|(_, one)| &one.name.rust).collect();
+    assert_eq!(names, ["Pet", "Cat", "Dog"]);
 
     let single = FAMILY.trim().replace('\n', ", ").replace("#/", "#/components/schemas/");
     write_if_changed(&root.join("old.yaml"), &document(ENTRY, &single));
-    run(&root, "diff old.yaml openapi.yaml", 1);
-    set_options(&root, KEY);
     run(&root, "diff old.yaml openapi.yaml", 0);
 }
 
 #[test]
-fn conform_only_merges_files_if_the_project_does() {
+fn conform_merges_files() {
     let listing = |content: &str| {
         format!(
             "openapi: 3.1.0
@@ -312,13 +227,11 @@ paths: {{ /pet: {{ get: {{ responses: {{ '200': {{ description: A., content: {{ 
     let conform =
         format!("conform http://{} --timeout=120 --time=600", mock.read_address().unwrap());
 
-    run(&root, &conform, 0);
-    set_options(&root, KEY);
     assert_has(&run(&root, &conform, 1), &["`name`"]);
 }
 
 #[test]
-fn accepted_ids_match_with_and_without_the_key() {
+fn accepted_ids_from_unmerged_files_match() {
     let models = "Pet: { type: object, properties: { name: { type: string, maxLength: 9 }, \
                   data: { type: string, contentSchema: { items: { $ref: '#/Cat' } } } } }
 Cat: { type: integer }";
@@ -331,12 +244,9 @@ Cat: { type: integer }";
 
     // These are the IDs that 0.1.9 prints.
     write_if_changed(&root.join("accepted.txt"), include_str!("accepted.txt"));
-    for options in ["", KEY] {
-        set_options(&root, options);
-        run(&root, "diff old/openapi.yaml openapi.yaml", 1);
-        let output = run(&root, "diff old/openapi.yaml openapi.yaml --accept accepted.txt", 0);
-        assert!(!output.contains("warning"), "{output}");
-    }
+    run(&root, "diff old/openapi.yaml openapi.yaml", 1);
+    let output = run(&root, "diff old/openapi.yaml openapi.yaml --accept accepted.txt", 0);
+    assert!(!output.contains("warning"), "{output}");
 }
 
 #[test]
@@ -361,15 +271,12 @@ fn an_accepted_id_only_matches_its_own_change_among_several_at_one_position() {
     // These are the IDs that 0.1.9 prints.
     let (fox, hen) =
         ("request-variant-removed:e2ded342da4c", "request-variant-removed:493214a7e137");
-    for options in ["", KEY] {
-        set_options(&root, options);
-        write_if_changed(&root.join("accepted.txt"), &format!("{fox}\n{hen}\n"));
-        run(&root, diff, 0);
-        for (id, accepted, open) in [(fox, "`Fox`", "`Hen`"), (hen, "`Hen`", "`Fox`")] {
-            write_if_changed(&root.join("accepted.txt"), id);
-            let output = run(&root, &format!("{diff} --format accepted"), 1);
-            assert!(output.contains(open) && !output.contains(accepted), "{output}");
-        }
+    write_if_changed(&root.join("accepted.txt"), &format!("{fox}\n{hen}\n"));
+    run(&root, diff, 0);
+    for (id, accepted, open) in [(fox, "`Fox`", "`Hen`"), (hen, "`Hen`", "`Fox`")] {
+        write_if_changed(&root.join("accepted.txt"), id);
+        let output = run(&root, &format!("{diff} --format accepted"), 1);
+        assert!(output.contains(open) && !output.contains(accepted), "{output}");
     }
 }
 
@@ -401,14 +308,11 @@ fn accepted_ids_match_if_merging_renames_several_removed_variants() {
             write_if_changed(&root.join("old").join(file), text);
         }
 
-        for options in ["", KEY] {
-            set_options(&root, options);
-            for count in 0..=ids.len() {
-                let lines = ids[..count].iter().map(|id| format!("request-variant-removed:{id}"));
-                let lines: Vec<_> = lines.collect();
-                write_if_changed(&root.join("accepted.txt"), &lines.join("\n"));
-                run(&root, diff, i32::from(count < ids.len()));
-            }
+        for count in 0..=ids.len() {
+            let lines = ids[..count].iter().map(|id| format!("request-variant-removed:{id}"));
+            let lines: Vec<_> = lines.collect();
+            write_if_changed(&root.join("accepted.txt"), &lines.join("\n"));
+            run(&root, diff, i32::from(count < ids.len()));
         }
     }
 }
@@ -422,17 +326,23 @@ fn an_unmerged_id_accepts_exactly_the_changes_for_its_edit() {
     let both = "{ properties: { new: { $ref: v2.yaml }, old: { $ref: Pet.yaml } } }";
     let union = format!("Pet: {{ anyOf: [{}, {}] }}", pet("a", "99"), pet("b", "199"));
     let family = FAMILY.replacen("{ kind:", "{ note: { type: string, maxLength: 99 }, kind:", 1);
-    // Each row has the body, the entries, the files, and how many changes each ID accepts.
+    // Each row has the body, the entries, the files, and the IDs that 0.1.12 prints without
+    // `merge-files`, each with the number of changes that it accepts.
     for (body, listed, files, expected) in [
         // Merging names another schema `Pet`.
         (
             both,
             "Pet: { $ref: v2.yaml }, Legacy: { $ref: Pet.yaml }",
             vec![("v2.yaml", pet("a", "99")), ("Pet.yaml", pet("b", "99"))],
-            &[1, 1][..],
+            &[("@A1", 1), ("@A2", 1)][..],
         ),
-        (ENTRY, "Pet: { $ref: 'models.yaml#/Pet' }", vec![("models.yaml", union)], &[1, 1]),
-        (ENTRY, LISTED, vec![("models.yaml", family)], &[2]),
+        (
+            ENTRY,
+            "Pet: { $ref: 'models.yaml#/Pet' }",
+            vec![("models.yaml", union)],
+            &[("@B1", 1), ("@B2", 1)],
+        ),
+        (ENTRY, LISTED, vec![("models.yaml", family)], &[("@C1", 2)]),
     ] {
         let document = document(body, listed);
         let root = project("layouts-same-edit", &document, &[]);
@@ -441,21 +351,21 @@ fn an_unmerged_id_accepts_exactly_the_changes_for_its_edit() {
             write_if_changed(&root.join("old").join(file), &text);
             write_if_changed(&root.join(file), &text.replace("99", "11"));
         }
-        let diff = |options: &[&str]| {
-            let arguments = [&["diff", "old/openapi.yaml", "openapi.yaml"], options].concat();
-            String::from_utf8(counterpart(&root, &arguments).stdout).unwrap()
-        };
-
-        let ids = diff(&["--format=accepted"]);
-        set_options(&root, KEY);
-        let accepted = ids.lines().filter(|line| line.starts_with("request-")).map(|id| {
-            write_if_changed(&root.join("accepted.txt"), id);
-            let report = diff(&["--accept=accepted.txt", "--format=json"]);
-            let report: Value = serde_json::from_str(&report).unwrap();
+        for (hash, count) in expected {
+            let id = format!("request-max-length-decreased:{hash}");
+            write_if_changed(&root.join("accepted.txt"), &id);
+            let arguments = [
+                "diff",
+                "old/openapi.yaml",
+                "openapi.yaml",
+                "--accept=accepted.txt",
+                "--format=json",
+            ];
+            let report: Value =
+                serde_json::from_slice(&counterpart(&root, &arguments).stdout).unwrap();
             let changes = report["changes"].as_array().unwrap().iter();
-            changes.filter(|change| change["accepted"] == true).count()
-        });
-        assert_eq!(accepted.collect::<Vec<_>>(), expected, "{listed}");
+            assert_eq!(changes.filter(|change| change["accepted"] == true).count(), *count, "{id}");
+        }
     }
 }
 
@@ -508,40 +418,28 @@ fn moving_a_schema_out_of_an_unsupported_part_is_no_change() {
 }
 
 #[test]
-fn a_borrower_is_told_if_only_one_crate_merges_files() {
+fn a_borrower_reuses_the_types_of_a_split_contract() {
     for only in ["client", "types"] {
         let root = family("layouts-lender");
-        set_options(&root, &format!("only = '{only}'\n{KEY}"));
+        set_options(&root, &format!("only = '{only}'"));
         generate(&root);
         let borrower = document("{ $ref: 'openapi.yaml#/components/schemas/Pet' }", "");
         write_if_changed(&root.join("shop.yaml"), &borrower);
 
-        for (key, code) in [("", 2), (KEY, 0)] {
-            let options = format!(
-                "document = '../shop.yaml'\nonly = 'client'\n{key}
-extern-schemas.'../openapi.yaml' = '::api'\ndependencies.api.path = '../api'\n"
-            );
-            write_if_changed(&root.join("shop/counterpart.toml"), &options);
-            let output = run(&root.join("shop"), "generate", code);
-            assert_eq!(output.contains("sets `merge-files`"), key.is_empty(), "{output}");
-        }
+        let options = "document = '../shop.yaml'\nonly = 'client'
+extern-schemas.'../openapi.yaml' = '::api'\ndependencies.api.path = '../api'\n";
+        write_if_changed(&root.join("shop/counterpart.toml"), options);
+        run(&root.join("shop"), "generate", 0);
         assert_has(&read(&root, "shop/src/types.rs"), &["pub use ::api::types::Pet;"]);
     }
 }
 
 #[test]
-fn the_compiler_names_the_key_if_the_lenders_options_are_unknown() {
+fn a_lender_with_unreadable_options_is_refused() {
     let document = document("{ $ref: 'models.yaml#/Pet' }", "");
     let root =
         project("layouts-registry", &document, &[("models.yaml", &format!("Pet: {PET} }}"))]);
     let borrowing = "extern-schemas.'../models.yaml' = '::common'\ndependencies.common";
-    for (key, mentions) in [("", 0), (KEY, 2)] {
-        set_options(&root, &format!("{key}\n{borrowing} = '1'"));
-        generate(&root);
-        assert_eq!(read(&root, "api/src/types.rs").matches("`merge-files`").count(), mentions);
-    }
-
-    // Options that can't be read don't count as unknown.
     set_options(&root, &format!("{borrowing}.path = '../common'"));
     write_if_changed(&root.join("common/src/fingerprints.rs"), "");
     write_if_changed(&root.join("common/counterpart.toml"), "merge-files = 7");
@@ -550,7 +448,7 @@ fn the_compiler_names_the_key_if_the_lenders_options_are_unknown() {
 
 const PROGRAM: &str = r#"
 use api::prelude::*;
-use api::types::{Cat, ModelsCat, ModelsCatFields, ModelsCatRequest, ModelsCatRequestFields};
+use api::types::{Cat, CatFields, CatRequest, CatRequestFields};
 use api::types::{Pet, PetRequest};
 
 struct Shelter;
@@ -559,29 +457,29 @@ impl Api for Shelter {
     async fn add_pet(&self, _call: Call, request: AddPetRequest) -> AddPetResult {
         let PetRequest::Cat(cat) = request.body else { panic!("expected a cat") };
         let name = format!("{} {}", cat.name, cat.chip.unwrap());
-        Ok(Pet::Cat(ModelsCat::new(ModelsCatFields { name, color: cat.color })))
+        Ok(Pet::Cat(Cat::new(CatFields { name, color: cat.color })))
     }
 }
 
 #[tokio::main(flavor = "current_thread")]
 async fn main() {
     let client = Client::new(Router { api: Shelter }.into_service());
-    let fields = ModelsCatRequestFields { name: "Tom".into(), color: "gray".into() };
-    let cat = PetRequest::Cat(ModelsCatRequest::new(fields).with_chip("7"));
+    let fields = CatRequestFields { name: "Tom".into(), color: "gray".into() };
+    let cat = PetRequest::Cat(CatRequest::new(fields).with_chip("7"));
     let Pet::Cat(Cat { name, .. }) = client.add_pet(cat).await.unwrap() else { return };
     print!("{name}");
 }
 "#;
 
 #[test]
-fn a_merged_crate_is_compiled_and_called_through_its_former_names() {
+fn a_merged_crate_is_compiled_and_called() {
     if !slow_tests() {
         return;
     }
     let root = family("layouts-compiled");
     let repository = counterpart_test_support::root();
     let runtime = repository.join("codegen/runtime");
-    set_options(&root, &format!("runtime = '{}'\n{KEY}", runtime.display()));
+    set_options(&root, &format!("runtime = '{}'", runtime.display()));
     generate(&root);
 
     let manifest = "[package]\nname = 'split-pets'\nedition = '2024'\n[workspace]

@@ -11,14 +11,13 @@ use counterpart_test_support::components::component;
 use super::refile::{Layout, refile};
 use crate::command::folder;
 
-/// The documents, each with the [`digest`] of the types that 0.1.9 generates for all its layouts.
-const DOCUMENTS: &str = include_str!("released.tsv");
+/// Each line has a variable that names a directory, and a document in it.
+const DOCUMENTS: &str = include_str!("documents.tsv");
 
-fn documents(variable: &str) -> Vec<(PathBuf, &'static str)> {
+fn documents(variable: &str) -> Vec<PathBuf> {
     let Some(folder) = component(variable) else { return Vec::new() };
-    let rows = DOCUMENTS.lines().map(|line| line.split('\t').collect::<Vec<_>>());
-    let rows: Vec<_> =
-        rows.filter(|row| row[0] == variable).map(|row| (folder.join(row[1]), row[2])).collect();
+    let rows = DOCUMENTS.lines().filter_map(|line| line.split_once('\t'));
+    let rows: Vec<_> = rows.filter(|row| row.0 == variable).map(|row| folder.join(row.1)).collect();
     assert!(!rows.is_empty());
     rows
 }
@@ -47,27 +46,8 @@ fn visible_items(product: &Product) -> BTreeSet<&str> {
     items.filter(|item| !item.starts_with("#[doc(hidden)]")).collect()
 }
 
-/// Returns the types, fields and variants in the `types` module.
-fn declarations(product: &Product) -> Vec<&str> {
-    let lines = types(product).flat_map(str::lines).map(str::trim);
-    let declarations = lines.filter_map(|line| match line {
-        _ if line.starts_with("pub type ") => Some(line),
-        _ if line.starts_with("pub ") => line.split(" = ").next(),
-        _ if line.starts_with("Assertion") || !line.contains([' ', '(']) => None,
-        _ if line.starts_with(char::is_uppercase) => line.split(' ').next(),
-        _ => None,
-    });
-    declarations.collect()
-}
-
-/// FNV-1a.
-fn digest(text: &str) -> String {
-    let step = |hash: u64, byte: u8| (hash ^ u64::from(byte)).wrapping_mul(0x100_0000_01B3);
-    format!("{:016x}", text.bytes().fold(0xCBF2_9CE4_8422_2325, step))
-}
-
 fn changes(old: &Path, new: &Path) -> Vec<Change> {
-    let diff = build(new).merge_files().diff(&build(old).merge_files()).unwrap();
+    let diff = build(new).diff(&build(old)).unwrap();
     diff.verdict.unwrap().report.changes
 }
 
@@ -95,16 +75,15 @@ fn names_unread_file(sentence: &str, root: &Path, product: &Product) -> bool {
     files.any(|file| file.exists() && !product.documents.contains(&file))
 }
 
-fn check(document: &Path, released: &str) {
+fn check(document: &Path) {
     let folder = folder(&format!("layouts-{}", document.file_name().unwrap().display()));
     let original = refile(document, Layout::Original, &folder);
     let expected = generate(&build(&original));
     let expected_in_bundle = changes_in_bundle(&original, &expected);
 
-    let mut unmerged = Vec::new();
     for (layout, root) in Layout::SPLIT.map(|layout| (layout, refile(document, layout, &folder))) {
         let name = root.display();
-        let product = generate(&build(&root).merge_files());
+        let product = generate(&build(&root));
         let is_warned = product.diagnostics.iter().any(|found| found.code.id == "CP1168");
         if !layout.is_unlisted() {
             let [items, expected] = [&product, &expected].map(visible_items);
@@ -119,21 +98,13 @@ fn check(document: &Path, released: &str) {
             let expected = sentences(&expected_in_bundle, layout);
             assert_eq!(sentences(&in_bundle, layout), expected, "{name}");
         }
-
-        let plain = generate(&build(&root));
-        unmerged.extend(declarations(&plain).iter().map(|line| format!("{layout:?} {line}\n")));
     }
-    unmerged.sort();
-    let listing = unmerged.concat();
-    let file = folder.join("unmerged.txt");
-    std::fs::write(&file, &listing).unwrap();
-    assert_eq!(digest(&listing), released, "{}", file.display());
 }
 
 /// Checks every document, even after one has failed.
 fn check_all(variable: &str) {
     let mut failed = documents(variable);
-    failed.retain(|(document, released)| catch_unwind(|| check(document, released)).is_err());
+    failed.retain(|document| catch_unwind(|| check(document)).is_err());
     assert!(failed.is_empty(), "{failed:#?}");
 }
 

@@ -42,55 +42,54 @@ fn sections_are_followed_if_paths_is_a_reference() {
 }
 
 #[test]
-fn a_crate_with_a_webhook_gains_no_operations_but_diff_sees_them() {
-    let webhook = "webhooks: { added: { post: { responses: { '204': { description: Done. } } } } }";
-    let root = by_sections("sections-webhook", &format!("{COMPONENTS}{webhook}"));
-    let advice = r#"as in `"/pets": { $ref: "paths.yaml#/~1pets" }`"#;
-    assert_has(&run(&root, "check openapi.yaml", 0), &["0 of 0 operations", advice]);
-
-    generate(&root);
-    edit(&root, "paths.yaml", "/toys:", "x-toys:");
-    assert_has(&run(&root, "diff api/openapi.json openapi.yaml", 1), &["`GET /toys` was removed"]);
+fn sections_are_followed_next_to_webhooks_and_overloaded_paths() {
+    let done = "responses: { '204': { description: Done. } }";
+    for rest in [
+        format!("webhooks: {{ added: {{ post: {{ {done} }} }} }}"),
+        format!("x-ms-paths: {{ '/a?b': {{ get: {{ {done} }} }} }}"),
+    ] {
+        let root = by_sections("sections-others", &format!("{COMPONENTS}{rest}"));
+        generate(&root);
+        assert_has(&read(&root, "api/src/client.rs"), &["fn list_toys"]);
+    }
 }
 
 #[test]
-fn existing_types_keep_their_names_and_shapes() {
+fn operations_in_a_followed_section_use_the_roots_types() {
     let pet =
         "{ type: object, required: [id], properties: { id: { type: integer, readOnly: true } } }";
     let root =
         by_sections("sections-shapes", &format!("components: {{ schemas: {{ Pet: {pet} }} }}"));
-    assert_has(&generate(&root), &["such as `Pet` keep the shape", "such as `PetSchema`"]);
-    assert_has(&read(&root, "api/src/types.rs"), &["id: i64", "pub struct PetSchema"]);
-}
-
-#[test]
-fn faults_in_followed_sections_are_warnings_also_in_a_snapshot() {
-    let root = by_sections("sections-faults", COMPONENTS);
-    write_if_changed(&root.join("broken.yaml"), "a: [");
-    edit(
-        &root,
-        "paths.yaml",
-        "parameters.yaml }",
-        "parameters.yaml }\n    callbacks: { a: { $ref: gone.yaml }, b: { $ref: broken.yaml } }",
-    );
-    assert_has(&run(&root, "publish openapi.yaml", 0), &["broken.yaml:1", "gone.yaml"]);
-    run(&root, "check openapi.yaml", 0);
     generate(&root);
+    let types = read(&root, "api/src/types.rs");
+    assert!(types.contains("pub struct Pet") && !types.contains("PetSchema"), "{types}");
 }
 
 #[test]
-fn editing_a_followed_section_of_a_published_version_is_only_a_warning() {
+fn an_error_in_a_followed_section_only_fails_the_current_version() {
+    let root = by_sections("sections-faults", COMPONENTS);
+    let faulty = PATHS.replace("operationId: listToys", "operationId: listToys, x-counterpart: 1");
+    // 0.1.12 published this with a warning.
+    let published = root.join("published/0.9.0");
+    let document = read(&root, "openapi.yaml").replace("1.0.0", "0.9.0");
+    for (name, text) in
+        FILES.into_iter().chain([("openapi.yaml", &*document), ("paths.yaml", &faulty)])
+    {
+        write_if_changed(&published.join(name), text);
+    }
+    generate(&root);
+    run(&root, "diff published/0.9.0/openapi.yaml openapi.yaml", 0);
+
+    write_if_changed(&root.join("paths.yaml"), &faulty);
+    assert_has(&run(&root, "check openapi.yaml", 1), &["x-counterpart"]);
+}
+
+#[test]
+fn editing_a_followed_section_of_a_published_version_is_an_error() {
     let root = by_sections("sections-published", COMPONENTS);
     run(&root, "publish openapi.yaml", 0);
     edit(&root, "paths.yaml", "/toys:", "x-toys:");
-    assert_has(&run(&root, "check openapi.yaml", 0), &["warning[CP3001]", "listToys"]);
-    assert_has(&generate(&root), &["warning[CP3001]"]);
-    assert_has(&run(&root, "publish openapi.yaml", 1), &["CP3002"]);
-
-    // Earlier releases read this path too.
-    let path = "/new: { get: { security: [], responses: { '204': { description: Done. } } } }";
-    edit(&root, "openapi.yaml", "$ref: paths.yaml", path);
-    assert_has(&run(&root, "check openapi.yaml", 1), &["error[CP3001]"]);
+    assert_has(&run(&root, "check openapi.yaml", 1), &["error[CP3001]", "listToys"]);
 }
 
 #[test]
@@ -103,15 +102,6 @@ fn a_new_webhook_does_not_remove_the_operations_of_a_published_version() {
     generate(&root);
     let notes = read(&root, "api/src/version.rs");
     assert!(notes.contains("was added") && !notes.contains("was removed"), "{notes}");
-}
-
-#[test]
-fn a_crate_with_overloaded_paths_gains_no_operations() {
-    let overload =
-        "x-ms-paths: { '/a?b': { get: { responses: { '204': { description: Done. } } } } }";
-    let root = by_sections("sections-overloads", overload);
-    generate(&root);
-    assert!(!read(&root, "api/src/client.rs").contains("list_toys"));
 }
 
 #[test]
@@ -216,39 +206,4 @@ fn an_open_object_in_xml_is_told_how_to_close() {
         &xml("Pet: { type: object, additionalProperties: false }"),
     );
     assert_has(&run(&root, "check openapi.yaml", 0), &["1 of 1 operations"]);
-}
-
-#[test]
-fn turning_merge_files_on_or_off_says_that_other_values_are_accepted() {
-    let union = "{ oneOf: [{ $ref: Cat.yaml }, { $ref: Dog.yaml }], discriminator: { propertyName: kind } }";
-    let variant = format!("{PET} }}");
-    let files = [("Pet.yaml", union), ("Cat.yaml", &variant), ("Dog.yaml", &variant)];
-    let root = project("sections-merge", &document("{ $ref: Pet.yaml }", ""), &files);
-    let git = |arguments: &str| {
-        let identity = ["-c", "user.name=A", "-c", "user.email=a@example.com"];
-        let mut git = Command::new("git");
-        assert!(
-            git.args(identity)
-                .args(arguments.split(' '))
-                .current_dir(&root)
-                .output()
-                .unwrap()
-                .status
-                .success()
-        );
-    };
-    generate(&root);
-    for arguments in ["init", "add .", "commit -m first"] {
-        git(arguments);
-    }
-
-    let effect = "`merge-files` changes what callers may send: discriminator `kind`";
-    set_options(&root, KEY);
-    assert_has(&generate(&root), &["turning on", effect]);
-    assert!(!generate(&root).contains(effect));
-    let report = run(&root.join("api"), "diff HEAD:", 0);
-    assert!(report.contains(effect) && !report.contains("no changes"), "{report}");
-
-    set_options(&root, "");
-    assert_has(&generate(&root), &["turning off", effect]);
 }

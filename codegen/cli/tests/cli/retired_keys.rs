@@ -1,4 +1,4 @@
-//! The retired `interface` key and flag, which projects from 0.1 still have.
+//! The retired keys and the `--interface` flag, which projects from 0.1 still have.
 
 #![expect(clippy::unwrap_used, reason = "a test fails by a panic")]
 
@@ -7,7 +7,7 @@ use std::path::{Path, PathBuf};
 use counterpart_build::{Build, Interface, generate_workspace};
 use counterpart_test_support::drift::write_if_changed;
 
-use crate::diff::revisions::{commit, repository};
+use crate::diff::revisions::{commit, git, repository};
 use crate::init::{contents, empty, files, read};
 use crate::one_api::{CONTRACTS, project};
 use crate::remote::Site;
@@ -59,7 +59,9 @@ fn no_command_writes_the_key_or_shows_the_flag() {
     ] {
         let root = empty("key-unwritten");
         run(&root, command, 0);
-        assert!(!read(&root, OPTIONS).contains("interface"), "{command}");
+        let options = read(&root, OPTIONS);
+        let mut keys = ALWAYS_ON.into_iter().chain(["interface"]);
+        assert!(!keys.any(|key| options.contains(key)), "{command}: {options}");
     }
     for command in ["init --help", "generate --help"] {
         assert!(!run(&empty("key-unwritten"), command, 0).contains("--interface"), "{command}");
@@ -218,4 +220,48 @@ fn replacing_a_crate_from_0_1_that_has_no_key_warns_once() {
         set_key(&root, "v4");
         assert!(!run(&root, "generate", 0).contains(STEPS), "{contract}");
     }
+}
+
+const ALWAYS_ON: [&str; 4] = ["merge-files", "portable-openapi", "query-method", "recursive-types"];
+
+#[test]
+fn keys_that_are_always_on_change_nothing_and_false_gets_a_warning() {
+    for arguments in ["openapi.yaml", "openapi.yaml --client progenitor"] {
+        let root = generated("key-always-on", arguments);
+        let options = read(&root, OPTIONS);
+        for value in [true, false] {
+            let keys = ALWAYS_ON.map(|key| format!("{key} = {value}\n")).concat();
+            write_if_changed(&root.join(OPTIONS), &format!("{keys}accept = 'CP1166'\n{options}"));
+
+            let printed = run(&root, "generate --output api --check", 0);
+            let of_library = generate_workspace(&root).unwrap().diagnostics();
+            for warning in ALWAYS_ON.map(|key| format!("warning: `{key} = false` in `")) {
+                assert_eq!(printed.contains(&warning), !value, "{printed}");
+                assert_eq!(of_library.contains(&warning), !value, "{of_library}");
+            }
+        }
+    }
+}
+
+#[test]
+fn an_old_revision_with_keys_that_are_always_on_is_compared() {
+    let root = generated("key-always-on-revision", "openapi.yaml");
+    let options = read(&root, OPTIONS);
+    let keys = ALWAYS_ON.map(|key| format!("{key} = false\n")).concat();
+    write_if_changed(&root.join(OPTIONS), &format!("{keys}accept = 'CP1166'\n{options}"));
+    git(&root, "init --quiet");
+    commit(&root);
+
+    write_if_changed(&root.join(OPTIONS), &options);
+    assert!(run(&root.join("api"), "diff HEAD:", 0).contains("no changes"));
+}
+
+#[test]
+fn the_methods_for_keys_that_are_always_on_do_nothing() {
+    let build = Build::new(project("key-always-on-methods").join("openapi.yaml"));
+    let with_calls =
+        build.clone().merge_files().portable_openapi().query_method().recursive_types();
+    let [plain, with_calls] =
+        [build, with_calls].map(|build| build.generate(&mut |_| ()).unwrap().into_product().files);
+    assert!(!plain.is_empty() && plain == with_calls);
 }

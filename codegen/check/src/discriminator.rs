@@ -1,7 +1,6 @@
 //! Finds error codes that no error enum uses, such as those in another property than `code`.
 //!
-//! The generator takes them from there only if the document says so, since the error enums of
-//! existing programs would change.
+//! The generator takes them from there only if the document says so.
 
 use std::collections::{BTreeMap, BTreeSet};
 

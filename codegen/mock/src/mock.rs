@@ -56,8 +56,6 @@ const STATE: &str = "/_mock/state";
 ///   a route such as `/v1/{name=shelves/*/books/*}`, the `name` in a response repeats the path.
 /// - If a schema allows no value because the alternatives of a `oneOf` overlap, the mock sends one
 ///   of them with a `Mock-Note`.
-/// - A pattern such as `{path=**}` matches several segments only if the mock reads the document as
-///   `v4` does.
 pub struct Mock {
     document: Arc<Document>,
     service: Service,

@@ -25,7 +25,7 @@ enum Part<'f> {
     Client(&'f str),
     /// The library for the clients of several systems.
     SharedClient,
-    /// Programs and data of earlier releases, which use the toolkit and all systems.
+    /// The tests of earlier releases' stored data, which use the toolkit and all systems.
     Compatibility,
     Xtask,
 }

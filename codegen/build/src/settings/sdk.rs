@@ -24,7 +24,8 @@ impl Build {
     ///
     /// let runtime = Runtime::Version("0.2".to_owned());
     /// let package = Package { name: "pets".to_owned(), runtime, membership: Membership::Plain };
-    /// let build = Build::new("pets.yaml").layout(Layout::Crate(package)).sdk().package_key("license", r#""MIT""#);
+    /// let build = Build::new("pets.yaml").layout(Layout::Crate(package)).sdk();
+    /// let build = build.package_key("license", r#""MIT""#);
     /// write::write("pets".as_ref(), &build.generate(&mut |_| ())?.product().files)?;
     /// # Ok::<(), Box<dyn std::error::Error>>(())
     /// ```

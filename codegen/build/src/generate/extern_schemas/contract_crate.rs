@@ -91,8 +91,7 @@ impl<'b> Lender<'b> {
         options: &mut Options,
     ) -> Result<Option<String>, String> {
         let module = self.module;
-        // Conversion moves the lender's `definitions`, but not ours. Matching them up would remove
-        // types that released crates declare.
+        // Conversion moves the lender's `definitions`, but not ours, so their places differ.
         let is_moved = self.dialect == Dialect::Swagger && dialect != Dialect::Swagger;
         let mut schemas = BTreeMap::new();
         let mut local = Vec::new();

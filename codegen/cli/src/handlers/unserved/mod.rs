@@ -163,8 +163,7 @@ fn unserved_service(implementor: &Implementor<'_>, file: Option<&Path>) -> Diagn
     ))
 }
 
-/// A file with the `SERVICES` list that projects scaffolded by 0.1.6 and earlier use for health
-/// checks and reflection.
+/// A file with a handwritten `SERVICES` list for health checks and reflection.
 struct ServiceList<'f> {
     file: &'f Path,
     text: String,

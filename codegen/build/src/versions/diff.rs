@@ -202,7 +202,7 @@ fn adopt_former_ids(report: &mut Report, ids: &[&str], pair: &Pair, settings: &[
         }
         let earlier = Pair::read(settings, Language::OpenApi, rules);
         if let Some(former) = earlier.judge() {
-            report.adopt_ids(&former, &unmatched);
+            report.adopt_ids(&former, ids);
             report.adopt_ids_of_skipped(&former, &unmatched, &pair.skipped_names(&earlier));
         }
     }

@@ -17,10 +17,24 @@ impl Report {
         self.changes.iter().any(|change| change.covers(id))
     }
 
-    /// Makes each change answer to those of the `stored` IDs that its edit has in an `earlier`
-    /// report. A change's own ID stays the same.
+    /// Gives each of the `stored` IDs that matches nothing else to the changes for the edit that it
+    /// stands for in an `earlier` report. A change's own ID stays the same.
     #[doc(hidden)]
     pub fn adopt_ids(&mut self, earlier: &Self, stored: &[&str]) {
+        let (mut matched, unmatched): (Vec<&str>, Vec<&str>) =
+            stored.iter().partition(|id| self.has_id(id));
+        self.adopt(earlier, &unmatched);
+
+        // Merging can give a schema another's former name, and so that schema's former ID. If its
+        // change turns out to have an entry of its own, the ID is meant for the other schema.
+        matched.retain(|id| {
+            let mut changes = self.changes.iter().filter(|change| change.covers(id));
+            changes.all(|change| unmatched.iter().any(|other| change.covers(other)))
+        });
+        self.adopt(earlier, &matched);
+    }
+
+    fn adopt(&mut self, earlier: &Self, stored: &[&str]) {
         let is_matched = |other: &Change| self.changes.iter().any(|own| own.shares_trail(other));
         let unmatched: Vec<_> = earlier.changes.iter().filter(|one| !is_matched(one)).collect();
         for change in &mut self.changes {

@@ -334,15 +334,16 @@ fn an_unmerged_id_accepts_exactly_the_changes_for_its_edit() {
             both,
             "Pet: { $ref: v2.yaml }, Legacy: { $ref: Pet.yaml }",
             vec![("v2.yaml", pet("a", "99")), ("Pet.yaml", pet("b", "99"))],
-            &[("@A1", 1), ("@A2", 1)][..],
+            // The last ID is what it prints for `v2.yaml` with the key.
+            &[("215346e6bc92", 1), ("215346e6bc92 94728c130ff7", 2), ("46cdf63bac5a", 1)][..],
         ),
         (
             ENTRY,
             "Pet: { $ref: 'models.yaml#/Pet' }",
             vec![("models.yaml", union)],
-            &[("@B1", 1), ("@B2", 1)],
+            &[("9be6e3bfaea7", 1), ("ab5a3e5e3dab", 1)],
         ),
-        (ENTRY, LISTED, vec![("models.yaml", family)], &[("@C1", 2)]),
+        (ENTRY, LISTED, vec![("models.yaml", family)], &[("ab5a3e5e3dab", 2)]),
     ] {
         let document = document(body, listed);
         let root = project("layouts-same-edit", &document, &[]);
@@ -351,8 +352,9 @@ fn an_unmerged_id_accepts_exactly_the_changes_for_its_edit() {
             write_if_changed(&root.join("old").join(file), &text);
             write_if_changed(&root.join(file), &text.replace("99", "11"));
         }
-        for (hash, count) in expected {
-            let id = format!("request-max-length-decreased:{hash}");
+        for (hashes, count) in expected {
+            let line = |hash| format!("request-max-length-decreased:{hash}\n");
+            let id: String = hashes.split(' ').map(line).collect();
             write_if_changed(&root.join("accepted.txt"), &id);
             let arguments = [
                 "diff",

@@ -163,7 +163,7 @@ impl Run<'_> {
 /// Fails if a crate's contract can't even be compared with itself.
 fn check_readable(subject: &Crate, format: Format) -> Result<(), Obstacle> {
     let read = || Source::of_crate(subject.owner.as_ref()?);
-    let compare = || Comparison::new(Versions { old: read()?, new: read()? });
+    let compare = || Comparison::new(Versions { old: read()?, new: read()? }, None);
     let comparison = compare().map_err(Obstacle::New)?;
     comparison.print_new_diagnostics(format);
     comparison.verdict().map(drop)

@@ -7,7 +7,7 @@ use counterpart_diagnostic::{Diagnostic, Diagnostics, Sources};
 use counterpart_document::load::{Version, Workspace};
 use counterpart_document::resolve::Resolver;
 use counterpart_model::{Additional, Content, Contract, OneWay, Shape, Type, Types};
-use counterpart_openapi::lower::{Options, lower};
+use counterpart_openapi::Options;
 use counterpart_test_support::random::{Random, sample_or_all, seed};
 use serde_json::{Value, json};
 use std::collections::{BTreeMap, BTreeSet};
@@ -37,7 +37,7 @@ fn lower(document: &Value, actions: &[&str]) -> (Contract, Vec<Diagnostic>) {
     let workspace = workspace.unwrap_or_else(|| panic!("{actions:?}: {found:?}"));
     let resolver = Resolver::new(&workspace, Version::of(workspace.root(), &mut found).unwrap());
     let options = Options { name: "test".to_owned(), ..Options::default() };
-    let (lowered, found) = lower(&resolver, &options);
+    let (lowered, found) = counterpart_openapi::lower(&resolver, &options);
 
     let contract = lowered.unwrap_or_else(|| panic!("{document}: {found:?}")).contract;
     (contract, found.iter().filter(|one| CODES.contains(&one.code.id)).cloned().collect())

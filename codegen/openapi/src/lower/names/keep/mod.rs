@@ -15,10 +15,10 @@ mod types;
 
 use super::{Claim, Scope};
 use counterpart_model::{
-    Contract, ErrorCase, ErrorKind, Operation, OperationNames, Problem, Service, TypeId,
+    Contract, ErrorCase, ErrorKind, Operation, OperationNames, Problem, Service,
 };
 use pairs::Pairs;
-use std::collections::{BTreeMap, BTreeSet, HashMap};
+use std::collections::BTreeSet;
 
 /// Gives a contract the names of an earlier version.
 ///

@@ -6,7 +6,7 @@ use std::path::{Component, Path, PathBuf};
 use counterpart_check::evolution::judge;
 use counterpart_check::lint;
 use counterpart_check::verdict::Report;
-use counterpart_diagnostic::{Code, Diagnostics, SourceId, codes};
+use counterpart_diagnostic::{Diagnostics, SourceId};
 use counterpart_document::load::{Disk, Files, MAX_BYTES, Node, Version, Workspace};
 use counterpart_document::resolve::{Position, Resolver};
 use counterpart_emit::{Layout, Sides, skipped_operations_change_types};
@@ -24,16 +24,6 @@ use crate::versions::publish::Publisher;
 
 /// The name of a [copy](Subject::Copy) in diagnostics.
 const COPY: &str = "openapi.json";
-
-/// The warnings about likely mistakes in a third party's document, which only a crate without a
-/// server gets.
-const CLIENT_ADVICE: [&Code; 5] = [
-    codes::lint::ARRAY_STREAM,
-    codes::lint::HASHED_OPERATION_ID,
-    codes::lint::NULLABLE_OBJECT,
-    codes::lint::UNDESCRIBED_BODY,
-    codes::lint::UNTYPED_NUMBER,
-];
 
 /// One version of a document.
 pub(crate) struct Document {
@@ -105,9 +95,7 @@ pub(super) fn read_file(
 
 pub(crate) fn lowering_options(settings: &Settings, subject: Subject<'_>) -> Options {
     let is_for_progenitor = settings.is_for_progenitor();
-    let is_own_client = settings.sides == Sides::Client && !is_for_progenitor;
     let of_crate = Options {
-        advice: if is_own_client { CLIENT_ADVICE.to_vec() } else { Vec::new() },
         name: settings.contract_name(),
         version: settings.version.clone(),
         selection: settings.selection.clone(),

@@ -99,9 +99,8 @@ crate::code::codes! {
     /// '200': { description: The leads., content: { application/json: {} } }
     /// ```
     ///
-    /// The document is valid, so `check` doesn't report this. `init` and `generate` report it for a
-    /// tolerant client. If the responses really are empty, add this code to `accept` in
-    /// `counterpart.toml`.
+    /// This is only reported for a crate with nothing but a tolerant client. If the responses
+    /// really are empty, add this code to `accept` in `counterpart.toml`.
     UNDESCRIBED_BODY = "CP2930" "`GET` response without content";
     /// An `operationId` consists of 32 or more hexadecimal digits, which makes an unreadable method
     /// name.
@@ -113,7 +112,7 @@ crate::code::codes! {
     /// Replace it with a name, or remove it to get a name such as `post_accounts_verify` from the
     /// HTTP method and path.
     ///
-    /// Only `init` reports this, because renaming the methods later breaks code that uses them.
+    /// This is only reported for a crate without a server.
     HASHED_OPERATION_ID = "CP2931" "`operationId` is a hash";
     /// A stream's `schema` applies to each item, so an array makes every item a list.
     ///
@@ -121,8 +120,8 @@ crate::code::codes! {
     /// application/jsonl: { schema: { type: array, items: { type: integer } } }
     /// ```
     ///
-    /// If the array stands for the whole stream, replace it with its `items`. Only `init` reports
-    /// this.
+    /// If the array stands for the whole stream, replace it with its `items`. This is only reported
+    /// for a crate without a server.
     ARRAY_STREAM = "CP2932" "a stream's schema is an array";
     /// A number's `format` has no effect without a `type`, so the value becomes `Json`.
     ///
@@ -130,7 +129,7 @@ crate::code::codes! {
     /// count: { format: int32 }
     /// ```
     ///
-    /// Add the `type`. Only `init` reports this.
+    /// Add the `type`. This is only reported for a crate without a server.
     UNTYPED_NUMBER = "CP2933" "a number has no `type`";
     /// A generated client returns once it receives a `101` response, and can't use the upgraded
     /// connection.
@@ -148,7 +147,7 @@ crate::code::codes! {
     /// nickname: { type: object, nullable: true }
     /// ```
     ///
-    /// Remove the `type` to get `Json`, which also holds objects. Only `init --only client` reports
-    /// this.
+    /// Remove the `type` to get `Json`, which also holds objects. This is only reported for a crate
+    /// with nothing but a tolerant client.
     NULLABLE_OBJECT = "CP2935" "a request's nullable object may be another type";
 }

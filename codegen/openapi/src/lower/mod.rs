@@ -88,7 +88,7 @@ use crate::expand::Exclusion;
 use crate::files::Family;
 use crate::remainder::Omissions;
 use context::{Lowering, docs, origin};
-use counterpart_diagnostic::{Code, Diagnostic, Diagnostics, SourceId, codes};
+use counterpart_diagnostic::{Diagnostic, Diagnostics, SourceId, codes};
 use counterpart_document::load::Identity;
 use counterpart_document::resolve::Resolver;
 use counterpart_model::{
@@ -131,8 +131,6 @@ pub struct Options {
     pub keeps_files_apart: bool,
     /// True if `QUERY` operations are reported instead of lowered. `diff` uses this likewise.
     pub skips_query: bool,
-    /// The warnings about valid documents to report, such as those that only `init` shows.
-    pub advice: Vec<&'static Code>,
     /// True if no server is generated from the model.
     pub has_no_server: bool,
     /// True if no client is generated from the model, and so no webhook receiver either.
@@ -156,6 +154,12 @@ pub struct Options {
 }
 
 impl Options {
+    /// Returns true if the crate only has Counterpart's own client. Its document usually belongs to
+    /// a third party, so it gets warnings about likely mistakes.
+    fn is_client_only(&self) -> bool {
+        self.has_no_server && !self.has_no_client && !self.is_for_progenitor
+    }
+
     fn merges_files(&self) -> bool {
         !self.keeps_files_apart && !self.is_for_progenitor
     }

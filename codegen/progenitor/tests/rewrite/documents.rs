@@ -15,13 +15,13 @@ pub(crate) fn load(name: &str, path: &Path) -> Option<(Contract, Sources, Diagno
         Workspace::load_with_overlays(path, &[], &Disk, &mut sources, &mut diagnostics)?;
     let version = Version::of(workspace.root(), &mut diagnostics)?;
     let resolver = Resolver::new(&workspace, version);
-    let mut options = Options::default();
-    options.is_for_progenitor = true;
-    options.omits_webhooks = true;
-    let (lowered, found) = counterpart_openapi::lower(
-        &resolver,
-        &Options { name: name.to_owned(), version: None, ..options },
-    );
+    let options = Options {
+        name: name.to_owned(),
+        is_for_progenitor: true,
+        omits_webhooks: true,
+        ..Options::default()
+    };
+    let (lowered, found) = counterpart_openapi::lower(&resolver, &options);
     diagnostics.extend(found);
     Some((lowered?.contract, sources, diagnostics))
 }

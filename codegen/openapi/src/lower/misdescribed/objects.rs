@@ -12,7 +12,7 @@ pub(in crate::lower) fn check(
     types: &Types,
     diagnostics: &mut Diagnostics,
 ) {
-    if !options.is_tolerant_client || !options.advice.contains(&codes::lint::NULLABLE_OBJECT) {
+    if !options.is_tolerant_client || !options.is_client_only() {
         return;
     }
 

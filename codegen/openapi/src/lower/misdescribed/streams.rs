@@ -30,7 +30,7 @@ pub(super) fn check<'a>(
             Diagnostic::warning(codes::operation::EVENT_WRAPPER, message)
                 .at(schema.place(), "each event's data is decoded with this schema")
                 .help_with_actions(advice, &actions)
-        } else if items.is_some() && lowering.options.advice.contains(&codes::lint::ARRAY_STREAM) {
+        } else if items.is_some() && lowering.options.is_client_only() {
             let advice = "unless each item really is a list, replace the array with its `items`";
             let message = "the stream's schema is an array, so each item is read as a list";
             Diagnostic::warning(codes::lint::ARRAY_STREAM, message)

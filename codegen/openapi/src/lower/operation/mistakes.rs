@@ -20,7 +20,8 @@ pub(super) fn check_responses(
     successes: &[Response],
 ) {
     let Some(first) = successes.first() else { return report_no_success(lowering, site) };
-    if lowering.options.advice.contains(&codes::lint::UNDESCRIBED_BODY)
+    if lowering.options.is_tolerant_client
+        && lowering.options.is_client_only()
         && site.method == Method::Get
         && site.webhook.is_none()
         && site.operation.at("/x-counterpart/pass-through").is_none()
@@ -57,7 +58,7 @@ pub(super) fn check_operation_id(lowering: &mut Lowering<'_>, site: &Site<'_>) {
     let Some(id) = site.operation.get("operationId") else { return };
     let text = id.scalar_text().unwrap_or_default();
     let is_hash = text.len() >= SHORTEST_HASH && text.bytes().all(|byte| byte.is_ascii_hexdigit());
-    if !is_hash || !lowering.options.advice.contains(&codes::lint::HASHED_OPERATION_ID) {
+    if !is_hash || !lowering.options.is_client_only() {
         return;
     }
 

@@ -236,8 +236,7 @@ impl<'a> SchemaReader<'a> {
             "float" | "double" | "decimal" => Some("number"),
             _ => super::shapes::limits::range_of(format).map(|_| "integer"),
         };
-        let is_advised = self.has_client && self.advice.contains(&lint::UNTYPED_NUMBER);
-        let Some(ty) = ty.filter(|_| is_advised) else {
+        let Some(ty) = ty.filter(|_| self.is_client_only) else {
             return self.report_unknown_format(node, format, "without a `type`");
         };
 

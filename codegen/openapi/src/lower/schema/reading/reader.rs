@@ -8,7 +8,6 @@ use crate::lower::schema::checks::sample::MOST_CHECKED;
 use crate::lower::schema::report::Report;
 use crate::lower::schema::union::{Subtypes, Unmapped};
 use crate::lower::schema_file::listed_schemas;
-use counterpart_diagnostic::Code;
 use counterpart_document::load::{Identity, Node, Version};
 use counterpart_document::resolve::Resolver;
 use counterpart_model::OwnType;
@@ -39,8 +38,8 @@ pub(crate) struct SchemaReader<'a> {
     pub(crate) unmapped: Vec<Unmapped<'a>>,
     /// The opposite of [`Options::has_no_client`](crate::Options::has_no_client).
     pub(crate) has_client: bool,
-    /// See [`Options::advice`](crate::Options::advice).
-    pub(crate) advice: Vec<&'static Code>,
+    /// True if likely mistakes in a third party's document are reported.
+    pub(crate) is_client_only: bool,
     /// See [`Options::is_for_progenitor`](crate::Options::is_for_progenitor).
     pub(crate) is_for_progenitor: bool,
     /// See [`Options::format_types`](crate::Options::format_types).
@@ -106,7 +105,7 @@ impl<'a> SchemaReader<'a> {
             used_discriminators: HashSet::new(),
             unmapped: Vec::new(),
             has_client: !options.has_no_client,
-            advice: options.advice.clone(),
+            is_client_only: options.is_client_only(),
             is_for_progenitor: options.is_for_progenitor,
             format_types: options.format_types.clone(),
             is_tolerant_client: options.is_tolerant_client,

@@ -122,7 +122,7 @@ const MEMBERS: &[(&str, &str, Becomes)] = &[
     ("pathItem", "head: { operationId: a, responses: { '204': { description: D } } }", Modelled),
     ("pathItem", "patch: { operationId: a, responses: { '204': { description: D } } }", Modelled),
     ("pathItem", "trace: { operationId: a, responses: { '204': { description: D } } }", Modelled),
-    ("pathItem", "query: { operationId: a, responses: { '204': { description: D } } }", Reported),
+    ("pathItem", "query: { operationId: a, responses: { '204': { description: D } } }", Modelled),
     ("pathItem", "connect: { operationId: a, responses: { '204': { description: D } } }", Reported),
     ("operation", "summary: S", Modelled),
     ("operation", "description: D", Modelled),

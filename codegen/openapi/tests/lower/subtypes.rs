@@ -39,7 +39,7 @@ fn a_mapped_subtype_that_adds_nothing_is_no_alias_of_its_base() {
     let mut names: Vec<&str> =
         objects.map(|(_, definition)| definition.name.rust.as_str()).collect();
     names.sort_unstable();
-    assert_eq!(names, ["Cat", "Dog", "Eel", "PetBase"], "{}", lowered.text());
+    assert_eq!(names, ["AnimalBase", "Dog", "Eel", "Feline"], "{}", lowered.text());
 }
 
 const KIND: &str = "type: object, required: [kind], properties: { kind: { type: string } }";
@@ -101,19 +101,28 @@ fn a_family_in_another_file_is_an_enum_except_for_progenitor() {
 }
 
 #[test]
-fn namesakes_that_disable_a_parent_are_reported() {
-    let schemas =
-        format!("Dog: {}, Cat: {{ $ref: cat.yaml }}", child("models.yaml#/Pet", "tricks"));
-    let files = [("models.yaml", &*models()), ("cat.yaml", &*child("models.yaml#/Pet", "claws"))];
+fn a_child_in_another_file_that_disables_its_parent_is_reported() {
+    let pinned = |parent: &str| {
+        format!(
+            "{{ allOf: [{{ $ref: '{parent}' }}, {{ properties: {{ kind: {{ const: dog }} }} }}] }}"
+        )
+    };
+    let schemas = format!("Dog: {}", pinned("models.yaml#/Pet"));
+    let models = format!("{}\nPuppy: {}", models(), pinned("#/Pet"));
     let lower = |options: &Options| {
-        with_response("{ $ref: 'models.yaml#/Pet' }", &schemas, &files, options)
+        with_response(
+            "{ $ref: 'models.yaml#/Pet' }",
+            &schemas,
+            &[("models.yaml", &models)],
+            options,
+        )
     };
 
     let apart = lower(&Options { keeps_files_apart: true, ..Options::default() });
-    assert_eq!(values(&apart), ["Dog"]);
+    assert_eq!(values(&apart), ["dog"]);
     let merged = lower(&Options::default());
     assert_eq!(values(&merged), [""; 0]);
-    assert!(merged.text().contains("two schemas have the value `Cat`"), "{}", merged.text());
+    assert!(merged.text().contains("two schemas have the value `dog`"), "{}", merged.text());
 }
 
 #[test]
@@ -155,7 +164,7 @@ fn an_inline_parent_is_an_enum_of_its_mapping() {
 fn an_inline_parent_can_be_null() {
     let lowered = inline("{ type: [object, 'null'], MAPPING }", &Options::default());
     assert_eq!(values(&lowered), ["cat", "dog"]);
-    assert!(lowered.text().contains("or null"), "{}", lowered.text());
+    assert!(lowered.text().contains("json GetPetOk?"), "{}", lowered.text());
 }
 
 #[test]

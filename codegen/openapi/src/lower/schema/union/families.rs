@@ -93,7 +93,7 @@ impl<'a> SchemaReader<'a> {
 
     /// Reports a value that two schemas of a split contract share, which disables a discriminator.
     /// Returns false for any other contract.
-    pub(super) fn report_namesakes(&mut self, discriminator: Node<'a>, value: &str) -> bool {
+    pub(super) fn report_shared_value(&mut self, discriminator: Node<'a>, value: &str) -> bool {
         if !self.merges_files || !self.resolver.workspace().is_split() {
             return false;
         }
@@ -104,8 +104,8 @@ impl<'a> SchemaReader<'a> {
         );
         let warning = Diagnostic::warning(codes::DISCRIMINATOR, message)
             .at(discriminator.place(), "selects no schema, so values may lose properties")
-            .note("by default, a schema's value is its name, even in another file")
-            .help("rename one of the schemas, or give each a different value in `mapping`");
+            .note("without a `const` or `mapping`, a schema's value is its name, even in another file")
+            .help("give each schema a different `const`, value in `mapping` or name");
         self.report.push_once(discriminator, warning);
         true
     }

@@ -116,7 +116,7 @@ impl<'a> SchemaReader<'a> {
         let selector = Selector { property: name.to_owned(), is_closed };
         let discriminator = *discriminators.first()?;
         if let Some(shared) = values.iter().flatten().find(|value| !seen.insert(*value)) {
-            self.report_namesakes(discriminator, shared);
+            self.report_shared_value(discriminator, shared);
             return None;
         }
         (!seen.is_empty()).then_some(Selection { discriminator, selector, values })

@@ -63,7 +63,7 @@ impl<'a> Schemas<'a> {
         let mut seen = HashSet::new();
         let mut values = variants.iter().flat_map(|variant| &variant.tags);
         if let Some(shared) = values.find(|value| !seen.insert(value.as_str())) {
-            if !self.reader.report_namesakes(discriminator, shared) {
+            if !self.reader.report_shared_value(discriminator, shared) {
                 let why = "two schemas have the same value for the property";
                 self.reader.report_no_tag(discriminator, why);
             }

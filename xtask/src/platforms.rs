@@ -20,9 +20,9 @@ const OLDEST_RUST: &str = "COUNTERPART_RUST_OLDEST";
 const WINDOWS: &str = "x86_64-pc-windows-msvc";
 const TARGETS: [&str; 2] = [WINDOWS, "aarch64-apple-darwin"];
 
-/// The features of the runtime that are not checked with the others. `rpc` needs a newer Rust, and
-/// `reqwest` only adds a C library to `reqwest-no-tls`.
-const UNCHECKED_FEATURES: [&str; 3] = ["default", "reqwest", "rpc"];
+/// The features of the runtime that are not checked with the others. `reqwest` only adds a C
+/// library to `reqwest-no-tls`.
+const UNCHECKED_FEATURES: [&str; 2] = ["default", "reqwest"];
 
 /// The packages that users of the toolkit compile, apart from the runtime.
 const PACKAGES: [&str; 7] = [

@@ -123,11 +123,10 @@
 
 mod bindings;
 mod call_labels;
-mod compatibility;
 mod coverage;
 mod descriptor_set;
 mod interruption;
-// Only for generated code. What a release has generated keeps compiling with all of 0.1.
+// Only for generated code.
 #[cfg(feature = "serde")]
 #[doc(hidden)]
 pub mod json;
@@ -150,8 +149,9 @@ mod strict;
 mod timeout;
 mod unread_body;
 pub mod validation;
+mod version_check;
 
-/// Only for generated code. What a release has generated keeps compiling with all of 0.1.
+/// Only for generated code.
 #[doc(hidden)]
 pub mod __private {
     pub use crate::bindings::{Binding, Defaults};
@@ -178,7 +178,7 @@ pub use strict::receiver::Receiver;
 pub use strict::response_stream::{EventStream, MessageStream, ReceivedEvent};
 pub use strict::retry_policy::RetryPolicy;
 #[doc(hidden)]
-pub use strict::{client, legacy, server};
+pub use strict::{client, server};
 
 /// The maximum size of an incoming message, in bytes. tonic's default of 4 MiB is too small for
 /// messages that contain stored state.

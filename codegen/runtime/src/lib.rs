@@ -107,12 +107,11 @@
 #![cfg_attr(docsrs, feature(doc_cfg))]
 
 // Each part imports only from the lower ones, which `cargo xtask tidy` checks. From low to high:
-// clock, json, types, message, propagation, server, client, webhooks, private, legacy.
+// clock, json, types, message, propagation, server, client, webhooks, private.
 #[cfg(feature = "client")]
 pub mod client;
 mod clock;
 mod json;
-mod legacy;
 #[cfg(any(feature = "client", feature = "server"))]
 #[doc(hidden)]
 pub mod message;
@@ -142,4 +141,4 @@ pub use {
 };
 
 #[doc(hidden)]
-pub use {legacy::root::*, private::names as __private, private::root::*};
+pub use {private::names as __private, private::root::*};

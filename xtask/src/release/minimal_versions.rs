@@ -77,8 +77,7 @@ fn dependency_line(runtime: &Value, features: Features) -> String {
         Features::Only(names) => names.to_vec(),
         Features::All => {
             let declared = runtime["features"].as_object().into_iter().flatten();
-            // `rpc` only re-exports `counterpart-grpc`, whose bounds would hide lower ones.
-            declared.map(|(name, _)| name.as_str()).filter(|name| *name != "rpc").collect()
+            declared.map(|(name, _)| name.as_str()).collect()
         }
     };
     let directory = Path::new(runtime["manifest_path"].as_str().unwrap_or_default()).parent();

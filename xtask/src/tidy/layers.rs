@@ -17,7 +17,6 @@ const RUNTIME: &[&str] = &[
     "client",
     "webhooks",
     "private",
-    "legacy",
 ];
 
 /// The control plane's parts, lowest first. The last three belong to its binary.
@@ -95,8 +94,8 @@ fn check_file(file: &Path, text: &str, parts: &[&str]) -> Vec<String> {
 
 /// What follows each `crate::`, with its line.
 ///
-/// Three kinds of path are no imports of this code: `$crate::…` is in generated code once a macro
-/// is expanded, `pub use crate::legacy::…` only keeps earlier paths, and `mod tests` is not linked.
+/// Two kinds of path are no imports of this code: `$crate::…` is in generated code once a macro is
+/// expanded, and `mod tests` is not linked.
 fn first_segments(tokens: TokenStream) -> Vec<(usize, String)> {
     let tokens = Vec::from_iter(tokens);
     let is = |token: &TokenTree, text: &str| {
@@ -110,10 +109,7 @@ fn first_segments(tokens: TokenStream) -> Vec<(usize, String)> {
     let mut found = Vec::new();
     for (at, token) in tokens.iter().enumerate() {
         if follows(at, &["crate", ":", ":"]) {
-            let in_macro = follows(at, &["$", "crate", ":", ":"]);
-            let keeps_paths =
-                is(token, "legacy") && follows(at, &["pub", "use", "crate", ":", ":"]);
-            if !in_macro && !keeps_paths {
+            if !follows(at, &["$", "crate", ":", ":"]) {
                 found.push((token.span().start().line, token.to_string()));
             }
         } else if let TokenTree::Group(group) = token
@@ -144,10 +140,8 @@ mod tests {
     fn only_paths_that_lead_upwards_are_findings() {
         let cases = [
             ("message/a.rs", "use crate::json::Tape; use crate::message::Draft;", 0),
-            ("message/a.rs", "pub use crate::legacy::message::*;", 0),
             ("message/a.rs", "macro_rules! m { () => { $crate::server::Call } }", 0),
             ("message/a.rs", "mod tests { use crate::server::Call; }", 0),
-            ("message/a.rs", "use crate::legacy::message::Asked;", 1),
             ("message/a.rs", "fn f() { crate::server::serve(); }", 1),
             ("message/a.rs", "use crate::Json; use crate::{json, server};", 2),
             ("propagation.rs", "use crate::client::Client;", 1),

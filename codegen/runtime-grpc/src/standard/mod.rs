@@ -70,7 +70,7 @@ pub mod upstream {
     }
 }
 
-/// Only for generated code. What a release has generated keeps compiling with all of 0.1.
+/// Only for generated code.
 #[doc(hidden)]
 pub mod __private {
     pub use tonic::codegen::http::Uri;

@@ -14,8 +14,6 @@ pub(crate) mod contract_violation;
 pub(crate) mod event_sender;
 mod handler;
 pub(crate) mod interrupted;
-#[doc(hidden)]
-pub mod legacy;
 mod macros;
 pub(crate) mod message_sender;
 pub(crate) mod problem;

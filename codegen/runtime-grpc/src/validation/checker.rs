@@ -89,11 +89,6 @@ impl Checker {
         });
     }
 
-    /// For code that was generated before 0.1.5.
-    pub fn missing_oneof(&mut self, name: &'static str) {
-        self.missing_one_among(name, "");
-    }
-
     /// `names` lists the fields of the `oneof`.
     pub fn missing_one_among(&mut self, name: &'static str, names: &str) {
         self.report(|| {

@@ -20,7 +20,7 @@
 
 #[doc(hidden)]
 mod bytes;
-// Only for generated code. What a release has generated keeps compiling with all of 0.1.
+// Only for generated code.
 #[cfg(feature = "cel")]
 #[doc(hidden)]
 pub mod cel;
@@ -47,7 +47,7 @@ mod well_known;
 
 pub use violations::{Violation, Violations};
 
-/// Only for generated code. What a release has generated keeps compiling with all of 0.1.
+/// Only for generated code.
 #[doc(hidden)]
 pub mod prelude {
     pub use prost_types::field_descriptor_proto::Type;

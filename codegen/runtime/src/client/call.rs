@@ -7,7 +7,6 @@ use super::send::UnsentCall;
 use super::{Client, Error, Reply};
 use crate::message::{Draft, Read, Request, Response, Write};
 use http::{HeaderName, HeaderValue};
-use std::borrow::Cow;
 use std::fmt;
 use std::pin::Pin;
 use std::task::{Context, Poll, ready};
@@ -152,11 +151,11 @@ pub(super) fn begin<Q: Operation>(
 }
 
 /// The call for an encoded request, with the credentials and the settings of the client.
-pub(super) fn prepare<Q: Operation>(client: &Client, mut draft: Draft) -> UnsentCall<'static> {
+pub(super) fn prepare<Q: Operation>(client: &Client, mut draft: Draft) -> UnsentCall {
     client.validate::<Q>(&mut draft);
-    let expected = ExpectedResponses::of::<Q::Response, Q::Problem>(client.mode());
+    let expected = ExpectedResponses::of::<Q::Response, Q::Problem>(client);
     let client = Q::SERVER.map_or(client, |url| client.routed_to(url));
-    UnsentCall::new(Cow::Owned(client.clone()), Q::SPEC, draft, expected)
+    UnsentCall::new(client.clone(), Q::SPEC, draft, expected)
 }
 
 // The request is never pinned: it is encoded before anything is awaited.

@@ -52,7 +52,7 @@ pub(super) struct CallSettings {
 }
 
 impl CallSettings {
-    pub(super) fn apply(&self, call: &mut UnsentCall<'_>) {
+    pub(super) fn apply(&self, call: &mut UnsentCall) {
         call.timeout = self.timeout.or(call.timeout);
         call.deadline = self.deadline;
         call.is_declared_idempotent = self.options.is_idempotent;

@@ -1,9 +1,8 @@
 //! Credentials that a client sends.
 
-use super::Inner;
-use super::incoming::Failure;
-use super::options::ClientOptions;
+use super::error::Cause;
 use super::renewal::{Renewable, Scopes};
+use super::settings::Settings;
 use super::token_source::{Source, TokenSource};
 use crate::message::Draft;
 use crate::message::draft::add;
@@ -15,9 +14,9 @@ use std::fmt;
 use std::panic::{RefUnwindSafe, UnwindSafe};
 use std::sync::Arc;
 
-/// The credential of the options is kept under this name, which OpenAPI does not allow for a
-/// security scheme.
-pub(super) const WITHOUT_SCHEME: &str = "(options)";
+/// The credential that the document doesn't describe is kept under this name, which OpenAPI doesn't
+/// allow for a security scheme.
+pub(super) const WITHOUT_SCHEME: &str = "(undocumented)";
 
 #[derive(Clone)]
 enum Kind {
@@ -44,7 +43,7 @@ enum Kind {
 #[derive(Clone)]
 pub struct Credential(Kind);
 
-// `ClientOptions` has these traits. A renewal that panics leaves the previous token in place.
+// A renewal that panics leaves the previous token in place.
 impl UnwindSafe for Credential {}
 impl RefUnwindSafe for Credential {}
 
@@ -187,50 +186,12 @@ fn add_key(list: &mut String, separator: &str, name: &str, value: &str) {
     }
 }
 
-impl ClientOptions {
-    /// Sets a credential that the document does not describe.
-    ///
-    /// If the document has no security scheme, it is sent with every request. Otherwise it is not
-    /// sent with operations that have `security: []`, or whose `security` the client's other
-    /// credentials satisfy.
-    ///
-    /// ```
-    /// use counterpart::client::{ClientOptions, Credential};
-    ///
-    /// let options = ClientOptions::default().with_credential(Credential::basic("portal", "secret"));
-    /// ```
-    #[must_use]
-    pub fn with_credential(self, credential: Credential) -> Self {
-        Self { credential: Some(credential), ..self }
-    }
-
-    /// Sends every credential that the `security` of an operation names, and not only the first
-    /// alternative that the client satisfies. Some documents list additions, such as a one-time
-    /// password, as alternatives.
-    ///
-    /// If two credentials need the same header field, query parameter or cookie, that alternative
-    /// wins, and then the order of `security`. The [credential of the
-    /// options](Self::with_credential) comes last.
-    #[must_use]
-    pub fn with_all_credentials(self) -> Self {
-        Self { sends_all_credentials: true, ..self }
-    }
-}
-
-impl Inner {
+impl Settings {
     pub(super) fn set_credential(&mut self, scheme: &'static str, credential: Credential) {
         if let Kind::RenewableHeader(header, flows) = &credential.0 {
             header.tokens.source.attach(&*self.transport, *flows);
         }
         self.credentials.insert(scheme, credential);
-    }
-
-    pub(super) fn set_options(&mut self, options: ClientOptions) {
-        self.credentials.remove(WITHOUT_SCHEME);
-        if let Some(credential) = &options.credential {
-            self.set_credential(WITHOUT_SCHEME, credential.clone());
-        }
-        self.options = options;
     }
 }
 
@@ -286,13 +247,11 @@ impl RenewableHeader {
     }
 
     /// Sets the header field of a request.
-    pub(super) async fn set(&mut self, headers: &mut HeaderMap) -> Result<(), Failure> {
-        self.sent = self.tokens.token().await.map_err(Failure::Transport)?;
+    pub(super) async fn set(&mut self, headers: &mut HeaderMap) -> Result<(), Cause> {
+        self.sent = self.tokens.token().await.map_err(Cause::Transport)?;
         let value = sensitive(&self.name, &format!("{}{}", self.prefix, self.sent));
-        headers.insert(
-            self.name.clone(),
-            value.map_err(|fault| Failure::InvalidRequest(vec![fault]))?,
-        );
+        headers
+            .insert(self.name.clone(), value.map_err(|fault| Cause::InvalidRequest(vec![fault]))?);
         Ok(())
     }
 }

@@ -51,18 +51,15 @@ impl Exceeded {
     }
 }
 
-/// Does work that reports its memory to a meter. The clients of earlier interfaces have no limit.
+/// Does work that reports its memory to a meter.
 #[inline]
 pub(super) fn within<T>(
-    limit: Option<DecodedLimit>,
+    limit: DecodedLimit,
     work: impl FnOnce(AnyMeter<'_>) -> T,
 ) -> Result<T, Exceeded> {
-    let meter = limit.map(Meter::new);
-    let result = match &meter {
-        Some(meter) => work(Some(meter)),
-        None => work(None),
-    };
-    match meter.as_ref().and_then(Meter::exceeded_limit) {
+    let meter = Meter::new(limit);
+    let result = work(Some(&meter));
+    match meter.exceeded_limit() {
         Some(limit) => Err(Exceeded(limit)),
         None => Ok(result),
     }

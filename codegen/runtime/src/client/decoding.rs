@@ -37,7 +37,7 @@ pub(super) struct Decoding<'r> {
     /// Empty for a stream.
     pub(super) body: &'r Bytes,
     pub(super) mode: Mode,
-    pub(super) limit: Option<DecodedLimit>,
+    pub(super) limit: DecodedLimit,
 }
 
 impl Decoding<'_> {

@@ -2,9 +2,10 @@
 
 use super::closest::Mismatch;
 use super::error::{
-    DecodeFailure, Error, Report, StoredProblem, UndocumentedResponse, overlay_for_untyped_json,
+    Cause, DecodeFailure, Error, Report, StoredProblem, UndocumentedResponse,
+    overlay_for_untyped_json,
 };
-use super::incoming::{ExpectedResponses, Failure, Head, Incoming, Side};
+use super::incoming::{ExpectedResponses, Head, Incoming, Side};
 use super::reply::{RawResponse, Reply};
 use super::resume::{CallSummary, SentId};
 use super::retry::requested_delay;
@@ -42,7 +43,7 @@ struct Circumstances {
     custom_delay: Option<Duration>,
 }
 
-impl UnsentCall<'static> {
+impl UnsentCall {
     /// The request is sent when the future is first polled.
     pub(super) fn into_sending(mut self) -> Sending {
         Box::pin(async move {
@@ -59,15 +60,15 @@ impl UnsentCall<'static> {
                     attempts.instrument(span.clone()).await
                 }
                 Err(sentences) => {
-                    let failure = Failure::InvalidRequest(std::mem::take(sentences));
+                    let failure = Cause::InvalidRequest(std::mem::take(sentences));
                     history = history.after(Attempt::unsent(&failure));
                     Err(failure)
                 }
             };
-            span.in_scope(|| span::end(&span, &outcome, Some(&history)));
+            span.in_scope(|| span::end(&span, &outcome, history));
 
             let circumstances = Circumstances {
-                client: self.client.into_owned(),
+                client: self.client,
                 name: self.name,
                 expected: self.expected,
                 history,
@@ -91,7 +92,7 @@ impl EndedCall {
             status: head(&self.outcome).map(|(status, _)| status),
             is_idempotent: matches!(idempotence, Idempotence::ReadOnly | Idempotence::Idempotent),
             is_transient: history.last.prospect.may_succeed()
-                && requested_delay <= Some(client.options.longest_delay),
+                && requested_delay <= Some(client.longest_delay),
             requested_delay,
             sent_id,
             deadline: client.forwarded_deadline,
@@ -116,7 +117,7 @@ impl EndedCall {
                 headers: std::mem::take(&mut head.headers),
                 body: std::mem::take(body),
             };
-            self.outcome = Err(Failure::Undocumented(Box::new(response)));
+            self.outcome = Err(Cause::Undocumented(Box::new(response)));
         }
     }
 
@@ -139,7 +140,7 @@ impl EndedCall {
                     Ok(problem) => {
                         let problem = StoredProblem::new::<Q>(problem, statuses);
                         let report = circumstances.report(Some(response));
-                        return Err(Error::from_problem(problem, report));
+                        return Err(Error::from_call(Cause::Problem(problem), report));
                     }
                     Err(failure) => failure,
                 }
@@ -148,7 +149,7 @@ impl EndedCall {
         };
 
         let report = circumstances.report_failure(&failure, Q::Response::FIELD_TYPE_IDS);
-        Err(Error::from_failure(failure, report))
+        Err(Error::from_call(failure, report))
     }
 
     /// Like [`into_value`](Self::into_value), with the response as it arrived.
@@ -167,10 +168,10 @@ impl EndedCall {
             Ok(Incoming { head, message, .. }) => {
                 (head.status, head.headers, message.received.stream().unwrap_or_default())
             }
-            Err(Failure::Undocumented(other)) => (other.status, other.headers, other.body.into()),
+            Err(Cause::Undocumented(other)) => (other.status, other.headers, other.body.into()),
             Err(failure) => {
                 let report = self.circumstances.report_failure(&failure, &[]);
-                return Err(Error::from_failure(failure, report));
+                return Err(Error::from_call(failure, report));
             }
         };
 
@@ -203,16 +204,16 @@ impl Circumstances {
     }
 
     /// `field_types` are [those](Response::FIELD_TYPE_IDS) of the operation's successes.
-    fn report_failure(mut self, failure: &Failure, field_types: FieldTypeIds) -> Report {
+    fn report_failure(mut self, failure: &Cause, field_types: FieldTypeIds) -> Report {
         let mismatch = match failure {
-            Failure::Undocumented(response) if self.is_redirected_write(response.status) => {
+            Cause::Undocumented(response) if self.is_redirected_write(response.status) => {
                 Mismatch::Status
             }
-            Failure::Undocumented(response) => self.expected.mismatch(response),
+            Cause::Undocumented(response) => self.expected.mismatch(response),
             _ => Mismatch::Label,
         };
         let is_bare_error =
-            matches!(failure, Failure::Decode(failure) if self.is_bare_error(failure));
+            matches!(failure, Cause::Decode(failure) if self.is_bare_error(failure));
 
         let response = RawResponse::of_failure(failure);
         let head = match &response {

@@ -3,8 +3,8 @@
 //! The futures are written by hand instead of as `async` blocks, which keep two copies of each
 //! value that they move. They are part of every call.
 
-use super::error::TransportError;
-use super::incoming::{Arrived, Awaited, ExpectedResponses, Failure, Head, Incoming, arrived};
+use super::error::{Cause, TransportError};
+use super::incoming::{Arrived, Awaited, ExpectedResponses, Head, Incoming, arrived};
 use super::outgoing::is_upload;
 use super::transport::{Transport, TransportFuture};
 use crate::clock::Sleep;
@@ -51,7 +51,7 @@ impl<'c> Exchange<'c> {
 }
 
 impl Future for Exchange<'_> {
-    type Output = Result<Incoming, Failure>;
+    type Output = Result<Incoming, Cause>;
 
     fn poll(mut self: Pin<&mut Self>, context: &mut Context<'_>) -> Poll<Self::Output> {
         let this = &mut *self;
@@ -60,13 +60,13 @@ impl Future for Exchange<'_> {
                 State::Written(request) => {
                     if let Some(request) = request {
                         ready!(request.body_mut().poll_empty(context))
-                            .map_err(|error| Failure::Transport(TransportError::not_sent(error)))?;
+                            .map_err(|error| Cause::Transport(TransportError::not_sent(error)))?;
                     }
                     State::Sent(this.transport.send(request.take().unwrap_or_default()))
                 }
                 State::Sent(sending) => {
                     let response =
-                        ready!(sending.as_mut().poll(context)).map_err(Failure::Transport)?;
+                        ready!(sending.as_mut().poll(context)).map_err(Cause::Transport)?;
                     if !response.status().is_success() {
                         this.internal_cause = response.extensions().get().cloned();
                     }
@@ -134,7 +134,7 @@ impl<'c> Timed<'c> {
 }
 
 impl Future for Timed<'_> {
-    type Output = Result<Incoming, Failure>;
+    type Output = Result<Incoming, Cause>;
 
     fn poll(self: Pin<&mut Self>, context: &mut Context<'_>) -> Poll<Self::Output> {
         let mut this = self.project();
@@ -153,7 +153,7 @@ impl Future for Timed<'_> {
                 this.upload.as_ref().and_then(|upload| upload.last_chunk()?.checked_add(timeout));
             match later.filter(|later| *later > over.deadline()) {
                 Some(later) => over.as_mut().reset(later),
-                None => return Poll::Ready(Err(Failure::Transport(TransportError::TimedOut))),
+                None => return Poll::Ready(Err(Cause::Transport(TransportError::TimedOut))),
             }
         }
     }

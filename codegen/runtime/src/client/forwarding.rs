@@ -26,7 +26,7 @@ impl Client {
     #[must_use]
     pub fn with_deadline_from(&self, call: &impl IncomingCall) -> Self {
         let deadline = upstream_time(call).and_then(|time| Instant::now().checked_add(time));
-        self.clone().change(|inner| inner.forwarded_deadline = deadline)
+        self.clone().change(|settings| settings.forwarded_deadline = deadline)
     }
 
     /// Returns a client that sends `call`'s `Authorization` header instead of its own.
@@ -34,14 +34,13 @@ impl Client {
     pub fn with_token_from(&self, call: &impl IncomingCall) -> Self {
         let token = call.authorization();
         let forwarded = Credential::header("authorization", token.unwrap_or_default().to_owned());
-        self.clone().change(|inner| {
+        self.clone().change(|settings| {
             // An anonymous caller must not gain the service's own privileges.
-            inner.credentials.retain(|_, own| !own.competes_with(&forwarded));
-            inner.options.credential.take_if(|own| own.competes_with(&forwarded));
-            inner.options.headers.remove(http::header::AUTHORIZATION);
+            settings.credentials.retain(|_, own| !own.competes_with(&forwarded));
+            settings.headers.remove(http::header::AUTHORIZATION);
 
             if token.is_some() {
-                inner.set_credential(FORWARDED, forwarded);
+                settings.set_credential(FORWARDED, forwarded);
             }
         })
     }
@@ -63,7 +62,7 @@ impl Client {
         tokens: &'static [&'static str],
         certificates: &'static [&'static str],
     ) -> Self {
-        self.change(|inner| inner.forwarding = ForwardingSchemes { tokens, certificates })
+        self.change(|settings| settings.forwarding = ForwardingSchemes { tokens, certificates })
     }
 
     /// Returns the schemes whose credentials the client must not send with this operation, because

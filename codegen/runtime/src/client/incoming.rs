@@ -1,12 +1,13 @@
 //! Matching an HTTP response with the responses of the contract.
 
+use super::Client;
 use super::closest::{Match, ResponseTypes, Unlisted};
 use super::compressed::{self, Decompressor};
 use super::decoded_limit::{DecodedLimit, Exceeded, within};
 use super::decoding::{Decoding, Refusal, Visit, sentences};
-use super::error::{DecodeFailure, TransportError, UndocumentedResponse};
+use super::error::{Cause, DecodeFailure, UndocumentedResponse};
 use crate::json::{Mode, Value, error_text};
-use crate::message::body::{Body, BodyError};
+use crate::message::body::Body;
 use crate::message::call_name::CallName;
 use crate::message::fields::{Fields, Sources};
 use crate::message::media::{choose, choose_lenient, field_text, is_json};
@@ -35,7 +36,7 @@ pub(crate) struct Incoming {
     pub(crate) message: Message,
     /// The body as received, unless it is a stream.
     pub(crate) body: Bytes,
-    limit: Option<DecodedLimit>,
+    limit: DecodedLimit,
 }
 
 /// Status code and header fields.
@@ -61,23 +62,6 @@ impl Head {
     }
 }
 
-/// The reason why there is no documented response.
-#[derive(Debug)]
-pub(crate) enum Failure {
-    Undocumented(Box<UndocumentedResponse>),
-    Transport(TransportError),
-    Decode(Box<DecodeFailure>),
-    /// The decoded values exceed their limit.
-    TooLarge(Box<DecodeFailure>),
-    InvalidRequest(Vec<String>),
-}
-
-impl From<BodyError> for Failure {
-    fn from(error: BodyError) -> Self {
-        Self::Transport(TransportError::Body(error))
-    }
-}
-
 /// A response extension that marks a webhook subscriber's response.
 #[derive(Clone, Copy)]
 pub(crate) struct FromSubscriber;
@@ -89,8 +73,7 @@ pub(crate) struct ExpectedResponses {
     pub(crate) problems: &'static [ResponseSpec],
     /// Set for a tolerant client, which needs the types to find the closest response.
     pub(crate) tolerated: Option<&'static ResponseTypes>,
-    /// The client sets it when it sends a call.
-    pub(crate) limit: Option<DecodedLimit>,
+    pub(crate) limit: DecodedLimit,
 }
 
 /// The index of a documented response.
@@ -111,13 +94,13 @@ impl Candidate {
 }
 
 impl ExpectedResponses {
-    pub(crate) fn of<R: Response + Read, E: Response + Read>(mode: Mode) -> Self {
+    pub(crate) fn of<R: Response + Read, E: Response + Read>(client: &Client) -> Self {
         let types: &'static ResponseTypes = const { &ResponseTypes::of::<R, E>() };
         Self {
             responses: R::SPECS,
             problems: E::SPECS,
-            tolerated: mode.is_tolerant().then_some(types),
-            limit: None,
+            tolerated: client.mode().is_tolerant().then_some(types),
+            limit: client.0.decoded_limit,
         }
     }
 
@@ -163,11 +146,6 @@ impl ExpectedResponses {
         let (variant, spec) = successes.next()?;
         let applies = status.is_success() && spec.media().is_empty() && successes.next().is_none();
         applies.then_some((Candidate { side: Side::Response, variant, spec, fit: 0 }, 0))
-    }
-
-    /// Whether any problem allows a retry.
-    pub(crate) fn may_be_retried(self) -> bool {
-        self.problems.iter().any(|problem| problem.retry.is_some())
     }
 
     /// The responses that cover a status, in the order of the contract.
@@ -254,7 +232,7 @@ pub(crate) fn arrived(
 
 impl Awaited {
     /// Completes the match with the body.
-    pub(crate) fn with(self, body: Bytes) -> Result<Incoming, Failure> {
+    pub(crate) fn with(self, body: Bytes) -> Result<Incoming, Cause> {
         let mut found = self.settled.or_else(|| self.chosen(&body));
         if let Some(types) = self.expected.tolerated
             && found.is_none_or(|(candidate, _)| candidate.spec.statuses == Statuses::Default)
@@ -270,7 +248,7 @@ impl Awaited {
         }
         let Some((candidate, media)) = found else {
             let Head { status, headers, .. } = self.head;
-            return Err(Failure::Undocumented(Box::new(UndocumentedResponse {
+            return Err(Cause::Undocumented(Box::new(UndocumentedResponse {
                 status,
                 headers,
                 body,
@@ -281,7 +259,7 @@ impl Awaited {
             Ok(Ok(received)) => Ok(incoming(expected, (candidate, media), head, received, body)),
             Ok(Err(sentence)) => {
                 let sentences = vec![format!("the body {sentence}")];
-                Err(Failure::Decode(undecoded(head, sentences, None, body)))
+                Err(Cause::Decode(undecoded(head, sentences, None, body)))
             }
             Err(exceeded) => Err(too_large(head, exceeded, body)),
         }
@@ -368,13 +346,13 @@ fn undecoded(
     Box::new(DecodeFailure { status, headers, sentences, error, body })
 }
 
-fn too_large(head: Head, exceeded: Exceeded, body: Bytes) -> Failure {
-    Failure::TooLarge(undecoded(head, vec![exceeded.sentence()], None, body))
+fn too_large(head: Head, exceeded: Exceeded, body: Bytes) -> Cause {
+    Cause::TooLarge(undecoded(head, vec![exceeded.sentence()], None, body))
 }
 
 impl Incoming {
     /// Decodes the response.
-    pub(crate) fn read<T: Read>(mut self, mode: Mode, call: CallName) -> Result<T, Failure> {
+    pub(crate) fn read<T: Read>(mut self, mode: Mode, call: CallName) -> Result<T, Cause> {
         let mut value = None;
         let mut visit = |reader: &mut Reader<'_>| {
             // The value of an earlier attempt must not take memory during this one.
@@ -412,7 +390,7 @@ impl Incoming {
     }
 
     #[cold]
-    fn explain(mut self, refusal: Refusal, mode: Mode, visit: Visit<'_>) -> Failure {
+    fn explain(mut self, refusal: Refusal, mode: Mode, visit: Visit<'_>) -> Cause {
         let faults = match refusal {
             Refusal::Invalid(faults) => faults,
             Refusal::TooLarge(exceeded) => return too_large(self.head, exceeded, self.body),
@@ -427,10 +405,8 @@ impl Incoming {
     fn limit_items(&mut self) {
         let media = self.spec.media().get(self.message.media);
         let has_items = media.is_some_and(|media| !matches!(media.format, Format::Bytes));
-        if let Some(limit) = self.limit.filter(|_| has_items)
-            && let Some(body) = self.message.received.stream()
-        {
-            self.message.received = Received::streamed(limit.for_items_of(body), None);
+        if has_items && let Some(body) = self.message.received.stream() {
+            self.message.received = Received::streamed(self.limit.for_items_of(body), None);
         }
     }
 
@@ -442,13 +418,13 @@ impl Incoming {
         self.message.received = Received::Passed(Mutex::new(Some(Box::new(response))));
     }
 
-    fn failure(self, faults: Faults, advice: Option<&str>) -> Failure {
+    fn failure(self, faults: Faults, advice: Option<&str>) -> Cause {
         let mut sentences = sentences(&faults, self.spec, &self.message.received);
         if sentences.is_empty() {
             sentences.push("the body is missing".to_owned());
         }
         sentences.extend(advice.map(str::to_owned));
-        Failure::Decode(undecoded(self.head, sentences, faults.content, self.body))
+        Cause::Decode(undecoded(self.head, sentences, faults.content, self.body))
     }
 
     /// The retry policy, if the response is a problem with one.

@@ -22,22 +22,34 @@
 //! They take the body by value, so clone it if you still need it. Calls can't be cloned and are
 //! consumed by `.await`, so a loop must build a new one each time.
 
-// How the files fit together, in the order of a call:
+// The way of a call, such as `client.get_pet(7).await`:
 //
-// - This file has the part of the client that generated clients wrap, and `settings.rs` its
-//   setters. `into_transport.rs` turns a URL into a transport, and `forwarding.rs` applies a
-//   handler's deadline and token.
-// - `call.rs` is what the caller awaits, with the settings of `call_options.rs`. It encodes the
-//   request, and `outgoing.rs` converts that to HTTP.
-// - `send.rs` is the loop of attempts. It adds credentials (`credential.rs`, and `renewal.rs` for
-//   tokens from `token_source.rs` or `oauth2/`). `repetition.rs` has the settings for further
-//   attempts and the statuses that count as temporary, and `retry.rs` computes the delay.
-// - `exchange.rs` is one attempt, over a `transport.rs`: `reqwest/`, `plain_http.rs`,
-//   `in_process.rs` or `test_double.rs`.
-// - `incoming.rs` matches the response with those of the contract, and `closest.rs` does so for a
-//   tolerant client.
-// - `decoding.rs` decodes it within the `decoded_limit.rs`, and `ended.rs` makes that a value, a
-//   `reply.rs` or an `error/`. `verdict.rs` says what a failure means for the caller.
+// 1. The generated client wraps this file's `Client`, which is a shared `settings.rs`. Its methods
+//    come from the macros in `../private/http_macros/client.rs`.
+// 2. `get_pet` returns a `PendingCall` (`call.rs`), whose setters fill in the request and
+//    `call_options.rs`. Nothing is sent yet.
+// 3. The first poll encodes the request. `outgoing.rs` converts it to HTTP and adds each
+//    `credential.rs`, which gives an `UnsentCall`. From here on, no code depends on the
+//    operation's types.
+// 4. `send.rs` is the loop of attempts, with the deadline. It gets tokens from `renewal.rs`.
+// 5. `exchange.rs` is one attempt, with its timeout, over a `transport.rs`. `incoming.rs` matches
+//    the response with one of the contract's.
+// 6. After a failure, `verdict.rs` judges whether the attempt had an effect, and `retry.rs` decides
+//    on another one by the contract and the retry policy (`repetition.rs`).
+// 7. `ended.rs` returns to the operation's types. It has `decoding.rs` decode the response, and
+//    returns the value, a `reply.rs` or an `error/`.
+//
+// A step that fails returns a `Cause` (`error/cause.rs`), which becomes the caller's `Error`.
+//
+// | to change | see |
+// |---|---|
+// | a setting or its default | `settings.rs`, and the setter in `generated_client!` |
+// | a transport | `reqwest/`, `plain_http.rs`, `in_process.rs`, `test_double.rs` |
+// | where requests go | `into_transport.rs`, `servers.rs` |
+// | where tokens come from | `token_source.rs`, `oauth2/`, `forwarding.rs` |
+// | what a tolerant client accepts | `tolerance.rs`, `closest.rs`, `second_pass.rs` |
+// | an error's text | `error/report.rs`, `error/hint.rs`, `server_message.rs` |
+// | traces | `span.rs` |
 //
 // `paging/` makes one call for each page, and `wait.rs` polls until long-running work has ended.
 // `resume/` makes one for each connection of an event stream. `raw.rs` makes a call of a request
@@ -64,7 +76,6 @@ mod into_transport;
 mod misconfiguration;
 #[cfg(feature = "oauth2")]
 mod oauth2;
-mod options;
 mod outgoing;
 pub(crate) mod paging;
 #[cfg(feature = "plain-http")]
@@ -85,6 +96,7 @@ mod settings;
 pub(crate) mod span;
 mod test_double;
 mod token_source;
+mod tolerance;
 mod transport;
 mod validation;
 pub(crate) mod verdict;
@@ -105,22 +117,19 @@ pub use call_options::CallOptions;
 #[doc(inline)]
 pub use counterpart_formats::forwarding::IncomingCall;
 pub use credential::{Credential, OAuth2Flows};
-pub use error::{
-    AnyProblem, DecodeFailure, Error, ErrorKind, TransportError, UndocumentedResponse,
-};
+pub use error::{AnyProblem, Error, ErrorKind, TransportError};
 pub use into_transport::IntoTransport;
-pub use options::{ClientOptions, Tolerance};
 pub use paging::{ListItems, ListPages, Page, PageError, PageErrorKind};
 #[cfg(feature = "plain-http")]
 pub use plain_http::PlainHttpTransport;
 pub use raw::SendRaw;
-pub(crate) use repetition::TEMPORARY_STATUSES;
 pub use repetition::{IdempotencyKeys, Repetition};
 pub use reply::Reply;
 pub use resume::ResumableEvents;
 pub use servers::OperationServer;
 pub use test_double::TestDouble;
 pub use token_source::{AccessToken, TokenSource};
+pub use tolerance::Tolerance;
 pub use transport::{Transport, TransportFuture};
 pub use verdict::Verdict;
 pub use wait::{Wait, WaitOutcome};
@@ -141,139 +150,24 @@ pub use {
     paging::{ListStart, ListWalk},
 };
 
-#[doc(hidden)]
-pub use crate::legacy::client::*;
-
-use self::decoded_limit::DecodedLimit;
-use self::retry::RepetitionBudget;
+use self::settings::Settings;
 use crate::json::Mode;
 use crate::message::{Draft, Request, Write};
-use std::collections::BTreeMap;
-use std::fmt;
 use std::sync::Arc;
-use std::time::Duration;
-
-#[derive(Clone)]
-struct Inner {
-    transport: Arc<dyn Transport>,
-    options: ClientOptions,
-    defaults: Defaults,
-    /// The time for all attempts of a call, if the program has set it.
-    deadline: Option<Duration>,
-    /// The time by which every call must end, whatever its own deadline is.
-    forwarded_deadline: Option<crate::clock::Instant>,
-    forwarding: forwarding::ForwardingSchemes,
-    decoded_limit: Option<DecodedLimit>,
-    /// The reasons why no request can be sent, such as an invalid header field.
-    faults: Vec<String>,
-    /// The path in the URL of the contract's first server, unless it is empty.
-    documented_path: Option<String>,
-    /// It is not among the options, because those are replaced as a whole.
-    generated_mode: Mode,
-    /// Credentials by scheme name.
-    credentials: BTreeMap<&'static str, Credential>,
-    routes: Vec<servers::Route>,
-    contract: Option<&'static str>,
-    /// The names of the request types whose operations are declared idempotent.
-    idempotent_requests: &'static [&'static str],
-    secret_properties: &'static [&'static str],
-    /// Clones share it even if their settings differ, because they call the same server.
-    budget: Arc<RepetitionBudget>,
-}
-
-/// The behavior of a client where the program has chosen none.
-#[derive(Clone, Copy, PartialEq, Eq)]
-enum Defaults {
-    /// Calls have a deadline, and are repeated without a delay if the server is in this process.
-    Recommended,
-    /// Those of the interfaces before `v4`.
-    Legacy,
-}
 
 /// The part that all generated clients share. A generated client wraps it and adds a method for
 /// each operation.
 #[doc(hidden)]
-#[derive(Clone)]
-pub struct Client(Arc<Inner>);
+#[derive(Debug, Clone)]
+pub struct Client(Arc<Settings>);
 
 impl Client {
-    /// Creates a client that sends its requests through `transport`.
-    pub fn new(transport: impl Transport + 'static) -> Self {
-        Self::over(Arc::new(transport))
-    }
-
-    fn over(transport: Arc<dyn Transport>) -> Self {
-        Self(Arc::new(Inner {
-            transport,
-            options: ClientOptions::default(),
-            defaults: Defaults::Legacy,
-            deadline: None,
-            forwarded_deadline: None,
-            forwarding: forwarding::ForwardingSchemes::default(),
-            decoded_limit: None,
-            faults: Vec::new(),
-            documented_path: None,
-            generated_mode: Mode::Response,
-            credentials: BTreeMap::new(),
-            contract: None,
-            idempotent_requests: &[],
-            secret_properties: &[],
-            budget: Arc::default(),
-            routes: Vec::new(),
-        }))
-    }
-
-    /// Sets the name of the contract, for errors and spans.
-    #[must_use]
-    pub fn named(self, contract: &'static str) -> Self {
-        self.change(|inner| inner.contract = Some(contract))
-    }
-
-    /// Declares operations [idempotent](CallOptions::idempotent), by the names of their request
-    /// types.
-    #[must_use]
-    pub fn with_idempotent_requests(self, names: &'static [&'static str]) -> Self {
-        self.change(|inner| inner.idempotent_requests = names)
-    }
-
-    /// Names the properties that the contract marks as secret. The
-    /// [message](Error::server_message) of an error is never taken from them.
-    #[must_use]
-    pub fn with_secret_properties(self, names: &'static [&'static str]) -> Self {
-        self.change(|inner| inner.secret_properties = names)
-    }
-
-    /// Makes the client tolerant, unless its options state otherwise.
-    #[must_use]
-    pub fn tolerant(self) -> Self {
-        self.change(|inner| inner.generated_mode = Mode::Tolerant)
-    }
-
-    /// Replaces all options, also those of an earlier call of this method.
-    #[must_use]
-    pub fn with_options(self, options: ClientOptions) -> Self {
-        self.change(|inner| inner.set_options(options))
-    }
-
-    /// Sets the credential for a security scheme.
-    #[must_use]
-    pub fn with_credential(self, scheme: &'static str, credential: Credential) -> Self {
-        self.change(|inner| inner.set_credential(scheme, credential))
-    }
-
     pub(crate) fn mode(&self) -> Mode {
-        match self.0.options.tolerance {
+        match self.0.tolerance {
             Tolerance::AsGenerated => self.0.generated_mode,
             Tolerance::Strict => Mode::Response,
             Tolerance::Tolerant => Mode::Tolerant,
         }
-    }
-
-    fn change(self, change: impl FnOnce(&mut Inner)) -> Self {
-        let mut inner = Arc::unwrap_or_clone(self.0);
-        change(&mut inner);
-        inner.update_routes();
-        Self(Arc::new(inner))
     }
 
     pub(crate) fn transport(&self) -> &dyn Transport {
@@ -290,17 +184,8 @@ impl Client {
     /// Records how a request violates the contract, if this client checks that.
     #[inline]
     pub(crate) fn validate<Q: Request>(&self, draft: &mut Draft) {
-        if self.0.options.validates_requests && draft.faults.is_empty() {
+        if self.0.validates_requests && draft.faults.is_empty() {
             draft.faults = validation::violations(Q::SPEC, draft, Q::check);
         }
-    }
-}
-
-impl fmt::Debug for Client {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        f.debug_struct("Client")
-            .field("options", &self.0.options)
-            .field("credentials", &self.0.credentials.keys())
-            .finish_non_exhaustive()
     }
 }

@@ -2,8 +2,9 @@
 
 use super::Client;
 use super::credential::{Credential, RenewableHeader, WITHOUT_SCHEME};
+use super::error::Cause;
 use super::forwarding::FORWARDED;
-use super::incoming::{ExpectedResponses, Failure};
+use super::incoming::ExpectedResponses;
 use crate::message::body::{Body, LARGE};
 use crate::message::draft::{Draft, Payload, correct_length, header_value};
 use crate::message::encoded_template::{Digits, encoded};
@@ -56,8 +57,8 @@ impl Outgoing {
             }
         };
         let mut headers = draft.take_headers();
-        if !client.0.options.headers.is_empty() {
-            let own = std::mem::replace(&mut headers, client.0.options.headers.clone());
+        if !client.0.headers.is_empty() {
+            let own = std::mem::replace(&mut headers, client.0.headers.clone());
             headers.extend(own);
         }
         if let Some(accept) = accept(expected) {
@@ -86,10 +87,6 @@ impl Outgoing {
         self.tokens.retain(|token| !head.headers.contains_key(&token.name));
         self.headers.extend(head.headers);
         Ok(self)
-    }
-
-    pub(crate) fn into_request(self) -> http::Request<Body> {
-        http_request(self.method, self.uri, self.headers, self.payload)
     }
 
     /// The request for an attempt that may not be the last.
@@ -124,7 +121,7 @@ impl Outgoing {
     }
 
     /// Sets the header fields with renewable tokens.
-    pub(super) async fn set_tokens(&mut self) -> Result<(), Failure> {
+    pub(super) async fn set_tokens(&mut self) -> Result<(), Cause> {
         for token in &mut self.tokens {
             token.set(&mut self.headers).await?;
         }
@@ -163,8 +160,8 @@ impl Outgoing {
 }
 
 impl Client {
-    /// Adds the credentials of the first alternative for which all of them are set. Returns those
-    /// with renewable tokens.
+    /// Adds every credential that the operation's `security` names, and returns those with
+    /// renewable tokens. If two compete, the first alternative that is fully configured wins.
     ///
     /// Operations without `security` get all credentials, because many contracts describe optional
     /// authentication only in prose. Public operations have a single empty alternative, and get
@@ -183,19 +180,15 @@ impl Client {
         let otherwise: &[&str] =
             if matches!(spec.security, [[]]) { &[] } else { &[WITHOUT_SCHEME, FORWARDED] };
         let chosen = spec.security.iter().find(satisfied).copied();
-        if self.0.options.sends_all_credentials {
-            let named = spec.security.iter().copied().flatten();
-            let schemes = chosen.into_iter().flatten().chain(named).chain(otherwise);
-            let mut credentials = schemes.filter_map(credential);
-            // A single credential competes with no other. This saves 700 instructions.
-            if all.len() == 1 {
-                let only = credentials.next();
-                return only.and_then(|only| only.apply(draft)).into_iter().collect();
-            }
-            return apply_first_for_each_place(credentials, draft);
+        let named = spec.security.iter().copied().flatten();
+        let schemes = chosen.into_iter().flatten().chain(named).chain(otherwise);
+        let mut credentials = schemes.filter_map(credential);
+        // A single credential competes with no other. This saves 700 instructions.
+        if all.len() == 1 {
+            let only = credentials.next();
+            return only.and_then(|only| only.apply(draft)).into_iter().collect();
         }
-        let credentials = chosen.unwrap_or(otherwise).iter().filter_map(credential);
-        credentials.filter_map(|credential| credential.apply(draft)).collect()
+        apply_first_for_each_place(credentials, draft)
     }
 }
 
@@ -348,7 +341,7 @@ fn accept(expected: ExpectedResponses) -> Option<HeaderValue> {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::client::{ClientOptions, TestDouble};
+    use crate::client::TestDouble;
 
     #[test]
     fn a_key_that_is_also_a_parameter_is_sent_once() {
@@ -395,8 +388,7 @@ mod tests {
             (draft.headers, draft.query, draft.cookies, draft.faults)
         };
 
-        let options = ClientOptions::default().with_all_credentials();
-        let client = Client::new(TestDouble::default()).with_options(options);
+        let client = Client::for_server(TestDouble::default(), "/", &[]);
         for credential in credentials {
             for scheme in ["a", WITHOUT_SCHEME, FORWARDED] {
                 let single = client.clone().with_credential(scheme, credential.clone());

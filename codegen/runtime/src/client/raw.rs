@@ -11,7 +11,6 @@ use crate::message::draft::Payload;
 use crate::message::{Draft, Format, Media, Parameter, RequestSpec, ResponseSpec, Statuses};
 use http::Uri;
 use http::header::HOST;
-use std::borrow::Cow;
 use std::pin::Pin;
 
 /// Sends requests that the contract omits or describes incorrectly. Implemented by every generated
@@ -68,7 +67,7 @@ const fn spec(method: &'static str) -> RequestSpec {
     RequestSpec { name: "send_raw", method, path: "/*", rivals: &[], security: &[], fields: &[] }
 }
 
-fn prepare(client: &Client, request: http::Request<Body>) -> UnsentCall<'static> {
+fn prepare(client: &Client, request: http::Request<Body>) -> UnsentCall {
     let (mut parts, body) = request.into_parts();
     // A proxy in front of several servers would pass the credentials to the one that this names.
     parts.headers.remove(HOST);
@@ -87,9 +86,9 @@ fn prepare(client: &Client, request: http::Request<Body>) -> UnsentCall<'static>
     };
 
     let spec = SPECS.iter().find(|spec| parts.method == spec.method).unwrap_or(OTHER);
-    let expected =
-        ExpectedResponses { responses: SUCCESS, problems: &[], tolerated: None, limit: None };
-    let mut call = UnsentCall::new(Cow::Owned(client.clone()), spec, draft, expected);
+    let limit = client.0.decoded_limit;
+    let expected = ExpectedResponses { responses: SUCCESS, problems: &[], tolerated: None, limit };
+    let mut call = UnsentCall::new(client.clone(), spec, draft, expected);
     call.outgoing = call.take_outgoing().and_then(|outgoing| outgoing.with_head(parts));
     call
 }

@@ -1,4 +1,4 @@
-//! Settings for repeating calls after temporary failures.
+//! The retry policy.
 
 use http::{HeaderMap, StatusCode};
 use std::fmt;
@@ -7,7 +7,7 @@ use std::sync::Arc;
 use std::time::Duration;
 
 /// The statuses that count as temporary, unless a [`Repetition`] has others.
-pub(crate) const TEMPORARY_STATUSES: &[u16] = &[408, 429, 502, 503, 504];
+const TEMPORARY_STATUSES: &[u16] = &[408, 429, 502, 503, 504];
 
 /// A retry policy for transient failures: broken connections, timeouts, failed token requests and
 /// [certain statuses](Self::statuses).
@@ -42,7 +42,6 @@ pub struct Repetition {
     pub(super) longest_delay: Duration,
     pub(super) statuses: Vec<u16>,
     pub(super) budget: u32,
-    pub(super) deadline: Option<Duration>,
     pub(super) keys: IdempotencyKeys,
     delay_hook: Option<DelayHook>,
 }
@@ -74,7 +73,6 @@ impl Default for Repetition {
             longest_delay: Duration::from_secs(20),
             statuses: TEMPORARY_STATUSES.to_vec(),
             budget: 100,
-            deadline: None,
             keys: IdempotencyKeys::default(),
             delay_hook: None,
         }
@@ -190,13 +188,6 @@ impl Repetition {
     #[must_use]
     pub fn budget(self, repetitions: u32) -> Self {
         Self { budget: repetitions, ..self }
-    }
-
-    /// The predecessor of the client's `with_deadline`.
-    #[doc(hidden)]
-    #[must_use]
-    pub fn deadline(self, deadline: Duration) -> Self {
-        Self { deadline: Some(deadline), ..self }
     }
 
     /// Sets which requests get a generated idempotency key. The default is

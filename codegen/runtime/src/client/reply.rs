@@ -1,6 +1,7 @@
 //! A response as it arrived, next to its decoded value.
 
-use super::incoming::{Failure, Incoming};
+use super::error::Cause;
+use super::incoming::Incoming;
 use crate::message::show::{HeaderNames, Length};
 use bytes::Bytes;
 use http::{HeaderMap, StatusCode};
@@ -74,14 +75,8 @@ impl RawResponse {
     }
 
     /// `None` if no complete response has arrived.
-    pub(crate) fn of_failure(failure: &Failure) -> Option<Self> {
-        let (status, headers, body) = match failure {
-            Failure::Undocumented(response) => (response.status, &response.headers, &response.body),
-            Failure::Decode(failure) | Failure::TooLarge(failure) => {
-                (failure.status, &failure.headers, &failure.body)
-            }
-            Failure::Transport(_) | Failure::InvalidRequest(_) => return None,
-        };
+    pub(crate) fn of_failure(cause: &Cause) -> Option<Self> {
+        let (status, headers, body) = cause.response()?;
         Some(Self { status, headers: headers.clone(), body: body.clone(), code: None })
     }
 

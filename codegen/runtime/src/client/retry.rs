@@ -1,11 +1,11 @@
-//! The delay before a retry, which the contract allows for a problem, or the options after a
-//! temporary failure.
+//! The delay before a retry, which the contract allows for a problem, or the retry policy after a
+//! transient failure.
 
-use super::RetryPolicy;
-use super::incoming::{Failure, Incoming};
-use super::options::ClientOptions;
+use super::error::Cause;
+use super::incoming::Incoming;
 use super::repetition::Repetition;
 use super::send::{Outcome, head};
+use super::settings::Settings;
 use super::verdict::{History, Prospect};
 use crate::message::{Effect, Retry, RetryWhen};
 use http::header::RETRY_AFTER;
@@ -38,27 +38,20 @@ pub(super) struct RepetitionBudget {
 
 impl FailedCall<'_> {
     /// The delay before the next attempt; `None` if the outcome is final.
-    pub(super) fn delay(&self, options: &ClientOptions) -> Option<Duration> {
-        if !options.retries {
-            return None;
-        }
+    pub(super) fn delay(&self, settings: &Settings) -> Option<Duration> {
         let History { attempts, last, .. } = self.history;
         let is_temporary = last.prospect == Prospect::Temporary;
         let is_harmless = self.is_idempotent || last.effect == Effect::None;
         let documented = self.outcome.as_ref().ok().and_then(Incoming::retry);
-        let own = match (documented, &options.repetition) {
-            (Some(rule), _) => documented_delay(rule, attempts)?,
-            (None, Some(repetition))
-                if is_temporary && is_harmless || self.may_be_in_progress() =>
-            {
-                repetition.delay(attempts)?
+        let own = match documented {
+            Some(rule) => documented_delay(rule, attempts)?,
+            None if is_temporary && is_harmless || self.may_be_in_progress() => {
+                settings.repetition.delay(attempts)?
             }
-            (None, None) if is_temporary && self.is_idempotent => {
-                options.retry_policy?.delay(attempts)?
-            }
-            (None, _) => return None,
+            None => return None,
         };
-        allowed(own, requested_delay(self.outcome).max(self.custom_delay), options)
+        let requested = requested_delay(self.outcome).max(self.custom_delay);
+        allowed(own, requested, settings.longest_delay)
     }
 
     /// Servers respond with 409 while they still work on an earlier attempt with the same key.
@@ -108,32 +101,22 @@ pub(super) fn random() -> u64 {
 
 /// The delay that the server of the API or that of its tokens asks for.
 pub(super) fn requested_delay(outcome: &Outcome) -> Option<Duration> {
-    if let Err(Failure::Transport(error)) = outcome {
+    if let Err(Cause::Transport(error)) = outcome {
         return error.retry_after();
     }
     retry_after(head(outcome)?.1, crate::clock::system_time())
 }
 
 /// The longer one of our own delay and that of the server, unless it is too long.
-fn allowed(
-    own: Duration,
-    requested: Option<Duration>,
-    options: &ClientOptions,
-) -> Option<Duration> {
+fn allowed(own: Duration, requested: Option<Duration>, longest: Duration) -> Option<Duration> {
     let delay = requested.unwrap_or_default().max(own);
-    (delay <= options.longest_delay).then_some(delay)
+    (delay <= longest).then_some(delay)
 }
 
 fn documented_delay(rule: Retry, attempts: u32) -> Option<Duration> {
     let allowed =
         rule.when == RetryWhen::SameRequest && attempts <= rule.at_most.unwrap_or(MAX_ATTEMPTS);
     allowed.then(|| rule.after_ms.map_or(DELAY, Duration::from_millis))
-}
-
-impl RetryPolicy {
-    fn delay(self, attempts: u32) -> Option<Duration> {
-        (attempts < self.max_attempts).then(|| random_part(doubled(self.first_delay, attempts)))
-    }
 }
 
 impl Repetition {
@@ -206,29 +189,13 @@ mod tests {
 
     #[test]
     fn the_server_may_ask_for_a_longer_delay() {
-        let options = ClientOptions::default();
+        let longest = Duration::from_secs(60);
         let asking = |seconds| Some(Duration::from_secs(seconds));
         let own = Duration::from_secs(2);
-        assert_eq!(allowed(own, None, &options), Some(own));
-        assert_eq!(allowed(own, asking(1), &options), Some(own));
-        assert_eq!(allowed(own, asking(3), &options), Some(Duration::from_secs(3)));
-        assert_eq!(allowed(own, asking(3600), &options), None);
-    }
-
-    #[test]
-    fn delays_of_a_policy_grow_up_to_their_limits() {
-        let policy =
-            RetryPolicy { max_attempts: u32::MAX, first_delay: Duration::from_millis(100) };
-        for (attempts, longest) in [(1, 100), (2, 200), (4, 800)] {
-            let delays: Vec<_> = (0..50).filter_map(|_| policy.delay(attempts)).collect();
-            assert!(
-                delays.iter().all(|delay| *delay <= Duration::from_millis(longest)),
-                "{delays:?}"
-            );
-            assert!(delays.iter().any(|delay| *delay != delays[0]), "{delays:?}");
-        }
-        assert!(policy.delay(100).is_some());
-        assert_eq!(RetryPolicy { max_attempts: 2, ..policy }.delay(2), None);
+        assert_eq!(allowed(own, None, longest), Some(own));
+        assert_eq!(allowed(own, asking(1), longest), Some(own));
+        assert_eq!(allowed(own, asking(3), longest), Some(Duration::from_secs(3)));
+        assert_eq!(allowed(own, asking(3600), longest), None);
     }
 
     #[test]
@@ -237,7 +204,9 @@ mod tests {
             .attempts(100)
             .backoff(Duration::from_secs(1), Duration::from_secs(5));
         for (attempts, limit) in [(1, 1), (3, 4), (99, 5)] {
-            let longest = (0..200).filter_map(|_| repetition.delay(attempts)).max().unwrap();
+            let delays: Vec<_> = (0..200).filter_map(|_| repetition.delay(attempts)).collect();
+            assert!(delays.iter().any(|delay| *delay != delays[0]), "{delays:?}");
+            let longest = delays.into_iter().max().unwrap();
             let limit = Duration::from_secs(limit);
             assert!(limit / 2 < longest && longest <= limit, "{attempts}: {longest:?}");
         }

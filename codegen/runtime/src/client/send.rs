@@ -2,20 +2,18 @@
 //! documented response.
 
 use super::credential::RenewableHeader;
-use super::error::TransportError;
+use super::error::{Cause, TransportError};
 use super::exchange::{Exchange, Timed, Timeouts};
-use super::incoming::{ExpectedResponses, Failure, Head, Incoming, Side};
+use super::incoming::{ExpectedResponses, Head, Incoming, Side};
 use super::outgoing::{Outgoing, header_field};
-use super::repetition::TEMPORARY_STATUSES;
 use super::span::CallName;
 use super::verdict::{Attempt, History, Idempotence};
-use super::{Client, Defaults, idempotency_key, retry};
+use super::{Client, idempotency_key, retry};
 use crate::clock::Instant;
 use crate::message::body::Body;
 use crate::message::method::is_safe;
 use crate::message::{Draft, Effect, InternalCause, RequestSpec};
 use http::{HeaderMap, HeaderName, HeaderValue, StatusCode};
-use std::borrow::Cow;
 use std::pin::pin;
 use std::time::Duration;
 
@@ -23,11 +21,11 @@ use std::time::Duration;
 const TIMEOUTS_IN_A_DEADLINE: u32 = 3;
 
 /// A response that is not decoded yet, or the reason why there is none.
-pub(crate) type Outcome = Result<Incoming, Failure>;
+pub(crate) type Outcome = Result<Incoming, Cause>;
 
 /// A call that has not been sent, so that its settings can still change.
-pub(crate) struct UnsentCall<'c> {
-    pub(crate) client: Cow<'c, Client>,
+pub(crate) struct UnsentCall {
+    pub(crate) client: Client,
     pub(crate) name: CallName,
     /// The request, or the reasons why it cannot be sent.
     pub(crate) outgoing: Result<Outgoing, Vec<String>>,
@@ -50,19 +48,18 @@ pub(crate) struct UnsentCall<'c> {
 #[derive(Clone, Copy)]
 struct Deadline(Option<Instant>);
 
-impl<'c> UnsentCall<'c> {
+impl UnsentCall {
     pub(crate) fn new(
-        client: Cow<'c, Client>,
+        client: Client,
         spec: &'static RequestSpec,
         draft: Draft,
         expected: ExpectedResponses,
     ) -> Self {
-        let expected = ExpectedResponses { limit: client.0.decoded_limit, ..expected };
         Self {
             name: CallName { contract: client.0.contract, spec },
             outgoing: Outgoing::new(&client, spec, draft, expected),
             expected,
-            timeout: client.0.options.timeout,
+            timeout: client.0.timeout,
             deadline: None,
             is_declared_idempotent: false,
             internal_cause: None,
@@ -82,24 +79,10 @@ impl<'c> UnsentCall<'c> {
         }
     }
 
-    /// Judges a request that has no generated key yet.
-    pub(crate) fn idempotence(&self, outgoing: &Outgoing) -> Idempotence {
-        self.idempotence_with(outgoing, self.needs_key(outgoing))
-    }
-
     /// Generates an idempotency key if the request needs one, and judges the request.
     pub(crate) fn add_key(&self, outgoing: &mut Outgoing) -> Idempotence {
         let needs_key = self.needs_key(outgoing);
-        let idempotence = self.idempotence_with(outgoing, needs_key);
-        if needs_key {
-            let (name, key) = idempotency_key::generate();
-            outgoing.set_header(name, key);
-        }
-        idempotence
-    }
-
-    fn idempotence_with(&self, outgoing: &Outgoing, needs_key: bool) -> Idempotence {
-        if is_safe(outgoing.method()) {
+        let idempotence = if is_safe(outgoing.method()) {
             Idempotence::ReadOnly
         } else if self.is_idempotent(outgoing) {
             Idempotence::Idempotent
@@ -107,22 +90,17 @@ impl<'c> UnsentCall<'c> {
             Idempotence::GeneratedKey
         } else {
             Idempotence::Absent
+        };
+
+        if needs_key {
+            let (name, key) = idempotency_key::generate();
+            outgoing.set_header(name, key);
         }
+        idempotence
     }
 
     pub(crate) fn take_outgoing(&mut self) -> Result<Outgoing, Vec<String>> {
         std::mem::replace(&mut self.outgoing, Err(Vec::new()))
-    }
-
-    /// Returns false if the request can be sent once as it is, which needs no copy of it.
-    pub(crate) fn may_be_repeated(&self, outgoing: &Outgoing) -> bool {
-        let options = &self.client.0.options;
-        options.repetition.is_some()
-            || options.retry_policy.is_some()
-            || options.retries && self.expected.may_be_retried()
-            || self.deadline.is_some()
-            || outgoing.has_renewable_tokens()
-            || self.needs_key(outgoing)
     }
 
     /// Sends the request until it succeeds or may not be repeated, and records each attempt in
@@ -135,31 +113,23 @@ impl<'c> UnsentCall<'c> {
         outgoing: &mut Outgoing,
         history: &mut History,
     ) -> Outcome {
-        let repetition = self.client.0.options.repetition.as_ref();
-        let statuses =
-            repetition.map_or(TEMPORARY_STATUSES, |repetition| repetition.statuses.as_slice());
+        let repetition = &self.client.0.repetition;
         let forwarded = Deadline(self.client.0.forwarded_deadline);
         let deadline = Deadline::after(forwarded.cut(self.time_for_all_attempts(outgoing)));
         let mut has_replaced_token = false;
-        // Unlike the history, this trusts the transport, so that a failure to get a token after a
-        // 401 keeps its variant.
-        let mut may_have_effect = false;
         let outcome = loop {
             let readiness = if forwarded.remaining() == Some(Duration::ZERO) {
-                Err(Failure::Transport(TransportError::TimedOut))
+                Err(Cause::Transport(TransportError::TimedOut))
             } else if outgoing.has_renewable_tokens() {
                 within(deadline.cut(self.timeout), outgoing.set_tokens()).await
             } else {
                 Ok(())
             };
             let mut has_discarded_token = false;
-            let outcome = if let Err(failure) = readiness {
-                *history = history.after(Attempt::unsent(&failure));
+            let outcome = if let Err(cause) = readiness {
+                *history = history.after(Attempt::unsent(&cause));
                 self.custom_delay = None;
-                if repetition.is_none() {
-                    break Err(failure);
-                }
-                Err(failure)
+                Err(cause)
             } else {
                 let mut exchange = pin!(self.once(&self.client, outgoing.request()));
                 let outcome = match self.deadline_of_attempt(outgoing, deadline) {
@@ -168,17 +138,15 @@ impl<'c> UnsentCall<'c> {
                 };
                 self.unfinished_head = exchange.as_mut().take_unfinished_head();
                 self.internal_cause = exchange.take_internal_cause();
-                let mut attempt = Attempt::new(&outcome, self.expected.problems, statuses);
-                self.custom_delay = repetition.and_then(|it| attempt.apply_hook(&outcome, it));
-                may_have_effect |= attempt.effect != Effect::None;
+                let mut attempt =
+                    Attempt::new(&outcome, self.expected.problems, &repetition.statuses);
+                self.custom_delay = attempt.apply_hook(&outcome, repetition);
                 *history = history.after(attempt.over(&*self.client.0.transport));
                 if outgoing.has_renewable_tokens() {
-                    has_discarded_token = self.judge_tokens(outgoing, &outcome);
+                    has_discarded_token = judge_tokens(outgoing, &outcome);
                 }
                 if outcome.as_ref().is_ok_and(|incoming| incoming.side == Side::Response) {
-                    if repetition.is_some() {
-                        self.client.0.budget.reward(history.attempts);
-                    }
+                    self.client.0.budget.reward(history.attempts);
                     return outcome;
                 }
                 outcome
@@ -190,37 +158,19 @@ impl<'c> UnsentCall<'c> {
             let Some(delay) = self.delay(outgoing, &outcome, *history, deadline) else {
                 break outcome;
             };
-            if !self.skips_delays() {
+            // A test that prepares a failure should not wait for the retries.
+            if !self.client.0.transport.is_in_process() {
                 crate::clock::sleep(delay).await;
             }
         };
-        if may_have_effect { outcome.map_err(after_sending) } else { outcome }
+        if history.effect == Effect::None { outcome } else { outcome.map_err(after_sending) }
     }
 
-    /// Keeps or discards the renewable tokens of an attempt. Returns true if the next attempt would
-    /// have other ones.
-    fn judge_tokens(&self, outgoing: &Outgoing, outcome: &Outcome) -> bool {
-        let Some((status, _)) = head(outcome) else { return false };
-        if status != StatusCode::UNAUTHORIZED {
-            outgoing.tokens().for_each(RenewableHeader::confirm);
-            return false;
-        }
-        if self.client.0.defaults == Defaults::Recommended
-            && outgoing.tokens().all(RenewableHeader::is_untried_replacement)
-        {
-            return false;
-        }
-        outgoing.tokens().for_each(RenewableHeader::discard);
-        true
-    }
-
-    /// The first one that is set of the deadlines of the call, of the client and of its repetition.
-    /// Otherwise a multiple of the timeout, except for an upload, which that would cut off.
+    /// The call's deadline, or else the client's. Without either, it's a multiple of the timeout,
+    /// except for an upload, which that would cut off.
     fn time_for_all_attempts(&self, outgoing: &Outgoing) -> Option<Duration> {
-        let Client(inner) = &*self.client;
-        let of_repetition = inner.options.repetition.as_ref().and_then(|it| it.deadline);
-        let stated = self.deadline.or(inner.deadline).or(of_repetition);
-        if stated.is_some() || inner.defaults == Defaults::Legacy || outgoing.is_upload() {
+        let stated = self.deadline.or(self.client.0.deadline);
+        if stated.is_some() || outgoing.is_upload() {
             return stated;
         }
         self.timeout?.checked_mul(TIMEOUTS_IN_A_DEADLINE)
@@ -233,11 +183,6 @@ impl<'c> UnsentCall<'c> {
         (!ends_sooner || outgoing.is_upload()).then_some(remaining)
     }
 
-    /// A test that prepares a failure should not wait for the repetitions.
-    fn skips_delays(&self) -> bool {
-        self.client.0.defaults == Defaults::Recommended && self.client.0.transport.is_in_process()
-    }
-
     /// The delay before the next attempt, which is charged to the budget; `None` if the call ends.
     fn delay(
         &self,
@@ -246,25 +191,20 @@ impl<'c> UnsentCall<'c> {
         history: History,
         deadline: Deadline,
     ) -> Option<Duration> {
-        let Client(inner) = &*self.client;
-        if !outgoing.is_repeatable() {
+        let Client(settings) = &self.client;
+        if !outgoing.is_repeatable() || settings.repetition.budget == 0 {
             return None;
         }
         let is_idempotent = self.is_idempotent(outgoing);
         let has_key = outgoing.has_idempotency_key();
         let custom_delay = self.custom_delay;
         let call = retry::FailedCall { outcome, history, is_idempotent, has_key, custom_delay };
-        let delay = call.delay(&inner.options)?;
+        let delay = call.delay(settings)?;
         // The last failure tells the caller more than a timeout during the delay would.
         if deadline.remaining().is_some_and(|remaining| remaining <= delay) {
             return None;
         }
-        if inner
-            .options
-            .repetition
-            .as_ref()
-            .is_some_and(|repetition| !inner.budget.charge(repetition.budget))
-        {
+        if !settings.budget.charge(settings.repetition.budget) {
             tracing::debug!("the budget for repetitions is used up");
             return None;
         }
@@ -283,10 +223,8 @@ impl<'c> UnsentCall<'c> {
 
     fn needs_key(&self, outgoing: &Outgoing) -> bool {
         let is_documented = idempotency_key::is_documented(self.name.spec);
-        let is_wanted = self.client.0.options.repetition.as_ref().is_some_and(|repetition| {
-            idempotency_key::is_wanted(repetition.keys, outgoing.method(), is_documented)
-        });
-        if is_wanted {
+        let keys = self.client.0.repetition.keys;
+        if idempotency_key::is_wanted(keys, outgoing.method(), is_documented) {
             return !outgoing.has_idempotency_key();
         }
         // An empty key is how a caller leaves a required one to the client.
@@ -294,11 +232,11 @@ impl<'c> UnsentCall<'c> {
     }
 
     /// One attempt. `client` is that of this call, borrowed for as long as the attempt needs it.
-    pub(crate) fn once<'a>(&self, client: &'a Client, request: http::Request<Body>) -> Timed<'a> {
-        let Client(inner) = client;
-        let timeouts = Timeouts { call: self.timeout, items: inner.options.stream_timeout };
+    fn once<'a>(&self, client: &'a Client, request: http::Request<Body>) -> Timed<'a> {
+        let Client(settings) = client;
+        let timeouts = Timeouts { call: self.timeout, items: settings.stream_timeout };
         Timed::new(
-            Exchange::new(&*inner.transport, request, self.expected, inner.options.body_limit),
+            Exchange::new(&*settings.transport, request, self.expected, settings.body_limit),
             timeouts,
         )
     }
@@ -319,28 +257,43 @@ impl Deadline {
     }
 }
 
+/// Keeps or discards the renewable tokens of an attempt. Returns true if the next attempt would
+/// have other ones.
+fn judge_tokens(outgoing: &Outgoing, outcome: &Outcome) -> bool {
+    let Some((status, _)) = head(outcome) else { return false };
+    if status != StatusCode::UNAUTHORIZED {
+        outgoing.tokens().for_each(RenewableHeader::confirm);
+        return false;
+    }
+    if outgoing.tokens().all(RenewableHeader::is_untried_replacement) {
+        return false;
+    }
+    outgoing.tokens().for_each(RenewableHeader::discard);
+    true
+}
+
 async fn within<T>(
     limit: Option<Duration>,
-    work: impl Future<Output = Result<T, Failure>>,
-) -> Result<T, Failure> {
+    work: impl Future<Output = Result<T, Cause>>,
+) -> Result<T, Cause> {
     match limit {
         None => work.await,
         Some(limit) => {
             let outcome = crate::clock::timeout(limit, work).await;
-            outcome.unwrap_or(Err(Failure::Transport(TransportError::TimedOut)))
+            outcome.unwrap_or(Err(Cause::Transport(TransportError::TimedOut)))
         }
     }
 }
 
 /// The failure of a call in which an attempt may have had an effect. It must not claim that nothing
-/// was sent.
-fn after_sending(failure: Failure) -> Failure {
-    match failure {
-        Failure::Transport(error) if error.is_not_sent() => {
-            Failure::Transport(TransportError::new(error))
+/// was sent. A missing token makes no such claim.
+fn after_sending(cause: Cause) -> Cause {
+    match cause {
+        Cause::Transport(error @ TransportError::Failed(_)) if error.is_not_sent() => {
+            Cause::Transport(TransportError::new(error))
         }
-        Failure::InvalidRequest(sentences) => {
-            Failure::Transport(TransportError::new(sentences.join("; ")))
+        Cause::InvalidRequest(sentences) => {
+            Cause::Transport(TransportError::new(sentences.join("; ")))
         }
         other => other,
     }
@@ -350,10 +303,6 @@ fn after_sending(failure: Failure) -> Failure {
 pub(crate) fn head(outcome: &Outcome) -> Option<(StatusCode, &HeaderMap)> {
     match outcome {
         Ok(incoming) => Some((incoming.head.status, &incoming.head.headers)),
-        Err(Failure::Undocumented(response)) => Some((response.status, &response.headers)),
-        Err(Failure::Decode(failure) | Failure::TooLarge(failure)) => {
-            Some((failure.status, &failure.headers))
-        }
-        Err(Failure::Transport(_) | Failure::InvalidRequest(_)) => None,
+        Err(cause) => cause.response().map(|(status, headers, _)| (status, headers)),
     }
 }

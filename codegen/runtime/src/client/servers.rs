@@ -3,7 +3,8 @@
 //! A transport knows one server, so the client keeps a copy of itself with another transport for
 //! each further one.
 
-use super::{Client, Inner, Transport};
+use super::settings::Settings;
+use super::{Client, Transport};
 use std::sync::Arc;
 
 /// A server that the contract specifies for particular operations. The generated `client` module
@@ -71,21 +72,20 @@ pub(super) struct Route {
 }
 
 impl Client {
-    /// Sends the operations of `server` over `transport`, with the options and credentials of this
-    /// client.
+    /// Sends the operations of `server` over `transport`, with this client's settings.
     #[must_use]
     pub fn with_server(self, server: OperationServer, transport: impl Transport + 'static) -> Self {
-        self.change(|inner| {
-            inner.routes.retain(|route| route.server != server);
-            inner.routes.push(Route { server, client: Self::new(transport) });
+        let transport = Arc::new(transport);
+        let client = Self(Arc::new(Settings { transport, ..Settings::clone(&self.0) }));
+        self.change(|settings| {
+            settings.routes.retain(|route| route.server != server);
+            settings.routes.push(Route { server, client });
         })
     }
 
     /// Creates a transport for each of the `servers` that a client of `base` may use. `main` is the
     /// URL of the contract's first server.
-    #[doc(hidden)]
-    #[must_use]
-    pub fn with_servers<T: Transport + 'static>(
+    pub(super) fn with_servers<T: Transport + 'static>(
         self,
         base: &str,
         main: &str,
@@ -104,7 +104,7 @@ impl Client {
     }
 }
 
-impl Inner {
+impl Settings {
     /// Gives the clients of other servers everything that this one has, except for its transport.
     pub(super) fn update_routes(&mut self) {
         let mut routes = std::mem::take(&mut self.routes);

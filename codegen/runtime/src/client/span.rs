@@ -1,7 +1,6 @@
 //! The span of a call, and its description for the propagator.
 
-use super::error::TransportError;
-use super::incoming::Failure;
+use super::error::{Cause, TransportError};
 use super::send::{Outcome, UnsentCall, head};
 use super::verdict::History;
 use crate::message::body::BodyError;
@@ -27,7 +26,7 @@ impl CallName {
 
 /// Makes the server continue the trace.
 #[inline]
-pub(crate) fn begin(span: &Span, call: &mut UnsentCall<'_>) {
+pub(crate) fn begin(span: &Span, call: &mut UnsentCall) {
     let Some(propagator) = propagation::installed() else { return };
     if !span.is_disabled() {
         let spec = call.name.spec;
@@ -42,9 +41,9 @@ pub(crate) fn begin(span: &Span, call: &mut UnsentCall<'_>) {
 
 /// Records the outcome. The span has to be entered.
 #[inline]
-pub(crate) fn end(span: &Span, outcome: &Outcome, history: Option<&History>) {
+pub(crate) fn end(span: &Span, outcome: &Outcome, history: History) {
     match outcome {
-        Err(Failure::Transport(error)) => {
+        Err(Cause::Transport(error)) => {
             tracing::debug!(%error, cause = error.source(), "the call failed");
         }
         outcome => {
@@ -56,23 +55,25 @@ pub(crate) fn end(span: &Span, outcome: &Outcome, history: Option<&History>) {
     let end = CallEnd {
         status: head(outcome).map(|(status, _)| status),
         failure: outcome.as_ref().err().map(kind),
-        repetitions: history.map_or(0, |history| history.attempts.saturating_sub(1)),
+        repetitions: history.attempts.saturating_sub(1),
     };
     propagator.end_call(span, &end);
 }
 
 /// The text of an error could contain a URL, so only its kind is reported.
-fn kind(failure: &Failure) -> &'static str {
-    match failure {
-        Failure::Transport(
-            TransportError::TimedOut | TransportError::Body(BodyError::TimedOut),
-        ) => "timeout",
-        Failure::Transport(TransportError::Body(_)) => "incomplete_body",
-        Failure::Transport(TransportError::Token(_)) => "token",
-        Failure::Transport(TransportError::Failed(_)) => "transport",
-        Failure::InvalidRequest(_) => "invalid_request",
-        Failure::Decode(_) => "invalid_response",
-        Failure::TooLarge(_) => "too_large",
-        Failure::Undocumented(_) => "undocumented_response",
+fn kind(cause: &Cause) -> &'static str {
+    match cause {
+        Cause::Transport(TransportError::TimedOut | TransportError::Body(BodyError::TimedOut)) => {
+            "timeout"
+        }
+        Cause::Transport(TransportError::Body(_)) => "incomplete_body",
+        Cause::Transport(TransportError::Token(_)) => "token",
+        Cause::Transport(TransportError::Failed(_)) => "transport",
+        Cause::InvalidRequest(_) => "invalid_request",
+        Cause::Decode(_) => "invalid_response",
+        Cause::TooLarge(_) => "too_large",
+        Cause::Undocumented(_) => "undocumented_response",
+        // These arise after the span has ended.
+        Cause::Problem(_) | Cause::Page(_) | Cause::Events(_) | Cause::Unfinished(_) => "_OTHER",
     }
 }

@@ -4,8 +4,8 @@
 //! 404, the first attempt may have done the work. A [`History`] therefore sums up all attempts, and
 //! assumes an effect unless there is evidence against it.
 
-use super::error::TransportError;
-use super::incoming::{Failure, Incoming, Side};
+use super::error::{Cause, TransportError};
+use super::incoming::{Incoming, Side};
 use super::repetition::Repetition;
 use super::retry::retry_after;
 use super::send::{Outcome, head};
@@ -122,17 +122,17 @@ impl Attempt {
     }
 
     /// Judges an attempt that ended before it was sent, because it is invalid or got no token.
-    pub(crate) fn unsent(failure: &Failure) -> Self {
-        let prospect = match failure {
+    pub(crate) fn unsent(cause: &Cause) -> Self {
+        let prospect = match cause {
             #[cfg(feature = "oauth2")]
-            Failure::Transport(TransportError::Token(cause))
+            Cause::Transport(TransportError::Token(cause))
                 if cause
                     .downcast_ref::<super::OAuth2Error>()
                     .is_some_and(super::OAuth2Error::is_lasting) =>
             {
                 Prospect::Lasting
             }
-            Failure::Transport(error) if error.misconfiguration().is_none() => Prospect::Temporary,
+            Cause::Transport(error) if error.misconfiguration().is_none() => Prospect::Temporary,
             _ => Prospect::Lasting,
         };
         Self { effect: Effect::None, prospect }
@@ -186,14 +186,11 @@ fn effect(outcome: &Outcome, problems: &[ResponseSpec]) -> Effect {
             incoming.spec.effect.unwrap_or_else(|| effect_of_status(incoming.head.status))
         }
         Ok(incoming) => effect_of_unknown_problem(incoming.head.status, problems),
-        Err(Failure::Undocumented(response)) => {
-            effect_of_unknown_problem(response.status, problems)
-        }
-        Err(Failure::Decode(failure) | Failure::TooLarge(failure)) => {
-            effect_of_unknown_problem(failure.status, problems)
-        }
-        Err(Failure::Transport(error)) if !error.is_not_sent() => Effect::Unknown,
-        Err(Failure::Transport(_) | Failure::InvalidRequest(_)) => Effect::None,
+        Err(Cause::Transport(error)) if !error.is_not_sent() => Effect::Unknown,
+        Err(cause) => match cause.response() {
+            Some((status, ..)) => effect_of_unknown_problem(status, problems),
+            None => Effect::None,
+        },
     }
 }
 
@@ -231,7 +228,7 @@ fn prospect(outcome: &Outcome, temporary_statuses: &[u16]) -> Prospect {
         {
             Prospect::Postponed
         }
-        None if matches!(outcome, Err(Failure::Transport(error)) if is_temporary(error)) => {
+        None if matches!(outcome, Err(Cause::Transport(error)) if is_temporary(error)) => {
             Prospect::Temporary
         }
         _ => Prospect::Lasting,

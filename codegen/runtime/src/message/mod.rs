@@ -84,9 +84,6 @@ pub use shape::{
 };
 pub use show::{ShownVariant, show, show_passed};
 
-#[doc(hidden)]
-pub use crate::legacy::message::*;
-
 /// The text of a string, number or boolean.
 #[cfg(feature = "server")]
 pub(crate) fn scalar_text(value: crate::json::Value<'_>) -> Option<String> {

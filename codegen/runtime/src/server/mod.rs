@@ -59,6 +59,8 @@ pub use refusals::refusal::{Refusal, RefusalReason};
 pub use refusals::rejection::RequestViolation;
 pub use request_id::{NAME as REQUEST_ID, is_request_id};
 pub use responses::response::ProblemCode;
+#[cfg(feature = "serve")]
+pub use routing::shortcut::Servable;
 pub use service::{ResponseFuture, Service};
 #[cfg(feature = "serve")]
 pub use serving::{
@@ -89,6 +91,3 @@ pub use {
     responses::response::{HandlerFuture, HandlerResponse},
     surface::{Form, Members, Precheck, PreparedResponse, Reject, Source, joined},
 };
-
-#[doc(hidden)]
-pub use crate::legacy::server::*;

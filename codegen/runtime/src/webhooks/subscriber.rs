@@ -58,11 +58,6 @@ impl Subscriber {
         Self::connect(url, |origin| Arc::new(ReqwestTransport::new(origin)))
     }
 
-    #[cfg(feature = "reqwest-no-tls")]
-    pub(crate) fn with_built_client(client: reqwest::Client, url: &str) -> Self {
-        Self::connect(url, |origin| Arc::new(ReqwestTransport::with_unknown_client(client, origin)))
-    }
-
     /// Creates a subscriber with a custom transport, such as an `axum::Router` in tests. The
     /// transport receives the URL's path and query.
     pub fn with_transport(transport: impl Transport + 'static, url: &str) -> Self {
@@ -120,7 +115,9 @@ impl SubscriberPool {
 
     /// Creates a subscriber for the given URL.
     pub fn subscriber(&self, url: &str) -> Subscriber {
-        Subscriber::with_built_client(self.0.clone(), url)
+        Subscriber::connect(url, |origin| {
+            Arc::new(ReqwestTransport::with_built_client(self.0.clone(), origin))
+        })
     }
 }
 

@@ -20,30 +20,6 @@ macro_rules! serve {
             $handler(&*handlers, call, request, sender.into()).await
         })
     }};
-    // The remaining forms are those in the generated code of earlier releases.
-    (unary $adapter:ident.$method:ident, $request:ident) => {{
-        let handlers = ::std::sync::Arc::clone(&$adapter.handlers);
-        let $request = $crate::__private::served_by(&handlers, $request);
-        $crate::server::unary($request, |call, request| async move {
-            handlers.$method(call, request).await
-        })
-        .await
-    }};
-    (gather $adapter:ident.$method:ident, $request:ident) => {{
-        let handlers = ::std::sync::Arc::clone(&$adapter.handlers);
-        let $request = $crate::__private::served_by(&handlers, $request);
-        $crate::server::gather($request, |call, messages| async move {
-            handlers.$method(call, messages).await
-        })
-        .await
-    }};
-    ($kind:ident $adapter:ident.$method:ident, $request:ident) => {{
-        let handlers = ::std::sync::Arc::clone(&$adapter.handlers);
-        let $request = $crate::__private::served_by(&handlers, $request);
-        $crate::server::$kind($request, |call, request, sender| async move {
-            handlers.$method(call, request, sender.into()).await
-        })
-    }};
 }
 
 /// Sends a request through tonic's client: `call!(unary self, Tonic::describe, request)`.
@@ -54,14 +30,6 @@ macro_rules! call {
         let mut transport = ::core::clone::Clone::clone(&$client.transport);
         $crate::client::$kind($client.timeout, $request, |request| async move {
             $method(&mut transport, request).await
-        })
-        .await
-    }};
-    // The form in the generated code of earlier releases.
-    ($kind:ident $client:ident.$method:ident, $request:ident) => {{
-        let mut transport = $client.transport.clone();
-        $crate::client::$kind($client.timeout, $request, |request| async move {
-            transport.$method(request).await
         })
         .await
     }};

@@ -1,30 +1,32 @@
 //! The error of a call, of a list and of waiting.
 //!
-//! `report.rs` has the response and the attempts of a failed call, and writes its text. `causes.rs`
-//! has the failures that are no problem of the contract, and `hint.rs` names likely mistakes.
-//! `problem.rs` stores a documented error, and `validation_message.rs` finds the field that a
-//! server has rejected.
+//! An [`Error`] is a `cause.rs`, which says what went wrong. If a call has failed, `report.rs` adds
+//! its response and attempts, and writes the text. `transport_error.rs`, `bad_response.rs` and
+//! `problem.rs` have the contents of causes. `hint.rs` names likely mistakes, and
+//! `validation_message.rs` finds the field that a server has rejected.
 
-mod causes;
+mod bad_response;
+mod cause;
 mod hint;
 mod problem;
 mod report;
+mod transport_error;
 mod validation_message;
 
-pub use causes::{DecodeFailure, TransportError, UndocumentedResponse};
+pub(super) use bad_response::{DecodeFailure, UndocumentedResponse};
+pub(super) use cause::Cause;
 pub(super) use hint::overlay_for_untyped_json;
 pub use problem::StoredProblem;
-pub(crate) use report::{Reason, Report};
+pub(super) use report::Report;
+pub use transport_error::TransportError;
 
 use super::closest::Mismatch;
-use super::incoming::Failure;
 use super::paging::PageError;
 use super::resume::EventsError;
 use super::retry::retry_after;
 use super::span::CallName;
 use super::verdict::Verdict;
 use crate::message::Response;
-use crate::message::body::BodyError;
 use bytes::Bytes;
 use http::{HeaderMap, StatusCode};
 use std::any::TypeId;
@@ -34,7 +36,7 @@ use std::sync::Arc;
 use std::time::Duration;
 
 /// The words in front of the violations of a request.
-pub(crate) const UNSENDABLE: &str = "the request cannot be sent";
+const UNSENDABLE: &str = "the request cannot be sent";
 
 const UNSHARED: &str = "an error's details are only shared while it's borrowed";
 
@@ -120,13 +122,10 @@ pub enum ErrorKind {
     Page,
 }
 
-enum Details {
-    Problem(StoredProblem, Report),
-    Failure(Failure, Report),
-    Page(PageError),
-    Events(EventsError),
-    /// The work that this call has started took longer than the contract allows.
-    Unfinished(CallName),
+struct Details {
+    cause: Cause,
+    /// `None` if no single call has failed, but a list, a stream or a wait.
+    report: Option<Report>,
 }
 
 impl<E: Response + 'static> Error<E> {
@@ -138,15 +137,14 @@ impl<E: Response + 'static> Error<E> {
     /// Like [`problem`](Self::problem), but takes ownership. Any other error is returned unchanged.
     #[expect(clippy::missing_panics_doc, reason = "an owned error is never shared")]
     pub fn into_problem(self) -> Result<E, Self> {
-        match Arc::into_inner(self.details).expect(UNSHARED) {
-            Details::Problem(mut stored, report) => match stored.value.downcast() {
-                Ok(problem) => Ok(*problem),
-                Err(other) => {
-                    stored.value = other;
-                    Err(Self::from_problem(stored, report))
-                }
-            },
-            other => Err(Self::new(other)),
+        let Details { cause, report } = Arc::into_inner(self.details).expect(UNSHARED);
+        let Cause::Problem(mut stored) = cause else { return Err(Self::new(cause, report)) };
+        match stored.value.downcast() {
+            Ok(problem) => Ok(*problem),
+            Err(other) => {
+                stored.value = other;
+                Err(Self::new(Cause::Problem(stored), report))
+            }
         }
     }
 }
@@ -184,45 +182,22 @@ impl<E> Error<E> {
 
     /// Returns the kind of error.
     pub fn kind(&self) -> ErrorKind {
-        let failure = match &*self.details {
-            Details::Problem(..) => return ErrorKind::Problem,
-            Details::Page(_) => return ErrorKind::Page,
-            Details::Events(error) => return error.kind,
-            Details::Unfinished(_) => return ErrorKind::TimedOut,
-            Details::Failure(failure, _) => failure,
-        };
-        match failure {
-            Failure::Undocumented(_) => ErrorKind::Undocumented,
-            Failure::Decode(_) => ErrorKind::InvalidResponse,
-            Failure::TooLarge(_)
-            | Failure::Transport(TransportError::Body(BodyError::TooLarge(_))) => {
-                ErrorKind::TooLarge
-            }
-            Failure::InvalidRequest(_) => ErrorKind::InvalidRequest,
-            Failure::Transport(TransportError::Token(_)) => ErrorKind::Token,
-            Failure::Transport(error) if error.misconfiguration().is_some() => {
-                ErrorKind::InvalidRequest
-            }
-            Failure::Transport(
-                TransportError::TimedOut | TransportError::Body(BodyError::TimedOut),
-            ) => ErrorKind::TimedOut,
-            Failure::Transport(_) => ErrorKind::Transport,
-        }
+        self.details.cause.kind()
     }
 
     /// Returns the status code, or `None` if the last attempt didn't receive a complete response.
     pub fn status(&self) -> Option<StatusCode> {
-        self.details.report()?.status()
+        self.details.report.as_ref()?.status()
     }
 
     /// Returns all response headers, including undocumented ones.
     pub fn headers(&self) -> Option<&HeaderMap> {
-        self.details.report()?.headers()
+        self.details.report.as_ref()?.headers()
     }
 
     /// Returns the raw response body. It's empty if the problem exposes the body as a stream.
     pub fn body(&self) -> Option<&Bytes> {
-        self.details.report()?.body()
+        self.details.report.as_ref()?.body()
     }
 
     /// Returns the server's error message for any response with a status of 400 or above,
@@ -232,12 +207,12 @@ impl<E> Error<E> {
     /// as `message`, `detail` or `error`. Property names that the contract marks as secret are
     /// skipped. The result never contains control characters, and is truncated to 200 characters.
     pub fn server_message(&self) -> Option<&str> {
-        self.details.report()?.server_message()
+        self.details.report.as_ref()?.server_message()
     }
 
     /// Returns the `Retry-After` delay requested by the server or the authorization server.
     pub fn retry_after(&self) -> Option<Duration> {
-        if let Details::Failure(Failure::Transport(error), _) = &*self.details {
+        if let Cause::Transport(error) = &self.details.cause {
             return error.retry_after();
         }
         retry_after(self.headers()?, crate::clock::system_time())
@@ -245,30 +220,28 @@ impl<E> Error<E> {
 
     /// Returns one message for each way in which the request or response violates the contract.
     pub fn violations(&self) -> &[String] {
-        match &*self.details {
-            Details::Failure(Failure::Decode(failure), _) => &failure.sentences,
-            Details::Failure(Failure::InvalidRequest(sentences), _)
-            | Details::Failure(_, Report { mismatch: Mismatch::Content(sentences), .. }) => {
-                sentences
-            }
-            Details::Events(error) => &error.violations,
+        match (&self.details.cause, &self.details.report) {
+            (Cause::Decode(failure), _) => &failure.sentences,
+            (Cause::InvalidRequest(sentences), _)
+            | (_, Some(Report { mismatch: Mismatch::Content(sentences), .. })) => sentences,
+            (Cause::Events(error), _) => &error.violations,
             _ => &[],
         }
     }
 
     /// Returns the pagination error, if the kind is [`Page`](ErrorKind::Page).
     pub fn page_error(&self) -> Option<&PageError> {
-        if let Details::Page(error) = &*self.details { Some(error) } else { None }
+        if let Cause::Page(error) = &self.details.cause { Some(error) } else { None }
     }
 
     /// Returns advice on what to do next, such as whether to retry.
     #[doc(alias = "is_retryable")]
     pub fn verdict(&self) -> Verdict {
-        match &*self.details {
-            Details::Problem(_, report) | Details::Failure(_, report) => report.verdict,
-            Details::Page(_) => Verdict::Final,
-            Details::Events(error) => error.verdict,
-            Details::Unfinished(_) => Verdict::OutcomeUnknown,
+        match (&self.details.cause, &self.details.report) {
+            (_, Some(report)) => report.verdict,
+            (Cause::Events(error), None) => error.verdict,
+            (Cause::Unfinished(_), None) => Verdict::OutcomeUnknown,
+            (_, None) => Verdict::Final,
         }
     }
 
@@ -276,55 +249,51 @@ impl<E> Error<E> {
     /// wasn't sent, received a problem with `effect: none`, or was rejected with a 4xx status
     /// (other than 408 or 499) for which the contract doesn't specify an effect.
     pub fn is_not_done(&self) -> bool {
-        self.details.report().is_some_and(Report::is_not_done)
+        self.details.report.as_ref().is_some_and(Report::is_not_done)
     }
 
     /// The documented error, if the call was made by the generated client `C`.
     #[doc(hidden)]
     pub fn stored_problem<C: 'static>(error: &Self) -> Option<&StoredProblem> {
-        let Details::Problem(stored, _) = &*error.details else { return None };
+        let Cause::Problem(stored) = &error.details.cause else { return None };
         (stored.client == TypeId::of::<C>()).then_some(stored)
     }
 }
 
 impl<E: 'static> Error<E> {
-    pub(super) fn from_problem(problem: StoredProblem, report: Report) -> Self {
-        Self::new(Details::Problem(problem, report))
-    }
-
-    pub(super) fn from_failure(failure: Failure, report: Report) -> Self {
-        Self::new(Details::Failure(failure, report))
+    pub(super) fn from_call(cause: Cause, report: Report) -> Self {
+        Self::new(cause, Some(report))
     }
 
     pub(super) fn from_page(error: PageError) -> Self {
-        Self::new(Details::Page(error))
+        Self::new(Cause::Page(Box::new(error)), None)
     }
 
     pub(super) fn from_events(error: EventsError) -> Self {
-        Self::new(Details::Events(error))
+        Self::new(Cause::Events(Box::new(error)), None)
     }
 
     pub(super) fn unfinished(start: CallName) -> Self {
-        Self::new(Details::Unfinished(start))
+        Self::new(Cause::Unfinished(start), None)
     }
 
     /// Makes the error of a request for progress that of the call which started the work. The work
     /// goes on, however certain it is that this request had no effect.
     pub(super) fn while_waiting<Start: 'static>(self) -> Error<Start> {
-        let mut details = Arc::into_inner(self.details).expect(UNSHARED);
-        if let Details::Problem(_, report) | Details::Failure(_, report) = &mut details {
+        let Details { cause, mut report } = Arc::into_inner(self.details).expect(UNSHARED);
+        if let Some(report) = &mut report {
             report.leave_outcome_unknown();
         }
-        Error::new(details)
+        Error::new(cause, report)
     }
 
-    fn new(details: Details) -> Self {
+    fn new(cause: Cause, report: Option<Report>) -> Self {
         #[cfg(feature = "server")]
         crate::server::register_eraser(TypeId::of::<Self>(), |error| {
             let details = Arc::clone(&crate::server::downcast::<Self>(error)?.details);
             Some(Box::new(Error::<AnyProblem> { details, problem: PhantomData }))
         });
-        Self { details: Arc::new(details), problem: PhantomData }
+        Self { details: Arc::new(Details { cause, report }), problem: PhantomData }
     }
 }
 
@@ -336,59 +305,36 @@ impl<E: Response> From<Error<E>> for Error {
 
 impl Details {
     fn problem<E: 'static>(&self) -> Option<&E> {
-        if let Self::Problem(stored, _) = self { stored.value.downcast_ref() } else { None }
-    }
-
-    fn report(&self) -> Option<&Report> {
-        match self {
-            Self::Problem(_, report) | Self::Failure(_, report) => Some(report),
-            Self::Page(_) | Self::Events(_) | Self::Unfinished(_) => None,
-        }
-    }
-}
-
-fn reason(failure: &Failure) -> Reason<'_> {
-    match failure {
-        Failure::Undocumented(response) => Reason::Undocumented(response),
-        Failure::Transport(error) => Reason::Transport(error),
-        Failure::Decode(failure) => Reason::Decode(failure),
-        Failure::TooLarge(failure) => Reason::TooLarge(failure),
-        Failure::InvalidRequest(sentences) => Reason::InvalidRequest(sentences),
+        if let Cause::Problem(stored) = &self.cause { stored.value.downcast_ref() } else { None }
     }
 }
 
 impl<E> fmt::Display for Error<E> {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        match &*self.details {
-            Details::Problem(_, report) => report.write(Reason::Problem, f),
-            Details::Failure(failure, report) => report.write(reason(failure), f),
-            Details::Page(error) => fmt::Display::fmt(error, f),
-            Details::Events(error) => f.write_str(&error.text),
-            Details::Unfinished(start) => {
+        match &self.details.cause {
+            Cause::Page(error) => fmt::Display::fmt(error, f),
+            Cause::Events(error) => f.write_str(&error.text),
+            Cause::Unfinished(start) => {
                 write!(f, "timed out waiting for {start}; the operation may still be running")
             }
+            cause => self.details.report.iter().try_for_each(|report| report.write(cause, f)),
         }
     }
 }
 
 impl<E> std::error::Error for Error<E> {
     fn source(&self) -> Option<&(dyn std::error::Error + 'static)> {
-        match &*self.details {
-            Details::Failure(failure, _) => reason(failure).source(),
-            Details::Events(EventsError { source: Some(source), .. }) => Some(source),
-            _ => None,
-        }
+        self.details.cause.source()
     }
 }
 
 impl<E> fmt::Debug for Error<E> {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        if let Some(report) = self.details.report() {
-            return report.show("Error", self, f);
-        }
-
         let mut output = f.debug_struct("Error");
         output.field("text", &self.to_string());
+        if let Some(report) = &self.details.report {
+            report.show(&mut output);
+        }
         if let Some(source) = std::error::Error::source(self) {
             output.field("source", &source);
         }

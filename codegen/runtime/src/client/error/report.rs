@@ -2,7 +2,7 @@
 
 use super::hint::{hint, overlay_for_mismatch};
 use super::validation_message::ValidationMessage;
-use super::{DecodeFailure, TransportError, UNSENDABLE, UndocumentedResponse};
+use super::{Cause, DecodeFailure, TransportError, UNSENDABLE};
 use crate::client::closest::Mismatch;
 use crate::client::reply::RawResponse;
 use crate::client::server_message::{one_line, repeats_status, server_message};
@@ -13,7 +13,6 @@ use crate::json::DecodeError;
 use crate::message::{Effect, InternalCause};
 use bytes::Bytes;
 use http::{HeaderMap, StatusCode};
-use std::error::Error;
 use std::fmt;
 use std::sync::OnceLock;
 
@@ -42,17 +41,6 @@ pub(crate) struct Report {
     is_tolerant: bool,
     history: History,
     pub(crate) verdict: Verdict,
-}
-
-/// The reason why a call has failed.
-#[derive(Clone, Copy)]
-pub(crate) enum Reason<'r> {
-    Problem,
-    Undocumented(&'r UndocumentedResponse),
-    Transport(&'r TransportError),
-    Decode(&'r DecodeFailure),
-    TooLarge(&'r DecodeFailure),
-    InvalidRequest(&'r [String]),
 }
 
 impl Report {
@@ -130,10 +118,10 @@ impl Report {
     }
 
     /// Writes the text of the error.
-    pub(crate) fn write(&self, reason: Reason<'_>, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+    pub(crate) fn write(&self, cause: &Cause, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         write!(f, "{}", self.name)?;
         // Tokens can come from another server.
-        if let (Some(origin), Reason::Transport(error)) = (&self.origin, reason)
+        if let (Some(origin), Cause::Transport(error)) = (&self.origin, cause)
             && !matches!(error, TransportError::Token(_))
         {
             write!(f, " at {origin}")?;
@@ -148,9 +136,9 @@ impl Report {
         }
 
         f.write_str(": ")?;
-        self.write_reason(reason, f)?;
+        self.write_cause(cause, f)?;
         self.write_messages(f)?;
-        if let Reason::Undocumented(response) = reason
+        if let Cause::Undocumented(response) = cause
             && response.status.as_u16() >= 400
         {
             f.write_str(" (")?;
@@ -158,15 +146,15 @@ impl Report {
             f.write_str(")")?;
         }
         self.hints.iter().try_for_each(|hint| write!(f, "; {hint}"))?;
-        self.repair(reason).iter().try_for_each(|repair| write!(f, "; {repair}"))?;
+        self.repair(cause).iter().try_for_each(|repair| write!(f, "; {repair}"))?;
         self.internal_cause.iter().try_for_each(|cause| write!(f, "; the server logged: {cause}"))
     }
 
     /// How to repair the document, if a body doesn't match it.
-    fn repair(&self, reason: Reason<'_>) -> Option<String> {
-        let is_mismatch = match reason {
-            Reason::Decode(failure) => matches!(failure.error, Some(DecodeError::Invalid(_))),
-            Reason::Undocumented(_) => matches!(self.mismatch, Mismatch::Content(_)),
+    fn repair(&self, cause: &Cause) -> Option<String> {
+        let is_mismatch = match cause {
+            Cause::Decode(failure) => matches!(failure.error, Some(DecodeError::Invalid(_))),
+            Cause::Undocumented(_) => matches!(self.mismatch, Mismatch::Content(_)),
             _ => false,
         };
         let response = self.response.as_ref().filter(|_| self.is_tolerant && is_mismatch)?;
@@ -185,61 +173,44 @@ impl Report {
         validation.map_or(Ok(()), |validation| write!(f, ": {validation}"))
     }
 
-    fn write_reason(&self, reason: Reason<'_>, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        match reason {
+    fn write_cause(&self, cause: &Cause, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        match cause {
             // The text of the problem itself can have any length and any characters.
-            Reason::Problem => self.response.iter().try_for_each(|response| {
+            Cause::Problem(_) => self.response.iter().try_for_each(|response| {
                 write!(f, "the server responded with {}", response.status)?;
                 response.code.map_or(Ok(()), |code| write!(f, " and the code `{code}`"))
             }),
-            Reason::Undocumented(response) if response.status.as_u16() >= 400 => {
+            Cause::Undocumented(response) if response.status.as_u16() >= 400 => {
                 write!(f, "the server responded with {}", response.status)
             }
-            Reason::Undocumented(response) => response.write(&self.mismatch, f),
-            Reason::Transport(error) => match error.misconfiguration() {
-                Some(cause) => write!(f, "{UNSENDABLE}: {cause}"),
+            Cause::Undocumented(response) => response.write(&self.mismatch, f),
+            Cause::Transport(error) => match error.misconfiguration() {
+                Some(fault) => write!(f, "{UNSENDABLE}: {fault}"),
                 None => write!(f, "{error}"),
             },
-            Reason::Decode(failure) if self.is_bare_error => {
+            Cause::Decode(failure) if self.is_bare_error => {
                 write!(f, "the server responded with {} and no body", failure.status)
             }
-            Reason::Decode(failure) => {
+            Cause::Decode(failure) => {
                 f.write_str(&one_line(&failure.to_string(), LONGEST_VIOLATIONS))
             }
-            Reason::TooLarge(DecodeFailure { status, sentences, .. }) => {
+            Cause::TooLarge(failure) => {
+                let DecodeFailure { status, sentences, .. } = &**failure;
                 write!(f, "the response {status} is too large: {}", sentences.join("; "))
             }
-            Reason::InvalidRequest(sentences) => {
+            Cause::InvalidRequest(sentences) => {
                 write!(f, "{UNSENDABLE}: {}", sentences.join("; "))
             }
+            // These have no report.
+            Cause::Page(_) | Cause::Events(_) | Cause::Unfinished(_) => Ok(()),
         }
     }
 
-    /// Writes the `Debug` output of `error`, whose type has this name.
-    pub(crate) fn show(
-        &self,
-        name: &str,
-        error: &dyn Error,
-        f: &mut fmt::Formatter<'_>,
-    ) -> fmt::Result {
-        let mut output = f.debug_struct(name);
-        output.field("text", &error.to_string()).field("verdict", &self.verdict);
+    /// Adds the report's fields to an error's `Debug` output.
+    pub(super) fn show(&self, output: &mut fmt::DebugStruct<'_, '_>) {
+        output.field("verdict", &self.verdict);
         if let Some(response) = &self.response {
-            response.show(&mut output);
-        }
-        if let Some(source) = error.source() {
-            output.field("source", &source);
-        }
-        output.finish_non_exhaustive()
-    }
-}
-
-impl<'r> Reason<'r> {
-    pub(crate) fn source(self) -> Option<&'r (dyn Error + 'static)> {
-        match self {
-            // The text already has the cause of a misconfiguration.
-            Self::Transport(error) if error.misconfiguration().is_none() => error.source(),
-            _ => None,
+            response.show(output);
         }
     }
 }

@@ -37,26 +37,25 @@ mod walk;
 
 pub use error::{PageError, PageErrorKind};
 pub use input::PageInput;
-pub(crate) use page::DecodedPage;
 pub use page::Page;
-pub(crate) use progress::{Next, Progress};
 pub use rule::Paging;
 pub use stream::{ListItems, ListPages};
 pub use walk::{ListStart, ListWalk};
 
 use self::omitted::Declarations;
+use self::progress::Progress;
 use super::Client;
 use crate::message::{Draft, Read, Request, Response};
 
 impl Client {
     /// The position before the page that `draft` asks for.
-    pub(crate) fn begin_list<Q, R, E>(&self, draft: Draft, paging: Paging) -> Progress
+    fn begin_list<Q, R, E>(&self, draft: Draft, paging: Paging) -> Progress
     where
         Q: Request,
         R: Response + Read,
         E: Response + Read,
     {
-        let declarations = Declarations::of::<R, E>(self.mode());
+        let declarations = Declarations::of::<R, E>(self);
         Progress::new(Q::SPEC, paging, draft, declarations)
     }
 }

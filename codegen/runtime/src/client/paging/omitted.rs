@@ -6,6 +6,7 @@
 use std::collections::BTreeSet;
 
 use super::rule::Paging;
+use crate::client::Client;
 use crate::client::incoming::{Arrived, ExpectedResponses, arrived};
 use crate::client::server_message::one_line;
 use crate::json::decoding::failure::{RESULT_CODES, failure_property, has_content};
@@ -34,9 +35,9 @@ pub(super) enum Declarations {
 }
 
 impl Declarations {
-    pub(super) fn of<R: Response + Read, E: Response + Read>(mode: Mode) -> Self {
+    pub(super) fn of<R: Response + Read, E: Response + Read>(client: &Client) -> Self {
         Self::Decoded {
-            expected: ExpectedResponses::of::<R, E>(mode),
+            expected: ExpectedResponses::of::<R, E>(client),
             count_undeclared: |reader| R::read(reader).map(|_| reader.take_undeclared()),
         }
     }

@@ -145,7 +145,7 @@ impl Progress {
     }
 
     /// Replaces the target of a call, which was built for the first page, with a URL.
-    pub(crate) fn follow(&mut self, url: &str, call: &mut UnsentCall<'_>) -> Result<(), PageError> {
+    pub(crate) fn follow(&mut self, url: &str, call: &mut UnsentCall) -> Result<(), PageError> {
         // An invalid request fails when it is awaited.
         let Ok(outgoing) = &mut call.outgoing else { return Ok(()) };
         let base = call.client.0.transport.base_url();

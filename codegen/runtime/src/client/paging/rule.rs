@@ -42,6 +42,7 @@ pub(super) enum First {
     /// The rule or the document has it, so the first request can have it too.
     Stated(u64),
     /// It is not sent, since the server's own first page is right even if this number is not.
+    /// Only `counterpart conform` assumes one, since generating a client fails without `first`.
     Assumed(u64),
 }
 

@@ -88,7 +88,7 @@ type DecodePage<R, I, E> = dyn Fn(EndedCall) -> Result<DecodedPage<R, I>, Error<
 struct Requests {
     client: Client,
     settings: CallSettings,
-    prepare: fn(&Client, Draft) -> UnsentCall<'static>,
+    prepare: fn(&Client, Draft) -> UnsentCall,
     progress: Progress,
     /// The number of pages since the last item.
     empty_pages: u32,

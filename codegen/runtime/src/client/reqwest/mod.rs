@@ -129,8 +129,6 @@ enum Settings {
     /// The client has certificates only if the base URL needs them.
     Default,
     Builder,
-    /// The program has built the client, so it may follow redirects.
-    Unknown,
 }
 
 /// Some APIs have their key in the path, so only scheme, host and port are shown.
@@ -177,13 +175,12 @@ impl ReqwestTransport {
         builder: ::reqwest::ClientBuilder,
         base: impl Into<String>,
     ) -> ::reqwest::Result<Self> {
-        Ok(Self::with_settings(build_client(builder)?, &base.into(), Settings::Builder))
+        Ok(Self::with_built_client(build_client(builder)?, &base.into()))
     }
 
-    /// Uses a client as it is. It may follow redirects, so a [`Verdict`](super::Verdict) never
-    /// rules out an effect.
-    pub(crate) fn with_unknown_client(client: ::reqwest::Client, base: impl Into<String>) -> Self {
-        Self::with_settings(client, &base.into(), Settings::Unknown)
+    /// `client` has to come from [`build_client`], so that it neither redirects nor retries.
+    pub(crate) fn with_built_client(client: ::reqwest::Client, base: &str) -> Self {
+        Self::with_settings(client, base, Settings::Builder)
     }
 
     fn with_settings(client: ::reqwest::Client, base: &str, settings: Settings) -> Self {
@@ -301,10 +298,6 @@ impl Transport for ReqwestTransport {
         self.server.as_ref().ok()?.base_url.clone()
     }
 
-    fn may_send_again(&self) -> bool {
-        self.server.as_ref().is_ok_and(|server| matches!(server.settings, Settings::Unknown))
-    }
-
     fn send(&self, request: http::Request<Body>) -> TransportFuture<'_> {
         match &self.server {
             Ok(server) => platform::exchange(
@@ -326,7 +319,6 @@ impl Transport for ReqwestTransport {
         let url = base.join(url).ok()?;
         let origin = url.origin().ascii_serialization();
         let transport = match server.settings {
-            Settings::Unknown => return None,
             Settings::Default if url.scheme() != server.blank.scheme() => Self::new(origin),
             settings => Self::with_settings(server.client.clone(), &origin, settings),
         };

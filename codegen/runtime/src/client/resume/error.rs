@@ -7,7 +7,7 @@ use crate::json::DecodeError;
 use crate::message::body::{BodyError, NoRoom};
 
 /// The content of an [`Error`] that a stream has caused.
-pub(in crate::client) struct EventsError {
+pub(crate) struct EventsError {
     pub(in crate::client) text: String,
     pub(in crate::client) kind: ErrorKind,
     pub(in crate::client) verdict: Verdict,

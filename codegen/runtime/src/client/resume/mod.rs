@@ -8,7 +8,7 @@ mod error;
 mod observer;
 mod position;
 
-pub(super) use error::EventsError;
+pub(crate) use error::EventsError;
 pub(super) use observer::{CallObserver, CallSummary, SentId};
 
 use self::error::Reason;

@@ -39,7 +39,7 @@ pub(in crate::client) enum SentId {
 pub(in crate::client) struct CallObserver(Arc<Mutex<Option<CallSummary>>>);
 
 impl CallObserver {
-    pub(in crate::client) fn observe(self, call: UnsentCall<'static>) -> Sending {
+    pub(in crate::client) fn observe(self, call: UnsentCall) -> Sending {
         let has_id = call.outgoing.as_ref().is_ok_and(Outgoing::has_last_event_id);
         let sent_id = if has_id { SentId::Present } else { SentId::Absent };
         let sending = call.into_sending();

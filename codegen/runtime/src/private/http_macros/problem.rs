@@ -22,8 +22,7 @@ macro_rules! problem {
         $($pinned_header:literal = $pinned_value:literal)?
         $($(#[$header_doc:meta])* pub $header:ident : $header_type:ty $(as $header_view:ty)? = $place:ident($header_wire:literal) $(.$how:ident($($how_arg:tt)*))*
             => $header_presence:ident $header_read:ident $(($($header_given:tt)*))?)?
-    ;)*
-    $(legacy $legacy:tt)?) => {
+    ;)*) => {
         $(#[$meta])*
         #[derive(Clone)]
         pub struct $name {
@@ -121,7 +120,7 @@ macro_rules! problem {
                 Ok(())
             }
         }
-        $crate::__error_conversions! { $name $($legacy)? }
+        $crate::__error_conversions! { $name }
     };
 }
 

@@ -7,8 +7,7 @@
 /// shows that declaration, and not this macro, when a `match` lacks a variant.
 ///
 /// `body` lists types that are the body of a single variant, into which they convert. `status` lists
-/// the variants that have the name of a type in `server::status`, and convert from it. Crates of
-/// 0.1.4 and earlier have `from` in place of `conversions!`.
+/// the variants that have the name of a type in `server::status`, and convert from it.
 #[doc(hidden)]
 #[macro_export]
 macro_rules! problems {
@@ -21,10 +20,8 @@ macro_rules! problems {
                 $(($type:ty $(as $view:ty)?) = $place:ident $(($($at:tt)*))? $(.$how:ident($($arg:tt)*))* $(=> $read:ident $(($($given:tt)*))?)?)?
             )?,)*
     }
-    $(from $smaller:ident { $($from:ident $(($from_value:ident))? $({ $($from_field:ident),* $(,)? })?),* $(,)? };)*
     $(body $body_variant:ident($body:ty);)*
-    $(status $($named:ident $(($named_body:ty))?),+;)?
-    $(legacy $legacy:tt)?) => {
+    $(status $($named:ident $(($named_body:ty))?),+;)?) => {
         $crate::__unless_declared! { $first $second;
         $(#[$meta])*
         pub enum $name {
@@ -36,13 +33,6 @@ macro_rules! problems {
         $($(impl From<$problem> for $name {
             fn from(problem: $problem) -> Self { Self::$coded(problem) }
         })?)*
-        $(impl From<$smaller> for $name {
-            fn from(problem: $smaller) -> Self {
-                match problem {
-                    $($smaller::$from $(($from_value))? $({ $($from_field),* })? => Self::$from $(($from_value))? $({ $($from_field),* })?,)*
-                }
-            }
-        })*
         $(impl From<$body> for $name {
             fn from(body: $body) -> Self { Self::$body_variant(body) }
         })*
@@ -73,7 +63,7 @@ macro_rules! problems {
                 }
             }
         }
-        $crate::__error_conversions! { $name $($legacy)? }
+        $crate::__error_conversions! { $name }
         impl $crate::message::Write for $name {
             $crate::__inline_without_server! {
             fn write(&self, _w: &mut $crate::message::Draft) {
@@ -221,7 +211,8 @@ macro_rules! __status_conversions {
     ($($ignored:tt)*) => {};
 }
 
-/// Implements `Widen` and `HasVariant`, unless the enum is of an interface before `v4`.
+/// Implements `Widen` and `HasVariant`, unless `problems!` has declared the enum, as it does for
+/// a gate's refusals, which no handler returns.
 ///
 /// Each field has its name or index, a name for its value, and its type.
 #[cfg(feature = "server")]
@@ -279,9 +270,6 @@ macro_rules! __return_status {
 }
 
 /// Lets handlers use `?` with a problem or an error enum.
-///
-/// The second rule is for the interface `legacy`, in which these types implement `Error`. No type
-/// can have both, because every `Error` converts into `Failure::Internal`.
 #[doc(hidden)]
 #[macro_export]
 macro_rules! __error_conversions {
@@ -293,16 +281,5 @@ macro_rules! __error_conversions {
             fn from(problem: $name) -> Self { Self::Problem(E_::from(problem)) }
         }
         }
-    };
-    ($name:ident { $(internal => $internal:expr;)? $(violated($violations:ident) => $violated:expr;)? }) => {
-        impl ::std::error::Error for $name {}
-        $($crate::__on_server! {
-        impl From<$crate::server::Internal> for $name {
-            fn from(_: $crate::server::Internal) -> Self { $internal }
-        }
-        })?
-        $(impl From<$crate::ConstraintError> for $name {
-            fn from($violations: $crate::ConstraintError) -> Self { $violated }
-        })?
     };
 }

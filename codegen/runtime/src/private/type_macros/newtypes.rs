@@ -106,8 +106,7 @@ macro_rules! __argument_of_new {
     ($type:ty, $target:ty) => { $target };
 }
 
-/// Lets types of `text_type!` be used as strings. Earlier interfaces lack these traits, which their
-/// users may have implemented.
+/// Lets types of `text_type!` be used as strings.
 #[doc(hidden)]
 #[macro_export]
 macro_rules! string_conversions {

@@ -4,7 +4,7 @@ use super::base_paths::BasePaths;
 use super::entrance::Entrance;
 use crate::message::encoded_template::spellings;
 use crate::message::template::{Part, parts};
-use crate::server::service::{Inner, ResponseFuture, Service};
+use crate::server::service::{ResponseFuture, Service};
 use crate::server::surface::Operation;
 use axum::body::Body;
 use axum::extract::{Request, State};
@@ -13,29 +13,15 @@ use axum::response::Response;
 use axum::routing::{MethodFilter, MethodRouter, any_service};
 use http::Extensions;
 use http::request::Parts;
-use std::cell::Cell;
 use std::collections::BTreeMap;
 use std::convert::Infallible;
 use std::pin::pin;
-use std::sync::{Arc, OnceLock, Weak};
+use std::sync::{OnceLock, Weak};
 use std::task::{Context, Poll, Waker};
 use tower_service::Service as _;
 
 /// Axum panics if a route has more parameters. A wildcard stands for the rest of such a path.
 const MOST_PARAMETERS: usize = 25;
-
-thread_local! {
-    /// The service that was converted last. A router does not reveal its services.
-    static CONVERTED: Cell<Weak<Inner>> = const { Cell::new(Weak::new()) };
-}
-
-/// Converts an application into a router. Also returns the service that this has converted, if any.
-#[cfg(feature = "serve")]
-pub(crate) fn convert(app: impl Into<axum::Router>) -> (axum::Router, Option<Service>) {
-    CONVERTED.set(Weak::new());
-    let router = app.into();
-    (router, CONVERTED.take().upgrade().map(|inner| Service { inner }))
-}
 
 /// The router has a route for each operation, so that it can be merged with other routers, also of
 /// other contracts.
@@ -68,7 +54,6 @@ pub(crate) fn convert(app: impl Into<axum::Router>) -> (axum::Router, Option<Ser
 /// `/caf%C3%A9` is `/café`.
 impl From<Service> for axum::Router {
     fn from(service: Service) -> Self {
-        CONVERTED.set(Arc::downgrade(&service.inner));
         // The service also replaces axum's responses for unknown paths and methods. A fallback
         // could do that too, but axum refuses to merge two routers with fallbacks.
         let unknown = Mount { service: service.clone(), entrance: Entrance::Fallback };
@@ -148,8 +133,8 @@ pub(crate) struct SkippedRouter {
 
 impl SkippedRouter {
     #[cfg(feature = "serve")]
-    pub(crate) fn new(router: &Arc<axum::Router>, peer: crate::server::budget::Peer) -> Self {
-        Self { router: Arc::downgrade(router), peer, extensions: OnceLock::new() }
+    pub(crate) fn new(router: Weak<axum::Router>, peer: crate::server::budget::Peer) -> Self {
+        Self { router, peer, extensions: OnceLock::new() }
     }
 
     pub(crate) fn extensions(&self, parts: &Parts) -> &Extensions {

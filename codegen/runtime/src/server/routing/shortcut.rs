@@ -9,36 +9,67 @@
 //! No layer can see such a request or its response. They therefore get no extensions for the peer
 //! and the operation, which saves four allocations.
 
-use super::router::{SkippedRouter, convert};
+use super::router::SkippedRouter;
 use crate::server::budget::Peer;
+use crate::server::receiver::Receiver;
 use crate::server::service::{ResponseFuture, Service};
 use crate::server::surface::Operation;
 use axum::body::Body;
 use http::header::CONTENT_LENGTH;
 use http::{HeaderValue, Method, Request, Response, StatusCode};
-use std::any::TypeId;
 use std::convert::Infallible;
 use std::pin::Pin;
 use std::sync::Arc;
 use std::task::{Context, Poll, ready};
 use tower_service::Service as _;
 
+/// An application that [`serve`](crate::server::serve()) accepts: a [`Service`], an
+/// [`axum::Router`] or a webhook [`Receiver`].
+///
+/// This trait is sealed. To serve a custom type, convert it into an `axum::Router` first.
+#[diagnostic::on_unimplemented(
+    message = "`serve` can't serve `{Self}`",
+    label = "expected a `Service`, an `axum::Router` or a webhook `Receiver`",
+    note = "call `into_service()` on a generated router, `with_state` on an axum router that needs \
+            state, or `axum::Router::from` on a custom type"
+)]
+pub trait Servable: Into<axum::Router> + sealed::Sealed {}
+
+impl Servable for Service {}
+impl Servable for axum::Router {}
+impl Servable for Receiver {}
+
+mod sealed {
+    use super::{Receiver, Service};
+
+    pub trait Sealed {
+        /// The service, if the application is nothing else.
+        fn plain_service(&self) -> Option<Service> {
+            None
+        }
+    }
+
+    impl Sealed for Service {
+        fn plain_service(&self) -> Option<Service> {
+            Some(self.clone())
+        }
+    }
+
+    impl Sealed for axum::Router {}
+    impl Sealed for Receiver {}
+}
+
 pub(crate) struct App {
     router: Arc<axum::Router>,
     /// The service, if the router has nothing else.
-    service: Option<Service>,
+    pub(crate) service: Option<Service>,
 }
 
 impl App {
-    /// Also returns the service that the conversion has come across, even if the router has more
-    /// than that.
-    pub(crate) fn new<A: Into<axum::Router>>(app: A) -> (Self, Option<Service>) {
-        let (router, converted) = convert(app);
-        // Another type may convert a service and then add layers. `TypeId::of` would require `A` to
-        // be `'static`.
-        let service = converted.clone().filter(|_| typeid::of::<A>() == TypeId::of::<Service>());
+    pub(crate) fn new(app: impl Servable) -> Self {
+        let service = app.plain_service();
         // With its state, a router builds its layers once instead of for each request.
-        (Self { router: Arc::new(router.with_state(())), service }, converted)
+        Self { router: Arc::new(app.into().with_state(())), service }
     }
 
     #[inline]
@@ -52,7 +83,7 @@ impl App {
             && let Some(target) = service.find_straight(request.method(), request.uri())
         {
             let (parts, body) = request.into_parts();
-            let skipped = SkippedRouter::new(&self.router, peer);
+            let skipped = SkippedRouter::new(Arc::downgrade(&self.router), peer);
             return AppFuture::Straight(service.start(target, parts, body, Some(skipped)));
         }
         peer.add_to(request.extensions_mut());

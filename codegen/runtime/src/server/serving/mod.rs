@@ -119,7 +119,7 @@ use self::head::HeaderLimit;
 use self::signals::Signals;
 use self::site::{Docs, Health, Site};
 use super::Service;
-use super::routing::shortcut::App;
+use super::routing::shortcut::{App, Servable};
 use std::pin::Pin;
 use std::sync::Arc;
 use std::{fmt, io};
@@ -155,9 +155,8 @@ type Boxed<T> = Pin<Box<dyn Future<Output = T> + Send>>;
 /// To listen on several ports, call `serve` once per listener and await the results concurrently.
 /// You can use clones of one service or different services. Each server has its own limits and
 /// metrics.
-pub fn serve(listener: TcpListener, app: impl Into<axum::Router>) -> Serve {
-    let (app, contract) = App::new(app);
-    let site = Site::new(app, contract);
+pub fn serve(listener: TcpListener, app: impl Servable) -> Serve {
+    let site = Site::new(App::new(app));
     Serve { listener, site, limits: ConnectionLimits::default(), shutdown: None }
 }
 

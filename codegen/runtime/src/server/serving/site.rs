@@ -56,10 +56,10 @@ pub(super) struct Docs {
 }
 
 impl Site {
-    pub(super) fn new(app: App, contract: Option<Service>) -> Self {
+    pub(super) fn new(app: App) -> Self {
         Self {
+            contract: app.service.clone(),
             app,
-            contract,
             health: None,
             readiness: None,
             is_stopping: AtomicBool::new(false),

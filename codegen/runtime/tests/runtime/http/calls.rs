@@ -147,6 +147,20 @@ async fn a_failed_renewal() {
 }
 
 #[tokio::test(start_paused = true)]
+async fn a_failed_renewal_does_not_deny_the_effect_of_an_earlier_attempt() {
+    let script = Script::new(&[503, 401]);
+    let is_spent = std::sync::atomic::AtomicBool::new(false);
+    let source = TokenSource::renewable(move || {
+        let is_spent = is_spent.swap(true, std::sync::atomic::Ordering::Relaxed);
+        async move { if is_spent { Err(Error::other("no network")) } else { Ok(AccessToken::new("t")) } }
+    });
+    let client = Client::new(script.clone()).with_scheme("bearer", Credential::bearer(source));
+    let error = client.call(ListPetsRequest { cursor: None, limit: None }).await.unwrap_err();
+    assert_eq!((error.kind(), error.is_not_done()), (ErrorKind::Token, false), "{error:?}");
+    assert_eq!(script.attempts(), 2);
+}
+
+#[tokio::test(start_paused = true)]
 async fn retries_of_idempotent_calls() {
     let delete = async |statuses: &[u16]| {
         let script = Script::new(statuses);

@@ -1,9 +1,10 @@
 //! `Debug` output ends up in logs, so it has no credentials.
 
 use super::client::Client;
+use super::operations::ListPetsRequest;
 use super::ping::{PingError, PingResponse};
 use super::wire::exchange;
-use counterpart::client::{DecodeFailure, ReqwestTransport, UndocumentedResponse};
+use counterpart::client::{ErrorKind, ReqwestTransport};
 use counterpart::server::{
     AuthenticationFuture, Call, Caller, Exchange, Failure, Handler, HandlerFuture, Operation,
     Phase, PresentedCredentials, Scheme, SchemeKind, Service, Surface,
@@ -47,16 +48,20 @@ fn clients_show_neither_header_values_nor_more_of_a_url_than_its_origin() {
     }
 }
 
-#[test]
-fn responses_that_the_contract_does_not_describe_show_names_and_lengths() {
-    let status = StatusCode::OK;
-    let undocumented = UndocumentedResponse { status, headers: headers(), body: SECRET.into() };
-    check(&undocumented, r#"{ status: 200, headers: ["x-session"], body: 6 bytes }"#);
-    let sentences = vec!["`id` is required".to_owned()];
-    check(
-        &DecodeFailure { status, headers: headers(), sentences, error: None, body: SECRET.into() },
-        "is required",
-    );
+#[tokio::test]
+async fn responses_that_the_contract_does_not_describe_show_names_and_lengths() {
+    for (status, kind) in [
+        (StatusCode::CREATED, ErrorKind::Undocumented),
+        (StatusCode::OK, ErrorKind::InvalidResponse),
+    ] {
+        let json = [("content-type", "application/json")];
+        let respond = move || async move { (status, headers(), json, SECRET) };
+        let client = Client::new(axum::Router::new().fallback(respond));
+        let error = client.call(ListPetsRequest { cursor: None, limit: None }).await.unwrap_err();
+        assert_eq!(error.kind(), kind);
+        check(&error, r#"headers: ["x-session", "#);
+        check(&error, "body: 6 bytes");
+    }
 
     let mut passed = http::Response::new(Body::from(SECRET.as_bytes().to_vec()));
     *passed.headers_mut() = headers();

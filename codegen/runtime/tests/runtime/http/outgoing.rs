@@ -2,10 +2,10 @@
 
 use super::client::Client;
 use super::operations::{UploadBody, UploadRequest};
-use super::ping::{PingError, PingResponse};
+use super::ping::{PingError, PingRequest, PingResponse};
 use super::shop::Iter;
 use super::types::{Pet, PetName};
-use counterpart::client::{Error, ErrorKind, TestDouble, UndocumentedResponse};
+use counterpart::client::{Error, ErrorKind, TestDouble};
 use counterpart::message::{Request, Write};
 use counterpart::{Lines, bodies, multipart, problem, request, tuple};
 use std::collections::BTreeMap;
@@ -171,8 +171,8 @@ fn problems_show_their_explanation() {
     assert_eq!(problem.to_string(), "out_of_stock (409): Out of stock: 2 are left");
 }
 
-#[test]
-fn undocumented_responses_name_their_code_or_media_type() {
+#[tokio::test]
+async fn undocumented_responses_name_their_code_or_media_type() {
     for (status, media_type, body, rest) in [
         (200, "text/html", "<p>", "200 OK with the media type `text/html`"),
         (
@@ -196,13 +196,12 @@ fn undocumented_responses_name_their_code_or_media_type() {
         ),
         (500, "application/problem+json", r#"{"type":"about:blank"}"#, "500 Internal Server Error"),
     ] {
-        let headers =
-            [(http::header::CONTENT_TYPE, media_type.parse().unwrap())].into_iter().collect();
-        let response =
-            UndocumentedResponse { status: status.try_into().unwrap(), headers, body: body.into() };
-        assert_eq!(
-            response.to_string(),
-            format!("the contract does not document the response {rest}")
-        );
+        let status = http::StatusCode::from_u16(status).unwrap();
+        let respond = move || async move { (status, [("content-type", media_type)], body) };
+        let client = Client::new(axum::Router::new().fallback(respond));
+        let outcome = client.call_as::<PingResponse, PingError>(PingRequest {}).await;
+        let text = outcome.unwrap_err().to_string();
+        let expected = format!("the contract does not document the response {rest}");
+        assert!(text.trim_end_matches(')').ends_with(&expected), "{text}");
     }
 }

@@ -95,9 +95,9 @@ impl Rule {
 #[derive(Debug, Clone, Copy)]
 enum Reading {
     Calls,
-    /// What current generated code calls.
+    /// What generated code calls if the items are in a plain field.
     DecodedItems,
-    /// What crates from 0.1.10 and earlier call.
+    /// What it calls otherwise.
     Items,
     Pages,
 }

@@ -30,7 +30,10 @@ pub struct Running {
 
 impl Running {
     /// No timeout is reached unless `change` shortens it.
-    pub async fn new(app: impl Into<Router>, change: impl FnOnce(&mut ConnectionLimits)) -> Self {
+    pub async fn new(
+        app: impl counterpart::server::Servable,
+        change: impl FnOnce(&mut ConnectionLimits),
+    ) -> Self {
         let mut limits = ConnectionLimits::default();
         (limits.header_timeout, limits.idle_timeout, limits.shutdown_timeout) =
             (NEVER, NEVER, NEVER);
@@ -38,7 +41,10 @@ impl Running {
         Self::with(app, |server| server.with_limits(limits)).await
     }
 
-    pub async fn with(app: impl Into<Router>, change: impl FnOnce(Serve) -> Serve) -> Self {
+    pub async fn with(
+        app: impl counterpart::server::Servable,
+        change: impl FnOnce(Serve) -> Serve,
+    ) -> Self {
         let listener = TcpListener::bind("127.0.0.1:0").await.unwrap();
         let address = listener.local_addr().unwrap();
         let (stop, stopped) = oneshot::channel();

@@ -185,15 +185,7 @@ async fn metrics_name_the_operation() {
 }
 
 #[tokio::test]
-async fn layers_that_a_conversion_adds_are_not_skipped() {
-    struct Guarded<'a>(&'a Service);
-
-    impl From<Guarded<'_>> for Router {
-        fn from(guarded: Guarded<'_>) -> Self {
-            forbid(guarded.0.clone().into())
-        }
-    }
-
-    let server = Running::new(Guarded(&service()), |_| ()).await;
+async fn layers_of_a_router_are_not_skipped() {
+    let server = Running::new(forbid(service().into()), |_| ()).await;
     assert!(server.get("/pets/7").await.starts_with("HTTP/1.1 403 "));
 }

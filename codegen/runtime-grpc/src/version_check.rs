@@ -1,8 +1,7 @@
 //! The check that generated code and this crate have compatible versions.
 
 /// Compiles to nothing if code was generated for this version of the crate, and otherwise fails
-/// with a message that ends in `$fix`. Generated code calls it once, so that a mismatch is one
-/// clear error above many confusing ones.
+/// with a message that ends in `$fix`. Generated code calls it once.
 ///
 /// ```
 /// counterpart_grpc::generated_for!("0.2", "run `cargo xtask regenerate` again");
@@ -22,5 +21,8 @@ macro_rules! generated_for {
             ", but it is compiled with `counterpart-grpc` 0.2: ",
             $fix
         ));
+        // The compiler would go on to report each missing item, and bury the message. A file that it
+        // can't read is the only error that stops it at once.
+        include!("the rest of this generated code");
     };
 }

@@ -160,13 +160,14 @@ fn meets_another_runtime(reader: &Sandbox) {
             text.replace(
                 &format!("generated_for!(\"{version}\""),
                 &format!("generated_for!(\"{other}\""),
-            )
+            ) + "pub use counterpart::RemovedItem;\n"
         });
         let expected = format!(
             "error: this code was generated for `counterpart` {other}, but it is compiled with `counterpart` \
              {version}: run `counterpart generate` again\n"
         );
         assert_eq!(reader.first_error("cargo build --quiet"), expected);
+        reader.run("! cargo build --quiet 2>&1 | grep RemovedItem");
         reader.run("counterpart generate");
     }
 }

@@ -13,7 +13,7 @@
 ///         /// Query parameter `limit`: the maximum number of items.
 ///         pub limit: Option<i32> = query("limit").whole() => optional i32(1, 200) default i32 = 50,
 ///     }
-///     new(kind: String);
+///     new(kind: impl Into<String>) into(kind);
 /// }
 /// ```
 #[doc(hidden)]

@@ -126,9 +126,8 @@ macro_rules! tuple {
 /// with `..Name::new(...)` or `..Default::default()` still compile when an optional property is
 /// added.
 ///
-/// `into` lists the arguments that are converted. Without that list, which earlier interfaces lack,
-/// there is no `new` without arguments. If `into` is followed by a name instead, the arguments are
-/// gathered into a struct of that name, which `new` takes.
+/// `into` lists the arguments that are converted. If `into` is followed by a name instead, the
+/// arguments are gathered into a struct of that name, which `new` takes.
 #[doc(hidden)]
 #[macro_export]
 macro_rules! __constructor {
@@ -172,25 +171,19 @@ macro_rules! __constructor {
         }
     };
     ($name:ident [$($presence:ident $field:ident)*] [$($rest:ident)?]) => {};
-    ($name:ident [$($presence:ident $field:ident)*] [$($rest:ident)?] new()) => {
-        impl Default for $name {
-            #[inline]
-            fn default() -> Self {
-                Self { $($field: None,)* $($rest: Default::default(),)? }
-            }
-        }
-    };
-    ($name:ident [$($presence:ident $field:ident)*] [$($rest:ident)?] new($($given:ident: $type:ty),+) $(into($($converted:ident),* $(,)?))?) => {
+    ($name:ident [$($presence:ident $field:ident)*] [$($rest:ident)?] new($($given:ident: $type:ty),+) into($($converted:ident),* $(,)?)) => {
         impl $name {
             /// Creates a new value from its required fields.
             #[inline]
             #[allow(clippy::too_many_arguments, reason = "the contract requires all of them")]
             pub fn new($($given: $type),+) -> Self {
-                $($(let $converted = $converted.into();)*)?
+                $(let $converted = $converted.into();)*
                 Self { $($field: $crate::__initial!($presence $field),)* $($rest: Default::default(),)? }
             }
         }
     };
+    // Code from 0.1 would fail here, before the compiler reaches its version check.
+    ($name:ident $fields:tt $rest:tt new $arguments:tt) => { $crate::generated_for!("0.1", "regenerate it with Counterpart 0.2"); };
 }
 
 /// Implements `new` for a struct that another macro has declared, with all of these fields. After

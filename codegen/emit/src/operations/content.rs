@@ -2,6 +2,7 @@
 
 use counterpart_model::{Content, Definition, Field, Kind, Media, RequestBody, Shape, Type, Types};
 
+use super::body_kind::kind_call;
 use super::parameter;
 use crate::context::scope::Scope;
 use crate::custom_types::Declared;
@@ -96,7 +97,10 @@ fn content_type(content: &Content, multipart: &str, scope: &mut Scope<'_>) -> Op
 pub(super) fn one_media_type(media: &Media, multipart: &str, scope: &mut Scope<'_>) -> Written {
     let wire = string(&media.media_type);
     let (content, value) = match &media.content {
-        Content::Json(ty) => (format!("json({wire})"), Some(ty)),
+        Content::Json(ty) => {
+            let kind = if scope.sides.client() { kind_call(ty, &scope.contract.types) } else { "" };
+            (format!("json({wire}){kind}"), Some(ty))
+        }
         Content::Form { ty, fields, others } => {
             let fields = self::fields(ty, fields, others.as_ref(), scope);
             (format!("form({wire}, {fields})"), Some(ty))

@@ -4,13 +4,14 @@
 //! |---|---|
 //! | `request.rs`, `responses.rs`, `errors/` | Those three types |
 //! | `parameter.rs` | Parameters, headers and form fields |
-//! | `content.rs`, `bodies.rs`, `json_body.rs`, `xml.rs` | Bodies |
+//! | `content.rs`, `bodies.rs`, `body_kind.rs`, `json_body.rs`, `xml.rs` | Bodies |
 //! | `results.rs`, `signature.rs` | What a handler returns, and what a caller passes and receives |
 //! | `rivals.rs` | Paths that take precedence over an operation's own |
 //! | `policy.rs` | Audit contexts |
 //! | `status.rs`, `traits.rs` | Statuses and derives, which those types share |
 
 pub(crate) mod bodies;
+mod body_kind;
 mod content;
 pub(crate) mod errors;
 mod json_body;

@@ -12,7 +12,7 @@ use super::decoded_limit::{DecodedLimit, Exceeded, within};
 use super::incoming::{Head, Side};
 use crate::json::{DecodeError, Mode};
 use crate::message::fields::{Fields, json_object};
-use crate::message::media::{essence, is_json};
+use crate::message::media::{BodyKind, essence, is_json};
 use crate::message::reader::Faults;
 use crate::message::received::{Message, Received};
 use crate::message::{Format, Media, Reader, ResponseSpec};
@@ -109,27 +109,36 @@ impl Decoding<'_> {
             }
         }
 
-        let Some(text) = self.as_bare_text(message.media) else {
+        let Some(text) = self.as_bare_text(message, visit) else {
             return Err(Refusal::Invalid(faults));
         };
-        // A type that takes any value would also take broken JSON and pages of HTML.
-        let any_object = Received::Json(Bytes::from_static(b"{}"));
-        let sent = std::mem::replace(&mut message.received, any_object);
-        if self.read_as_it_is(message, visit).is_err() {
-            message.received = text;
-            if self.read_as_it_is(message, visit).is_ok() {
-                return Ok(());
-            }
+        let sent = std::mem::replace(&mut message.received, text);
+        if self.read_as_it_is(message, visit).is_ok() {
+            return Ok(());
         }
         message.received = sent;
         Err(Refusal::Invalid(faults))
     }
 
+    /// Returns true if the body's type accepts `content` in this mode, whatever the headers are.
+    pub(super) fn accepts(
+        self,
+        mode: Mode,
+        content: Received,
+        message: &mut Message,
+        visit: Visit<'_>,
+    ) -> bool {
+        let sent = std::mem::replace(&mut message.received, content);
+        let outcome = Self { mode, ..self }.read_as_it_is(message, visit);
+        message.received = sent;
+        !matches!(outcome, Err(Refusal::Invalid(faults)) if faults.content.is_some())
+    }
+
     /// The body as a string, if it may be one without the quotes of JSON. Spring sends strings so,
     /// and springdoc describes them with `*/*`.
-    fn as_bare_text(self, media: usize) -> Option<Received> {
-        let documented = self.spec.media().get(media)?;
-        if !matches!(documented.format, Format::Json) {
+    fn as_bare_text(self, message: &mut Message, visit: Visit<'_>) -> Option<Received> {
+        let documented = self.spec.media().get(message.media)?;
+        if documented.kind == BodyKind::Other {
             return None;
         }
 
@@ -144,7 +153,11 @@ impl Decoding<'_> {
             }
             _ => self.mode.is_tolerant() && is_no_json_value(self.body) && !is_web_page(self.body),
         };
-        if is_text { self.as_text() } else { None }
+        // Unless it's read strictly, an open union takes any text for an unknown variant.
+        let is_string = is_text
+            && (documented.kind != BodyKind::StringUnion
+                || self.accepts(Mode::Strict, self.as_text()?, message, visit));
+        if is_string { self.as_text() } else { None }
     }
 
     pub(super) fn as_text(self) -> Option<Received> {

@@ -3,14 +3,12 @@
 //! It only starts once all readings of `decoding.rs` have failed, so it changes none of their
 //! results. The whole body may stand for `null`, a string or Base64. Otherwise, it's decoded with
 //! [conversions](crate::json::decoding::conversion).
-//!
-//! Generated code doesn't tell the type of a body, so the type is asked which values it accepts.
 
 use super::closest::{has_label, is_problem};
 use super::decoding::{Decoding, Refusal, Visit, is_no_json_value};
 use super::incoming::Side;
 use crate::json::{Mode, encode};
-use crate::message::media::is_json;
+use crate::message::media::{BodyKind, is_json};
 use crate::message::reader::Faults;
 use crate::message::received::{Message, Received};
 use crate::message::{Format, Reader, Statuses};
@@ -59,38 +57,30 @@ impl Decoding<'_> {
 
     /// Returns the value that a body stands for although it isn't JSON.
     fn as_whole_value(self, message: &mut Message, visit: Visit<'_>) -> Option<Received> {
-        let json = |text: &'static str| Received::Json(Bytes::from_static(text.as_bytes()));
-        let mut accepts = |mode, content| {
-            let sent = std::mem::replace(&mut message.received, content);
-            let outcome = Self { mode, ..self }.read_as_it_is(message, visit);
-            message.received = sent;
-            !matches!(outcome, Err(Refusal::Invalid(faults)) if faults.content.is_some())
-        };
-
         if self.head.status == StatusCode::NO_CONTENT {
+            let null = || Received::Json(Bytes::from_static(b"null"));
             // With tolerance, a list would accept `null` too.
-            let is_nullable = self.side == Side::Response && accepts(Mode::Response, json("null"));
-            return is_nullable.then(|| json("null"));
+            let is_nullable =
+                self.side == Side::Response && self.accepts(Mode::Response, null(), message, visit);
+            return is_nullable.then(null);
         }
         // A value couldn't tell its reader that it's still compressed.
         if self.head.headers.get(CONTENT_ENCODING).is_some_and(|coding| coding != "identity") {
             return None;
         }
-        if self.may_be_text() {
-            // Only a plain string needs a conversion to accept a number.
-            let is_plain =
-                accepts(Mode::Converting, json("0.5")) && !accepts(Mode::Tolerant, json("0.5"));
-            // An enum or a format vouches for the text. Base64 doesn't, since many words are valid.
-            let is_string = is_plain
-                || accepts(Mode::Strict, self.as_text()?)
-                    && !accepts(Mode::Strict, json(r#""AA==""#));
-            return self.as_text().filter(|_| is_string);
-        }
 
-        let is_base64 = self.may_be_file()
-            && accepts(Mode::Tolerant, json(r#""AA==""#))
-            && !accepts(Mode::Tolerant, json(r#""!""#));
-        is_base64.then(|| Received::Json(encode(&Base64(self.body.to_vec())).into()))
+        match self.spec.media().get(message.media)?.kind {
+            BodyKind::PlainString if self.may_be_text() => self.as_text(),
+            // An enum or a format vouches for the text. Base64 doesn't, since many words are valid.
+            BodyKind::CheckedString if self.may_be_text() => {
+                let is_valid = self.accepts(Mode::Strict, self.as_text()?, message, visit);
+                self.as_text().filter(|_| is_valid)
+            }
+            BodyKind::Base64 if self.may_be_file() => {
+                Some(Received::Json(encode(&Base64(self.body.to_vec())).into()))
+            }
+            _ => None,
+        }
     }
 
     /// Express labels every string as HTML. A proxy's page has tags.

@@ -73,6 +73,21 @@ impl Format {
     }
 }
 
+/// Which strings a JSON body can be. Servers often send a string without JSON's quotes, and a
+/// client needs this to tell such a body from an error page.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub(crate) enum BodyKind {
+    /// It's never a string, or it's untyped JSON, which could be anything.
+    Other,
+    /// A string without a format.
+    PlainString,
+    /// An enum, or a string with a format.
+    CheckedString,
+    Base64,
+    /// A union that has a string among its variants.
+    StringUnion,
+}
+
 /// A media type and the format of its content.
 #[derive(Debug, Clone, Copy)]
 pub struct Media {
@@ -80,12 +95,38 @@ pub struct Media {
     pub media_type: &'static str,
     /// The format of the content.
     pub format: Format,
+    #[cfg_attr(not(feature = "client"), allow(dead_code, reason = "only clients read it"))]
+    pub(crate) kind: BodyKind,
 }
 
 impl Media {
     /// Combines a media type with the format of its content.
     pub const fn new(media_type: &'static str, format: Format) -> Self {
-        Self { media_type, format }
+        Self { media_type, format, kind: BodyKind::Other }
+    }
+
+    /// States that the JSON is a string without a format.
+    #[must_use]
+    pub const fn plain_string(self) -> Self {
+        Self { kind: BodyKind::PlainString, ..self }
+    }
+
+    /// States that the JSON is an enum, or a string with a format.
+    #[must_use]
+    pub const fn checked_string(self) -> Self {
+        Self { kind: BodyKind::CheckedString, ..self }
+    }
+
+    /// States that the JSON is a Base64 string.
+    #[must_use]
+    pub const fn base64(self) -> Self {
+        Self { kind: BodyKind::Base64, ..self }
+    }
+
+    /// States that the JSON is a union that has a string among its variants.
+    #[must_use]
+    pub const fn string_union(self) -> Self {
+        Self { kind: BodyKind::StringUnion, ..self }
     }
 
     /// The media type to send. A wildcard is replaced by a concrete type.

@@ -8,8 +8,8 @@ macro_rules! __rule {
     (@@ $type:ty; $($rest:tt)*) => { $crate::__rule!(required $type; $($rest)*) };
     // the most common content, as a shared constant
     (required $type:ty; json("application/json")) => { $crate::message::Parameter::JSON };
-    ($presence:ident $type:ty; json($media:literal)) => {
-        $crate::message::Parameter::body(&[$crate::message::Media::new($media, $crate::message::Format::Json)]).$presence()
+    ($presence:ident $type:ty; json($media:literal) $(.$how:ident())*) => {
+        $crate::message::Parameter::body(&[$crate::message::Media::new($media, $crate::message::Format::Json)$(.$how())*]).$presence()
     };
     ($presence:ident $type:ty; json_or_form($media:literal, $form:literal, $fields:expr $(,)?)) => {
         $crate::message::Parameter::body(&[$crate::__media!(; json($media)), $crate::__media!(; form($form, $fields))])
@@ -46,7 +46,7 @@ macro_rules! __rule {
 #[doc(hidden)]
 #[macro_export]
 macro_rules! __media {
-    ($($type:ty)?; json($media:literal)) => { $crate::message::Media::new($media, $crate::message::Format::Json) };
+    ($($type:ty)?; json($media:literal) $(.$how:ident())*) => { $crate::message::Media::new($media, $crate::message::Format::Json)$(.$how())* };
     ($($type:ty)?; form($media:literal, $fields:expr $(,)?)) => { $crate::message::Media::new($media, $crate::message::Format::Form($fields)) };
     ($($type:ty)?; xml($media:literal, $document:expr $(,)?)) => { $crate::message::Media::new($media, $crate::message::Format::Xml($document)) };
     ($($type:ty)?; text($media:literal) $(.$how:ident())*) => { $crate::message::Media::new($media, $crate::message::Format::text()$(.$how())*) };
@@ -66,7 +66,7 @@ macro_rules! __media {
 #[macro_export]
 macro_rules! __read {
     ($r:ident $presence:ident; json $at:tt; value) => { $r.value() };
-    ($r:ident $presence:ident; json $at:tt; $read:ident $(($($arg:tt)*))?) => {
+    ($r:ident $presence:ident; json $at:tt $(.$how:ident())*; $read:ident $(($($arg:tt)*))?) => {
         match $r.content() { Some(value) => value.$read($($($arg)*)?), None => None }
     };
     ($r:ident $presence:ident; json_or_form $($rest:tt)*) => { $crate::__read!($r $presence; json $($rest)*) };
@@ -123,7 +123,7 @@ macro_rules! __taken {
 #[doc(hidden)]
 #[macro_export]
 macro_rules! __write {
-    ($w:ident required; json($media:literal); $value:expr) => { $w.json($media, $value) };
+    ($w:ident required; json($media:literal) $(.$how:ident())*; $value:expr) => { $w.json($media, $value) };
     ($w:ident required; json_or_form($media:literal, $($form:tt)*); $value:expr) => { $w.json($media, $value) };
     ($w:ident required; form($media:literal, $fields:expr $(,)?); $value:expr) => { $w.form($media, const { $fields }, $value) };
     ($w:ident required; xml($media:literal, $document:expr $(,)?); $value:expr) => { $w.xml($media, const { $document }, $value) };

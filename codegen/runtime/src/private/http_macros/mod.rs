@@ -15,6 +15,7 @@
 //! | `problems!`, `by "code"` | the responses of the error enum above it, whose variant is selected by the status and this property |
 //! | `status NotFound` | this variant converts from `status::NotFound` |
 //! | `body Conflict(types::Reason)` | only this variant has that body, so `?` converts it |
+//! | `json(…).plain_string()` | the kind of a body that is a string, which a server may send without quotes |
 //! | `closed` in `multipart!` | a server refuses other parts |
 //! | `group` in `conversions!` | error enums that `?` converts into each other, if their variants follow after `with` |
 //! | `from { GetPetError }` | the group that begins with this enum has no other errors, so `?` converts it into this one |

@@ -20,7 +20,7 @@ request! { pub struct Find: GET "/note" {} }
 responses! { pub enum Anything { "default" Other { status: u16 = status, }, } }
 responses! { pub enum Moved { 307 TemporaryRedirect, } }
 responses! { pub enum Untyped { 200 Ok(Json) = json("application/json") => value, } }
-responses! { pub enum Typed { 200 Ok(String) = json("application/json") => string, } }
+responses! { pub enum Typed { 200 Ok(String) = json("application/json").plain_string() => string, } }
 responses! {
     pub enum AnyFile {
         "default" Other { status: u16 = status, body: Body = bytes("*/*") => required, },

@@ -102,12 +102,12 @@ responses! {
 }
 responses! {
     pub enum AnyString {
-        200 Ok(String) = json("*/*") => string,
+        200 Ok(String) = json("*/*").plain_string() => string,
     }
 }
 responses! {
     pub enum JsonString {
-        200 Ok(String) = json("application/json") => string,
+        200 Ok(String) = json("application/json").plain_string() => string,
     }
 }
 responses! {
@@ -225,6 +225,26 @@ async fn under_a_range_the_label_decides_how_a_string_is_read() {
 
     let broken = Reply::labelled("text/plain", b"{\"a\":");
     assert_eq!(broken.shown::<AnyValue>().await, ["invalid"; 2]);
+}
+
+counterpart::untagged_union! {
+    pub enum DayOrCount one_of else Unrecognized {
+        Day(counterpart::Date) = value,
+        Count(i32) = value,
+    }
+}
+responses! {
+    pub enum AnyUnion {
+        200 Ok(DayOrCount) = json("*/*").string_union() => value,
+    }
+}
+
+#[tokio::test]
+async fn bare_text_is_no_unknown_variant_of_a_union() {
+    for shown in Reply::labelled("text/plain", b"2026-03-04").shown::<AnyUnion>().await {
+        assert!(shown.contains("2026-03-04") && !shown.contains("Unrecognized"), "{shown}");
+    }
+    assert_eq!(Reply::labelled("text/plain", b"Sign in").shown::<AnyUnion>().await, ["invalid"; 2]);
 }
 
 #[tokio::test]

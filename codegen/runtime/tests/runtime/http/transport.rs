@@ -122,7 +122,7 @@ async fn the_base_url_gzip_and_charsets_are_honoured() {
 
 counterpart::responses! {
     pub enum Download {
-        200 Json(String) = json("application/json") => string,
+        200 Json(String) = json("application/json").plain_string() => string,
         201 Bytes(counterpart::Body) = bytes("*/*"),
         202 Lines(counterpart::Lines<String>) = lines("application/json") => string,
     }

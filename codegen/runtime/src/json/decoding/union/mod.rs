@@ -105,16 +105,6 @@ enum Selection {
 
 impl<'t> Value<'t> {
     /// Decodes the variant that a property selects. If it selects none, `otherwise` decides.
-    pub fn selected<T>(
-        self,
-        selector: Selector,
-        otherwise: fn(Self, &[ReadVariant<'t, T>]) -> Option<T>,
-        variants: &[ReadVariant<'t, T>],
-    ) -> Option<T> {
-        self.selected_or(selector, variants, || otherwise(self, variants))
-    }
-
-    /// Like [`selected`](Self::selected), for any kind of variants.
     #[doc(hidden)]
     pub fn selected_or<T, V: Variants<'t, T> + ?Sized>(
         self,

@@ -17,8 +17,9 @@ impl Handler for MockHandler {
         exchange.respond(handle)
     }
 
-    fn authenticate<'a>(&'a self, _: PresentedCredentials<'a>) -> AuthenticationFuture<'a> {
-        Box::pin(std::future::ready(Ok(Caller::new("user", "mock"))))
+    fn authenticate<'a>(&'a self, sent: PresentedCredentials<'a>) -> AuthenticationFuture<'a> {
+        let caller = Caller::new("user", "mock").with_scopes(sent.requirement().scopes);
+        Box::pin(std::future::ready(Ok(caller)))
     }
 }
 

@@ -9,19 +9,6 @@ pub struct RestBindings {
     pub file_descriptor_set: &'static [u8],
     #[doc(hidden)]
     pub bindings: &'static [Binding],
-    #[doc(hidden)]
-    pub defaults: Defaults,
-}
-
-/// The behavior that the interface of a generated crate has without options.
-#[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub enum Defaults {
-    /// That of grpc-gateway, for the interfaces before `v4`: requests are read leniently, a wrong
-    /// method is a 501, metadata has a prefix, the head of a stream waits for its first message,
-    /// and the port serves nothing else.
-    Gateway,
-    /// That which the module `rest` describes.
-    Strict,
 }
 
 /// One rule, which the generator has checked.
@@ -43,8 +30,7 @@ pub struct Binding {
 #[doc(hidden)]
 #[macro_export]
 macro_rules! rest_bindings {
-    ($set:ident; $($rules:tt)*) => { $crate::rest_bindings! { $set, Gateway; $($rules)* } };
-    ($set:ident, $defaults:ident; $($http_method:literal $template:literal => $path:literal $(body $body:literal)? $(response $response:literal)?,)*) => {
+    ($set:ident; $($http_method:literal $template:literal => $path:literal $(body $body:literal)? $(response $response:literal)?,)*) => {
         $crate::RestBindings {
             file_descriptor_set: $set,
             bindings: &[$($crate::__private::Binding {
@@ -54,7 +40,8 @@ macro_rules! rest_bindings {
                 body: ::core::concat!($($body)?),
                 response_body: ::core::concat!($($response)?),
             },)*],
-            defaults: $crate::__private::Defaults::$defaults,
         }
     };
+    // Code from 0.1 would fail here, before the compiler reaches its version check.
+    ($set:ident, $($rest:tt)*) => {{ $crate::generated_for!("0.1", "regenerate it with Counterpart 0.2"); }};
 }

@@ -154,7 +154,7 @@ mod version_check;
 /// Only for generated code.
 #[doc(hidden)]
 pub mod __private {
-    pub use crate::bindings::{Binding, Defaults};
+    pub use crate::bindings::Binding;
     pub use crate::coverage::served_by;
     pub use crate::descriptor_set::DescriptorPart;
     pub use crate::interruption::noticing_cancellation;

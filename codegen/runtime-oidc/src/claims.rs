@@ -67,7 +67,6 @@ pub(crate) fn attach(token: VerifiedToken, roles_pointer: Option<&str>) -> Calle
     let roles = roles_pointer.and_then(|pointer| claims.pointer(pointer));
     let roles = Roles(roles.into_iter().flat_map(strings).map(str::to_owned).collect());
 
-    // Earlier interfaces skip the scope check unless `with_scopes` is called, even with none.
     token.caller.with_scopes(granted_scopes(&claims)).with(roles).with(Claims(claims))
 }
 

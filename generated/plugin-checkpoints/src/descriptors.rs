@@ -42,7 +42,7 @@ pub const FILE_DESCRIPTOR_SET: &[u8] = counterpart_grpc::descriptor_set! {
 
 /// The services' REST routes, based on their `google.api.http` options.
 pub const REST_BINDINGS: counterpart_grpc::RestBindings = counterpart_grpc::rest_bindings! {
-    FILE_DESCRIPTOR_SET, Strict;
+    FILE_DESCRIPTOR_SET;
     "POST" "/provider.checkpoints.v1.Checkpoints/Watch" => "/provider.checkpoints.v1.Checkpoints/Watch" body "*",
     "POST" "/provider.checkpoints.v1.Checkpoints/Acknowledge" => "/provider.checkpoints.v1.Checkpoints/Acknowledge" body "*",
     "POST" "/provider.checkpoints.v1.Checkpoints/Drain" => "/provider.checkpoints.v1.Checkpoints/Drain" body "*",

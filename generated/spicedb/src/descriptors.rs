@@ -102,7 +102,7 @@ pub const FILE_DESCRIPTOR_SET: &[u8] = counterpart_grpc::descriptor_set! {
 
 /// The services' REST routes, based on their `google.api.http` options.
 pub const REST_BINDINGS: counterpart_grpc::RestBindings = counterpart_grpc::rest_bindings! {
-    FILE_DESCRIPTOR_SET, Strict;
+    FILE_DESCRIPTOR_SET;
     "POST" "/authzed.api.v1.PermissionsService/CheckBulkPermissions" => "/authzed.api.v1.PermissionsService/CheckBulkPermissions" body "*",
     "POST" "/authzed.api.v1.PermissionsService/WriteRelationships" => "/authzed.api.v1.PermissionsService/WriteRelationships" body "*",
     "POST" "/authzed.api.v1.PermissionsService/ReadRelationships" => "/authzed.api.v1.PermissionsService/ReadRelationships" body "*",

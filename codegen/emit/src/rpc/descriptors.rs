@@ -92,7 +92,7 @@ fn print_bindings(input: Input<'_>, sheet: &mut Sheet) {
         /// The services' REST routes, based on their `google.api.http` options.
         pub const REST_BINDINGS: counterpart_grpc::RestBindings = \
             counterpart_grpc::rest_bindings! {{
-            FILE_DESCRIPTOR_SET, Strict;
+            FILE_DESCRIPTOR_SET;
             {routes}
         }};
         ",

@@ -5,9 +5,7 @@ use counterpart_model::{Contract, Service};
 use super::fields::{
     Field, field_name, generic_fields, print_impl, router_fields, type_parameters,
 };
-use super::{
-    Needs, dispatch, free_name, handler_impl, has_scopes, own_name, problem_name, server_scope,
-};
+use super::{Needs, dispatch, free_name, handler_impl, own_name, problem_name, server_scope};
 use crate::arrange::served::served;
 use crate::context::layout::Modules;
 use crate::context::scope::Scope;
@@ -110,11 +108,6 @@ fn print_into_service(
 ) {
     scope.module(&format!("{}::surface", modules.root(1)), "SURFACE");
     let service = scope.server_item("Service");
-    let mut options = String::new();
-    if has_scopes(modules.contract) {
-        options += ".require_scopes()";
-    }
-    options += ".limit_decoded_size()";
 
     template!(
         sheet,
@@ -122,7 +115,7 @@ fn print_into_service(
         /// Converts the router into a tower service, which you can also turn into an
         /// `axum::Router`.
         pub fn into_service(self) -> {service} {{
-            {service}::new(&SURFACE, self){options}{leniency}{NO_WRAP}
+            {service}::new(&SURFACE, self){leniency}{NO_WRAP}
         }}
         "
     );

@@ -133,3 +133,12 @@ components: {{ securitySchemes: {{ a: {{ type: http, scheme: bearer }}, b: {{ ty
     let hint = "send `Authorization: Bearer TOKEN`, or the `sid` cookie; any value is accepted";
     assert_eq!(send(&mock, "GET /").await.notes().last(), Some(&hint));
 }
+
+#[tokio::test]
+async fn any_token_has_the_required_scopes() {
+    let mock = mock(&format!(
+        "paths: {{ /: {{ get: {{ security: [{{ a: [read, write] }}], {DONE} }} }} }}
+components: {{ securitySchemes: {{ a: {{ type: openIdConnect, openIdConnectUrl: 'https://id.example' }} }} }}"
+    ));
+    assert_eq!(send(&mock, "GET /\nAuthorization: Bearer a").await.status, 204);
+}

@@ -69,7 +69,6 @@ impl<L, F> Builder<L, F> {
         lenient(),
         prefix_metadata(),
         proto_field_names(),
-        strict(),
         timeout(timeout: Duration),
         with_bindings(bindings: RestBindings),
     }
@@ -158,7 +157,7 @@ impl<L: Clone, F: Clone> Builder<L, F> {
         if let Some(lifecycle) = &self.lifecycle {
             lifecycle.prefer_contract(|path| self.rest.routes.has_exact_get(path));
         }
-        let routes = if self.rest.hides_versions() {
+        let routes = if self.rest.has_later_layers {
             routes.into_axum_router().layer(RestoreVersion(())).into()
         } else {
             routes

@@ -16,7 +16,6 @@ use tonic::{Code, Status};
 
 use super::connect::ConnectCall;
 use super::routes::Route;
-use crate::bindings::Defaults;
 use crate::json::{EncodedJson, Spelling, Unset};
 
 pub(super) fn json_media_type() -> HeaderValue {
@@ -33,18 +32,12 @@ pub(super) fn refusal(status: &Status, connect: Option<&ConnectCall>) -> Respons
 }
 
 /// The response to a request for a path that only has these other methods.
-pub(super) fn wrong_method(
-    allowed: &[&str],
-    defaults: Defaults,
-    connect: Option<&ConnectCall>,
-) -> Response<Body> {
+pub(super) fn wrong_method(allowed: &[&str], connect: Option<&ConnectCall>) -> Response<Body> {
     if let Some(call) = connect {
         return call.unsupported(StatusCode::NOT_IMPLEMENTED);
     }
     let mut response = refusal(&Status::unimplemented("Method Not Allowed"), None);
-    if defaults == Defaults::Strict
-        && let Ok(allowed) = HeaderValue::from_str(&allowed.join(", "))
-    {
+    if let Ok(allowed) = HeaderValue::from_str(&allowed.join(", ")) {
         *response.status_mut() = StatusCode::METHOD_NOT_ALLOWED;
         response.headers_mut().insert(header::ALLOW, allowed);
     }

@@ -15,7 +15,6 @@ use super::merge::merge;
 use super::request::too_large;
 use super::routes::{Matched, Part};
 use super::settings::Settings;
-use super::update_mask::Keys;
 use super::{frames, losses, parameters, update_mask};
 use crate::json::document::{Document, Json};
 use crate::json::{Encoder, MAX_DEPTH};
@@ -35,7 +34,7 @@ impl Source<'_> {
     pub(super) fn encode(&self, body: Vec<u8>) -> Result<Vec<u8>, Status> {
         let route = &self.matched.route;
         let request = route.method.input();
-        if self.is_strict() {
+        if self.settings.is_strict {
             losses::check_query(route, self.query, &self.settings.ignored_parameters)?;
             if route.body.is_none() {
                 losses::check_unused_body(&body)?;
@@ -74,15 +73,10 @@ impl Source<'_> {
         query.len() + self.matched.variables.iter().map(String::len).sum::<usize>()
     }
 
-    fn is_strict(&self) -> bool {
-        self.settings.is_strict(&self.matched.route)
-    }
-
     /// Without one, masks are converted letter by letter.
     fn mask_reader(&self) -> Option<MaskReader> {
-        let route = &self.matched.route;
-        let masks = route.masks.as_ref().filter(|_| self.settings.keeps_keys(route))?;
-        Some(MaskReader { masks: Arc::clone(masks), is_strict: self.is_strict() })
+        let masks = self.matched.route.masks.as_ref()?;
+        Some(MaskReader { masks: Arc::clone(masks), is_strict: self.settings.is_strict })
     }
 
     fn encoder(&self) -> Encoder<'_> {
@@ -145,7 +139,7 @@ impl Source<'_> {
         check_limits(body, self.limit)?;
 
         let parameters = message.encode_to_vec();
-        if self.is_strict() && json.is_some() {
+        if self.settings.is_strict && json.is_some() {
             losses::check_path(route, &body.bytes, &parameters)?;
         }
 
@@ -180,13 +174,12 @@ impl Source<'_> {
             return Ok(Vec::new());
         }
 
-        if self.is_strict() && !part.is_raw(body.parent_message()) {
+        if self.settings.is_strict && !part.is_raw(body.parent_message()) {
             update_mask::check_derivable(mask, body, json)?;
         }
         let Some(json) = json else { return Ok(Vec::new()) };
         parameters.clear_field(mask);
-        let keys = if self.settings.keeps_keys(route) { Keys::Quoted } else { Keys::Bare };
-        update_mask::derive(&route.tables, mask, body, json, keys, self.limit)
+        update_mask::derive(&route.tables, mask, body, json, self.limit)
     }
 }
 

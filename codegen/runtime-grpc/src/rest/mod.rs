@@ -20,13 +20,33 @@
 //! |---|---|
 //! | gRPC or gRPC-Web | Calls the service |
 //! | Connect, with [`accept_connect`](RestLayer::accept_connect) | Calls the method |
-//! | Matches a binding | Calls the method, or 400 if input would be [dropped](RestLayer::strict) |
+//! | Matches a binding | Calls the method, or 400 if input would be [dropped](#rejected-input) |
 //! | Matches a binding's path, but not its HTTP method | 405 |
 //! | Anything else | Falls through to your own routes in tonic's `Routes`, if any |
 //!
 //! Without `accept_connect`, Connect clients still receive errors in Connect's format, and can make
 //! unary JSON calls to methods without a custom route, though `Connect-Timeout-Ms` is ignored.
 //! Their other calls are rejected with an error that points to gRPC-Web.
+//!
+//! # Rejected input
+//!
+//! Unless the server is [`lenient`](RestLayer::lenient), it responds with 400 if any part of a
+//! request wouldn't reach the handler, such as a misspelled field, or if a `PATCH` has no fields to
+//! update. Field names that the message reserves are skipped, since older callers still send
+//! retired fields.
+//!
+//! | Request | Error message |
+//! |---|---|
+//! | `{"titel": "Emma"}` | `titel: unknown field` |
+//! | `{"access": "STAF_ONLY"}` | ``access: `Access` has no value `STAF_ONLY` `` |
+//! | `{"title": "a", "title": "b"}` | `title: it is given more than once` |
+//! | `?validateonly=true` | `the request has no such field` |
+//! | `?validateOnly=true`, with `body: "*"` | `this field belongs in the body` |
+//! | a body for a route without `body`, except `{}` | `this route takes no body` |
+//! | a body whose `name` contradicts the path | `` `name` has another value in the path`` |
+//! | `?pages[1]=a&pages[01]=b` | `it is given more than once` |
+//! | `titel` in an update mask or a read mask | `` `Book` has no field `titel` `` |
+//! | `PATCH` with `{}` and without a mask | `it names no field to update` |
 
 // A request finds its method in `routes`, or else goes to `own_routes`. `request` and `message`
 // build the call from the body and the `parameters`, with `losses` for a strict server, `masks`
@@ -67,9 +87,8 @@ use self::connect::{ConnectCall, Protocol};
 pub(crate) use self::request::{EncodedBy, Translated};
 use self::response::Reply;
 use self::routes::{Matched, Routes, Unmatched};
-use self::settings::{Reading, Settings};
+use self::settings::Settings;
 use crate::RestBindings;
-use crate::bindings::Defaults;
 use crate::json::Names;
 use crate::serving::OwnRoute;
 use crate::shared_port::{bar_from_services, is_grpc};
@@ -83,8 +102,6 @@ type Responding<E> = Pin<Box<dyn Future<Output = Result<http::Response<Body>, E>
 pub struct RestLayer {
     routes: Arc<Routes>,
     settings: Arc<Settings>,
-    /// Those of the first contract, for the requests that belong to no binding.
-    defaults: Defaults,
     /// Whether [`Builder`] has layers that may require HTTP/2 between this one and the program's
     /// own routes.
     has_later_layers: bool,
@@ -93,12 +110,8 @@ pub struct RestLayer {
 impl RestLayer {
     /// Creates a layer from a generated crate's `REST_BINDINGS`.
     pub fn new(bindings: RestBindings) -> Self {
-        let layer = Self {
-            routes: Arc::default(),
-            settings: Arc::default(),
-            defaults: bindings.defaults,
-            has_later_layers: false,
-        };
+        let layer =
+            Self { routes: Arc::default(), settings: Arc::default(), has_later_layers: false };
         layer.with_bindings(bindings)
     }
 
@@ -132,8 +145,8 @@ impl RestLayer {
     /// For a page on another origin, pass a CORS layer to [`Builder::front_layer`]. To let the page
     /// read metadata, expose its names, with `trailer-` in front of a unary call's trailers.
     ///
-    /// - JSON requests follow [`strict`](Self::strict) and [`lenient`](Self::lenient). Use
-    ///   `lenient` if clients may have newer protos than the server. Responses omit default values.
+    /// - JSON requests are checked like REST requests, so use [`lenient`](Self::lenient) if clients
+    ///   may have newer protos than the server. Responses omit default values.
     /// - With the `gzip` feature, requests may be compressed. Responses never are.
     /// - The service's `max_decoding_message_size` limits each message, both before and after
     ///   decompression. A larger one fails with `out_of_range`.
@@ -160,34 +173,11 @@ impl RestLayer {
         self.with(|settings| settings.timeout = Some(timeout))
     }
 
-    /// Responds with 400 if any part of a request wouldn't reach the handler, such as a misspelled
-    /// field, or if a `PATCH` has no fields to update.
-    ///
-    /// This is the default. Field names that the message reserves are skipped, since older callers
-    /// still send retired fields.
-    ///
-    /// | Request | Error message |
-    /// |---|---|
-    /// | `{"titel": "Emma"}` | `titel: unknown field` |
-    /// | `{"access": "STAF_ONLY"}` | ``access: `Access` has no value `STAF_ONLY` `` |
-    /// | `{"title": "a", "title": "b"}` | `title: it is given more than once` |
-    /// | `?validateonly=true` | `the request has no such field` |
-    /// | `?validateOnly=true`, with `body: "*"` | `this field belongs in the body` |
-    /// | a body for a route without `body`, except `{}` | `this route takes no body` |
-    /// | a body whose `name` contradicts the path | `` `name` has another value in the path`` |
-    /// | `?pages[1]=a&pages[01]=b` | `it is given more than once` |
-    /// | `titel` in an update mask or a read mask | `` `Book` has no field `titel` `` |
-    /// | `PATCH` with `{}` and without a mask | `it names no field to update` |
-    #[must_use]
-    pub fn strict(self) -> Self {
-        self.with(|settings| settings.reading = Some(Reading::Strict))
-    }
-
-    /// Ignores the input that [`strict`](Self::strict) would reject, as grpc-gateway does. Note
-    /// that a request with a misspelled `validateOnly` is then carried out for real.
+    /// Ignores [input that wouldn't reach the handler](self#rejected-input), as grpc-gateway does.
+    /// Note that a request with a misspelled `validateOnly` is then carried out for real.
     #[must_use]
     pub fn lenient(self) -> Self {
-        self.with(|settings| settings.reading = Some(Reading::Lenient))
+        self.with(|settings| settings.is_strict = false)
     }
 
     /// Allows a query parameter that isn't a request field, such as a `key` already checked by a
@@ -214,10 +204,6 @@ impl RestLayer {
     fn with(mut self, change: impl FnOnce(&mut Settings)) -> Self {
         change(Arc::make_mut(&mut self.settings));
         self
-    }
-
-    fn hides_versions(&self) -> bool {
-        self.has_later_layers && self.defaults == Defaults::Strict
     }
 }
 
@@ -271,9 +257,8 @@ where
     fn dispatch(&mut self, mut request: http::Request<Body>) -> Responding<S::Error> {
         let layer = &self.layer;
         let mut inner = Timed { service: &mut self.inner, timeout: layer.settings.timeout };
-        let shares_port = layer.defaults == Defaults::Strict;
 
-        if shares_port && is_grpc_web(request.headers()) {
+        if is_grpc_web(request.headers()) {
             // Later layers receive gRPC, which needs this version.
             *request.version_mut() = http::Version::HTTP_2;
             let responding = GrpcWebLayer::new().layer(inner).call(request);
@@ -309,12 +294,10 @@ where
         };
         let connect = ConnectCall::of_request(&request);
         match unmatched {
-            Unmatched::Method(allowed, defaults) => {
-                respond(error::wrong_method(&allowed, defaults, connect.as_ref()))
-            }
-            Unmatched::Path if shares_port => {
+            Unmatched::Method(allowed) => respond(error::wrong_method(&allowed, connect.as_ref())),
+            Unmatched::Path => {
                 bar_from_services(&mut request);
-                if layer.hides_versions() {
+                if layer.has_later_layers {
                     own_routes::hide_version(&mut request);
                 }
                 let responding = inner.call(request);
@@ -322,7 +305,6 @@ where
                     Ok(own_routes::convert(responding.await.map_err(Into::into), connect.as_ref()))
                 })
             }
-            Unmatched::Path => respond(error::not_found(connect.as_ref())),
         }
     }
 }

@@ -88,7 +88,7 @@ pub(super) fn to_grpc(
 
     let reading = async move {
         let limit = limit.get();
-        let body = if matched.route.body.is_some() || settings.is_strict(&matched.route) {
+        let body = if matched.route.body.is_some() || settings.is_strict {
             read_body(body, limit, settings.body_timeout).await?
         } else {
             Vec::new()

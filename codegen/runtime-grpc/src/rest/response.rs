@@ -25,7 +25,6 @@ use super::error::{self, internal, json_media_type};
 use super::frames::{Messages, Received};
 use super::routes::{Part, Route};
 use super::settings::Settings;
-use crate::bindings::Defaults;
 use crate::json::{EncodedJson, Unset};
 use crate::proxies::disable_buffering;
 
@@ -111,7 +110,7 @@ impl Reply {
     pub(super) fn failure(&self, status: &Status) -> Response<Body> {
         let mut head = error::head(status);
         // In gRPC, a call that fails at once has its headers in the status.
-        if !self.settings.prefixes_metadata(&self.route) {
+        if !self.settings.prefixes_metadata {
             self.add_headers(&mut head, status.metadata().as_ref());
         }
         self.finish(head, error_bytes(self, status), status)
@@ -122,7 +121,7 @@ impl Reply {
     async fn receive_first(&self, messages: &mut Messages) -> Option<Received> {
         let route = &self.route;
         let has_lines = route.method.is_server_streaming() && !is_raw(route);
-        if has_lines && route.defaults == Defaults::Strict {
+        if has_lines {
             tokio::time::timeout(EARLY_ERROR_WAIT, messages.receive()).await.ok()
         } else {
             Some(messages.receive().await)
@@ -159,7 +158,7 @@ impl Reply {
         // A handler can compress its download, but not the JSON that is written here.
         let is_download = is_raw(&self.route) && response.status().is_success();
         let has_prefix = |name: &str| {
-            self.settings.prefixes_metadata(&self.route)
+            self.settings.prefixes_metadata
                 || CONNECTION_FIELDS.contains(&name)
                 || (name == "content-encoding" && !is_download)
         };
@@ -261,7 +260,7 @@ fn content(reply: &Reply, encoded: Bytes) -> Result<Content, Status> {
         if route.method.is_server_streaming() { ("{\"result\":", "}\n") } else { ("", "") };
     let mut bytes = Vec::with_capacity(512);
     bytes.extend_from_slice(before.as_bytes());
-    let spelling = reply.settings.spelling(route);
+    let spelling = reply.settings.spelling();
     let json = EncodedJson::new(&route.tables, &descriptor, &encoded, Unset::Write)
         .with_spelling(spelling);
     let field = match &route.response_body {
@@ -290,7 +289,7 @@ fn error_bytes(reply: &Reply, status: &Status) -> Bytes {
     let json = if reply.is_connect {
         connect::error_json(status)
     } else {
-        error::to_json(status, route, reply.settings.spelling(route))
+        error::to_json(status, route, reply.settings.spelling())
     };
     if route.method.is_server_streaming() {
         format!("{}\n", json!({ "error": json })).into()

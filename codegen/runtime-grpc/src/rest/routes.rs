@@ -8,7 +8,7 @@ use prost_reflect::{DescriptorPool, FieldDescriptor, MessageDescriptor, MethodDe
 use tonic::codegen::http::{Method, Uri};
 
 use super::masks::{Clues, Masks, is_read_mask, mask_fields};
-use crate::bindings::{Binding, Defaults, RestBindings};
+use crate::bindings::{Binding, RestBindings};
 use crate::json::Tables;
 
 /// The `kind` of a custom rule that accepts every HTTP method.
@@ -42,8 +42,6 @@ pub(super) struct Route {
     /// The field of a `PATCH` request that lists the properties of the body.
     pub(super) update_mask: Option<FieldDescriptor>,
     pub(super) masks: Option<Arc<Masks>>,
-    /// Those of its own contract. A server can have several.
-    pub(super) defaults: Defaults,
 }
 
 #[derive(Debug)]
@@ -60,8 +58,8 @@ pub(super) struct Matched {
 
 pub(super) enum Unmatched {
     Path,
-    /// The path has only these HTTP methods, and the defaults of its most specific route.
-    Method(Vec<&'static str>, Defaults),
+    /// The path has only these HTTP methods.
+    Method(Vec<&'static str>),
 }
 
 impl Routes {
@@ -70,7 +68,7 @@ impl Routes {
             .expect("the generator has compiled the protos");
         let tables = Arc::new(Tables::new(&pool));
         for binding in contract.bindings {
-            let route = Route::new(binding, &pool, Arc::clone(&tables), contract.defaults);
+            let route = Route::new(binding, &pool, Arc::clone(&tables));
             let route = Arc::new(route.expect("the generator has checked the rule"));
             self.by_grpc_path.entry(binding.grpc_path).or_insert_with(|| Arc::clone(&route));
             self.sorted.push(route);
@@ -98,9 +96,8 @@ impl Routes {
         let mut with_verb = self.sorted.iter().take_while(|route| route.template.verb.is_some());
         let has_verb =
             path.contains(':') && with_verb.any(|route| route.template.capture(path).is_some());
-        let candidates = self.sorted.iter().filter(|route| {
-            !has_verb || route.template.verb.is_some() || route.defaults == Defaults::Gateway
-        });
+        let candidates =
+            self.sorted.iter().filter(|route| !has_verb || route.template.verb.is_some());
 
         let has_method =
             |route: &&Arc<Route>| [method.as_str(), ANY_METHOD].contains(&route.http_method);
@@ -111,20 +108,17 @@ impl Routes {
             }
         }
 
-        let others = || candidates.clone().filter(|route| route.template.capture(path).is_some());
-        let Some(first) = others().next() else { return Err(Unmatched::Path) };
-        let allowed: BTreeSet<_> = others().map(|route| route.http_method).collect();
-        Err(Unmatched::Method(allowed.into_iter().collect(), first.defaults))
+        let others = candidates.filter(|route| route.template.capture(path).is_some());
+        let allowed: BTreeSet<_> = others.map(|route| route.http_method).collect();
+        if allowed.is_empty() {
+            return Err(Unmatched::Path);
+        }
+        Err(Unmatched::Method(allowed.into_iter().collect()))
     }
 }
 
 impl Route {
-    fn new(
-        binding: &Binding,
-        pool: &DescriptorPool,
-        tables: Arc<Tables>,
-        defaults: Defaults,
-    ) -> Option<Self> {
+    fn new(binding: &Binding, pool: &DescriptorPool, tables: Arc<Tables>) -> Option<Self> {
         let (service, name) = binding.grpc_path.strip_prefix('/')?.split_once('/')?;
         let service = pool.get_service_by_name(service)?;
         let method = service.methods().find(|method| method.name() == name)?;
@@ -137,7 +131,7 @@ impl Route {
             if binding.body.is_empty() { None } else { Some(Part::new(&request, binding.body)?) };
         let update_mask = match &body {
             Some(Part::Field(field)) if binding.http_method == "PATCH" => {
-                update_mask(&request, field, defaults)
+                update_mask(&request, field)
             }
             _ => None,
         };
@@ -160,7 +154,6 @@ impl Route {
             response_body,
             update_mask,
             masks,
-            defaults,
         })
     }
 }
@@ -215,14 +208,9 @@ pub(super) fn fields_along(
 
 /// The only `FieldMask` of a request whose body is a message. A `read_mask` concerns the response,
 /// although grpc-gateway counts it.
-fn update_mask(
-    request: &MessageDescriptor,
-    body: &FieldDescriptor,
-    defaults: Defaults,
-) -> Option<FieldDescriptor> {
+fn update_mask(request: &MessageDescriptor, body: &FieldDescriptor) -> Option<FieldDescriptor> {
     single_message(body)?;
-    let counts = |mask: &FieldDescriptor| defaults == Defaults::Gateway || !is_read_mask(mask);
-    let mut masks = mask_fields(request).filter(|field| field != body && counts(field));
+    let mut masks = mask_fields(request).filter(|field| field != body && !is_read_mask(field));
     let first = masks.next();
     first.filter(|_| masks.next().is_none())
 }

@@ -1,6 +1,5 @@
 //! Derives the update mask of a `PATCH` request from the properties of its body.
 
-use std::borrow::Cow;
 use std::ops::Range;
 
 use prost_reflect::{FieldDescriptor, Value};
@@ -14,15 +13,6 @@ use super::routes::find_field;
 use crate::json::document::Json;
 use crate::json::wire::{Content, OpenRecord};
 use crate::json::{Encoder, Tables, Unknown, is_reserved_name};
-
-/// How the keys of a `Struct` are written in a path.
-#[derive(Clone, Copy)]
-pub(super) enum Keys {
-    /// In backticks, if they could be taken for several keys or for a wildcard.
-    Quoted,
-    /// As they are, which is what grpc-gateway does.
-    Bare,
-}
 
 /// Returns true if the caller has sent a mask.
 pub(super) fn has_paths(mask: &Value) -> bool {
@@ -49,18 +39,10 @@ pub(super) fn derive(
     mask: &FieldDescriptor,
     body: &FieldDescriptor,
     json: &Json<'_>,
-    keys: Keys,
     limit: usize,
 ) -> Result<Vec<u8>, Status> {
-    let mut paths = Paths {
-        tables,
-        text: String::new(),
-        found: Vec::new(),
-        retired: None,
-        size: 0,
-        limit,
-        keys,
-    };
+    let mut paths =
+        Paths { tables, text: String::new(), found: Vec::new(), retired: None, size: 0, limit };
     paths.visit("", &Scope::of_field(body), json)?;
     let Paths { text, mut found, retired, .. } = paths;
     let path = |range: &Range<usize>| text.as_bytes().get(range.clone()).unwrap_or_default();
@@ -94,7 +76,6 @@ struct Paths<'t> {
     /// Each path repeats the names of its outer properties, so a small body can have a huge mask.
     size: usize,
     limit: usize,
-    keys: Keys,
 }
 
 impl Paths<'_> {
@@ -135,10 +116,7 @@ impl Paths<'_> {
                 }
                 self.visit(&inside(field.name()), &Scope::of_field(&field), &value)?;
             } else {
-                let key = match self.keys {
-                    Keys::Quoted => quoted(name),
-                    Keys::Bare => Cow::Borrowed(name),
-                };
+                let key = quoted(name);
                 self.visit(&inside(&key), scope, &value)?;
             }
         }

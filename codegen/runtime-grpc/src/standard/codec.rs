@@ -91,9 +91,9 @@ impl Shape {
     pub(super) fn client_codec<S, R>(
         self,
         path: &'static str,
-        limit: Option<DecodedLimit>,
+        limit: DecodedLimit,
     ) -> SizedCodec<S, R> {
-        let limit = limit.map(|limit| MethodLimit {
+        let limit = Some(MethodLimit {
             limit,
             path: PathAndQuery::from_static(path),
             direction: Direction::Response,
@@ -110,10 +110,10 @@ impl Shape {
     pub(super) fn server_codec<S, R>(
         self,
         path: Option<&PathAndQuery>,
-        limit: Option<DecodedLimit>,
+        limit: DecodedLimit,
         corrupt_code: Code,
     ) -> SizedCodec<S, R> {
-        let limit = limit.zip(path).map(|(limit, path)| MethodLimit {
+        let limit = path.map(|path| MethodLimit {
             limit,
             path: path.clone(),
             direction: Direction::Request,
@@ -245,6 +245,7 @@ mod tests {
     use tonic_prost::ProstDecoder;
 
     use super::*;
+    use crate::standard::decoded_size::MessageSizes;
 
     #[derive(Clone, PartialEq, Message)]
     struct Upload {
@@ -255,7 +256,10 @@ mod tests {
     }
 
     fn decoder() -> LimitedDecoder<Upload> {
-        Shape::DUPLEX.server_codec::<(), _>(None, None, Code::Internal).decoder()
+        static SIZES: MessageSizes = MessageSizes::new(&[]);
+        Shape::DUPLEX
+            .server_codec::<(), _>(None, DecodedLimit::new(&SIZES), Code::Internal)
+            .decoder()
     }
 
     fn upload(part_length: usize) -> Upload {

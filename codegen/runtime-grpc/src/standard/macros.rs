@@ -227,11 +227,11 @@ macro_rules! routes {
 }
 
 /// Declares `Client` with its constructors and settings. With published versions, the constructors
-/// take one. `, with_decoded_limit by SIZES` limits decoded responses, and names the setter.
+/// take one. `, with_decoded_limit by SIZES` names that setter and the sizes of the messages.
 #[doc(hidden)]
 #[macro_export]
 macro_rules! standard_client {
-    ($(#[$docs:meta])* Client $(for $current:path)? $(, $set_limit:ident by $sizes:path)?) => {
+    ($(#[$docs:meta])* Client $(for $current:path)?, $set_limit:ident by $sizes:path) => {
         $(#[$docs])*
         #[derive(Debug, Clone)]
         pub struct Client<T = $crate::standard::Channel>($crate::standard::__private::Client<T>);
@@ -239,14 +239,12 @@ macro_rules! standard_client {
         impl<T: $crate::standard::Transport> Client<T> {
             /// Creates a client that sends requests over a channel or another transport.
             pub fn new(transport: T $(, _version: impl $current)?) -> Self {
-                Self($crate::standard::__private::Client::new(transport, ::core::default::Default::default())
-                    $(.with_decoded_limit(&$sizes, ::core::option::Option::None))?)
+                Self($crate::standard::__private::Client::new(transport, ::core::default::Default::default(), &$sizes))
             }
 
             /// Like `new`, but for transports that require a scheme and authority on every request.
             pub fn with_origin(transport: T, origin: $crate::standard::__private::Uri $(, _version: impl $current)?) -> Self {
-                Self($crate::standard::__private::Client::new(transport, origin)
-                    $(.with_decoded_limit(&$sizes, ::core::option::Option::None))?)
+                Self($crate::standard::__private::Client::new(transport, origin, &$sizes))
             }
 
             /// Returns a client with the given timeout for all calls, including streams. Pass
@@ -297,15 +295,13 @@ macro_rules! standard_client {
                 self
             }
 
-            $(
-                /// Limits how many bytes an incoming message may allocate for lists, maps and
-                /// boxes. Messages over the limit fail with `OUT_OF_RANGE` before they're decoded.
-                /// The default is 128 MiB.
-                #[must_use]
-                pub fn $set_limit(self, bytes: usize) -> Self {
-                    Self(self.0.with_decoded_limit(&$sizes, ::core::option::Option::Some(bytes)))
-                }
-            )?
+            /// Limits how many bytes an incoming message may allocate for lists, maps and boxes.
+            /// Messages over the limit fail with `OUT_OF_RANGE` before they're decoded. The default
+            /// is 128 MiB.
+            #[must_use]
+            pub fn $set_limit(self, bytes: usize) -> Self {
+                Self(self.0.with_decoded_limit(bytes))
+            }
 
             /// Sets the maximum size of an outgoing message, in bytes. There's no limit by default.
             #[must_use]
@@ -316,6 +312,8 @@ macro_rules! standard_client {
             }
         }
     };
+    // Code from 0.1 would fail here, before the compiler reaches its version check.
+    ($(#[$docs:meta])* Client $(for $current:path)?) => { $crate::generated_for!("0.1", "regenerate it with Counterpart 0.2"); };
 }
 
 /// Names a method for a client: `method!("/etcdserverpb.KV/Put")`, or `method!("…" within 60)` with

@@ -45,9 +45,7 @@ pub use self::connection::server;
 #[cfg(feature = "client")]
 pub use self::connection::{ConnectError, connect, endpoint};
 pub use self::error::{MethodError, Problem, StatusError, details};
-pub use self::server::{
-    Call, Failure, Internal, Interrupted, Receiver, Sender, Server, SharedHandlers,
-};
+pub use self::server::{Call, Failure, Internal, Interrupted, Receiver, Sender, Server};
 #[cfg(feature = "server")]
 pub use crate::listener::incoming;
 #[cfg(feature = "metrics")]

@@ -3,7 +3,9 @@
 use std::sync::Arc;
 use std::time::Duration;
 
-use counterpart_grpc::standard::__private::{Client, Exchange, ResponseFuture, Routes};
+use counterpart_grpc::standard::__private::{
+    Client, Exchange, MessageSizes, ResponseFuture, Routes,
+};
 use counterpart_grpc::standard::{Call, Failure, Messages, Request, Sender, Server, StatusError};
 use counterpart_grpc::{Inbound, Outcome, method};
 use counterpart_test_support::collector::Span;
@@ -47,7 +49,8 @@ async fn greet_and_echo(
 }
 
 fn client() -> Client<Server<Echo>> {
-    Client::new(Server::new(Echo), "https://shop:8443".parse().unwrap())
+    static SIZES: MessageSizes = MessageSizes::new(&[]);
+    Client::new(Server::new(Echo, &SIZES), "https://shop:8443".parse().unwrap(), &SIZES)
 }
 
 /// Returns true if the call succeeds.

@@ -29,7 +29,7 @@ pub struct Context {
     pub(super) deadline: Option<Instant>,
     pub(super) checks_responses: bool,
     pub(super) mode: Mode,
-    pub(super) decoded_limit: Option<usize>,
+    pub(super) decoded_limit: usize,
     /// Set if the handler reads the body, or parts of it.
     pub(super) body_watch: OnceLock<Arc<Watch>>,
     pub(super) skipped_router: Option<SkippedRouter>,
@@ -60,7 +60,7 @@ impl Room for Context {
     }
 
     fn limit(&self) -> Option<usize> {
-        self.decoded_limit
+        Some(self.decoded_limit)
     }
 }
 
@@ -68,7 +68,7 @@ impl Room for Context {
 #[derive(Debug)]
 pub(super) struct ItemRoom {
     reservation: Option<Arc<Reservation>>,
-    limit: Option<usize>,
+    limit: usize,
 }
 
 impl Room for ItemRoom {
@@ -83,7 +83,7 @@ impl Room for ItemRoom {
     }
 
     fn limit(&self) -> Option<usize> {
-        self.limit
+        Some(self.limit)
     }
 }
 
@@ -120,10 +120,8 @@ impl Context {
         })
     }
 
-    /// `None` if nothing limits the items.
-    pub(super) fn room_for_items(&self) -> Option<ItemRoom> {
-        let room = ItemRoom { reservation: self.reservation().cloned(), limit: self.decoded_limit };
-        (room.reservation.is_some() || room.limit.is_some()).then_some(room)
+    pub(super) fn room_for_items(&self) -> ItemRoom {
+        ItemRoom { reservation: self.reservation().cloned(), limit: self.decoded_limit }
     }
 
     #[cfg(feature = "serve")]

@@ -222,7 +222,7 @@ impl<'a> Pipeline<'a> {
             let outcome =
                 self.in_time(guarded(|| self.inner.handler.authenticate(credentials))).await?;
             match outcome? {
-                Ok(caller) if self.has_scopes(&caller, required) => {
+                Ok(caller) if required.iter().all(|scope| caller.has_scope(scope)) => {
                     self.caller = caller;
                     return Ok(());
                 }
@@ -256,11 +256,6 @@ impl<'a> Pipeline<'a> {
                  granted ones with `Caller::with_scopes`"
             );
         }
-    }
-
-    fn has_scopes(&self, caller: &Caller, required: &[&str]) -> bool {
-        let is_trusted = caller.scopes().is_none() && !self.inner.requires_scopes;
-        is_trusted || required.iter().all(|scope| caller.has_scope(scope))
     }
 
     /// Limits code of the application to the deadline of the request.
@@ -445,9 +440,8 @@ impl<'a> Pipeline<'a> {
             }
             format if format.is_streamed() => {
                 if let Some(body) = self.take_stream()? {
-                    if !matches!(format, Format::Bytes)
-                        && let Some(room) = self.context.room_for_items()
-                    {
+                    if !matches!(format, Format::Bytes) {
+                        let room = self.context.room_for_items();
                         self.context.watch_body().set_room(Arc::new(room));
                     }
                     self.set_content(Received::streamed(body, Some(sent)));

@@ -53,13 +53,9 @@ pub(super) struct Inner {
     /// The type of the router, by which `counterpart coverage` recognizes test doubles.
     router_type: &'static str,
     pub(super) options: Options,
-    /// Applies if the options have none, so that replacing them does not remove it.
-    default_decoded_limit: Option<usize>,
     /// Only tolerant services and receivers of webhooks are not strict.
     pub(super) mode: Mode,
-    /// True if a caller whose scopes are not stated has none.
-    pub(super) requires_scopes: bool,
-    /// Set once the log has explained a 403 for such a caller.
+    /// Set once the log has explained a 403 for a caller whose authenticator reported no scopes.
     pub(super) has_explained_scopes: Arc<AtomicBool>,
     layers: Layers,
     on_refusal: Option<Arc<RefusalHook>>,
@@ -93,7 +89,6 @@ impl Service {
         let options = Options::default();
         let layers = Vec::new();
         let on_refusal = None;
-        let requires_scopes = false;
         let has_explained_scopes = Arc::default();
         let inner = Inner {
             surface,
@@ -104,25 +99,12 @@ impl Service {
             handler,
             router_type,
             options,
-            default_decoded_limit: None,
             mode: Mode::Strict,
-            requires_scopes,
             has_explained_scopes,
             layers,
             on_refusal,
         };
         Self { inner: Arc::new(inner) }
-    }
-
-    /// Enforces scopes for every caller, treating callers created without
-    /// [`Caller::with_scopes`](super::Caller::with_scopes) as having none. Without this, the
-    /// authenticator is trusted to have checked their scopes.
-    ///
-    /// Generated routers call this automatically. The first time such a caller gets a 403, the
-    /// server logs an explanation.
-    #[must_use]
-    pub fn require_scopes(self) -> Self {
-        self.change(|inner| inner.requires_scopes = true)
     }
 
     /// Accepts these unambiguous deviations from the document, which real clients send:
@@ -218,13 +200,6 @@ impl Service {
     #[must_use]
     pub fn read_as_tolerant_client(self) -> Self {
         self.change(|inner| inner.mode = Mode::Tolerant)
-    }
-
-    /// Gives [`Options::decoded_limit`] its default. Generated routers call this.
-    #[doc(hidden)]
-    #[must_use]
-    pub fn limit_decoded_size(self) -> Self {
-        self.change(|inner| inner.default_decoded_limit = Some(DECODED_LIMIT))
     }
 
     /// Replaces the default options.
@@ -509,7 +484,7 @@ impl Service {
                 Mode::Lenient if is_patch(&parts) => Mode::LenientPatch,
                 mode => mode,
             },
-            decoded_limit: inner.options.decoded_limit.or(inner.default_decoded_limit),
+            decoded_limit: inner.options.decoded_limit.unwrap_or(DECODED_LIMIT),
             body_watch: OnceLock::new(),
             reservation: OnceLock::new(),
             skipped_router,

@@ -81,7 +81,7 @@ where
 {
     /// Converts the router into a tower service, which you can also turn into an `axum::Router`.
     pub fn into_service(self) -> Service {
-        Service::new(&SURFACE, self).limit_decoded_size()
+        Service::new(&SURFACE, self)
     }
 
     /// Maps errors of type `E`, which handlers propagate with `?`, to the contract's documented

@@ -140,40 +140,6 @@ impl<H: PartialHandlers> Handlers for H {
 }
 
 #[diagnostic::do_not_recommend]
-impl<H: Handlers> Handlers for grpc::SharedHandlers<H> {
-    fn watch(
-        &self,
-        call: grpc::Call,
-        request: types::provider::checkpoints::v1::WatchRequest,
-        responses: grpc::Sender<types::provider::checkpoints::v1::WatchResponse>,
-    ) -> impl Future<Output = Result<(), grpc::Failure<WatchError>>> + Send {
-        Handlers::watch(&*self.0, call, request, responses)
-    }
-
-    fn acknowledge(
-        &self,
-        call: grpc::Call,
-        request: types::provider::checkpoints::v1::AcknowledgeRequest,
-    ) -> impl Future<
-        Output = Result<
-            types::provider::checkpoints::v1::AcknowledgeResponse, grpc::Failure<AcknowledgeError>,
-        >
-    > + Send {
-        Handlers::acknowledge(&*self.0, call, request)
-    }
-
-    fn drain(
-        &self,
-        call: grpc::Call,
-        request: types::provider::checkpoints::v1::DrainRequest,
-    ) -> impl Future<
-        Output = Result<types::provider::checkpoints::v1::DrainResponse, grpc::Failure<DrainError>>
-    > + Send {
-        Handlers::drain(&*self.0, call, request)
-    }
-}
-
-#[diagnostic::do_not_recommend]
 impl<H: Handlers> Handlers for ::std::sync::Arc<H> {
     fn watch(
         &self,
@@ -210,9 +176,7 @@ impl<H: Handlers> Handlers for ::std::sync::Arc<H> {
 /// Creates a service that you can pass to `grpc::server().add_service(…)`, or directly to a client
 /// in tests.
 pub fn service<H: Handlers>(handlers: H) -> grpc::Server<Routes<H>> {
-    grpc::Server::new(Routes(handlers))
-        .mask_backend_statuses()
-        .with_message_sizes(&super::super::descriptors::MESSAGE_SIZES)
+    grpc::Server::new(Routes(handlers), &super::super::descriptors::MESSAGE_SIZES)
 }
 
 counterpart_grpc::routes! {

@@ -130,40 +130,6 @@ impl<H: PartialHandlers> Handlers for H {
 }
 
 #[diagnostic::do_not_recommend]
-impl<H: Handlers> Handlers for grpc::SharedHandlers<H> {
-    fn check_bulk_permissions(
-        &self,
-        call: grpc::Call,
-        request: types::authzed::api::v1::CheckRequest,
-    ) -> impl Future<
-        Output =
-            Result<types::authzed::api::v1::CheckResponse, grpc::Failure<CheckBulkPermissionsError>>
-    > + Send {
-        Handlers::check_bulk_permissions(&*self.0, call, request)
-    }
-
-    fn write_relationships(
-        &self,
-        call: grpc::Call,
-        request: types::authzed::api::v1::WriteRequest,
-    ) -> impl Future<
-        Output =
-            Result<types::authzed::api::v1::WriteResponse, grpc::Failure<WriteRelationshipsError>>
-    > + Send {
-        Handlers::write_relationships(&*self.0, call, request)
-    }
-
-    fn read_relationships(
-        &self,
-        call: grpc::Call,
-        request: types::authzed::api::v1::ReadRequest,
-        responses: grpc::Sender<types::authzed::api::v1::ReadResponse>,
-    ) -> impl Future<Output = Result<(), grpc::Failure<ReadRelationshipsError>>> + Send {
-        Handlers::read_relationships(&*self.0, call, request, responses)
-    }
-}
-
-#[diagnostic::do_not_recommend]
 impl<H: Handlers> Handlers for ::std::sync::Arc<H> {
     fn check_bulk_permissions(
         &self,
@@ -200,9 +166,7 @@ impl<H: Handlers> Handlers for ::std::sync::Arc<H> {
 /// Creates a service that you can pass to `grpc::server().add_service(…)`, or directly to a client
 /// in tests.
 pub fn service<H: Handlers>(handlers: H) -> grpc::Server<Routes<H>> {
-    grpc::Server::new(Routes(handlers))
-        .mask_backend_statuses()
-        .with_message_sizes(&super::super::descriptors::MESSAGE_SIZES)
+    grpc::Server::new(Routes(handlers), &super::super::descriptors::MESSAGE_SIZES)
 }
 
 counterpart_grpc::routes! {

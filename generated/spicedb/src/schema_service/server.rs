@@ -97,30 +97,6 @@ impl<H: PartialHandlers> Handlers for H {
 }
 
 #[diagnostic::do_not_recommend]
-impl<H: Handlers> Handlers for grpc::SharedHandlers<H> {
-    fn read_schema(
-        &self,
-        call: grpc::Call,
-        request: types::authzed::api::v1::ReadSchemaRequest,
-    ) -> impl Future<
-        Output = Result<types::authzed::api::v1::ReadSchemaResponse, grpc::Failure<ReadSchemaError>>
-    > + Send {
-        Handlers::read_schema(&*self.0, call, request)
-    }
-
-    fn write_schema(
-        &self,
-        call: grpc::Call,
-        request: types::authzed::api::v1::WriteSchemaRequest,
-    ) -> impl Future<
-        Output =
-            Result<types::authzed::api::v1::WriteSchemaResponse, grpc::Failure<WriteSchemaError>>
-    > + Send {
-        Handlers::write_schema(&*self.0, call, request)
-    }
-}
-
-#[diagnostic::do_not_recommend]
 impl<H: Handlers> Handlers for ::std::sync::Arc<H> {
     fn read_schema(
         &self,
@@ -147,9 +123,7 @@ impl<H: Handlers> Handlers for ::std::sync::Arc<H> {
 /// Creates a service that you can pass to `grpc::server().add_service(…)`, or directly to a client
 /// in tests.
 pub fn service<H: Handlers>(handlers: H) -> grpc::Server<Routes<H>> {
-    grpc::Server::new(Routes(handlers))
-        .mask_backend_statuses()
-        .with_message_sizes(&super::super::descriptors::MESSAGE_SIZES)
+    grpc::Server::new(Routes(handlers), &super::super::descriptors::MESSAGE_SIZES)
 }
 
 counterpart_grpc::routes! {

@@ -14,7 +14,7 @@ use crate::logs::Logs;
 use crate::shop::{Shop, serve_with};
 
 const BINDINGS: RestBindings = rest_bindings! {
-    FILE_DESCRIPTOR_SET, Strict;
+    FILE_DESCRIPTOR_SET;
     "POST" "/items" => "/shop.v1.Shop/Get" body "*",
     "POST" "/trades" => "/shop.v1.Shop/Trade" body "*",
 };

@@ -18,12 +18,12 @@ use crate::http1::{CLOSE, Caller};
 use crate::shop::{Shop, connect, item};
 
 const WILDCARD: RestBindings = rest_bindings! {
-    FILE_DESCRIPTOR_SET, Strict;
+    FILE_DESCRIPTOR_SET;
     "GET" "/{name}" => "/shop.v1.Shop/Get",
     "POST" "/healthz" => "/shop.v1.Shop/Get",
 };
 const EXACT: RestBindings = rest_bindings! {
-    FILE_DESCRIPTOR_SET, Strict; "GET" "/healthz" => "/shop.v1.Shop/Get",
+    FILE_DESCRIPTOR_SET; "GET" "/healthz" => "/shop.v1.Shop/Get",
 };
 
 /// Starts a plain server, or with `bindings`, a REST server.

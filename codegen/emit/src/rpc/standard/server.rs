@@ -20,8 +20,6 @@ struct Delegation {
 
 impl Delegation {
     const PARTIAL: Self = Self { bound: "PartialHandlers", ty: "H", receiver: "self" };
-    const SHARED: Self =
-        Self { bound: "Handlers", ty: "grpc::SharedHandlers<H>", receiver: "&*self.0" };
     const ARC: Self = Self { bound: "Handlers", ty: "::std::sync::Arc<H>", receiver: "&**self" };
 }
 
@@ -31,7 +29,6 @@ pub(super) fn server_sheet(input: Input<'_>, service: &StandardService) -> Sheet
     print_handlers(input, service, &mut sheet);
     print_partial_handlers(input, service, &mut sheet);
     print_delegation(input, service, Delegation::PARTIAL, &mut sheet);
-    print_delegation(input, service, Delegation::SHARED, &mut sheet);
     print_delegation(input, service, Delegation::ARC, &mut sheet);
     print_routes(input, service, &mut sheet);
     sheet
@@ -203,9 +200,7 @@ fn print_routes(input: Input<'_>, service: &StandardService, sheet: &mut Sheet) 
         /// Creates a service that you can pass to `grpc::server().add_service(…)`, or directly to a
         /// client in tests.
         pub fn service<H: Handlers>(handlers: H) -> grpc::Server<Routes<H>> {{
-            grpc::Server::new(Routes(handlers))
-                .mask_backend_statuses()
-                .with_message_sizes(&{MESSAGE_SIZES})
+            grpc::Server::new(Routes(handlers), &{MESSAGE_SIZES})
         }}
 
         counterpart_grpc::routes! {{

@@ -161,7 +161,7 @@ fn to_frame(call: &Call, message: &[u8], limit: usize) -> Result<Bytes, Status> 
     let mut encoder = settings.encoder(route, limit);
     // Generated clients also convert a mask's map keys to camel case, so REST's syntax, which keeps
     // them, would give the handler other paths than the binary codec does.
-    if let Some(masks) = route.masks.as_ref().filter(|_| settings.is_strict(route)) {
+    if let Some(masks) = route.masks.as_ref().filter(|_| settings.is_strict) {
         let reader = MaskReader { masks: Arc::clone(masks), is_strict: true };
         encoder.own_syntax = Some(Box::new(MaskCheck(reader)));
     }

@@ -38,7 +38,7 @@ use self::retries::SharedPolicy;
 pub use self::retries::{MethodName, Retries};
 use super::MethodError;
 use super::codec::{Shape, SharedCodec};
-use super::decoded_size::{DEFAULT_LIMIT, DecodedLimit, MessageSizes};
+use super::decoded_size::{DecodedLimit, MessageSizes};
 use crate::interruption::CancelOnDrop;
 use crate::span::RpcSpan;
 use crate::timeout::{MAX_TIMEOUT, requested_timeout};
@@ -93,7 +93,7 @@ pub struct Client<T> {
     pub timeout: Option<Duration>,
     /// Set if `grpc` limits the size of requests.
     pub has_request_limit: bool,
-    decoded_limit: Option<DecodedLimit>,
+    decoded_limit: DecodedLimit,
     /// The time by which every call must end, whatever its own timeout is.
     forwarded_deadline: Option<Instant>,
     /// How much of a response stream the forwarded deadline covers.
@@ -114,13 +114,13 @@ enum Coverage {
 
 impl<T: Transport> Client<T> {
     /// A client without a timeout and without metadata.
-    pub fn new(transport: T, origin: Uri) -> Self {
+    pub fn new(transport: T, origin: Uri, sizes: &'static MessageSizes) -> Self {
         let grpc = Grpc::with_origin(Observed(transport), origin.clone());
         Self {
             grpc,
             timeout: None,
             has_request_limit: false,
-            decoded_limit: None,
+            decoded_limit: DecodedLimit::new(sizes),
             forwarded_deadline: None,
             stream_coverage: Coverage::WholeCall,
             metadata: Vec::new(),
@@ -129,11 +129,11 @@ impl<T: Transport> Client<T> {
         }
     }
 
-    /// Limits the memory of each decoded response, by default if `bytes` is `None`.
+    /// Limits the memory of each decoded response.
     #[must_use]
-    pub fn with_decoded_limit(self, sizes: &'static MessageSizes, bytes: Option<usize>) -> Self {
-        let limit = DecodedLimit { sizes, bytes: bytes.unwrap_or(DEFAULT_LIMIT) };
-        Self { decoded_limit: Some(limit), ..self }
+    pub fn with_decoded_limit(mut self, bytes: usize) -> Self {
+        self.decoded_limit.bytes = bytes;
+        self
     }
 
     /// Returns a client with this retry policy and a new retry budget.

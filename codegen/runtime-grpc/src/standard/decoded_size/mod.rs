@@ -19,7 +19,7 @@ use self::count::{Refusal, check};
 use self::layout::Layouts;
 
 /// 32 times the default limit of an encoded message.
-pub(super) const DEFAULT_LIMIT: usize = 128 << 20;
+const DEFAULT_LIMIT: usize = 128 << 20;
 
 /// The sizes of the messages of a contract. They are computed when the first one is received.
 pub struct MessageSizes {
@@ -43,7 +43,7 @@ impl fmt::Debug for MessageSizes {
 /// The most memory that one received message may take.
 #[derive(Debug, Clone, Copy)]
 pub(super) struct DecodedLimit {
-    pub(super) sizes: &'static MessageSizes,
+    sizes: &'static MessageSizes,
     pub(super) bytes: usize,
 }
 
@@ -54,6 +54,10 @@ pub(super) enum Direction {
 }
 
 impl DecodedLimit {
+    pub(super) fn new(sizes: &'static MessageSizes) -> Self {
+        Self { sizes, bytes: DEFAULT_LIMIT }
+    }
+
     /// Checks a message of the method with this path. The statuses are those with which tonic
     /// refuses a message that is too long, or that it cannot decode.
     pub(super) fn check(

@@ -32,8 +32,8 @@ const UNDECLARED: &str = "sent `INTERNAL` because the `Status` matches none of t
 ///
 /// A `tonic::Status` that matches one of the method's errors is sent with its details, whatever
 /// their format. Any other status is treated as an internal error, as is a `tonic::Status` [from an
-/// upstream call](super::Server::mask_backend_statuses). A problem from an upstream call is sent
-/// without its metadata.
+/// upstream call](super::Server::forward_backend_statuses). A problem from an upstream call is
+/// sent without its metadata.
 ///
 /// ```
 /// use counterpart_grpc::standard::{Failure, StatusError};
@@ -94,9 +94,8 @@ impl<E: MethodError> Failure<E> {
 }
 
 /// The treatment of a `tonic::Status` that a handler got from another call.
-#[derive(Clone, Copy, Default, PartialEq, Eq)]
+#[derive(Clone, Copy, PartialEq, Eq)]
 pub(super) enum BackendStatuses {
-    #[default]
     Sent,
     Masked,
 }

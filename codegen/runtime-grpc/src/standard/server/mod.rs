@@ -6,7 +6,6 @@ mod failure;
 #[cfg(all(feature = "client", feature = "server"))]
 mod in_process;
 mod response;
-mod shared;
 mod streams;
 mod traced;
 
@@ -29,10 +28,9 @@ pub use self::call::Call;
 pub use self::exchange::{Exchange, ResponseFuture};
 use self::failure::BackendStatuses;
 pub use self::failure::{Failure, Internal, unimplemented};
-pub use self::shared::SharedHandlers;
 pub use self::streams::{Interrupted, Receiver, Sender};
 use super::StatusError;
-use super::decoded_size::{DEFAULT_LIMIT, DecodedLimit, MessageSizes};
+use super::decoded_size::{DecodedLimit, MessageSizes};
 use crate::unread_body::close_if_unread;
 
 /// The generated choice of a handler for each method of a service.
@@ -72,7 +70,7 @@ pub struct Server<R> {
 type Authentication =
     Pin<Box<dyn Future<Output = Result<Box<dyn Any + Send + Sync>, Status>> + Send>>;
 
-#[derive(Clone, Default)]
+#[derive(Clone)]
 struct Settings {
     /// The type of the routes, by which `counterpart coverage` recognizes test doubles.
     routes_type: &'static str,
@@ -82,22 +80,23 @@ struct Settings {
     sent_encodings: Vec<CompressionEncoding>,
     max_request_size: Option<usize>,
     max_response_size: Option<usize>,
-    decoded_limit: Option<DecodedLimit>,
+    decoded_limit: DecodedLimit,
 }
 
 impl<R: Routes> Server<R> {
     #[doc(hidden)]
-    pub fn new(routes: R) -> Self {
-        let settings = Settings { routes_type: server_type(&routes), ..Settings::default() };
+    pub fn new(routes: R, sizes: &'static MessageSizes) -> Self {
+        let settings = Settings {
+            routes_type: server_type(&routes),
+            authenticator: None,
+            backend_statuses: BackendStatuses::Masked,
+            accepted_encodings: Vec::new(),
+            sent_encodings: Vec::new(),
+            max_request_size: None,
+            max_response_size: None,
+            decoded_limit: DecodedLimit::new(sizes),
+        };
         Self { routes: Arc::new(routes), settings: Arc::new(settings) }
-    }
-
-    /// Gives [`decoded_limit`](Self::decoded_limit) its default. Generated code calls this.
-    #[doc(hidden)]
-    #[must_use]
-    pub fn with_message_sizes(self, sizes: &'static MessageSizes) -> Self {
-        let limit = DecodedLimit { sizes, bytes: DEFAULT_LIMIT };
-        self.with(|settings| settings.decoded_limit = Some(limit))
     }
 
     /// Sets an authenticator, which runs before the request is decoded. Handlers can read its
@@ -122,25 +121,18 @@ impl<R: Routes> Server<R> {
         self.with(|settings| settings.authenticator = Some(Arc::new(erased)))
     }
 
-    /// Treats a `tonic::Status` from an upstream call as an internal error: it's logged, and the
-    /// caller receives `INTERNAL`. This is the default.
-    ///
-    /// Without masking, `?` forwards the backend's code and message, even though a backend's
-    /// `UNAUTHENTICATED` has nothing to do with your caller. tonic doesn't mark received statuses,
-    /// so any `Status` with metadata or a source is assumed to come from upstream. To send your own
-    /// metadata, use [`Call::edit_trailers`] or
-    /// [`Problem::with_metadata`](super::Problem::with_metadata).
-    #[must_use]
-    pub fn mask_backend_statuses(self) -> Self {
-        self.with(|settings| settings.backend_statuses = BackendStatuses::Masked)
-    }
-
     /// Forwards the code, message and details of a `tonic::Status` from an upstream call, if it
     /// matches one of the method's errors. This is useful for a proxy that calls the backend on its
     /// callers' behalf.
     ///
-    /// The upstream call's headers and trailers aren't forwarded, with one exception. In tonic's
-    /// own client, a status that ends a response stream or follows a response message is
+    /// By default, such a status is logged and the caller receives `INTERNAL`, since a backend's
+    /// `UNAUTHENTICATED` has nothing to do with your caller. tonic doesn't mark received statuses,
+    /// so any `Status` with metadata or a source is assumed to come from upstream. To send your own
+    /// metadata, use [`Call::edit_trailers`] or
+    /// [`Problem::with_metadata`](super::Problem::with_metadata).
+    ///
+    /// This method doesn't forward the upstream call's headers and trailers, with one exception. In
+    /// tonic's own client, a status that ends a response stream or follows a response message is
     /// indistinguishable from a locally created status, so its trailers are forwarded.
     ///
     /// A `Status` created by the handler is sent with its metadata. A generated client's
@@ -179,13 +171,7 @@ impl<R: Routes> Server<R> {
     /// `with_decoded_limit`.
     #[must_use]
     pub fn decoded_limit(self, bytes: usize) -> Self {
-        self.with(|settings| {
-            if let Some(limit) = &mut settings.decoded_limit {
-                limit.bytes = bytes;
-            } else {
-                tracing::warn!("`decoded_limit` has no effect before the interface `v4`");
-            }
-        })
+        self.with(|settings| settings.decoded_limit.bytes = bytes)
     }
 
     /// Sets the maximum size of an outgoing message, in bytes. There's no limit by default.

@@ -115,7 +115,7 @@ impl Handler for Club {
 }
 
 fn service() -> Service {
-    Service::new(&SURFACE, Club).require_scopes()
+    Service::new(&SURFACE, Club)
 }
 
 /// The status, and the challenges.

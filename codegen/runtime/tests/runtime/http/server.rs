@@ -131,7 +131,7 @@ pub struct Router<P, M, A, G, L> {
 
 impl<P: Pets, M: More, A: Authenticator, G: Gate, L: Audit> Router<P, M, A, G, L> {
     pub fn into_service(self) -> Service {
-        Service::new(&SURFACE, self).require_scopes().limit_decoded_size()
+        Service::new(&SURFACE, self)
     }
 }
 

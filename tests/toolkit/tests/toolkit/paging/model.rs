@@ -262,7 +262,7 @@ async fn list(
 ) -> Result<Vec<usize>, String> {
     let number = |number: usize| i64::try_from(number).unwrap();
     let request = ModelRequest { position: position.map(number), size: size.map(number) };
-    let client = Client::new(Arc::clone(server));
+    let client = Client::for_server(Arc::clone(server), "/", &[]).without_repetition();
     let items = PendingCall::new(&client, request)
         .into_items(rule, |item| usize::try_from(item.value::<u64>()?).ok());
     items.collect_all().await.map_err(|error| error.to_string())

@@ -115,7 +115,7 @@ impl Version {
             .route("/store.Store/Count", post(move || std::future::ready(success(sum))));
 
         let bindings = counterpart_grpc::rest_bindings! {
-            descriptors, Strict;
+            descriptors;
             "POST" "/store.Store/Echo" => "/store.Store/Echo" body "*",
             "POST" "/store.Store/Find" => "/store.Store/Find" body "*",
             "POST" "/store.Store/Count" => "/store.Store/Count" body "*",

@@ -62,7 +62,7 @@ async fn all_protocols_are_counted_and_unknown_methods_share_a_label() {
 #[tokio::test]
 async fn a_metrics_route_in_the_contract_wins() {
     let bindings = counterpart_grpc::rest_bindings! {
-        FILE_DESCRIPTOR_SET, Strict; "GET" "/metrics" => "/archive.v1.Archive/GetBook",
+        FILE_DESCRIPTOR_SET; "GET" "/metrics" => "/archive.v1.Archive/GetBook",
     };
     let (incoming, url) = listen();
     let server = grpc::rest::server(bindings).layer(RequestMetrics::default().with_endpoint());

@@ -21,8 +21,8 @@ macro_rules! generated_for {
             ", but it is compiled with `counterpart` 0.2: ",
             $fix
         ));
-        // The compiler would go on to report each missing item, and bury the message. A file that it
-        // can't read is the only error that stops it at once.
+        // The compiler would go on to report each missing item, and bury the message. A file that
+        // it can't read stops it at once.
         include!("the rest of this generated code");
     };
 }

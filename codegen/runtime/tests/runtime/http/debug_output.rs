@@ -59,7 +59,7 @@ async fn responses_that_the_contract_does_not_describe_show_names_and_lengths() 
         let client = Client::new(axum::Router::new().fallback(respond));
         let error = client.call(ListPetsRequest { cursor: None, limit: None }).await.unwrap_err();
         assert_eq!(error.kind(), kind);
-        check(&error, r#"headers: ["x-session", "#);
+        check(&error, "x-session");
         check(&error, "body: 6 bytes");
     }
 

@@ -105,7 +105,13 @@ problems! {
         500 "internal" Internal(problem::Internal),
         503 "authz_unavailable" AuthzUnavailable(problem::AuthzUnavailable),
     }
-    from GetPetError { InvalidId(problem), InvalidParameter(problem), Unauthenticated(problem), Permission(problem), PetNotFound(problem), Internal(problem), AuthzUnavailable(problem) };
+}
+counterpart::conversions! {
+    group { GetPetError } with {
+        InvalidId(problem), InvalidParameter(problem), Unauthenticated(problem),
+        Permission(problem), PetNotFound(problem), Internal(problem), AuthzUnavailable(problem),
+    };
+    group { PatchPetError } from { GetPetError };
 }
 
 request! {

@@ -171,6 +171,17 @@ fn problems_show_their_explanation() {
     assert_eq!(problem.to_string(), "out_of_stock (409): Out of stock: 2 are left");
 }
 
+counterpart::responses! {
+    pub enum Picture {
+        200 Ok(counterpart::Body) = bytes("image/png"),
+    }
+}
+counterpart::problems! {
+    pub enum PictureError {
+        409 "out_of_stock" OutOfStock(OutOfStock),
+    }
+}
+
 #[tokio::test]
 async fn undocumented_responses_name_their_code_or_media_type() {
     for (status, media_type, body, rest) in [
@@ -199,7 +210,7 @@ async fn undocumented_responses_name_their_code_or_media_type() {
         let status = http::StatusCode::from_u16(status).unwrap();
         let respond = move || async move { (status, [("content-type", media_type)], body) };
         let client = Client::new(axum::Router::new().fallback(respond));
-        let outcome = client.call_as::<PingResponse, PingError>(PingRequest {}).await;
+        let outcome = client.call_as::<Picture, PictureError>(PingRequest {}).await;
         let text = outcome.unwrap_err().to_string();
         let expected = format!("the contract does not document the response {rest}");
         assert!(text.trim_end_matches(')').ends_with(&expected), "{text}");

@@ -86,15 +86,11 @@ impl Target {
 
     /// Generates the files and prints the diagnostics. It is `None` if the contract has errors.
     pub(crate) fn generate(&self, format: Format) -> Result<Option<Generation>, String> {
-        self.report(report::with_progress(&self.build)?, format)
+        Ok(self.report(report::with_progress(&self.build)?, format))
     }
 
     /// The part of [`generate`](Self::generate) that follows the generator's run.
-    pub(crate) fn report(
-        &self,
-        generation: Generation,
-        format: Format,
-    ) -> Result<Option<Generation>, String> {
+    pub(crate) fn report(&self, generation: Generation, format: Format) -> Option<Generation> {
         if self.has_short_output(format) {
             report::short::print(&generation, &self.folder.join(config::FILE));
         } else {
@@ -102,7 +98,7 @@ impl Target {
         }
         let product = generation.product();
         if !product.has_errors() {
-            return Ok(Some(generation));
+            return Some(generation);
         }
 
         if product.diagnostics.iter().any(|found| found.code == codes::load::NO_VERSION) {
@@ -112,7 +108,7 @@ impl Target {
             );
         }
         eprintln!("nothing was written");
-        Ok(None)
+        None
     }
 }
 

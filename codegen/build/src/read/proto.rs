@@ -19,14 +19,11 @@ pub(super) fn read(
     reading: &mut Reading,
     progress: &mut dyn FnMut(Stage),
 ) -> Option<Model> {
-    let (mut input, version) = match subject {
-        Subject::Published(folder) => {
-            (find_published(settings, folder, reading)?, version_of(folder))
-        }
-        _ => {
-            let version = settings.version.as_deref().unwrap_or(UNVERSIONED);
-            (find_current(settings, reading)?, version.to_owned())
-        }
+    let (mut input, version) = if let Subject::Published(folder) = subject {
+        (find_published(settings, folder, reading)?, version_of(folder))
+    } else {
+        let version = settings.version.as_deref().unwrap_or(UNVERSIONED);
+        (find_current(settings, reading)?, version.to_owned())
     };
     if reading.has_errors() {
         return None;

@@ -57,7 +57,7 @@ pub(crate) fn run(arguments: &Init) -> Result<ExitStatus, String> {
     if arguments.format == Format::Text && !arguments.dry_run {
         server_gaps::remove_repeated_warnings(&mut generation);
     }
-    let Some(generation) = target.report(generation, arguments.format)? else {
+    let Some(generation) = target.report(generation, arguments.format) else {
         return Ok(ExitStatus::Failure);
     };
 

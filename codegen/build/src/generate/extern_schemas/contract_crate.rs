@@ -135,16 +135,16 @@ impl<'b> Lender<'b> {
     fn help(&self, of_borrower: Dialect) -> String {
         let module = self.module;
         let own = self.dialect;
-        if own != of_borrower {
-            format!(
-                "\n  help: `{module}` reads its schemas as {own}, but this contract reads them as \
-                 {of_borrower}; use the same version in both documents"
-            )
-        } else {
+        if own == of_borrower {
             format!(
                 "\n  help: give both crates the same `words`, and the same `formats` entries for \
                  this schema's formats; if an overlay of `{module}` changes the schema, make that \
                  change in the document instead"
+            )
+        } else {
+            format!(
+                "\n  help: `{module}` reads its schemas as {own}, but this contract reads them as \
+                 {of_borrower}; use the same version in both documents"
             )
         }
     }

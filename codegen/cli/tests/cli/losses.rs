@@ -305,16 +305,16 @@ fn operations_without_a_success_share_one_action_and_are_counted() {
 }
 
 #[test]
-fn advice_about_a_valid_document_does_not_fail_check() {
+fn only_a_client_gets_advice_about_a_valid_document() {
     let id = "9f86d081884c7d659a2feaa0c55ad015";
     let get = format!("operationId: {id}, responses: {{ '200': {{ description: A. }} }}");
     let root = project("losses-valid", &format!("paths: {{ /a: {{ get: {{ {get} }} }} }}"));
     for (command, expected) in [
         ("check openapi.yaml --fail-on-warnings", [false, false]),
-        ("init openapi.yaml --dry-run", [false, true]),
+        ("init openapi.yaml --dry-run", [false, false]),
         (INIT, [true, true]),
-        ("generate", [true, false]),
-        ("check --fail-on-warnings", [false, false]),
+        ("generate", [true, true]),
+        ("check", [false, true]),
     ] {
         let printed = run(&root, command, 0);
         assert_eq!(["CP2930", "CP2931"].map(|code| printed.contains(code)), expected, "{printed}");

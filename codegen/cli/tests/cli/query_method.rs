@@ -165,5 +165,8 @@ fn conform_sends_it_to_the_mock() {
 
     let printed =
         run(&api, &format!("conform {url} ../openapi.yaml --time 600 --fail-on-untested"), 0);
-    assert!(printed.contains("QUERY /books") && !printed.contains("not called"), "{printed}");
+    assert!(
+        printed.contains("reached 2 of 2 operations") && !printed.contains("not called"),
+        "{printed}"
+    );
 }

@@ -2,7 +2,7 @@
 
 use serde_json::{Map, Value, json};
 
-const TABLE: &str = include_str!("../../../../../codegen/crd/src/v2/known.txt");
+const TABLE: &str = include_str!("../../../../../codegen/crd/src/kinds/known.txt");
 
 /// A type that generated structs can have.
 struct Offer {

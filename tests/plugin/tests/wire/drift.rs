@@ -90,5 +90,6 @@ fn options(package: &str, before: &Contract, now: &Contract) -> Options {
         command: "cargo test".to_owned(),
         source: "vault.proto".to_owned(),
         evolution: Evolution::new(now, std::slice::from_ref(before)),
+        ..Options::default()
     }
 }

@@ -8,7 +8,7 @@ use std::process::Command;
 
 use counterpart_diagnostic::{Diagnostics, Sources};
 use counterpart_emit::{
-    Enums, Evolution, Interface, Layout, Membership, Options, Package, Runtime, Sides, rpc,
+    Enums, Evolution, Layout, Membership, Options, Package, Runtime, Sides, rpc,
 };
 use counterpart_model::rpc::PathSetting;
 use counterpart_proto::{Documents, Loaded, Request};
@@ -64,6 +64,7 @@ fn generate(loaded: &Loaded) -> BTreeMap<String, String> {
         enums: Enums::Closed,
         command: "cargo xtask regenerate".to_owned(),
         evolution: Some(Evolution::default()),
+        ..Options::default()
     };
     let input = rpc::Input {
         contract: &loaded.contract,
@@ -71,7 +72,7 @@ fn generate(loaded: &Loaded) -> BTreeMap<String, String> {
         options: &options,
     };
     let mut diagnostics = Diagnostics::default();
-    let files = rpc::emit_with_interface(input, Interface::V4, &mut diagnostics);
+    let (files, _) = rpc::emit(input, &mut diagnostics);
     assert!(diagnostics.is_empty(), "{diagnostics:#?}");
     files.into_iter().map(|file| (file.path, file.text)).collect()
 }

@@ -190,29 +190,27 @@ fn run(fixture: &Fixture) -> Product {
 /// The build for a diagnostic that only some options cause.
 fn with_options(fixture: &Fixture) -> Option<Build> {
     let build = Build::new(&fixture.path);
+    let for_tolerant_clients =
+        [codes::lower::ODATA_TYPE, codes::lint::NULLABLE_OBJECT, codes::lint::UNDESCRIBED_BODY];
     if fixture.code == codes::operation::FIRST_POSITION.id {
         Some(build.sides(Sides::Client).pages(PageRule::page_number("page")))
     } else if fixture.code == codes::operation::UNCERTAIN_ITEMS.id {
         Some(build.sides(Sides::Client).pages(PageRule::cursor("cursor", "/next")))
     } else if ONLY_FOR_PROGENITOR.iter().any(|code| code.id == fixture.code) {
         Some(build.progenitor(InterfaceStyle::Positional))
-    } else if fixture.code == codes::lower::ODATA_TYPE.id {
+    } else if for_tolerant_clients.iter().any(|code| code.id == fixture.code) {
         Some(build.sides(Sides::Client).tolerant())
-    } else if fixture.code == codes::lint::NULLABLE_OBJECT.id {
-        Some(build.sides(Sides::Client).tolerant().advise(codes::lint::NULLABLE_OBJECT))
     } else if fixture.code == codes::lint::SECRET_IN_ALIAS.id {
         Some(build.sides(Sides::Client).schema_type("Pin", "String"))
     } else if fixture.code == codes::lint::INVALID_EXAMPLE.id {
         Some(build.sides(Sides::Client).with_lint(counterpart_mock::invalid_examples))
     } else {
-        let advice = [
-            codes::lint::UNDESCRIBED_BODY,
+        let for_clients = [
             codes::lint::HASHED_OPERATION_ID,
             codes::lint::ARRAY_STREAM,
             codes::lint::UNTYPED_NUMBER,
         ];
-        let code = advice.into_iter().find(|code| code.id == fixture.code)?;
-        Some(build.sides(Sides::Client).advise(code))
+        for_clients.iter().any(|code| code.id == fixture.code).then(|| build.sides(Sides::Client))
     }
 }
 

@@ -9,7 +9,7 @@ use counterpart_diagnostic::{Diagnostics, Sources};
 use counterpart_document::load::{Version, Workspace};
 use counterpart_document::resolve::Resolver;
 use counterpart_model::{Presence, Shape};
-use counterpart_openapi::lower::{Options, Settings, lower_with_options};
+use counterpart_openapi::lower::{Options, lower};
 use serde_json::json;
 
 /// Strings of every format, and of none.
@@ -179,8 +179,8 @@ fn accepted_defaults(format: &str) -> Vec<bool> {
     );
     let workspace = workspace.expect("the document is JSON");
     let resolver = Resolver::new(&workspace, Version::V3_1);
-    let settings = Settings { name: "formats".to_owned(), version: None };
-    let (lowered, _) = lower_with_options(&resolver, &settings, &Options::default());
+    let options = Options { name: "formats".to_owned(), ..Options::default() };
+    let (lowered, _) = lower(&resolver, &options);
     let contract = lowered.expect("the document has a model").contract;
     let shapes = contract.types.iter().map(|(_, definition)| &definition.shape);
     let mut objects = shapes

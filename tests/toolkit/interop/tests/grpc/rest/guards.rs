@@ -134,7 +134,7 @@ async fn the_limit_of_messages_holds_for_a_body_before_it_is_complete() {
 #[tokio::test]
 async fn ignored_parameters_count_for_each_message_of_a_stream() {
     let bindings = counterpart_grpc::rest_bindings! {
-        FILE_DESCRIPTOR_SET, Strict;
+        FILE_DESCRIPTOR_SET;
         "POST" "/authors" => "/library.v1.Library/ImportBooks" body "author",
     };
     let mut server = RestLayer::new(bindings)
@@ -231,7 +231,7 @@ async fn a_misspelled_value_does_not_erase_a_field() {
 #[tokio::test]
 async fn the_path_replaces_the_body_and_shares_its_oneofs() {
     let bindings = counterpart_grpc::rest_bindings! {
-        FILE_DESCRIPTOR_SET, Strict;
+        FILE_DESCRIPTOR_SET;
         "POST" "/born/{author.born}" => "/library.v1.Library/ListBooks" body "*" response "request",
         "POST" "/up/{ascending}" => "/library.v1.Library/ListBooks" body "*",
         "POST" "/down" => "/library.v1.Library/ListBooks" body "descending",

@@ -66,7 +66,7 @@ message NotesRequest {
 macro_rules! bindings {
     ($descriptors:ident) => {
         counterpart_grpc::rest_bindings! {
-            $descriptors, Strict;
+            $descriptors;
             "GET" "/book" => "/Shop/Get",
             "GET" "/books" => "/Shop/List",
             "PATCH" "/book" => "/Shop/Update" body "book",

@@ -49,7 +49,7 @@ fn generate(folder: &Path, loaded: &Loaded, options: &Options) {
     let input =
         rpc::Input { contract: &loaded.contract, descriptors: &loaded.descriptors, options };
     let mut diagnostics = Diagnostics::default();
-    for file in rpc::emit(input, &mut diagnostics) {
+    for file in rpc::emit(input, &mut diagnostics).0 {
         write_if_changed(&folder.join(&file.path), &file.text);
     }
     assert!(diagnostics.is_empty(), "{diagnostics:#?}");

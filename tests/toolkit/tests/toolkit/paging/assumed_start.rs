@@ -11,7 +11,7 @@ use super::strict::operations::{ModelError, ModelRequest};
 const POSITION: PageInput = PageInput::Query("position");
 
 fn items(script: &Script, position: Option<i64>, rule: Paging) -> ListItems<i64, ModelError> {
-    let client = Client::new(script.transport());
+    let client = Client::for_server(script.transport(), "/", &[]).without_repetition();
     let call = PendingCall::new(&client, ModelRequest { position, size: None });
     call.into_items(rule.items(&["items"]), counterpart::Decode::decode)
 }

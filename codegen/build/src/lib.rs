@@ -56,9 +56,10 @@
 
 #![warn(missing_docs)]
 
-// A contract passes through three steps, which `Build::generate` in `build.rs` calls in order. All
-// of them take the one `Settings` in `settings/`, which `Build`'s methods fill in. So does
-// `counterpart.toml`, through `config/keys.rs`, which also says which commands follow each key.
+// A contract passes through three steps. `Build::generate` in `build.rs` runs the first two, with
+// the `Settings` in `settings/`. `Build`'s methods fill those in, and so does `counterpart.toml`:
+// `config/input.rs` finds the contract's files, and `config/keys.rs` applies the other keys.
+// `counterpart generate` starts in the CLI's `generate.rs`, and gets its `Build` from `target.rs`.
 //
 // 1. `read/` loads the files and lowers them to a model, with one file per language. Then
 //    `versions/history.rs` reads the published versions in the same way, and compares them with it.
@@ -68,9 +69,10 @@
 //    `workspace.rs` or the CLI for crates. Before that, `runtime_pin/` checks the crate's runtime,
 //    and `drift/` lists what has changed since the previous run.
 //
-// The other commands share the first step. `versions/diff.rs` reads two versions for `diff`,
-// `document/` reads one for `mock` and `conform`, and `coverage/` finds the declared errors that no
-// test triggers. `project.rs` reads the `contract.toml` of this repository's own contracts.
+// The other commands share the first step, after the CLI's `source/` has found their files.
+// `versions/diff.rs` reads two versions for `diff`, `document/` reads one for `mock` and `conform`,
+// and `coverage/` finds the declared errors that no test triggers. `project.rs` reads the
+// `contract.toml` of this repository's own contracts.
 
 mod build;
 mod build_script;

@@ -30,14 +30,14 @@
 // How the files fit together, in the order in which a contract passes through them:
 //
 // - `options.rs` holds the caller's choices.
-// - `driver.rs` runs the following steps for an OpenAPI contract.
+// - `driver.rs` runs the following steps for an OpenAPI contract, and lists its files.
 // - `extern_types/` finds the types that come from other generated crates (`[extern-schemas]`).
 // - `custom_types/` applies the user's own types and derives (`[formats]` and `[schemas]`).
 // - `arrange/` adapts the types to Rust, for example by splitting request and response types.
 // - `context/` decides which file and feature an item belongs to, and tracks each file's imports.
 // - `types/`, `operations/`, `server/`, `client/` and `webhooks.rs` each print the generated module
 //   of the same name. `operations/errors/` prints the error enums and the `problem` module.
-// - `package/` adds `Cargo.toml`, `lib.rs`, the `prelude` and `version` modules, and the extra
+// - `package/` prints `Cargo.toml`, `lib.rs`, the `prelude` and `version` modules, and the extra
 //   files of an SDK.
 //
 // All of them write through `print/`, which knows Rust syntax, doc comments and line breaks.

@@ -1,8 +1,11 @@
-//! The second step: turns a model into files, without touching the disk.
+//! The second step: turns a model into files in memory.
 //!
 //! `openapi.rs` lints and emits a document, after `extern_schemas/` has found the types that come
-//! from other crates. `progenitor/` emits a progenitor-style client instead. Protos and CRDs only
-//! need a call to their emitter. `manifest/` completes `Cargo.toml`.
+//! from other crates, which it reads from disk. `progenitor/` emits a progenitor-style client
+//! instead. Protos and CRDs only need a call to their emitter. `manifest/` completes `Cargo.toml`.
+//!
+//! Each of the four emitters lists its own files, so a file for every crate belongs in `generate`
+//! below. Start it with `Options::header`, or it will overwrite a user's file of the same name.
 
 mod extern_schemas;
 pub(crate) mod manifest;

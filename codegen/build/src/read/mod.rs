@@ -1,7 +1,8 @@
 //! The first step of every command: reads one version of a contract into its language's model.
 //!
 //! `language.rs` detects the language, and `openapi.rs`, `proto.rs` and `crd.rs` each read one.
-//! `dialect.rs` finds the OpenAPI version of a file that only has schemas.
+//! `dialect.rs` finds the OpenAPI version of a file that only has schemas. `former_rules.rs` has
+//! the 0.1 rules that `diff` falls back on.
 
 mod crd;
 pub(crate) mod dialect;

@@ -1,7 +1,7 @@
 //! Writes generated files, and compares them with the files on disk.
 
-// Only the files that `generated_files.rs` recognizes are replaced or deleted. `reserved_names.rs`
-// renames the files that Windows can't store.
+// `generated_files.rs` decides which files may be replaced or deleted. The generate step calls
+// `reserved_names.rs` to rename the files that Windows can't store.
 pub(crate) mod generated_files;
 pub(crate) mod reserved_names;
 

@@ -1,5 +1,8 @@
 //! Reading JSON and YAML documents.
 //!
+//! `workspace.rs` finds a document's files, by the references that `reference.rs` recognizes.
+//! Every command uses it, as do URL downloads and copies from git revisions.
+//!
 //! ```
 //! use counterpart_diagnostic::{Diagnostics, Sources};
 //! use counterpart_document::load::{Format, parse};

@@ -5,7 +5,7 @@
 //! instead. Protos and CRDs only need a call to their emitter. `manifest/` completes `Cargo.toml`.
 //!
 //! Each of the four emitters lists its own files, so a file for every crate belongs in `generate`
-//! below. Start it with `Options::header`, or it will overwrite a user's file of the same name.
+//! below. Put `Options::header` in its first comment, or it will overwrite a user's own file.
 
 mod extern_schemas;
 pub(crate) mod manifest;

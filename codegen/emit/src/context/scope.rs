@@ -10,7 +10,7 @@ use counterpart_model::{
 
 use super::patterns::Patterns;
 use crate::custom_types::Own;
-use crate::options::Sides;
+use crate::options::{Enums, Sides};
 use crate::print::Sheet;
 use crate::print::docs::Paragraphs;
 use crate::print::uses::Uses;
@@ -29,6 +29,9 @@ const PRELUDE: &[(&str, &str)] = &[
 pub(crate) struct Scope<'a> {
     pub contract: &'a Contract,
     pub sides: Sides,
+    /// True if a client or a webhook sender decodes the responses of these operations.
+    pub decodes_responses: bool,
+    pub enums: Enums,
     pub is_sdk: bool,
     /// The path of definitions: `types::`, or nothing inside that module.
     prefix: &'static str,
@@ -56,14 +59,16 @@ impl<'a> Scope<'a> {
     /// would take quadratic time.
     pub(crate) fn for_another_file(&self) -> Self {
         let scope = Self::new(self.contract, self.prefix, Rc::clone(&self.declared));
-        let Self { sides, is_sdk, .. } = *self;
-        Self { sides, is_sdk, ..scope }
+        let Self { sides, decodes_responses, enums, is_sdk, .. } = *self;
+        Self { sides, decodes_responses, enums, is_sdk, ..scope }
     }
 
     fn new(contract: &'a Contract, prefix: &'static str, declared: Rc<BTreeSet<&'a str>>) -> Self {
         Self {
             contract,
             sides: Sides::default(),
+            decodes_responses: true,
+            enums: Enums::default(),
             is_sdk: false,
             prefix,
             declared,

@@ -98,7 +98,11 @@ pub(super) fn one_media_type(media: &Media, multipart: &str, scope: &mut Scope<'
     let wire = string(&media.media_type);
     let (content, value) = match &media.content {
         Content::Json(ty) => {
-            let kind = if scope.sides.client() { kind_call(ty, &scope.contract.types) } else { "" };
+            let kind = if scope.decodes_responses {
+                kind_call(ty, &scope.contract.types, scope.enums)
+            } else {
+                ""
+            };
             (format!("json({wire}){kind}"), Some(ty))
         }
         Content::Form { ty, fields, others } => {

@@ -54,6 +54,8 @@ pub(crate) fn operation_files(contract: &Contract, modules: &Modules<'_>) -> Vec
             part.operations.iter().flat_map(|operation| main_types(operation)).collect();
         let mut scope = Scope::beside_types(contract, declared);
         scope.sides = modules.options.sides;
+        scope.decodes_responses = scope.sides.client() || !modules.has_handlers;
+        scope.enums = modules.options.enums;
         scope.is_sdk = modules.options.is_sdk;
         let mut sheet = Sheet::default();
         for operation in part.operations {

@@ -109,7 +109,7 @@ impl Decoding<'_> {
             }
         }
 
-        let Some(text) = self.as_bare_text(message, visit) else {
+        let Some(text) = self.as_bare_text(message.media) else {
             return Err(Refusal::Invalid(faults));
         };
         let sent = std::mem::replace(&mut message.received, text);
@@ -120,24 +120,10 @@ impl Decoding<'_> {
         Err(Refusal::Invalid(faults))
     }
 
-    /// Returns true if the body's type accepts `content` in this mode, whatever the headers are.
-    pub(super) fn accepts(
-        self,
-        mode: Mode,
-        content: Received,
-        message: &mut Message,
-        visit: Visit<'_>,
-    ) -> bool {
-        let sent = std::mem::replace(&mut message.received, content);
-        let outcome = Self { mode, ..self }.read_as_it_is(message, visit);
-        message.received = sent;
-        !matches!(outcome, Err(Refusal::Invalid(faults)) if faults.content.is_some())
-    }
-
     /// The body as a string, if it may be one without the quotes of JSON. Spring sends strings so,
     /// and springdoc describes them with `*/*`.
-    fn as_bare_text(self, message: &mut Message, visit: Visit<'_>) -> Option<Received> {
-        let documented = self.spec.media().get(message.media)?;
+    fn as_bare_text(self, media: usize) -> Option<Received> {
+        let documented = self.spec.media().get(media)?;
         if documented.kind == BodyKind::Other {
             return None;
         }
@@ -153,11 +139,7 @@ impl Decoding<'_> {
             }
             _ => self.mode.is_tolerant() && is_no_json_value(self.body) && !is_web_page(self.body),
         };
-        // Unless it's read strictly, an open union takes any text for an unknown variant.
-        let is_string = is_text
-            && (documented.kind != BodyKind::StringUnion
-                || self.accepts(Mode::Strict, self.as_text()?, message, visit));
-        if is_string { self.as_text() } else { None }
+        if is_text { self.as_text() } else { None }
     }
 
     pub(super) fn as_text(self) -> Option<Received> {

@@ -83,6 +83,20 @@ impl Decoding<'_> {
         }
     }
 
+    /// Returns true if the body's type accepts `content` in this mode, whatever the headers are.
+    fn accepts(
+        self,
+        mode: Mode,
+        content: Received,
+        message: &mut Message,
+        visit: Visit<'_>,
+    ) -> bool {
+        let sent = std::mem::replace(&mut message.received, content);
+        let outcome = Self { mode, ..self }.read_as_it_is(message, visit);
+        message.received = sent;
+        !matches!(outcome, Err(Refusal::Invalid(faults)) if faults.content.is_some())
+    }
+
     /// Express labels every string as HTML. A proxy's page has tags.
     fn may_be_text(self) -> bool {
         let is_tag = |pair: &[u8]| {

@@ -77,14 +77,14 @@ impl Format {
 /// client needs this to tell such a body from an error page.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(crate) enum BodyKind {
-    /// It's never a string, or it's untyped JSON, which could be anything.
+    /// It's never a string, or it can be any object, as untyped JSON and an open union can.
     Other,
     /// A string without a format.
     PlainString,
     /// An enum, or a string with a format.
     CheckedString,
     Base64,
-    /// A union that has a string among its variants.
+    /// A closed union that has a string among its variants.
     StringUnion,
 }
 
@@ -123,7 +123,7 @@ impl Media {
         Self { kind: BodyKind::Base64, ..self }
     }
 
-    /// States that the JSON is a union that has a string among its variants.
+    /// States that the JSON is a closed union that has a string among its variants.
     #[must_use]
     pub const fn string_union(self) -> Self {
         Self { kind: BodyKind::StringUnion, ..self }

@@ -228,7 +228,7 @@ async fn under_a_range_the_label_decides_how_a_string_is_read() {
 }
 
 counterpart::untagged_union! {
-    pub enum DayOrCount one_of else Unrecognized {
+    pub enum DayOrCount one_of {
         Day(counterpart::Date) = value,
         Count(i32) = value,
     }
@@ -240,9 +240,9 @@ responses! {
 }
 
 #[tokio::test]
-async fn bare_text_is_no_unknown_variant_of_a_union() {
+async fn bare_text_has_to_match_a_variant_of_a_union() {
     for shown in Reply::labelled("text/plain", b"2026-03-04").shown::<AnyUnion>().await {
-        assert!(shown.contains("2026-03-04") && !shown.contains("Unrecognized"), "{shown}");
+        assert!(shown.contains("2026-03-04"), "{shown}");
     }
     assert_eq!(Reply::labelled("text/plain", b"Sign in").shown::<AnyUnion>().await, ["invalid"; 2]);
 }

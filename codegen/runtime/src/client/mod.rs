@@ -22,22 +22,22 @@
 //! They take the body by value, so clone it if you still need it. Calls can't be cloned and are
 //! consumed by `.await`, so a loop must build a new one each time.
 
-// The way of a call, such as `client.get_pet(7).await`:
+// The path of a call, such as `client.get_pet(7).await`:
 //
-// 1. The generated client wraps this file's `Client`, which is a shared `settings.rs`. Its methods
-//    come from the macros in `../private/http_macros/client.rs`.
+// 1. The generated client wraps this file's `Client`, which shares one `Settings` (`settings.rs`).
+//    Its methods come from the macros in `../private/http_macros/client.rs`.
 // 2. `get_pet` returns a `PendingCall` (`call.rs`), whose setters fill in the request and
 //    `call_options.rs`. Nothing is sent yet.
-// 3. The first poll encodes the request. `outgoing.rs` converts it to HTTP and adds each
-//    `credential.rs`, which gives an `UnsentCall`. From here on, no code depends on the
-//    operation's types.
+// 3. The first poll encodes the request. `outgoing.rs` converts it to HTTP and adds the
+//    credentials (`credential.rs`), which gives an `UnsentCall`. Until step 7, no code depends on
+//    the operation's types.
 // 4. `send.rs` is the loop of attempts, with the deadline. It gets tokens from `renewal.rs`.
 // 5. `exchange.rs` is one attempt, with its timeout, over a `transport.rs`. `incoming.rs` matches
 //    the response with one of the contract's.
 // 6. After a failure, `verdict.rs` judges whether the attempt had an effect, and `retry.rs` decides
 //    on another one by the contract and the retry policy (`repetition.rs`).
 // 7. `ended.rs` returns to the operation's types. It has `decoding.rs` decode the response, and
-//    returns the value, a `reply.rs` or an `error/`.
+//    returns the value, a `Reply` (`reply.rs`) or an `Error` (`error/`).
 //
 // A step that fails returns a `Cause` (`error/cause.rs`), which becomes the caller's `Error`.
 //

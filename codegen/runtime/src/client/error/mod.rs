@@ -1,9 +1,10 @@
 //! The error of a call, of a list and of waiting.
 //!
-//! An [`Error`] is a `cause.rs`, which says what went wrong. If a call has failed, `report.rs` adds
-//! its response and attempts, and writes the text. `transport_error.rs`, `bad_response.rs` and
-//! `problem.rs` have the contents of causes. `hint.rs` names likely mistakes, and
-//! `validation_message.rs` finds the field that a server has rejected.
+//! An [`Error`] holds a `Cause` (`cause.rs`), which says what went wrong. For a failed call, it
+//! also holds a `Report` (`report.rs`), which has the response and the attempts, and writes the
+//! text. `transport_error.rs`, `bad_response.rs` and `problem.rs` define what the causes carry.
+//! `hint.rs` names likely mistakes, and `validation_message.rs` finds the field that a server has
+//! rejected.
 
 mod bad_response;
 mod cause;
@@ -116,7 +117,8 @@ pub enum ErrorKind {
     TimedOut,
     /// The server could not be reached, or the connection broke.
     Transport,
-    /// The client failed to obtain a token for the request.
+    /// The client failed to obtain a token for the request. An earlier attempt of the call may
+    /// still have had an effect, so check [`Error::is_not_done`].
     Token,
     /// Pagination couldn't continue from a response.
     Page,

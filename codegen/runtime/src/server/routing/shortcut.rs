@@ -26,7 +26,8 @@ use tower_service::Service as _;
 /// An application that [`serve`](crate::server::serve()) accepts: a [`Service`], an
 /// [`axum::Router`] or a webhook [`Receiver`].
 ///
-/// This trait is sealed. To serve a custom type, convert it into an `axum::Router` first.
+/// This trait is sealed. To serve a custom type, convert it into an `axum::Router` first, and pass
+/// its service to [`with_refusals_of`](crate::server::Serve::with_refusals_of).
 #[diagnostic::on_unimplemented(
     message = "`serve` can't serve `{Self}`",
     label = "expected a `Service`, an `axum::Router` or a webhook `Receiver`",

@@ -26,11 +26,6 @@ fn check_step(released: &str, next: &str, changelog: &str) -> Outcome {
             "the last release has the version {released}: increase it in `Cargo.toml`"
         ));
     }
-    if (next.major, next.minor) != (released.major, released.minor) {
-        return Err(format!(
-            "programs that require {released} would not get {next}: increase only the last number"
-        ));
-    }
     let mut headings = changelog.lines().filter_map(|line| line.strip_prefix("## "));
     if !headings.any(|heading| heading.split(' ').next() == Some(&next.to_string())) {
         return Err(format!("CHANGELOG.md has no section `## {next}`"));
@@ -43,12 +38,12 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_release_increases_the_last_number_and_has_a_section_in_the_changelog() {
+    fn a_release_increases_the_version_and_has_a_section_in_the_changelog() {
         let changelog = "## 0.2.0\n## 0.1.10 (not released yet)\n## 0.1.9\n";
         let refusal = |next| check_step("0.1.9", next, changelog).unwrap_err();
         assert_eq!(check_step("0.1.9", "0.1.10", changelog), Ok(()));
+        assert_eq!(check_step("0.1.9", "0.2.0", changelog), Ok(()));
         assert!(refusal("0.1.9").contains("increase it"));
-        assert!(refusal("0.2.0").contains("only the last number"));
         assert!(refusal("0.1.11").contains("no section"));
     }
 }

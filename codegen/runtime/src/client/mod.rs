@@ -34,8 +34,8 @@
 // 4. `send.rs` is the loop of attempts, with the deadline. It gets tokens from `renewal.rs`.
 // 5. `exchange.rs` is one attempt, with its timeout, over a `transport.rs`. `incoming.rs` matches
 //    the response with one of the contract's.
-// 6. After a failure, `verdict.rs` judges whether the attempt had an effect, and `retry.rs` decides
-//    on another one by the contract and the retry policy (`repetition.rs`).
+// 6. `verdict.rs` judges whether the attempt had an effect, and whether a failure is temporary by
+//    the retry policy (`repetition.rs`). `retry.rs` then decides whether and when to retry.
 // 7. `ended.rs` returns to the operation's types. It has `decoding.rs` decode the response, and
 //    returns the value, a `Reply` (`reply.rs`) or an `Error` (`error/`).
 //
@@ -48,6 +48,8 @@
 // | where requests go | `into_transport.rs`, `servers.rs` |
 // | where tokens come from | `token_source.rs`, `oauth2/`, `forwarding.rs` |
 // | what a tolerant client accepts | `tolerance.rs`, `closest.rs`, `second_pass.rs` |
+// | which statuses are retried | `TEMPORARY_STATUSES` in `repetition.rs` |
+// | the causes of failure | the overview in `error/mod.rs` |
 // | an error's text | `error/report.rs`, `error/hint.rs`, `server_message.rs` |
 // | traces | `span.rs` |
 //

@@ -5,6 +5,10 @@
 //! text. `transport_error.rs`, `bad_response.rs` and `problem.rs` define what the causes carry.
 //! `hint.rs` names likely mistakes, and `validation_message.rs` finds the field that a server has
 //! rejected.
+//!
+//! A new cause needs an `ErrorKind` in `cause.rs`, text in `report.rs` and a label in `../span.rs`.
+//! Check `../verdict.rs` too, which compiles unchanged and treats a cause without a response as
+//! final and without effect. A cause without a report gets its text and verdict in this file.
 
 mod bad_response;
 mod cause;

@@ -4,29 +4,38 @@
 //! these rules if an entry matches nothing otherwise. Nothing else reads a document this way.
 
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq)]
+#[expect(clippy::struct_excessive_bools, reason = "the rules are independent")]
 pub(crate) struct FormerRules {
     /// A root entry that refers to a schema in another file is an alias, rather than that schema.
     pub(super) keeps_files_apart: bool,
     pub(super) skips_query: bool,
+    /// An inline schema with a `mapping` is a struct.
+    pub(super) ignores_inline_parents: bool,
     /// A `$ref` in place of `paths` isn't followed.
     pub(super) ignores_sections: bool,
 }
 
 impl FormerRules {
-    pub(crate) const NONE: Self =
-        Self { keeps_files_apart: false, skips_query: false, ignores_sections: false };
+    pub(crate) const NONE: Self = Self {
+        keeps_files_apart: false,
+        skips_query: false,
+        ignores_inline_parents: false,
+        ignores_sections: false,
+    };
 
     /// Returns every nonempty combination of the rules that affect either version.
-    pub(crate) fn combinations([old, new]: [Self; 2]) -> Vec<Self> {
-        let values = |affects: fn(Self) -> bool| {
-            if affects(old) || affects(new) { &[false, true][..] } else { &[false] }
-        };
-        let mut all = Vec::new();
-        for &ignores_sections in values(|rules| rules.ignores_sections) {
-            for &skips_query in values(|rules| rules.skips_query) {
-                for &keeps_files_apart in values(|rules| rules.keeps_files_apart) {
-                    all.push(Self { keeps_files_apart, skips_query, ignores_sections });
-                }
+    pub(crate) fn combinations([mut old, mut new]: [Self; 2]) -> Vec<Self> {
+        let fields: [fn(&mut Self) -> &mut bool; 4] = [
+            |rules| &mut rules.keeps_files_apart,
+            |rules| &mut rules.skips_query,
+            |rules| &mut rules.ignores_inline_parents,
+            |rules| &mut rules.ignores_sections,
+        ];
+        let mut all = vec![Self::NONE];
+        for field in fields.into_iter().filter(|field| *field(&mut old) || *field(&mut new)) {
+            for mut rules in all.clone() {
+                *field(&mut rules) = true;
+                all.push(rules);
             }
         }
         all.retain(|rules| *rules != Self::NONE);

@@ -125,9 +125,13 @@ pub(crate) fn lowering_options(settings: &Settings, subject: Subject<'_>) -> Opt
         }
         Subject::Current | Subject::Copy(_) => of_crate,
         Subject::Published(_) => Options { version: None, ..of_crate },
-        Subject::Compared(FormerRules { keeps_files_apart, skips_query, .. }) => {
-            Options { omits_webhooks: false, keeps_files_apart, skips_query, ..whole() }
-        }
+        Subject::Compared(rules) => Options {
+            omits_webhooks: false,
+            keeps_files_apart: rules.keeps_files_apart,
+            skips_query: rules.skips_query,
+            ignores_inline_parents: rules.ignores_inline_parents,
+            ..whole()
+        },
         // Webhooks are neither served nor called, so their faults mustn't be reported.
         Subject::Tool => Options { omits_webhooks: true, ..whole() },
     }
@@ -160,6 +164,7 @@ fn lower(
     facts.former_rules = FormerRules {
         keeps_files_apart: workspace.is_split(),
         skips_query: queries > 0,
+        ignores_inline_parents: lowered.as_ref().is_some_and(|one| one.has_inline_parents),
         ignores_sections: workspace
             .root()
             .get("paths")

@@ -2,6 +2,7 @@
 
 mod comments;
 mod for_clients;
+mod inline_parents;
 mod long_chains;
 mod new_errors;
 mod problems;

@@ -82,11 +82,12 @@ impl Change {
             same.retain(is_alike);
         }
 
-        // Once a parent has children, an edit to its property is reported for each of them.
+        // Once a parent has children, an edit to its property is reported for each of them. The
+        // children of an inline parent have their own copies of the property.
         if same.is_empty() && self.position.is_some() {
             same.extend(unmatched.iter().copied().filter(|other| {
                 self.is_related(other)
-                    && other.position == self.position
+                    && (other.position == self.position || self.shares_path(other))
                     && other.edit_key == self.edit_key
             }));
         }
@@ -102,6 +103,15 @@ impl Change {
         };
         self.trails.iter().any(|own| unmerged.trails.iter().any(|other| ends_with(other, own)))
             && self.is_related(unmerged)
+    }
+
+    /// Returns true if an earlier change is at the same path, below any schema.
+    fn shares_path(&self, earlier: &Self) -> bool {
+        let keys = |trail: &[Waypoint]| -> Vec<Arc<str>> {
+            trail.iter().skip(1).map(|step| Arc::clone(&step.key)).collect()
+        };
+        let mut paths = self.trails.iter().map(|trail| keys(trail));
+        paths.any(|path| earlier.trails.iter().any(|other| keys(other).ends_with(&path)))
     }
 
     /// Returns true if both changes have the same rule, and an operation in common or none at all.

@@ -586,7 +586,7 @@ crate::code::codes! {
     UNMERGED = "CP1166" "schema means something else in another file";
     /// A `mapping` takes effect next to a union of several schemas, and in a parent schema. An
     /// inline schema only counts as a parent outside `allOf`, and only if each mapped schema has
-    /// all of its properties, requires those that it requires, and has a value that it allows.
+    /// all of its properties and limits, requires what it requires, and has a value that it allows.
     /// Otherwise, it may be a copy of one child, as tools that dereference a document write. It
     /// becomes a struct, and the other children's properties are dropped.
     ///

@@ -131,6 +131,8 @@ pub struct Options {
     pub keeps_files_apart: bool,
     /// True if `QUERY` operations are reported instead of lowered. `diff` uses this likewise.
     pub skips_query: bool,
+    /// True if an inline schema's `mapping` never makes it an enum. `diff` uses this likewise.
+    pub ignores_inline_parents: bool,
     /// True if no server is generated from the model.
     pub has_no_server: bool,
     /// True if no client is generated from the model, and so no webhook receiver either.
@@ -176,6 +178,8 @@ pub struct Lowered<'w> {
     pub unselected: Vec<(&'w str, Method)>,
     /// The number of selected webhooks and callbacks, including those that are skipped.
     pub selected_webhooks: usize,
+    /// True if an inline schema's `mapping` has made it an enum.
+    pub has_inline_parents: bool,
     /// Errors in the rules for pages, and suggested ones.
     pub pages: PageReport,
     /// `None` unless the selection has an exclusion.
@@ -347,6 +351,7 @@ fn contract<'a>(mut lowering: Lowering<'a>, drafts: Vec<Draft<'a>>) -> (Lowered<
     };
     let schemes = std::mem::take(&mut lowering.schemes.all);
     let is_whole = lowering.options.selection.is_empty();
+    let has_inline_parents = lowering.schemas.has_inline_parents();
     let is_merged = lowering.options.merges_files();
     let is_for_progenitor = lowering.options.is_for_progenitor;
     let (problems, finished) = finish(lowering, drafts);
@@ -398,6 +403,7 @@ fn contract<'a>(mut lowering: Lowering<'a>, drafts: Vec<Draft<'a>>) -> (Lowered<
         unknown_selections: Vec::new(),
         unselected: Vec::new(),
         selected_webhooks: 0,
+        has_inline_parents,
         pages: PageReport::default(),
         is_for_progenitor,
         exclusion: None,

@@ -40,6 +40,7 @@ pub(super) fn is_schema(root: Node<'_>) -> bool {
 /// Lowers the schemas of the root document, and nothing else of it.
 pub(super) fn lower(lowering: Lowering<'_>) -> (Lowered<'_>, Diagnostics) {
     let Lowering { resolver, root, schemas, mut diagnostics, options, .. } = lowering;
+    let has_inline_parents = schemas.has_inline_parents();
     let FinishedSchemas { types, unenforced, families } = schemas.finish(&mut diagnostics);
     if types.is_empty() {
         diagnostics.push(
@@ -75,6 +76,7 @@ pub(super) fn lower(lowering: Lowering<'_>) -> (Lowered<'_>, Diagnostics) {
         unknown_selections: Vec::new(),
         unselected: Vec::new(),
         selected_webhooks: 0,
+        has_inline_parents,
         pages: PageReport::default(),
         is_for_progenitor: options.is_for_progenitor,
         exclusion: None,

@@ -172,6 +172,10 @@ fn an_inline_schema_that_a_mapped_one_does_not_fit_stays_a_struct() {
     for schema in [
         "{ properties: { kind: { type: string }, lives: {} }, MAPPING }",
         "{ properties: { kind: { const: cat } }, MAPPING }",
+        "{ properties: { kind: { type: string }, age: { type: integer } }, MAPPING }",
+        "{ properties: { kind: { type: string }, age: { maximum: 30 } }, MAPPING }",
+        "{ properties: { kind: { type: string }, age: { writeOnly: true } }, MAPPING }",
+        "{ properties: { kind: { type: string } }, maxProperties: 2, MAPPING }",
         "{ required: [age], properties: { kind: { type: string }, age: {} }, MAPPING }",
         "{ allOf: [{ properties: { kind: { type: string } }, MAPPING }, { required: [age] }] }",
     ] {

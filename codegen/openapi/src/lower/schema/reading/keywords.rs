@@ -144,7 +144,7 @@ pub(crate) fn is_keyword(name: &str) -> bool {
 }
 
 /// Supported extensions.
-pub(super) mod extension {
+pub(in crate::lower::schema) mod extension {
     /// With the properties `trim`, `secret` and `unique-by`.
     pub(in crate::lower::schema) const COUNTERPART: &str = "x-counterpart";
     /// Names for the values of `enum`.

@@ -30,6 +30,10 @@ pub(crate) struct SchemaReader<'a> {
     pub(crate) entries: Entries<'a>,
     /// See [`files`](crate::files).
     pub(crate) merges_files: bool,
+    /// True if an inline schema with a `mapping` can become an enum.
+    pub(crate) finds_inline_parents: bool,
+    /// True once one has.
+    pub(crate) has_inline_parents: bool,
     /// The discriminators in use, if the document has several files.
     pub(crate) families: Vec<Family<'a>>,
     /// The discriminators in inline `allOf` parts. Only a union of their children can use them.
@@ -100,6 +104,8 @@ impl<'a> SchemaReader<'a> {
             shared,
             entries,
             merges_files: options.merges_files(),
+            finds_inline_parents: !options.ignores_inline_parents && !options.is_for_progenitor,
+            has_inline_parents: false,
             families: Vec::new(),
             part_discriminators: Vec::new(),
             used_discriminators: HashSet::new(),

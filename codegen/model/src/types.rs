@@ -70,9 +70,9 @@ pub enum IntegerRepr {
     I32,
     /// `format: int64`, or no format
     I64,
-    /// `format: uint32`; without `SignedIntegers`, also `int32` with a minimum of at least 0
+    /// `format: uint32`; for progenitor, also `int32` with a minimum of at least 0
     U32,
-    /// `format: uint64`, or a limit beyond `i64`; without `SignedIntegers`, also `int64` with a
+    /// `format: uint64`, or a limit beyond `i64`; for progenitor, also `int64` with a
     /// minimum of at least 0
     U64,
 }

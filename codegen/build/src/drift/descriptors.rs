@@ -16,7 +16,7 @@ pub(super) fn read(source: &str) -> Option<Vec<u8>> {
         return read_parts(&mut lines);
     }
 
-    // Crates for older runtimes have a single literal.
+    // A crate from an early 0.1 release has a single literal.
     let mut bytes = Vec::new();
     for line in lines.take_while(|line| *line != "\";") {
         bytes.extend(unescape(line.strip_suffix('\\')?)?);

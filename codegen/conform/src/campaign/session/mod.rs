@@ -15,7 +15,7 @@
 //!    instead.
 //!
 //! `path_keys` retries with a resource's name if its ID isn't found. `reporting` records findings,
-//! with the user's secrets redacted and with a quote of the response from `http/excerpt.rs`. This
+//! with the user's secrets redacted and with a quote of the response from `excerpt.rs`. This
 //! file only has the [`Session`]'s state.
 //!
 //! These parts are one type because they call each other: a reference may need a new resource,

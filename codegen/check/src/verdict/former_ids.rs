@@ -105,13 +105,15 @@ impl Change {
             && self.is_related(unmerged)
     }
 
-    /// Returns true if an earlier change is at the same path, below any schema.
+    /// Returns true if an earlier change is at the same path, below any schema. Without an edit key,
+    /// a path says too little.
     fn shares_path(&self, earlier: &Self) -> bool {
         let keys = |trail: &[Waypoint]| -> Vec<Arc<str>> {
             trail.iter().skip(1).map(|step| Arc::clone(&step.key)).collect()
         };
         let mut paths = self.trails.iter().map(|trail| keys(trail));
-        paths.any(|path| earlier.trails.iter().any(|other| keys(other).ends_with(&path)))
+        self.edit_key.is_some()
+            && paths.any(|path| earlier.trails.iter().any(|other| keys(other).ends_with(&path)))
     }
 
     /// Returns true if both changes have the same rule, and an operation in common or none at all.

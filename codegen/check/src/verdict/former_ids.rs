@@ -105,8 +105,8 @@ impl Change {
             && self.is_related(unmerged)
     }
 
-    /// Returns true if an earlier change is at the same path, below any schema. Without an edit key,
-    /// a path says too little.
+    /// Returns true if an earlier change is at the same path, below any schema. Without an edit
+    /// key, a path says too little.
     fn shares_path(&self, earlier: &Self) -> bool {
         let keys = |trail: &[Waypoint]| -> Vec<Arc<str>> {
             trail.iter().skip(1).map(|step| Arc::clone(&step.key)).collect()

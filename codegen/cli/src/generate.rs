@@ -44,12 +44,24 @@ fn generate_selected(arguments: &Generate) -> Result<ExitStatus, String> {
         arguments.format,
     )?;
     let target = Target::new(&arguments.options)?;
-    generate_crate(&target, arguments, &mut Surveys::default(), &|| {
-        eprintln!(
-            "use it in your crate with `cargo add --path {}`",
-            shell::quoted(&target.folder.to_string_lossy())
-        );
-    })
+    generate_crate(&target, arguments, &mut Surveys::default(), &|| print_usage(&target.folder))
+}
+
+/// Prints how to depend on a new crate, with the optional features that most programs need.
+fn print_usage(folder: &Path) {
+    let path = shell::quoted(&folder.to_string_lossy());
+    eprintln!("use it in your crate with `cargo add --path {path}`");
+
+    let manifest = std::fs::read_to_string(folder.join("Cargo.toml")).unwrap_or_default();
+    let manifest: toml::Table = manifest.parse().unwrap_or_default();
+    let Some(features) = manifest.get("features") else { return };
+    let defaults = features.get("default").and_then(toml::Value::as_array);
+    for (name, purpose) in [("serve", "run a server"), ("reqwest", "create a client from a URL")] {
+        let is_default = defaults.is_some_and(|defaults| defaults.contains(&name.into()));
+        if features.get(name).is_some() && !is_default {
+            eprintln!("  add `--features {name}` to {purpose}");
+        }
+    }
 }
 
 fn generate_all(crates: &[SavedCrate], arguments: &Generate) -> Result<ExitStatus, String> {

@@ -415,6 +415,21 @@ fn an_option_that_is_not_saved_gets_a_note() {
 }
 
 #[test]
+fn a_new_crate_names_the_features_that_a_program_must_enable() {
+    let folder = empty("usage-features");
+    for (arguments, expected) in [
+        ("--output both", [true, true]),
+        ("--output server --only server", [true, false]),
+        ("--output sdk --sdk", [false, false]),
+    ] {
+        let printed = run(&folder, &format!("generate openapi.yaml {arguments}"), 0);
+        let named =
+            ["serve", "reqwest"].map(|name| printed.contains(&format!("--features {name}`")));
+        assert_eq!(named, expected, "{printed}");
+    }
+}
+
+#[test]
 fn folders_in_printed_commands_are_quoted() {
     let folder = empty("quoted-folders");
     for (arguments, expected) in [

@@ -5,4 +5,5 @@ paths:
     get:
       operationId: listThings
       responses: { '204': { description: Done. } }
-    query: { operationId: findThings, responses: { '204': { description: Found. } } }
+    additionalOperations:
+      PURGE: { operationId: purgeThings, responses: { '204': { description: Purged. } } }

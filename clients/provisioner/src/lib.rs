@@ -45,6 +45,6 @@ pub use self::protocol::call::{OnFailure, Polling};
 pub use self::protocol::extension::Details;
 pub use self::protocol::inspect::{DAMAGE, Inspection};
 pub use self::protocol::remote::Options;
-pub use self::resource::{Pair, Resource, ResourceKey, Settings};
+pub use self::resource::{MASK, Pair, Resource, ResourceKey, Settings};
 pub use self::secrets::mask_secrets;
 pub use self::state::{Progress, Record};

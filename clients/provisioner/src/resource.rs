@@ -10,7 +10,7 @@ use serde_json::{Map, Value};
 use sha2::{Digest, Sha256};
 
 /// Shown instead of a secret.
-pub(crate) const MASK: &str = "(sensitive)";
+pub const MASK: &str = "(sensitive)";
 
 /// The settings or the outputs of a resource.
 pub type Settings = Map<String, Value>;

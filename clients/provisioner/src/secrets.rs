@@ -3,14 +3,16 @@
 //! Plans and records contain a *sealed* value instead: a digest, which tells whether the value has
 //! changed. The references in the value follow the digest, since they decide the order of changes.
 //!
-//! Strings that only have a secret's name, such as `password`, are hidden in output but stored as
-//! they are. Replacing stored values with digests would delete the state's history.
+//! *Suspected* secrets are strings with a secret's name, such as `password`, and passwords in URLs.
+//! They're hidden in output but stored as they are, since replacing stored values with digests would
+//! delete the state's history. They must not affect anything that's compared or digested.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use std::ops::Range;
 use std::sync::{Mutex, MutexGuard, PoisonError};
 
 use counterpart_formats::redaction::{find_secrets, replace_ranges, secret_forms};
+use counterpart_secret_names::find_url_passwords;
 use serde_json::Value;
 
 use crate::files::SensitiveSettings;
@@ -32,6 +34,10 @@ pub(crate) struct Secrets {
     salt: String,
     /// The values by their sealed forms. The value is unknown if only the state has it.
     known: Mutex<BTreeMap<String, Option<Value>>>,
+    /// The strings that have a secret's name.
+    suspected: Mutex<BTreeSet<String>>,
+    /// The addresses of parts of resources. They stay readable even if they contain a secret's text.
+    addresses: Mutex<BTreeSet<String>>,
 }
 
 impl std::fmt::Debug for Secrets {
@@ -42,7 +48,12 @@ impl std::fmt::Debug for Secrets {
 
 impl Secrets {
     pub(crate) fn new(salt: String) -> Self {
-        Self { salt, known: Mutex::default() }
+        Self {
+            salt,
+            known: Mutex::default(),
+            suspected: Mutex::default(),
+            addresses: Mutex::default(),
+        }
     }
 
     pub(crate) fn seal(
@@ -62,21 +73,37 @@ impl Secrets {
         settings
     }
 
-    /// Seals the strings in a setting that have a secret's name. The result is only for output.
-    pub(crate) fn seal_named(&self, sensitive: &SensitiveSettings, name: &str, value: &mut Value) {
-        for pointer in find_named(sensitive, name, value) {
+    /// Masks the suspected secrets in a setting. The result is only for output.
+    pub(crate) fn mask_suspected(
+        &self,
+        sensitive: &SensitiveSettings,
+        name: &str,
+        value: &mut Value,
+    ) {
+        self.learn_named(sensitive, name, value);
+        let named = find_named(sensitive, name, value);
+        let mut masked = Vec::new();
+        visit_texts(value, "", &mut |pointer, text| {
+            let is_named = named.contains_key(pointer);
+            let shown = if is_named { MASK.to_owned() } else { mask_url_passwords(text) };
+            masked.push((pointer.to_owned(), shown));
+        });
+
+        for (pointer, shown) in masked {
             if let Some(text) = value.pointer_mut(&pointer) {
-                *text = self.seal_value(text);
+                *text = shown.into();
             }
         }
     }
 
     /// Has [`redact`](Self::redact) hide the strings in a setting that have a secret's name.
     pub(crate) fn learn_named(&self, sensitive: &SensitiveSettings, name: &str, value: &Value) {
-        let pointers = find_named(sensitive, name, value);
-        for text in pointers.iter().filter_map(|pointer| value.pointer(pointer)) {
-            self.seal_value(text);
-        }
+        lock(&self.suspected).extend(find_named(sensitive, name, value).into_values());
+    }
+
+    /// Has [`redact`](Self::redact) leave these addresses intact.
+    pub(crate) fn learn_addresses(&self, addresses: &[String]) {
+        lock(&self.addresses).extend(addresses.iter().cloned());
     }
 
     /// Seals what was stored before the catalogue called it sensitive.
@@ -100,31 +127,56 @@ impl Secrets {
 
     /// Hides the secrets that a provisioner repeats in a text.
     pub(crate) fn redact(&self, text: &str) -> String {
-        let text = self.redact_known(text);
+        self.redact_replaced(self.redact_known(text))
+    }
+
+    /// Like [`redact`](Self::redact), for a text that cannot quote a replaced secret.
+    pub(crate) fn redact_known(&self, text: &str) -> String {
+        let mut ranges = self.find(text, &lock(&self.suspected));
+        if !ranges.is_empty() {
+            let addresses = find_secrets(text, lock(&self.addresses).iter());
+            let is_inside = |part: &Range<usize>, whole: &Range<usize>| {
+                whole.start <= part.start && part.end <= whole.end && part != whole
+            };
+            ranges.retain(|range| !addresses.iter().any(|address| is_inside(range, address)));
+        }
+        ranges.extend(find_url_passwords(text));
+        replace_ranges(text, ranges, MASK)
+    }
+
+    /// Only hides sealed values, for a text whose digest is in saved plans. Hiding more or less would
+    /// make those stale, so pass the result to [`redact_known`](Self::redact_known) to print it.
+    pub(crate) fn redact_sealed(&self, text: &str) -> String {
+        self.redact_replaced(replace_ranges(text, self.find(text, &BTreeSet::new()), MASK))
+    }
+
+    /// Only the digest of a replaced secret is left, and the provisioner may quote its value.
+    fn redact_replaced(&self, text: String) -> String {
         if self.known().values().any(Option::is_none) {
-            // Only the digest of a replaced secret is left, and the provisioner may quote its
-            // value.
             return replace_quotations(&text, MASK);
         }
         text
     }
 
-    /// Like [`redact`](Self::redact), for a text that cannot quote a replaced secret.
-    pub(crate) fn redact_known(&self, text: &str) -> String {
+    /// Finds the sealed values and the `suspected` strings in a text.
+    fn find(&self, text: &str, suspected: &BTreeSet<String>) -> Vec<Range<usize>> {
         let known = self.known();
-        if known.is_empty() {
-            return text.to_owned();
+        if known.is_empty() && suspected.is_empty() {
+            return Vec::new();
         }
         let mut parts = Vec::new();
         for value in known.values().flatten() {
             parts.push(value.to_string());
             visit_texts(value, "", &mut |_, text| add_printed_forms(text, &mut parts));
         }
+        for secret in suspected {
+            add_printed_forms(secret, &mut parts);
+        }
         parts.retain(|part| part.len() >= SHORTEST_PART && !part.contains("${{"));
 
         let mut ranges = find_secrets(text, parts);
-        ranges.extend(self.find_secret_words(text, &known));
-        replace_ranges(text, ranges, MASK)
+        ranges.extend(self.find_secret_words(text, &known, suspected));
+        ranges
     }
 
     /// Whole words are compared by their digests, which also finds short and replaced secrets.
@@ -132,6 +184,7 @@ impl Secrets {
         &self,
         text: &str,
         known: &BTreeMap<String, Option<Value>>,
+        suspected: &BTreeSet<String>,
     ) -> Vec<Range<usize>> {
         let mut ranges = Vec::new();
         let mut word_start = 0;
@@ -139,8 +192,12 @@ impl Secrets {
             let bare = word.trim().trim_matches(['"', '\'', '`', '(', ')', ',', '.', ':', ';']);
             let values =
                 [Some(word.trim().into()), Some(bare.into()), bare.parse().ok().map(Value::Number)];
-            let is_secret =
-                values.iter().flatten().any(|value| known.contains_key(&self.sealed_form(value)));
+            let is_secret = suspected.contains(word.trim())
+                || suspected.contains(bare)
+                || values
+                    .iter()
+                    .flatten()
+                    .any(|value| known.contains_key(&self.sealed_form(value)));
             if is_secret && let Some(offset) = word.find(bare) {
                 let start = word_start + offset;
                 ranges.push(start..start + bare.len());
@@ -172,21 +229,36 @@ impl Secrets {
     }
 
     fn known(&self) -> MutexGuard<'_, BTreeMap<String, Option<Value>>> {
-        self.known.lock().unwrap_or_else(PoisonError::into_inner)
+        lock(&self.known)
     }
 }
 
-/// Returns JSON pointers to the unsealed strings in a setting that have a secret's name.
-fn find_named(sensitive: &SensitiveSettings, name: &str, value: &Value) -> Vec<String> {
+fn lock<T>(mutex: &Mutex<T>) -> MutexGuard<'_, T> {
+    mutex.lock().unwrap_or_else(PoisonError::into_inner)
+}
+
+/// Returns the unsealed strings in a setting that have a secret's name, by their JSON pointers.
+fn find_named(
+    sensitive: &SensitiveSettings,
+    name: &str,
+    value: &Value,
+) -> BTreeMap<String, String> {
     let setting = join("", name);
-    let mut pointers = Vec::new();
+    let mut found = BTreeMap::new();
     visit_texts(value, "", &mut |pointer, text| {
         let is_literal = !text.starts_with(SEAL) && !has_only_references(text);
         if is_literal && sensitive.has_secret_name(&format!("{setting}{pointer}")) {
-            pointers.push(pointer.to_owned());
+            found.insert(pointer.to_owned(), text.to_owned());
         }
     });
-    pointers
+    found
+}
+
+/// Masks the passwords in a setting's URLs, unless they're references.
+pub(crate) fn mask_url_passwords(text: &str) -> String {
+    let mut passwords = find_url_passwords(text);
+    passwords.retain(|password| !has_only_references(&text[password.clone()]));
+    replace_ranges(text, passwords, MASK)
 }
 
 /// Adds a secret's forms with and without quotes. The quotes count toward [`SHORTEST_PART`], so a

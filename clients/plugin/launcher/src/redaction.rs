@@ -5,7 +5,8 @@
 
 use std::sync::LazyLock;
 
-use counterpart_secret_names::SECRET_WORDS;
+use counterpart_formats::redaction::replace_ranges;
+use counterpart_secret_names::{SECRET_WORDS, find_url_passwords};
 use regex::{Captures, Regex};
 
 const REPLACEMENT: &str = "[redacted]";
@@ -36,7 +37,6 @@ static VALUE: LazyLock<Regex> =
 /// Secrets that need no name. The text before them is in a group.
 static UNNAMED: LazyLock<Regex> = LazyLock::new(|| {
     let patterns = [
-        r"(?P<login>://[^/\s:@]*:)[^/\s@]+@",
         r"(?P<bearer>\b(?i:bearer)\s+)[[:word:].~+/=-]{8,}",
         r"\beyJ[[:word:]-]+\.[[:word:]-]+\.[[:word:]-]*",
         r"\b(?:AKIA|ASIA)[A-Z0-9]{16}\b",
@@ -50,12 +50,12 @@ static UNNAMED: LazyLock<Regex> = LazyLock::new(|| {
 /// Amazon Resource Names, hosts with their ports, and names of permissions stay, even if they
 /// contain such a name.
 pub fn redact(text: &str) -> String {
+    let text = redact_named(text);
+    let text = replace_ranges(&text, find_url_passwords(&text), REPLACEMENT);
     let replacement = |found: &Captures<'_>| {
-        let before = ["login", "bearer"].into_iter().find_map(|name| found.name(name));
-        let after = if found.name("login").is_some() { "@" } else { "" };
-        format!("{}{REPLACEMENT}{after}", before.map_or("", |before| before.as_str()))
+        format!("{}{REPLACEMENT}", found.name("bearer").map_or("", |before| before.as_str()))
     };
-    UNNAMED.replace_all(&redact_named(text), replacement).into_owned()
+    UNNAMED.replace_all(&text, replacement).into_owned()
 }
 
 fn redact_named(text: &str) -> String {

@@ -1,7 +1,7 @@
 //! Hides the secrets that the state stores in plain text, before records are printed.
 //!
-//! Those are the settings that only a provisioner has called sensitive, and strings with a secret's
-//! name. They're replaced by digests, which [`mask_secrets`](crate::mask_secrets) then masks.
+//! Those are the settings that only a provisioner has called sensitive, which become digests for
+//! [`mask_secrets`](crate::mask_secrets) to mask, and [suspected secrets](crate::secrets).
 
 use std::collections::BTreeSet;
 
@@ -9,7 +9,7 @@ use serde_json::Value;
 
 use super::{ControlPlane, Inspected};
 use crate::files::SensitiveSettings;
-use crate::protocol::inspect::Inspection;
+use crate::protocol::inspect::{DAMAGE, Inspection};
 use crate::resource::Pair;
 use crate::state::Record;
 
@@ -42,10 +42,12 @@ impl ControlPlane {
         let sensitive =
             self.provisioners.get(pair).map_or(&without_schema, |it| &it.known.sensitive);
         for (name, value) in settings {
-            if reported.contains(name) {
+            if let Some(damage) = value.as_str().filter(|_| name == DAMAGE) {
+                *value = self.secrets.redact_known(damage).into();
+            } else if reported.contains(name) {
                 *value = self.secrets.seal_value(value);
             } else {
-                self.secrets.seal_named(sensitive, name, value);
+                self.secrets.mask_suspected(sensitive, name, value);
             }
         }
     }

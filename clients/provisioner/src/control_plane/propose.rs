@@ -68,6 +68,7 @@ impl ControlPlane {
         };
         let mut changes = self.find_changes(&resources, &knowledge, scope).await;
         for change in &mut changes {
+            change.damage = change.damage.take().map(|text| self.secrets.redact_known(&text));
             self.warn_of_secret_addresses(change);
             self.lifecycle.guard(change, &knowledge, scope);
         }

@@ -7,7 +7,7 @@ use super::plan::{Difference, PlannedChange};
 use crate::batch::{MOST_CHANGES, batches};
 use crate::files::Updates;
 use crate::protocol::call::{self, Outcome, PlanFailure, Response};
-use crate::protocol::extension::{PlanExtensions, Sensitive, remove_sensitive_lists};
+use crate::protocol::extension::{Details, PlanExtensions, Sensitive, remove_sensitive_lists};
 use crate::protocol::inspect::object;
 use crate::protocol::judge::judge;
 use crate::protocol::remote::Provisioner;
@@ -79,6 +79,10 @@ impl Provisioner {
         for change in &mut *batch {
             let extensions = PlanExtensions::decode(&outcome, &change.known_as);
             self.hide_sensitive(change, &extensions.sensitive);
+            let Details { losses, missing, forgotten, .. } = &extensions.details;
+            for addresses in [losses, missing, forgotten] {
+                self.secrets.learn_addresses(addresses);
+            }
             declared.push(extensions);
         }
         if let Ok(outcome) = &mut outcome {
@@ -98,8 +102,8 @@ impl Provisioner {
         }
     }
 
-    /// Hides the values that this plan or an earlier one marked as sensitive, and those with a
-    /// secret's name.
+    /// Hides the values that this plan or an earlier one marked as sensitive, and suspected
+    /// secrets.
     fn hide_sensitive(&self, change: &mut PlannedChange, sensitive: &Sensitive) {
         change.sensitive.extend(sensitive.names.iter().cloned());
         for Difference { setting, from, to, drifted_from } in &mut change.differences {
@@ -110,7 +114,7 @@ impl Provisioner {
                 } else if sensitive.is_incomplete {
                     withhold(value);
                 } else {
-                    self.secrets.seal_named(&self.known.sensitive, setting, value);
+                    self.secrets.mask_suspected(&self.known.sensitive, setting, value);
                 }
             }
         }

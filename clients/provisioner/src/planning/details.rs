@@ -22,6 +22,9 @@ pub(crate) fn not_allowed<'a>(
 
 impl Provisioner {
     /// Hides the secrets in a change's details, and makes them safe for a terminal.
+    ///
+    /// Addresses and names aren't redacted, since they're compared: one `--allow-loss` would cover
+    /// every part whose masked address is the same.
     pub(crate) fn redact_details(&self, change: &PlannedChange, mut details: Details) -> Details {
         let clean = |line: &str| printable(&self.secrets.redact_known(line), usize::MAX);
         details.text = details.text.lines().map(clean).collect::<Vec<_>>().join("\n");
@@ -31,7 +34,7 @@ impl Provisioner {
         let names = details.secret_addresses.iter_mut().flatten();
         let parts = [&mut details.losses, &mut details.missing, &mut details.forgotten];
         for name in parts.into_iter().flatten().chain(names) {
-            *name = clean(name);
+            *name = printable(name, usize::MAX);
         }
 
         if let Some(setting) = self.replaced_secret(change).filter(|_| !details.text.is_empty()) {

@@ -19,7 +19,7 @@ use super::proposal::{Proposal, Scope};
 use crate::error::ControlError;
 use crate::protocol::inspect::Inspection;
 use crate::resource::{MASK, Resource, digest};
-use crate::secrets::mask_secrets;
+use crate::secrets::{mask_secrets, mask_url_passwords};
 use crate::state::{Record, Records};
 
 const FORMAT: &str = "counterpart-control plan 1";
@@ -171,8 +171,8 @@ impl SavedPlan {
         // Both plans pass through text, since not every number survives that exactly.
         let plan: Value = serde_json::from_str(&present.plan.to_string()).unwrap_or_default();
         // Provisioners can word the same plan differently each time. Words that suggest a loss
-        // still change the effect.
-        let mut ignored = vec!["description", "summary", "details"];
+        // still change the effect, and the basis covers the damage.
+        let mut ignored = vec!["description", "summary", "details", "damage"];
         // Plans of earlier releases have no `effect`. The safeguards do not depend on the file.
         ignored.extend(self.plan["changes"][0].get("effect").is_none().then_some("effect"));
         // Older plans show values that are now withheld. The basis still covers those values.
@@ -246,7 +246,11 @@ fn real_path(path: &Path) -> PathBuf {
 /// may have shown them. The basis still covers their values.
 fn copy_masks(current: &Value, saved: &mut Value) {
     match (current, saved) {
-        (Value::String(mask), Value::String(text)) if mask == MASK => text.clone_from(mask),
+        (Value::String(mask), Value::String(text))
+            if mask == MASK || *mask == mask_url_passwords(text) =>
+        {
+            text.clone_from(mask);
+        }
         (Value::Array(current), Value::Array(saved)) => {
             current.iter().zip(saved).for_each(|(current, saved)| copy_masks(current, saved));
         }

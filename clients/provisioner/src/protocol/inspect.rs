@@ -158,7 +158,7 @@ impl Provisioner {
                 if let Some(damage) = damage {
                     actual.insert(
                         DAMAGE.to_owned(),
-                        printable(&self.secrets.redact(&damage), 1000).into(),
+                        printable(&self.secrets.redact_sealed(&damage), 1000).into(),
                     );
                 }
                 Inspection::Present(actual)

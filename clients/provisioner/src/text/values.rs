@@ -1,6 +1,6 @@
 //! Values of settings in plans and in drift.
 
-use control_plane::mask_secrets;
+use control_plane::{MASK, mask_secrets};
 use counterpart_clients::console::printable;
 use serde_json::Value;
 
@@ -44,7 +44,7 @@ fn characters(value: &Value) -> Vec<char> {
     let mut masked = value.clone();
     mask_secrets(&mut masked);
     let text = match masked {
-        Value::String(mask) if value.as_str() != Some(&mask) => mask,
+        Value::String(mask) if mask == MASK || value.as_str() != Some(&mask) => mask,
         value => value.to_string(),
     };
     printable(&text, usize::MAX).chars().collect()

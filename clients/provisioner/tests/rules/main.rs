@@ -11,6 +11,7 @@ mod extensions;
 mod files;
 mod fingerprints;
 mod inspection;
+mod masking;
 mod order;
 mod polling;
 mod removals;

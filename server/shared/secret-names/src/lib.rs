@@ -1,4 +1,4 @@
-//! Recognizes the names of settings whose values are secrets.
+//! Recognizes the names of settings whose values are secrets, and passwords in URLs.
 //!
 //! ```
 //! use counterpart_secret_names::is_secret_name;
@@ -8,6 +8,8 @@
 //! ```
 
 #![warn(missing_docs)]
+
+use std::ops::Range;
 
 /// A name is that of a secret if it contains one of these, in any case. `_` also matches `-`, `.`
 /// and nothing.
@@ -36,9 +38,29 @@ pub fn is_secret_name(name: &str) -> bool {
     SECRET_WORDS.iter().any(|word| name.contains(word) || name.contains(&word.replace('_', "")))
 }
 
+/// Returns the byte range of the password in each `://USER:PASSWORD@` in a text.
+pub fn find_url_passwords(text: &str) -> Vec<Range<usize>> {
+    let find_password = |(offset, separator): (usize, &str)| {
+        let start = offset + separator.len();
+        let rest = &text[start..];
+        let end = rest.find(|c: char| c == '@' || c == '/' || c.is_whitespace())?;
+        let colon = rest[..end].find(':').filter(|_| rest[end..].starts_with('@'))?;
+        Some(start + colon + 1..start + end).filter(|password| !password.is_empty())
+    };
+    text.match_indices("://").filter_map(find_password).collect()
+}
+
 #[cfg(test)]
 mod tests {
     use super::*;
+
+    #[test]
+    fn only_the_passwords_of_urls_are_found() {
+        let text =
+            "pg://ü:a:b@h/db redis://:c@h ssh://git@h:22 http://h:80/@me pg://u:@h a://b:c d@e";
+        let found: Vec<_> = find_url_passwords(text).into_iter().map(|it| &text[it]).collect();
+        assert_eq!(found, ["a:b", "c"]);
+    }
 
     #[test]
     fn names_are_recognized_in_every_spelling() {

@@ -187,10 +187,11 @@ fn git_ignores_the_default_state_and_no_other() {
 }
 
 #[test]
-fn strings_with_the_name_of_a_secret_are_stored_but_never_printed() {
+fn suspected_secrets_are_stored_but_never_printed() {
     let disk = |word: &str| {
         format!(
-            "db, settings: {{api_key: hunter {word}, admin: {{user: ada, passwd: {word}-hunter}}}}"
+            "db, settings: {{api_key: hunter {word}, admin: {{user: ada, passwd: {word}-hunter}}, \
+             dsn: 'pg://ada:hunter_{word}@db'}}"
         )
     };
     let site = Site::new();
@@ -216,7 +217,8 @@ fn strings_with_the_name_of_a_secret_are_stored_but_never_printed() {
 
     printed += &site.world.read("next.plan");
     assert!(!printed.contains("hunter") && !printed.contains("sha256"), "{printed}");
-    for part in ["api_key: (sensitive) → (sensitive)", r#""user":"ada""#, "cannot use"] {
+    let url = r#"dsn: "pg://ada:(sensitive)@db""#;
+    for part in ["api_key: (sensitive) → (sensitive)", r#""user":"ada""#, url, "cannot use"] {
         assert!(printed.contains(part), "{part}: {printed}");
     }
     site.expect(0, "state export", "hunter three");
@@ -240,8 +242,8 @@ fn references_numbers_and_exempt_settings_are_printed_despite_their_names() {
 #[test]
 fn a_saved_plan_that_shows_such_a_string_is_applied() {
     let site = Site::new();
-    site.declare(&["db, settings: {token: hunter2}"], "");
+    site.declare(&["db, settings: {token: hunter2, dsn: 'pg://u:hunter2@db'}"], "");
     site.expect(0, "plan --out next.plan", "token: (sensitive)");
-    site.edit("next.plan", "(sensitive)", "hunter2");
+    site.world.write("next.plan", &site.world.read("next.plan").replace("(sensitive)", "hunter2"));
     site.expect(0, "apply next.plan", "prod/db: succeeded");
 }
